@@ -8,6 +8,7 @@ import type { Page } from './session/contract/page.ts';
 import { frameLoop } from './session/page/frameLoop.ts';
 import { App } from './ui/app/App.tsx';
 import { Failure } from './ui/app/Failure.tsx';
+import { preloadFirstLayout } from './ui/app/layouts.ts';
 import { address, newAddress } from './ui/state/address/addressSource.ts';
 import { nameMissingParts } from './ui/state/missingPart.ts';
 import { loadWords, pageLanguage } from './ui/state/language.ts';
@@ -40,7 +41,8 @@ async function start(at: HTMLElement): Promise<void> {
     // The workers start while the words are on their way.
     const page = createPage([newAddress, lastRun, address]);
     letProgramsDrive(page);
-    root.render(<App page={page} words={await loadWords('first')} />);
+    const [words] = await Promise.all([loadWords('first'), preloadFirstLayout()]);
+    root.render(<App page={page} words={words} />);
   } catch (error) {
     // A browser without module workers, or one that forbids them.
     const sentence = error instanceof Error ? error.message : String(error);

@@ -2,8 +2,9 @@
 // milliseconds, near the server too. So there is one for each step in which the page appears:
 //
 //   thread   starts the network worker while the rest is still on its way, and needs nothing else
-//   index    all that the entry needs: the stage, its bars, and what plays them
+//   index    all that the entry needs: the calm page, and what plays it
 //   firstWords, laterWords   what the page's language says at first, and what it says of events
+//   layouts  the page with everything, and a phone's
 //   picture  the panels that stand beside the stage in the first picture
 //   motion   what moves them
 //   panels   those that are fetched behind it, before anybody wants them
@@ -20,6 +21,7 @@ const groups = [
   { name: 'index', tags: /** @type {['$initial']} */ (['$initial']) },
   { name: 'firstWords', test: /src\/words\/en\/first\.ts$/ },
   { name: 'laterWords', test: /src\/words\/en\/later\.ts$/ },
+  { name: 'layouts', test: /src\/ui\/app\/(WideLayout|MobileLayout|panelParts)\.tsx$/ },
   { name: 'picture', test: /src\/ui\/(app\/LogsView|features\/(timeline\/Timeline|statusLine\/(Happened|ViolationBar)))\.tsx$/ },
   { name: 'motion', test: /src\/ui\/components\/motionFeatures\.ts$/ },
   {

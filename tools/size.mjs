@@ -1,5 +1,5 @@
 // What a visitor downloads until five nodes are up, drawn, and the stage answers: the page's entry and the words with
-// what they import statically, and both workers. What else is asked for on the way stands beside it, with a limit of its own.
+// what they import statically, and both workers. The page with everything needs more, and has a limit of its own.
 // A browser's log of requests was the source of both lists.
 
 import { readdirSync, readFileSync } from 'node:fs';
@@ -8,22 +8,22 @@ import { gzipSync } from 'node:zlib';
 import { builtSite } from './site.mjs';
 
 /** Both may only fall. */
-const limitsKb = { needed: 254, beside: 113 };
+const limitsKb = { needed: 254, whole: 367 };
 
 // Names of chunks: tools/chunks.mjs says what each is for.
 const page = ['thread', 'index', 'firstWords'];
 const workers = ['engineWorker', 'nodeWorker'];
-/** The panels of the wide layout's first picture, what moves them, and the words for what happens. */
-const beside = ['picture', 'motion', 'laterWords'];
+/** The page with everything: its layout and first panels, what moves them, and the words for what happens. */
+const beside = ['layouts', 'picture', 'motion', 'laterWords'];
 
 const site = await builtSite();
 /** @type {Record<string, { file: string, name?: string, imports?: string[] }>} */
 const manifest = JSON.parse(readFileSync(join(site, '.vite', 'manifest.json'), 'utf8'));
 
 const needed = new Set([...page.flatMap(withImports), ...workers.flatMap(workerFiles)]);
-const others = new Set(beside.flatMap(withImports).filter((file) => !needed.has(file)));
+const whole = new Set([...needed, ...beside.flatMap(withImports)]);
 tell('Until five nodes are up and the stage answers', needed, limitsKb.needed);
-tell('Besides, for the panels of the first picture', others, limitsKb.beside);
+tell('With everything on show', whole, limitsKb.whole);
 
 /**
  * @param {string} what

@@ -2,7 +2,8 @@
 import { printable } from '../base/quote.ts';
 import type { ScenarioOutcome, StepReport } from '../scenarios/runner.ts';
 import type { Scenario } from '../scenarios/scenario.ts';
-import { stepFault, wording } from '../words/en/steps.ts';
+import { stepFault } from '../words/en/refusals.ts';
+import { wording } from '../words/en/steps.ts';
 import { plain } from '../words/text.ts';
 
 /** Most characters of a line. What is violated is told in full, but for keys and values of thousands of characters. */

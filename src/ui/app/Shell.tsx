@@ -1,4 +1,5 @@
 import { Activity, Suspense, useEffect } from 'react';
+import { Fetching } from '../components/Fetching.tsx';
 import { Late } from '../components/Late.tsx';
 import { Clock } from '../features/transport/Clock.tsx';
 import { keepBookmarks } from '../state/bookmarks.ts';
@@ -14,12 +15,11 @@ import { EngineTrouble } from './EngineTrouble.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { Facts } from './Facts.tsx';
 import { followRuns, followVersions, Handout, Notices, preloadParts, Presenter, WorkStrip } from './lazyParts.ts';
-import { MobileLayout } from './MobileLayout.tsx';
+import { MobileLayout, WideLayout } from './layouts.ts';
 import { OverRunPage } from './OverRunPage.tsx';
 import { panels } from './panels.ts';
 import { useKeyboard } from './useKeyboard.ts';
 import { useUncaughtErrors } from './useUncaughtErrors.ts';
-import { WideLayout } from './WideLayout.tsx';
 
 /** The page once the cluster runs: one of two layouts or the library, and what floats above each. */
 export function Shell() {
@@ -57,7 +57,9 @@ export function Shell() {
       )}
       {/* What was typed, opened and scrolled is there again afterwards. */}
       <Activity mode={over !== null || presenting ? 'hidden' : 'visible'}>
-        {layout === 'mobile' ? <MobileLayout /> : calm ? <CalmLayout layout={layout} panels={panels} /> : <WideLayout layout={layout} />}
+        <Suspense fallback={<Fetching />}>
+          {layout === 'mobile' ? <MobileLayout /> : calm ? <CalmLayout layout={layout} panels={panels} /> : <WideLayout layout={layout} />}
+        </Suspense>
       </Activity>
       <Suspense>
         <Notices />

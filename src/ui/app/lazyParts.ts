@@ -8,6 +8,7 @@ import { loadOverlays } from '../components/overlays.ts';
 import type { Page } from '../../session/contract/page.ts';
 import type { FirstWords } from '../../words/catalogue.ts';
 import { preloadWords } from '../state/WordsProvider.tsx';
+import { preloadLayouts } from './layouts.ts';
 import { panels } from './panels.ts';
 
 export const CompareWide = lazy(async () => {
@@ -28,6 +29,7 @@ export const TaskSheet = lazyPart(async () => (await import('./homeworkParts.ts'
 export function preloadParts(words: FirstWords): void {
   preloadWords(words);
   void loadOverlays();
+  preloadLayouts().catch(() => undefined);
   for (const { of, content } of panels)
     if (of === 'cluster' && 'load' in content && content.rare !== true) content.load().catch(() => undefined);
 }

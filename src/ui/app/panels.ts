@@ -5,11 +5,7 @@
 import { CircleDot, CircleHelp, Columns3, Grid2x2 } from 'lucide-react';
 import { showsLesson, showsTask, tellsStory } from '../../session/facts/story/moments.ts';
 import type { Panel } from './panel.ts';
-import { ClientBelow, ReasonBelow, StageView } from './panelParts.tsx';
-
-// Every wide page shows them, so they are asked for at once, beside the start of the workers.
-const logs = import('./LogsView.tsx');
-const timeline = import('../features/timeline/Timeline.tsx');
+import { ClientBelow, ReasonBelow, StageView } from './layouts.ts';
 
 export const panels: readonly Panel[] = [
   {
@@ -57,7 +53,7 @@ export const panels: readonly Panel[] = [
     of: 'cluster',
     dock: 'right',
     scrolls: true,
-    content: { load: async () => (await logs).LogsView },
+    content: { load: async () => (await import('./LogsView.tsx')).LogsView },
     phone: { Icon: Grid2x2, Below: ClientBelow },
   },
   {
@@ -105,7 +101,7 @@ export const panels: readonly Panel[] = [
     dock: 'time',
     scrolls: false,
     phone: { Icon: Columns3 },
-    content: { load: async () => (await timeline).Timeline },
+    content: { load: async () => (await import('../features/timeline/Timeline.tsx')).Timeline },
   },
   {
     id: 'inspector',

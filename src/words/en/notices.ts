@@ -7,8 +7,7 @@ import { memberActions } from './memberActions.ts';
 import { kept, runName, runPlace } from './kept.ts';
 import { nodes } from './nouns.ts';
 import { replyReason } from './reasons.ts';
-import { failed, refused, requestRefused } from './refusals.ts';
-import { stepFault } from './steps.ts';
+import { failed, refused, requestRefused, stepFault } from './refusals.ts';
 import { transport } from './transport.ts';
 
 export const notices = {

@@ -1,4 +1,5 @@
 /** Why a command can't be carried out, and where a run ends, in a sentence for whoever asked for it. */
+import type { StepFault } from '../../scenarios/wording.ts';
 import { grouped } from '../../base/grouped.ts';
 import type { Failure, Refused, RequestRefusal } from '../../session/contract/refused.ts';
 import type { Grain } from '../../trace/grain.ts';
@@ -103,4 +104,17 @@ export function refused(of: Refused): Text {
 /** As it goes on after a colon. */
 export function failed(why: Failure): string {
   return typeof why === 'string' ? why : plain(refused(why));
+}
+
+/** Why a scenario’s step could not be done: goes on where `Step 3` leaves off. */
+const stepFaults: Sentences<StepFault> = {
+  fewerEvents: (of) => say`finds only ${of.done} of ${of.count} events: nothing else is due`,
+  cannotWait: (of) =>
+    say`can’t leave virtual time at ${of.until} ms after ${of.count} events: ${of.until < of.now ? `it is ${of.now} ms by then` : `another is due at ${String(of.next)} ms`}`,
+  tooManyEvents: (of) => say`is where the run ends. ${of.most} events have happened, the most that a scenario can have.`,
+  limit: (of) => say`is where the run ends. ${refused(of.limit)}`,
+};
+
+export function stepFault(fault: StepFault): Text {
+  return told(stepFaults, fault);
 }
