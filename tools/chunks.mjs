@@ -6,7 +6,6 @@
 //   firstWords, laterWords   what the page's language says at first, and what it says of events
 //   layouts  the page with everything, and a phone's
 //   picture  the panels that stand beside the stage in the first picture
-//   motion   what moves them
 //   panels   those that are fetched behind it, before anybody wants them
 //
 // What is rarer (the library, lessons, dialogs) comes when it is wanted, in chunks of the bundler's.
@@ -23,7 +22,6 @@ const groups = [
   { name: 'laterWords', test: /src\/words\/en\/later\.ts$/ },
   { name: 'layouts', test: /src\/ui\/app\/(WideLayout|MobileLayout|panelParts)\.tsx$/ },
   { name: 'picture', test: /src\/ui\/(app\/LogsView|features\/(timeline\/Timeline|statusLine\/(Happened|ViolationBar)))\.tsx$/ },
-  { name: 'motion', test: /src\/ui\/components\/motionFeatures\.ts$/ },
   {
     name: 'panels',
     test: new RegExp(

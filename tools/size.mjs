@@ -13,8 +13,8 @@ const limitsKb = { needed: 254, whole: 367 };
 // Names of chunks: tools/chunks.mjs says what each is for.
 const page = ['thread', 'index', 'firstWords'];
 const workers = ['engineWorker', 'nodeWorker'];
-/** The page with everything: its layout and first panels, what moves them, and the words for what happens. */
-const beside = ['layouts', 'picture', 'motion', 'laterWords'];
+/** The page with everything: its layout and first panels, and the words for what happens. */
+const beside = ['layouts', 'picture', 'laterWords'];
 
 const site = await builtSite();
 /** @type {Record<string, { file: string, name?: string, imports?: string[] }>} */

@@ -6,6 +6,10 @@ import type { Page } from 'playwright/test';
 const ofColours = ['color-contrast', 'link-in-text-block'];
 
 export async function complaints(page: Page, within = 'html', rules?: string[]): Promise<string[]> {
+  // What is still fading in has too little contrast.
+  await page.evaluate(() => {
+    for (const animation of document.getAnimations()) if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();
+  });
   // Told of frames, and of all that is well, it takes three times as long.
   const axe = new AxeBuilder({ page }).include(within).setLegacyMode(true);
   const { violations } = await axe.options({ resultTypes: ['violations'], ...(rules === undefined ? {} : { runOnly: rules }) }).analyze();

@@ -1,11 +1,9 @@
 import { Suspense } from 'react';
-import { Moving } from '../components/Moving.tsx';
 import { DictPanel } from '../features/dict/DictPanel.tsx';
 import { LogsPanel } from '../features/logs/LogsPanel.tsx';
 
 // For those that draw the same logs in a size of their own: pictures, and pages that are embedded or in front of a class. In a file by themselves
 // these parts would cost every visitor.
-export { Moving };
 export { keyItems, keyTerms, rowFates } from '../features/logs/fates.ts';
 export { axisOf, cellWidth, sizesFor } from '../features/logs/geometry.ts';
 export { LogKey } from '../features/logs/LogKey.tsx';
@@ -18,11 +16,11 @@ export { MatrixRow } from '../features/logs/MatrixRow.tsx';
 /** The logs, and under them what they make. */
 export function LogsView() {
   return (
-    <Moving>
+    <>
       <LogsPanel />
       <Suspense>
         <DictPanel />
       </Suspense>
-    </Moving>
+    </>
   );
 }

@@ -1,9 +1,8 @@
 import { Check, CircleAlert, Info, X } from 'lucide-react';
 import { AnimatePresence } from 'framer-motion';
-import * as m from 'framer-motion/m';
 import { useEffect } from 'react';
 import type { Notice } from '../../session/contract/pageState.ts';
-import { Moving } from '../components/Moving.tsx';
+import { type StyleChange, useComeAndGo } from '../components/Animated.tsx';
 import { Button } from '../components/Button.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { usePage } from '../state/PageProvider.tsx';
@@ -14,6 +13,8 @@ import { noticeText } from './noticeText.ts';
 import styles from './Notices.module.css';
 
 const icons = { info: Info, good: Check, bad: CircleAlert };
+const RISE: StyleChange = { styles: { opacity: ['0', '1'], transform: ['translateY(8px)', 'none'] }, seconds: 0.18 };
+const FADE: StyleChange = { styles: { opacity: ['1', '0'] }, seconds: 0.18 };
 
 function NoticeLine({ notice }: { notice: Notice }) {
   const words = useWords().notices;
@@ -25,16 +26,10 @@ function NoticeLine({ notice }: { notice: Notice }) {
     const timer = setTimeout(() => page.dismissNotice(notice.id), life);
     return () => clearTimeout(timer);
   }, [page, notice.id, life]);
+  const line = useComeAndGo<HTMLLIElement>(RISE, FADE);
   const Icon = icons[notice.tone];
   return (
-    <m.li
-      className={styles.notice}
-      data-tone={notice.tone}
-      initial={{ opacity: 0, y: 8 }}
-      animate={{ opacity: 1, y: 0 }}
-      exit={{ opacity: 0 }}
-      transition={{ duration: 0.18 }}
-    >
+    <li ref={line} className={styles.notice} data-tone={notice.tone}>
       <Icon size={15} aria-hidden className={styles.icon} />
       <p className={styles.text}>{text}</p>
       {notice.action !== null && (
@@ -45,7 +40,7 @@ function NoticeLine({ notice }: { notice: Notice }) {
       <IconButton label={words.close} onClick={() => page.dismissNotice(notice.id)}>
         <X size={14} />
       </IconButton>
-    </m.li>
+    </li>
   );
 }
 
@@ -57,13 +52,11 @@ export function Notices() {
   return (
     <div role="status" aria-label={words.label}>
       <ul className={styles.list} data-raised={working || undefined}>
-        <Moving>
-          <AnimatePresence initial={false}>
-            {notices.map((notice) => (
-              <NoticeLine key={notice.id} notice={notice} />
-            ))}
-          </AnimatePresence>
-        </Moving>
+        <AnimatePresence>
+          {notices.map((notice) => (
+            <NoticeLine key={notice.id} notice={notice} />
+          ))}
+        </AnimatePresence>
       </ul>
     </div>
   );

@@ -1,8 +1,6 @@
 import { AnimatePresence } from 'framer-motion';
-import * as m from 'framer-motion/m';
-import type { ReactNode } from 'react';
-import { Moving } from '../components/Moving.tsx';
-import { useReducedMotion } from '../state/useMediaQuery.ts';
+import type { HTMLAttributes, ReactNode } from 'react';
+import { type StyleChange, useComeAndGo } from '../components/Animated.tsx';
 import { useWords } from '../state/WordsProvider.tsx';
 import styles from './OverPanel.module.css';
 import { docked, INSPECTOR, type Panel } from './panel.ts';
@@ -10,8 +8,11 @@ import { PanelView } from './PanelView.tsx';
 import { SplitHandle } from './SplitHandle.tsx';
 import { usePresent } from './usePresent.ts';
 
-const PANEL_S = 0.24;
-const EASE_OUT = [0.2, 0.7, 0.2, 1] as const;
+const slide = (from: string, to: string): StyleChange => ({ styles: { transform: [from, to] }, seconds: 0.24 });
+const slides = {
+  right: { come: slide('translateX(100%)', 'none'), go: slide('none', 'translateX(100%)') },
+  below: { come: slide('translateY(100%)', 'none'), go: slide('none', 'translateY(100%)') },
+};
 
 interface OverPanelProps {
   /** In a column beside its panels, over what fills the page, or as a sheet from below. */
@@ -25,32 +26,29 @@ interface OverPanelProps {
 export function OverPanel({ place, panels, head }: OverPanelProps) {
   const [panel] = usePresent(docked(panels, 'over'));
   const words = useWords();
-  const still = useReducedMotion();
-  const away = place === 'sheet' ? { y: '100%' } : { x: '100%' };
   return (
-    <Moving>
-      <AnimatePresence initial={false}>
-        {panel !== undefined && (
-          <m.aside
-            key={`${panel.id} ${place}`}
-            className={styles.panel}
-            data-place={place}
-            data-region={panel.id}
-            aria-label={panel.words(words).label}
-            tabIndex={-1}
-            initial={away}
-            animate={place === 'sheet' ? { y: 0 } : { x: 0 }}
-            exit={away}
-            transition={{ duration: still ? 0 : PANEL_S, ease: EASE_OUT }}
-          >
-            {place === 'beside' && <SplitHandle of="inspector" usual={INSPECTOR} />}
-            <div className={styles.inner}>
-              {head}
-              <PanelView panel={panel} />
-            </div>
-          </m.aside>
-        )}
-      </AnimatePresence>
-    </Moving>
+    <AnimatePresence>
+      {panel !== undefined && (
+        <Sliding
+          from={place === 'sheet' ? 'below' : 'right'}
+          key={`${panel.id} ${place}`}
+          className={styles.panel}
+          data-place={place}
+          data-region={panel.id}
+          aria-label={panel.words(words).label}
+          tabIndex={-1}
+        >
+          {place === 'beside' && <SplitHandle of="inspector" usual={INSPECTOR} />}
+          <div className={styles.inner}>
+            {head}
+            <PanelView panel={panel} />
+          </div>
+        </Sliding>
+      )}
+    </AnimatePresence>
   );
+}
+
+function Sliding({ from, ...rest }: HTMLAttributes<HTMLElement> & { from: keyof typeof slides }) {
+  return <aside ref={useComeAndGo(slides[from].come, slides[from].go)} {...rest} />;
 }

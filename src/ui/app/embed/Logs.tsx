@@ -11,7 +11,7 @@ const PITCH = { least: 42, most: 51 } as const;
 
 /** Every node's log as it is on the disks, in rows as high as there is room for. */
 export const Logs = lazy(async () => {
-  const { axisOf, LogMatrix, Moving, sizesFor } = await import('../LogsView.tsx');
+  const { axisOf, LogMatrix, sizesFor } = await import('../LogsView.tsx');
   return {
     default: function Logs() {
       const frame = useNodesFrame();
@@ -27,9 +27,7 @@ export const Logs = lazy(async () => {
       }, [count, cell, height]);
       return (
         <div ref={place} className={styles.logs}>
-          <Moving>
-            <LogMatrix frame={frame} sizes={sizes} view="disks" />
-          </Moving>
+          <LogMatrix frame={frame} sizes={sizes} view="disks" />
         </div>
       );
     },

@@ -76,7 +76,7 @@ const TWO_LINES = 6;
 const [TERM, HEAD, GAP] = [20, 92, 3];
 
 /** The logs as they are on the disks: what a leader knows of them is for a smaller round. */
-function Logs({ parts: { axisOf, cellWidth, sizesFor, LogMatrix, Moving } }: { parts: LogParts }) {
+function Logs({ parts: { axisOf, cellWidth, sizesFor, LogMatrix } }: { parts: LogParts }) {
   const words = useWords().app.panels.logs;
   const frame = useNodesFrame();
   const place = useRef<HTMLElement>(null);
@@ -94,9 +94,7 @@ function Logs({ parts: { axisOf, cellWidth, sizesFor, LogMatrix, Moving } }: { p
   );
   return (
     <section ref={place} className={styles.logs} aria-label={words.label} data-dense={dense || undefined}>
-      <Moving>
-        <LogMatrix frame={frame} sizes={sizes} view="disks" />
-      </Moving>
+      <LogMatrix frame={frame} sizes={sizes} view="disks" />
     </section>
   );
 }

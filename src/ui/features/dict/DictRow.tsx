@@ -1,13 +1,13 @@
-import * as m from 'framer-motion/m';
 import { memo, useState, type CSSProperties } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
 import { dictMark, type DictMark, type DictTable, formatDictValue } from '../../../session/facts/dictionaries.ts';
+import { Animated, type StyleChange } from '../../components/Animated.tsx';
 import type { MotionGate } from '../../state/motionGate.ts';
 import styles from './DictPanel.module.css';
 
 // Longer texts can't be seen in a cell and need not be laid out; the title has them whole.
 const SHOWN = 60;
-const FLASH_S = 0.6;
+const FLASH: StyleChange = { styles: { opacity: ['1', '0'] }, seconds: 0.6, linear: true };
 
 interface DictCellValue {
   readonly node: NodeId;
@@ -77,16 +77,7 @@ function DictCell({ name, cell, shared, gate }: { name: string; cell: DictCellVa
       data-down={cell.down || undefined}
       title={cell.down ? undefined : `${cell.node}: ${name} = ${cell.value}`}
     >
-      {flashing && (
-        <m.i
-          className={styles.flash}
-          aria-hidden
-          initial={{ opacity: 1 }}
-          animate={{ opacity: 0 }}
-          transition={{ duration: FLASH_S }}
-          onAnimationComplete={() => setFlashing(false)}
-        />
-      )}
+      {flashing && <Animated className={styles.flash} change={FLASH} onDone={() => setFlashing(false)} />}
       {!shared && !cell.down && (
         <span className={styles.key} aria-hidden>
           {name.slice(0, SHOWN)}

@@ -1,15 +1,14 @@
-import * as m from 'framer-motion/m';
 import { useState } from 'react';
 import type { Entry } from '../../../raft/types.ts';
+import { Animated, type StyleChange } from '../../components/Animated.tsx';
 import { termVars } from '../../components/term.ts';
 import { CellFace } from './LogCell.tsx';
 import styles from './LogCell.module.css';
 import type { MotionGate } from '../../state/motionGate.ts';
 import { removedEntries } from './removed.ts';
 
-const COLLAPSE_S = 0.24;
+const COLLAPSE: StyleChange = { styles: { transform: ['scaleX(1)', 'scaleX(0)'], opacity: ['1', '0.6'] }, seconds: 0.24 };
 const none: readonly Entry[] = [];
-const EASE_OUT = [0.2, 0.7, 0.2, 1] as const;
 
 /** Truncated entries collapse leftward where they stood; then they are gone. */
 export function Ghosts({
@@ -41,15 +40,9 @@ export function Ghosts({
       className={styles.ghost}
       style={{ ...termVars(entry.term), left: xOf(entry.index), width }}
     >
-      <m.div
-        className={styles.collapsing}
-        initial={{ scaleX: 1, opacity: 1 }}
-        animate={{ scaleX: 0, opacity: 0.6 }}
-        transition={{ duration: COLLAPSE_S, ease: EASE_OUT }}
-        onAnimationComplete={() => setGone((all) => all.filter((each) => each !== entry))}
-      >
+      <Animated className={styles.collapsing} change={COLLAPSE} onDone={() => setGone((all) => all.filter((each) => each !== entry))}>
         <CellFace entry={entry} fate="doomed" />
-      </m.div>
+      </Animated>
     </div>
   ));
 }

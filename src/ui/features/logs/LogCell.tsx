@@ -1,7 +1,7 @@
-import * as m from 'framer-motion/m';
 import { memo, useState } from 'react';
 import type { Entry, NodeId } from '../../../raft/types.ts';
 import type { CellFate } from '../../../session/facts/clusterFacts.ts';
+import { Animated, type StyleChange } from '../../components/Animated.tsx';
 import { termVars } from '../../components/term.ts';
 import type { MotionGate } from '../../state/motionGate.ts';
 import { useWords } from '../../state/WordsProvider.tsx';
@@ -21,7 +21,7 @@ export interface LogCellProps {
   gate: MotionGate;
 }
 
-const FILL_S = 0.18;
+const FILL: StyleChange = { styles: { clipPath: ['inset(0% 100% 0% 0%)', 'inset(0% 0% 0% 0%)'] }, seconds: 0.18, linear: true };
 const isCommitted = (fate: CellFate) => fate === 'committed' || fate === 'committedHere';
 
 /** One entry of one node. Becoming committed fills it from left to right. */
@@ -52,16 +52,9 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
     >
       <CellFace entry={entry} fate={fillingFrom ?? fate} />
       {fillingFrom !== null && (
-        <m.div
-          className={styles.fill}
-          aria-hidden
-          initial={{ clipPath: 'inset(0% 100% 0% 0%)' }}
-          animate={{ clipPath: 'inset(0% 0% 0% 0%)' }}
-          transition={{ duration: FILL_S, ease: 'linear' }}
-          onAnimationComplete={() => setFillingFrom(null)}
-        >
+        <Animated className={styles.fill} change={FILL} onDone={() => setFillingFrom(null)}>
           <CellFace entry={entry} fate={fate} />
-        </m.div>
+        </Animated>
       )}
     </div>
   );
