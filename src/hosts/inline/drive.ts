@@ -1,5 +1,4 @@
 /** Runs a simulation on this thread. */
-import { rulesWith } from '../../bugs/registry.ts';
 import type { Rules } from '../../raft/rules.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
@@ -7,6 +6,7 @@ import type { RunSetup } from '../../trace/run.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import type { SimulationState } from '../../simulation/state.ts';
 import { NodeFailure } from '../host.ts';
+import { CoreProgram } from '../nodeProgram.ts';
 import { InlineHost } from './inlineHost.ts';
 
 /** A run on this thread: what drives it asks both. */
@@ -16,13 +16,9 @@ export interface InlineRun {
 }
 
 /** A run from its beginning, its processes started; they go by the rules of its cluster unless told otherwise. */
-export function beginInline(
-  setup: RunSetup,
-  commands: readonly RecordedCommand[] = [],
-  rules: Rules = rulesWith(setup.cluster.bugs),
-): InlineRun {
+export function beginInline(setup: RunSetup, commands: readonly RecordedCommand[] = [], rules?: Rules): InlineRun {
   const simulation = Simulation.create(setup, commands);
-  const host = new InlineHost(rules);
+  const host = rules === undefined ? InlineHost.of(setup.cluster) : new InlineHost(new CoreProgram(rules));
   for (const start of simulation.boot()) simulation.booted(start.id, host.start(start));
   return { simulation, host };
 }

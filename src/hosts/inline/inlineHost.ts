@@ -1,32 +1,31 @@
 /** All nodes on this thread: for headless runs, for seeking, for hunting. */
 import { missing } from '../../base/assert.ts';
-import { rulesWith } from '../../bugs/registry.ts';
 import { cloneNode } from '../../raft/clone.ts';
-import { createNode, step, type NodeStart } from '../../raft/node.ts';
-import { paperRules, type Rules } from '../../raft/rules.ts';
+import type { NodeStart } from '../../raft/node.ts';
 import type { NodeInput, Outcome } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { ClusterSetup } from '../../trace/run.ts';
 import { NodeFailure, type NodeHost } from '../host.ts';
+import { type NodeProgram, programOf } from '../nodeProgram.ts';
 
 /** A host whose every call returns at once. The memory it gives is the node itself. */
 export class InlineHost implements NodeHost {
   readonly #nodes = new Map<NodeId, RaftNode>();
-  readonly #rules: Rules;
+  readonly #program: NodeProgram;
 
-  constructor(rules: Rules = paperRules) {
-    this.#rules = rules;
+  constructor(program = programOf({ bugs: [] })) {
+    this.#program = program;
   }
 
-  /** A host whose nodes go by the rules of this cluster, bugs included. */
-  static of({ bugs }: Pick<ClusterSetup, 'bugs'>): InlineHost {
-    return new InlineHost(rulesWith(bugs));
+  /** A host whose nodes run this cluster's program. */
+  static of(cluster: Pick<ClusterSetup, 'bugs'>): InlineHost {
+    return new InlineHost(programOf(cluster));
   }
 
   start(start: NodeStart): RaftNode {
     try {
-      const node = createNode(start, this.#rules);
+      const node = this.#program.create(start);
       this.#nodes.set(start.id, node);
       return node;
     } catch (error) {
@@ -42,7 +41,7 @@ export class InlineHost implements NodeHost {
 
   step(id: NodeId, input: NodeInput): Outcome {
     try {
-      return step(this.memory(id), input, this.#rules);
+      return this.#program.step(this.memory(id), input);
     } catch (error) {
       throw this.#failed(id, error);
     }

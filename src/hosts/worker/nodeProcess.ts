@@ -1,17 +1,15 @@
 /** A node process without its thread: requests in, answers out. The worker around it is nodeWorker.ts. */
-import { rulesWith } from '../../bugs/registry.ts';
-import { createNode, step } from '../../raft/node.ts';
-import type { Rules } from '../../raft/rules.ts';
 import type { NodeInput } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import { KnownEntries } from '../../trace/knownEntries.ts';
 import { letsPass } from '../host.ts';
+import { type NodeProgram, programOf } from '../nodeProgram.ts';
 import { shadowOf, takePatch, type PatchedMemory } from './memoryPatch.ts';
 import { decodeInputs, encodeStepped, type FromNode, type Stepped, type ToNode } from './protocol.ts';
 
 interface Running {
   readonly node: RaftNode;
-  readonly rules: Rules;
+  readonly program: NodeProgram;
   readonly shadow: PatchedMemory;
 }
 
@@ -31,9 +29,9 @@ export function createNodeProcess(): (request: ToNode) => FromNode {
       return done.length === 0 ? failed() : encodeStepped(done, known);
     }
     try {
-      const rules = rulesWith(request.bugs);
-      const node = request.op === 'start' ? createNode(request.start, rules) : request.memory;
-      running = { node, rules, shadow: shadowOf(node) };
+      const program = programOf(request);
+      const node = request.op === 'start' ? program.create(request.start) : request.memory;
+      running = { node, program, shadow: shadowOf(node) };
       known.begin(node.log.entries);
       return { is: 'up', memory: node };
     } catch (thrown) {
@@ -44,13 +42,13 @@ export function createNodeProcess(): (request: ToNode) => FromNode {
 }
 
 /** Does the first step, and more as long as nothing comes between. */
-function stepOn({ node, rules, shadow }: Running, inputs: readonly NodeInput[], fail: (thrown: unknown) => void): Stepped[] {
+function stepOn({ node, program, shadow }: Running, inputs: readonly NodeInput[], fail: (thrown: unknown) => void): Stepped[] {
   const done: Stepped[] = [];
   try {
     for (const input of inputs) {
       const last = done.at(-1);
       if (last !== undefined && !letsPass(last.outcome, input)) break;
-      const outcome = step(node, input, rules);
+      const outcome = program.step(node, input);
       done.push({ outcome, patch: takePatch(node, shadow) });
     }
   } catch (thrown) {

@@ -2,6 +2,7 @@
 import { rulesWith } from '../../bugs/registry.ts';
 import { commandNow, restoreInline, runOne } from '../../hosts/inline/drive.ts';
 import { InlineHost } from '../../hosts/inline/inlineHost.ts';
+import { CoreProgram } from '../../hosts/nodeProgram.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { Rules } from '../../raft/rules.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
@@ -31,7 +32,7 @@ export class Trial {
   readonly events: TraceEvent[] = [];
 
   constructor(of: Simulation, rules: Rules = rulesWith(of.setup.cluster.bugs)) {
-    this.#host = new InlineHost(rules);
+    this.#host = new InlineHost(new CoreProgram(rules));
     this.simulation = restoreInline(stoodStill(of.checkpoint()), this.#host, []);
     this.simulation.onEvent((event) => this.events.push(event));
   }
