@@ -1,16 +1,15 @@
 import { PanelRight } from 'lucide-react';
 import { useEffect } from 'react';
 import { Button } from '../../components/Button.tsx';
+import { lazyPart } from '../../components/lazyPart.ts';
 import { StageField } from '../../features/stage/StagePanel.tsx';
 import { CalmPage } from '../../state/calmPage.ts';
 import { choosePart, followParts, useCalmPart } from '../../state/calmParts.ts';
 import type { LayoutName } from '../../state/pageRoom.ts';
 import { usePage } from '../../state/PageProvider.tsx';
-import { useRoom } from '../../state/roomStore.ts';
 import { useClusterState } from '../../state/useClusterState.ts';
 import { usePageState } from '../../state/usePageState.ts';
 import { useWords } from '../../state/WordsProvider.tsx';
-import { Column } from '../Column.tsx';
 import { docked, type Panel } from '../panel.ts';
 import { usePresent } from '../usePresent.ts';
 import { CalmBar } from './CalmBar.tsx';
@@ -20,6 +19,8 @@ import { Foot } from './Foot.tsx';
 import { LogsSide } from './LogsSide.tsx';
 import { NowColumn } from './NowColumn.tsx';
 import { TimeLanes, TimeStrip } from './TimeSide.tsx';
+
+const Told = lazyPart(async () => (await import('../told/ToldLayout.tsx')).ToldLayout);
 
 interface CalmProps {
   readonly layout: Exclude<LayoutName, 'mobile'>;
@@ -67,30 +68,5 @@ function LogsButton() {
       {words.open}
       <PanelRight size={15} aria-hidden />
     </Button>
-  );
-}
-
-/** A story, a lesson or homework has the column. */
-function Told({ layout, panels }: CalmProps) {
-  // What is told is about them, so they are there unless somebody has closed them.
-  const logs = useRoom((state) => state.calmLogs !== false);
-  const lanes = useCalmPart('timeline');
-  return (
-    <CalmFrame
-      layout={layout}
-      wide
-      lanes={lanes}
-      bar={<CalmBar />}
-      column={<Column side="left" panels={panels} />}
-      foot={<Foot first={false} />}
-      stage={
-        <>
-          <StageField />
-          {!logs && <LogsButton />}
-        </>
-      }
-      logs={logs ? <LogsSide panels={panels} /> : null}
-      time={lanes ? <TimeLanes panels={panels} /> : <TimeStrip />}
-    />
   );
 }
