@@ -1,5 +1,5 @@
 /** The first minute: what a newcomer finds, and what somebody who comes back doesn’t. */
-import { expect, test, type Page } from 'playwright/test';
+import { expect, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 const invitation = (page: Page) => page.getByRole('region', { name: 'Three ways in' });

@@ -1,4 +1,4 @@
-import { expect, test } from 'playwright/test';
+import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 test('a value that is set reaches the dict of every node; its client is told when the leader crashes before', async ({ page }) => {

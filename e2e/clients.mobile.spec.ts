@@ -1,4 +1,4 @@
-import { expect, test } from 'playwright/test';
+import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 test('on a phone a client stands on the stage, and its history under the timeline', async ({ page }) => {

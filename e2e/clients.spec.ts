@@ -1,4 +1,4 @@
-import { expect, test, type Page } from 'playwright/test';
+import { expect, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 /** What a client does is chosen in a window; `fill` changes its defaults. */

@@ -1,4 +1,4 @@
-import { expect, test } from 'playwright/test';
+import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 test('on a phone the two clusters take turns, and the figures stand side by side', async ({ page }) => {

@@ -1,4 +1,4 @@
-import { expect, type Locator, type Page, test } from 'playwright/test';
+import { expect, type Locator, type Page, test } from './support/test.ts';
 import { complaintsInBothThemes } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 

@@ -1,5 +1,5 @@
 /** Lessons on a phone, by touch. */
-import { test } from 'playwright/test';
+import { test } from './support/test.ts';
 import { course } from '../src/scenarios/course.ts';
 import { finger, playLesson } from './support/lessons.ts';
 import { Playground } from './support/playground.ts';

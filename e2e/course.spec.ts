@@ -2,7 +2,7 @@
  * The whole course, played to its end by roles and names alone, by right answers and by what people believe. What the page
  * says of an answer is what running on gives.
  */
-import { test } from 'playwright/test';
+import { test } from './support/test.ts';
 import { course } from '../src/scenarios/course.ts';
 import { keys, playLesson } from './support/lessons.ts';
 import { Playground } from './support/playground.ts';

@@ -1,4 +1,4 @@
-import { expect, test } from 'playwright/test';
+import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 test('once it plays, a leader appears by itself', async ({ page }) => {

@@ -1,6 +1,6 @@
 /** The journeys that matter, few and long: they run in every browser that people have (`npm run browsers`), and say what they do, not how. */
 import { readFile } from 'node:fs/promises';
-import { expect, test, type Page } from 'playwright/test';
+import { expect, test, type Page } from './support/test.ts';
 import { course } from '../src/scenarios/course.ts';
 import { keys, predict } from './support/lessons.ts';
 import { Playground } from './support/playground.ts';

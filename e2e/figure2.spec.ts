@@ -1,4 +1,4 @@
-import { expect, test } from 'playwright/test';
+import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 test('Figure 2 lights the rule that decides, and tells what would come without it', async ({ page }) => {

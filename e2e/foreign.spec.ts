@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { expect, type Page, test } from 'playwright/test';
+import { expect, type Page, test } from './support/test.ts';
 import { complaints } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 

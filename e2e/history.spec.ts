@@ -1,6 +1,6 @@
 /** Back, Forward and reload: what is shown in place of a run is closed and opened again, and the run beneath stays as it was. */
 import { readFile } from 'node:fs/promises';
-import { expect, type Page, test } from 'playwright/test';
+import { expect, type Page, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 const clock = (page: Page): Promise<string> => page.getByTestId('clock').innerText();

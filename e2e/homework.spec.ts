@@ -1,5 +1,5 @@
 /** Homework is set from a run, done on a phone, and judged by pasting the link that came back. */
-import { expect, test } from 'playwright/test';
+import { expect, showEverything, test } from './support/test.ts';
 import { complaints } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 
@@ -27,6 +27,7 @@ test('a task from this run, done on a phone, comes back as a link and is judged'
     hasTouch: true,
     isMobile: true,
   });
+  await showEverything(phone);
   const student = new Playground(await phone.newPage());
   await student.page.goto(taskLink);
   const sheet = student.page.getByRole('region', { name: 'Homework' });

@@ -1,4 +1,4 @@
-import { expect, test } from 'playwright/test';
+import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 const markup = '<img src=x onerror="document.title=\'broken\'"><b>bold</b>';

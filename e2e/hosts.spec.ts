@@ -1,4 +1,4 @@
-import { expect, test, type Page } from 'playwright/test';
+import { expect, test, type Page } from './support/test.ts';
 import type { Harness } from '../src/testing/browser/harness.ts';
 import type { Script } from '../src/testing/browser/traces.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../src/trace/run.ts';

@@ -1,4 +1,4 @@
-import { expect, test } from 'playwright/test';
+import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 test('the list of invariants opens: the paper’s five and at least eight more, and all hold', async ({ page }) => {

@@ -1,5 +1,5 @@
 /** What was open is there again: after a reload, in another tab, from the library, by undo. */
-import { expect, test, type Page } from 'playwright/test';
+import { expect, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 const clock = async (page: Page): Promise<number> => Number.parseFloat(await page.getByTestId('clock').innerText());

@@ -1,5 +1,5 @@
 /** Nothing here touches the mouse. */
-import { expect, test } from 'playwright/test';
+import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 test('a whole experiment by keyboard alone', async ({ page }) => {

@@ -1,5 +1,5 @@
 /** Lessons ask before they show. Nothing here touches the mouse: one is played by right answers, others by what people believe. */
-import { expect, type Page, test } from 'playwright/test';
+import { expect, type Page, test } from './support/test.ts';
 import { complaints } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 

@@ -1,5 +1,5 @@
 /** The library: found by section, opened by keyboard, remembered on the device, left without a trace in the run. */
-import { expect, test } from 'playwright/test';
+import { expect, test } from './support/test.ts';
 import { complaintsInBothThemes } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 

@@ -1,5 +1,5 @@
 /** A run leaves the page as a link, and is there again for whoever opens it: both futures, the moment, what was selected. */
-import { expect, test, type Page } from 'playwright/test';
+import { expect, showEverything, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 /** Opens Share and gives the link, which is copied by then. */
@@ -56,6 +56,7 @@ test('crash a leader, go back, drop a message instead, send the link: a colleagu
     ...(baseURL === undefined ? {} : { baseURL }),
     permissions: ['clipboard-read', 'clipboard-write'],
   });
+  await showEverything(elsewhere);
   const colleague = new Playground(await elsewhere.newPage());
   await colleague.page.goto(link);
   await expect(colleague.headline).toBeVisible();

@@ -1,4 +1,4 @@
-import { expect, test } from 'playwright/test';
+import { expect, test } from './support/test.ts';
 import { middleOf, Playground } from './support/playground.ts';
 
 /** A leader has just been given `x=1`; time stands still with the four copies of it on their way. */

@@ -1,5 +1,5 @@
 /** The page without a connection, and while the site is renewed under it. */
-import { expect, type Page, test as base } from 'playwright/test';
+import { expect, type Page, test as base } from './support/test.ts';
 import { findBrowserWithWindows } from '../tools/browser.mjs';
 import { type Deployed, deploy, farHostArguments } from './support/deployed.ts';
 import { Playground } from './support/playground.ts';

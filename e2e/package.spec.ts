@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { expect, test } from 'playwright/test';
+import { expect, test } from './support/test.ts';
 import { root } from '../tools/bootstrap.mjs';
 import { browserArguments } from '../tools/browser.mjs';
 

@@ -1,4 +1,4 @@
-import { expect, test } from 'playwright/test';
+import { expect, test } from './support/test.ts';
 import { middleOf, Playground } from './support/playground.ts';
 
 /** Sliced on the stage: the leader and its neighbour on one side, so two of five decide nothing and the other three elect. */

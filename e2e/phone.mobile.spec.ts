@@ -1,4 +1,4 @@
-import { expect, test, type Page } from 'playwright/test';
+import { expect, test, type Page } from './support/test.ts';
 import { complaintsInBothThemes } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 

@@ -2,7 +2,7 @@
  * Ten moments as somebody sees them, in four looks, beside the pictures that were looked at last. A change of taste is
  * reviewed by eye: `npx playwright test --config e2e/playwright.config.ts pictures --update-snapshots`, then look at what changed.
  */
-import { expect, test } from 'playwright/test';
+import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 /** By their short addresses: a run is the same every time. */

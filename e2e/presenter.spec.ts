@@ -1,5 +1,5 @@
 /** A lesson in front of a class, on a projector of 1280 × 720: by a clicker and digits alone, with the notes in a second window. */
-import { expect, type Page, test } from 'playwright/test';
+import { expect, type Page, test } from './support/test.ts';
 import { complaints } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 

@@ -1,5 +1,5 @@
 /** The student's lab report that this project comes from, from start to end, by mouse alone but for what is typed into fields. */
-import { expect, test, type Locator } from 'playwright/test';
+import { expect, test, type Locator } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 test('the raftos lab', async ({ page }) => {

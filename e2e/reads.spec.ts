@@ -1,4 +1,4 @@
-import { expect, test } from 'playwright/test';
+import { expect, test } from './support/test.ts';
 import { nameClient, read } from './support/members.ts';
 import { Playground } from './support/playground.ts';
 

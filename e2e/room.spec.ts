@@ -1,5 +1,5 @@
 /** Nothing meets and nothing leaves its box, whatever the window, the cluster and its names. */
-import { expect, type Page, test } from 'playwright/test';
+import { expect, type Page, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 const sizes = [

@@ -1,6 +1,6 @@
 /** A run leaves the page as a picture, and is there again where the picture is dropped; one that lost its run says so. */
 import { readFile } from 'node:fs/promises';
-import { expect, test, type Page } from 'playwright/test';
+import { expect, showEverything, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 /** Saves the picture that Share shows; gives its bytes as text, one character each. */
@@ -49,6 +49,7 @@ test('a picture that is dropped on another page opens its run at its moment; wit
   const svg = await savePicture(page, 'SVG');
 
   const elsewhere = await browser.newContext(baseURL === undefined ? {} : { baseURL });
+  await showEverything(elsewhere);
   const colleague = await Playground.open(await elsewhere.newPage());
   const stripped = png.replaceAll('iTXt', 'iXXt');
   await drop(colleague.page, 'sent.png', 'image/png', stripped);

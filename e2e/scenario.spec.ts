@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { expect, type Page, test } from 'playwright/test';
+import { expect, type Page, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 async function exported(page: Page, how = 'Download the scenario'): Promise<{ name: string; text: string }> {

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
-import { expect, test, type Page } from 'playwright/test';
+import { expect, test, type Page } from './support/test.ts';
 import { builtSite } from '../tools/site.mjs';
 
 /** Collects what a visitor's console would show in red. */

@@ -1,4 +1,4 @@
-import { expect, test } from 'playwright/test';
+import { expect, test } from './support/test.ts';
 import { chooseMembership } from './support/members.ts';
 import { Playground } from './support/playground.ts';
 

@@ -1,4 +1,4 @@
-import { expect, test } from 'playwright/test';
+import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 test('a node on the stage: click selects, its menu acts, its badge restarts it', async ({ page }) => {

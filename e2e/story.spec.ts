@@ -1,5 +1,5 @@
 /** A scenario is read and watched: its text stands beside the stage, and playing stops where each chapter ends. */
-import { expect, type Page, test } from 'playwright/test';
+import { expect, type Page, test } from './support/test.ts';
 import { complaintsInBothThemes } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 

@@ -1,4 +1,4 @@
-import { expect, test, type Page } from 'playwright/test';
+import { expect, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 const time = (page: Page) => page.getByRole('region', { name: 'Time' });

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { expect, test, type Page } from 'playwright/test';
+import { expect, test, type Page } from './support/test.ts';
 import { builtSite } from '../tools/site.mjs';
 
 /** Everything that can be read on the page. */

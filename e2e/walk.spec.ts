@@ -2,7 +2,7 @@
  * Every run that comes with the page, paused wherever it has come to another kind of moment: header, headline, stage, logs,
  * inspector and the invariants' pill say what is so (support/truth.ts), and so they say the same.
  */
-import { expect, type Page, test } from 'playwright/test';
+import { expect, type Page, test } from './support/test.ts';
 import { library } from '../src/scenarios/library.ts';
 import { zooScenarios } from '../src/scenarios/zoo.ts';
 import { Playground } from './support/playground.ts';

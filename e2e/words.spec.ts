@@ -1,5 +1,5 @@
 /** No sentence of the page stands outside of the room of words: every visible text is bracketed by a pseudo-language. */
-import { expect, test } from 'playwright/test';
+import { expect, test } from './support/test.ts';
 import { unbracketed } from './support/unbracketed.ts';
 
 /** What a run itself holds: commands, node names, the lab’s file names, units. */

@@ -3,7 +3,7 @@
  * A watchdog takes its seconds, so each test has one page and as few of them as there are ends.
  */
 import { readFile } from 'node:fs/promises';
-import { expect, test, type Locator, type Page, type Worker } from 'playwright/test';
+import { expect, test, type Locator, type Page, type Worker } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 /** Done in the thread itself, in a task of its own: the browser ends no thread while a debugger's command runs in it. */

@@ -1,4 +1,4 @@
-import { expect, type Page, test } from 'playwright/test';
+import { expect, type Page, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 /** The list of all invariants, from the pill. */

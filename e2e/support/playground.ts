@@ -52,10 +52,22 @@ export class Playground {
     return playground;
   }
 
-  /** Opens the page, and waits until the cluster is up. */
+  /** Opens the calm page, in a test that has `newcomer: true`. */
+  static async openCalm(page: Page, address = './'): Promise<Playground> {
+    const playground = new Playground(page);
+    await page.goto(address);
+    await playground.idle();
+    return playground;
+  }
+
+  /** Opens the whole page, and waits until the cluster is up. */
   async load(): Promise<void> {
     await this.page.goto('./');
     await expect(this.page.getByRole('heading', { name: 'Raft Playground' })).toBeVisible();
+    await this.idle();
+    // Where the choice couldn't be made beforehand: without storage, and in WebKit, which runs a test's scripts after the page's.
+    if (await this.page.getByRole('switch', { name: 'Show everything', checked: false }).isVisible())
+      await this.page.keyboard.press('Shift+E');
     // At the end of a run that was kept it plays again.
     await expect(this.page.getByRole('region', { name: 'Time' }).getByRole('button', { name: /^Play/ })).toBeVisible();
     // Journeys go event by event.

@@ -3,6 +3,7 @@ import type { Browser, Page } from 'playwright';
 import { linkOfLesson } from '../../session/links/testRuns.ts';
 import { writeLink } from '../../session/links/link.ts';
 import { median } from './table.ts';
+import { showEverything } from '../playwright/showEverything.ts';
 
 export interface MomentFigures {
   readonly selectMs: number;
@@ -27,6 +28,7 @@ const LESSON = 'section[aria-label=Lesson]';
 
 export async function benchMoments(browser: Browser, url: string): Promise<MomentFigures> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce', serviceWorkers: 'block' });
+  await showEverything(page);
   await page.goto(url);
   await page.locator('html[data-idle=true]').waitFor();
   const row = (node: string): string => `button[aria-pressed][aria-label^="${node}, "]`;

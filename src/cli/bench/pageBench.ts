@@ -10,6 +10,7 @@ import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { benchMoments, type MomentFigures } from './momentBench.ts';
 import { median } from './table.ts';
 import type { WorkerFigures } from './workerBench.ts';
+import { showEverything } from '../playwright/showEverything.ts';
 
 interface Spread {
   readonly median: number;
@@ -93,6 +94,7 @@ function answersPlay(): number | false {
 /** Milliseconds from the start of the navigation, as `happened` tells them in a page of its own. */
 async function since(browser: Browser, url: string, happened: () => number | false): Promise<number> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
+  await showEverything(page);
   await page.goto(url, { waitUntil: 'commit' });
   const said = await page.waitForFunction(happened, undefined, { polling: 'raf' });
   const ms = Number(await said.jsonValue());
@@ -113,6 +115,7 @@ interface TraceRecord {
 /** Sums the renderer's main-thread tasks between one frame and the next, from a browser trace. */
 async function frameWork(browser: Browser, url: string): Promise<Pick<PageFigures, 'frameMs' | 'frames' | 'phaseMs'>> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
+  await showEverything(page);
   await page.goto(url);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await page.waitForFunction(() => /^S\d+ leads term/.test(document.title));

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { packageFolder } from '../packageFolder.ts';
 import { serveSite } from '../site/siteServer.ts';
 import { RaftCluster } from './raftCluster.ts';
+import { showEverything } from './showEverything.ts';
 
 export type { Answer, Condition } from './raftCluster.ts';
 export type { ClusterNow, NewCluster, RunSource } from '../../session/driving/contract.ts';
@@ -41,12 +42,14 @@ export const test = plainTest.extend<PlaygroundFixtures, PlaygroundOptions>({
     async ({ browser, playgroundServed }, use) => {
       // Nobody watches it: what moves on the way would only cost time.
       const page = await browser.newPage({ reducedMotion: 'reduce' });
+      await showEverything(page);
       await use(new RaftCluster(page, playgroundServed));
       await page.close();
     },
     { scope: 'worker' },
   ],
   cluster: async ({ page, playgroundServed }, use, testInfo) => {
+    await showEverything(page);
     const cluster = new RaftCluster(page, playgroundServed);
     await use(cluster);
     await reportRun(cluster, testInfo);

@@ -1,7 +1,7 @@
 /** What this browser's user has made of the page's room: the size of type, and how panels share the rest. Remembered. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { deviceStorage } from '../../session/page/keeping/deviceStorage.ts';
+import { deviceStorage, hasKeptAnything } from '../../session/page/keeping/deviceStorage.ts';
 import { entryAtFirst } from './address/historyEntry.ts';
 import { pageRoom, presentedScale, textSizes, type LayoutName, type PageRoom, type TextSize } from './pageRoom.ts';
 import { fieldsIn, Shared } from './shared.ts';
@@ -44,6 +44,8 @@ const usual: Choices = {
 };
 /** Each tab has the room that it began with, and what is changed in it: they may be of different sizes. */
 const kept = new Shared<Choices>(deviceStorage('room'), readChoices);
+// A browser from before the calm page has made no choice, and keeps the page that it knows. So a new one's is written down at once.
+if (!hasKeptAnything()) kept.change(() => ({ everything: false }));
 
 interface RoomState extends Choices, PageRoom {
   /** The page is shown to a room: little on it, and large. Remembered over a reload alone. */

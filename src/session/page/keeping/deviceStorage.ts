@@ -26,6 +26,12 @@ export function deviceStorage(name: string): SharedTextStorage {
   };
 }
 
+/** Whether this device has kept anything for the page, in whatever version. */
+export function hasKeptAnything(): boolean {
+  const keys = tried(() => Array.from({ length: localStorage.length }, (_, at) => localStorage.key(at)), []);
+  return keys.some((key) => key?.startsWith('raft-playground.'));
+}
+
 /** What each tab has of its own; a new one begins with that of the tab that wrote last. `leave`: from now on this one has nothing, and its last word is no longer a new one's. */
 export function tabStorage(name: string): TextStorage & { leave(): void } {
   const last = deviceStorage(name);
