@@ -19,6 +19,8 @@ import newMembers from './lessons/15-new-members.json' with { type: 'json' };
 import keepingALeader from './lessons/16-keeping-a-leader.json' with { type: 'json' };
 import reads from './lessons/17-reads.json' with { type: 'json' };
 import farApart from './lessons/18-far-apart.json' with { type: 'json' };
+import handingOver from './lessons/19-handing-over.json' with { type: 'json' };
+import theLimits from './lessons/20-the-limits.json' with { type: 'json' };
 
 /** By the names that links and the kept progress use. */
 const documents = {
@@ -40,6 +42,8 @@ const documents = {
   'keeping-a-leader': keepingALeader,
   reads: reads,
   'far-apart': farApart,
+  'handing-over': handingOver,
+  'the-limits': theLimits,
 } satisfies Readonly<Record<string, Json>>;
 
 export type CourseLesson = NamedLesson;

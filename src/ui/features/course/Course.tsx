@@ -14,7 +14,7 @@ import styles from './Course.module.css';
 import { saveProgress } from './saveProgress.ts';
 
 /** The last lesson of each group. */
-const GROUP_ENDS = [3, 7, 12, 14, 18];
+const GROUP_ENDS = [3, 7, 12, 14, Infinity];
 
 /** All lessons by what they ask; one of them is the one to go on with. */
 export function Course() {
