@@ -119,6 +119,7 @@ function* readFile(
   const pieces = eatLines(bytes, encoding, decode, {
     line(text, number) {
       record.line = before + number;
+      if (format.id === 'etcd' || format.id === 'hashicorp') record.witness.line(text, record.line, null, format.stampOf(text));
       reader.line(text);
     },
     complain: (kind, line) => troubles.add(kind, { file, line: before + line }),

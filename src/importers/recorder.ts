@@ -5,6 +5,7 @@ import type { Stamp } from './stamps.ts';
 import type { ForeignCluster, ForeignEventKind, ForeignMessageType, ReportedState } from './trace.ts';
 import type { LogMs } from './lineRef.ts';
 import type { Troubles } from './trouble.ts';
+import { Witness } from './why/witness.ts';
 
 /** One end of a message, as one line tells it. */
 export interface Letter {
@@ -75,6 +76,8 @@ export class Recorder {
   readonly events: ForeignEventDraft[] = [];
   readonly gathered: Gathered;
   readonly file: number;
+  /** Is shown every line of a server's log, unwrapped and with its writer, Raft's or not. */
+  readonly witness: Witness;
   /** The line that is being read. */
   line = 0;
   time: LogMs | null = null;
@@ -87,6 +90,7 @@ export class Recorder {
 
   constructor(file: number, gathered: Gathered, troubles: Troubles) {
     this.file = file;
+    this.witness = new Witness(file);
     this.gathered = gathered;
     this.#troubles = troubles;
   }

@@ -1,0 +1,282 @@
+/** Kinds of lines that bear on a lost leader, found by a phrase in them. A line's own guess ("likely from slow disk") isn't read. */
+import { stampAt } from '../stamps.ts';
+
+export type SignKind =
+  // Of Raft's events, whatever the format.
+  | 'won'
+  | 'follows'
+  | 'stands'
+  | 'timerFired'
+  | 'votes'
+  | 'refuses'
+  | 'follower'
+  /** It no longer has `peer` for its leader. */
+  | 'missed'
+  /** Gossip tells that `peer` was elected. */
+  | 'announced'
+  /** It turns `peer` down, as it still has a leader. */
+  | 'content'
+  | 'quorumLost'
+  /** The program above Raft says that it no longer leads. */
+  | 'deposed'
+  /** A later term came with an answer, or with a request. */
+  | 'laterAnswer'
+  | 'laterRequest'
+  | 'handsOver'
+  | 'takesOver'
+  | 'handOverFailed'
+  | 'start'
+  | 'signal'
+  | 'crash'
+  // These have `ms`, and began that long before their line.
+  | 'lateHeartbeat'
+  | 'slowSync'
+  | 'slowRequest'
+  | 'noContact'
+  | 'pause'
+  | 'choreEnds'
+  | 'choreBegins'
+  /** Trouble with the connection to `peer`. */
+  | 'link'
+  | 'linkUp'
+  | 'added'
+  | 'removed'
+  | 'clockApart'
+  | 'clockJump'
+  | 'full'
+  /** A Kubernetes controller lost its lock, which is no Raft leader. */
+  | 'lock'
+  | 'electionTimeout'
+  /** The line only says what members are called. */
+  | 'naming';
+
+export type LinkError = 'refused' | 'closed' | 'timeout' | 'noRoute' | 'address' | 'certificate' | 'other';
+
+/** What one line says, with members as the line calls them. */
+export interface LineSign {
+  readonly kind: SignKind;
+  readonly peer?: string | undefined;
+  readonly term?: number | undefined;
+  readonly ms?: number | undefined;
+  readonly error?: LinkError | undefined;
+  readonly detail?: 'nonVoter' | 'preVote' | 'asLeader' | 'memory' | 'space' | undefined;
+}
+
+type SignReader = (text: string) => LineSign | null;
+
+const first = (pattern: RegExp, text: string): string | undefined =>
+  pattern
+    .exec(text)
+    ?.slice(1)
+    .find((group) => group !== undefined);
+
+/** The value of one of these keys, in JSON, logfmt or TiKV's brackets. */
+const field = (keys: string): string => String.raw`[ "[](?:${keys})(?:": ?"?|="?)((?:\[[\da-f:]+\])?[^\s",\]{}[]+)`;
+const either = (...patterns: readonly string[]): RegExp => new RegExp(patterns.join('|'));
+
+const UNIT_MS: Readonly<Record<string, number>> = { h: 3_600_000, m: 60_000, s: 1000, ms: 1, µs: 1e-3, us: 1e-3, ns: 1e-6 };
+
+/** Go's `1m2.5s`, or the nanoseconds that hclog's JSON has. Half a number, at the end of a paste, has no unit and is nothing. */
+function duration(pattern: RegExp, text: string): number | undefined {
+  const written = first(pattern, text)?.slice(0, 40) ?? '';
+  if (/^\d+$/.test(written)) return text.includes('"@message"') && text.endsWith('}') ? Number(written) / 1e6 : undefined;
+  if (!/s\W*$/.test(written)) return undefined;
+  let ms = 0;
+  for (const [, count, unit = ''] of written.matchAll(/(\d+(?:\.\d+)?)(ms|µs|us|ns|h|m|s)/g)) ms += Number(count) * (UNIT_MS[unit] ?? 0);
+  return ms;
+}
+
+const PEER = either(
+  field('remote-peer-id|peer-id|added-peer-id|removed-remote-peer-id|transferee-member-id|server-id|peer|from|Address|member'),
+  String.raw`\{(?:Voter|Nonvoter|Staging) \S+ ([^\s}]+)\}`,
+  String.raw`(?:peer|member|read|dial|write|from|to|with) ([0-9a-f]{12,16})\b`,
+  String.raw`(?:to|contact|peer|from) ([\w.-]+:\d+|[0-9a-f-]{36})`,
+  String.raw`(?:from|leadership to|MsgTimeoutNow to) ([0-9a-f]{1,11})(?: |"|$)`,
+  String.raw`(?:Suspect|EventMemberFailed:) ([\w.-]+)`,
+  String.raw`(?:AddStaging|AddVoter|RemoveServer) \(([^,]+),`,
+  String.raw`(?:"remote-addr": ?|connection from )"([^"]+):\d+"`,
+);
+const TOOK = either(field('took|time|takes'), String.raw`(?:duration of |too long \(| in )(\d[\w.µ]+)`);
+const EXPECTED = either(field('expected-duration'));
+const EXCEEDED = either(field('exceeded-duration'), String.raw`(?:timeout|exceeded) for (\d[\w.µ]+)`);
+const DRIFT = either(field('clock-drift'), String.raw`too high \[(\S+)`);
+const LAST_LEADER = either(field('last-leader-addr|last-leader'), 'timeout from "([^"]+)"');
+const LEADER = either(field('leader-address|leader'), 'Leader: "([^"]+)"');
+const ANNOUNCED = either(field('payload'), String.raw`elected: ([\w.-]+)\s*$`);
+const ELECTION = either(field('election-timeout'), String.raw`election = (\w+)`);
+const LATER_TERM = either(field('message_term'), String.raw`from \w+ \[term: (\d+)\]`);
+
+/** The first that fits. null: the writer closed the connection itself. */
+const linkErrors: readonly (readonly [RegExp, LinkError | null])[] = [
+  [/context canceled|use of closed network|transport shutdown|pipeline closed|: <nil>|\(stopped\)/, null],
+  // A name server that refuses says nothing of the member.
+  [/no such host|cluster ID mismatch/, 'address'],
+  [/lookup \S+ on /, 'other'],
+  [/x509:|tls: (?!first record)|bad certificate/, 'certificate'],
+  [/connection refused|actively refused/i, 'refused'],
+  [/no route to host|network is unreachable|host is down/, 'noRoute'],
+  [/i\/o timeout|timed out|deadline exceeded|handshake timeout/, 'timeout'],
+  [/EOF|reset by peer|broken pipe|forcibly closed/, 'closed'],
+];
+
+function link(text: string): LineSign | null {
+  const [, error = 'other'] = linkErrors.find(([pattern]) => pattern.test(text)) ?? [];
+  const peer = first(PEER, text);
+  if (error === null || peer === undefined) return null;
+  return { kind: 'link', peer, error, detail: /to (?:heartbeat|appendEntries) to/i.test(text) ? 'asLeader' : undefined };
+}
+
+/** For lines that are also written when all is well, or about clients. */
+const linkWith =
+  (...errors: readonly LinkError[]): SignReader =>
+  (text) => {
+    const sign = link(text);
+    return errors.some((error) => error === sign?.error) ? sign : null;
+  };
+
+const plainly =
+  (kind: SignKind): SignReader =>
+  () => ({ kind });
+
+const about =
+  (kind: SignKind, pattern = PEER): SignReader =>
+  (text) => ({ kind, peer: first(pattern, text) });
+
+const naming =
+  (kind: SignKind, pattern: RegExp): SignReader =>
+  (text) => {
+    const peer = first(pattern, text);
+    return peer === undefined ? null : { kind, peer };
+  };
+
+const lasting =
+  (kind: SignKind, pattern = TOOK): SignReader =>
+  (text) => {
+    const ms = duration(pattern, text);
+    return ms === undefined ? null : { kind, ms };
+  };
+
+const withPeer =
+  (read: SignReader): SignReader =>
+  (text) => {
+    const sign = read(text);
+    return sign && { ...sign, peer: first(PEER, text) };
+  };
+
+/** How long the leader was silent: what was expected, two intervals, and what came on top. */
+function lateHeartbeat(text: string): LineSign {
+  const expected = duration(EXPECTED, text) ?? 2 * (duration(/exceeded the (\w+) timeout/, text) ?? 100);
+  return { kind: 'lateHeartbeat', ms: expected + (duration(EXCEEDED, text) ?? 0), detail: 'asLeader' };
+}
+
+function laterTerm(text: string): LineSign {
+  const term = first(LATER_TERM, text);
+  return {
+    kind: /Msg(?:App|Append|Heartbeat)Resp/.test(text) ? 'laterAnswer' : 'laterRequest',
+    peer: first(PEER, text),
+    term: term === undefined ? undefined : Number(term),
+  };
+}
+
+function crash(text: string): LineSign {
+  return { kind: 'crash', detail: /memory|oom-kill/i.test(text) ? 'memory' : text.includes('no space left') ? 'space' : undefined };
+}
+
+/** A journal has the lines of other programs too. */
+const ofServer =
+  (read: SignReader): SignReader =>
+  (text) =>
+    /\b(?:etcd|consul|vault|nomad|tikv|k3s|rke2)[\w-]*(?:\.service|\))/.test(text) && !text.includes('status=0/') ? read(text) : null;
+
+/** PD writes two readings of both clocks. If they moved alike, nothing jumped: the process stood still. */
+function clockOffset(text: string): LineSign | null {
+  const [before, now] = Array.from(text.matchAll(/\d{4}-\d\d-\d\d [^m]{8,40}m=\+([\d.]+)/g), (found) => ({
+    wall: stampAt(text, found.index)?.ms ?? 0,
+    monotonic: Number(found[1]) * 1000,
+  }));
+  if (before === undefined || now === undefined) return lasting('pause', either(field('jet-lag'), String.raw`offset: ([\w.]+)`))(text);
+  const ms = now.monotonic - before.monotonic;
+  const jump = Math.abs(now.wall - before.wall - ms);
+  return jump > 100 ? { kind: 'clockJump', ms: jump } : { kind: 'pause', ms };
+}
+
+function configuration(text: string): LineSign {
+  return about(text.includes('RemoveServer') ? 'removed' : /AddVoter|AddStaging/.test(text) ? 'added' : 'naming')(text);
+}
+
+/** Phrases, apart by `|`. One that versions write with a capital or without lacks its first letter. The first in a line counts. */
+const phrases: Readonly<Record<string, SignReader>> = {
+  ' lost leader |changed leader from': naming('missed', /(?:lost leader|leader from) ([0-9a-f]+) /),
+  'eartbeat timeout ': naming('missed', LAST_LEADER),
+  'entering follower state|entering Follower state': naming('follows', LEADER),
+  'New leader elected': naming('announced', ANNOUNCED),
+  'lease is not expired|since we have a leader': about('content'),
+  'quorum is not active|contact quorum of nodes': plainly('quorumLost'),
+  'cluster leadership lost|leadership lost, stopping': plainly('deposed'),
+  'with higher term': laterTerm,
+  'has newer term': (text) => ({
+    kind: 'laterAnswer',
+    peer: first(PEER, text),
+    detail: /Nonvoter|"Suffrage":1/.test(text) ? 'nonVoter' : 'asLeader',
+  }),
+  'starts to transfer leadership|sends MsgTimeoutNow|sent MsgTimeoutNow|leadership transfer starting': about('handsOver'),
+  'starts leadership transfer|starting leadership transfer|attempting to transfer leadership': plainly('handsOver'),
+  'successfully transferred leadership|stepping down from active operation': plainly('handsOver'),
+  'received MsgTimeoutNow': about('takesOver'),
+  'leadership transfer failed|failed to transfer leadership|leadership transfer timeout': plainly('handOverFailed'),
+
+  'etcd Version: |"Running: "|been already initialized|configuring peer listeners|Welcome to TiKV|Welcome to Placement': plainly('start'),
+  'Starting Consul agent|Starting Nomad agent|Vault server configuration': plainly('start'),
+  'received signal; shutting|signal, shutting down|Vault shutdown triggered|server starting leave|racefully shutting down':
+    plainly('signal'),
+  'Got signal to exit|, stopping server|core: marked as sealed': plainly('signal'),
+  'Caught signal|Caught: signal|"@message":"Caught"': (text) => (/terminated|interrupt/.test(text) ? { kind: 'signal' } : null),
+  '"level":"fatal"|"level":"panic"|[FATAL]|fatal error: |panic: |raft save state and entries error': crash,
+  "ain process exited|Killed process|result 'oom-kill'": ofServer(crash),
+
+  'send out heartbeat on time': lateHeartbeat,
+  'slow fdatasync|sync duration of': lasting('slowSync'),
+  'took too long': lasting('slowRequest'),
+  'ailed to contact': (text) => (text.includes('quorum of') ? { kind: 'quorumLost' } : withPeer(lasting('noContact'))(text)),
+  'clock offset': clockOffset,
+  '"defragmenting"|starting to defragment|tarting snapshot up to|triggering snapshot|start to snapshot': plainly('choreBegins'),
+  'finished defragmenting|"defragmented"|finished scheduled compaction|snapshot complete up to|saved snapshot': (text) => ({
+    kind: 'choreEnds',
+    ms: duration(TOOK, text),
+  }),
+
+  'TCP streaming connection with remote|became inactive|prober detected unhealthy': linkWith(
+    'refused',
+    'closed',
+    'timeout',
+    'noRoute',
+    'address',
+    'certificate',
+  ),
+  'health check for peer|failed to read |failed to dial|failed to write |cluster ID mismatch': link,
+  'ailed to heartbeat to|ppendEntries to|Vote RPC|ailed to pipeline|no acks received|EventMemberFailed': link,
+  'rejected connection': linkWith('certificate'),
+  'became active|pipelining replication': about('linkUp'),
+
+  'added member': (text) => (/is-learner": ?true|from store/.test(text) ? null : about('added')(text)),
+  'removed member': naming('removed', PEER),
+  'pdating configuration': configuration,
+  'emoved ourself|permanently removed from': plainly('removed'),
+  'high clock drift|clock difference against': withPeer(lasting('clockApart', DRIFT)),
+  'NOSPACE|database space exceeded|exceeded backend quota|no space left on device': (text) =>
+    /disarm|deactivat/i.test(text) ? null : { kind: 'full' },
+  'leaderelection lost|leader election lost|error retrieving resource lock|ailed to renew lease': plainly('lock'),
+  'starting an etcd server|election = ': lasting('electionTimeout', ELECTION),
+  'nitial configuration|EventMemberJoin|(Addr: |asking for ': plainly('naming'),
+};
+
+const readers = new Map(Object.entries(phrases).flatMap(([all, read]) => all.split('|').map((phrase) => [phrase, read] as const)));
+/** One search a line: most lines have none of the phrases. */
+const ANY_PHRASE = either(...Array.from(readers.keys(), (phrase) => phrase.replace(/[.()[\]]/g, String.raw`\$&`)));
+/** No line that matters is longer. */
+export const SIGN_LENGTH_MAX = 4000;
+
+export function signIn(text: string): LineSign | null {
+  const phrase = ANY_PHRASE.exec(text)?.[0];
+  return phrase === undefined ? null : (readers.get(phrase)?.(text.slice(0, SIGN_LENGTH_MAX)) ?? null);
+}

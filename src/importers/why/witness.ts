@@ -1,0 +1,75 @@
+/** Sees every line of a file, Raft's or not, and keeps what may explain a lost leader: who wrote when, and the signs. */
+import type { LogMs } from '../lineRef.ts';
+import type { Stamp } from '../stamps.ts';
+import { type LineSign, SIGN_LENGTH_MAX, signIn } from './signs.ts';
+
+/** The lines of one writer in one file, in the order of reading. The three lists run side by side. */
+export interface WriterLog {
+  readonly file: number;
+  /** What stands before its lines; null: nothing does. */
+  readonly writer: string | null;
+  readonly lines: number[];
+  /** A line without a time has that of the line before it; NaN: there is none. */
+  readonly times: LogMs[];
+  /** How much later the line may have been written: up to a second where stamps are whole seconds. NaN: it has no stamp. */
+  readonly slacks: number[];
+  /** By place in the lists. */
+  readonly signs: Map<number, LineSign>;
+  /** What the writer calls itself. */
+  self: string | undefined;
+}
+
+/** Each finds a name or an id, and the address that belongs to it. */
+const ALIASES = [
+  /\{(?:Voter|Nonvoter|Staging) (?<name>\S+) (?<address>[^\s}]+)\}/g,
+  /\bID"?:"?(?<name>[^\s"]+)(?: |",")Address"?:"?(?<address>[^\s"}]+)/g,
+  /(?:server-id|from)=(?<name>\S+) (?:server-addr|address)=(?<address>\S+)/g,
+  /leader-addr(?:ess)?=(?<address>\S+) (?:last-)?leader-id=(?<name>\S+)/g,
+  /[ "](?<name>[\w.-]+) \(Addr: (?:tcp\/)?(?<address>[^)]+)\)/g,
+  /EventMember\w+: (?<name>\S+) (?<address>[\d.]+)/g,
+];
+const HAS_ALIAS = /oter |Addr|addr|EventMember/;
+const PEER_HOST = /https?:\/\/([\w.-]+):\d/;
+
+export class Witness {
+  readonly logs = new Map<string | null, WriterLog>();
+  /** Addresses, with a port where one is known, by the ids and names that hashicorp's programs use beside them. */
+  readonly addresses = new Map<string, string>();
+  /** The hosts of etcd's members, by id. */
+  readonly hosts = new Map<string, string>();
+  readonly #file: number;
+
+  constructor(file: number) {
+    this.#file = file;
+  }
+
+  /** @param text the line without what stood around it. Lines come oldest first, and each once. */
+  line(text: string, line: number, writer: string | null, stamp: Stamp | null): void {
+    const sign = signIn(text);
+    const log = this.logs.get(writer) ?? this.#begin(writer);
+    if (sign !== null) {
+      if (sign.kind !== 'naming') log.signs.set(log.lines.length, sign);
+      this.#readNames(text.slice(0, SIGN_LENGTH_MAX), sign, log);
+    }
+    log.lines.push(line);
+    log.times.push(stamp?.ms ?? log.times.at(-1) ?? NaN);
+    log.slacks.push(stamp === null ? NaN : stamp.resolution > 1 ? stamp.resolution : 0);
+  }
+
+  #begin(writer: string | null): WriterLog {
+    const log: WriterLog = { file: this.#file, writer, lines: [], times: [], slacks: [], signs: new Map(), self: undefined };
+    this.logs.set(writer, log);
+    return log;
+  }
+
+  #readNames(text: string, { kind, peer }: LineSign, log: WriterLog): void {
+    log.self ??= /"local-member-id": ?"(\w+)"/.exec(text)?.[1];
+    const host = kind === 'added' ? PEER_HOST.exec(text)?.[1] : undefined;
+    if (host !== undefined && peer !== undefined) this.hosts.set(peer, host);
+    if (!HAS_ALIAS.test(text) || (kind === 'link' && this.addresses.has(peer ?? ''))) return;
+    for (const { groups } of ALIASES.flatMap((pattern) => [...text.matchAll(pattern)])) {
+      const { name = '', address = '' } = groups ?? {};
+      if (address.includes(':') || !this.addresses.has(name)) this.addresses.set(name, address);
+    }
+  }
+}
