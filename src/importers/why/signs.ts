@@ -200,7 +200,7 @@ function clockOffset(text: string): LineSign | null {
   return jump > 100 ? { kind: 'clockJump', ms: jump } : { kind: 'pause', ms };
 }
 
-function configuration(text: string): LineSign {
+function configuration(text: string): LineSign | null {
   return about(text.includes('RemoveServer') ? 'removed' : /AddVoter|AddStaging/.test(text) ? 'added' : 'naming')(text);
 }
 
