@@ -15,7 +15,7 @@ const event = (...notes: Pick<Note, 'what' | 'values'>[]): TraceEvent =>
 
 /** The grains whose steps stop there. */
 const stopping = (of: TraceEvent, highestTerm = 1, breaks = false): Grain[] =>
-  grains.filter((grain) => stopsAt(grain, of, { highestTerm, breaks }));
+  grains.filter((grain) => grain !== 'auto' && stopsAt(grain, of, { highestTerm, breaks }));
 
 const campaigns = event({ what: 'electionStarted', values: { term: 2, timeoutMs: 150 } });
 const commits = (copies: number | null) =>

@@ -4,11 +4,12 @@ import type { TraceEvent } from './event.ts';
 import { interestOf } from './interest.ts';
 
 /**
- * From fine to coarse. `decision`: something could have gone otherwise. `commit`: a leader knows of newly committed
+ * `auto`: a decision if one is near, else a message that arrives, else any event. The others go from fine to coarse.
+ * `decision`: something could have gone otherwise. `commit`: a leader knows of newly committed
  * entries. `election`: somebody wins one. `term`: one begins that nobody was in. `violation`: a property is found broken
  * that held until then.
  */
-export const grains = ['event', 'decision', 'commit', 'election', 'term', 'violation'] as const;
+export const grains = ['auto', 'event', 'decision', 'commit', 'election', 'term', 'violation'] as const;
 export type Grain = (typeof grains)[number];
 
 /** What only those know who have seen what came before an event. */
@@ -20,7 +21,7 @@ export interface BeforeEvent {
 }
 
 /** Does a step of this grain stop at `event`? */
-export function stopsAt(grain: Grain, event: TraceEvent, { highestTerm, breaks }: BeforeEvent): boolean {
+export function stopsAt(grain: Exclude<Grain, 'auto'>, event: TraceEvent, { highestTerm, breaks }: BeforeEvent): boolean {
   switch (grain) {
     case 'event':
       return true;
@@ -35,6 +36,14 @@ export function stopsAt(grain: Grain, event: TraceEvent, { highestTerm, breaks }
     case 'violation':
       return breaks;
   }
+}
+
+/** How many heartbeats away a decision is still near. */
+export const NEAR_HEARTBEATS = 2;
+
+/** Where an `auto` step stops among the events that are near, given in the step's direction. */
+export function autoStop(near: readonly TraceEvent[]): TraceEvent | undefined {
+  return near.find((event) => interestOf(event) === 'decision') ?? near.find(({ kind }) => kind === 'deliver') ?? near[0];
 }
 
 /** The term in which `event` has a node campaign; 0: in none. */

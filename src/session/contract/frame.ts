@@ -151,6 +151,8 @@ export interface Frame {
   readonly firings: Firings;
   /** The highest term in which a leader was ever elected, up to the cursor: whoever leads an earlier one was replaced. Absent: that of those who lead. */
   readonly ledTerm?: Term;
+  /** By colour, the term that has it at the cursor; 0: none. See facts/colouredTerms.ts. */
+  readonly colouredTerms?: readonly Term[];
   /** How many of so many voters are enough for these nodes, by the number of voters. Absent: more than half, as in the paper. */
   readonly enough?: readonly number[];
   /** Since when nobody has led a majority, with nobody touching the cluster meanwhile. Absent or null: somebody leads. */

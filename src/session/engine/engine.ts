@@ -136,7 +136,7 @@ export class Engine {
 
   /** Back to the last event of this grain before the one that is shown, or to the beginning. */
   async stepBackTo(grain: Grain): Promise<EngineUpdate> {
-    const event = await this.work.all(lastBefore(this.#run.history, grain, this.#shown.simulation.eventCount));
+    const event = await this.work.all(lastBefore(this.#run.history, grain, this.#shown.simulation));
     return this.seekEvent(event ?? 0);
   }
 

@@ -2,6 +2,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { kindsOnly } from '../../scenarios/wording.ts';
 import { zooScenarios } from '../../scenarios/zoo.ts';
 import type { Grain } from '../../trace/grain.ts';
+import { interestOf } from '../../trace/interest.ts';
 import { Refusal } from './engineRefusal.ts';
 import { openScenario } from './scenarioRun.ts';
 import { TestPage } from './testPage.ts';
@@ -63,4 +64,29 @@ it('a violation is found ahead and behind', async () => {
   while (last > first) last = await back('violation');
   expect(last).toBe(first);
   expect(await back('violation')).toBe(0);
+});
+
+it('auto goes from decision to decision through an election', async () => {
+  const stops: number[] = [];
+  while (!notes().includes('commitAdvanced')) stops.push(await on('auto'));
+  expect(stops).toEqual(page.state.events.filter((event) => interestOf(event) === 'decision').map(({ id }) => id));
+  for (const stop of [0, ...stops].toReversed().slice(1)) expect(await back('auto')).toBe(stop);
+});
+
+it('in a healthy cluster, each of 20 auto steps lets the next message arrive, and so does each step back', async () => {
+  await page.play(1000);
+  const from = at();
+  const stops: number[] = [];
+  while (stops.length < 20) stops.push(await on('auto'));
+  expect(stops).toEqual(page.state.events.filter(({ id, kind }) => id > from && kind === 'deliver').map(({ id }) => id));
+  for (const stop of stops.toReversed().slice(1)) expect(await back('auto')).toBe(stop);
+});
+
+it('auto still moves when no message arrives any more', async () => {
+  await on('commit');
+  for (const { id, role } of page.state.frame.nodes)
+    if (role !== 'leader') await page.command({ type: 'crash', node: id }, page.state.frame.time);
+  await page.play(2000);
+  const from = at();
+  expect([await on('auto'), await back('auto')]).toEqual([from + 1, from]);
 });

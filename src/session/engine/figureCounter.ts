@@ -7,6 +7,7 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/names.ts';
 import { firedBy, type Firing, type Firings } from '../../trace/firedRules.ts';
 import type { Figures } from '../contract/figures.ts';
+import { colouredAtStart, type ColouredTerms, withLeader } from '../facts/colouredTerms.ts';
 import { leadershipOf } from '../facts/leadership.ts';
 import { isMajority } from '../facts/reach.ts';
 import { ledNow } from './ledNow.ts';
@@ -19,6 +20,7 @@ export class FigureCounter {
   #refusals = 0;
   #rollbacks = 0;
   #ledTerm: Term = 0;
+  #coloured: ColouredTerms | null = null;
   #leaderlessMs: VirtualMs = 0;
   /** Since when nobody has led a majority; null: somebody does. */
   #leaderlessSince: VirtualMs | null = 0;
@@ -52,6 +54,7 @@ export class FigureCounter {
         case 'becameLeader':
           this.#leaders += 1;
           this.#ledTerm = Math.max(this.#ledTerm, note.values.term);
+          this.#coloured = withLeader(this.coloured(simulation), note.values.term);
           mayMatter = true;
           break;
         case 'appendRefused':
@@ -90,6 +93,11 @@ export class FigureCounter {
     return this.#ledTerm;
   }
 
+  /** Which terms have a colour. */
+  coloured({ setup }: Simulation): ColouredTerms {
+    return (this.#coloured ??= colouredAtStart(setup.cluster));
+  }
+
   /** The figures at virtual time `now`, with no event since the last one taken in. */
   figures(now: VirtualMs): Figures {
     const open = this.#leaderlessSince === null ? 0 : Math.max(0, now - this.#leaderlessSince);
@@ -116,6 +124,7 @@ export class FigureCounter {
     copy.#messages = this.#messages;
     copy.#refusals = this.#refusals;
     copy.#rollbacks = this.#rollbacks;
+    copy.#coloured = this.#coloured;
     copy.#ledTerm = this.#ledTerm;
     copy.#leaderlessMs = this.#leaderlessMs;
     copy.#leaderlessSince = this.#leaderlessSince;

@@ -89,6 +89,7 @@ export class FrameBuilder {
       const inFlight = simulation.inFlight();
       frame.inFlightCount = inFlight.length;
       frame.inFlight = inFlight.slice(0, IN_FLIGHT_LIMIT);
+      frame.colouredTerms = world.tally.coloured(simulation).terms;
       frame.firings = world.tally.firings;
       this.#eventCount = simulation.eventCount;
     }

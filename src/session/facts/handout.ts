@@ -3,6 +3,7 @@ import type { Entry, LogIndex, NodeId, Term } from '../../raft/types.ts';
 import { applyWrite, preparedDisk } from '../../simulation/disks.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { NodeChange } from '../contract/foresight.ts';
+import { colouredAtStart, withLeader } from './colouredTerms.ts';
 import type { TimelineSource } from './timeline/timeline.ts';
 
 /** What a node has on its disk. */
@@ -51,6 +52,12 @@ export function logsAt(
     compacted: snapshot?.lastIncludedIndex ?? 0,
     entries: log.entries.map(({ index, term }) => ({ index, term, committed: terms.get(index) === term })),
   }));
+}
+
+/** By colour, the term that had it after event `until`. */
+export function colouredAt({ changes, setup }: Pick<TimelineSource, 'changes' | 'setup'>, until: EventId): readonly Term[] {
+  const led = changes.filter(({ event, role }) => event <= until && role === 'leader').map(({ term }) => term);
+  return [...new Set(led)].reduce(withLeader, colouredAtStart(setup.cluster)).terms;
 }
 
 /** Of each index up to `commit`, the term that most disks have there: a committed entry is on a majority of them. */

@@ -10,3 +10,13 @@ export function termsOf({ lanes, events }: ForeignTrace): Int32Array {
     return node?.term ?? -1;
   });
 }
+
+/** The terms that are known to have had a leader, each with the first event that shows it. `terms`: from termsOf. */
+export function ledTermsOf({ events }: ForeignTrace, terms: Int32Array): { term: number; event: number }[] {
+  const first = new Map<number, number>();
+  events.forEach(({ says }, event) => {
+    const term = terms[event] ?? -1;
+    if (term > 0 && !first.has(term) && (says.role === 'leader' || (says.leader ?? null) !== null)) first.set(term, event);
+  });
+  return [...first].map(([term, event]) => ({ term, event }));
+}

@@ -1,11 +1,14 @@
-/** What the page says outside of React's tree: theme, title, and whether it is idle. */
+/** What the page says outside of React's tree: theme, colours of terms, title, and whether it is idle. */
 import { useEffect, useLayoutEffect, useRef } from 'react';
+import { colouredForBoth } from '../../session/facts/colouredTerms.ts';
 import { documentTitle } from '../../session/facts/documentTitle.ts';
 import { frameLoop } from '../../session/page/frameLoop.ts';
+import { useTermColours } from '../components/useTermColours.ts';
 import { usePage } from '../state/PageProvider.tsx';
+import { useUi } from '../state/uiStore.ts';
 import { useWords } from '../state/WordsProvider.tsx';
 import { watchWindow } from '../state/roomStore.ts';
-import { useClusterState } from '../state/useClusterState.ts';
+import { useClusterState, useStateOf } from '../state/useClusterState.ts';
 import { useMediaQuery } from '../state/useMediaQuery.ts';
 import { usePageState } from '../state/usePageState.ts';
 import { isIdle } from './idle.ts';
@@ -39,6 +42,7 @@ export function DocumentMarks() {
   return (
     <>
       <Title />
+      <ColoursOfTerms />
       <IdleMark />
     </>
   );
@@ -52,6 +56,17 @@ function Title(): null {
   useEffect(() => {
     document.title = title;
   }, [title]);
+  return null;
+}
+
+function ColoursOfTerms(): null {
+  const { first } = usePage();
+  const second = usePageState((state) => state.second);
+  const ofFirst = useStateOf(first, ({ frame }) => frame.colouredTerms ?? []);
+  const ofSecond = useStateOf(second ?? first, ({ frame }) => frame.colouredTerms ?? []);
+  // Another system's logs have terms of their own.
+  const foreign = useUi((state) => state.over === 'foreign');
+  useTermColours(foreign ? null : colouredForBoth(ofFirst, ofSecond));
   return null;
 }
 

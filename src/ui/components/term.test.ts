@@ -1,17 +1,18 @@
 import { expect, test } from 'vitest';
-import { termColours, termSlot, termVars } from './term.ts';
+import { termColours, termDeclarations } from './term.ts';
 
-test('terms cycle through seven slots, and term 0 has none', () => {
-  expect([0, 1, 7, 8, 14, 15].map(termSlot)).toEqual([null, 1, 7, 1, 7, 1]);
+const coloured = [1, 8, 0];
+
+/** As a browser resolves it. */
+function fillOf(term: number): string | undefined {
+  const [, name, fallback] = /^var\((.+?), (.+)\)$/.exec(termColours(term).fill) ?? [];
+  return new RegExp(`${name}:(.+?);`).exec(termDeclarations(coloured))?.[1] ?? fallback;
+}
+
+test('terms with a leader have their colours in turn, and the others are grey', () => {
+  expect([1, 8, 2].map(fillOf)).toEqual(['var(--t1)', 'var(--t2)', 'var(--n-6)']);
 });
 
-test('a term names its own custom properties; term 0 is grey', () => {
-  expect(termColours(11)).toEqual({
-    fill: 'var(--t4)',
-    line: 'var(--t4-line)',
-    ink: 'var(--t4-ink)',
-    on: 'var(--t4-on)',
-  });
-  expect(termColours(0).ink).toBe('var(--n-6)');
-  expect(termVars(2)).toMatchObject({ '--term-fill': 'var(--t2)', '--term-on': 'var(--t2-on)' });
+test('a picture with terms of its own colours them the same way, and term 0 never takes a free colour', () => {
+  expect([1, 8, 2, 0].map((term) => termColours(term, coloured).fill)).toEqual([...[1, 8, 2].map(fillOf), 'var(--n-4)']);
 });

@@ -1,11 +1,9 @@
-/** A term's colours as custom properties. The numeral always stands beside the colour. */
+/**
+ * A term's colours as custom properties. The numeral always stands beside the colour. Views only name the term, and one style sheet says
+ * which colour it has now (useTermColours.ts), so no view renders again when that changes.
+ */
 import type { CSSProperties } from 'react';
 import type { Term } from '../../raft/types.ts';
-
-/** The colour slot 1…7 of a term; null for term 0, before the first election. */
-export function termSlot(term: Term): number | null {
-  return term < 1 ? null : ((term - 1) % 7) + 1;
-}
 
 export interface TermColours {
   /** Area. */
@@ -18,23 +16,36 @@ export interface TermColours {
   readonly on: string;
 }
 
-/** CSS colours (`var(--t4)` …) of a term; term 0 is grey. */
-export function termColours(term: Term): TermColours {
-  const slot = termSlot(term);
-  if (slot === null) {
-    return { fill: 'var(--n-4)', line: 'var(--n-5)', ink: 'var(--n-6)', on: 'var(--n-8)' };
-  }
-  return {
-    fill: `var(--t${slot})`,
-    line: `var(--t${slot}-line)`,
-    ink: `var(--t${slot}-ink)`,
-    on: `var(--t${slot}-on)`,
-  };
+const beforeElections: TermColours = { fill: 'var(--n-4)', line: 'var(--n-5)', ink: 'var(--n-6)', on: 'var(--n-8)' };
+const grey: TermColours = { fill: 'var(--n-6)', line: 'var(--n-6)', ink: 'var(--n-7)', on: 'var(--n-0)' };
+
+/** The tokens of colour 1…7; 0 is grey. */
+export function slotColours(slot: number): TermColours {
+  if (slot === 0) return grey;
+  return { fill: `var(--t${slot})`, line: `var(--t${slot}-line)`, ink: `var(--t${slot}-ink)`, on: `var(--t${slot}-on)` };
+}
+
+/** CSS colours of a term at the moment on show, or in a picture that has `coloured` terms of its own. */
+export function termColours(term: Term, coloured?: readonly Term[]): TermColours {
+  if (term < 1) return beforeElections;
+  if (coloured !== undefined) return slotColours(coloured.indexOf(term) + 1);
+  const of = (use: keyof TermColours): string => `var(--term-${term}-${use}, ${grey[use]})`;
+  return { fill: of('fill'), line: of('line'), ink: of('ink'), on: of('on') };
+}
+
+/** The declarations that give these terms their colours, and their hatches on the stage. */
+export function termDeclarations(coloured: readonly Term[]): string {
+  return coloured
+    .flatMap((term, i) => {
+      const uses = { ...slotColours(i + 1), hatch: `url(#stage-hatch-${i + 1})`, 'fine-hatch': `url(#stage-hatch-${i + 1}-fine)` };
+      return term === 0 ? [] : Object.entries(uses).map(([use, value]) => `--term-${term}-${use}:${value};`);
+    })
+    .join('');
 }
 
 /** A style that sets `--term-fill`, `--term-line`, `--term-ink`, `--term-on` for a subtree. */
-export function termVars(term: Term): CSSProperties {
-  const { fill, line, ink, on } = termColours(term);
+export function termVars(term: Term, coloured?: readonly Term[]): CSSProperties {
+  const { fill, line, ink, on } = termColours(term, coloured);
   return {
     '--term-fill': fill,
     '--term-line': line,

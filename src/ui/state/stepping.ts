@@ -4,7 +4,7 @@ import { createStore } from 'zustand/vanilla';
 import type { Page } from '../../session/contract/page.ts';
 import { type Grain, grains } from '../../trace/grain.ts';
 
-const stepStore = createStore<{ readonly grain: Grain }>(() => ({ grain: 'decision' }));
+const stepStore = createStore<{ readonly grain: Grain }>(() => ({ grain: 'auto' }));
 
 export function useGrain(): Grain {
   return useStore(stepStore, ({ grain }) => grain);

@@ -1,4 +1,4 @@
-/** The tokens as canvas colours, read anew when the theme changes. */
+/** The tokens as canvas colours, read again when the theme or the colours of terms change. */
 import type { Term } from '../../raft/types.ts';
 
 export interface TermPaint {
@@ -23,11 +23,11 @@ export interface Palette {
   readonly faint: number;
   /** How strong hatching is. */
   readonly hatch: number;
-  /** By slot; 0 is before the first election. */
-  readonly terms: readonly TermPaint[];
+  /** The terms that have a colour, and term 0. */
+  readonly terms: ReadonlyMap<Term, TermPaint>;
+  /** Of every other term. */
+  readonly grey: TermPaint;
 }
-
-const SLOTS = 7;
 
 export function readPalette(element: Element): Palette {
   const style = getComputedStyle(element);
@@ -40,6 +40,7 @@ export function readPalette(element: Element): Palette {
       : { fill: read(`--t${n}`), line: read(`--t${n}-line`), ink: read(`--t${n}-ink`), on: read(`--t${n}-on`) };
   // Forced colours leave a canvas alone, so the picture takes the system's two colours by itself.
   const plain: TermPaint = { fill: 'Canvas', line: 'CanvasText', ink: 'CanvasText', on: 'CanvasText' };
+  const coloured = (document.documentElement.dataset['terms'] ?? '').split(' ').map(Number);
   return {
     ground: forced ? 'Canvas' : read('--n-0'),
     sunk: forced ? 'Canvas' : read('--n-1'),
@@ -53,14 +54,12 @@ export function readPalette(element: Element): Palette {
     fontData: read('--font-data'),
     hatch: Number(read('--hatch')) || 0.62,
     faint: dark ? 0.34 : 0.3,
-    terms: Array.from({ length: SLOTS + 1 }, (_, n) => (forced ? plain : slot(n))),
+    terms: new Map(forced ? [] : [...coloured.map((term, i) => [term, slot(i + 1)] as const), [0, slot(0)]]),
+    grey: forced ? plain : { fill: read('--n-6'), line: read('--n-6'), ink: read('--n-7'), on: read('--n-0') },
   };
 }
 
 /** The colours of `term`. */
 export function paintOf(palette: Palette, term: Term): TermPaint {
-  const slot = term < 1 ? 0 : ((term - 1) % SLOTS) + 1;
-  const found = palette.terms[slot];
-  if (found === undefined) throw new Error(`no colours for slot ${slot}`);
-  return found;
+  return palette.terms.get(term) ?? palette.grey;
 }

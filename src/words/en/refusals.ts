@@ -27,6 +27,7 @@ const parts = { key: 'key', value: 'value', expectedValue: 'expected value', new
 
 /** What a step looked for in vain. */
 const noneAhead: Record<Grain, string> = {
+  auto: 'Nothing happens',
   event: 'Nothing happens',
   decision: 'Nothing is decided',
   commit: 'Nothing is committed',

@@ -5,8 +5,8 @@ import type { Grain } from '../../trace/grain.ts';
 import { describeRunCommand } from './commands.ts';
 
 export const transport = {
-  previous: (grain: Grain) => `Previous ${grain}`,
-  next: (grain: Grain) => `Next ${grain}`,
+  previous: (grain: Grain) => (grain === 'auto' ? 'Step back' : `Previous ${grain}`),
+  next: (grain: Grain) => (grain === 'auto' ? 'Step forward' : `Next ${grain}`),
   atStart: 'This is the beginning of the run',
   play: 'Play',
   pause: 'Pause',
@@ -24,8 +24,9 @@ export const transport = {
   grain: {
     label: 'step by',
     title: 'How far a step goes (, finer . coarser)',
-    by: (grain: Grain) => `by ${grain}`,
+    by: (grain: Grain) => (grain === 'auto' ? 'auto step' : `by ${grain}`),
     names: {
+      auto: 'auto',
       event: 'event',
       decision: 'decision',
       commit: 'commit',
@@ -34,6 +35,7 @@ export const transport = {
       violation: 'violation',
     } satisfies Record<Grain, string>,
     titles: {
+      auto: 'A step goes to the next decision if it comes soon, or else to the next message that arrives',
       event: 'A step goes to the next event, whatever it is',
       decision: 'A step goes to the next event that could have gone differently',
       commit: 'A step goes to the next time that a leader commits entries',
@@ -45,7 +47,7 @@ export const transport = {
   },
   newest: 'Newest',
   newestLabel: 'Go to newest',
-  newestTitle: 'The cursor is in the past. Go to the newest moment (End)',
+  newestTitle: 'You’re looking at the past. Go to the newest moment (End)',
   branches: 'Branches',
   branch: branchName,
   branchLine,
@@ -69,7 +71,7 @@ function branchName({ id, begunBy }: BranchName): string {
   return describeRunCommand(begunBy);
 }
 
-/** `main, until 12.480 s`; `crash S1 at 11.200 s, until 13.000 s`. `repeat`: the so manieth that reads so. */
+/** `main, until 12.480 s`; `crash S1 at 11.200 s, until 13.000 s`. `repeat`: counts branches that read the same. */
 function branchLine(branch: Pick<BranchInfo, 'id' | 'begunBy' | 'partedAt' | 'endTime'>, repeat: number): string {
   const parted = branch.id === 0 ? '' : ` at ${seconds(branch.partedAt)} s`;
   return `${branchName(branch)}${parted}, until ${seconds(branch.endTime)} s${repeat === 1 ? '' : ` (${repeat})`}`;

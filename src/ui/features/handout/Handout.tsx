@@ -1,6 +1,7 @@
 import { useLayoutEffect } from 'react';
 import { createPortal } from 'react-dom';
-import { logsAt, type PrintedLog } from '../../../session/facts/handout.ts';
+import type { Term } from '../../../raft/types.ts';
+import { colouredAt, logsAt, type PrintedLog } from '../../../session/facts/handout.ts';
 import { isTold } from '../../../session/facts/story/moments.ts';
 import type { EventId } from '../../../trace/names.ts';
 import { termVars } from '../../components/term.ts';
@@ -42,7 +43,7 @@ function Sheet() {
           const logs = logsAt(state, event);
           return (
             <section key={`${letter} ${event}`}>
-              {logs !== null && <Logs logs={logs} />}
+              {logs !== null && <Logs logs={logs} coloured={colouredAt(state, event)} />}
               <h2>
                 {letter} {name}
               </h2>
@@ -56,13 +57,13 @@ function Sheet() {
           <h2>{words.marks}</h2>
           <ul className={styles.marks}>
             <li>
-              <i className={styles.cell} data-committed style={termVars(2)}>
+              <i className={styles.cell} data-committed style={termVars(2, [1, 2])}>
                 2
               </i>{' '}
               {words.committed}
             </li>
             <li>
-              <i className={styles.cell} style={termVars(2)}>
+              <i className={styles.cell} style={termVars(2, [1, 2])}>
                 2
               </i>{' '}
               {words.onDisk}
@@ -97,7 +98,7 @@ function usePaperColours(): void {
   }, []);
 }
 
-function Logs({ logs }: { logs: readonly PrintedLog[] }) {
+function Logs({ logs, coloured }: { logs: readonly PrintedLog[]; coloured: readonly Term[] }) {
   const { handout: words } = useAllWords();
   return (
     <table className={styles.logs}>
@@ -110,7 +111,7 @@ function Logs({ logs }: { logs: readonly PrintedLog[] }) {
             <td>
               {compacted > 0 && <span>≤{compacted} </span>}
               {entries.map(({ index, term, committed }) => (
-                <i key={index} className={styles.cell} data-committed={committed || undefined} style={termVars(term)}>
+                <i key={index} className={styles.cell} data-committed={committed || undefined} style={termVars(term, coloured)}>
                   {term}
                 </i>
               ))}

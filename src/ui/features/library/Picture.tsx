@@ -1,4 +1,5 @@
 import { memo, type CSSProperties } from 'react';
+import { colouredByNumber } from '../../../session/facts/colouredTerms.ts';
 import { sketchSize, type SketchPath } from '../../../session/facts/sketch.ts';
 import { termColours } from '../../components/term.ts';
 import styles from './Picture.module.css';
@@ -12,10 +13,11 @@ interface PictureProps {
 
 /** A run’s timeline at a glance, drawn from the run itself. What it tells stands beside it in words. */
 export const Picture = memo(function Picture({ paths, small = false, playhead = null }: PictureProps) {
+  const { terms } = colouredByNumber(paths.flatMap(([mark, term]) => (mark === 'leader' || mark === 'oldLeader' ? [term] : [])));
   return (
     <svg className={small ? styles.small : styles.picture} viewBox={`0 0 ${sketchSize.width} ${sketchSize.height}`} aria-hidden>
       {paths.map(([mark, term, path]) => {
-        const { fill, line } = termColours(term);
+        const { fill, line } = termColours(term, terms);
         return (
           <path
             key={`${mark} ${path.slice(0, 24)} ${term}`}

@@ -105,19 +105,20 @@ function paintStatusMark(ctx: Pen, palette: TimelineBrush['palette'], { kind }: 
 }
 
 function paintElections({ ctx, palette, seen, words }: TimelineBrush, scene: TimelineScene): void {
+  const { elections } = scene.timeline;
   const ends = new Map<number, number>();
   ctx.font = `600 11px ${palette.fontUi}`;
   ctx.textBaseline = 'middle';
   ctx.lineJoin = 'miter';
-  for (const { at, lane, term } of scene.timeline.elections) {
+  for (const [i, { at, lane, term }] of elections.entries()) {
     const px = scene.view.applyX(at);
     const label = words.term(term);
     const width = ctx.measureText(label).width;
     // Above the first lane there is room on the right; elsewhere the votes fan out there.
     const onRight = lane === 0 || (at - scene.timeline.start) * scene.view.k < width + 10;
     const from = onRight ? px + 8 : px - 7 - width;
-    const labelled = from > (ends.get(lane) ?? -Infinity) + 4;
-    if (labelled) ends.set(lane, onRight ? from + width : px + 5);
+    const labelled = from > (ends.get(lane) ?? -Infinity) + 4 && !(onRight && nextTriangle(scene, i, from + width + 7));
+    ends.set(lane, labelled && onRight ? from + width : px + 5);
     if (!inSight(scene, at, width + 10)) continue;
     seen.add('election');
     const top = laneY(scene, lane) - TRIANGLE_UP;
@@ -126,6 +127,14 @@ function paintElections({ ctx, palette, seen, words }: TimelineBrush, scene: Tim
     ctx.textAlign = 'left';
     haloText({ ctx, palette }, label, from, top - (onRight ? 2.5 : 1), paintOf(palette, term).ink);
   }
+}
+
+/** Does the lane of election `i` have another triangle before `px`? It would strike through a label that reaches there. */
+function nextTriangle({ timeline: { elections }, view }: TimelineScene, i: number, px: number): boolean {
+  for (let k = i + 1; view.applyX(elections[k]?.at ?? Infinity) < px; k += 1) {
+    if (elections[k]?.lane === elections[i]?.lane) return true;
+  }
+  return false;
 }
 
 /** The mark of an election timeout, with its middle at `y`. */

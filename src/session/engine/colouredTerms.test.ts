@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest';
+import { newestLeader } from '../facts/clusterFacts.ts';
+import { colouredAtStart, colouredByNumber, colouredForBoth } from '../facts/colouredTerms.ts';
+import { TestPage } from './testPage.ts';
+
+it('through 30 elections, the newest seven terms with a leader have a colour each, and keep it', async () => {
+  const page = new TestPage();
+  await page.open();
+  const coloured = () => page.state.frame.colouredTerms ?? [];
+  const led: number[] = [];
+  const seen: { event: number; terms: readonly number[] }[] = [];
+  while (led.length < 30) {
+    const node = page.state.frame.nodes.find(({ role }) => role !== 'leader')?.id ?? '';
+    const before = coloured();
+    // Twice, so that every other term has no leader.
+    await page.command({ type: 'campaign', node }, page.state.frame.time);
+    await page.command({ type: 'campaign', node }, page.state.frame.time);
+    expect(coloured()).toEqual(before);
+    page.take(await page.engine.stepTo('election'));
+    const term = newestLeader(page.state.frame)?.currentTerm ?? 0;
+    expect(coloured()).toEqual(before.with(led.length % 7, term));
+    led.push(term);
+    seen.push({ event: page.state.frame.eventCount, terms: coloured() });
+    page.take(await page.engine.stepTo('commit'));
+  }
+  expect(new Set(coloured())).toEqual(new Set(led.slice(-7)));
+  for (const { event, terms } of seen.toReversed()) {
+    page.take(await page.engine.seekEvent(event));
+    expect(coloured()).toEqual(terms);
+  }
+});
+
+it('terms of prepared logs come first, by number', async () => {
+  const page = new TestPage();
+  await page.open();
+  const { cluster } = page.state.setup;
+  const nodes = cluster.nodes.map((node, i) => ({ ...node, log: [{ index: 1, term: i === 0 ? 10 : 2, command: null }] }));
+  expect(colouredAtStart({ ...cluster, nodes })).toEqual({ terms: [2, 10, 0, 0, 0, 0, 0], next: 2 });
+});
+
+it('the first of two clusters decides, and the second gets what is left for its newest leaders', () => {
+  const both = (first: number[], second: number[]) => colouredForBoth(colouredByNumber(first).terms, colouredByNumber(second).terms);
+  expect(both([1, 4], [2, 4, 5])).toEqual([1, 4, 0, 0, 0, 5, 2]);
+  expect(both([1, 2, 3, 4, 5, 6], [8, 9])).toEqual([1, 2, 3, 4, 5, 6, 9]);
+});
