@@ -37,7 +37,7 @@ test('axe finds nothing in windows and small surfaces, light or dark', async ({ 
     ['n', 'New run'],
     ['g', 'Partition'],
     ['?', 'How this page works'],
-    ['Control+k', 'All actions'],
+    ['Control+k', 'Find anything'],
   ] as const) {
     await playground.key(key);
     const dialog = page.getByRole('dialog', { name: title });

@@ -19,11 +19,11 @@ test('the page waits before its first election and explains its words; one press
   const meaning = (name: string) => page.getByRole('dialog', { name, exact: true });
   await page.getByRole('button', { name: 'commit index', exact: true }).hover();
   await expect(meaning('commit index')).toContainText('Now: 0');
-  await page.getByRole('button', { name: 'majority = 3 of 5' }).hover();
-  await expect(meaning('majority = 3 of 5')).toBeVisible();
+  await page.getByRole('button', { name: 'leader', exact: true }).first().hover();
+  await expect(meaning('leader')).toBeVisible();
   await expect(meaning('commit index')).toBeHidden();
   await page.keyboard.press('Escape');
-  await expect(meaning('majority = 3 of 5')).toBeHidden();
+  await expect(meaning('leader')).toBeHidden();
 
   await invitation(page)
     .getByRole('button', { name: /^First election/ })
@@ -33,7 +33,8 @@ test('the page waits before its first election and explains its words; one press
   await playground.setSpeed();
   await expect(playground.fact('leader')).toHaveText(first);
   await playground.pause();
-  await expect(happened(page).getByRole('button', { name: 'Next: the old leader returns' })).toBeVisible();
+  await expect(page.getByTestId('before-entries')).toBeHidden();
+  await expect(playground.fact('leader')).toHaveCSS('color', 'rgb(47, 94, 145)');
 });
 
 test('the invitation is put away, stays away, and comes back when it is asked for', async ({ page }) => {
@@ -74,7 +75,7 @@ test('a step goes as far as its grain says, and Why goes with it', async ({ page
   await stepBy(page, 'commit');
   await playground.key('ArrowRight');
   await playground.key('ArrowRight');
-  await expect(playground.messages).toContainText('Nothing is committed before');
+  await expect(page.getByRole('alert').filter({ hasText: 'No commit ahead' })).toBeVisible();
   await expect(playground.fact('commit index')).toHaveText('1');
 });
 

@@ -59,7 +59,7 @@ test('when the leader crashes clients try again, and every command takes effect 
   const playground = await Playground.open(page);
   await playground.elect();
   await addClient(page, (field) => field('Loss').fill('20'));
-  await addClient(page, (field) => field('Time-out').fill('200'));
+  await addClient(page, (field) => field('Timeout').fill('200'));
   await playground.cluster.run(500);
   await expect(interval(page, /^c2 #2: .* done/)).toBeAttached();
   await playground.crashLeader.click();
@@ -82,7 +82,7 @@ test('when the leader crashes clients try again, and every command takes effect 
 test('fields are checked, and the palette opens the same window', async ({ page }) => {
   const playground = await Playground.open(page);
   await page.keyboard.press('ControlOrMeta+k');
-  await page.getByRole('combobox', { name: 'Find an action' }).fill('add a client');
+  await page.getByRole('combobox', { name: 'Find anything' }).fill('add a client');
   await page.keyboard.press('Enter');
   const dialog = page.getByRole('dialog', { name: 'Add a client' });
   await dialog.getByLabel('Loss', { exact: true }).fill('200');

@@ -7,7 +7,7 @@ test('a cut in one click, everything by its words, and the way back', async ({ p
   const [follower = ''] = await playground.others(leader);
   const find = async (typed: string): Promise<void> => {
     await page.keyboard.press('Control+k');
-    await page.getByRole('combobox', { name: 'Find an action' }).fill(typed);
+    await page.getByRole('combobox', { name: 'Find anything' }).fill(typed);
     // What can be opened comes a little later.
     await expect(page.getByRole('option').first()).toBeVisible();
     await page.keyboard.press('Enter');

@@ -51,7 +51,7 @@ test('an empty key, a value that is too long and a command to a crashed node are
   await playground.crashLeader.click();
   await playground.idle();
   await playground.send({ key: 'x', value: '1' });
-  await expect(problem).toContainText('Nobody leads right now');
+  await expect(problem).toContainText('no leader right now');
 });
 
 const brokenFiles: readonly [what: string, text: string, sentence: RegExp][] = [
@@ -85,6 +85,7 @@ test('an impossible cluster is refused with sentences, and the run stays; an eve
   const leader = await playground.elect();
   await page.getByRole('button', { name: 'New run' }).click();
   const dialog = page.getByRole('dialog', { name: 'New run' });
+  await dialog.getByRole('button', { name: 'More settings' }).click();
   await dialog.getByRole('textbox', { name: 'Election timeout, lowest' }).fill('900');
   await dialog.getByRole('textbox', { name: 'Heartbeat' }).fill('soon');
   await dialog.getByRole('textbox', { name: 'Loss' }).fill('250');
@@ -95,14 +96,21 @@ test('an impossible cluster is refused with sentences, and the run stays; an eve
   await expect(dialog.getByRole('button', { name: 'Start' })).toBeDisabled();
   await dialog.getByRole('textbox', { name: 'Loss' }).press('Enter');
   await expect(dialog).toBeVisible();
-  await dialog.getByRole('button', { name: 'Cancel' }).click();
+  await page.keyboard.press('Escape');
+  await expect(dialog).toBeHidden();
   expect(await playground.leader()).toBe(leader);
 
   await page.getByRole('button', { name: 'New run' }).click();
   await dialog.getByRole('radiogroup', { name: 'Nodes' }).getByRole('radio', { name: '4' }).click();
-  await expect(dialog).toContainText('4 nodes can lose 1, and so can 3.');
+  await expect(dialog).toContainText('Four nodes keep working while one is down, just like three.');
   await dialog.getByRole('button', { name: 'Start' }).click();
   await expect(dialog).toBeHidden();
   await playground.idle();
   expect(await playground.nodes()).toHaveLength(4);
+
+  // The last settings are kept, and the folded form says so.
+  await playground.newRun({ seed: 77 });
+  await expect(page.getByTestId('before-entries')).toContainText(/Nodes4.*Seed77/);
+  await playground.key('n');
+  await expect(dialog).toContainText('1 changed');
 });

@@ -70,7 +70,7 @@ test('a whole experiment by keyboard alone', async ({ page }) => {
     await press('Escape');
     await expect(help).toBeHidden();
     await press('Control+k');
-    await expect(page.getByRole('combobox', { name: 'Find an action' })).toBeFocused();
+    await expect(page.getByRole('combobox', { name: 'Find anything' })).toBeFocused();
     await page.keyboard.type('new run');
     await press('Enter');
     await expect(page.getByRole('dialog', { name: 'New run' })).toBeVisible();
@@ -154,7 +154,7 @@ test('the log is walked with the arrow keys, and each entry says why; what is ty
   await page.keyboard.press('Control+k');
   await page.keyboard.type('cut');
   release();
-  await expect(page.getByRole('combobox', { name: 'Find an action' })).toHaveValue('cut');
+  await expect(page.getByRole('combobox', { name: 'Find anything' })).toHaveValue('cut');
   await page.keyboard.press('Escape');
   await playground.expectRole(other, 'follower');
 });

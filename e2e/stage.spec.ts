@@ -95,7 +95,7 @@ test('what is selected in one view is in every view; after a click the arrows st
 test('among the nodes and the messages the arrows go, once Tab has come there', async ({ page }) => {
   const playground = await Playground.open(page);
   const leader = await playground.elect();
-  await page.getByRole('button', { name: 'All actions' }).focus();
+  await page.getByRole('button', { name: 'Find anything' }).focus();
   for (let step = 0; step < 6; step += 1) {
     await page.keyboard.press('Tab');
     if (await playground.node('S1').evaluate((mark) => mark === document.activeElement)) break;

@@ -14,7 +14,7 @@ test('texts outside of the room of words become fewer', async ({ page }) => {
   await page.waitForLoadState('networkidle');
   await expect(page.getByRole('heading', { level: 2 }).first()).toContainText('⟦');
   await expect(page.locator('html')).toHaveAttribute('data-idle', 'true');
-  await expect(page.locator('[aria-labelledby="logs-title"]')).toBeVisible();
+  await expect(page.getByTestId('before-entries')).toBeVisible();
   const outside = await unbracketed(page, data);
   expect(outside.length, `outside of src/words:\n${outside.join('\n')}`).toBeLessThanOrEqual(STILL_OUTSIDE);
 });

@@ -59,6 +59,7 @@ test('with the bug on the left and without it on the right; and a new run can ha
 
   await page.getByRole('button', { name: 'New run' }).click();
   const dialog = page.getByRole('dialog', { name: 'New run' });
+  await dialog.getByRole('button', { name: 'More settings' }).click();
   await dialog.getByText('none on: the paper’s rules').click();
   await dialog.getByRole('switch', { name: '4 clears-its-vote' }).click();
   await dialog.getByRole('button', { name: 'Start' }).click();

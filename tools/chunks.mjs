@@ -26,9 +26,9 @@ const groups = [
     name: 'panels',
     test: new RegExp(
       [
-        'src/ui/app/(OverPanel|Notices|WorkStrip).tsx',
+        'src/ui/app/(ClientsView|OverPanel|Notices|WorkStrip).tsx',
         'src/ui/components/(MenuParts|PopoverParts).tsx',
-        'src/ui/features/(clients/ClientsPanel|console/ConsolePanel|feed/EventFeed|handout/Handout|inspector/Inspector|story/StoryRail).tsx',
+        'src/ui/features/(console/ConsolePanel|feed/EventFeed|handout/Handout|inspector/Inspector|story/StoryRail).tsx',
         'src/ui/state/(newerVersion|unkept|address/runHistory).ts',
         'src/session/page/keeping/keeping.ts',
       ]

@@ -116,7 +116,7 @@ export class Playground {
   /** Types into the palette, and takes the first that it finds of that name. */
   async find(wish: string, name: string | RegExp = /./): Promise<void> {
     await this.page.keyboard.press('ControlOrMeta+k');
-    const palette = this.page.getByRole('dialog', { name: 'All actions' });
+    const palette = this.page.getByRole('dialog', { name: 'Find anything' });
     await palette.getByRole('combobox').fill(wish);
     await palette.getByRole('option', { name }).first().click();
     await expect(palette).toBeHidden();
@@ -354,6 +354,7 @@ export class Playground {
   async newRun({ size, seed, preset }: RunChoice): Promise<void> {
     await this.page.getByRole('button', { name: 'New run' }).click();
     const dialog = this.page.getByRole('dialog', { name: 'New run' });
+    if (preset !== undefined || seed !== undefined) await dialog.getByRole('button', { name: 'More settings' }).click();
     if (preset !== undefined) await dialog.getByRole('radio', { name: preset, exact: true }).click();
     if (size !== undefined)
       await dialog

@@ -4,12 +4,15 @@ import type { ClientReply } from '../../raft/contract.ts';
 import type { RequestRecord } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { ClusterState } from '../contract/cluster.ts';
+import { doomedRuns } from './doomedRuns.ts';
 import { requestIndex } from './requestStory.ts';
 import { findAhead } from './events.ts';
 
 export type ClientAnswer =
   /** The run's future is known, and has it. */
   | { readonly kind: 'comes'; readonly status: ClientReply['status']; readonly event: EventId }
+  /** Another entry is committed at `index` or before it, so this one never will be. The node doesn't know that. */
+  | { readonly kind: 'doomed'; readonly node: NodeId; readonly index: LogIndex }
   /** It hangs on whether the node applies entry `index` while it still leads. */
   | { readonly kind: 'open'; readonly node: NodeId; readonly index: LogIndex };
 
@@ -20,7 +23,15 @@ export function answerAhead(request: RequestRecord, { events, frame }: Pick<Clus
   const reply = event?.replies.find((each) => each.request === request.id);
   if (event !== null && reply !== undefined) return { kind: 'comes', status: reply.status, event: event.id };
   const index = requestIndex(request, events);
-  return index === null ? null : { kind: 'open', node: request.to, index };
+  return index === null ? null : { kind: isDoomed(frame, request.to, index) ? 'doomed' : 'open', node: request.to, index };
+}
+
+/** As the logs say it, so the two can't disagree. */
+function isDoomed(frame: ClusterState['frame'], node: NodeId, index: LogIndex): boolean {
+  const row = frame.nodes.findIndex(({ id }) => id === node);
+  return doomedRuns(frame).some(
+    ({ fromRow, toRow, from, why }) => fromRow <= row && row <= toRow && from <= index && (why === 'never' || why === 'many'),
+  );
 }
 
 /** The requests that wait for entry `index` of `node`. */

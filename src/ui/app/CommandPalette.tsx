@@ -1,83 +1,132 @@
+import { Search } from 'lucide-react';
 import { useEffect, useId, useLayoutEffect, useMemo, useState, type KeyboardEvent } from 'react';
-import { Dialog } from '../components/Dialog.tsx';
+import { searchIn } from '../../base/search.ts';
+import { BarWindow } from '../components/AtButton.tsx';
 import { Kbd } from '../components/Kbd.tsx';
+import { Meaning } from '../components/Meaning.tsx';
+import explainedStyles from '../components/Explained.module.css';
+import { loadWords, useAskedWords } from '../state/language.ts';
 import { uiStore } from '../state/uiStore.ts';
-import { useWords } from '../state/WordsProvider.tsx';
-import { findOffers, type Offer } from './findOffers.ts';
-import { offersOf, typedOffer, type Openable } from './offers.ts';
+import { type GlossaryWord, listedOffers, type Offer, type OfferGroup, searchable, typedOffer, unlistedOffers } from './offers.ts';
 import { usePageTools } from './usePageTools.ts';
 import styles from './CommandPalette.module.css';
 
-/** All that can be done, gone to and opened, in one list, found by typing. It is about the moment in which it was opened. */
+/** What the palette lists for `query`. It's about the moment in which the palette was opened. */
+function useOffers(query: string, explain: (word: GlossaryWord) => void): readonly OfferGroup[] {
+  const asked = useAskedWords();
+  const pageTools = usePageTools();
+  const [tools] = useState(() => ({ ...pageTools, asked }));
+  const [frame] = useState(() => tools.cluster.store.getState().frame);
+  const [listed] = useState(() => listedOffers(tools));
+  const [library, setLibrary] = useState<readonly Offer[] | null>(null);
+  useEffect(() => {
+    Promise.all([import('./openables.ts'), loadWords('library')]).then(
+      ([{ openables }, words]) => setLibrary(openables(tools, { ...tools.words, ...words })),
+      // Everything else is still found.
+      () => setLibrary([]),
+    );
+  }, [tools]);
+  const search = useMemo(() => {
+    const all = [...listed.flatMap(({ offers }) => offers), ...unlistedOffers(tools, frame, explain), ...(library ?? [])];
+    return searchIn(all.map(searchable), tools.asked.find.vocabulary);
+  }, [tools, frame, listed, library, explain]);
+  const { items, guessed } = useMemo(() => search(query), [search, query]);
+  if (query.trim() === '') return listed;
+  const typed = typedOffer(tools, frame, query);
+  if (typed !== null) return [{ title: null, offers: [typed, ...(guessed ? [] : items.filter(({ label }) => label !== typed.label))] }];
+  if (!guessed) return [{ title: null, offers: items }];
+  // Enter mustn't take a guess while the match may be on its way.
+  return [library === null ? { title: asked.find.looking, offers: [] } : { title: asked.find.nearest, offers: items }];
+}
+
+/** All that can be shown, done and opened, in one list, found by typing. */
 export function CommandPalette({ onClose }: { onClose: () => void }) {
-  const { actions: words } = useWords();
-  const tools = usePageTools();
+  const { find: words } = useAskedWords();
   const listId = useId();
   const [query, setQuery] = useState('');
   const [at, setAt] = useState(0);
-  const [frame] = useState(() => tools.cluster.store.getState().frame);
-  const [library, setLibrary] = useState<readonly Openable[]>([]);
+  const [explained, setExplained] = useState<GlossaryWord | null>(null);
   useLayoutEffect(() => setQuery(uiStore.getState().typedAhead), []);
-  useEffect(() => {
-    // Without it everything else is still found.
-    import('./openables.ts').then(
-      ({ openables }) => setLibrary(openables),
-      () => undefined,
-    );
-  }, []);
-  const offers = useMemo(() => offersOf(tools, frame, library), [tools, frame, library]);
-  const typed = typedOffer(tools, frame, query);
-  const found = [...(typed === null ? [] : [typed]), ...findOffers(offers, query).filter(({ label }) => label !== typed?.label)];
+  const groups = useOffers(query, setExplained);
+  const found = groups.flatMap(({ offers }) => offers);
   const run = (offer: Offer | undefined) => {
     if (offer === undefined) return;
-    onClose();
+    if (offer.stays !== true) onClose();
     offer.run();
+  };
+  const moveTo = (i: number) => {
+    setAt(i);
+    if (i === 0) document.getElementById(listId)?.scrollTo(0, 0);
+    else document.getElementById(`${listId}-${i}`)?.scrollIntoView({ block: 'nearest' });
   };
   const onKeyDown = (event: KeyboardEvent) => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    if (step !== undefined) setAt((at + step + found.length) % Math.max(1, found.length));
-    else if (event.key === 'Enter') run(found[at]);
+    if (step !== undefined) moveTo((at + step + found.length) % Math.max(1, found.length));
+    else if (event.key === 'Enter' && !event.nativeEvent.isComposing) run(found[at]);
     else return;
     event.preventDefault();
   };
+  const line = (offer: Offer) => {
+    const i = found.indexOf(offer);
+    return (
+      <div
+        key={offer.id}
+        id={`${listId}-${i}`}
+        role="option"
+        aria-selected={i === at}
+        className={styles.option}
+        onPointerMove={() => setAt(i)}
+        onClick={() => run(offer)}
+      >
+        <span>
+          <span className={styles.label}>{offer.label}</span> {offer.detail}
+        </span>
+        {offer.printedKeys !== undefined && <Kbd>{offer.printedKeys}</Kbd>}
+      </div>
+    );
+  };
   return (
-    <Dialog title={words.palette.title} onClose={onClose} width={520}>
-      <input
-        className={styles.input}
-        role="combobox"
-        aria-expanded
-        aria-controls={listId}
-        aria-activedescendant={found[at] === undefined ? undefined : `${listId}-${at}`}
-        aria-label={words.palette.find}
-        placeholder={words.palette.hint}
-        autoFocus
-        value={query}
-        onChange={(event) => {
-          setQuery(event.target.value);
-          setAt(0);
-        }}
-        onKeyDown={onKeyDown}
-      />
-      <ul id={listId} role="listbox" aria-label={words.palette.list} className={styles.list}>
-        {found.map((offer, i) => (
-          <li
-            key={offer.id}
-            id={`${listId}-${i}`}
-            role="option"
-            aria-selected={i === at}
-            className={styles.option}
-            ref={(line) => {
-              if (i === at) line?.scrollIntoView({ block: 'nearest' });
-            }}
-            onPointerMove={() => setAt(i)}
-            onClick={() => run(offer)}
-          >
-            <span>{offer.label}</span>
-            {offer.printedKeys !== undefined && <Kbd>{offer.printedKeys}</Kbd>}
-          </li>
+    <BarWindow anchor="palette" covers title={words.title} onClose={onClose} width={440}>
+      <label className={styles.field}>
+        <Search size={16} aria-hidden />
+        <input
+          role="combobox"
+          aria-expanded
+          aria-controls={listId}
+          aria-activedescendant={found[at] === undefined ? undefined : `${listId}-${at}`}
+          aria-label={words.title}
+          placeholder={words.hint}
+          spellCheck={false}
+          autoFocus
+          value={query}
+          onChange={(event) => {
+            setQuery(event.target.value);
+            setExplained(null);
+            moveTo(0);
+          }}
+          onKeyDown={onKeyDown}
+        />
+      </label>
+      {/* A click leaves the focus in the field. */}
+      <div id={listId} role="listbox" aria-label={words.list} className={styles.list} onMouseDown={(event) => event.preventDefault()}>
+        {groups.map(({ title, offers }) => (
+          <div key={title ?? ''} role="group" aria-label={title ?? undefined}>
+            {title !== null && (
+              <p className={styles.group} aria-hidden>
+                {title}
+              </p>
+            )}
+            {offers.map(line)}
+          </div>
         ))}
-      </ul>
-      {found.length === 0 && <p className={styles.none}>{words.palette.none}</p>}
-    </Dialog>
+      </div>
+      <div aria-live="polite">
+        {explained !== null && (
+          <div className={`${explainedStyles.meaning} ${styles.meaning}`}>
+            <Meaning what={explained} now={null} />
+          </div>
+        )}
+      </div>
+    </BarWindow>
   );
 }

@@ -7,7 +7,8 @@ import { type DialogName, openDialog, useUi } from '../state/uiStore.ts';
 
 // Dialogs are loaded when first opened: the first load stays small.
 const dialogs: Record<DialogName, ComponentType<{ onClose: () => void }>> = {
-  newRun: lazyPart(async () => (await import('../features/run/NewRunDialog.tsx')).NewRunDialog),
+  newRun: lazyPart(async () => (await import('../features/run/NewRun.tsx')).NewRun),
+  changeRun: lazyPart(async () => (await import('../features/run/NewRun.tsx')).ChangeRun),
   partition: lazyPart(async () => (await import('../features/faults/PartitionDialog.tsx')).PartitionDialog),
   compare: lazyPart(async () => (await import('../features/compare/CompareDialog.tsx')).CompareDialog),
   members: lazyPart(async () => (await import('../features/members/MembersDialog.tsx')).MembersDialog),

@@ -20,16 +20,6 @@ export function Facts({ short = false }: { short?: boolean }) {
     <dl className={styles.facts} aria-label={words.label}>
       <div>
         <dt>
-          <Explained what="term" now={String(term)}>
-            {words.term}
-          </Explained>
-        </dt>
-        <dd>
-          <TermNumeral term={term} />
-        </dd>
-      </div>
-      <div>
-        <dt>
           <Explained what="leader" now={leader}>
             {words.leader}
           </Explained>
@@ -42,6 +32,16 @@ export function Facts({ short = false }: { short?: boolean }) {
             {hindered && <span className={styles.hindered}>, {words.hindered}</span>}
           </dd>
         )}
+      </div>
+      <div>
+        <dt>
+          <Explained what="term" now={String(term)}>
+            {words.term}
+          </Explained>
+        </dt>
+        <dd>
+          <TermNumeral term={term} />
+        </dd>
       </div>
       <div>
         <dt>

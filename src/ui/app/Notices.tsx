@@ -3,8 +3,10 @@ import { AnimatePresence } from 'framer-motion';
 import { useEffect } from 'react';
 import type { Notice } from '../../session/contract/pageState.ts';
 import { type StyleChange, useComeAndGo } from '../components/Animated.tsx';
+import { anchorOf } from '../components/AtButton.tsx';
 import { Button } from '../components/Button.tsx';
 import { IconButton } from '../components/IconButton.tsx';
+import { NoneAhead } from '../features/transport/NoneAhead.tsx';
 import { usePage } from '../state/PageProvider.tsx';
 import { usePageState } from '../state/usePageState.ts';
 import { useWords } from '../state/WordsProvider.tsx';
@@ -44,6 +46,15 @@ function NoticeLine({ notice }: { notice: Notice }) {
   );
 }
 
+/** A step that found nothing answers at its button, where there is one. */
+function PlacedNotice({ notice }: { notice: Notice }) {
+  const words = useWords().notices;
+  const { id, told } = notice;
+  if (typeof told !== 'string' && told.kind === 'refused' && told.reason.kind === 'noneAhead' && anchorOf('step') !== null)
+    return <NoneAhead notice={id} grain={told.reason.grain} searched={noticeText(notice, words)} />;
+  return <NoticeLine notice={notice} />;
+}
+
 /** Short messages, above the timeline; told politely to those who listen. */
 export function Notices() {
   const words = useWords().notices;
@@ -54,7 +65,7 @@ export function Notices() {
       <ul className={styles.list} data-raised={working || undefined}>
         <AnimatePresence>
           {notices.map((notice) => (
-            <NoticeLine key={notice.id} notice={notice} />
+            <PlacedNotice key={notice.id} notice={notice} />
           ))}
         </AnimatePresence>
       </ul>

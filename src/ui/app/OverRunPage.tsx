@@ -56,7 +56,13 @@ export function OverRunPage({ shows, panels }: { shows: OverRun; panels: readonl
         </TopBar>
       )}
       <ErrorBoundary key={shows} part={words.app.parts[shows]}>
-        <Suspense fallback={<main aria-busy="true" />}>
+        <Suspense
+          fallback={
+            <main aria-busy="true" className={styles.loading}>
+              {words.app.loading}
+            </main>
+          }
+        >
           <View onFile={files.open} panels={panels} pill={<InvariantsPill short />} transport={<MobileTransport />} />
         </Suspense>
       </ErrorBoundary>

@@ -1,4 +1,4 @@
-import { CircleHelp, Command, Download } from 'lucide-react';
+import { CircleHelp, Download, Search } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Button } from '../components/Button.tsx';
 import { IconButton } from '../components/IconButton.tsx';
@@ -27,7 +27,11 @@ function RunButtons({ compact }: { compact: boolean }) {
     return (
       <Menu
         label={words.run}
-        trigger={<Button look="quiet">{words.run}</Button>}
+        trigger={
+          <Button look="quiet" data-anchor="newRun">
+            {words.run}
+          </Button>
+        }
         entries={[...menu('runs'), 'separator', ...menu('export')]}
       />
     );
@@ -39,7 +43,7 @@ function RunButtons({ compact }: { compact: boolean }) {
         const { Icon, px, alone } = action.icon;
         const { label, title } = words.buttons[action.id];
         return (
-          <Button key={action.id} look="quiet" icon={<Icon size={px} />} title={title} onClick={run}>
+          <Button key={action.id} data-anchor={action.id} look="quiet" icon={<Icon size={px} />} title={title} onClick={run}>
             {alone === true ? <span className={styles.word}>{label}</span> : label}
           </Button>
         );
@@ -89,8 +93,8 @@ export function TopBar({ compact, over = null, children }: { compact: boolean; o
       )}
       <nav className={styles.actions} aria-label={bar.label}>
         <RunButtons compact={compact} />
-        <IconButton label={bar.allActions} shortcut="Ctrl+K" onClick={() => openDialog('palette')}>
-          <Command size={15} />
+        <IconButton data-anchor="palette" label={words.calm.find} shortcut="Ctrl+K" onClick={() => openDialog('palette')}>
+          <Search size={15} />
         </IconButton>
         <TextSizeMenu />
         <ThemeMenu />

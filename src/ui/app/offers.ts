@@ -1,64 +1,138 @@
-/** All that the palette offers: what was typed in full, the page’s actions, nodes, cuts, speeds, and what can be opened. */
+/** All that the palette offers: what was typed in full, parts of the page, its actions, nodes, cuts, speeds, and words of the glossary. */
+import type { Searchable } from '../../base/search.ts';
 import type { Frame, NodeFrame } from '../../session/contract/frame.ts';
 import { partitionShapes, shapedCut } from '../../session/facts/partitionShapes.ts';
 import { memberActionsOf } from '../../session/facts/members/memberActions.ts';
 import { newestLeader } from '../../session/facts/clusterFacts.ts';
 import type { RunCommand } from '../../trace/command.ts';
+import type { AskedWords } from '../../words/catalogue.ts';
 import { commandAndTell } from '../state/askCluster.ts';
+import { choosePart } from '../state/calmParts.ts';
+import { roomStore, setRoom } from '../state/roomStore.ts';
 import { speeds } from '../state/speeds.ts';
-import { actions, printedKeys, type PageTools } from './actions.ts';
-import type { Offer } from './findOffers.ts';
+import { showOverRun, showTab } from '../state/uiStore.ts';
+import { actions, printedKeys, type PageTools, type Action, type ActionId } from './actions.ts';
+import type { Panel } from './panel.ts';
+import { panels } from './panels.ts';
 import { typedWish } from './typedWish.ts';
 
-/** A run or a lesson that comes with the page. */
-export interface Openable {
-  readonly kind: 'run' | 'lesson';
+export interface Offer {
   readonly id: string;
-  readonly name: string;
-  /** More words by which it is found. */
-  readonly also: string;
-  open(tools: PageTools): Promise<unknown>;
+  readonly label: string;
+  readonly detail?: string;
+  /** More texts by which it's found, the keywords first. */
+  readonly also?: readonly string[];
+  readonly printedKeys?: string;
+  /** It answers inside the palette, which stays open. */
+  readonly stays?: true;
+  readonly run: () => void;
 }
 
-/** Everything that is found by its words, in the order in which it is listed. */
-export function offersOf(tools: PageTools, frame: Frame, library: readonly Openable[]): Offer[] {
-  const { words } = tools;
-  const { palette, names, groups } = words.actions;
+export interface FindTools extends PageTools {
+  readonly asked: AskedWords;
+}
+
+export interface OfferGroup {
+  readonly title: string | null;
+  readonly offers: readonly Offer[];
+}
+
+export type GlossaryWord = keyof AskedWords['glossary']['terms'];
+
+/** Numbers need a key, the palette is open already, and parts are offered to be shown, never hidden. */
+const unlisted: readonly ActionId[] = ['selectNode', 'palette', 'logs', 'timeline'];
+
+/** What's listed before anything is typed: what people look for most, by Show, Do, Open and Page, and then every other action. */
+export function listedOffers(tools: FindTools): OfferGroup[] {
+  const { groups, ownLogs, file } = tools.asked.find;
+  const state = tools.cluster.store.getState();
+  const all = actions
+    .filter(({ id, when }) => !unlisted.includes(id) && when?.(state) !== false)
+    .map((action) => actionOffer(tools, action));
+  const named = (...ids: ActionId[]): Offer[] => ids.flatMap((id) => all.filter((offer) => offer.id === id));
+  const first = [
+    { title: groups.show, offers: partOffers(tools) },
+    { title: groups.do, offers: named('crashLeader', 'partition', 'addNode', 'compare') },
+    { title: groups.open, offers: [...named('course', 'open'), { id: 'ownLogs', ...ownLogs, run: () => tools.files.open() }] },
+    { title: groups.page, offers: named('present', 'export', 'everything', 'help') },
+  ];
+  const rest = all.filter((offer) => !first.some(({ offers }) => offers.includes(offer)));
+  return [...first, { title: groups.more, offers: [...rest, { id: 'file', ...file, run: () => tools.files.open() }] }];
+}
+
+/** What's found only by typing. */
+export function unlistedOffers(tools: FindTools, frame: Frame, explain: (word: GlossaryWord) => void): Offer[] {
+  const { find, glossary } = tools.asked;
   return [
-    // Numbers need a key, and the palette in itself is no use.
-    ...actions
-      .filter(({ id }) => id !== 'selectNode' && id !== 'palette')
-      .map((action) => ({
-        id: action.id,
-        label: names[action.id],
-        also: groups[action.group],
-        run: () => action.run(tools, ''),
-        ...(action.keys.length === 0 ? {} : { printedKeys: printedKeys(action) }),
-      })),
     ...frame.nodes.flatMap((node) => nodeOffers(tools, frame, node)),
     ...cutOffers(tools, frame),
     ...speeds.map((speed) => speedOffer(tools, speed)),
-    ...library.map(({ kind, id, name, also, open }) => ({
-      id: `${kind} ${id}`,
-      label: kind === 'run' ? palette.open(name) : palette.lesson(name),
-      also: `${id.replaceAll('-', ' ')} ${also}`,
-      run: () => void open(tools),
+    ...Object.entries(glossary.terms).map(([word, { name, forms = [], sentence }]): Offer => ({
+      id: `word ${word}`,
+      label: find.meaning(name),
+      also: [forms.join(' '), '', sentence],
+      stays: true,
+      run: () => explain(word as GlossaryWord),
     })),
   ];
 }
 
+/** An offer with its texts as the search wants them. */
+export function searchable(offer: Offer): Offer & Searchable {
+  const [keywords = '', ...rest] = offer.also ?? [];
+  return { ...offer, texts: [offer.label, `${offer.detail ?? ''} ${keywords} ${offer.printedKeys ?? ''}`, ...rest] };
+}
+
+function actionOffer(tools: FindTools, action: Action): Offer {
+  const { names, groups } = tools.words.actions;
+  return {
+    id: action.id,
+    ...tools.asked.find.split(names[action.id]),
+    also: [`${action.id} ${groups[action.group]}`],
+    run: () => action.run(tools, ''),
+    ...(action.keys.length === 0 ? {} : { printedKeys: printedKeys(action) }),
+  };
+}
+
+function partOffers({ cluster, asked: { find } }: FindTools): Offer[] {
+  return Object.entries(find.parts).flatMap(([id, said]) => {
+    const panel = panels.find((each) => each.id === id);
+    if (panel === undefined || panel.when?.(cluster.store.getState()) === false) return [];
+    const action = actions.find((each) => each.id === id);
+    return [
+      {
+        id: `show ${id}`,
+        ...said,
+        also: [find.groups.show],
+        run: () => reveal(panel),
+        ...(action === undefined ? {} : { printedKeys: printedKeys(action) }),
+      },
+    ];
+  });
+}
+
+/** Opens a panel and leaves it there, on whichever page is on show. */
+function reveal({ id, dock, phone }: Panel): void {
+  const { layout, everything } = roomStore.getState();
+  showOverRun(null);
+  if (layout === 'mobile') return showTab('phone', phone !== null && 'under' in phone ? phone.under : id);
+  if (!everything) choosePart(dock === 'time' ? 'timeline' : 'logs', true);
+  if (dock === 'time') setRoom({ timelineFolded: false });
+  else showTab('right', id);
+}
+
 /** What was typed in full comes before all that is found. */
-export function typedOffer(tools: PageTools, frame: Frame, typed: string): Offer | null {
-  const { palette } = tools.words.actions;
+export function typedOffer(tools: FindTools, frame: Frame, typed: string): Offer | null {
+  const { find } = tools.asked;
   const wish = typedWish(typed);
   const to = (newestLeader(frame) ?? frame.nodes.find(({ status }) => status === 'up'))?.id;
   switch (wish?.is) {
     case undefined:
       return null;
     case 'time':
-      return { id: 'typed', label: palette.toTime(wish.time), run: () => tools.page.seekTime(wish.time) };
+      return { id: 'typed', label: find.toTime(wish.time), run: () => tools.page.seekTime(wish.time) };
     case 'event':
-      return { id: 'typed', label: palette.toEvent(wish.event), run: () => tools.cluster.seekEvent(wish.event) };
+      return { id: 'typed', label: find.toEvent(wish.event), run: () => tools.cluster.seekEvent(wish.event) };
     case 'speed':
       return { ...speedOffer(tools, wish.speed), id: 'typed' };
     case 'propose':
@@ -68,44 +142,44 @@ export function typedOffer(tools: PageTools, frame: Frame, typed: string): Offer
   }
 }
 
-function nodeOffers(tools: PageTools, frame: Frame, node: NodeFrame): Offer[] {
+function nodeOffers(tools: FindTools, frame: Frame, node: NodeFrame): Offer[] {
   const { id, status } = node;
   const types = { up: ['crash', 'pause', 'campaign'], paused: ['resume', 'crash'], down: ['restart'] } as const;
   const done = memberActionsOf(frame, node).flatMap(({ id, command }) =>
     (id === 'transfer' || id === 'snapshot') && command !== null ? [command] : [],
   );
   return [
-    { id: `select ${id}`, label: tools.words.actions.palette.select(id), run: () => tools.cluster.select({ kind: 'node', node: id }) },
+    { id: `select ${id}`, label: tools.asked.find.select(id), run: () => tools.cluster.select({ kind: 'node', node: id }) },
     ...types[status].map((type) => commandOffer(tools, { type, node: id })),
     ...done.map((command) => commandOffer(tools, command)),
   ];
 }
 
-function commandOffer({ page, cluster, words }: PageTools, command: RunCommand): Offer {
+function commandOffer({ page, cluster, asked }: FindTools, command: RunCommand): Offer {
   return {
     id: JSON.stringify(command),
-    label: words.actions.palette.command(command),
+    label: asked.find.command(command),
     run: () => void commandAndTell(page, cluster, command),
   };
 }
 
-function cutOffers({ cluster, words }: PageTools, frame: Frame): Offer[] {
+function cutOffers({ cluster, words, asked }: FindTools, frame: Frame): Offer[] {
   const { partition } = words.faults;
   return partitionShapes.flatMap((shape) => {
     const made = shapedCut(frame, shape);
     if (typeof made === 'string') return [];
-    const label = words.actions.palette.partition(partition.shapes[shape], made.sides);
+    const label = asked.find.partition(partition.shapes[shape], made.sides);
     return [
       {
         id: `cut ${shape}`,
         label,
-        also: partition.shapeDoes[shape],
+        also: [partition.shapeDoes[shape]],
         run: () => made.commands.forEach((command) => void cluster.command(command)),
       },
     ];
   });
 }
 
-function speedOffer({ page, words }: PageTools, speed: number): Offer {
+function speedOffer({ page, words }: FindTools, speed: number): Offer {
   return { id: `speed ${speed}`, label: words.transport.speedLabel(speed), run: () => page.setSpeed(speed) };
 }

@@ -80,8 +80,8 @@ export const panels: readonly Panel[] = [
     of: 'cluster',
     dock: 'right',
     scrolls: false,
-    phone: { under: 'timeline', when: ({ frame }) => frame.clients.length > 0 },
-    content: { load: async () => (await import('../features/clients/ClientsPanel.tsx')).ClientsPanel },
+    phone: { under: 'timeline', when: ({ frame }) => frame.clients.length + frame.requests.length > 0 },
+    content: { load: async () => (await import('./ClientsView.tsx')).ClientsView },
   },
   {
     id: 'figure2',

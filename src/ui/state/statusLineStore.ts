@@ -4,21 +4,18 @@ import { createStore } from 'zustand/vanilla';
 import type { ClusterState } from '../../session/contract/cluster.ts';
 import { latestViolation } from '../../session/facts/violations.ts';
 import type { EventId } from '../../trace/names.ts';
-import type { RunSetup } from '../../trace/run.ts';
 import { deviceStorage } from '../../session/page/keeping/deviceStorage.ts';
 
 interface StatusLineState {
   /** The ways in are on offer. */
   readonly invites: boolean;
-  /** The run in which somebody watches the first election, to be offered the next way in after it. */
-  readonly first: RunSetup | null;
   /** The violation that was folded to a line, by its event. */
   readonly folded: EventId | null;
 }
 
 const invited = deviceStorage('invited');
 
-export const statusLineStore = createStore<StatusLineState>(() => ({ invites: invited.read() === null, first: null, folded: null }));
+export const statusLineStore = createStore<StatusLineState>(() => ({ invites: invited.read() === null, folded: null }));
 
 export function useStatusLine<T>(selector: (state: StatusLineState) => T): T {
   return useStore(statusLineStore, selector);
@@ -47,15 +44,15 @@ export function invite(): void {
   statusLineStore.setState({ invites: true });
 }
 
-/** Remembered on this device. `first`: since the first election of that run is watched now. */
-export function endInvitation(first: RunSetup | null): void {
+/** Remembered on this device. */
+export function endInvitation(): void {
   if (!statusLineStore.getState().invites) return;
-  statusLineStore.setState({ invites: false, first });
+  statusLineStore.setState({ invites: false });
   invited.write('yes');
 }
 
 /** Makes the line its usual height. */
 export function foldStatusLine(state: Pick<ClusterState, 'frame'>): void {
-  if (statusLineStore.getState().invites) endInvitation(null);
+  if (statusLineStore.getState().invites) endInvitation();
   else statusLineStore.setState({ folded: violationHere(state) });
 }

@@ -14,9 +14,12 @@ export function setGrain(grain: Grain): void {
   stepStore.setState({ grain });
 }
 
+/** By the length of their steps: `auto` lies between an event and a decision. */
+const byLength = [...new Set<Grain>(['event', ...grains])];
+
 /** The next coarser (1) or finer (−1) grain; the ends stay. */
 export function changeGrain(direction: -1 | 1): void {
-  const grain = grains[grains.indexOf(stepStore.getState().grain) + direction];
+  const grain = byLength[byLength.indexOf(stepStore.getState().grain) + direction];
   if (grain !== undefined) setGrain(grain);
 }
 

@@ -9,7 +9,7 @@ import { deviceStorage } from '../../session/page/keeping/deviceStorage.ts';
 
 /** Where panels have tabs. */
 export type TabPlace = 'left' | 'right' | 'phone';
-export type DialogName = 'newRun' | 'partition' | 'members' | 'help' | 'palette' | 'compare' | 'client' | 'share' | 'reading';
+export type DialogName = 'newRun' | 'changeRun' | 'partition' | 'members' | 'help' | 'palette' | 'compare' | 'client' | 'share' | 'reading';
 /** What a phone shows of a comparison: one of the clusters, or the panel about both with this id. */
 export type CompareSide = 'a' | 'b' | (string & {});
 

@@ -13,6 +13,7 @@ export const app = {
   drop: 'Drop a scenario, a picture of a run, or the logs of a real cluster.',
   why: 'Why',
   /** What is on show in place of the run. */
+  loading: 'Loading…',
   over: { library: 'Library', course: 'Course', foreign: 'Logs of a cluster', homework: 'Homework' },
   facts: {
     label: 'Facts',
@@ -39,7 +40,6 @@ export const app = {
     back: 'Back to the run',
     present: 'Present to a room',
     export: 'Export',
-    allActions: 'All actions',
     help: 'Keys and help',
     more: 'More',
   },

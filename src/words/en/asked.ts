@@ -7,6 +7,7 @@ import { compare } from './compare.ts';
 import { console } from './console.ts';
 import { feed } from './feed.ts';
 import { figure2 } from './figure2.ts';
+import { find } from './find.ts';
 import { glossary } from './glossary.ts';
 import { help } from './help.ts';
 import { members } from './members.ts';
@@ -15,4 +16,4 @@ import { pictures } from './pictures.ts';
 import { run } from './run.ts';
 import { share } from './share.ts';
 
-export const asked = { clients, compare, console, feed, figure2, glossary, help, members, options, pictures, run, share };
+export const asked = { clients, compare, console, feed, figure2, find, glossary, help, members, options, pictures, run, share };

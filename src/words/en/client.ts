@@ -16,14 +16,14 @@ export const client = {
   read: 'Read',
   modes: { log: 'through the log', readIndex: 'ReadIndex', lease: 'by lease', local: 'local, may be stale' },
   sendTo: 'Send to',
-  nobodyLeads: 'Nobody leads right now',
+  nobodyLeads: 'There’s no leader right now',
   leads: (leader: NodeId) => `${leader} leads`,
   toLeader: 'to leader',
   toNode: (node: NodeId) => `to ${node}`,
   send: 'Send',
   sendTitle: 'Send (Enter)',
-  noLeader: 'Nobody leads right now. Wait for an election, or choose a node to send to.',
-  noNode: (node: NodeId) => `There is no node ${node} in this cluster. Choose another one.`,
+  noLeader: 'There’s no leader right now. Wait for an election, or choose a node to send to.',
+  noNode: (node: NodeId) => `There’s no node ${node} in this cluster. Choose another one.`,
   /** Why a command can't be sent. */
   problem: (of: DictRefusal) => plain(refused(of)),
   addActing: 'Add an automatic client',
@@ -35,8 +35,8 @@ export const client = {
     noneTitle: 'Client session: none, so a retry is another command',
     name: 'Client name',
     explained:
-      'With a name every command gets the client’s next number, and the cluster applies each number once, however often ' +
-      'and to whomever it is sent. Without one a retry takes effect again.',
+      'A client with a name numbers its commands. The cluster applies each number only once, even if several nodes get it. ' +
+      'Without a name, a retry takes effect again.',
   },
   asked,
   outcome,
@@ -47,14 +47,19 @@ export const client = {
   fromSession: ', answered from its session, not applied again',
   none: 'nothing sent yet',
   requests: 'Requests',
+  byHand: 'Requests sent by hand',
   show: 'Show the recent requests',
   recent: 'Recent requests, newest first',
   whereAndWhen: (node: NodeId, at: number) => `to ${node} at ${(at / 1000).toFixed(3)} s`,
-  follow: { label: 'Follow the redirect', detail: 'A refused request goes on to the leader that the node names.' },
+  follow: { label: 'Follow the redirect', detail: 'If a node refuses and names the leader, the client asks the leader.' },
   ask: (node: NodeId) => `Ask ${node}`,
   retry: 'Retry',
   retryAt: 'Retry at',
-  retryTitle: { read: 'Send it again', once: 'Send it again, applied once', again: 'Send it again, takes effect again' },
+  retryTitle: {
+    read: 'Send it again',
+    once: 'Send it again. It will take effect only once',
+    again: 'Send it again. It may take effect twice',
+  },
   retryChoice: (node: NodeId, is: 'leader' | 'before' | null) =>
     `Retry at ${node}${is === 'leader' ? ', the leader' : is === 'before' ? ', as before' : ''}`,
 };

@@ -22,7 +22,7 @@ export const clients = {
   session: (on: boolean) => (on ? 'session' : 'no session'),
   stop: (id: ClientId) => `Stop ${id}`,
   interval,
-  choose: 'An interval runs from the first request to the answer that ended it. Choose one to read its tries.',
+  choose: 'Each bar runs from the first request to the final answer. Choose a bar to see its tries.',
   chosen: 'Chosen operation',
   operation,
   story,
@@ -39,9 +39,9 @@ export const clients = {
     name: { label: 'Name', sentence: 'Shown on the stage and in the values that it writes.' },
     writes: 'Writes',
     does: {
-      append: { label: 'appends', sentence: 'Adds its next value to the end of a list, so you see it when something was done twice.' },
+      append: { label: 'appends', sentence: 'Adds its next value to the end of a list, so you can see when a command ran twice.' },
       set: { label: 'sets', sentence: 'Gives a key its next value.' },
-      mixed: { label: 'all', sentence: 'Appends to a list, sets a key and deletes it, as it comes.' },
+      mixed: { label: 'all', sentence: 'Appends to a list, sets a key and deletes it, in random order.' },
     },
     key: { label: 'Key', sentence: 'Several clients can use the same key.' },
     reads: 'Reads',
@@ -53,7 +53,7 @@ export const clients = {
       sentence: 'Its commands are numbered, so that a retry takes effect only once. Without a session a retry is a new command.',
     },
     think: { label: 'Rest', sentence: 'How long it rests between an answer and its next request.' },
-    timeout: { label: 'Time-out', sentence: 'How long it waits for an answer before it asks another node.' },
+    timeout: { label: 'Timeout', sentence: 'How long it waits for an answer before it asks another node.' },
     latency: { label: 'Latency', sentence: 'How long its messages take, one way.' },
     loss: { label: 'Loss', sentence: 'How many of its requests, and of their answers, never arrive.' },
     length: (where: string, most: number, found: number) =>
@@ -82,7 +82,7 @@ function tryClause({ outcome, endedAt, reason }: Pick<RequestAttempt, 'outcome' 
   }
 }
 
-const outcomes: Record<ClientOperation['outcome'], string> = { open: 'goes on', ok: 'done', gaveUp: 'given up' };
+const outcomes: Record<ClientOperation['outcome'], string> = { open: 'still waiting', ok: 'done', gaveUp: 'given up' };
 
 function interval(of: ClientOperation): string {
   const { client, number, outcome, attempts } = of;
@@ -95,7 +95,7 @@ function story({ begunAt, endedAt, outcome, attempts, requests }: ClientOperatio
   const arrived = `${requests.length === 1 ? 'one request' : `${requests.length} requests`} reached a node`;
   const asked = nodes.length === 0 ? '' : `, ${nodes.join(', ')} asked`;
   const told = `${tries}${asked}, ${arrived}`;
-  if (endedAt === null) return `Since ${seconds(begunAt)}, not answered yet: ${told}. It may have taken effect or not.`;
+  if (endedAt === null) return `Since ${seconds(begunAt)}, not answered yet: ${told}. It may or may not have taken effect.`;
   const took = `${seconds(begunAt)} to ${seconds(endedAt)}, ${milliseconds(endedAt - begunAt)}`;
   return outcome === 'ok' ? `Done, ${took}: ${told}.` : `Given up, ${took}: ${told}. The client never learned whether it took effect.`;
 }

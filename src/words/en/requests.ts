@@ -41,12 +41,15 @@ export function outcome(request: RequestRecord, index: LogIndex | null): string 
 
 /** What a client that waits will hear in the end. */
 export function answerAhead(answer: ClientAnswer): string {
+  if (answer.kind === 'doomed') {
+    return `Entry ${answer.index} on ${answer.node} will never be committed. The client will hear “outcome unknown” once ${answer.node} stops leading.`;
+  }
   if (answer.kind === 'open') {
     const { node, index } = answer;
-    return `It will be told “done” once ${node} has applied entry ${index}, and “outcome unknown” if ${node} stops leading first.`;
+    return `The client will hear “done” once ${node} has applied entry ${index}, or “outcome unknown” if ${node} stops leading first.`;
   }
   const told = { ok: '“done”', refused: '“refused”', unknown: '“outcome unknown”' }[answer.status];
-  return `It will be told ${told}, in event ${answer.event}.`;
+  return `The client will hear ${told}, in event ${answer.event}.`;
 }
 
 /** What a request waits for that has no place in the log, as far as it can be told from outside. */

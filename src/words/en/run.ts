@@ -1,13 +1,27 @@
 /** A new run's form. */
 import type { Failure } from '../../session/contract/refused.ts';
+import { agree, capital, inWords } from './nouns.ts';
 import { failed } from './refusals.ts';
+
 export const run = {
   title: 'New run',
-  detail: 'A new cluster in term 0, with empty logs and no leader yet.',
+  howMany: 'How many nodes?',
+  gives,
+  more: 'More settings',
+  changed: (settings: number) => `${settings} changed`,
+  stays: 'Your current run stays in the Library, under Recent.',
+  /** In place of the logs, until they have an entry. */
+  emptyLogs: {
+    sentence: (noOp: boolean) => `The logs are empty. The first entry will come with the first ${noOp ? 'leader' : 'write'}.`,
+    settings: 'This run',
+    change: 'Change',
+    ms: (low: number, high = low) => (low === high ? `${low} ms` : `${low}–${high} ms`),
+    percent: (share: number) => `${Math.round(share * 10_000) / 100} %`,
+  },
   start: 'Start',
   notValid: 'Some fields aren’t valid yet.',
   broken: (fields: number) => (fields === 1 ? 'One field needs a look.' : `${fields} fields need a look.`),
-  notStarted: (why: Failure) => `The new run did not start: ${failed(why)}`,
+  notStarted: (why: Failure) => `The new run didn’t start: ${failed(why)}`,
   timing: 'Timing',
   timingPreset: 'Timing preset',
   network: 'Network',
@@ -19,7 +33,8 @@ export const run = {
     seed: { label: 'Seed', sentence: 'The same seed and the same actions give the same run, event by event.' },
     election: {
       label: 'Election timeout',
-      sentence: 'How long a follower waits to hear from a leader. Each wait has a new, random length, so that votes rarely split (§5.2).',
+      sentence:
+        'How long a follower waits to hear from a leader. Each wait has a new, random length, so one node usually asks first. Slow links make split votes more likely (§5.2).',
     },
     heartbeat: { label: 'Heartbeat', sentence: 'How often the leader tells the others that it’s still there.' },
     latency: { label: 'Latency', sentence: 'How long a message takes, one way.' },
@@ -34,19 +49,18 @@ export const run = {
       label: 'Paper',
       sentence: 'As measured in §9.3: 15 ms for a round trip, and heartbeats twice in the shortest election timeout.',
     },
-    raftos: { label: 'raftos', sentence: 'The lab’s Python library on one machine: it takes seconds until a node misses its leader.' },
+    raftos: {
+      label: 'raftos',
+      sentence: 'The lab’s Python library on one machine: a node takes seconds to notice that its leader is gone.',
+    },
     custom: { label: 'Custom', sentence: 'Your own timings.' },
   },
   /** What is allowed and yet likely not meant. Times in ms. */
   warnings: {
-    evenSize: (nodes: number, spare: number) =>
-      spare === 0
-        ? `If either of ${nodes} nodes fails, nothing commits. One node alone is no worse.`
-        : `${nodes} nodes can lose ${spare}, and so can ${nodes - 1}.`,
     rareHeartbeat: (heartbeat: number, shortest: number) =>
-      `Followers will time out between heartbeats: ${heartbeat} ms is no less than the shortest election timeout, ${shortest} ms.`,
+      `Followers will time out between heartbeats: ${heartbeat} ms is at least as long as the shortest election timeout, ${shortest} ms.`,
     lateHeartbeat: (heartbeat: number, latency: number, shortest: number) =>
-      `A slow heartbeat can come too late: ${heartbeat} ms and ${latency} ms on the way reach the shortest election timeout, ${shortest} ms.`,
+      `A slow heartbeat can come too late: ${heartbeat} ms between heartbeats plus ${latency} ms on the way can use up the shortest election timeout, ${shortest} ms.`,
     sameTimeouts: 'All nodes will time out at the same moment, so votes will split again and again.',
     slowVotes: (round: number, longest: number) =>
       `Asking for a vote can take ${round} ms, longer than any election timeout (${longest} ms): most elections will fail (§5.6).`,
@@ -59,3 +73,12 @@ export const run = {
     detail: (does: string, breaks: string) => `A node that ${does}. Can break ${breaks}.`,
   },
 };
+
+/** What this many nodes give you. */
+function gives(nodes: number): string {
+  if (nodes === 1) return 'One node decides alone. When it’s down, everything stops.';
+  if (nodes === 2) return 'Two nodes stop working as soon as one is down.';
+  const spare = Math.floor((nodes - 1) / 2);
+  const like = nodes % 2 === 0 ? `, just like ${inWords(nodes - 1)}` : '';
+  return `${capital(inWords(nodes))} nodes keep working while ${inWords(spare)} ${agree(spare, 'is', 'are')} down${like}.`;
+}

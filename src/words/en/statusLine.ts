@@ -9,13 +9,12 @@ export const statusLine = {
   invitation: {
     label: 'Three ways in',
     or: 'or just press play',
-    putAway: 'Put the three ways in away',
+    putAway: 'Hide these suggestions',
     ways: {
-      election: { name: 'First election', sentence: 'Whose timer fires first, who votes.', length: '10 seconds' },
-      oldLeader: { name: 'The old leader returns', sentence: 'Two leaders, and one entry lost.', length: 'a story' },
+      election: { name: 'First election', sentence: 'See who asks first, and who votes.', length: '10 seconds' },
+      oldLeader: { name: 'The old leader returns', sentence: 'Two nodes lead, and an entry is lost.', length: 'a story' },
       breakIt: { name: 'Break it yourself', sentence: 'Crash the leader, cut links, write.', length: 'free play' },
     },
-    next: 'Next: the old leader returns',
   },
   skip: { label: 'Skip to the next event', title: 'Nothing happens for a while. Skip to the next event (J)' },
 };

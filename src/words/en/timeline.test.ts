@@ -72,7 +72,7 @@ describe('the tooltip', () => {
   };
 
   it('says what a node was, and of a leader only what was so by then', () => {
-    expect(lane(50)).toBe('S1 waits for a first election (0.000 s – 0.100 s).');
+    expect(lane(50)).toBe('S1 is waiting for the first election (0.000 s – 0.100 s).');
     expect(lane(110)).toBe('S1 is a candidate in term 1 (0.100 s – 0.120 s).');
     expect(lane(200)).toBe('S1 leads term 1 (0.120 s – 0.300 s).');
     expect(lane(350)).toBe('S1 leads term 1, but can’t commit (0.300 s – 0.400 s).');
@@ -108,7 +108,7 @@ describe('the tooltip', () => {
 describe('the summary', () => {
   it('tells the picture up to the cursor and nothing after it', () => {
     const early = summary(timeline, 150);
-    expect(early).toContain('At 0.150 s: S1 leads term 1. S2 has heard of no term yet.');
+    expect(early).toContain('At 0.150 s: S1 leads term 1. S2 hasn’t heard of any term yet.');
     expect(early).toContain('Last elections: S1 for term 1 at 0.100 s.');
     expect(early).not.toContain('crash');
     expect(summary(timeline, 450)).toContain('Last actions: crash S1 at 0.400 s.');
@@ -140,12 +140,12 @@ describe('a node that is added', () => {
 
   it('isn’t down before, and waits for no first election where one was held', () => {
     expect(told(150)).toBe('S6 isn’t in the cluster yet.');
-    expect(told(220)).toBe('S6 has heard of no term yet (0.200 s – 0.250 s).');
+    expect(told(220)).toBe('S6 hasn’t heard of any term yet (0.200 s – 0.250 s).');
   });
 
   it('is not told of before, and then without the stretch', () => {
     expect(summary(grown, 150)).not.toContain('S6');
-    expect(summary(grown, 300)).toContain('S6 has heard of no term yet, paused. ');
+    expect(summary(grown, 300)).toContain('S6 hasn’t heard of any term yet, paused. ');
   });
 });
 

@@ -93,7 +93,7 @@ function messageTip({ axis, message, endEvent }: Extract<TipFacts, { kind: 'mess
     case 'inbox':
       return { when, what: `${what} waits in its inbox: ${envelope.message.to} is paused.` };
     case 'waiting':
-      return { when, what: `${what} waits until somebody delivers it.` };
+      return { when, what: `${what} is waiting to be delivered.` };
     case 'flying':
       return { when, what: `${what} is on its way.` };
   }
@@ -111,7 +111,8 @@ function stands(id: NodeId, state: LaneState): string {
       ? `${id} still thinks it leads term ${term}${rest}`
       : `${id} leads term ${term}${old ? ', but can’t commit' : ''}${rest}`;
   }
-  if (term === 0 && role === 'follower') return `${id} ${untouched ? 'waits for a first election' : 'has heard of no term yet'}${rest}`;
+  if (term === 0 && role === 'follower')
+    return `${id} ${untouched ? 'is waiting for the first election' : 'hasn’t heard of any term yet'}${rest}`;
   return `${id} is a ${roleWord(role)} in term ${term}${rest}`;
 }
 

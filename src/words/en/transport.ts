@@ -1,5 +1,6 @@
 /** Going through time: play, speed, the clock, branches. */
 import { seconds, twoDigits } from '../../base/figures.ts';
+import type { NodeId } from '../../raft/types.ts';
 import type { BranchInfo } from '../../session/contract/frame.ts';
 import type { Grain } from '../../trace/grain.ts';
 import { describeRunCommand } from './commands.ts';
@@ -43,6 +44,11 @@ export const transport = {
       term: 'A step goes to where the next term begins',
       violation: 'A step goes to the next property that breaks',
     } satisfies Record<Grain, string>,
+    /** A step found nothing in a healthy cluster. */
+    noneAhead: (grain: Grain, leader: NodeId) =>
+      grain === 'commit'
+        ? `No commit ahead: ${leader} is waiting for the next write.`
+        : `No ${grain === 'term' ? 'new term' : grain} ahead: ${leader} leads, and everyone hears it.`,
     noViolation: 'No bug is on, and no property has been broken so far',
   },
   newest: 'Newest',

@@ -40,12 +40,12 @@ export function CalmBar() {
           const { Icon, px } = entry.action.icon;
           const { label, title: tip } = bar.buttons[id];
           return (
-            <Button key={id} look="quiet" icon={<Icon size={px} />} title={tip} onClick={entry.run}>
+            <Button key={id} data-anchor={id} look="quiet" icon={<Icon size={px} />} title={tip} onClick={entry.run}>
               {label}
             </Button>
           );
         })}
-        <button type="button" className={styles.find} aria-haspopup="dialog" onClick={() => openDialog('palette')}>
+        <button type="button" className={styles.find} data-anchor="palette" aria-haspopup="dialog" onClick={() => openDialog('palette')}>
           <Search size={15} aria-hidden />
           <span>{words.calm.find}</span>
           <Kbd>Ctrl K</Kbd>

@@ -2,53 +2,77 @@ import { answerAhead } from '../../../session/facts/clientAnswer.ts';
 import { requestIndex, requestStory } from '../../../session/facts/requestStory.ts';
 import { Switch } from '../../components/Switch.tsx';
 import { useCluster } from '../../state/PageProvider.tsx';
+import { useClusterState } from '../../state/useClusterState.ts';
 import { useWords } from '../../state/WordsProvider.tsx';
 import { Redirect, Retry } from './Again.tsx';
 import { wasRepeated } from './repeated.ts';
 import { RequestMark } from './RequestLine.tsx';
 import styles from './Requests.module.css';
-import type { ClientBarState } from './useClient.ts';
+import { type ClientBarState, useClient } from './useClient.ts';
 
 /** The most requests that are listed. */
 const LISTED = 60;
 
-/** The recent requests with what became of each, the newest first. */
+/** The list at the client bar. */
 export function RequestList({ client }: { client: ClientBarState }) {
   const words = useWords().client;
+  return (
+    <div className={styles.list}>
+      <Switch {...words.follow} checked={client.followRedirect} onChange={client.setFollowRedirect} />
+      <Requests client={client} />
+    </div>
+  );
+}
+
+/** The same list in a panel. */
+export function OwnRequests() {
+  const words = useWords().client;
+  const client = useClient();
+  if (client.requests.length === 0) return null;
+  return (
+    <section className={styles.list} aria-label={words.byHand}>
+      <strong>{words.byHand}</strong>
+      <Requests client={client} />
+    </section>
+  );
+}
+
+/** The recent requests and what happened to each, the newest first. */
+function Requests({ client }: { client: ClientBarState }) {
+  const words = useWords().client;
   const { store } = useCluster();
+  // What a waiting client will hear can change while its request stays the same.
+  useClusterState((now) => client.requests.slice(-LISTED).map((request) => answerAhead(request, now)?.kind), 'shallow');
   const state = store.getState();
   const { events } = state;
   const newestFirst = client.requests.slice(-LISTED).reverse();
   return (
-    <div className={styles.list}>
-      <Switch {...words.follow} checked={client.followRedirect} onChange={client.setFollowRedirect} />
-      <ol aria-label={words.recent}>
-        {newestFirst.map((request) => {
-          const index = requestIndex(request, events);
-          const story = requestStory(request);
-          const command = words.asked(request);
-          const ahead = answerAhead(request, state);
-          return (
-            <li key={request.id} className={styles.item}>
-              <RequestMark state={story.state} />
-              <span className={styles.command} title={command}>
-                {command.slice(0, 80)}
-              </span>
-              <span className={styles.asked}>{words.whereAndWhen(request.to, request.submittedAt)}</span>
-              <span className={styles.outcome}>
-                {words.outcome(request, index)}
-                {wasRepeated(request, index, events) && words.fromSession}
-                {ahead !== null && <span>{words.answerAhead(ahead)}</span>}
-                <Redirect request={request} to={story.redirect} client={client} />
-              </span>
-              <span className={styles.took}>
-                {words.took(story.tookMs)}
-                <Retry request={request} client={client} />
-              </span>
-            </li>
-          );
-        })}
-      </ol>
-    </div>
+    <ol aria-label={words.recent}>
+      {newestFirst.map((request) => {
+        const index = requestIndex(request, events);
+        const story = requestStory(request);
+        const command = words.asked(request);
+        const ahead = answerAhead(request, state);
+        return (
+          <li key={request.id} className={styles.item}>
+            <RequestMark state={story.state} />
+            <span className={styles.command} title={command}>
+              {command.slice(0, 80)}
+            </span>
+            <span className={styles.asked}>{words.whereAndWhen(request.to, request.submittedAt)}</span>
+            <span className={styles.outcome}>
+              {words.outcome(request, index)}
+              {wasRepeated(request, index, events) && words.fromSession}
+              {ahead !== null && <span>{words.answerAhead(ahead)}</span>}
+              <Redirect request={request} to={story.redirect} client={client} />
+            </span>
+            <span className={styles.took}>
+              {words.took(story.tookMs)}
+              <Retry request={request} client={client} />
+            </span>
+          </li>
+        );
+      })}
+    </ol>
   );
 }

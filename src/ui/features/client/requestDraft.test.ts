@@ -51,7 +51,7 @@ describe('the client bar', () => {
       problem: 'The key is empty; give it a name, such as x.',
       about: 'fields',
     });
-    expect(checkDraft(draft, null, nodes, client).problem).toContain('Nobody leads right now');
+    expect(checkDraft(draft, null, nodes, client).problem).toContain('no leader right now');
     expect(checkDraft(draft, null, nodes, client)).toMatchObject({ about: 'target' });
     expect(checkDraft({ ...draft, target: { node: 'S9' } }, 'S1', nodes, client).problem).toContain('no node S9');
   });

@@ -1,5 +1,5 @@
 import { UserRoundPlus } from 'lucide-react';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useAskedWords } from '../../state/language.ts';
 import { Button } from '../../components/Button.tsx';
 import { Segmented } from '../../components/Segmented.tsx';
@@ -12,8 +12,8 @@ import { Lanes } from './Lanes.tsx';
 import { OperationDetail } from './OperationDetail.tsx';
 import styles from './ClientsPanel.module.css';
 
-/** The history of the clients that act by themselves: a lane for each, an interval for each thing that it asked for. */
-export function ClientsPanel() {
+/** The history of the clients that act by themselves: a lane for each, an interval for each thing that it asked for. `own`: the reader's requests. */
+export function ClientsPanel({ own }: { own: ReactNode }) {
   const words = useAskedWords().clients;
   const page = usePage();
   const cluster = useCluster();
@@ -41,14 +41,12 @@ export function ClientsPanel() {
           />
         )}
       </div>
-      {any ? (
-        <div className={styles.scroll}>
-          <Lanes span={span} />
-          <OperationDetail />
-        </div>
-      ) : (
-        <p className={styles.empty}>{words.nobody}</p>
-      )}
+      <div className={styles.scroll}>
+        {any && <Lanes span={span} />}
+        {any && <OperationDetail />}
+        {own}
+        {!any && <p className={styles.empty}>{words.nobody}</p>}
+      </div>
     </div>
   );
 }

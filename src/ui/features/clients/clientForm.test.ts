@@ -37,7 +37,7 @@ describe('the form of a client', () => {
     [{ name: ' ' }, 'Name: expected 1 to'],
     [{ key: '' }, 'Key: expected 1 to 256 characters, found nothing.'],
     [{ loss: '101' }, 'Loss: expected a number from 0 to 100 %, found “101”.'],
-    [{ timeout: '0' }, 'Time-out: expected a number from 1 to 60000 ms, found “0”.'],
+    [{ timeout: '0' }, 'Timeout: expected a number from 1 to 60000 ms, found “0”.'],
     [{ think: { low: '9', high: '3' } }, 'Rest: the lowest (9 ms) is above the highest (3 ms).'],
     [{ think: { low: '0', high: '0' }, latency: { low: '0', high: '0' } }, 'time would stand still'],
   ])('refuses %j', (typed, text) => {

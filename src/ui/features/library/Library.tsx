@@ -1,5 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { searchIn } from '../../../base/search.ts';
 import { Button } from '../../components/Button.tsx';
+import { useAskedWords } from '../../state/language.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { useLibraryWords } from '../../state/WordsProvider.tsx';
 import { useBookmarks } from '../../state/bookmarks.ts';
@@ -16,7 +18,6 @@ import { Recent, useKept } from './Recent.tsx';
 import { Search } from './Search.tsx';
 import { StepSection } from './StepSection.tsx';
 import { moveFocus } from './cardKeys.ts';
-import { found, suggestions } from './searchLibrary.ts';
 import { type LibraryStep, stepsOf } from './librarySteps.ts';
 
 /** A step counts as shown from this far under the top on, in px. */
@@ -26,6 +27,7 @@ const HEAD = 120;
 export function Library({ onFile }: { onFile: () => void }) {
   const page = usePage();
   const words = useLibraryWords();
+  const { vocabulary } = useAskedWords().find;
   const layout = useLayout();
   const marks = useBookmarks();
   const steps = useMemo(() => stepsOf(words), [words]);
@@ -37,9 +39,17 @@ export function Library({ onFile }: { onFile: () => void }) {
   const list = useRef<HTMLElement>(null);
 
   const asked = query.trim();
-  const all = useMemo(() => steps.flatMap(({ items }) => items), [steps]);
-  const hits = useMemo(() => (asked === '' ? null : found(all, asked)), [all, asked]);
-  const sections = (hits === null ? steps : [foundStep(words.library.found(hits.length, asked), hits)])
+  const search = useMemo(
+    () =>
+      searchIn(
+        steps.flatMap(({ items }) => items),
+        vocabulary,
+      ),
+    [steps, vocabulary],
+  );
+  const hits = useMemo(() => (asked === '' ? null : search(asked)), [search, asked]);
+  const { nearest, found } = words.library;
+  const sections = (hits === null ? steps : [foundStep(hits.guessed ? nearest(asked) : found(hits.items.length, asked), hits.items)])
     .map((step) => ({ step, items: step.items.filter((item) => passes(filter, item, marks)) }))
     .filter(({ items }) => items.length > 0);
   const cards = sections.flatMap(({ items }) => items);
@@ -94,12 +104,10 @@ export function Library({ onFile }: { onFile: () => void }) {
           <StepSection key={step.id} step={step} items={items} marks={marks} current={current?.key ?? null} onOpen={open} />
         ))}
         {cards.length === 0 && (
-          <Nothing
-            query={hits?.length === 0 ? asked : null}
-            like={hits?.length === 0 ? suggestions(all, asked) : []}
-            onSearch={setQuery}
-            onAll={() => setFilter(noFilter)}
-          />
+          <div className={styles.nothing} role="status">
+            <p className={styles.nothingTitle}>{words.library.nothingLeft}</p>
+            <Button onClick={() => setFilter(noFilter)}>{words.library.showAll}</Button>
+          </div>
         )}
       </main>
       {layout === 'desktop' && (
@@ -121,35 +129,4 @@ function stepInView(list: HTMLElement): string | null {
   const steps = [...list.querySelectorAll<HTMLElement>('[data-step]')];
   if (list.scrollTop + list.clientHeight >= list.scrollHeight - 1) return steps.at(-1)?.dataset.step ?? null;
   return (steps.findLast((step) => step.getBoundingClientRect().top <= top) ?? steps[0])?.dataset.step ?? null;
-}
-
-/** `query`: what isn’t there; null: the filters leave nothing. */
-function Nothing({
-  query,
-  like,
-  onSearch,
-  onAll,
-}: {
-  query: string | null;
-  like: readonly string[];
-  onSearch: (query: string) => void;
-  onAll: () => void;
-}) {
-  const words = useLibraryWords().library;
-  return (
-    <div className={styles.nothing} role="status">
-      <p className={styles.nothingTitle}>{query === null ? words.nothingLeft : words.nothing(query)}</p>
-      {query === null && <Button onClick={onAll}>{words.showAll}</Button>}
-      {like.length > 0 && (
-        <p className={styles.like}>
-          {words.nearest}
-          {like.map((each) => (
-            <Button key={each} onClick={() => onSearch(each)}>
-              {each}
-            </Button>
-          ))}
-        </p>
-      )}
-    </div>
-  );
 }

@@ -14,6 +14,8 @@ export interface LibraryItem {
   /** A bug’s place in the zoo. */
   readonly number: number | null;
   readonly name: string;
+  /** As the run is called once it's open. */
+  readonly title: string;
   readonly description: string;
   readonly cites: readonly string[];
   readonly level: StoryLevel;
@@ -42,8 +44,8 @@ function itemOf(words: LibraryWords, { offered, text, number = null, breaks = []
   const called = number === null ? name : words.library.bugName(name);
   const sections = cites.flatMap((section) => [section, ...words.sections(section).map(({ label }) => label)]);
   const told = [...chapters.flatMap((chapter) => [chapter.name, ...[chapter.text].flat()]), ending?.saw ?? ''];
-  const texts = [called, [...sections, ...breaks, also].join(' '), description, told.join(' ')];
-  return { key: keyOf(offered), offered, number, name: called, description, cites, level, breaks, seenIn, texts };
+  const texts = [called, [...sections, ...breaks, keyOf(offered), also].join(' '), description, told.join(' ')];
+  return { key: keyOf(offered), offered, number, name: called, title: name, description, cites, level, breaks, seenIn, texts };
 }
 
 /** The nine steps, the zoo, and the comparisons. */
@@ -58,7 +60,7 @@ export function stepsOf(words: LibraryWords): LibraryStep[] {
   }));
   const bugs = zooScenarios.map(({ id, text }) => {
     const bug = bugZoo.find(({ name }) => name === id);
-    const also = `${id} ${bug?.does ?? ''} ${bug?.seenIn ?? ''}`;
+    const also = `${bug?.does ?? ''} ${bug?.seenIn ?? ''}`;
     return itemOf(words, {
       offered: { bug: id },
       text,

@@ -11,7 +11,7 @@ import { useAskedWords } from '../../state/language.ts';
 import { presetOf, presets } from './presets.ts';
 import type { RunField, RunForm } from './runForm.ts';
 import type { CheckedRunForm } from './validateRunForm.ts';
-import styles from './NewRunDialog.module.css';
+import styles from './NewRun.module.css';
 
 export interface RunFormPartProps {
   form: RunForm;
@@ -24,30 +24,15 @@ const remarksOn = ({ errors, warnings }: CheckedRunForm, field: RunField): Remar
   warnings: warnings.filter((remark) => remark.field === field),
 });
 
-const sizes = Array.from({ length: 9 }, (_, i) => ({ value: String(i + 1), label: String(i + 1) }));
-
 /** A seed that nobody chose; whatever it is, it is recorded with the run. */
 function freshSeed(): string {
   return String(crypto.getRandomValues(new Uint32Array(1))[0] ?? 1);
 }
 
-/** How many nodes, and the seed. */
-export function ClusterPart({ form, checked, change }: RunFormPartProps) {
+export function SeedPart({ form, checked, change }: RunFormPartProps) {
   const { fields, anotherSeed } = useAskedWords().run;
-  const size = remarksOn(checked, 'size');
   return (
     <section className={styles.part}>
-      <div>
-        <div className={styles.row}>
-          <span>{fields.size.label}</span>
-          <Segmented label={fields.size.label} value={form.size} options={sizes} onChange={(value) => change({ size: value })} />
-        </div>
-        {[...size.errors, ...size.warnings].map(({ text }) => (
-          <p key={text} className={styles.note}>
-            {text}
-          </p>
-        ))}
-      </div>
       <NumberField
         {...fields.seed}
         value={form.seed}

@@ -56,3 +56,10 @@ export function formOfSetup({ seed, cluster, network, disk }: RunSetup): RunForm
     bugs: cluster.bugs,
   };
 }
+
+/** How many settings differ from the defaults, apart from the number of nodes. They may be folded away, and mustn't come as a surprise. */
+export function changedSettings(form: RunForm): number {
+  const settings = ({ options, ...rest }: RunForm): Record<string, unknown> => ({ ...rest, ...options, size: null });
+  const usual = settings(formOfSetup(firstRun));
+  return Object.entries(settings(form)).filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(usual[name])).length;
+}

@@ -81,14 +81,21 @@ test('what is allowed and likely not meant is warned about, and still gives a se
   const late = validateRunForm({ ...good, heartbeat: '150' }, en);
   expect(late.setup).not.toBeNull();
   expect(late.warnings.map(({ text }) => text)).toEqual([
-    'Followers will time out between heartbeats: 150 ms is no less than the shortest election timeout, 150 ms.',
+    'Followers will time out between heartbeats: 150 ms is at least as long as the shortest election timeout, 150 ms.',
   ]);
   expect(warnings({ heartbeat: '120' })).toHaveLength(1);
   expect(warnings({ election: { low: '200', high: '200' } })).toHaveLength(1);
   expect(warnings({ latency: { low: '100', high: '200' } })).toHaveLength(2);
   expect(warnings({ loss: '100' })).toHaveLength(1);
-  expect(warnings({ size: '4' })).toEqual(['4 nodes can lose 1, and so can 3.']);
-  expect(warnings({ size: '2' })).toEqual(['If either of 2 nodes fails, nothing commits. One node alone is no worse.']);
+});
+
+test('each number of nodes says what it gives you', () => {
+  expect([3, 4, 5, 8].map(en.run.gives)).toEqual([
+    'Three nodes keep working while one is down.',
+    'Four nodes keep working while one is down, just like three.',
+    'Five nodes keep working while two are down.',
+    'Eight nodes keep working while three are down, just like seven.',
+  ]);
 });
 
 test('every preset is valid without a warning, and is recognised again', () => {

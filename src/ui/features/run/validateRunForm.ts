@@ -67,7 +67,6 @@ function warningsOf(
   const warn = (field: RunField, text: string) => warnings.push({ field, text });
   const [shortest, longest] = election;
   const round = 2 * latency[1] + fsync[1];
-  if (size > 0 && size % 2 === 0) warn('size', words.evenSize(size, size / 2 - 1));
   if (heartbeat >= shortest) {
     warn('heartbeat', words.rareHeartbeat(heartbeat, shortest));
   } else if (heartbeat + latency[1] >= shortest) {

@@ -43,7 +43,7 @@ export const ClientMark = memo(
       <g className={styles.client} data-testid={`client-${node}`} data-asks>
         <line x1={arrow.from.x} y1={arrow.from.y} x2={arrow.to.x} y2={arrow.to.y} className={styles.arrow} />
         <path d="M-5 -4.4L0 0L-5 4.4" className={styles.arrow} transform={`translate(${arrow.to.x} ${arrow.to.y}) rotate(${angle})`} />
-        <rect x={terminal.x - 11} y={terminal.y - 9} width={22} height={18} rx={3} className={styles.terminal} />
+        <rect x={terminal.x - 11} y={terminal.y - 9} width={22} height={18} rx={3} className={styles.terminal} data-requests />
         <path d={prompt} className={styles.prompt} transform={`translate(${terminal.x} ${terminal.y})`} />
         {!place.worded && <title>{lines.map((line) => `${line.whole}: ${line.outcome}`).join('\n')}</title>}
         {place.worded &&

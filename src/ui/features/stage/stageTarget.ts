@@ -8,12 +8,15 @@ export type StageTarget =
   | { readonly kind: 'link'; readonly key: string }
   /** A client that acts by itself. */
   | { readonly kind: 'client'; readonly client: ClientId }
+  /** The terminal of requests that were sent by hand. */
+  | { readonly kind: 'requests' }
   /** An end of the `line`th cut line. */
   | { readonly kind: 'handle'; readonly line: number; readonly end: 'a' | 'b' }
   | { readonly kind: 'empty' };
 
 export function targetOf(element: EventTarget | null): StageTarget {
   if (!(element instanceof Element)) return { kind: 'empty' };
+  if (element.closest('[data-requests]') !== null) return { kind: 'requests' };
   const marked = element.closest<SVGElement>('[data-message],[data-node],[data-handle],[data-link],[data-client]');
   const { message, node, handle, link, client } = marked?.dataset ?? {};
   if (message !== undefined) return { kind: 'message', message: Number(message) };

@@ -122,6 +122,9 @@ function clicked(cluster: Cluster, target: StageTarget, alt: boolean, { cuts, to
     case 'client':
       showHistory(cluster, target.client);
       return;
+    case 'requests':
+      showHistory(cluster, null);
+      return;
     case 'empty':
       if (tool === 'select' && cluster.store.getState().selection !== null) cluster.select(null);
       return;
@@ -130,12 +133,12 @@ function clicked(cluster: Cluster, target: StageTarget, alt: boolean, { cuts, to
   }
 }
 
-/** The client's lane, with what it is at. On a phone that is under the timeline. */
-function showHistory(cluster: Cluster, id: ClientId): void {
+/** The client's lane, with what it is at; null: the requests sent by hand. On a phone that is under the timeline. */
+function showHistory(cluster: Cluster, id: ClientId | null): void {
   const { clients, operations } = cluster.store.getState().frame;
   const at = clients.find((client) => client.id === id)?.operation ?? null;
   const operation = at === null ? undefined : operations.list[at - operations.first];
-  showOperation(operation === undefined ? null : { client: id, number: operation.number });
+  showOperation(operation === undefined ? null : { client: operation.client, number: operation.number });
   showTab('right', 'clients');
   showTab('phone', 'timeline');
 }
@@ -185,6 +188,7 @@ function menuFor(page: Page, cluster: Cluster, target: StageTarget, { cuts }: St
           },
         ],
       };
+    case 'requests':
     case 'empty':
       return null;
   }

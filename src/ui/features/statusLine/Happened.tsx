@@ -2,7 +2,7 @@ import { ChevronRight } from 'lucide-react';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import { eventAt } from '../../../session/facts/events.ts';
 import { whyEvent } from '../../../session/facts/why/event.ts';
-import { isOldLeader, newestLeader, nodeOf } from '../../../session/facts/clusterFacts.ts';
+import { isOldLeader, nodeOf } from '../../../session/facts/clusterFacts.ts';
 import { isAsked } from '../../../session/facts/story/moments.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId } from '../../../trace/names.ts';
@@ -13,15 +13,14 @@ import { RoleMark } from '../../components/RoleMark.tsx';
 import { Said } from '../../components/Said.tsx';
 import { SectionTag } from '../../components/SectionTag.tsx';
 import { Spoken } from '../../components/Spoken.tsx';
-import { useCluster, usePage } from '../../state/PageProvider.tsx';
+import { useCluster } from '../../state/PageProvider.tsx';
 import { useAllWords } from '../../state/WordsProvider.tsx';
-import { useStatusLine, violationHere } from '../../state/statusLineStore.ts';
+import { violationHere } from '../../state/statusLineStore.ts';
 import { showTab } from '../../state/uiStore.ts';
 import { useClusterState } from '../../state/useClusterState.ts';
 import { usePageState } from '../../state/usePageState.ts';
 import { SkipWait } from './SkipWait.tsx';
 import styles from './StatusLine.module.css';
-import { takeWay } from './invitationWays.ts';
 
 const QUIET_MS = 1000;
 
@@ -91,7 +90,6 @@ export function Happened({ touch }: { touch: boolean }) {
       <SectionTag sections={sections} />
       <span className={styles.space} />
       <SkipWait />
-      <NextWay />
       <Cause event={event} />
       <Button look="quiet" title={words.statusLine.whyTitle} onClick={why(event.id)}>
         {words.app.why} <Kbd>W</Kbd>
@@ -127,13 +125,4 @@ function Cause({ event }: { event: TraceEvent }) {
       {statusLine.causedBy} <Said text={[{ text, names: { event: cause.id } }]} />
     </span>
   );
-}
-
-/** After the first leader, in the run in which somebody has watched the first election. */
-function NextWay() {
-  const page = usePage();
-  const words = useAllWords();
-  const first = useStatusLine((state) => state.first);
-  const offered = useClusterState(({ setup, story, frame }) => setup === first && story === null && newestLeader(frame) !== null);
-  return offered ? <Button onClick={() => void takeWay(page, words, 'oldLeader')}>{words.statusLine.invitation.next}</Button> : null;
 }

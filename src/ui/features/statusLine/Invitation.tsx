@@ -30,7 +30,7 @@ export function Invitation() {
           </button>
         );
       })}
-      <IconButton label={words.putAway} className={styles.away} onClick={() => endInvitation(null)}>
+      <IconButton label={words.putAway} className={styles.away} onClick={() => endInvitation()}>
         <X size={16} />
       </IconButton>
     </section>

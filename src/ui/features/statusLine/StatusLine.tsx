@@ -1,7 +1,6 @@
 import { Suspense, useEffect } from 'react';
 import { Fetching } from '../../components/Fetching.tsx';
 import { lazyPart } from '../../components/lazyPart.ts';
-import { usePage } from '../../state/PageProvider.tsx';
 import { endInvitation, statusKind, type StatusKind, useStatusLine } from '../../state/statusLineStore.ts';
 import { useClusterState } from '../../state/useClusterState.ts';
 import { usePageState } from '../../state/usePageState.ts';
@@ -40,10 +39,9 @@ export function StatusLine({ place = 'row' }: { place?: 'row' | 'half' | 'phone'
 
 /** Who has begun in whatever way needs no invitation any more. */
 function useBegun(): void {
-  const page = usePage();
   const playing = usePageState((state) => state.playing);
   const begun = useClusterState(({ story, frame }) => story !== null || frame.eventCount > 0);
   useEffect(() => {
-    if (playing || begun) endInvitation(begun ? null : page.first.store.getState().setup);
-  }, [page, playing, begun]);
+    if (playing || begun) endInvitation();
+  }, [playing, begun]);
 }

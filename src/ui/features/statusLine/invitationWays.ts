@@ -10,12 +10,12 @@ export const ways: readonly InvitationWay[] = ['election', 'oldLeader', 'breakIt
 
 export async function takeWay(page: Page, words: FirstWords, way: InvitationWay): Promise<void> {
   if (way === 'oldLeader') {
-    endInvitation(null);
+    endInvitation();
     await openOffered(page, words, { scenario: 'old-leader-returns' });
     return;
   }
   await atBeginning(page);
-  endInvitation(way === 'election' ? page.first.store.getState().setup : null);
+  endInvitation();
   // There is nothing to break before somebody leads.
   if (way === 'election' || (await page.stepTo('election'))) page.play();
 }

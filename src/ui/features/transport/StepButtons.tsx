@@ -32,7 +32,7 @@ export function StepOnButton({ keyless = false }: StepProps) {
   const words = useWords().transport;
   const grain = useGrain();
   return (
-    <IconButton label={words.next(grain)} {...(keyless ? {} : { shortcut: '→' })} onClick={() => stepOn(page)}>
+    <IconButton data-anchor="step" label={words.next(grain)} {...(keyless ? {} : { shortcut: '→' })} onClick={() => stepOn(page)}>
       <SkipForward size={16} fill="currentColor" />
     </IconButton>
   );

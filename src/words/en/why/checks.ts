@@ -64,7 +64,7 @@ const names: Record<FactName, string | ((of: number | string) => string)> = {
   goesBy: 'it still goes by',
   inForceOn: 'in force on',
   unsent: 'messages that wait for its disk, never sent',
-  unknown: 'requests of clients that may or may not take effect',
+  unknown: 'requests that would end with “outcome unknown”',
   unread: 'reads never answered',
   leadsThen: 'would lead then',
 };

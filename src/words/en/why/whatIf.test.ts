@@ -16,7 +16,7 @@ describe('what if it crashed now', () => {
       'S5 loses nothing that counts: on its disk are term 4, its vote for S5 and its log up to 19. Its dict is made again from that.',
     );
     expect(why.facts).toEqual([
-      ['requests of clients that may or may not take effect', '1'],
+      ['requests that would end with “outcome unknown”', '1'],
       ['would lead then', 'none'],
       ['role', 'leader → down'],
       ['commitIndex', '18 → 0'],

@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { searchIn } from '../../../base/search.ts';
 import { en } from '../../../words/en/en.ts';
-import { found, suggestions } from './searchLibrary.ts';
 import { stepsOf } from './librarySteps.ts';
 
 const items = stepsOf(en).flatMap((step) => step.items);
-const keys = (query: string) => found(items, query).map(({ key }) => key);
+const search = searchIn(items, en.find.vocabulary);
+const keys = (query: string) => search(query).items.map(({ key }) => key);
 
 describe('searching the library', () => {
   it('finds what a section is about, however it is written', () => {
@@ -30,9 +31,22 @@ describe('searching the library', () => {
   });
 
   it('knows what was meant when there is nothing', () => {
-    expect(keys('electoin')).toEqual([]);
-    expect(suggestions(items, 'electoin')).toContain('election');
-    expect(suggestions(items, 'electoin').length).toBeLessThanOrEqual(3);
-    expect(suggestions(items, 'qqqqqqqqq')).toEqual([]);
+    expect(search('electoin').guessed).toBe(true);
+    expect(keys('electoin')[0]).toBe('scenario/first-election');
+  });
+
+  it.each([
+    ['split brain', 'partition-minority'],
+    ['partition', 'partition-minority'],
+    ['failover', 'raftos-lab'],
+    ['what happens when the leader dies?', 'raftos-lab'],
+    ['lost data', 'old-leader-returns'],
+    ['lose data', 'old-leader-returns'],
+    ['vanish', 'figure-8-overwritten'],
+    ['disappear', 'figure-8-overwritten'],
+    ['rollback', 'append-replaces'],
+  ])('knows a student’s words: %s', (query, run) => {
+    expect(search(query).guessed).toBe(false);
+    expect(keys(query).slice(0, 3)).toContain(`scenario/${run}`);
   });
 });

@@ -1,0 +1,87 @@
+import { Button } from '../components/Button.tsx';
+import { daysAgo } from '../features/library/goingOn.ts';
+import { Picture } from '../features/library/Picture.tsx';
+import { useKept } from '../features/library/Recent.tsx';
+import { useAskedWords } from '../state/language.ts';
+import { usePage } from '../state/PageProvider.tsx';
+import { openDialog, showOverRun } from '../state/uiStore.ts';
+import { useClusterState } from '../state/useClusterState.ts';
+import { useLibraryWords } from '../state/WordsProvider.tsx';
+import styles from './BeforeEntries.module.css';
+
+const RUNS_SHOWN = 4;
+
+/** What stands in place of the logs until they have an entry: this run's settings, and the last runs. */
+export function BeforeEntries() {
+  const { emptyLogs: words, fields } = useAskedWords().run;
+  const { seed, cluster } = useClusterState((state) => state.setup);
+  const { size, network, fsyncMs } = useClusterState(
+    ({ frame }) => ({ size: frame.nodes.length, network: frame.network, fsyncMs: frame.fsyncMs }),
+    'shallow',
+  );
+  const settings = [
+    [fields.size, size],
+    [fields.election, words.ms(...cluster.options.electionTimeoutMs)],
+    [fields.heartbeat, words.ms(cluster.options.heartbeatMs)],
+    [fields.latency, words.ms(...network.latencyMs)],
+    [fields.fsync, words.ms(...fsyncMs)],
+    [fields.loss, words.percent(network.loss)],
+    [fields.seed, seed],
+  ] as const;
+  return (
+    <div className={styles.before} data-testid="before-entries">
+      <p className={styles.sentence}>{words.sentence(cluster.options.noOpOnElection)}</p>
+      <section>
+        <header>
+          <h2>{words.settings}</h2>
+          <Button look="quiet" onClick={() => openDialog('changeRun')}>
+            {words.change}
+          </Button>
+        </header>
+        <dl>
+          {settings.map(([{ label }, value]) => (
+            <div key={label} className={styles.setting}>
+              <dt>{label}</dt>
+              <dd>{value}</dd>
+            </div>
+          ))}
+        </dl>
+      </section>
+      <LastRuns />
+    </div>
+  );
+}
+
+function LastRuns() {
+  const page = usePage();
+  const { recent, library, notices } = useLibraryWords();
+  const { keeping, rows } = useKept();
+  const others = rows.filter(({ id }) => id !== keeping.runs.store.getState().own);
+  const open = async (id: string) => {
+    const failure = await keeping.open(id);
+    if (failure !== null) page.notify('bad', failure === 'gone' ? recent.gone : recent.broken(notices.failed(failure)));
+  };
+  return (
+    <section>
+      <header>
+        <h2>{recent.title}</h2>
+        {others.length > 0 && (
+          <Button look="quiet" onClick={() => showOverRun('library')}>
+            {library.filter.all}
+          </Button>
+        )}
+      </header>
+      {others.length === 0 && <p className={styles.none}>{library.noRecent}</p>}
+      {others.slice(0, RUNS_SHOWN).map((row) => (
+        <button key={row.id} type="button" className={styles.run} onClick={() => void open(row.id)}>
+          <Picture small paths={row.picture?.paths ?? []} />
+          <span>
+            <strong>{notices.runName(row)}</strong>{' '}
+            {recent.used(Math.floor((Date.now() - row.usedAt) / 60_000), daysAgo(row.usedAt, Date.now()), row.usedAt)},{' '}
+            {notices.runPlace(row.facts.at)}
+          </span>
+        </button>
+      ))}
+    </section>
+  );
+}

@@ -1,0 +1,50 @@
+import { useEffect, useState } from 'react';
+import { leadershipOf } from '../../../session/facts/leadership.ts';
+import { isUp } from '../../../session/facts/reach.ts';
+import { crashLeader } from '../../../session/page/crashLeader.ts';
+import type { Grain } from '../../../trace/grain.ts';
+import { AtButton } from '../../components/AtButton.tsx';
+import { Button } from '../../components/Button.tsx';
+import { usePage } from '../../state/PageProvider.tsx';
+import { useClusterState } from '../../state/useClusterState.ts';
+import { useWords } from '../../state/WordsProvider.tsx';
+import styles from './GrainControl.module.css';
+
+const STAYS_MS = 4000;
+
+/** The answer of a step that found nothing, at its button. `searched`: how far it looked, for when no healthy leader explains it. */
+export function NoneAhead({ notice, grain, searched }: { notice: number; grain: Grain; searched: string }) {
+  const page = usePage();
+  const words = useWords();
+  const [held, setHeld] = useState(false);
+  const leader = useClusterState(({ frame }) => {
+    const { network, cuts, nodes, asked } = frame;
+    const id = leadershipOf(frame).leader?.id ?? null;
+    const heard = cuts.length === 0 && nodes.every((node) => isUp(node) && (node.id === id || node.leaderId === id));
+    return heard && network.mode === 'timed' && asked !== true ? id : null;
+  });
+  const free = useClusterState(({ story }) => story === null);
+  useEffect(() => {
+    if (held) return;
+    const timer = setTimeout(() => page.dismissNotice(notice), STAYS_MS);
+    return () => clearTimeout(timer);
+  }, [page, notice, held]);
+  const close = () => page.dismissNotice(notice);
+  const crash = () => {
+    close();
+    crashLeader(page, page.first);
+  };
+  return (
+    <AtButton
+      anchor="step"
+      role="alert"
+      className={styles.noneAhead}
+      onClose={close}
+      onPointerEnter={() => setHeld(true)}
+      onPointerLeave={() => setHeld(false)}
+    >
+      <p>{leader === null || grain === 'violation' ? searched : words.transport.grain.noneAhead(grain, leader)}</p>
+      {leader !== null && free && grain !== 'commit' && <Button onClick={crash}>{words.faults.crashLeader(leader)}</Button>}
+    </AtButton>
+  );
+}
