@@ -40,6 +40,8 @@ test('axe finds nothing in windows and small surfaces, light or dark', async ({ 
     ['Control+k', 'Find anything'],
   ] as const) {
     await playground.key(key);
+    // The first names the marks.
+    if (key === '?') await playground.key(key);
     const dialog = page.getByRole('dialog', { name: title });
     await expect(dialog).toBeVisible();
     expect(await complaintsInBothThemes(page, '[role=dialog]')).toEqual([]);

@@ -65,6 +65,8 @@ test('a whole experiment by keyboard alone', async ({ page }) => {
 
   await test.step('help and the list of actions', async () => {
     await press('?');
+    await expect(page.getByRole('dialog', { name: 'What the marks mean' })).toContainText('The number is the term.');
+    await press('?');
     const help = page.getByRole('dialog', { name: 'How this page works' });
     await expect(help).toContainText('Play or pause.');
     await press('Escape');

@@ -25,6 +25,7 @@ const test = base.extend<{ site: Deployed }>({
 /** Waits until the page says that it works without a connection. */
 async function isKept({ page }: Playground): Promise<void> {
   await page.keyboard.press('?');
+  await page.keyboard.press('?');
   const help = page.getByRole('dialog', { name: 'How this page works' });
   await expect(help).toContainText('This browser has the whole page');
   await page.keyboard.press('Escape');

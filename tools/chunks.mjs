@@ -21,7 +21,10 @@ const groups = [
   { name: 'firstWords', test: /src\/words\/en\/first\.ts$/ },
   { name: 'laterWords', test: /src\/words\/en\/later\.ts$/ },
   { name: 'layouts', test: /src\/ui\/app\/(WideLayout|MobileLayout|panelParts)\.tsx$/ },
-  { name: 'picture', test: /src\/ui\/(app\/LogsView|features\/(timeline\/Timeline|statusLine\/(Happened|ViolationBar)))\.tsx$/ },
+  {
+    name: 'picture',
+    test: /src\/ui\/(app\/(LogsView|calm\/(Questions|YourTurn))|features\/(timeline\/Timeline|statusLine\/(Happened|ViolationBar)))\.tsx$/,
+  },
   {
     name: 'panels',
     test: new RegExp(

@@ -30,7 +30,7 @@ describe('a cluster that falls apart', () => {
     expect(does('halves')).toEqual(['S4S5 | S1S2S3']);
     expect(does('third')).toEqual(['S4S5 | S1S2S3']);
     expect(does('third', cluster(9))).toEqual(['S4S5S6 | S1S2S3S7S8S9']);
-    expect(does('leaderAlone')).toEqual(['S1S2S3S5 | S4']);
+    expect(does('leaderAlone')).toEqual(['S4 | S1S2S3S5']);
   });
 
   it('may leave each node its neighbours, or one node to both sides', () => {

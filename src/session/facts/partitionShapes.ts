@@ -3,7 +3,6 @@ import type { NodeId } from '../../raft/types.ts';
 import type { LinkEnd, RunCommand } from '../../trace/command.ts';
 import type { Frame } from '../contract/frame.ts';
 import { newestLeader } from './clusterFacts.ts';
-import { groupsOf, isolated } from './partitionGroups.ts';
 
 /**
  * `halves`, `third`: the smaller side has the leader. `ring`: everybody reaches two neighbours only. `bridge`: two
@@ -34,7 +33,7 @@ export function shapedCut(frame: Frame, shape: PartitionShape): ShapedCut | NoSh
     case 'third':
       return parted(shape, sided(nodes, leader, Math.max(1, Math.round(nodes.length / 3))));
     case 'leaderAlone':
-      return leader === null ? 'nobodyLeads' : parted(shape, groupsOf(nodes, isolated(nodes, leader)));
+      return leader === null ? 'nobodyLeads' : parted(shape, sided(nodes, leader, 1));
     case 'ring':
       return cutting(
         frame,

@@ -54,7 +54,12 @@ export function Column({ side, panels, beside, children }: ColumnProps) {
               })}
             </Tabs.List>
             {side === 'right' && (
-              <IconButton label={words.app.fold.right} className={styles.fold} onClick={() => setRoom({ rightFolded: true })}>
+              <IconButton
+                label={words.app.fold.right}
+                className={styles.fold}
+                // The inspector's × was here a moment ago: a double click on that folds nothing.
+                onClick={({ detail }) => detail < 2 && setRoom({ rightFolded: true })}
+              >
                 <PanelRightClose size={15} />
               </IconButton>
             )}

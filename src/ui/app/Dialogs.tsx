@@ -15,12 +15,13 @@ const dialogs: Record<DialogName, ComponentType<{ onClose: () => void }>> = {
   client: lazyPart(async () => (await import('../features/clients/AddClientDialog.tsx')).AddClientDialog),
   share: lazyPart(async () => (await import('./ShareView.tsx')).shareWith({ Headline: Caption, Stage })),
   reading: lazyPart(async () => (await import('../features/foreign/ReadingDialog.tsx')).ReadingDialog),
+  marks: lazyPart(async () => (await import('../features/stage/MarkNames.tsx')).MarkNames),
   help: lazyPart(async () => (await import('./HelpDialog.tsx')).HelpDialog),
   palette: lazyPart(async () => (await import('./CommandPalette.tsx')).CommandPalette),
 };
 
 /** They ask about the present: while somebody thinks, it stays. */
-const aboutNow: readonly (DialogName | null)[] = ['partition', 'members', 'share'];
+const aboutNow: readonly (DialogName | null)[] = ['partition', 'members', 'share', 'marks'];
 
 /** The one open dialog, if any. */
 export function Dialogs() {

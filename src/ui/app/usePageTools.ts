@@ -5,7 +5,7 @@ import type { Page } from '../../session/contract/page.ts';
 import { useRunFiles } from '../features/run/useRunFiles.ts';
 import { usePage } from '../state/PageProvider.tsx';
 import { useWords } from '../state/WordsProvider.tsx';
-import { setRoom } from '../state/roomStore.ts';
+import { roomStore, setRoom } from '../state/roomStore.ts';
 import { openDialog, showTab } from '../state/uiStore.ts';
 import { useSchedule } from '../state/useSchedule.ts';
 import type { PageTools } from './actions.ts';
@@ -39,7 +39,9 @@ export function usePageTools(): PageTools {
       schedule,
       focusClient: () => {
         showTab('phone', 'logs');
-        setRoom({ rightFolded: false });
+        const { everything, layout } = roomStore.getState();
+        if (everything || layout === 'mobile') setRoom({ rightFolded: false });
+        else page.setTool('client');
         focusIn('client', 'input, textarea');
       },
       focusLesson: () => focusIn('left', '[data-heading]'),

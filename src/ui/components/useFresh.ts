@@ -24,7 +24,10 @@ export function useFresh(meaning: string): Freshness {
   return {
     fresh: ready !== meaning,
     guarded: (act) => (event) => {
-      if (event.detail === 0 || performance.now() - since.current >= READ_MS) act();
+      if (event.detail > 0 && performance.now() - since.current < READ_MS) return;
+      // Its new meaning may come later than the second click.
+      since.current = performance.now();
+      act();
     },
   };
 }

@@ -8,13 +8,17 @@ import type { ClusterState } from '../../session/contract/cluster.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { roomStore, setRoom } from './roomStore.ts';
 
-export type CalmPart = 'logs' | 'timeline';
+/** `knows`: what the leader knows of the logs. `ways`: the ways to begin. */
+export type CalmPart = RememberedPart | 'ways';
+type RememberedPart = keyof typeof choiceOf;
 
-const choiceOf = { logs: 'calmLogs', timeline: 'calmTimeline' } as const;
+const choiceOf = { logs: 'calmLogs', timeline: 'calmTimeline', knows: 'calmKnows' } as const;
 
 const partsStore = createStore<Readonly<Record<CalmPart, boolean>>>(() => ({
   logs: false,
   timeline: roomStore.getState().calmTimeline === true,
+  knows: roomStore.getState().calmKnows === true,
+  ways: false,
 }));
 
 export function useCalmPart(part: CalmPart): boolean {
@@ -26,7 +30,7 @@ export function isPartShown(part: CalmPart): boolean {
 }
 
 /** The reader opens or closes it. */
-export function choosePart(part: CalmPart, shown: boolean): void {
+export function choosePart(part: RememberedPart, shown: boolean): void {
   partsStore.setState({ [part]: shown });
   setRoom({ [choiceOf[part]]: shown });
 }
@@ -36,9 +40,10 @@ export function showPart(part: CalmPart, shown = true): void {
   partsStore.setState({ [part]: shown });
 }
 
-/** The reader does what it is for. Who has closed it knows where it is. */
-export function bringPart(part: CalmPart): void {
-  if (roomStore.getState()[choiceOf[part]] !== false) choosePart(part, true);
+/** The reader does what it is for. A reader who has closed it knows where it is. */
+export function bringPart(part: RememberedPart): void {
+  const room = roomStore.getState();
+  if (!room.everything && room[choiceOf[part]] !== false && !isPartShown(part)) choosePart(part, true);
 }
 
 /** Keeps the parts in step with the run on show; gives how to stop. */

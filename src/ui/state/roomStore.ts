@@ -21,6 +21,7 @@ interface Choices {
   /** What the reader has opened or closed on the calm page; null: neither yet, so it comes with its first use. */
   readonly calmLogs: boolean | null;
   readonly calmTimeline: boolean | null;
+  readonly calmKnows: boolean | null;
 }
 
 /** What a panel can be given, from … to. */
@@ -41,6 +42,7 @@ const usual: Choices = {
   everything: true,
   calmLogs: null,
   calmTimeline: null,
+  calmKnows: null,
 };
 /** Each tab has the room that it began with, and what is changed in it: they may be of different sizes. */
 const kept = new Shared<Choices>(deviceStorage('room'), readChoices);
@@ -136,5 +138,6 @@ export function readChoices(all: unknown): Choices {
     everything: flag('everything') ?? usual.everything,
     calmLogs: flag('calmLogs'),
     calmTimeline: flag('calmTimeline'),
+    calmKnows: flag('calmKnows'),
   };
 }

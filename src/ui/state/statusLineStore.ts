@@ -5,6 +5,7 @@ import type { ClusterState } from '../../session/contract/cluster.ts';
 import { latestViolation } from '../../session/facts/violations.ts';
 import type { EventId } from '../../trace/names.ts';
 import { deviceStorage } from '../../session/page/keeping/deviceStorage.ts';
+import { showPart } from './calmParts.ts';
 
 interface StatusLineState {
   /** The ways in are on offer. */
@@ -42,6 +43,7 @@ export function violationHere({ frame }: Pick<ClusterState, 'frame'>): EventId |
 
 export function invite(): void {
   statusLineStore.setState({ invites: true });
+  showPart('ways');
 }
 
 /** Remembered on this device. */

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { Page } from '../../session/contract/page.ts';
 import { type Grain, grains } from '../../trace/grain.ts';
+import { bringPart } from './calmParts.ts';
 
 const stepStore = createStore<{ readonly grain: Grain }>(() => ({ grain: 'auto' }));
 
@@ -30,6 +31,8 @@ export function stepOn(page: Page): void {
 }
 
 export function stepBack(page: Page): void {
+  const { story, frame } = page.first.store.getState();
+  if (story === null && frame.eventCount > 0) bringPart('timeline');
   const { grain } = stepStore.getState();
   if (grain === 'event') page.stepBack();
   else page.stepBackTo(grain);

@@ -3,13 +3,25 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { ClientId } from '../../raft/types.ts';
 import { entryAtFirst, type OverRun } from './address/historyEntry.ts';
-import { showPart } from './calmParts.ts';
+import { bringPart, isPartShown, showPart } from './calmParts.ts';
 import { roomStore, setRoom } from './roomStore.ts';
 import { deviceStorage } from '../../session/page/keeping/deviceStorage.ts';
+import type { Cluster, Selection } from '../../session/contract/cluster.ts';
 
 /** Where panels have tabs. */
 export type TabPlace = 'left' | 'right' | 'phone';
-export type DialogName = 'newRun' | 'changeRun' | 'partition' | 'members' | 'help' | 'palette' | 'compare' | 'client' | 'share' | 'reading';
+export type DialogName =
+  | 'newRun'
+  | 'changeRun'
+  | 'partition'
+  | 'members'
+  | 'help'
+  | 'marks'
+  | 'palette'
+  | 'compare'
+  | 'client'
+  | 'share'
+  | 'reading';
 /** What a phone shows of a comparison: one of the clusters, or the panel about both with this id. */
 export type CompareSide = 'a' | 'b' | (string & {});
 
@@ -28,6 +40,8 @@ interface UiState {
   readonly operation: { readonly client: ClientId; readonly number: number } | null;
   /** A node whose worker is being started; it has a place on the ring already. */
   readonly starting: string | null;
+  /** The question that was chosen, for as long as that selection lasts. */
+  readonly asked: { readonly about: Selection | null; readonly question: string } | null;
 }
 
 /** The panels that were on show last are so again on the next visit: their ids, left, right and on a phone. */
@@ -53,6 +67,7 @@ export const uiStore = createStore<UiState>(() => ({
   compareSide: 'a',
   operation: null,
   starting: null,
+  asked: null,
 }));
 
 export function useUi<T>(selector: (state: UiState) => T): T {
@@ -68,6 +83,21 @@ export function showTab(place: TabPlace, panel: string): void {
   const tabs = { ...uiStore.getState().tabs, [place]: panel };
   uiStore.setState({ tabs });
   remembered.write([tabs.left, tabs.right, tabs.phone].join(' '));
+}
+
+/** The panel beside the stage that a link names; null: none was opened. */
+export function panelOnShow(): string | null {
+  const { right } = uiStore.getState().tabs;
+  if (roomStore.getState().everything) return right;
+  return isPartShown('logs') ? (right ?? 'logs') : null;
+}
+
+/** Selects something, and of the questions about it this one. */
+export function askWhy(cluster: Cluster, about: Selection, question: string): void {
+  cluster.select(about);
+  uiStore.setState({ asked: { about: cluster.store.getState().selection, question } });
+  // Their answers count copies, or follow nextIndex.
+  if (question === 'waits' || question === 'behind') bringPart('knows');
 }
 
 export function showOperation(operation: UiState['operation']): void {
@@ -86,6 +116,7 @@ export function openDialog(dialog: DialogName | null): void {
 /** A key that was meant for the dialog that is on its way. */
 export function typeAhead({ key, ctrlKey, metaKey }: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey'>): void {
   if (key === 'Escape') openDialog(null);
+  else if (key === '?' && uiStore.getState().dialog === 'marks') openDialog('help');
   else if (key.length === 1 && !ctrlKey && !metaKey) uiStore.setState(({ typedAhead }) => ({ typedAhead: typedAhead + key }));
 }
 

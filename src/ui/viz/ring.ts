@@ -35,11 +35,11 @@ const BASE = 520;
 const LARGEST_SCALE = 2;
 const NARROW = 460;
 
-/** The stage of `ids` in an area of so many px. */
-export function stageGeometry(widthPx: number, heightPx: number, ids: readonly NodeId[]): StageGeometry {
+/** The stage of `ids` in an area of this many px. `squares`: nodes show their logs, where there is room. */
+export function stageGeometry(widthPx: number, heightPx: number, ids: readonly NodeId[], squares = true): StageGeometry {
   const scale = Math.min(LARGEST_SCALE, Math.max(1, Math.min(widthPx / BASE, heightPx / BASE)));
   const area = { width: widthPx / scale, height: heightPx / scale, scale };
-  const most: Rows = ids.length < 8 ? 3 : ids.length <= 14 ? 2 : 1;
+  const most: Rows = squares && ids.length < 8 ? 3 : ids.length <= 14 ? 2 : 1;
   const rings = LEVELS.filter(({ rows }) => rows <= most);
   for (const level of rings) {
     const ring = ringOf(area, ids, level);

@@ -67,6 +67,7 @@ export const actions = {
     clear: 'Close what’s open: a tool, the selection, or the bar above the timeline',
     palette: 'Find anything',
     waysIn: 'Show the three ways in',
+    marks: 'Name the marks in the picture',
     help: 'Show keys and help',
     themeSystem: 'Theme: follow the system',
     themeLight: 'Theme: light',

@@ -2,7 +2,7 @@
 import { capital, inWords } from './nouns.ts';
 
 export const calm = {
-  /** The column of words, for who can't see it. */
+  /** The column of words, for a screen reader. */
   now: 'Now',
   everything: { label: 'Show everything', on: 'Everything is shown. Show less (Shift E)', off: 'Show everything (Shift E)' },
   find: 'Find anything',
@@ -11,7 +11,7 @@ export const calm = {
   startTitle: 'Start (Space)',
   first: {
     sentence: (computers: number) =>
-      computers === 1 ? 'One computer is about to lead itself.' : `${capital(inWords(computers))} computers are about to choose a leader.`,
+      computers === 1 ? 'One computer is about to elect itself.' : `${capital(inWords(computers))} computers are about to choose a leader.`,
     then: 'After that it’s your turn: store something, then try to make them lose it.',
   },
   logs: {
@@ -21,6 +21,7 @@ export const calm = {
     openTitle: 'Show the logs (Shift L)',
     close: 'Close the logs',
   },
+  knows: { label: 'What the leader knows', detail: 'Copies, matchIndex and nextIndex' },
   views: 'More views',
   timeline: { open: 'Timeline', openTitle: 'Show the timeline (Shift T)', close: 'Close the timeline' },
 };

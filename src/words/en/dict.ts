@@ -2,16 +2,18 @@
 import type { LogIndex, NodeId } from '../../raft/types.ts';
 import type { DictColumn, DictSummary } from '../../session/facts/dictionaries.ts';
 import { joined, say, type Text } from '../text.ts';
-import { node } from './nouns.ts';
+import { clip, node } from './nouns.ts';
 
 export const dict = {
   title: 'Dictionary',
   subtitle: 'applied entries only',
+  plainTitle: 'Data',
+  plainSubtitle: 'what each node has stored',
   key: 'key',
   applied: 'applied',
   down: 'down',
   appliedUpTo: (index: LogIndex) => `applied ${index}`,
-  empty: 'No entry that was applied has set a key yet.',
+  empty: (coming: string | null) => `${coming === null ? 'A value' : clip(coming, 24)} appears here once it’s committed.`,
   summary,
   foot,
   restoredTitle: (node: NodeId, index: LogIndex) => `${node}’s dict is restored from the snapshot ≤${index}; it has applied nothing since`,

@@ -216,6 +216,12 @@ const terms = {
     where: 'A dot under the follower’s log, as the leader sees it.',
     forms: ['matchIndex'],
   },
+  applied: {
+    name: 'applied',
+    sentence: 'The node has run this entry’s command on its own data. It does that once it knows that the entry is committed.',
+    sections: ['P5.3', 'P Fig. 2'],
+    where: 'The line under a node’s log.',
+  },
   noOp: {
     name: 'no-op',
     sentence: 'An entry that changes nothing. A new leader writes one so that older entries can be committed with it.',

@@ -8,9 +8,10 @@ import type { CandidateFacts, Vote } from '../../session/facts/headline/vote.ts'
 import type { Hindrance } from '../../session/facts/leadership.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import { joined, say, type Text } from '../text.ts';
-import { agree, capital, configClause, counted, entry, index, inWords, listed, node, nodes, term } from './nouns.ts';
+import { agree, assignment, capital, configClause, counted, entry, index, inWords, listed, node, nodes, term } from './nouns.ts';
 import { placeText } from './places.ts';
 import { tallyClause } from './tally.ts';
+import type { PlainLog } from '../../session/facts/headline/plainLog.ts';
 
 /** A sentence of the title. */
 export interface TitleSentence {
@@ -28,14 +29,14 @@ export interface Headline {
 /** More candidates than these are counted, not named. */
 const MOST_NAMED = 3;
 
-/** `broken`: the property that was found broken last, before this moment. `waits`: nothing goes on until somebody presses play. */
-export function headline(facts: HeadlineFacts, broken: Violation | null = null, waits = false): Headline {
-  const { title, detail } = ofMoment(facts, waits);
+/** `broken`: the property that was found broken last, before this moment. `waits`: nothing goes on until somebody presses play. `log`: said in place of indexes. */
+export function headline(facts: HeadlineFacts, broken: Violation | null = null, waits = false, log: PlainLog | null = null): Headline {
+  const { title, detail } = ofMoment(facts, waits, log);
   if (broken === null) return { title, detail };
   return { title: [...title, sentence(say`${broken.property} is violated since event ${broken.event}.`, null, 'bad')], detail };
 }
 
-function ofMoment(facts: HeadlineFacts, waits: boolean): Headline {
+function ofMoment(facts: HeadlineFacts, waits: boolean, log: PlainLog | null): Headline {
   switch (facts.kind) {
     case 'starting':
       return { title: [sentence(say`Starting the nodes.`)], detail: [] };
@@ -65,7 +66,7 @@ function ofMoment(facts: HeadlineFacts, waits: boolean): Headline {
         detail: say`What was committed is safe on the disks of a majority. Restart a majority to go on.`,
       };
     case 'leads':
-      return { title: leads(facts), detail: leaderDetail(facts.detail, facts.leader) };
+      return { title: leads(facts), detail: leaderDetail(facts.detail, facts.leader, log) };
     case 'election':
       return {
         title: [sentence(say`Nobody leads ${term(facts.term)} yet.`, facts.term), sentence(election(facts), facts.term, 'plain')],
@@ -206,7 +207,7 @@ function taskTitle(task: LeaderTask): Text {
   }
 }
 
-function leaderDetail(detail: LeaderDetail, leader: NodeId): Text {
+function leaderDetail(detail: LeaderDetail, leader: NodeId, log: PlainLog | null): Text {
   switch (detail.kind) {
     case 'deposed':
       return deposed(detail);
@@ -224,7 +225,7 @@ function leaderDetail(detail: LeaderDetail, leader: NodeId): Text {
       return joined([
         absence(detail.absent),
         detail.cutOff.length === 0 ? [] : say`${node(leader)} can’t reach ${nodes(detail.cutOff)}.`,
-        detail.snapshot === null ? logState(detail.log) : snapshotState(detail.snapshot),
+        detail.snapshot !== null ? snapshotState(detail.snapshot) : log === null ? logState(detail.log) : plainLogState(log, leader),
       ]);
   }
 }
@@ -293,6 +294,19 @@ function snapshotState(snapshot: SnapshotState): Text {
   if (snapshot.kind === 'several') return say`${nodes(snapshot.nodes)} get a snapshot.`;
   const { node: receiver, through, bytes, total } = snapshot;
   return say`${node(receiver)} gets the snapshot through ${index(through)}${total === null ? '' : `: ${bytes} of ${total} characters`}.`;
+}
+
+function plainLogState(log: PlainLog, leader: NodeId): Text {
+  switch (log.kind) {
+    case 'elected':
+      return say`A majority voted for ${node(leader)}. As long as the others hear its heartbeats, none of them asks for votes.`;
+    case 'copying':
+      return say`${node(leader)} is sending ${assignment(log)} to the others. Once it knows that ${inWords(log.needed)} of the ${inWords(log.voters)} have saved it, ${assignment(log)} is committed.`;
+    case 'committed':
+      return say`${assignment(log)} is committed. More than half of the nodes have saved it, and every later leader will have it too.`;
+    case 'inherited':
+      return say`${assignment(log)} is still there. ${node(leader)} had saved it before it won this election.`;
+  }
 }
 
 function logState(log: LogState): Text {

@@ -3,6 +3,27 @@ export const help = {
   title: 'How this page works',
   detail:
     'Every node is a whole Raft node in a worker of its own. A run is its seed, its cluster and what you did: nothing is random twice.',
+  marksTitle: 'What the marks mean',
+  allKeys: 'All keys',
+  close: 'Close',
+  /** What a mark is, and what to know about it. */
+  marks: {
+    computer: ['Each disc is a computer.', 'Raft calls it a node. Click one to ask what it’s doing.'],
+    term: ['The number is the term.', 'It goes up with every election.'],
+    leader: ['A filled disc is the leader.', 'It takes your writes and copies them to the others.'],
+    oldLeader: ['Stripes mark an old leader.', 'It thinks it leads, but it can’t commit anything new.'],
+    candidate: ['Dashes mark a candidate.', 'It asks for votes. Each tick beside it is a yes.'],
+    crashed: ['This node has crashed.', 'Its disk is still there, and you can restart it.'],
+    timer: ['The ring is a timer.', 'If it runs out before the next heartbeat, the node asks for votes.'],
+    squares: ['The squares are a node’s log.', 'Each is one entry. The filled ones are committed.'],
+    entries: ['This message carries entries.', 'The leader is copying its log to another node.'],
+    request: ['A diamond asks for a vote.', 'The answer comes back with a tick or a cross.'],
+    heartbeat: ['A dot is a heartbeat.', 'It says that the leader is still there. A hollow dot is the answer.'],
+    cut: ['This line is a cut.', 'Messages can’t cross it. Drag its end to move it.'],
+    link: ['A line is a network link.', 'Click it to cut it.'],
+    cell: ['A box is an entry in a log.', 'It has the colour of the term in which it was written.'],
+    time: ['This is the run so far.', 'Drag it to go back in time.'],
+  },
   pointer: 'Pointer',
   /** What the pointer does, and what comes of it. */
   gestures: [

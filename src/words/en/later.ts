@@ -7,6 +7,7 @@ import { timeline } from './timeline.ts';
 import { whatIf } from './whatIf.ts';
 import { why } from './why/why.ts';
 import { breach } from './breach.ts';
+import { yourTurn } from './yourTurn.ts';
 
 export const later = {
   briefly,
@@ -20,4 +21,5 @@ export const later = {
   whatIf,
   why,
   breach,
+  yourTurn,
 };

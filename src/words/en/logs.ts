@@ -64,6 +64,7 @@ export const logs = {
     doomed: 'will be overwritten',
     down: 'crashed',
     applied: 'applied',
+    noOp: 'no-op: an empty entry',
     matchIndex: 'matchIndex',
     nextIndex: 'nextIndex',
   },

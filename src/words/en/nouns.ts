@@ -105,9 +105,18 @@ export function clip(text: string, length = 48): string {
   return text.length <= length ? text : `${text.slice(0, length - 1)}…`;
 }
 
+/** `x = 1`, in one line. */
+export function assignment({ key, value }: { readonly key: string; readonly value: string }): string {
+  return `${clip(key, 12)}\u00a0=\u00a0${value === '' ? '“”' : clip(value, 12)}`;
+}
+
 /** How long until then, as the difference of two times that are printed to the millisecond: `in 131 ms`. */
 export function inTime(left: number): string {
-  return left >= 10_000 ? `in ${(left / 1000).toFixed(1)} s` : `in ${Math.max(1, Math.round(left))} ms`;
+  return `in ${timeLeft(left)}`;
+}
+
+export function timeLeft(left: number): string {
+  return left >= 10_000 ? `${(left / 1000).toFixed(1)} s` : `${Math.max(1, Math.round(left))} ms`;
 }
 
 /** Milliseconds with no more digits than matter: `0.25 ms`, `131 ms`. */

@@ -79,7 +79,7 @@ export const stage = {
 };
 
 /** A read tells its value, no more of it than `short` leaves; one that asked nobody says so. T6.4 */
-function outcome(request: RequestRecord, short: (value: string) => string): string {
+function outcome(request: RequestRecord, short: (value: string) => string, plain = false): string {
   switch (request.status) {
     case 'pending':
       return 'waiting';
@@ -93,7 +93,7 @@ function outcome(request: RequestRecord, short: (value: string) => string): stri
   switch (request.op) {
     case 'propose':
     case 'change':
-      return 'committed';
+      return plain ? 'heard OK' : 'committed';
     case 'transfer':
       return `${request.target} leads`;
     case 'read': {

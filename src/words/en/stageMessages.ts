@@ -25,7 +25,7 @@ export const stageMessages = {
     chunk: 'snapshot chunk',
     entries: 'entries',
     heartbeat: 'heartbeat',
-    ack: 'ack',
+    ack: 'answer',
     refusal: 'refusal',
     lost: 'lost',
   } satisfies Record<LegendMark, string>,
@@ -67,7 +67,7 @@ function name(message: Message): string {
 
 function ackName(message: Message): string {
   if (message.type === 'AppendEntriesReply') return `has up to ${message.matchIndex}`;
-  if (message.type !== 'InstallSnapshotReply') return 'ack';
+  if (message.type !== 'InstallSnapshotReply') return 'answer';
   return message.installed ? `has up to ${message.lastIncludedIndex}` : `has ${counted(message.nextOffset, 'character')}`;
 }
 

@@ -3,7 +3,7 @@ import type { NodeId } from '../../raft/types.ts';
 import type { NodeDoing, NodeForm, NodeView } from '../../session/facts/stageNode.ts';
 import type { VoteCount } from '../../session/facts/voteCount.ts';
 import type { VirtualMs } from '../../trace/names.ts';
-import { agree, inTime } from './nouns.ts';
+import { agree, inTime, timeLeft } from './nouns.ts';
 
 export const stageNodes = {
   role,
@@ -44,8 +44,8 @@ export function rateText(rate: number): string {
   return `${rate === 0.5 ? '½' : rate}×`;
 }
 
-/** The line below the name, at virtual time `now`. */
-function doing(what: NodeDoing, now: VirtualMs): string {
+/** The line below the name, at virtual time `now`. `plain`: for a beginner. */
+function doing(what: NodeDoing, now: VirtualMs, plain = false): string {
   switch (what.kind) {
     case 'crashed':
       return 'disk intact';
@@ -78,6 +78,7 @@ function doing(what: NodeDoing, now: VirtualMs): string {
     case 'untold':
       return 'not told yet';
     case 'timeout':
+      if (plain && what.at !== null) return `waits ${timeLeft(what.at - now)}`;
       return what.at === null ? 'no timer running' : countdown('timeout', what.at - now);
   }
 }

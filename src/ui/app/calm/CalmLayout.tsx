@@ -1,5 +1,5 @@
 import { PanelRight } from 'lucide-react';
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { Button } from '../../components/Button.tsx';
 import { lazyPart } from '../../components/lazyPart.ts';
 import { StageField } from '../../features/stage/StagePanel.tsx';
@@ -37,17 +37,20 @@ export function CalmLayout(props: CalmProps) {
 
 /** Nobody tells anything: the reader plays. */
 function FreePlay({ layout, panels }: CalmProps) {
-  const playing = usePageState((state) => state.playing);
-  const first = useClusterState(({ frame }) => frame.eventCount === 0) && !playing;
+  const first = useFirstScreen();
+  // With the client in hand, a click on a node says whom to ask.
+  const typing = usePageState((state) => state.tool === 'client');
+  const [over = null] = usePresent(docked(panels, 'over'));
+  const answer = typing ? null : over;
   const logs = useCalmPart('logs');
-  const lanes = useCalmPart('timeline') && !first;
+  const lanes = useCalmPart('timeline');
   return (
     <CalmFrame
       layout={layout}
-      bare={first}
+      bare={first && !logs && !lanes && answer === null}
       lanes={lanes}
       bar={<CalmBar />}
-      column={<NowColumn first={first} />}
+      column={<NowColumn first={first} answer={answer} />}
       foot={<Foot first={first} />}
       stage={
         <>
@@ -56,15 +59,27 @@ function FreePlay({ layout, panels }: CalmProps) {
         </>
       }
       logs={logs ? <LogsSide panels={panels} /> : null}
-      time={first ? null : lanes ? <TimeLanes panels={panels} /> : <TimeStrip />}
+      time={lanes ? <TimeLanes panels={panels} /> : first ? null : <TimeStrip />}
     />
   );
+}
+
+/** New nodes whose timers are about to run, until the reader starts them. A pause doesn't bring it back. */
+function useFirstScreen(): boolean {
+  const setup = useClusterState((state) => state.setup);
+  const playing = usePageState((state) => state.playing);
+  const untouched = useClusterState(
+    ({ frame }) => frame.endEvents === 0 && frame.nextEventAt !== null && frame.nodes.every(({ currentTerm }) => currentTerm === 0),
+  );
+  const [started, setStarted] = useState<typeof setup | null>(null);
+  if (playing && started !== setup) setStarted(setup);
+  return untouched && !playing && started !== setup;
 }
 
 function LogsButton() {
   const { logs: words } = useWords().calm;
   return (
-    <Button look="quiet" className={styles.logs} title={words.openTitle} onClick={() => choosePart('logs', true)}>
+    <Button look="quiet" className={styles.logs} title={words.openTitle} onClick={({ detail }) => detail < 2 && choosePart('logs', true)}>
       {words.open}
       <PanelRight size={15} aria-hidden />
     </Button>

@@ -2,7 +2,7 @@ import { Plus, X } from 'lucide-react';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/IconButton.tsx';
 import { Menu } from '../../components/Menu.tsx';
-import { choosePart } from '../../state/calmParts.ts';
+import { choosePart, useCalmPart } from '../../state/calmParts.ts';
 import { showTab, useUi } from '../../state/uiStore.ts';
 import { useWords } from '../../state/WordsProvider.tsx';
 import { chosen, docked, type Panel } from '../panel.ts';
@@ -19,28 +19,40 @@ export function LogsSide({ panels }: { panels: readonly Panel[] }) {
     present,
     useUi((state) => state.tabs.right),
   );
+  const knows = useCalmPart('knows');
   if (shown === null) return null;
   const { label } = shown.words(all);
   return (
     <section className={styles.side} data-region="right" aria-label={label}>
       <header className={styles.head}>
         <h2>{label}</h2>
-        {shown.id === 'logs' && <p className="clip">{words.logs.detail}</p>}
+        {shown.id === 'logs' && !knows && <p className="clip">{words.logs.detail}</p>}
         <span className={styles.space} />
         <Menu
           label={words.views}
-          entries={present.map((panel) => ({
-            label: panel.words(all).label,
-            checked: panel === shown,
-            run: () => showTab('right', panel.id),
-          }))}
+          entries={[
+            ...present.map((panel) => ({
+              label: panel.words(all).label,
+              checked: panel === shown,
+              run: () => showTab('right', panel.id),
+            })),
+            'separator',
+            {
+              ...words.knows,
+              checked: knows,
+              run: () => {
+                choosePart('knows', !knows);
+                showTab('right', 'logs');
+              },
+            },
+          ]}
           trigger={
             <Button look="quiet" icon={<Plus size={15} aria-hidden />}>
               {words.views}
             </Button>
           }
         />
-        <IconButton label={words.logs.close} shortcut="Shift+L" onClick={() => choosePart('logs', false)}>
+        <IconButton label={words.logs.close} shortcut="Shift+L" onClick={({ detail }) => detail < 2 && choosePart('logs', false)}>
           <X size={16} aria-hidden />
         </IconButton>
       </header>

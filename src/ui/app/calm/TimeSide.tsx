@@ -3,7 +3,7 @@ import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/IconButton.tsx';
 import { BranchMenu } from '../../features/transport/BranchMenu.tsx';
 import { Strip } from '../../features/transport/Strip.tsx';
-import { choosePart } from '../../state/calmParts.ts';
+import { bringPart, choosePart } from '../../state/calmParts.ts';
 import { useWords } from '../../state/WordsProvider.tsx';
 import { docked, type Panel } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
@@ -14,7 +14,8 @@ export function TimeStrip() {
   const { timeline: words } = useWords().calm;
   return (
     <div className={styles.strip}>
-      <div className={styles.line}>
+      {/* Once the pointer lets go: the strip has to stay while it's dragged. */}
+      <div className={styles.line} data-mark="time" onPointerUp={() => bringPart('timeline')}>
         <Strip />
       </div>
       <BranchMenu />

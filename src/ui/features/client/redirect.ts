@@ -4,12 +4,14 @@ import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import { commandOf } from '../../../trace/request.ts';
 import { answerTo } from '../../state/askCluster.ts';
+import { bringPart } from '../../state/calmParts.ts';
 
 // Two nodes that each take the other for the leader must not play ball for ever.
 const MOST_HOPS = 4;
 
 /** Asks `to`, and as long as `follows` says so whoever it names instead. */
 export async function sendOn(cluster: Cluster, to: NodeId, asked: ClientRequest, follows: () => boolean): Promise<void> {
+  bringPart('logs');
   let next: NodeId | null = to;
   for (let hops = 0; next !== null && hops <= MOST_HOPS; hops += 1) {
     const result = await cluster.command(commandOf(asked, next));

@@ -14,6 +14,8 @@ import styles from './DictPanel.module.css';
 import { dictCells, DictRow } from './DictRow.tsx';
 import { restoredOf } from './restored.ts';
 import { useDictTable } from './useDictTable.ts';
+import { useCalm } from '../../state/calmPage.ts';
+import type { Frame } from '../../../session/contract/frame.ts';
 
 const ROW_PX = 20;
 /** Above this many keys only the rows in view are in the document. */
@@ -28,12 +30,13 @@ export function DictPanel() {
   const scroller = useRef<HTMLDivElement>(null);
   const shared = mobile || table.columns.length > 5;
   const restored = useClusterState(restoredOf, 'shallow');
+  const calm = useCalm();
   const summary = dictSummary(table);
   return (
     <section className={styles.panel} aria-labelledby="dict-title">
       <header className={styles.header}>
-        <h2 id="dict-title">{words.title}</h2>
-        <span>{words.subtitle}</span>
+        <h2 id="dict-title">{calm ? words.plainTitle : words.title}</h2>
+        <span>{calm ? words.plainSubtitle : words.subtitle}</span>
         <span className={styles.summary} data-tone={summary.kind === 'wrong' ? 'bad' : 'quiet'}>
           <Said text={words.summary(summary)} />
         </span>
@@ -95,29 +98,38 @@ function VirtualRows({
 
 function Heads({ table, shared }: { table: DictTable; shared: boolean }) {
   const words = useAllWords().dict;
+  const calm = useCalm();
   return (
     <div role="row" className={styles.heads}>
       <span role="columnheader" className={shared ? styles.sharedKey : 'spoken'}>
-        {shared ? words.applied : words.key}
+        {shared && !calm ? words.applied : words.key}
       </span>
       {table.columns.map((column) => (
         <span key={column.node} role="columnheader" className={styles.columnHead}>
           <strong>
             <NodeName id={column.node} />
           </strong>
-          <span>{column.down ? words.down : shared ? column.applied : words.appliedUpTo(column.applied)}</span>
+          <span>{column.down ? words.down : calm ? '' : shared ? column.applied : words.appliedUpTo(column.applied)}</span>
         </span>
       ))}
     </div>
   );
 }
 
+/** The key of the newest write that waits for its answer. */
+function keyOnItsWay({ requests, asked }: Frame): string | null {
+  const request = requests.at(-1);
+  if (asked === true || request?.status !== 'pending' || request.op !== 'propose') return null;
+  return request.command !== null && 'set' in request.command ? request.command.set[0] : null;
+}
+
 /** Under each column: how far it is behind, whether a snapshot has just made it, or why it is empty. */
 function Feet({ table, shared, restored }: { table: DictTable; shared: boolean; restored: readonly (LogIndex | null)[] }) {
   const words = useAllWords().dict;
+  const coming = useClusterState(({ frame }) => keyOnItsWay(frame));
   const feet = table.columns.map((column, i) => words.foot(column, restored[i] ?? null));
   if (table.keys.length === 0 && feet.every((each) => each === '')) {
-    return <p className={styles.empty}>{words.empty}</p>;
+    return <p className={styles.empty}>{words.empty(coming)}</p>;
   }
   return (
     <div className={styles.feet}>

@@ -1,3 +1,4 @@
+import { useLayoutEffect, useRef } from 'react';
 import type { Selection } from '../../../session/contract/cluster.ts';
 import { useClusterState } from '../../state/useClusterState.ts';
 import { EntryInspector } from './EntryInspector.tsx';
@@ -11,8 +12,13 @@ import { NodeInspector } from './NodeInspector.tsx';
 /** Why: everything about the one thing that is selected, or about the latest decision when nothing is. */
 export function Inspector() {
   const selection = useClusterState((state) => state.selection);
+  const inspector = useRef<HTMLDivElement>(null);
+  // Every answer is read from its top.
+  useLayoutEffect(() => {
+    if (selection !== null) inspector.current?.parentElement?.scrollTo({ top: 0 });
+  }, [selection]);
   return (
-    <div className={styles.inspector} data-testid="inspector">
+    <div ref={inspector} className={styles.inspector} data-testid="inspector">
       {selection === null ? <LatestInspector /> : <Selected selection={selection} />}
     </div>
   );

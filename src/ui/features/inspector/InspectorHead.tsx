@@ -28,7 +28,7 @@ export function InspectorHead({
       {meta !== undefined && <div className={styles.meta}>{meta}</div>}
       {actions !== undefined && <div className={styles.actions}>{actions}</div>}
       {selected && (
-        <IconButton label={close} shortcut="Esc" className={styles.close} onClick={() => cluster.select(null)}>
+        <IconButton label={close} shortcut="Esc" className={styles.close} data-closes onClick={() => cluster.select(null)}>
           <X size={16} aria-hidden />
         </IconButton>
       )}

@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
 import { questionOf, whysOf } from '../../../session/facts/why/node.ts';
 import type { NodeFrame } from '../../../session/contract/frame.ts';
@@ -14,6 +14,9 @@ import { NodeTables } from './NodeTables.tsx';
 import { OtherQuestions } from './OtherQuestions.tsx';
 import { WhatIf } from './WhatIf.tsx';
 import { WhyBlock } from './WhyBlock.tsx';
+import { useCalm } from '../../state/calmPage.ts';
+import { useCluster } from '../../state/PageProvider.tsx';
+import { askWhy, useUi } from '../../state/uiStore.ts';
 
 /** One node: what it is, the question of the moment, and its state as Figure 2 lists it. */
 export function NodeInspector({ id }: { id: NodeId }) {
@@ -22,7 +25,10 @@ export function NodeInspector({ id }: { id: NodeId }) {
   const events = useClusterState((state) => state.events);
   const node = frame.nodes.find((each) => each.id === id) ?? null;
   const whys = useMemo(() => (node === null ? null : whysOf(frame, events, node)), [frame, events, node]);
-  const [wanted, want] = useState<string | null>(null);
+  const cluster = useCluster();
+  const selection = useClusterState((state) => state.selection);
+  const wanted = useUi(({ asked }) => (asked?.about === selection ? asked.question : null));
+  const want = (question: string) => askWhy(cluster, { kind: 'node', node: id }, question);
   if (node === null || whys === null) return <Gone kicker={own.kicker} title={id} text={own.gone} />;
   const why = whys.find((each) => questionOf(each) === wanted) ?? whys[0];
   return (
@@ -38,11 +44,25 @@ export function NodeInspector({ id }: { id: NodeId }) {
         <OtherQuestions whys={whys.filter((each) => each !== why)} onAsk={want} />
       </div>
       <WhatIf node={node} />
-      <Incoming frame={frame} node={id} />
-      <div className={styles.block}>
-        <NodeTables node={node} time={frame.time} />
-      </div>
+      <Fields of={id}>
+        <Incoming frame={frame} node={id} />
+        <div className={styles.block}>
+          <NodeTables node={node} time={frame.time} />
+        </div>
+      </Fields>
     </>
+  );
+}
+
+/** On the calm page they're folded. */
+function Fields({ of, children }: { of: NodeId; children: ReactNode }) {
+  const { allFields } = useAllWords().yourTurn;
+  if (!useCalm()) return children;
+  return (
+    <details className={styles.fields}>
+      <summary>{allFields(of)}</summary>
+      {children}
+    </details>
   );
 }
 

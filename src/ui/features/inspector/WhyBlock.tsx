@@ -6,10 +6,13 @@ import { useAllWords } from '../../state/WordsProvider.tsx';
 import { CauseChain } from './CauseChain.tsx';
 import { MoreClauses } from './MoreClauses.tsx';
 import styles from './WhyBlock.module.css';
+import { useCalm } from '../../state/calmPage.ts';
+import { showTab } from '../../state/uiStore.ts';
 
 /** A question, its answer, the rules with their numbers, how it came about, and what else followed. `answered`: the heading has said it. */
 export function WhyBlock({ why, answered = false }: { why: Why; answered?: boolean }) {
-  const { inspector, why: words } = useAllWords();
+  const { inspector, yourTurn, why: words } = useAllWords();
+  const calm = useCalm();
   const { question, answer, sections, checks, remark, also } = words.told(why);
   return (
     <section aria-label={plain(question)} data-testid="why">
@@ -17,7 +20,13 @@ export function WhyBlock({ why, answered = false }: { why: Why; answered?: boole
         <h3 className={styles.question}>
           <Said text={question} still />
         </h3>
-        <SectionTag sections={sections} />
+        {calm && sections.some((section) => section.includes('Fig. 2')) ? (
+          <button type="button" className={styles.figure} title={yourTurn.showFigure2} onClick={() => showTab('right', 'figure2')}>
+            <SectionTag sections={sections} />
+          </button>
+        ) : (
+          <SectionTag sections={sections} />
+        )}
       </div>
       {!answered && (
         <p className={styles.answer}>

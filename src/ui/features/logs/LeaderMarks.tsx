@@ -4,6 +4,7 @@ import { termVars } from '../../components/term.ts';
 import { useWords } from '../../state/WordsProvider.tsx';
 import { columnX, type LogColumns, type MatrixSizes } from './geometry.ts';
 import styles from './LeaderMarks.module.css';
+import { Explained } from '../../components/Explained.tsx';
 
 interface MarkProps {
   leader: NodeId;
@@ -29,11 +30,20 @@ export const LeaderMarks = memo(function LeaderMarks({
   const words = useWords().logs;
   const middle = (index: LogIndex) => columnX(axis, sizes, index) + sizes.cell / 2;
   return (
-    <div className={styles.lane} style={termVars(term)}>
-      {match > axis.base && <i className={styles.dot} style={{ left: middle(match) }} title={words.matchTitle(leader, peer, match)} />}
-      <i className={styles.triangle} style={{ left: middle(Math.max(next, axis.base + 1)) }} title={words.nextTitle(leader, peer, next)}>
-        <Triangle />
-      </i>
+    // For a pointer. The leader's inspector has the same numbers as a table.
+    <div className={styles.lane} style={termVars(term)} aria-hidden>
+      {match > axis.base && (
+        <span className={styles.mark} style={{ left: middle(match) }} title={words.matchTitle(leader, peer, match)}>
+          <Explained what="matchIndex" now={words.matchTitle(leader, peer, match)} inText>
+            <i className={styles.dot} />
+          </Explained>
+        </span>
+      )}
+      <span className={styles.mark} style={{ left: middle(Math.max(next, axis.base + 1)) }} title={words.nextTitle(leader, peer, next)}>
+        <Explained what="nextIndex" now={words.nextTitle(leader, peer, next)} inText>
+          <Triangle />
+        </Explained>
+      </span>
     </div>
   );
 });

@@ -1,3 +1,4 @@
+import { memo } from 'react';
 import type { Term } from '../../../raft/types.ts';
 import type { CellFate } from '../../../session/facts/clusterFacts.ts';
 import { termVars } from '../../components/term.ts';
@@ -6,21 +7,45 @@ import type { KeyItem } from './fates.ts';
 import { Triangle } from './LeaderMarks.tsx';
 import cellStyles from './LogCell.module.css';
 import styles from './LogKey.module.css';
+import { Explained } from '../../components/Explained.tsx';
 
 /** Explains the marks that are on screen, and no others. */
-export function LogKey({ items, term, terms }: { items: readonly KeyItem[]; term: Term; terms: ReadonlyMap<KeyItem, Term> }) {
+export function LogKey({
+  items,
+  term,
+  terms,
+  noOp = false,
+}: {
+  items: readonly KeyItem[];
+  term: Term;
+  terms: ReadonlyMap<KeyItem, Term>;
+  noOp?: boolean;
+}) {
   const words = useWords().logs;
   return (
     <ul className={styles.key} aria-label={words.key}>
       {items.map((item) => (
         <li key={item} style={termVars(terms.get(item) ?? term)}>
           <Sample item={item} />
-          {words.keys[item]}
+          {item === 'applied' || item === 'matchIndex' || item === 'nextIndex' ? <Dotted what={item} /> : words.keys[item]}
         </li>
       ))}
+      {noOp && (
+        <li>
+          <Dotted what="noOp" />
+        </li>
+      )}
     </ul>
   );
 }
+
+const Dotted = memo(function Dotted({ what }: { what: 'applied' | 'matchIndex' | 'nextIndex' | 'noOp' }) {
+  return (
+    <Explained what={what} inText>
+      {useWords().logs.keys[what]}
+    </Explained>
+  );
+});
 
 function Sample({ item }: { item: KeyItem }) {
   switch (item) {

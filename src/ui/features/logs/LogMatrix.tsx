@@ -16,7 +16,7 @@ import styles from './LogMatrix.module.css';
 import { MatrixHeads } from './MatrixHeads.tsx';
 import { MatrixOverlay } from './MatrixOverlay.tsx';
 import { MatrixRow } from './MatrixRow.tsx';
-import { keyItems, keyTerms, rowFates } from './fates.ts';
+import { keyItems, keyTerms, rowFates, showsNoOp } from './fates.ts';
 import { axisOf, columnX, indexAt, type LogColumns, type MatrixSizes } from './geometry.ts';
 import { matrixModel, selectedColumns } from './matrixModel.ts';
 import { type CellPosition, moveSelection } from './moveSelection.ts';
@@ -27,8 +27,8 @@ const loadLessonParts = async () => (await import('./lessonParts.ts')).lessonPar
 const DrawnRow = lazyPart(async () => (await loadLessonParts()).DrawnRow);
 const LessonLayer = lazyPart(async () => (await loadLessonParts()).LogsLessonLayer);
 
-/** The logs of all nodes, one below the other, index under index; only columns in view are in the document. */
-export function LogMatrix({ frame, sizes, view }: { frame: Frame; sizes: MatrixSizes; view: CopiesView }) {
+/** The logs of all nodes, one below the other, index under index; only columns in view are in the document. `plain`: no copies are counted. */
+export function LogMatrix({ frame, sizes, view, plain = false }: { frame: Frame; sizes: MatrixSizes; view: CopiesView; plain?: boolean }) {
   const words = useWords().logs;
   const selection = useClusterState((state) => state.selection);
   const gate = useMotionGate(frame);
@@ -83,7 +83,16 @@ export function LogMatrix({ frame, sizes, view }: { frame: Frame; sizes: MatrixS
                 }}
               />
             )}
-            <MatrixHeads frame={frame} view={view} leader={model.leader} axis={axis} sizes={sizes} first={first} last={last} />
+            <MatrixHeads
+              plain={plain}
+              frame={frame}
+              view={view}
+              leader={model.leader}
+              axis={axis}
+              sizes={sizes}
+              first={first}
+              last={last}
+            />
             {frame.nodes.map((node, i) => (
               <Fragment key={node.id}>
                 <MatrixRow
@@ -122,6 +131,7 @@ export function LogMatrix({ frame, sizes, view }: { frame: Frame; sizes: MatrixS
         items={keyItems(frame, rows, leader !== null && frame.nodes.length > 1)}
         term={model.leader?.currentTerm ?? highestTerm(frame)}
         terms={keyTerms(frame, rows, first)}
+        noOp={showsNoOp(frame, first, last)}
       />
     </>
   );

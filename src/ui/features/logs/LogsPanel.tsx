@@ -12,6 +12,8 @@ import styles from './LogsPanel.module.css';
 import { useBox } from '../../state/useBox.ts';
 import { useNodesFrame } from '../../state/useNodesFrame.ts';
 import { useWords } from '../../state/WordsProvider.tsx';
+import { useCalm } from '../../state/calmPage.ts';
+import { useCalmPart } from '../../state/calmParts.ts';
 
 /** px at either side of the matrix. */
 const PADDING = 16;
@@ -35,39 +37,43 @@ export function LogsPanel() {
   const width = useBox(panel)?.width ?? 0;
   const cell = cellWidth(width - 2 * PADDING, last - base + (hasSnapshot ? 1 : 0), narrow);
   const height = tall ? 'tall' : low ? 'low' : 'usual';
+  const knows = useCalmPart('knows');
+  // There the frame has the title.
+  const calm = useCalm();
+  const plain = calm && !knows;
   const sizes = useMemo(() => sizesFor(count, cell, height), [count, cell, height]);
   const short = width < BOTH_VIEWS;
   const leader = newestLeader(frame);
   const spare = spareNodes(frame);
-  const view = leader === null ? 'disks' : chosen;
+  const view = leader === null || plain ? 'disks' : chosen;
   return (
-    <section ref={panel} className={styles.panel} aria-labelledby="logs-title">
-      <header className={styles.header}>
-        <h2 id="logs-title" className="spoken">
-          {words.title}
-        </h2>
-        <div className={styles.views} role="group" aria-label={words.views}>
-          {leader !== null && (
-            <ViewButton on={view === 'leader'} onClick={() => setChosen('leader')}>
-              {words.asLeaderSees(leader.id, short)}
-            </ViewButton>
-          )}
-          <ViewButton on={view === 'disks'} onClick={() => setChosen('disks')}>
-            {words.onDisks(leader === null, short)}
-          </ViewButton>
-        </div>
-        {frame.asked !== true && (
-          <span className={styles.majority}>
-            <Explained what="majority">{words.majority(halvesOf(clusterConfig(frame).config, frame))}</Explained>
-            {spare !== null && (
-              <span className={styles.spare} title={words.spareTitle(spare)}>
-                {words.spare(spare)}
-              </span>
+    <section ref={panel} className={styles.panel} aria-label={calm ? undefined : words.title}>
+      {!plain && (
+        <header className={styles.header}>
+          {!calm && <h2 className="spoken">{words.title}</h2>}
+          <div className={styles.views} role="group" aria-label={words.views}>
+            {leader !== null && (
+              <ViewButton on={view === 'leader'} onClick={() => setChosen('leader')}>
+                {words.asLeaderSees(leader.id, short)}
+              </ViewButton>
             )}
-          </span>
-        )}
-      </header>
-      <LogMatrix frame={frame} sizes={sizes} view={view} />
+            <ViewButton on={view === 'disks'} onClick={() => setChosen('disks')}>
+              {words.onDisks(leader === null, short)}
+            </ViewButton>
+          </div>
+          {frame.asked !== true && (
+            <span className={styles.majority}>
+              <Explained what="majority">{words.majority(halvesOf(clusterConfig(frame).config, frame))}</Explained>
+              {spare !== null && (
+                <span className={styles.spare} title={words.spareTitle(spare)}>
+                  {words.spare(spare)}
+                </span>
+              )}
+            </span>
+          )}
+        </header>
+      )}
+      <LogMatrix frame={frame} sizes={sizes} view={view} plain={plain} />
     </section>
   );
 }

@@ -17,6 +17,7 @@ export function MatrixHeads({
   sizes,
   first,
   last,
+  plain = false,
 }: {
   frame: Frame;
   view: CopiesView;
@@ -25,6 +26,7 @@ export function MatrixHeads({
   sizes: MatrixSizes;
   first: LogIndex;
   last: LogIndex;
+  plain?: boolean;
 }) {
   const words = useWords().logs;
   const commit = committedIndex(frame);
@@ -39,7 +41,7 @@ export function MatrixHeads({
         x={columnX(axis, sizes, index)}
         width={sizes.cell}
         committed={index <= commit}
-        copies={copies}
+        copies={plain ? '' : copies}
         title={copies === '' ? words.noEntry(index) : words.copiesTitle(copiesOf(frame, index, copies, known))}
       />,
     );
@@ -47,8 +49,8 @@ export function MatrixHeads({
   return (
     <div role="row" className={styles.row} style={{ height: sizes.heads }}>
       <div role="columnheader" className={styles.corner} style={{ width: sizes.head }}>
-        <span>{words.index}</span>
-        <span>{words.copies(known?.id ?? null)}</span>
+        <span className={plain ? 'spoken' : undefined}>{words.index}</span>
+        {!plain && <span>{words.copies(known?.id ?? null)}</span>}
       </div>
       <div role="presentation" className={styles.cells}>
         {heads}

@@ -1,7 +1,7 @@
 /** What the cells of one row look like, as a string: one letter a column, so that a row can tell at once whether it changed. */
 import type { LogIndex, Term } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { type CellFate, entryFate, lastLogIndex, termAt } from '../../../session/facts/clusterFacts.ts';
+import { type CellFate, entryAt, entryFate, lastLogIndex, termAt } from '../../../session/facts/clusterFacts.ts';
 
 const letters: Record<CellFate, string> = {
   committed: 'c',
@@ -73,6 +73,12 @@ export function keyItems(frame: Frame, rows: readonly string[], leaderMarks: boo
   if (frame.nodes.some((node) => node.lastApplied > 0)) shown.add('applied');
   if (leaderMarks) shown.add('matchIndex').add('nextIndex');
   return keyOrder.filter((item) => shown.has(item));
+}
+
+/** Whether an entry without a command is among these columns. */
+export function showsNoOp({ nodes }: Frame, first: LogIndex, last: LogIndex): boolean {
+  for (let index = first; index <= last; index += 1) if (nodes.some((node) => entryAt(node, index)?.command === null)) return true;
+  return false;
 }
 
 function addFate(shown: Set<KeyItem>, letter: string): void {

@@ -3,13 +3,13 @@ import type { Selection } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import type { AskedWords, FirstWords } from '../../../words/catalogue.ts';
 import { type LinkParts, namedOnShow } from '../../state/address/shareable.ts';
-import { uiStore } from '../../state/uiStore.ts';
+import { panelOnShow } from '../../state/uiStore.ts';
 
 export function contentsOf(page: Page, { app }: FirstWords, words: AskedWords['share']): Readonly<Record<keyof LinkParts | 'run', string>> {
   const { setup, title, selection, frame } = page.first.store.getState();
   const { speed, second } = page.store.getState();
   const acts = page.kept()?.branches.find(({ id }) => id === frame.branch)?.commands.length ?? 0;
-  const panel = Object.entries(app.panels).find(([id]) => id === uiStore.getState().tabs.right)?.[1].label ?? null;
+  const panel = Object.entries(app.panels).find(([id]) => id === panelOnShow())?.[1].label ?? null;
   return {
     run: namedOnShow(page) !== null && title !== null ? words.offered(title) : words.run(setup.seed, setup.cluster.nodes.length, acts),
     branches: words.branches(frame.branches, frame.branch),

@@ -10,12 +10,12 @@ const PITCH = 17.8;
 const COLUMN = 96;
 const ROWS = 8;
 
-/** Places for the key's lines: column by column, down to what is in the way. */
-export function legendSlots(centre: Point, taken: readonly Box[]): readonly Point[] {
+/** Places for the key's lines: column by column, from the top or from `bottom`, as far as nothing is in the way. */
+export function legendSlots(centre: Point, taken: readonly Box[], bottom: number | null): readonly Point[] {
   const slots: Point[] = [];
   for (let x = 26; x + COLUMN < centre.x - 40; x += COLUMN) {
     for (let row = 0; row < ROWS; row += 1) {
-      const y = 11 + row * PITCH;
+      const y = bottom === null ? 11 + row * PITCH : bottom - 13 - row * PITCH;
       if (taken.some((box) => overlap(box, { left: x - 10, top: y - 9, right: x + COLUMN - 14, bottom: y + 9 }))) break;
       slots.push({ x, y });
     }

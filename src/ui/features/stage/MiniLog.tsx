@@ -24,7 +24,7 @@ export function MiniLog({ view, label }: { view: NodeView; label: LabelPlace }) 
   const width = marks + 3 + String(lastIndex).length * DIGIT;
   const left = label.anchor === 'start' ? label.x : label.x - (label.anchor === 'end' ? width : width / 2);
   return (
-    <g transform={`translate(${left} ${label.stripY})`} className={styles.strip}>
+    <g transform={`translate(${left} ${label.stripY})`} className={styles.strip} data-mark="squares">
       {compacted !== null && (
         <g style={termVars(compacted)}>
           <rect x={0.5} y={-4.5} width={9} height={9} rx={1.5} className={styles.square} data-fate="committed" />

@@ -32,6 +32,9 @@ import { useRelayout } from './useRelayout.ts';
 import { useStageActions } from './useStageActions.ts';
 import { useStageGestures } from './useStageGestures.ts';
 import { useWordPlaces } from './useWordPlaces.ts';
+import { useCalm } from '../../state/calmPage.ts';
+import { useCalmPart } from '../../state/calmParts.ts';
+import { useRoom } from '../../state/roomStore.ts';
 
 /** Loaded with the first client. */
 const ActorsLayer = lazyPart(async () => (await import('./ActorsLayer.tsx')).ActorsLayer);
@@ -54,22 +57,26 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
   const playing = usePageState((state) => state.playing);
   const speed = usePageState((state) => state.speed);
   const marks = useLessonMarks();
-  const calm = useReducedMotion();
+  const still = useReducedMotion();
   const gate = useMotionGate(frame);
   const { menu, openMenu, closeMenu } = useStageMenu();
   const svg = useRef<SVGSVGElement>(null);
 
   const starting = useStarting(frame);
   const names = [...frame.nodes.map((node) => node.id), ...(starting === null ? [] : [starting])].join('\n');
-  const target = useMemo(() => stageGeometry(widthPx, heightPx, names === '' ? [] : names.split('\n')), [widthPx, heightPx, names]);
-  const geometry = useRelayout(target, calm);
+  const squares = useSquares();
+  const target = useMemo(
+    () => stageGeometry(widthPx, heightPx, names === '' ? [] : names.split('\n'), squares),
+    [widthPx, heightPx, names, squares],
+  );
+  const geometry = useRelayout(target, still);
   const ways = useMemo(() => linkTracksOf(geometry), [geometry]);
   const views = useNodeViews(frame, events);
   const cuts = useCuts(frame, events, geometry);
   const places = useWordPlaces(frame, geometry, cuts.picture);
   const holdMs = lostHoldMs(frame.network, speed);
   const lost = lostMessages(events, frame, holdMs);
-  const standing = standingMessages(frame.inFlight, ways, calm);
+  const standing = standingMessages(frame.inFlight, ways, still);
   const outside = views
     .filter(({ membership }) => membership === 'outside')
     .map(({ id }) => id)
@@ -122,10 +129,10 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
           taken={places.taken}
         />
         <CutLines picture={cuts.picture} links={cuts.links} cut={cuts.cut} since={cuts.since} notes={places.notes} />
-        <LostLayer lost={lost} ways={ways} holdMs={holdMs} still={calm} />
+        <LostLayer lost={lost} ways={ways} holdMs={holdMs} still={still} />
         {frame.clients.length > 0 && (
           <Late>
-            <ActorsLayer frame={frame} geometry={geometry} places={places.actors} still={calm} />
+            <ActorsLayer frame={frame} geometry={geometry} places={places.actors} still={still} />
           </Late>
         )}
         <ClientsLayer clients={places.clients} />
@@ -151,6 +158,13 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
       <ContextMenu at={menu?.at ?? null} label={menu?.label ?? ''} entries={menu?.entries ?? []} onClose={closeMenu} />
     </>
   );
+}
+
+/** The calm page says no fact twice: its nodes show their logs only once the reader has closed the large ones. */
+function useSquares(): boolean {
+  const closed = useRoom((state) => state.calmLogs === false);
+  const shown = useCalmPart('logs');
+  return !useCalm() || (closed && !shown);
 }
 
 /** On the canvas nothing can be marked, so the selected message is drawn over it. */

@@ -20,6 +20,7 @@ import { linkTrackOf, type LinkTracks } from './tracks.ts';
 import { Trails } from './Trails.tsx';
 import { useMessageSides } from './useMessageSides.ts';
 import type { WordPlaces } from './useWordPlaces.ts';
+import { useCalm } from '../../state/calmPage.ts';
 
 export function NodesLayer({
   views,
@@ -130,7 +131,7 @@ export function ClientsLayer({ clients }: { clients: WordPlaces['clients'] }) {
   return clients.map(({ node, lines, place }) => <ClientMark key={node} node={node} place={place} lines={lines} />);
 }
 
-/** The key has the places at the upper left that nothing else takes. */
+/** The key has the places at the upper left that nothing else takes; on the calm page, at the lower left. */
 export function LegendLayer({
   messages,
   lost,
@@ -142,6 +143,7 @@ export function LegendLayer({
   geometry: StageGeometry;
   taken: readonly Box[];
 }) {
-  const slots = useMemo(() => legendSlots(geometry.centre, taken), [geometry, taken]);
-  return geometry.narrow ? null : <Legend marks={legend(messages, lost).slice(0, slots.length)} slots={slots} />;
+  const below = useCalm();
+  const slots = useMemo(() => legendSlots(geometry.centre, taken, below ? geometry.height : null), [geometry, taken, below]);
+  return geometry.narrow && !below ? null : <Legend marks={legend(messages, lost).slice(0, slots.length)} slots={slots} />;
 }

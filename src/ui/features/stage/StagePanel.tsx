@@ -1,9 +1,10 @@
-import { useRef, type ReactNode } from 'react';
+import { useRef, type PointerEvent, type ReactNode } from 'react';
 import { Caption } from './Caption.tsx';
 import { Stage } from './Stage.tsx';
 import styles from './Stage.module.css';
 import { Toolbar } from './Toolbar.tsx';
 import { useAreaSize } from './useAreaSize.ts';
+import { usePageState } from '../../state/usePageState.ts';
 
 /** The cluster: its headline and what that asks for, the ring with every message on its way, and the tools, unless they are `away`. */
 export function StagePanel({
@@ -15,9 +16,17 @@ export function StagePanel({
   toolbarExtras?: ReactNode;
   away?: boolean;
 }) {
+  const slicing = usePageState((state) => state.tool === 'slice');
+  // A stroke from top to bottom begins on the headline. The stage takes the pointer over from there.
+  const handOver = (event: PointerEvent<HTMLElement>) => {
+    if (!(slicing || event.altKey) || (event.target as Element).closest('button') !== null) return;
+    event.preventDefault();
+    const stage = event.currentTarget.parentElement?.querySelector('svg[data-tool]');
+    stage?.dispatchEvent(new window.PointerEvent('pointerdown', event.nativeEvent));
+  };
   return (
     <div className={styles.panel}>
-      <div>
+      <div data-slices={slicing || undefined} onPointerDown={handOver}>
         <Caption />
         {underCaption}
       </div>

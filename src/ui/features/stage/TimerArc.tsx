@@ -16,7 +16,7 @@ export function TimerArc({ radius, timer }: { radius: number; timer: NonNullable
   });
   return (
     <g className={styles.timer}>
-      <circle r={radius} className={styles.timerTrack} />
+      <circle r={radius} className={styles.timerTrack} data-mark="timer" />
       <circle ref={arc} r={radius} className={styles.timerLeft} transform="rotate(-90)" />
     </g>
   );

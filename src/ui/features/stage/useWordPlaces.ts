@@ -14,6 +14,7 @@ import { occupied, type StageGeometry } from '../../viz/ring.ts';
 import { type ClientLine, widthOf } from './Clients.tsx';
 import { clipped } from './clipped.ts';
 import { recentRequests } from './recentRequests.ts';
+import { useCalm } from '../../state/calmPage.ts';
 
 export interface WordPlaces {
   readonly actors: readonly ActorPlace[];
@@ -32,6 +33,7 @@ const HANDLE = 8;
  */
 export function useWordPlaces(frame: Frame, geometry: StageGeometry, { lines }: CutPicture): WordPlaces {
   const words = useWords().stage.request;
+  const calm = useCalm();
   const actors = useMemo(() => actorPlaces(frame.clients.length, geometry), [frame.clients.length, geometry]);
   const { notes, ground } = useMemo(() => {
     const stage = { left: 0, top: 0, right: geometry.width, bottom: geometry.height };
@@ -48,7 +50,7 @@ export function useWordPlaces(frame: Frame, geometry: StageGeometry, { lines }: 
   }, [geometry, actors, lines]);
 
   const asked = [...recentRequests(frame)]
-    .map(([node, requests]) => ({ node, lines: requests.map((request) => clientLine(request, words)) }))
+    .map(([node, requests]) => ({ node, lines: requests.map((request) => clientLine(request, words, calm)) }))
     .sort((x, y) => (x.lines[0]?.id ?? 0) - (y.lines[0]?.id ?? 0));
   const key = JSON.stringify(asked.map((each) => [each.node, widthOf(each.lines), each.lines.length]));
   const places = useMemo(() => {
@@ -71,10 +73,10 @@ const LONGEST = 13;
 const LONGEST_VALUE = 7;
 const LONGEST_OUTCOME = 22;
 
-function clientLine(request: RequestRecord, words: Words['stage']['request']): ClientLine {
+function clientLine(request: RequestRecord, words: Words['stage']['request'], calm: boolean): ClientLine {
   const whole = words.asked(request);
   const outcome = clipped(
-    words.outcome(request, (value) => clipped(value, LONGEST_VALUE)),
+    words.outcome(request, (value) => clipped(value, LONGEST_VALUE), calm),
     LONGEST_OUTCOME,
   );
   return { id: request.id, command: clipped(whole, LONGEST), whole, outcome, status: request.status };

@@ -10,7 +10,7 @@ import type { VirtualMs } from '../../../trace/names.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import { offeredOnShow } from '../bookmarks.ts';
 import { offeredBy } from '../offered.ts';
-import { uiStore } from '../uiStore.ts';
+import { panelOnShow } from '../uiStore.ts';
 import { addressOf, type NamedAddress } from './namedAddress.ts';
 
 /** What a link holds besides the run. */
@@ -87,7 +87,7 @@ export function linkOf(page: Page, { branches, moment, view }: LinkParts): LinkC
   return {
     run: { ...run, story: null, ...(branches ? {} : { branches: alone, branch: 0 }), ...(moment ? {} : { events: 0, time: 0 }) },
     made: { core: RUN_VERSION, seen: moment ? seenOf(frame, events) : null },
-    view: view ? { ...viewOf(page), panel: uiStore.getState().tabs.right } : null,
+    view: view ? { ...viewOf(page), panel: panelOnShow() } : null,
     told: offeredOnShow({ story }),
   };
 }

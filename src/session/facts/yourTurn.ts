@@ -1,0 +1,73 @@
+/** What the calm page offers at a moment: three things to do, and one question worth asking. */
+import type { NodeId } from '../../raft/types.ts';
+import type { RunCommand } from '../../trace/command.ts';
+import type { Selection } from '../contract/cluster.ts';
+import type { Frame } from '../contract/frame.ts';
+import { requestsOfClients } from '../contract/operations.ts';
+import { leadership, newestLeader } from './clusterFacts.ts';
+import { plainLog } from './headline/plainLog.ts';
+import { candidatesAfter, canWin } from './headline/vote.ts';
+import { shapedCut } from './partitionShapes.ts';
+
+/** `command` null: it needs a leader, and there is none. */
+export type TurnOffer = { readonly command: RunCommand | null } & (
+  | { readonly kind: 'write'; readonly key: string; readonly value: string }
+  | { readonly kind: 'crash' | 'restart'; readonly node: NodeId | null }
+  | { readonly kind: 'cut' | 'heal' }
+);
+
+/** Always in this order. What undoes a fault takes that fault's place. */
+export function turnOffers(frame: Frame): TurnOffer[] {
+  const leader = newestLeader(frame)?.id ?? null;
+  const down = frame.nodes.find(({ status }) => status === 'down')?.id;
+  const [key, value] = nextWrite(frame);
+  const offers: TurnOffer[] = [
+    { kind: 'write', key, value, command: leader === null ? null : { type: 'propose', to: leader, command: { set: [key, value] } } },
+    down === undefined
+      ? { kind: 'crash', node: leader, command: leader === null ? null : { type: 'crash', node: leader } }
+      : { kind: 'restart', node: down, command: { type: 'restart', node: down } },
+  ];
+  if (frame.cuts.length > 0) return [...offers, { kind: 'heal', command: { type: 'heal', links: null } }];
+  const halves = shapedCut(frame, 'halves');
+  return typeof halves === 'string' ? offers : [...offers, { kind: 'cut', command: halves.commands[0] ?? null }];
+}
+
+/** The key that the reader wrote last, and the next number: no two writes look alike in the logs. */
+function nextWrite({ requests, operations }: Frame): readonly [key: string, value: string] {
+  const automatic = requestsOfClients(operations);
+  const writes = requests.flatMap((request) =>
+    !automatic.has(request.id) && request.op === 'propose' && request.command !== null && 'set' in request.command
+      ? [request.command.set]
+      : [],
+  );
+  const key = writes.at(-1)?.[0] ?? 'x';
+  const numbers = writes.filter(([each, value]) => each === key && /^\d{1,9}$/.test(value)).map(([, value]) => Number(value));
+  return [key, String(Math.max(0, ...numbers) + 1)];
+}
+
+export interface OfferedQuestion {
+  /** As `questionOf` names it. */
+  readonly kind: 'thinksItLeads' | 'notElected' | 'waits' | 'committed' | 'leads' | 'down';
+  readonly about: Extract<Selection, { readonly kind: 'node' | 'entry' }>;
+  /** A candidate that can't win. */
+  readonly hopeless?: boolean;
+  readonly write?: { readonly key: string; readonly value: string };
+}
+
+/** About the oddest thing on the stage; null: nothing is odd, and no node leads. */
+export function offeredQuestion(frame: Frame): OfferedQuestion | null {
+  const { leader, replaced, old } = leadership(frame);
+  const of = ({ id }: { id: NodeId }) => ({ kind: 'node', node: id }) as const;
+  const unaware = replaced.find(({ id, status }) => status === 'up' && old.has(id));
+  if (unaware !== undefined) return { kind: 'thinksItLeads', about: of(unaware) };
+  const [candidate] = candidatesAfter(frame, leader?.currentTerm ?? 0).sort((a, b) => b.currentTerm - a.currentTerm);
+  if (candidate !== undefined) return { kind: 'notElected', about: of(candidate), hopeless: !canWin(frame, candidate) };
+  if (leader?.status !== 'up') {
+    const down = frame.nodes.find(({ status }) => status === 'down');
+    return down === undefined ? null : { kind: 'down', about: of(down) };
+  }
+  if (old.has(leader.id)) return { kind: 'thinksItLeads', about: of(leader) };
+  const log = plainLog(frame);
+  if (log?.kind !== 'copying' && log?.kind !== 'committed') return { kind: 'leads', about: of(leader) };
+  return { kind: log.kind === 'copying' ? 'waits' : 'committed', about: { kind: 'entry', node: leader.id, index: log.index }, write: log };
+}

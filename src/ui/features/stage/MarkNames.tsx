@@ -1,0 +1,129 @@
+/** `?` names the marks that are on screen, each with a line to one of them. It reads their places off the page, so it fits every layout. */
+import { Dialog } from 'radix-ui';
+import { useEffect, useState } from 'react';
+import type { AskedWords } from '../../../words/catalogue.ts';
+import { Button } from '../../components/Button.tsx';
+import { Kbd } from '../../components/Kbd.tsx';
+import { leaveFocus } from '../../state/focus.ts';
+import { useAskedWords } from '../../state/language.ts';
+import { pointIn } from '../../state/pointIn.ts';
+import { openDialog } from '../../state/uiStore.ts';
+import { useClusterState } from '../../state/useClusterState.ts';
+import { usePageState } from '../../state/usePageState.ts';
+import type { Box } from '../../viz/box.ts';
+import { type MarkNote, markNotes, NOTE } from '../../viz/labels/markNotes.ts';
+import styles from './MarkNames.module.css';
+
+type NamedMark = keyof AskedWords['help']['marks'];
+
+/** How each is found, and where across it the line ends, from 0 to 1. The first of them matter most. */
+const marks: readonly (readonly [NamedMark, selector: string, across: number])[] = [
+  ['computer', '[data-mark=computer]', 1],
+  ['term', '[data-mark=term]', 1],
+  ['leader', '[data-form=leader] [data-mark=disc]', 0.85],
+  ['oldLeader', '[data-form=oldLeader] [data-mark=disc]', 0.85],
+  ['candidate', '[data-form=candidate] [data-mark=disc]', 1],
+  ['crashed', '[data-form=crashed] [data-mark=disc]', 1],
+  ['timer', '[data-mark=timer]', 0],
+  ['squares', '[data-mark=squares]', 0],
+  ['entries', '[data-message][data-kind=entries] circle', 0.5],
+  ['request', '[data-message][data-kind=request] circle', 0.5],
+  ['heartbeat', '[data-message][data-kind=heartbeat] circle', 0.5],
+  ['cut', '[data-handle] circle', 0.5],
+  ['link', '[data-link][data-cut=none]', 0.5],
+  ['cell', '[role=gridcell][data-index]', 0.9],
+  ['time', '[data-mark=time]', 0.25],
+];
+const MOST = 8;
+
+export function MarkNames({ onClose }: { onClose: () => void }) {
+  const { help } = useAskedWords();
+  const [sheet, setSheet] = useState<HTMLElement | null>(null);
+  const notes = useNotes(sheet);
+  const showKeys = () => openDialog('help');
+  return (
+    <Dialog.Root open onOpenChange={onClose}>
+      <Dialog.Portal>
+        <Dialog.Content
+          ref={setSheet}
+          className={styles.sheet}
+          aria-describedby={undefined}
+          onCloseAutoFocus={leaveFocus}
+          onClick={({ target }) => target === sheet && onClose()}
+          onKeyDown={(event) => {
+            if (event.key !== '?') return;
+            event.preventDefault();
+            showKeys();
+          }}
+        >
+          <header className={styles.head}>
+            <Dialog.Title>{help.marksTitle}</Dialog.Title>
+            <Button onClick={showKeys}>
+              {help.allKeys} <Kbd>?</Kbd>
+            </Button>
+            <Button onClick={onClose}>
+              {help.close} <Kbd>Esc</Kbd>
+            </Button>
+          </header>
+          <svg className={styles.lines} aria-hidden>
+            {notes.map(({ mark, line: { a, b } }) => (
+              <g key={mark}>
+                <line x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
+                <circle cx={a.x} cy={a.y} r={2.5} />
+              </g>
+            ))}
+          </svg>
+          <ul>
+            {notes.map(({ mark, box: { left, top } }) => (
+              <li key={mark} className={styles.note} style={{ left, top, width: NOTE.width, minHeight: NOTE.height }}>
+                <strong>{help.marks[mark][0]}</strong> {help.marks[mark][1]}
+              </li>
+            ))}
+          </ul>
+        </Dialog.Content>
+      </Dialog.Portal>
+    </Dialog.Root>
+  );
+}
+
+/** Measured again when time has come to rest, and when the window changes. */
+function useNotes(sheet: HTMLElement | null): readonly MarkNote<NamedMark>[] {
+  const [notes, setNotes] = useState<readonly MarkNote<NamedMark>[]>([]);
+  const frame = useClusterState((state) => state.frame);
+  const playing = usePageState((state) => state.playing);
+  useEffect(() => {
+    if (sheet === null || playing || frame.nodes.length === 0) return;
+    let waiting = 0;
+    // The stage follows the window a frame later.
+    const observer = new ResizeObserver(() => (waiting = requestAnimationFrame(() => setNotes(measured(sheet)))));
+    observer.observe(sheet);
+    return () => {
+      observer.disconnect();
+      cancelAnimationFrame(waiting);
+    };
+  }, [sheet, frame, playing]);
+  return notes;
+}
+
+function measured(sheet: HTMLElement): MarkNote<NamedMark>[] {
+  const boxes = (selector: string): Box[] =>
+    [...document.querySelectorAll(selector)].flatMap((element) => {
+      const { left, top, right, bottom } = element.getBoundingClientRect();
+      const from = pointIn(sheet, { clientX: left, clientY: top });
+      const to = pointIn(sheet, { clientX: right, clientY: bottom });
+      return right === 0 ? [] : [{ left: from.x, top: from.y, right: to.x, bottom: to.y }];
+    });
+  const found = marks
+    .map(([mark, selector, across]) => ({
+      mark,
+      at: boxes(selector)
+        .slice(-10)
+        .map(({ left, top, right, bottom }) => ({ x: left + across * (right - left), y: (top + bottom) / 2 })),
+    }))
+    .filter(({ at }) => at.length > 0);
+  return markNotes(found.slice(0, MOST), {
+    page: { left: 4, top: 48, right: sheet.clientWidth - 4, bottom: sheet.clientHeight - 4 },
+    marks: boxes('[data-focus=node], [data-focus=message]'),
+    rest: boxes('[data-link], [role=grid], [role=table], [data-mark=time], svg text, h2, h2 + p, button'),
+  });
+}

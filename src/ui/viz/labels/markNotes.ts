@@ -1,0 +1,63 @@
+/** Where the notes stand that name the marks of the page: each near one of its marks, and never on another note. */
+import { around, type Box, lengthIn, outside, overlap, shared } from '../box.ts';
+import { crossing, distance, type Point, type Segment } from '../point.ts';
+
+export const NOTE = { width: 208, height: 68 } as const;
+
+export interface MarkNote<Mark> {
+  readonly mark: Mark;
+  readonly box: Box;
+  /** From the mark to the note. */
+  readonly line: Segment;
+}
+
+interface NotesRoom {
+  readonly page: Box;
+  /** What the notes are about, and what else they had better not cover. */
+  readonly marks: readonly Box[];
+  readonly rest: readonly Box[];
+}
+
+const DIRECTIONS = 16;
+const REACHES = [40, 90, 150, 230, 320];
+
+/** In their order, each at the best of the places `at` which such a mark is. A note that finds no room is left out. */
+export function markNotes<Mark>(wanted: readonly { mark: Mark; at: readonly Point[] }[], room: NotesRoom): MarkNote<Mark>[] {
+  const notes: MarkNote<Mark>[] = [];
+  for (const { mark, at } of wanted) {
+    const [best] = at
+      .flatMap((point) => spotsAround(mark, point))
+      .filter((spot) => outside(spot.box, room.page) < 1 && notes.every((other) => areApart(spot, other)))
+      .map((spot) => ({ spot, cost: costOf(spot, notes, room) }))
+      .sort((a, b) => a.cost - b.cost);
+    if (best !== undefined) notes.push(best.spot);
+  }
+  return notes;
+}
+
+function spotsAround<Mark>(mark: Mark, a: Point): MarkNote<Mark>[] {
+  return REACHES.flatMap((reach) =>
+    Array.from({ length: DIRECTIONS }, (_, i) => {
+      const angle = (2 * Math.PI * i) / DIRECTIONS;
+      const left = Math.round(a.x + Math.cos(angle) * (reach + NOTE.width / 2) - NOTE.width / 2);
+      const top = Math.round(a.y + Math.sin(angle) * (reach + NOTE.height / 2) - NOTE.height / 2);
+      const box = { left, top, right: left + NOTE.width, bottom: top + NOTE.height };
+      const b = { x: Math.min(box.right, Math.max(left, a.x)), y: Math.min(box.bottom - 6, Math.max(top + 6, a.y)) };
+      return { mark, box, line: { a, b } };
+    }),
+  );
+}
+
+function areApart(one: MarkNote<unknown>, other: MarkNote<unknown>): boolean {
+  const { left, top, right, bottom } = one.box;
+  const wider = { left: left - 8, top: top - 8, right: right + 8, bottom: bottom + 8 };
+  return !overlap(wider, other.box) && lengthIn(one.line, other.box) === 0 && lengthIn(other.line, wider) === 0;
+}
+
+/** In px of line that would be as bad. */
+function costOf({ box, line }: MarkNote<unknown>, notes: readonly MarkNote<unknown>[], { marks, rest }: NotesRoom): number {
+  const onMarks = marks.reduce((sum, mark) => sum + shared(box, mark) + 2 * lengthIn(line, mark), 0);
+  const onRest = rest.reduce((sum, other) => sum + shared(box, other) / 20, 0);
+  const tangled = notes.filter((other) => crossing(line, other.line) !== null || overlap(around(line.a, 35), around(other.line.a, 35)));
+  return distance(line.a, line.b) + onMarks + onRest + 300 * tangled.length;
+}
