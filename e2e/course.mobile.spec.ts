@@ -1,10 +1,11 @@
-/** Lessons on a phone, by touch. */
-import { test } from './support/test.ts';
+/** Lessons and stories on a phone, by touch. */
+import { expect, test } from './support/test.ts';
 import { course } from '../src/scenarios/course.ts';
-import { finger, playLesson } from './support/lessons.ts';
+import { complaints } from './support/axe.ts';
+import { finger, playLesson, readOn } from './support/lessons.ts';
 import { Playground } from './support/playground.ts';
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ newcomer: true, contextOptions: { reducedMotion: 'reduce' } });
 
 /** Between them they ask in every way there is. */
 for (const id of ['first-election', 'old-leader-returns', 'figure-8']) {
@@ -16,3 +17,35 @@ for (const id of ['first-election', 'old-leader-returns', 'figure-8']) {
     await playLesson(playground, lesson, finger);
   });
 }
+
+test('a story stands under its stage, and Next waits until a chapter has been in view', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const playground = await Playground.openCalm(page, './#scenario=old-leader-returns&at=b');
+  const story = page.getByRole('region', { name: 'Story' });
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  await expect(story).toContainText('2 of 4');
+  const [stage, text] = [await page.getByRole('region', { name: 'Cluster' }).boundingBox(), await story.boundingBox()];
+  expect((stage?.y ?? NaN) + (stage?.height ?? NaN)).toBeLessThanOrEqual(text?.y ?? NaN);
+  expect(await complaints(page)).toEqual([]);
+
+  await expect(button('Read on')).toBeVisible();
+  await readOn(story, finger);
+  await expect(story.getByRole('listitem').last()).toBeInViewport();
+  await button('Next').tap();
+  await expect(story).toContainText('3 of 4');
+  await expect(story.getByRole('heading', { level: 2 })).toBeInViewport();
+
+  await button('Show the logs').tap();
+  await expect(playground.cell('S1', 3)).toBeVisible();
+  await button('Show the nodes').tap();
+  await story.getByRole('listitem').getByRole('button').first().tap();
+  await expect(playground.inspector).toBeVisible();
+  await expect(playground.node('S1')).toBeInViewport();
+  await button('Back to the text').tap();
+  await button('3 of 4').tap();
+  await page
+    .getByRole('menu')
+    .getByText(/^\(a\)/)
+    .tap();
+  await expect(story).toContainText('1 of 4');
+});

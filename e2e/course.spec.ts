@@ -7,7 +7,7 @@ import { course } from '../src/scenarios/course.ts';
 import { keys, playLesson } from './support/lessons.ts';
 import { Playground } from './support/playground.ts';
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ newcomer: true, contextOptions: { reducedMotion: 'reduce' } });
 
 /** Lessons that share a page. */
 const TOGETHER = 6;
@@ -16,7 +16,7 @@ for (let from = 0; from < course.length; from += TOGETHER) {
   const part = course.slice(from, from + TOGETHER);
   test(`lessons ${from + 1} to ${from + part.length}`, async ({ page }) => {
     test.setTimeout(300_000);
-    const playground = await Playground.open(page);
+    const playground = new Playground(page);
     for (const lesson of part) await test.step(lesson.name, () => playLesson(playground, lesson, keys));
   });
 }

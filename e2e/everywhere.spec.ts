@@ -70,7 +70,7 @@ test('what comes with the page: a lesson’s question, a story, a comparison', a
   await expect(chapter('c')).toHaveAttribute('aria-current', 'step');
   await page.keyboard.press('PageDown');
   await expect(chapter('d')).toHaveAttribute('aria-current', 'step');
-  await story.getByRole('button', { name: /^Skip to its end/ }).click();
+  await story.getByRole('button', { name: /^Skip ahead/ }).click();
   await playground.idle();
   await expect(playground.fact('leader')).toHaveText('S5');
 

@@ -37,7 +37,8 @@ test('a task from this run, done on a phone, comes back as a link and is judged'
   await expect(goals.getByRole('checkbox', { name: 'one node is leader' })).toBeChecked();
   await student.idle();
   expect(await complaints(student.page)).toEqual([]);
-  await student.crashLeader.tap();
+  await student.node(leader).locator('circle').first().tap({ force: true });
+  await student.page.getByRole('group', { name: 'What you can do' }).getByRole('button', { name: 'Crash' }).tap();
   await expect(goals.getByRole('checkbox', { name: `${leader} is down` })).toBeChecked();
   await student.setSpeed();
   await student.play();

@@ -1,13 +1,16 @@
-/** Lessons ask before they show. Nothing here touches the mouse: one is played by right answers, others by what people believe. */
-import { expect, type Page, test } from './support/test.ts';
+/** Lessons ask before they show. One is played by right answers, others by what people believe, and tasks by hand. */
+import { expect, type Page, showEverything, test } from './support/test.ts';
+import { challenges } from '../src/scenarios/challenges.ts';
+import { course } from '../src/scenarios/course.ts';
 import { complaints } from './support/axe.ts';
+import { keys, readOn } from './support/lessons.ts';
 import { Playground } from './support/playground.ts';
 
 const panel = (page: Page) => page.getByRole('region', { name: 'Lesson' });
 const question = (page: Page) => panel(page).getByRole('heading', { level: 2 });
 const row = (page: Page, name: RegExp) => page.getByRole('main').getByRole('button', { name });
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ newcomer: true, contextOptions: { reducedMotion: 'reduce' } });
 
 async function press(page: Page, ...keys: string[]): Promise<void> {
   for (const key of keys) await page.keyboard.press(key);
@@ -40,7 +43,7 @@ async function tabTo(page: Page, name: string): Promise<void> {
 
 test('Figure 8 by right answers: quiet while it asks, then why, then by hand, and done in the course', async ({ page }) => {
   test.slow();
-  const playground = await Playground.open(page);
+  const playground = await Playground.openCalm(page);
   await begin(playground, /Figure 8/);
   await press(page, 'Enter');
 
@@ -55,7 +58,11 @@ test('Figure 8 by right answers: quiet while it asks, then why, then by hand, an
 
   await expect(panel(page)).toContainText('D is right.');
   await playground.idle();
-  await expect(playground.fact('leader')).toHaveText('S5');
+  await expect(playground.headline).toContainText('S5 leads');
+  await expect(page.getByRole('region', { name: 'Time' }).getByRole('button', { name: /^Moment/ })).toHaveText(['1', '2']);
+  expect(await complaints(page)).toEqual([]);
+  await press(page, 'Enter');
+  await expect(question(page)).toHaveText('What did you see?');
   await press(page, '2', 'Enter');
 
   await expect(question(page)).toHaveText('Now save entry 2.');
@@ -83,13 +90,15 @@ test('Figure 8 by right answers: quiet while it asks, then why, then by hand, an
 
 test('by what people believe: told what is right in it, shown again, helped to the end', async ({ page }) => {
   test.slow();
-  const playground = await Playground.open(page);
+  const playground = await Playground.openCalm(page);
   await begin(playground, /First election/);
   await press(page, 'Enter');
   await expect(question(page)).toHaveText('Who leads term 2?');
   await press(page, '1', 'Enter');
   await expect(panel(page)).toContainText('It’s S3.');
   await expect(panel(page)).toContainText('S1 did ask first');
+  await press(page, 'Enter');
+  await expect(question(page)).toHaveText('What did you see?');
   await press(page, '1');
   await expect(panel(page)).toContainText('Look again.');
   await expect(panel(page).getByRole('button', { name: 'Next' })).toHaveAttribute('aria-disabled', 'true');
@@ -117,10 +126,11 @@ test('by what people believe: told what is right in it, shown again, helped to t
   await expect(panel(page)).toContainText('A leader does go back one entry at a time');
 });
 
-test('what a lesson speaks of stands in the panels, and goes with it', async ({ page }) => {
+test('with everything shown, what a lesson speaks of stands in the panels, and goes with it', async ({ page }) => {
   const playground = new Playground(page);
+  await showEverything(page.context());
   await page.goto('./#lesson=figure-8&at=3');
-  await expect(question(page)).toHaveText('Gone, with every disk intact.');
+  await expect(question(page)).toContainText('Gone, with every disk intact.');
   await playground.idle();
   await expect(page.getByText('was here until')).toHaveCount(2);
   const moments = page.getByRole('group', { name: 'Timeline' }).getByRole('button', { name: /^Moment/ });
@@ -130,6 +140,8 @@ test('what a lesson speaks of stands in the panels, and goes with it', async ({ 
   await expect(page.getByTestId('moment-at-S2')).toHaveText('2');
   await expect(page.getByText('was here until')).toHaveCount(0);
 
+  await readOn(panel(page), keys);
+  await panel(page).getByRole('button', { name: 'Next' }).click();
   await panel(page).getByRole('button', { name: 'Skip' }).click();
   await expect(question(page)).toHaveText('Now save entry 2.');
   await expect(moments).toHaveCount(0);
@@ -139,15 +151,95 @@ test('what a lesson speaks of stands in the panels, and goes with it', async ({ 
   await expect(page.getByTestId('goal')).toHaveCount(0);
 });
 
+test('every kind of task is done by mouse, with what its step shows', async ({ page }) => {
+  test.slow();
+  const playground = await Playground.openCalm(page, './#lesson=why-agree-at-all&at=5');
+  const acts = page.getByRole('group', { name: 'What you can do' });
+  const form = page.getByRole('form', { name: 'Client request' });
+  const task = async (id: string, solve: () => Promise<void>): Promise<void> => {
+    const steps = [...course, ...challenges].find((lesson) => lesson.id === id)?.steps ?? [];
+    const step = steps.find((each) => each.kind === 'do');
+    if (step === undefined) throw new Error(`${id} has no task`);
+    await playground.goTo(`lesson=${id}&at=${steps.indexOf(step) + 1}`);
+    await expect(question(page)).toHaveText(step.title);
+    await playground.idle();
+    await solve();
+    await playground.idle();
+    await playground.cluster.run(2000);
+    await expect(panel(page)).toContainText('Done in');
+  };
+  const choose = async (node: string, ...inMenu: (string | RegExp)[]): Promise<void> => {
+    const { x, y } = await playground.placeOf(node);
+    await page.mouse.click(x, y);
+    if (inMenu.length > 0) await acts.getByRole('button', { name: 'More actions' }).click();
+    for (const name of inMenu) await page.getByRole('menuitem', { name }).click();
+    await playground.idle();
+  };
+
+  // A question has no tools, and its alarm is one plain sentence that comes with the answer.
+  await expect(question(page)).toHaveText('What will the two clients hear?');
+  await expect(acts.or(form).or(page.getByRole('toolbar')).or(page.getByRole('grid'))).toHaveCount(0);
+  await page.getByRole('button', { name: 'Just watch' }).click();
+  await expect(playground.headline).toHaveText('x is 1 on S1 and 2 on S3.');
+
+  await task('why-agree-at-all', async () => {
+    await expect(form).toHaveCount(0);
+    await choose('S3');
+    await acts.getByRole('button', { name: 'Restart' }).click();
+    await acts.getByRole('button', { name: 'Why?' }).click();
+    await expect(playground.inspector).toBeVisible();
+    await page.getByRole('button', { name: 'Back to the text' }).click();
+  });
+  await task('cut-in-two', () => playground.partition(['S1', 'S2', 'S3', 'S4', 'S5']));
+  await task('late-and-twice', async () => {
+    await playground.send({ key: 'e', value: '5' });
+    await playground.cluster.run(4);
+    await playground.flying(/S1 to S2, 1 entry/).click();
+    expect(await complaints(page)).toEqual([]);
+    await acts.getByRole('button', { name: 'Drop' }).click();
+  });
+  await task('reads', async () => {
+    await expect(form.getByRole('textbox', { name: 'key' })).toHaveValue('');
+    await form.getByRole('combobox', { name: 'Operation' }).selectOption('read');
+    await form.getByRole('textbox', { name: 'key' }).fill('x');
+    for (const [node, mode] of Object.entries({ S1: 'local', S2: 'readIndex' })) {
+      await form.locator('[data-mode]').selectOption(mode);
+      await form.getByRole('combobox', { name: 'Send to' }).selectOption(`node ${node}`);
+      await form.getByRole('button', { name: 'Send' }).click();
+    }
+  });
+  await task('snapshots', async () => {
+    await choose('S1', /snapshot/);
+    await playground.healAll();
+  });
+  await task('new-members', async () => {
+    await choose('S4', 'Make voter');
+    await playground.cluster.run(120);
+    await acts.getByRole('button', { name: 'Trigger timeout' }).click();
+  });
+  await task('far-apart', async () => {
+    await page
+      .getByRole('toolbar')
+      .getByRole('button', { name: /latency/i })
+      .click();
+    for (const end of [0, 1]) await page.getByRole('dialog').getByRole('slider').nth(end).press('Home');
+    await press(page, 'Escape');
+  });
+  await task('elect-s4', () => choose('S1', /^Hand over/, /S4/));
+
+  await page.getByRole('button', { name: 'Leave' }).click();
+  await expect(page.getByRole('button', { name: 'Start' })).toBeVisible();
+});
+
 test.describe('for who likes motion', () => {
   test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
   test('what comes of a question plays at once, and what there is to say comes with its end', async ({ page }) => {
     const playground = new Playground(page);
-    const clock = page.getByTestId('clock');
+    const clock = page.getByRole('region', { name: 'Time' }).getByRole('slider');
     await page.goto('./#lesson=first-election&at=4');
     await expect(question(page)).toHaveText('How many votes will each of them have?');
-    await expect(clock).toHaveText(/^0\.010/);
+    await expect(clock).toHaveAttribute('aria-valuenow', '10');
     await panel(page).getByRole('textbox').first().fill('2');
     await panel(page).getByRole('textbox').last().fill('2');
     await press(page, 'Enter');
@@ -155,14 +247,14 @@ test.describe('for who likes motion', () => {
     await expect(playground.playButton('Pause')).toBeVisible();
     await expect(question(page)).toHaveText('2 and 2 is right.');
     await playground.idle();
-    await expect(clock).toHaveText(/^0\.045/);
+    await expect(clock).toHaveAttribute('aria-valuenow', '45');
 
     // The same stretch once more; Space is at its end at once.
-    await panel(page).getByRole('button', { name: 'Again', exact: true }).click();
-    await expect(clock).not.toHaveText(/^0\.045/);
+    await page.getByRole('button', { name: 'Again', exact: true }).click();
+    await expect(playground.playButton('Pause')).toBeVisible();
     await press(page, 'Space');
     await playground.idle();
-    await expect(clock).toHaveText(/^0\.045/);
+    await expect(clock).toHaveAttribute('aria-valuenow', '45');
     await expect(question(page)).toHaveText('2 and 2 is right.');
   });
 });

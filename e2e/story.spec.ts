@@ -38,7 +38,7 @@ test('Figure 8 is told in chapters: play to (a), go on, jump to (c), act, return
   await playground.setSpeed('1/100×');
   await page.keyboard.press('PageDown');
   await expect(chapter(page, 'b')).toHaveAttribute('aria-current', 'step');
-  await foot(page, /^Skip to its end/).click();
+  await foot(page, /^Skip ahead/).click();
   await playground.idle();
   await expect(playground.fact('leader')).toHaveText('S5');
 
@@ -76,7 +76,7 @@ test('Figure 8 is told in chapters: play to (a), go on, jump to (c), act, return
 
 test('what a run of the zoo violates stands in its story, and what is offered at the end opens', async ({ page }) => {
   const playground = await open(page, /^1 Commits an old term by counting/);
-  await expect(rail(page)).toContainText('The paper asks');
+  await expect(rail(page)).toContainText('The paper’s rule');
   await foot(page, 'Commit Rule, event 35').click();
   await playground.idle();
   await expect(page.getByTestId('invariants-pill')).toContainText('Commit Rule');
@@ -92,5 +92,5 @@ test('what a run of the zoo violates stands in its story, and what is offered at
   await playground.pause();
   await foot(page, 'Open the story again').click();
   await playground.idle();
-  await expect(rail(page)).toContainText('The paper asks');
+  await expect(rail(page)).toContainText('The paper’s rule');
 });

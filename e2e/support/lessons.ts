@@ -71,7 +71,20 @@ async function conclusions(page: Page, title: string): Promise<string[]> {
   return texts.filter((text) => text !== title && CONCLUSION.test(text));
 }
 
+/** Presses the black button for as long as it says *Read on*. */
+export async function readOn(panel: Locator, hand: Hand): Promise<void> {
+  const ink = panel.locator('[data-ink]');
+  const isUnread = () =>
+    ink.evaluate(async (button) => {
+      // Scrolling and growth are measured with the next frame.
+      await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
+      return button.textContent === 'Read on';
+    });
+  while (await isUnread()) await hand.press(ink);
+}
+
 async function press(panel: Locator, name: string, hand: Hand): Promise<void> {
+  if (name === 'Next' || name === 'Finish') await readOn(panel, hand);
   const button = panel.getByRole('button', { name, exact: true });
   await expect(button).not.toHaveAttribute('aria-disabled', 'true');
   await hand.press(button);
@@ -109,24 +122,26 @@ async function give(panel: Locator, { asks }: PredictStep, answer: LessonAnswer,
     await hand.choose(
       panel.getByRole('radio', { name: asks.by === 'choice' ? (asks.options[answer.option]?.text ?? '') : '', exact: true }),
     );
-  else if (answer.by === 'node') await hand.choose(panel.getByRole('radio', { name: answer.node ?? 'nobody', exact: true }));
+  else if (answer.by === 'node') await hand.choose(panel.getByRole('radio', { name: answer.node ?? 'no node', exact: true }));
   else if (answer.by === 'numbers') {
     for (const [i, number] of answer.numbers.entries()) await panel.getByRole('textbox').nth(i).fill(String(number));
   } else {
     // An empty log is an answer too, once something was drawn.
     for (const term of answer.numbers.length === 0 ? [1] : answer.numbers) await press(panel, `Term ${term}`, hand);
-    if (answer.numbers.length === 0) await press(panel, 'Take the last one away', hand);
+    if (answer.numbers.length === 0) await press(panel, 'Remove the last entry', hand);
   }
 }
 
 /** What was seen is asked until it is what there was to see. */
 async function look(panel: Locator, step: RevealStep, hand: Hand): Promise<void> {
   await expect(panel.getByRole('button', { name: /^Moment \d$/ })).toHaveCount(step.rules.length);
+  if (step.saw.length === 0) return;
+  await press(panel, 'Next', hand);
   const [right = 0] = rightOf(step.saw, lessonSegment(step.run, step.at, step.until));
   for (const [i, { text, because }] of step.saw.entries()) {
     if (i === right) continue;
     await hand.choose(panel.getByRole('radio', { name: text, exact: true }));
-    await expect(panel).toContainText(because);
+    await expect(panel.getByText(because)).toBeInViewport({ ratio: 0.9 });
     await expect(panel).toContainText('Look again.');
   }
   const seen = step.saw[right];

@@ -1,5 +1,6 @@
 import { Ellipsis } from 'lucide-react';
 import { IconMenu } from '../components/IconMenu.tsx';
+import type { MenuEntry } from '../components/menuEntry.ts';
 import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
 import { usePage } from '../state/PageProvider.tsx';
 import { useWords } from '../state/WordsProvider.tsx';
@@ -15,7 +16,8 @@ import { themes } from './ThemeMenu.tsx';
 import { type PhonePanel, phoneWords } from './panel.ts';
 import { useActionMenu } from './useActionMenu.ts';
 
-function MoreMenu({ tabs }: { tabs: readonly PhonePanel[] }) {
+/** `own`: the lines of a lesson or a story, which come first. */
+export function MoreMenu({ tabs = [], own = [] }: { tabs?: readonly PhonePanel[]; own?: readonly MenuEntry[] }) {
   const page = usePage();
   const theme = usePageState((state) => state.theme);
   const comparing = usePageState((state) => state.second !== null);
@@ -28,9 +30,11 @@ function MoreMenu({ tabs }: { tabs: readonly PhonePanel[] }) {
       label={words.bar.more}
       icon={<Ellipsis size={18} />}
       entries={[
+        ...own,
+        ...(own.length > 0 ? ['separator' as const] : []),
         ...menu('runs').filter(({ action }) => comparing || action.id !== 'endComparison'),
         ...menu('export'),
-        'separator',
+        ...(tabs.length > 0 ? ['separator' as const] : []),
         ...tabs
           .filter(({ phone }) => phone.inMenu)
           .map((panel) => ({ label: phoneWords(panel, all).label, run: () => showTab('phone', panel.id) })),

@@ -1,6 +1,4 @@
-import { Suspense } from 'react';
-import { Fetching } from '../components/Fetching.tsx';
-import { isAsked, showsLesson, showsTask } from '../../session/facts/story/moments.ts';
+import { showsLesson, showsTask, tellsStory } from '../../session/facts/story/moments.ts';
 import { Late } from '../components/Late.tsx';
 import { MobileTransport } from '../features/transport/MobileTransport.tsx';
 import { ClusterProvider, usePage } from '../state/PageProvider.tsx';
@@ -9,7 +7,7 @@ import { usePageState } from '../state/usePageState.ts';
 import { useUi } from '../state/uiStore.ts';
 import { useWords } from '../state/WordsProvider.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
-import { CompareSwitch, LessonSheet, TaskSheet } from './lazyParts.ts';
+import { CompareSwitch, ToldLayout } from './lazyParts.ts';
 import { MobileHeader } from './MobileHeader.tsx';
 import styles from './MobileLayout.module.css';
 import { MobileTabs } from './MobileTabs.tsx';
@@ -61,16 +59,15 @@ export function MobileLayout({ panels = all }: { panels?: readonly Panel[] }) {
   );
   const ofBoth = second === null ? undefined : phoneTabs(panels, 'comparison').find(({ id }) => id === side);
   const shown = side === 'b' ? (second ?? first) : first;
-  const lesson = useClusterState(showsLesson) && second === null;
-  const task = useClusterState(showsTask) && second === null;
-  const asked = useClusterState(isAsked);
+  const told = useClusterState((state) => tellsStory(state) || showsLesson(state) || showsTask(state)) && second === null;
+  if (told) return <ToldLayout layout="mobile" panels={panels} />;
   const view = ofBoth ?? tab;
   return (
     <div className={styles.page}>
       <ClusterProvider cluster={shown}>
         <MobileHeader tabs={tabs} />
       </ClusterProvider>
-      <main className={styles.main} data-asked={asked || undefined}>
+      <main className={styles.main}>
         <Late>{second !== null && <CompareSwitch second={second} panels={panels} />}</Late>
         {view !== null && (
           <ErrorBoundary key={view.id + side} part={words.parts.view}>
@@ -79,19 +76,11 @@ export function MobileLayout({ panels = all }: { panels?: readonly Panel[] }) {
             </ClusterProvider>
           </ErrorBoundary>
         )}
-        {(lesson || task) && (
-          <ErrorBoundary part={words.panels[lesson ? 'lesson' : 'task'].part}>
-            <Suspense fallback={<Fetching />}>{lesson ? <LessonSheet /> : <TaskSheet />}</Suspense>
-          </ErrorBoundary>
-        )}
       </main>
-      {/* While a lesson asks, there is nothing to play. */}
-      {!asked && (
-        <section className={styles.transport} aria-label={words.regions.time}>
-          <MobileTransport />
-        </section>
-      )}
-      {!lesson && !task && <MobileTabs tabs={tabs} current={tab} />}
+      <section className={styles.transport} aria-label={words.regions.time}>
+        <MobileTransport />
+      </section>
+      <MobileTabs tabs={tabs} current={tab} />
     </div>
   );
 }

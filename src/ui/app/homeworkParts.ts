@@ -2,5 +2,4 @@
 export const homeworkParts = {
   page: async () => (await import('../features/homework/Homework.tsx')).Homework,
   panel: async () => (await import('../features/homework/TaskPanel.tsx')).TaskPanel,
-  sheet: async () => (await import('../features/homework/TaskPanel.tsx')).TaskSheet,
 };

@@ -21,9 +21,8 @@ export const Handout = lazyPart(async () => (await import('../features/handout/H
 export const Notices = lazyPart(async () => (await import('./Notices.tsx')).Notices);
 export const WorkStrip = lazyPart(async () => (await import('./WorkStrip.tsx')).WorkStrip);
 export const CompareSwitch = lazyPart(async () => (await import('./CompareSwitch.tsx')).CompareSwitch);
+export const ToldLayout = lazyPart(async () => (await import('./told/ToldLayout.tsx')).ToldLayout);
 export const Presenter = lazyPart(async () => (await import('./presenter/Presenter.tsx')).Presenter);
-export const LessonSheet = lazyPart(async () => (await import('../features/lesson/LessonSheet.tsx')).LessonSheet);
-export const TaskSheet = lazyPart(async () => (await import('./homeworkParts.ts')).homeworkParts.sheet());
 
 /** Fetches one cluster's panels and the rest of the words in the background. What can't be fetched now is asked for again when it is opened. */
 export function preloadParts(words: FirstWords): void {

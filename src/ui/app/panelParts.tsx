@@ -1,5 +1,5 @@
 /** Panels that are there from the first picture on, and what stands under a phone's. */
-import { showsLesson, tellsStory } from '../../session/facts/story/moments.ts';
+import { tellsStory } from '../../session/facts/story/moments.ts';
 import { Late } from '../components/Late.tsx';
 import { lazyPart } from '../components/lazyPart.ts';
 import { ClientBar } from '../features/client/ClientBar.tsx';
@@ -28,8 +28,6 @@ export function StageView() {
 
 export function ReasonBelow() {
   const told = useClusterState(tellsStory);
-  // Its sheet stands there.
-  if (useClusterState(showsLesson)) return null;
   return (
     <>
       <Late>{told && <StoryStrip />}</Late>

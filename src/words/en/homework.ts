@@ -182,8 +182,6 @@ export const homework = {
   task: {
     label: 'Homework',
     reset: 'Begin the task again',
-    fold: 'Fold the task',
-    unfold: 'Unfold the task',
     yourName: 'Your name',
     nameWhy: 'It goes into your answer’s link, and nowhere else.',
     begin: 'Begin',

@@ -4,6 +4,7 @@ import { handout } from './handout.ts';
 import { briefly, followed, happened, ruled } from './happened/happened.ts';
 import { inspector } from './inspector.ts';
 import { timeline } from './timeline.ts';
+import { told } from './told.ts';
 import { whatIf } from './whatIf.ts';
 import { why } from './why/why.ts';
 import { breach } from './breach.ts';
@@ -18,6 +19,7 @@ export const later = {
   ruled,
   inspector,
   timeline,
+  told,
   whatIf,
   why,
   breach,

@@ -2,6 +2,7 @@
 import { seconds } from '../../base/figures.ts';
 import type { LessonStep } from '../../scenarios/lesson/lesson.ts';
 import type { VirtualMs } from '../../trace/names.ts';
+import { capital } from './nouns.ts';
 
 const letter = (option: number): string => String.fromCharCode(65 + option);
 
@@ -16,9 +17,9 @@ export const lesson = {
   left: (minutes: number) => (minutes <= 1 ? 'about a minute left' : `about ${minutes} min left`),
   fold: 'Fold the lesson',
   unfold: 'Unfold the lesson',
-  reset: 'Begin this step again',
+  reset: 'Restart this step',
   /** What the step is for who hears its heading alone. */
-  kind: { show: 'Watch', predict: 'A question', reveal: 'What came of it', do: 'Your turn', play: 'Free play' } satisfies Record<
+  kind: { show: 'Watch', predict: 'A question', reveal: 'What happened', do: 'Your turn', play: 'Free play' } satisfies Record<
     LessonStep['kind'],
     string
   >,
@@ -27,21 +28,22 @@ export const lesson = {
   again: 'Again',
   next: 'Next',
   findOut: 'Find out',
+  justWatch: 'Just watch',
   finish: 'Finish',
   /** While the picture plays what came of a question. */
   watch: 'Watch what happens.',
-  toTheEnd: 'Go to the end',
+  toTheEnd: 'Skip ahead',
   whyNotYet: {
     answer: 'Choose an answer first, or skip the question.',
-    saw: 'Say what you saw first, or skip it.',
-    goal: 'It isn’t done yet. You can also skip it.',
+    saw: 'Say what you saw first, or skip the question.',
+    goal: 'Reach the goals first, or skip the task.',
   },
   letter,
-  nobody: 'nobody',
-  pickNode: 'Choose here, or click a node.',
+  nobody: 'no node',
+  pickNode: 'Choose a node here or in the picture.',
   /** `B is right.`, or `It’s B. Both hear OK.` */
   verdict: (isRight: boolean, { mark, text }: { readonly mark: string; readonly text: string }) =>
-    isRight ? `${mark} is right.` : `It’s ${mark}.${text === '' ? '' : ` ${text}`}`,
+    isRight ? `${capital(mark)} is right.` : `It’s ${mark}.${text === '' ? '' : ` ${text}`}`,
   numbers: (numbers: readonly number[]) => `${numbers.slice(0, -1).join(', ')}${numbers.length > 1 ? ' and ' : ''}${numbers.at(-1) ?? ''}`,
   log: (terms: readonly number[]) => (terms.length === 0 ? 'an empty log' : terms.join(' ')),
   whatSeen: 'What did you see?',
@@ -49,24 +51,24 @@ export const lesson = {
   moment: (number: number) => `Moment ${number}`,
   drawing: {
     label: (node: string) => `${node}’s log, as you expect it`,
-    place: (index: number, term: number | null) => (term === null ? `place ${index}, empty` : `place ${index}, term ${term}`),
-    terms: 'term for the next place',
+    place: (index: number, term: number | null) => (term === null ? `entry ${index}, empty` : `entry ${index}, term ${term}`),
+    terms: 'Add an entry from term',
     term: (term: number) => `Term ${term}`,
-    remove: 'Take the last one away',
-    begin: 'begin from',
+    remove: 'Remove the last entry',
+    begin: 'Or start from',
     own: (node: string) => `${node}’s log`,
-    nothing: 'nothing',
+    nothing: 'an empty log',
   },
-  actions: (count: number) => `your actions ${count}`,
-  fewest: (count: number) => `fewest known ${count}`,
+  actions: (count: number) => `Your actions: ${count}`,
+  fewest: (count: number) => `Shortest way we know: ${count}`,
   goals: 'Goals',
   /** Beside what a goal wants, drawn where it would be. */
   goal: { leader: 'goal: leader', down: 'goal: down', entry: 'goal', committed: 'goal: committed' },
-  /** Beside so many entries that a log has lost, of which some have room. */
+  /** Beside the entries that a log has lost, of which some have room. */
   gone: (count: number, shown: number, until: VirtualMs) =>
     count === 1
       ? `was here until ${seconds(until)}`
-      : `${shown < count ? `${shown} of ${count} that ` : ''}were here until ${seconds(until)}`,
+      : `${shown < count ? `${shown} of ${count} entries that ` : ''}were here until ${seconds(until)}`,
   of: 'of',
   /** Of a goal whose tick came off again. */
   was: 'This was done, but it has been undone since.',
@@ -86,7 +88,7 @@ export const lesson = {
     finished: 'done',
     steps: (done: number, of: number) => `${done} of ${of} steps done`,
     challenges: 'Challenges',
-    actions: 'your actions / fewest known',
+    actions: 'your actions / shortest way we know',
     actionsOf: (yours: number | null, fewest: number) => (yours === null ? String(fewest) : `${yours} / ${fewest}`),
     bugs: 'Find the bug',
     found: (found: number, of: number) => `${found} of ${of}`,
@@ -94,6 +96,6 @@ export const lesson = {
     kept: 'Saved on this device only.',
     save: 'Save to a file',
     clear: 'Clear',
-    cleared: 'Your progress in the lessons is deleted.',
+    cleared: 'Your progress in the lessons has been deleted.',
   },
 };

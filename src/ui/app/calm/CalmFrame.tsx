@@ -12,7 +12,7 @@ export interface CalmFrameProps {
   readonly bar: ReactNode;
   /** The words: a landmark with a name of its own. */
   readonly column: ReactNode;
-  /** Under the words, always in the same place. */
+  /** Under the words, always in the same place. Null: the column has its own, and reaches down. */
   readonly foot: ReactNode;
   readonly stage: ReactNode;
   /** Null: closed. */
@@ -41,7 +41,9 @@ export function CalmFrame({ layout, bar, column, foot, stage, logs, time, lanes 
       data-lanes={lanes || undefined}
     >
       {bar}
-      <div className={styles.column}>{column}</div>
+      <div className={styles.column} style={foot === null ? { gridRowEnd: 'foot' } : undefined}>
+        {column}
+      </div>
       <main className={styles.main}>
         <section className={styles.stage} aria-label={panels.stage.label}>
           {stage}
@@ -49,7 +51,7 @@ export function CalmFrame({ layout, bar, column, foot, stage, logs, time, lanes 
         {logs !== null && <div className={styles.logs}>{logs}</div>}
       </main>
       <section className={styles.timeRegion} aria-label={regions.time}>
-        <div className={styles.foot}>{foot}</div>
+        {foot !== null && <div className={styles.foot}>{foot}</div>}
         <div className={styles.time}>{time}</div>
       </section>
     </div>

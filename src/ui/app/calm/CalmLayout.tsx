@@ -1,7 +1,6 @@
 import { PanelRight } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { Button } from '../../components/Button.tsx';
-import { lazyPart } from '../../components/lazyPart.ts';
 import { StageField } from '../../features/stage/StagePanel.tsx';
 import { CalmPage } from '../../state/calmPage.ts';
 import { choosePart, followParts, useCalmPart } from '../../state/calmParts.ts';
@@ -10,6 +9,7 @@ import { usePage } from '../../state/PageProvider.tsx';
 import { useClusterState } from '../../state/useClusterState.ts';
 import { usePageState } from '../../state/usePageState.ts';
 import { useWords } from '../../state/WordsProvider.tsx';
+import { ToldLayout } from '../lazyParts.ts';
 import { docked, type Panel } from '../panel.ts';
 import { usePresent } from '../usePresent.ts';
 import { CalmBar } from './CalmBar.tsx';
@@ -20,8 +20,6 @@ import { LogsSide } from './LogsSide.tsx';
 import { NowColumn } from './NowColumn.tsx';
 import { TimeLanes, TimeStrip } from './TimeSide.tsx';
 
-const Told = lazyPart(async () => (await import('../told/ToldLayout.tsx')).ToldLayout);
-
 interface CalmProps {
   readonly layout: Exclude<LayoutName, 'mobile'>;
   readonly panels: readonly Panel[];
@@ -30,9 +28,10 @@ interface CalmProps {
 /** The page that grows with its user: what isn't needed yet isn't there, and has its name in sight. */
 export function CalmLayout(props: CalmProps) {
   const page = usePage();
-  useEffect(() => followParts(page), [page]);
   const told = usePresent(docked(props.panels, 'left')).length > 0;
-  return <CalmPage value>{told ? <Told {...props} /> : <FreePlay {...props} />}</CalmPage>;
+  // What is told opens the parts that it needs.
+  useEffect(() => (told ? undefined : followParts(page)), [page, told]);
+  return <CalmPage value>{told ? <ToldLayout {...props} /> : <FreePlay {...props} />}</CalmPage>;
 }
 
 /** Nobody tells anything: the reader plays. */

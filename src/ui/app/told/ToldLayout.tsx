@@ -1,24 +1,76 @@
-import { StageField } from '../../features/stage/StagePanel.tsx';
-import { CalmBar } from '../calm/CalmBar.tsx';
-import { CalmFrame, type CalmFrameProps } from '../calm/CalmFrame.tsx';
-import { Foot } from '../calm/Foot.tsx';
-import { LogsSide } from '../calm/LogsSide.tsx';
-import { TimeStrip } from '../calm/TimeSide.tsx';
-import { Column } from '../Column.tsx';
-import type { Panel } from '../panel.ts';
+import type { SidePanel } from '../../../scenarios/lesson/lesson.ts';
+import type { RunStory } from '../../../session/contract/runStory.ts';
+import { showsLesson, showsTask } from '../../../session/facts/story/moments.ts';
+import { lazyPart } from '../../components/lazyPart.ts';
+import { StoryPage } from '../../features/story/StoryPage.tsx';
+import { useStory } from '../../features/story/useStory.ts';
+import { CalmPage } from '../../state/calmPage.ts';
+import { usePage } from '../../state/PageProvider.tsx';
+import { goToMoment } from '../../state/storyWalk.ts';
+import { useClusterState } from '../../state/useClusterState.ts';
+import { useAllWords } from '../../state/WordsProvider.tsx';
+import { docked } from '../panel.ts';
+import { PanelView } from '../PanelView.tsx';
+import { ToldFrame, type ToldPlace } from './ToldFrame.tsx';
+import { RunTime } from './ToldTime.tsx';
 
-/** A story, a lesson or homework has the column. */
-export function ToldLayout({ layout, panels }: { layout: CalmFrameProps['layout']; panels: readonly Panel[] }) {
+/** It brings the whole course along. */
+const ToldLesson = lazyPart(async () => (await import('./ToldLesson.tsx')).ToldLesson);
+
+/** The calm page of a story, a lesson or a task, at every width. */
+export function ToldLayout(place: ToldPlace) {
+  const lesson = useClusterState(showsLesson);
+  const task = useClusterState(showsTask);
+  return <CalmPage value>{lesson ? <ToldLesson {...place} /> : task ? <ToldTask {...place} /> : <ToldStory {...place} />}</CalmPage>;
+}
+
+function ToldStory(place: ToldPlace) {
+  const page = usePage();
+  const view = useStory();
+  const { story: words, app } = useAllWords();
+  if (view === null) return null;
+  const { story, rows, open, ended } = view;
+  const chapters = rows.filter((row) => row.kind === 'chapter');
+  const name = story.name ?? words.untitled;
   return (
-    <CalmFrame
-      layout={layout}
-      wide
-      bar={<CalmBar />}
-      column={<Column side="left" panels={panels} />}
-      foot={<Foot first={false} />}
-      stage={<StageField />}
-      logs={<LogsSide panels={panels} />}
-      time={<TimeStrip />}
-    />
+    <ToldFrame
+      {...place}
+      label={app.panels.story.label}
+      scene={name}
+      head={{
+        kind: words.origin,
+        name,
+        at: ended ? chapters.length : chapters.findIndex((row) => row === open),
+        of: chapters.length,
+        chapters: chapters.map((row) => ({
+          label: words.chapter(row.letter, row.chapter.name),
+          checked: row === open,
+          run: () => goToMoment(page, row.at),
+        })),
+      }}
+      needs={{ side: sideOf(story), data: true, acts: false, client: false, tools: false }}
+      time={<RunTime />}
+    >
+      <StoryPage view={view} />
+    </ToldFrame>
+  );
+}
+
+/** The view that a story's text speaks of; null: the stage says it all. */
+function sideOf({ description, chapters }: RunStory): SidePanel | null {
+  const text = [description, ...chapters.flatMap((chapter) => chapter.text)].join(' ');
+  if (/\bconsole\b|tail -f/i.test(text)) return 'console';
+  return chapters.length === 0 || /\b(logs?|entry|entries|snapshots?|dictionar\w+)\b/i.test(text) ? 'logs' : null;
+}
+
+/** A teacher may ask for anything, so every tool is there. */
+function ToldTask(place: ToldPlace) {
+  const { label } = useAllWords().app.panels.task;
+  const name = useClusterState((state) => state.title) ?? '';
+  const panel = docked(place.panels, 'left').find(({ id }) => id === 'task');
+  return (
+    <ToldFrame {...place} label={label} scene={name} head={{ kind: label, name, at: 0, of: 0 }} time={<RunTime />}>
+      {panel !== undefined && <PanelView panel={panel} />}
+    </ToldFrame>
   );
 }

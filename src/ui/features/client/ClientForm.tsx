@@ -1,6 +1,7 @@
 import { useEffect, useId, useRef, useState, type FormEvent, type KeyboardEvent, type RefObject } from 'react';
 import type { ClientRequest, NodeId } from '../../../raft/types.ts';
 import { entryAt, newestLeader } from '../../../session/facts/clusterFacts.ts';
+import { showsLesson } from '../../../session/facts/story/moments.ts';
 import { Button } from '../../components/Button.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { useClusterState } from '../../state/useClusterState.ts';
@@ -24,10 +25,13 @@ export function ClientForm({ onSend }: { onSend: (to: NodeId, asked: ClientReque
   const [draft, setDraft] = useState<RequestDraft>(emptyDraft);
   const [tried, setTried] = useState(false);
   const setup = useClusterState((state) => state.setup);
+  // What was typed for one task is of no use in the next.
+  const inLesson = useClusterState(showsLesson);
   const [draftedIn, setDraftedIn] = useState(setup);
   if (draftedIn !== setup) {
     setDraftedIn(setup);
-    setDraft(inAnotherRun);
+    setDraft(inLesson ? emptyDraft : inAnotherRun);
+    setTried(false);
   }
   const form = useRef<HTMLFormElement>(null);
   const problemId = useId();

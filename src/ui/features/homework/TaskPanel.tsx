@@ -1,10 +1,8 @@
-import { ChevronDown, RotateCcw } from 'lucide-react';
-import { type ReactNode, useEffect, useRef } from 'react';
+import { RotateCcw } from 'lucide-react';
+import { useEffect, useRef } from 'react';
 import { IconButton } from '../../components/IconButton.tsx';
-import { PhoneSheet } from '../../components/PhoneSheet.tsx';
 import { openTask } from '../../state/homework/open.ts';
 import { useHomeworkWords } from '../../state/language.ts';
-import { foldLesson } from '../../state/lessons/lessonAttempts.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { AnswerView } from './AnswerView.tsx';
 import { Begin } from './Begin.tsx';
@@ -18,20 +16,7 @@ export function TaskPanel() {
   return view === null ? null : <OpenTask view={view} />;
 }
 
-/** The same on a phone, under the stage or the logs. */
-export function TaskSheet() {
-  const view = useTask();
-  const { task: words } = useHomeworkWords();
-  if (view === null) return null;
-  return (
-    <PhoneSheet label={words.label} unfold={words.unfold} name={view.task.title} line={view.task.text}>
-      {(beside) => <OpenTask view={view} beside={beside} />}
-    </PhoneSheet>
-  );
-}
-
-/** `beside`: shares the head with its name. */
-function OpenTask({ view, beside }: { view: TaskView; beside?: ReactNode }) {
+function OpenTask({ view }: { view: TaskView }) {
   const page = usePage();
   const { task: words } = useHomeworkWords();
   const { task, answer, mark } = view;
@@ -45,12 +30,6 @@ function OpenTask({ view, beside }: { view: TaskView; beside?: ReactNode }) {
         {answer === null && mark.name !== null && (
           <IconButton label={words.reset} onClick={() => void openTask(page, mark.link, mark.name)}>
             <RotateCcw size={14} />
-          </IconButton>
-        )}
-        {beside}
-        {beside !== undefined && (
-          <IconButton label={words.fold} onClick={() => foldLesson(true)}>
-            <ChevronDown size={18} />
           </IconButton>
         )}
       </header>

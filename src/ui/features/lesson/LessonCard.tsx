@@ -1,6 +1,7 @@
 import type { CourseLesson } from '../../../scenarios/course.ts';
 import { Button } from '../../components/Button.tsx';
 import { Glossed } from '../../components/Glossed.tsx';
+import { OnButton } from '../../components/Reading.tsx';
 import { SectionTag } from '../../components/SectionTag.tsx';
 import { openOffered } from '../../state/offered.ts';
 import { usePage } from '../../state/PageProvider.tsx';
@@ -9,7 +10,6 @@ import { useLessonWords } from '../../state/language.ts';
 import { showOverRun } from '../../state/uiStore.ts';
 import { useWords } from '../../state/WordsProvider.tsx';
 import styles from './LessonCard.module.css';
-import foot from './LessonFoot.module.css';
 import body from './StepBody.module.css';
 
 /** What stays of a lesson: how it begins, how it ends, and the rule. */
@@ -52,22 +52,16 @@ export function CardFoot({ lesson }: { lesson: CourseLesson }) {
   const words = useLessonWords();
   const next = lessonAfter(lesson.id);
   return (
-    <div className={foot.foot}>
+    <>
       <Button onClick={() => void goToStep(page, lesson, lesson.steps.length - 1)}>{words.back}</Button>
       {next !== null && (
         <Button look="quiet" onClick={() => showOverRun('course')}>
           {words.card.course}
         </Button>
       )}
-      <Button
-        look="strong"
-        className={foot.ink ?? ''}
-        data-ink
-        onClick={() => (next === null ? showOverRun('course') : void openLesson(page, next.id))}
-        title={next?.question}
-      >
+      <OnButton onClick={() => (next === null ? showOverRun('course') : void openLesson(page, next.id))} title={next?.question}>
         {next === null ? words.card.course : words.next}
-      </Button>
-    </div>
+      </OnButton>
+    </>
   );
 }

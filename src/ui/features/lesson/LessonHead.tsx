@@ -1,5 +1,4 @@
-import { ChevronDown, ChevronLeft, Presentation, RotateCcw } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { ChevronLeft, Presentation, RotateCcw } from 'lucide-react';
 import { IconButton } from '../../components/IconButton.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import { foldLesson } from '../../state/lessons/lessonAttempts.ts';
@@ -11,7 +10,7 @@ import styles from './LessonHead.module.css';
 import type { LessonView } from './useLesson.ts';
 
 /** Which lesson, how far, and how long it will still take. */
-export function LessonHead({ view: { lesson, at }, card, beside }: { view: LessonView; card: boolean; beside?: ReactNode }) {
+export function LessonHead({ view: { lesson, at }, card }: { view: LessonView; card: boolean }) {
   const page = usePage();
   const words = useLessonWords();
   const { bar } = useWords().app;
@@ -25,13 +24,12 @@ export function LessonHead({ view: { lesson, at }, card, beside }: { view: Lesso
           <RotateCcw size={14} />
         </IconButton>
       )}
-      {beside ?? (
-        <IconButton label={bar.present} shortcut="Shift P" onClick={() => present(true)}>
-          <Presentation size={14} />
-        </IconButton>
-      )}
+
+      <IconButton label={bar.present} shortcut="Shift P" onClick={() => present(true)}>
+        <Presentation size={14} />
+      </IconButton>
       <IconButton label={words.fold} className={styles.fold ?? ''} onClick={() => foldLesson(true)}>
-        {beside === undefined ? <ChevronLeft size={16} /> : <ChevronDown size={18} />}
+        <ChevronLeft size={16} />
       </IconButton>
       <div className={styles.bars} aria-hidden>
         {steps.map((_, i) => (

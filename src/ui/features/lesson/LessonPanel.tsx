@@ -1,7 +1,9 @@
 import { ChevronRight } from 'lucide-react';
-import { type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react';
+import type { KeyboardEvent } from 'react';
 import { IconButton } from '../../components/IconButton.tsx';
-import { foldLesson, useCard, useFolded } from '../../state/lessons/lessonAttempts.ts';
+import { Reading } from '../../components/Reading.tsx';
+import { useCalm } from '../../state/calmPage.ts';
+import { foldLesson, useAttempt, useCard, useFolded } from '../../state/lessons/lessonAttempts.ts';
 import { usePhase } from '../../state/lessons/usePhase.ts';
 import { useLessonWords } from '../../state/language.ts';
 import { usePage } from '../../state/PageProvider.tsx';
@@ -33,26 +35,31 @@ export function LessonPanel() {
   );
 }
 
-/** `beside`: shares the head with its name; without it, what folds the panel does. */
-export function OpenLesson({ view, beside }: { view: LessonView; beside?: ReactNode }) {
+/** The step's text and buttons. On the calm page the top bar has the head's part. */
+export function OpenLesson({ view }: { view: LessonView }) {
   const page = usePage();
   const { lesson, at } = view;
   const card = useCard(lesson.id);
   const phase = usePhase(lesson.id, at);
   useDrawing(view);
-  const body = useRef<HTMLDivElement>(null);
-  // Another step, or an answer, is another page for who hears it, and for the keys.
-  useEffect(() => {
-    body.current?.scrollTo({ top: 0 });
-    body.current?.querySelector<HTMLElement>('[data-heading]')?.focus({ preventScroll: true });
-  }, [lesson, at, card, phase]);
+  const { looks } = useAttempt(lesson.id, at);
+  const words = useLessonWords();
+  const calm = useCalm();
   return (
     <div className={styles.panel} onKeyDown={onKey}>
-      <LessonHead view={view} card={card} beside={beside} />
-      <div ref={body} className={styles.body} onClick={() => hurry(page)}>
-        <div className={styles.inner}>{card ? <LessonCard lesson={lesson} /> : <StepBody key={`${lesson.id} ${at}`} view={view} />}</div>
-      </div>
-      {card ? <CardFoot lesson={lesson} /> : <LessonFoot view={view} />}
+      {calm ? (
+        <p className="spoken">{`${lesson.name}. ${words.step(at + 1, lesson.steps.length)}`}</p>
+      ) : (
+        <LessonHead view={view} card={card} />
+      )}
+      <Reading
+        page={[lesson.id, at, card, phase, looks].join()}
+        focused
+        foot={card ? <CardFoot lesson={lesson} /> : <LessonFoot view={view} />}
+        onClick={() => hurry(page)}
+      >
+        {card ? <LessonCard lesson={lesson} /> : <StepBody key={`${lesson.id} ${at}`} view={view} />}
+      </Reading>
     </div>
   );
 }

@@ -21,7 +21,9 @@ export function Outcome({ asked, answer, plays, title, children }: OutcomeProps)
   const words = useLessonWords();
   const right = useMemo(() => answerOf(asked), [asked]);
   const given = answer === null ? null : sayAnswer(answer, asked, words);
-  const verdict = words.verdict(answer !== null && sameAnswer(answer, right), sayAnswer(right, asked, words));
+  const said = sayAnswer(right, asked, words);
+  // A title says what the right answer does.
+  const verdict = words.verdict(answer !== null && sameAnswer(answer, right), title === undefined ? said : { ...said, text: '' });
   return (
     <>
       <div className={styles.asked}>
@@ -39,9 +41,8 @@ export function Outcome({ asked, answer, plays, title, children }: OutcomeProps)
       ) : (
         <>
           <div role="status">
-            {title !== undefined && <p className={styles.answer}>{verdict}</p>}
             <h2 className={styles.question} data-heading tabIndex={-1}>
-              {title ?? verdict}
+              {title === undefined ? verdict : `${verdict} ${title}`}
             </h2>
           </div>
           <p className={styles.words}>{heardBy(asked, answer ?? right, right)}</p>

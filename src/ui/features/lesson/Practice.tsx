@@ -6,6 +6,7 @@ import { selectionOf } from '../../../session/facts/story/look.ts';
 import { Button } from '../../components/Button.tsx';
 import { GoalList } from '../../components/GoalList.tsx';
 import { Glossed } from '../../components/Glossed.tsx';
+import { Reply } from '../../components/Reading.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import { keepProgress } from '../../state/lessons/courseProgress.ts';
 import { changeAttempt, type Help, useAttempt } from '../../state/lessons/lessonAttempts.ts';
@@ -71,9 +72,9 @@ export function Practice({ view: { lesson, at }, step }: { view: LessonView; ste
           ))}
         </div>
       )}
-      {!done && help.includes('hint') && <p className={body.words}>{step.hint}</p>}
-      {!done && help.includes('show') && <p className={body.words}>{step.show.text}</p>}
-      {done && step.after !== null && <p className={body.after}>{step.after}</p>}
+      {!done && help.includes('hint') && <Reply className={body.words}>{step.hint}</Reply>}
+      {!done && help.includes('show') && <Reply className={body.words}>{step.show.text}</Reply>}
+      {done && step.after !== null && <Reply className={body.after}>{step.after}</Reply>}
     </>
   );
 }

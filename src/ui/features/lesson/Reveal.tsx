@@ -4,8 +4,10 @@ import { decidedRules, type DecidedRule, rightOf } from '../../../session/lesson
 import { removedEntries } from '../../../session/lessons/removedEntries.ts';
 import { lessonSegment } from '../../../session/lessons/lessonRun.ts';
 import { Glossed } from '../../components/Glossed.tsx';
+import { Reply } from '../../components/Reading.tsx';
 import { SectionTag } from '../../components/SectionTag.tsx';
 import { termColours } from '../../components/term.ts';
+import { useCalm } from '../../state/calmPage.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { changeAttempt, useAttempt } from '../../state/lessons/lessonAttempts.ts';
 import { useRevealed } from '../../state/lessons/useMarks.ts';
@@ -16,49 +18,53 @@ import { Moments } from './Moments.tsx';
 import { Options } from './Options.tsx';
 import { Outcome } from './Outcome.tsx';
 import styles from './Reveal.module.css';
+import body from './StepBody.module.css';
 import type { LessonView } from './useLesson.ts';
 
-/** What came of the question before. */
+/** What came of the question before; then, on a page of its own, what was seen. */
 export function Reveal({ view: { lesson, at }, step }: { view: LessonView; step: RevealStep }) {
   const asked = lesson.steps[at - 1];
   const { answer } = useAttempt(lesson.id, at - 1);
   const plays = usePhase(lesson.id, at) === 'plays';
+  const rules = useMemo(() => decidedRules(step), [step]);
+  const { looks } = useAttempt(lesson.id, at);
   if (asked?.kind !== 'predict') return null;
   return (
-    <Outcome asked={asked} answer={answer} plays={plays} title={step.title}>
-      <Revealed lesson={lesson.id} at={at} step={step} asked={asked} />
-    </Outcome>
+    <>
+      {looks ? (
+        <Saw lesson={lesson.id} at={at} step={step} />
+      ) : (
+        <Outcome asked={asked} answer={answer} plays={plays} title={step.title}>
+          {step.words !== '' && (
+            <p>
+              <Glossed text={step.words} />
+            </p>
+          )}
+          <ol className={styles.rules}>
+            {rules.map((rule) => (
+              <Rule key={rule.number} rule={rule} />
+            ))}
+          </ol>
+        </Outcome>
+      )}
+      {!plays && <Revealed rules={rules} step={step} asked={asked} />}
+    </>
   );
 }
 
-/** The rules that decided, each at its moment, and what was seen. */
-function Revealed({ lesson, at, step, asked }: { lesson: string; at: number; step: RevealStep; asked: PredictStep }) {
-  const rules = useMemo(() => decidedRules(step), [step]);
+/** Marks in the pictures where the rules decided, and what has gone from the logs. */
+function Revealed({ rules, step, asked }: { rules: readonly DecidedRule[]; step: RevealStep; asked: PredictStep }) {
   // A drawing stands beside the log that came instead of it, and says more.
   const isDrawn = asked.asks.by === 'drawing';
   const gone = useMemo(() => (isDrawn ? [] : removedEntries(step)), [step, isDrawn]);
   useRevealed(rules, gone);
-  return (
-    <>
-      {step.words !== '' && (
-        <p>
-          <Glossed text={step.words} />
-        </p>
-      )}
-      <ol className={styles.rules}>
-        {rules.map((rule) => (
-          <Rule key={rule.number} rule={rule} />
-        ))}
-      </ol>
-      <Moments rules={rules} />
-      {step.saw.length > 0 && <Saw lesson={lesson} at={at} step={step} />}
-    </>
-  );
+  return <Moments rules={rules} />;
 }
 
 function Rule({ rule: { number, event, left, sign, right, terms, names, so, cites } }: { rule: DecidedRule }) {
   const page = usePage();
   const words = useLessonWords();
+  const calm = useCalm();
   return (
     <li className={styles.rule}>
       <button
@@ -77,7 +83,7 @@ function Rule({ rule: { number, event, left, sign, right, terms, names, so, cite
         <span>{names}</span>
       </p>
       <p className={styles.so}>
-        {so} <SectionTag sections={[cites]} />
+        {so} {!calm && <SectionTag sections={[cites]} />}
       </p>
     </li>
   );
@@ -105,20 +111,17 @@ function Saw({ lesson, at, step }: { lesson: string; at: number; step: RevealSte
     if (option !== right) playAgain(page);
   };
   return (
-    <section className={styles.saw}>
-      <h3 id={label}>{words.whatSeen}</h3>
+    <>
+      <h2 id={label} className={body.question} data-heading tabIndex={-1}>
+        {words.whatSeen}
+      </h2>
       <Options
         label={label}
         options={open.map((option, i) => ({ mark: String(i + 1), text: step.saw[option]?.text ?? '' }))}
         chosen={last === null ? null : open.indexOf(last)}
         onChoose={choose}
-        small
       />
-      {last !== null && (
-        <p role="status" className={styles.heard}>
-          {step.saw[last]?.because} {!done && `${words.lookAgain}.`}
-        </p>
-      )}
-    </section>
+      {last !== null && <Reply className={body.words}>{`${step.saw[last]?.because ?? ''}${done ? '' : ` ${words.lookAgain}.`}`}</Reply>}
+    </>
   );
 }

@@ -2,6 +2,7 @@ import { findBug } from '../../../bugs/registry.ts';
 import { bugZoo } from '../../../bugs/zoo.ts';
 import { ruleBook, type RuleId } from '../../../raft/ruleBook.ts';
 import { SectionTag } from '../../components/SectionTag.tsx';
+import { useCalm } from '../../state/calmPage.ts';
 import { useClusterState } from '../../state/useClusterState.ts';
 import { useAllWords } from '../../state/WordsProvider.tsx';
 import { Ticks } from './Ticks.tsx';
@@ -13,6 +14,7 @@ export function StoryHead({ view, titled = true }: { view: StoryView; titled?: b
   const words = useAllWords().story;
   const name = useClusterState((state) => state.setup.cluster.bugs[0] ?? null);
   const bug = name === null ? null : findBug(name);
+  const calm = useCalm();
   const { story, place } = view;
   const rule = bug !== null && bug.rule in ruleBook ? ruleBook[bug.rule as RuleId] : null;
   const cites = story.cites.length > 0 || rule === null ? story.cites : [rule.section];
@@ -30,7 +32,7 @@ export function StoryHead({ view, titled = true }: { view: StoryView; titled?: b
         )}
       </p>
       {titled && <h2 className={styles.title}>{story.name ?? words.untitled}</h2>}
-      <Ticks view={view} />
+      {!calm && <Ticks view={view} />}
       {intro && story.description !== null && <p className={styles.intro}>{story.description}</p>}
       {bug !== null && rule !== null && intro && <Asked rule={rule.sentence} seenIn={bug.seenIn} />}
     </div>

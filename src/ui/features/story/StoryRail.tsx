@@ -24,7 +24,8 @@ export function StoryRail() {
   if (folded) return <Folded view={view} />;
   return (
     <div className={styles.rail}>
-      <div className={styles.scroll}>
+      {/* Another story starts at its top. */}
+      <div key={view.story.document} className={styles.scroll}>
         <header className={styles.head}>
           <IconButton className={styles.present ?? ''} label={app.bar.present} shortcut="Shift P" onClick={() => present(true)}>
             <Presentation size={14} />

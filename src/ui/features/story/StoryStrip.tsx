@@ -15,7 +15,7 @@ import styles from './StoryStrip.module.css';
 /** How far a finger goes until it means another chapter, in px. */
 const SWIPE = 48;
 
-/** A phone's story: the chapter at hand in two lines. A tap or a swipe up opens its text, a swipe sideways goes to another chapter. */
+/** The story of a comparison on a phone, in two lines. A tap or a swipe up opens its text, a swipe sideways goes to another chapter. */
 export function StoryStrip() {
   const page = usePage();
   const view = useStory();

@@ -13,12 +13,14 @@ export interface LessonAttempt {
   readonly found: boolean;
   /** The picture has got to what there is to say of it. */
   readonly told: boolean;
+  /** The page that asks what was seen is on show. */
+  readonly looks: boolean;
   /** Of what was seen, the answers that were tried, newest last. */
   readonly saw: readonly number[];
   readonly help: readonly Help[];
 }
 
-const nothing: LessonAttempt = { answer: null, found: false, told: false, saw: [], help: [] };
+const nothing: LessonAttempt = { answer: null, found: false, told: false, looks: false, saw: [], help: [] };
 
 interface AttemptsState {
   /** By lesson and step. */

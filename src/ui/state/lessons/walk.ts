@@ -5,8 +5,9 @@ import { acted, lessonSegment } from '../../../session/lessons/lessonRun.ts';
 import { challenges } from '../../../scenarios/challenges.ts';
 import { course, type CourseLesson } from '../../../scenarios/course.ts';
 import { findTheBug } from '../../../scenarios/findTheBug.ts';
+import { roomStore } from '../roomStore.ts';
 import { goToMoment } from '../storyWalk.ts';
-import { showTab } from '../uiStore.ts';
+import { showTab, uiStore } from '../uiStore.ts';
 import { keepProgress, progressOf } from './courseProgress.ts';
 import { attemptOf, changeAttempt, forgetAttempts, showCard } from './lessonAttempts.ts';
 
@@ -46,7 +47,9 @@ export async function goToStep(page: Page, lesson: CourseLesson, at: number): Pr
   if (step === undefined) return;
   showCard(null);
   keepProgress(lesson.id, { step: at });
-  showTab('right', step.panel);
+  // The calm page opens the side only in steps that need it.
+  if ((uiStore.getState().tabs.right ?? 'logs') !== step.panel || roomStore.getState().rightFolded) showTab('right', step.panel);
+  changeAttempt(lesson.id, at, { looks: false });
   const { found, told } = attemptOf(lesson.id, at);
   if (step.kind === 'reveal' || (step.kind === 'predict' && found)) {
     const ended = told || isStill();

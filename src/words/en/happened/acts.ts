@@ -20,25 +20,15 @@ export function act(event: TraceEvent): EventSentence {
   return { ...told, brief: briefly(command) ?? told.brief };
 }
 
-/** Who acted and how, where that isn't said by what comes of it; null: it is. */
+/** What a client asked; null: the sentence says it. Never "you": the command may be a recording's. */
 function briefly(command: RunCommand): Text | null {
   switch (command.type) {
     case 'propose':
       return say`A client sends ${clip(formatCommand(command.command))} to ${node(command.to)}`;
     case 'read':
       return say`A client asks: ${describeRunCommand(command)}`;
-    case 'crash':
-      return command.reason === undefined ? say`You crash ${node(command.node)}` : null;
-    case 'timer':
-    case 'take':
-    case 'startClient':
-    case 'stopClient':
-    case 'network':
-    case 'disk':
-    case 'clockRate':
-      return null;
     default:
-      return say`You ${describeRunCommand(command)}`;
+      return null;
   }
 }
 

@@ -287,7 +287,7 @@ describe('an event in a few words', () => {
     expect(inBrief(traceEvent({ kind: 'command', command: propose }))).toBe('A client sends set x: y=7 to S5');
     const read = { type: 'read', to: 'S5', key: 'x', mode: 'readIndex' } as const;
     expect(inBrief(traceEvent({ kind: 'command', command: read }))).toBe('A client asks: read x (ReadIndex) at S5');
-    expect(inBrief(traceEvent({ kind: 'command', command: { type: 'crash', node: 'S1' } }))).toBe('You crash S1');
+    expect(inBrief(traceEvent({ kind: 'command', command: { type: 'crash', node: 'S1' } }))).toBe('S1 crashes');
     expect(inBrief(traceEvent({ kind: 'command', command: { type: 'crash', node: 'S1', reason: 'its thread ended' } }))).toBe('S1 stops');
   });
 });

@@ -1,0 +1,74 @@
+import { Play, RotateCcw } from 'lucide-react';
+import { useMemo } from 'react';
+import { nextStop } from '../../../session/facts/story/moments.ts';
+import { momentsIn } from '../../../session/lessons/lessonMoments.ts';
+import { stepNeeds } from '../../../session/lessons/stepNeeds.ts';
+import { OpenLesson } from '../../features/lesson/LessonPanel.tsx';
+import { type LessonView, useLesson } from '../../features/lesson/useLesson.ts';
+import { useLessonWords } from '../../state/language.ts';
+import { useLessonMarks } from '../../state/lessonMarks.ts';
+import { useCard } from '../../state/lessons/lessonAttempts.ts';
+import { usePhase } from '../../state/lessons/usePhase.ts';
+import { findOut, kindOf, playAgain, resetStep } from '../../state/lessons/walk.ts';
+import { usePage } from '../../state/PageProvider.tsx';
+import { useClusterState } from '../../state/useClusterState.ts';
+import { usePageState } from '../../state/usePageState.ts';
+import { useWords } from '../../state/WordsProvider.tsx';
+import { ToldFrame, type ToldPlace } from './ToldFrame.tsx';
+import { RunTime, StretchTime } from './ToldTime.tsx';
+
+/** A lesson, a challenge or a bug to find, with what its step needs and no more. */
+export function ToldLesson(place: ToldPlace) {
+  const view = useLesson();
+  return view === null ? null : <Step place={place} view={view} />;
+}
+
+function Step({ place, view }: { place: ToldPlace; view: LessonView }) {
+  const page = usePage();
+  const words = useLessonWords();
+  const { label } = useWords().app.panels.lesson;
+  const { lesson, at, step } = view;
+  const card = useCard(lesson.id);
+  const kind = kindOf(lesson.id);
+  const needs = useMemo(() => stepNeeds(lesson, at), [lesson, at]);
+  // In a challenge, or a search for a bug, a choice of parts would tell where to look.
+  const free = kind === 'challenge' && needs.acts;
+  return (
+    <ToldFrame
+      {...place}
+      label={label}
+      scene={`${lesson.id} ${step.kind === 'reveal' ? at - 1 : at}`}
+      head={{
+        kind: words.number[kind](lesson.number),
+        name: lesson.name,
+        at: card ? lesson.steps.length : at,
+        of: lesson.steps.length,
+        more: card ? [] : [{ label: words.reset, run: () => void resetStep(page, lesson, at) }],
+      }}
+      needs={free ? undefined : kind === 'bug' ? { ...needs, side: 'logs', data: true } : needs}
+      time={needs.acts || kind === 'bug' ? <RunTime /> : <StepTime view={view} />}
+    >
+      <OpenLesson view={view} />
+    </ToldFrame>
+  );
+}
+
+/** The stretch that the step plays, with the moments that its text speaks of. */
+function StepTime({ view: { lesson, at, step } }: { view: LessonView }) {
+  const page = usePage();
+  const words = useLessonWords();
+  const asks = usePhase(lesson.id, at) === 'asks' && step.kind === 'predict';
+  const playing = usePageState((state) => state.playing);
+  const over = useClusterState((state) => nextStop(state) === null);
+  const rules = useLessonMarks()?.rules ?? [];
+  const moments = useClusterState(({ events }) => momentsIn(rules, events), 'shallow');
+  const instead = asks
+    ? { children: words.justWatch, icon: <Play size={13} fill="currentColor" />, onClick: () => void findOut(page, lesson, at) }
+    : { children: words.again, icon: <RotateCcw size={14} />, onClick: () => playAgain(page) };
+  return (
+    <StretchTime
+      instead={!playing && (asks || over) ? instead : null}
+      moments={moments.map((moment) => ({ ...moment, label: words.moment(moment.number) }))}
+    />
+  );
+}
