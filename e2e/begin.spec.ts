@@ -74,8 +74,8 @@ test('a step goes as far as its grain says, and Why goes with it', async ({ page
   await expect(playground.fact('commit index')).toHaveText('0');
   await stepBy(page, 'commit');
   await playground.key('ArrowRight');
-  await playground.key('ArrowRight');
-  await expect(page.getByRole('alert').filter({ hasText: 'No commit ahead' })).toBeVisible();
+  // The answer stays for a few seconds only.
+  await Promise.all([page.getByRole('alert').filter({ hasText: 'No commit ahead' }).waitFor(), playground.key('ArrowRight')]);
   await expect(playground.fact('commit index')).toHaveText('1');
 });
 

@@ -29,6 +29,17 @@ test('a cut in one click, everything by its words, and the way back', async ({ p
     await expect(playground.messages).toContainText(`Undone: crash ${follower}`);
     await playground.key('Control+Shift+Z');
     await playground.expectRole(follower, 'crashed');
+    await find('set x=1');
+    await page.getByTestId(`client-${leader}`).locator('[data-requests]').click();
+    await expect(page.getByRole('region', { name: 'Requests sent by hand' })).toContainText('set x=1');
+    await find('log');
+    await expect(playground.tab('Logs')).toHaveAttribute('aria-selected', 'true');
+    await find('latency');
+    await expect(page.getByRole('dialog').getByRole('slider').first()).toBeVisible();
+    await playground.key('Escape');
+    await find('what is a majority');
+    await expect(page.getByRole('dialog')).toContainText(/more than half/i);
+    await playground.key('Escape');
     await find('1/100');
     await expect(page.getByRole('button', { name: 'Speed, 1/100×' })).toBeVisible();
     await find('figure 8 overwritten');

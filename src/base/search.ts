@@ -31,6 +31,8 @@ const WORDS_MAX = 16;
 const PER_TEXT = 10;
 /** After names that have the words side by side, and before all else. */
 const BY_SYNONYM = 4;
+/** `log` is the beginning of “Logs” rather than a word of “Compact the log”. */
+const BEGINS_NAME = 2;
 const APART = 5;
 /** A long text has nearly every word somewhere, so words may stand apart only in this many texts. */
 const SHORT_TEXTS = 3;
@@ -65,8 +67,15 @@ export function searchIn<T extends Searchable>(
     return left.length === 0 ? words : left;
   };
   const matching = (words: readonly string[]): T[] => {
+    const phrase = words.join(' ');
     const meant = meantBy(words, synonyms);
-    return best((texts) => Math.min(together(texts, words.join(' ')), apart(texts, telling(words)), bySynonym(texts, meant)));
+    return best((texts) =>
+      Math.min(
+        together(texts, phrase) - (texts[0]?.startsWith(` ${phrase}`) === true ? BEGINS_NAME : 0),
+        apart(texts, telling(words)),
+        bySynonym(texts, meant),
+      ),
+    );
   };
   return (query) => {
     const words = wordsOf(query).slice(0, WORDS_MAX);

@@ -107,6 +107,13 @@ export function CommandPalette({ onClose }: { onClose: () => void }) {
           onKeyDown={onKeyDown}
         />
       </label>
+      <div aria-live="polite">
+        {explained !== null && (
+          <div className={`${explainedStyles.meaning} ${styles.meaning}`}>
+            <Meaning what={explained} now={null} />
+          </div>
+        )}
+      </div>
       {/* A click leaves the focus in the field. */}
       <div id={listId} role="listbox" aria-label={words.list} className={styles.list} onMouseDown={(event) => event.preventDefault()}>
         {groups.map(({ title, offers }) => (
@@ -119,13 +126,6 @@ export function CommandPalette({ onClose }: { onClose: () => void }) {
             {offers.map(line)}
           </div>
         ))}
-      </div>
-      <div aria-live="polite">
-        {explained !== null && (
-          <div className={`${explainedStyles.meaning} ${styles.meaning}`}>
-            <Meaning what={explained} now={null} />
-          </div>
-        )}
       </div>
     </BarWindow>
   );

@@ -17,6 +17,8 @@ const dialogs: Record<DialogName, ComponentType<{ onClose: () => void }>> = {
   reading: lazyPart(async () => (await import('../features/foreign/ReadingDialog.tsx')).ReadingDialog),
   marks: lazyPart(async () => (await import('../features/stage/MarkNames.tsx')).MarkNames),
   help: lazyPart(async () => (await import('./HelpDialog.tsx')).HelpDialog),
+  network: lazyPart(async () => (await import('./FoundWindows.tsx')).NetworkWindow),
+  properties: lazyPart(async () => (await import('./FoundWindows.tsx')).PropertiesWindow),
   palette: lazyPart(async () => (await import('./CommandPalette.tsx')).CommandPalette),
 };
 

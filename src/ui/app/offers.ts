@@ -8,6 +8,7 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { AskedWords } from '../../words/catalogue.ts';
 import { commandAndTell } from '../state/askCluster.ts';
 import { choosePart } from '../state/calmParts.ts';
+import { textSizes } from '../state/pageRoom.ts';
 import { roomStore, setRoom } from '../state/roomStore.ts';
 import { speeds } from '../state/speeds.ts';
 import { showOverRun, showTab } from '../state/uiStore.ts';
@@ -44,20 +45,32 @@ const unlisted: readonly ActionId[] = ['selectNode', 'palette', 'logs', 'timelin
 
 /** What's listed before anything is typed: what people look for most, by Show, Do, Open and Page, and then every other action. */
 export function listedOffers(tools: FindTools): OfferGroup[] {
-  const { groups, ownLogs, file } = tools.asked.find;
+  const { groups, network, ownLogs, file } = tools.asked.find;
   const state = tools.cluster.store.getState();
   const all = actions
     .filter(({ id, when }) => !unlisted.includes(id) && when?.(state) !== false)
     .map((action) => actionOffer(tools, action));
   const named = (...ids: ActionId[]): Offer[] => ids.flatMap((id) => all.filter((offer) => offer.id === id));
   const first = [
-    { title: groups.show, offers: partOffers(tools) },
-    { title: groups.do, offers: named('crashLeader', 'partition', 'addNode', 'compare') },
+    { title: groups.show, offers: [...partOffers(tools), ...(state.frame.asked === true ? [] : tellingOffers(tools))] },
+    {
+      title: groups.do,
+      offers: [
+        ...named('crashLeader', 'partition', 'addNode'),
+        { id: 'network', ...network, run: () => tools.openDialog('network') },
+        ...named('compare'),
+      ],
+    },
     { title: groups.open, offers: [...named('course', 'open'), { id: 'ownLogs', ...ownLogs, run: () => tools.files.open() }] },
-    { title: groups.page, offers: named('present', 'export', 'everything', 'help') },
+    { title: groups.page, offers: named('present', 'export', 'everything', 'marks') },
   ];
+  const sizes = textSizes.map((textSize) => ({
+    id: `size ${textSize}`,
+    label: tools.words.app.textSize.named[textSize],
+    run: () => setRoom({ textSize }),
+  }));
   const rest = all.filter((offer) => !first.some(({ offers }) => offers.includes(offer)));
-  return [...first, { title: groups.more, offers: [...rest, { id: 'file', ...file, run: () => tools.files.open() }] }];
+  return [...first, { title: groups.more, offers: [...rest, ...sizes, { id: 'file', ...file, run: () => tools.files.open() }] }];
 }
 
 /** What's found only by typing. */
@@ -109,6 +122,19 @@ function partOffers({ cluster, asked: { find } }: FindTools): Offer[] {
       },
     ];
   });
+}
+
+/** These could give a lesson's answer away. */
+function tellingOffers(tools: FindTools): Offer[] {
+  const { knows, properties } = tools.asked.find;
+  const showKnows = (): void => {
+    choosePart('knows', true);
+    panels.filter(({ id }) => id === 'logs').forEach(reveal);
+  };
+  return [
+    { id: 'knows', ...knows, run: showKnows },
+    { id: 'properties', ...properties, run: () => tools.openDialog('properties') },
+  ];
 }
 
 /** Opens a panel and leaves it there, on whichever page is on show. */

@@ -39,7 +39,11 @@ export function AtButton({ anchor, modal = false, covers = false, onClose, class
           className={`${styles.surface} ${className}`}
           sideOffset={covers ? -1 : 8}
           collisionPadding={8}
-          onOpenAutoFocus={leaveFocus}
+          onOpenAutoFocus={(event) => {
+            // The surface itself, so that no control looks chosen. One with autoFocus has the focus already.
+            event.preventDefault();
+            if (modal && event.currentTarget instanceof HTMLElement) event.currentTarget.focus();
+          }}
           onCloseAutoFocus={leaveFocus}
           {...content}
         />
@@ -54,7 +58,7 @@ interface BarWindowProps extends Pick<AtButtonProps, 'anchor' | 'covers' | 'onCl
   readonly children: ReactNode;
 }
 
-/** A window at its button in the top bar; on a phone, a sheet. One of its controls takes the focus with `autoFocus`. */
+/** A window at its button in the top bar; on a phone, a sheet. */
 export function BarWindow({ title, width, children, ...at }: BarWindowProps) {
   return useLayout() === 'mobile' ? (
     <Dialog title={title} width={767} onClose={at.onClose}>

@@ -1,11 +1,12 @@
+import type { Term } from '../../raft/types.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';
 import { termColours } from './term.ts';
 
 type Marked = Pick<NodeFrame, 'status' | 'role' | 'currentTerm'>;
 
 /** A node's form in small: ring, filled disc for a leader, hollow for an old one, dashed for a candidate, with a dot for one that only asks. */
-export function RoleMark({ node, oldLeader }: { node: Marked; oldLeader: boolean }) {
-  const { fill, line } = termColours(node.currentTerm);
+export function RoleMark({ node, oldLeader, coloured }: { coloured?: readonly Term[]; node: Marked; oldLeader: boolean }) {
+  const { fill, line } = termColours(node.currentTerm, coloured);
   return (
     <svg width="15" height="15" viewBox="-7.5 -7.5 15 15" aria-hidden>
       {node.status === 'down' ? (

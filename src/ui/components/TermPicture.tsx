@@ -54,6 +54,6 @@ const pictures: Partial<Record<ExplainedTerm, ReactNode>> = {
 
 export function TermPicture({ what }: { what: ExplainedTerm }) {
   const role = roles[what];
-  if (role !== undefined) return <RoleMark node={{ status: 'up', role, currentTerm: 1 }} oldLeader={what === 'oldLeader'} />;
+  if (role !== undefined) return <RoleMark node={{ status: 'up', role, currentTerm: 1 }} coloured={[1]} oldLeader={what === 'oldLeader'} />;
   return pictures[what] ?? markGlyph(what);
 }

@@ -13,6 +13,8 @@ export type TabPlace = 'left' | 'right' | 'phone';
 export type DialogName =
   | 'newRun'
   | 'changeRun'
+  | 'network'
+  | 'properties'
   | 'partition'
   | 'members'
   | 'help'

@@ -6,7 +6,7 @@ const ago = new Intl.RelativeTimeFormat('en-GB', { numeric: 'auto' });
 
 export const library = {
   title: 'Library',
-  detail: 'The runs come in nine steps. Each step builds on the ones before it.',
+  detail: 'Each step builds on the ones before it.',
   search: 'Search titles, texts, §',
   searchLabel: 'Search the library',
   clear: 'Clear the search',

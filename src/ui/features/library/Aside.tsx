@@ -63,7 +63,7 @@ function Short({ item, marks, onOpen }: { item: LibraryItem; marks: Bookmarks; o
           {item.breaks.map((property) => (
             <Breaks key={property} property={property} />
           ))}
-          {item.breaks.length === 0 && <span className={styles.description}>{item.description}</span>} <Seen mark={marks[item.key]} />
+          {item.breaks.length === 0 && <span className={styles.description}>{item.point}</span>} <Seen mark={marks[item.key]} />
         </span>
       </button>
     </li>

@@ -23,7 +23,7 @@ export function GoOn({ steps, marks, onOpen }: { steps: readonly LibraryStep[]; 
         <div className={styles.text}>
           <p className={styles.name}>{item.name}</p>
           <p className={styles.description}>
-            {left === null ? item.description : words.stopped(left.mark.chapter, left.mark.of, daysAgo(left.mark.at, Date.now()))}
+            {left === null ? item.point : words.stopped(left.mark.chapter, left.mark.of, daysAgo(left.mark.at, Date.now()))}
           </p>
           <p className={styles.buttons}>
             <Button look="strong" onClick={() => onOpen(item, true)}>

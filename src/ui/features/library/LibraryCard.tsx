@@ -39,7 +39,9 @@ export const LibraryCard = memo(function Card({ item, mark, current, onOpen }: C
             {item.number !== null && <span className={styles.number}>{item.number} </span>}
             {item.name}
           </span>{' '}
-          <span className={styles.description}>{item.description}</span>{' '}
+          <span className={styles.description} title={item.description}>
+            {item.point}
+          </span>{' '}
           {item.breaks.map((property) => (
             <Breaks key={property} property={property} />
           ))}

@@ -17,6 +17,8 @@ export interface LibraryItem {
   /** As the run is called once it's open. */
   readonly title: string;
   readonly description: string;
+  /** The description's first sentence, which says what the run shows. Cards have room for all of it. */
+  readonly point: string;
   readonly cites: readonly string[];
   readonly level: StoryLevel;
   /** Properties that it breaks. */
@@ -45,7 +47,8 @@ function itemOf(words: LibraryWords, { offered, text, number = null, breaks = []
   const sections = cites.flatMap((section) => [section, ...words.sections(section).map(({ label }) => label)]);
   const told = [...chapters.flatMap((chapter) => [chapter.name, ...[chapter.text].flat()]), ending?.saw ?? ''];
   const texts = [called, [...sections, ...breaks, keyOf(offered), also].join(' '), description, told.join(' ')];
-  return { key: keyOf(offered), offered, number, name: called, title: name, description, cites, level, breaks, seenIn, texts };
+  const [point = ''] = description.split(/(?<=[.?!]) /);
+  return { key: keyOf(offered), offered, number, name: called, title: name, description, point, cites, level, breaks, seenIn, texts };
 }
 
 /** The nine steps, the zoo, and the comparisons. */
