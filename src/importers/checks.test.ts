@@ -62,8 +62,9 @@ describe('the checks', () => {
     const text = told({ n: 'S1', term: 12 });
     const etcd = 'raft2026/11/27 17:44:19 INFO: a1 became follower at term 12\nraft2026/11/27 17:44:20 INFO: a1 became candidate at term 1';
     expect(found('monotoneTerm', `${text}@raft {"n":"S1","ter`)).toBe(1);
-    expect(found('monotoneTerm', etcd)).toBe(2);
-    expect(found('monotoneTerm', `${etcd}\n`)).toMatchObject([{ kind: 'termFell', from: 12, to: 1 }]);
+    expect(found('monotoneTerm', etcd)).toBe(1);
+    expect(found('monotoneTerm', `${etcd}\n`)).toBe(1);
+    expect(found('monotoneTerm', `${etcd}1\n`)).toMatchObject([{ kind: 'termFell', from: 12, to: 11 }]);
   });
 
   it('tell groups of one log apart', () => {

@@ -5,7 +5,7 @@ export interface EdnMap {
   readonly fields: ReadonlyMap<string, Edn>;
 }
 
-const TOKEN = /[\s,]*(?:#[\w./-]+\s*)?(?:("(?:[^"\\]|\\.)*")|([{}[\]()])|([^\s,{}[\]()"]+))/y;
+const TOKEN = /[\s,]*(?:#[\w./-]+\s*|#(?=\{))?(?:("(?:[^"\\]|\\.)*")|([{}[\]()])|([^\s,{}[\]()"]+))/y;
 /** Deeper ones are no history's. */
 const DEPTH_MAX = 40;
 
@@ -13,6 +13,11 @@ const DEPTH_MAX = 40;
 export function parseEdn(text: string): Edn | undefined {
   TOKEN.lastIndex = 0;
   return read(text, 0);
+}
+
+/** What stands after the value that `text` begins with. */
+export function restAfterEdn(text: string): string {
+  return parseEdn(text) === undefined ? '' : text.slice(TOKEN.lastIndex).trim();
 }
 
 function read(text: string, depth: number): Edn | undefined {

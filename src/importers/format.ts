@@ -10,6 +10,8 @@ export interface LineFormat {
   readonly stampOf: (line: string) => Stamp | null;
   /** What a new process writes before Raft's first line, where that is known: its life before ended above. */
   readonly boots?: RegExp;
+  /** Its lines go through journals, stores and pastes, which keep the order neither between nodes nor between equal times. */
+  readonly isServerLog?: boolean;
 }
 
 /** One that is told by what stands in a text. */
@@ -19,6 +21,8 @@ export interface LogFormat extends LineFormat {
 }
 
 export interface LineReader {
+  /** Without its wrapper. */
   line(text: string): void;
+  /** Once all files are read. */
   end?(): void;
 }

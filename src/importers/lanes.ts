@@ -13,13 +13,13 @@ interface OpenLane {
 
 /**
  * @param named lanes without what is worked out here
- * @param endOf the last line that a process wrote after its line `after` and before the next one began at `start`
+ * @param endOf the last line that a process wrote after its event `last` and before the next one began at `start`
  *   (null: none did)
  */
 export function makeLanes(
-  named: readonly Pick<Lane, 'cluster' | 'node' | 'label'>[],
+  named: readonly Omit<Lane, 'spans' | 'lives'>[],
   events: readonly ForeignEvent[],
-  endOf: (file: number, after: number, start: number | null) => Life['until'],
+  endOf: (last: ForeignEvent, start: number | null) => Life['until'],
 ): Lane[] {
   const lanes = named.map((): OpenLane => ({ node: new KnownNode(), spans: [], lives: [], life: null, span: null, last: null }));
   events.forEach((event, i) => {
@@ -27,7 +27,7 @@ export function makeLanes(
     if (lane === undefined) return;
     if (event.kind === 'start' && lane.last !== null) {
       const isSameFile = lane.last.file === event.file;
-      endLife(lane, 'restart', endOf(lane.last.file, lane.last.line, isSameFile ? event.line : null));
+      endLife(lane, 'restart', endOf(lane.last, isSameFile ? event.line : null));
     }
     lane.node.add(event);
     lane.last = event;
@@ -42,7 +42,7 @@ export function makeLanes(
     endSpan(lane, i);
     lane.span = { from: i, role, term };
   });
-  for (const lane of lanes) if (lane.last !== null) endLife(lane, 'file', endOf(lane.last.file, lane.last.line, null));
+  for (const lane of lanes) if (lane.last !== null) endLife(lane, 'file', endOf(lane.last, null));
   return named.map((name, i) => ({ ...name, spans: lanes[i]?.spans ?? [], lives: lanes[i]?.lives ?? [] }));
 }
 

@@ -30,16 +30,33 @@ export interface ReadLines {
   readonly isOpen: boolean;
 }
 
-/** Tells the encoding by the mark of the byte order, or by the zeros that UTF-16 has in every second place of a log. */
-export function encodingOf(bytes: Uint8Array): Encoding {
+/**
+ * UTF-16 is told by the mark of the byte order, or by its zeros in every second place. What else isn't UTF-8 is Windows-1252.
+ * @param within how many bytes are looked at
+ */
+export function encodingOf(bytes: Uint8Array, within = 1 << 16): Encoding {
   const [a, b] = bytes;
   if (a === 0xff && b === 0xfe) return 'utf-16le';
   if (a === 0xfe && b === 0xff) return 'utf-16be';
   const head = bytes.subarray(0, 64);
   const zeros = [0, 1].map((side) => head.filter((byte, i) => i % 2 === side && byte === 0).length);
   const enough = head.length / 2 - 4;
-  if (head.length < 16 || Math.max(...zeros) < enough) return 'utf-8';
+  if (head.length < 16 || Math.max(...zeros) < enough) return isUtf8(bytes.subarray(0, within)) ? 'utf-8' : 'windows-1252';
   return (zeros[1] ?? 0) >= enough ? 'utf-16le' : 'utf-16be';
+}
+
+/** By most of its characters beyond ASCII: a text may be damaged in one place, or cut inside its last character. */
+function isUtf8(bytes: Uint8Array): boolean {
+  let lead = 0;
+  for (let at = 0; at < bytes.length; at += 1) {
+    const byte = bytes[at] ?? 0;
+    if (byte < 0x80) continue;
+    const more = byte < 0xc2 || byte > 0xf4 ? 0 : byte < 0xe0 ? 1 : byte < 0xf0 ? 2 : 3;
+    const isWhole = more > 0 && bytes.subarray(at + 1, at + 1 + more).every((next) => next >> 6 === 2);
+    if (isWhole) at += more;
+    if (at < bytes.length) lead += isWhole ? 1 : -1;
+  }
+  return lead >= 0;
 }
 
 /** Feeds every line to `eater`; yields how many bytes are done. */
@@ -59,7 +76,7 @@ export function* eatLines(bytes: Uint8Array, encoding: Encoding, decode: Decode,
     }
     yield from;
   }
-  const last = decode(bytes.subarray(Math.max(0, from - width(encoding)), from), encoding);
+  const last = decode(bytes.subarray(Math.max(0, from - widthOf(encoding)), from), encoding);
   return { starts: starts.closed(from), isOpen: from > 0 && last !== '\n' };
 }
 
@@ -84,7 +101,7 @@ export function lastLineOf({ lineStarts, firstLine }: Pick<ForeignFile, 'lineSta
 /** The end of the last whole line within a block, or of the first if it is longer than that. */
 function endOfBlock(bytes: Uint8Array, from: number, encoding: Encoding): number {
   if (from + BLOCK >= bytes.length) return bytes.length;
-  const step = width(encoding);
+  const step = widthOf(encoding);
   for (let at = from + BLOCK; at > from; at -= step) {
     const lf = bytes.lastIndexOf(LF, at - 1);
     if (lf < from) break;
@@ -96,7 +113,7 @@ function endOfBlock(bytes: Uint8Array, from: number, encoding: Encoding): number
 
 /** Where the line ends in which `from` lies, its line break included. `from` is the beginning of a character. */
 function lineEnd(bytes: Uint8Array, from: number, encoding: Encoding): number {
-  if (encoding === 'utf-8') {
+  if (widthOf(encoding) === 1) {
     const lf = bytes.indexOf(LF, from);
     return lf < 0 ? bytes.length : lf + 1;
   }
@@ -108,8 +125,9 @@ function lineEnd(bytes: Uint8Array, from: number, encoding: Encoding): number {
   return bytes.length;
 }
 
-function width(encoding: Encoding): 1 | 2 {
-  return encoding === 'utf-8' ? 1 : 2;
+/** The bytes of a line break. */
+export function widthOf(encoding: Encoding): 1 | 2 {
+  return encoding === 'utf-16le' || encoding === 'utf-16be' ? 2 : 1;
 }
 
 function eatBlock(block: Uint8Array, offset: number, encoding: Encoding, decode: Decode, eater: LineEater, starts: Starts): void {

@@ -1,29 +1,13 @@
 /** Texts of other systems into one foreign trace. */
 import type { Pieces } from '../base/pieces.ts';
-import type { LineFormat, LineReader } from './format.ts';
-import type { LineExpression } from './formats/expression.ts';
-import { formats } from './formats.ts';
+import { groupBy, splitClusters } from './clusters.ts';
 import { makeLanes } from './lanes.ts';
-import { type Decode, eatLines, encodingOf, lastLineOf, textOf } from './lines.ts';
-import { mergeEvents } from './merge.ts';
-import { pairLetters } from './pairs.ts';
+import type { Decode } from './lines.ts';
+import { type ForeignSource, LogFile, rotationOf } from './logFile.ts';
+import { mergeEvents, pairLetters, type Strand, strandOf } from './merge.ts';
 import { type ForeignEventDraft, Gathered, type KeptLetter, Recorder } from './recorder.ts';
-import { recognise } from './sniff.ts';
 import type { ForeignEvent, ForeignFile, ForeignMessage, ForeignTrace, Lane, Life } from './trace.ts';
-import type { FormatId } from './lineRef.ts';
-import { clockOf } from './stamps.ts';
 import { Troubles } from './trouble.ts';
-
-export interface ForeignSource {
-  readonly name: string;
-  readonly bytes: Uint8Array;
-  /** What somebody has said that it is; absent: what it is taken for. */
-  readonly format?: FormatId | undefined;
-  /** Instead of a format. */
-  readonly expression?: LineExpression | undefined;
-  /** Where `bytes` are a part of the file: the number of its first line. */
-  readonly firstLine?: number | undefined;
-}
 
 /** Bytes of one file that are read, and of how many; the lists are put together after the last. */
 export interface ReadProgress {
@@ -38,35 +22,36 @@ export interface ReadProgress {
 export function* readForeign(sources: readonly ForeignSource[], decode: Decode): Pieces<ReadProgress, ForeignTrace> {
   const troubles = new Troubles();
   const gathered = new Gathered();
-  const files: ForeignFile[] = [];
-  const drafts: (readonly ForeignEventDraft[])[] = [];
-  const formatsOf: (LineFormat | undefined)[] = [];
+  const logs: LogFile[] = [];
   for (const [file, source] of sources.entries()) {
-    const record = new Recorder(file, gathered, troubles);
-    const format = formatFor(source, file, troubles, decode);
-    formatsOf.push(format);
-    files.push(yield* readFile(source, format, record, troubles, decode));
-    drafts.push(record.events);
+    // Files of the same name come from different folders.
+    const namesakes = sources.slice(0, file).filter(({ name }) => name === source.name).length;
+    const path = rotationOf(source.name).path + (namesakes > 0 ? ` (${namesakes + 1})` : '');
+    const log = new LogFile(source, new Recorder(file, path, gathered, troubles), troubles, decode);
+    logs.push(log);
+    for (const bytes of log.read()) yield { file, bytes, of: source.bytes.length, line: log.record.line };
   }
+  const files = logs.map((log) => log.end());
   if (new Set(files.flatMap(({ clock }) => clock ?? [])).size > 1) troubles.add('clocksUnlike', { file: 0, line: 1 });
   const done: ReadProgress = { file: files.length, bytes: 0, of: 0, line: 0 };
   yield done;
-  const messageOf = pairLetters(gathered.letters);
+  const strands = strandsOf(logs, files, troubles);
+  const messageOf = pairLetters(strands, gathered.letters);
   yield done;
-  const merged = mergeEvents(drafts, gathered.letters, messageOf);
+  const merged = mergeEvents(strands, messageOf, (a, b) => a.file - b.file || (a.line - b.line) * (logs[a.file]?.step ?? 1));
+  const clusters = splitClusters(
+    gathered,
+    merged.filter(({ file }) => files[file]?.isServerLog === true),
+  );
+  for (let i = 1; i < clusters; i += 1) troubles.add('otherCluster', gathered.clusters.at(-i) ?? done);
   yield done;
   const messages = numberMessages(merged, gathered.letters, messageOf);
   compareClocks(messages, merged, files, troubles);
-  const endOf = (file: number, after: number, start: number | null): Life['until'] => {
-    const [read, bytes] = [files[file], sources[file]?.bytes];
-    return read === undefined || bytes === undefined
-      ? { file, line: after, time: null }
-      : endOfLife(file, after, start, (line) => textOf(read, bytes, line, decode), read, formatsOf[file]);
-  };
+  const endOf = (last: ForeignEvent, start: number | null): Life['until'] => logs[last.file]?.endOfLife(last, start) ?? last;
   return {
     files,
     clusters: gathered.clusters,
-    lanes: makeLanes(labelled(gathered.lanes, merged, files), merged, endOf),
+    lanes: makeLanes(labelled(gathered, merged, logs), merged, endOf),
     events: merged,
     messages,
     operations: gathered.operations.toSorted((a, b) => a.asked.file - b.asked.file || a.asked.line - b.asked.line),
@@ -74,75 +59,23 @@ export function* readForeign(sources: readonly ForeignSource[], decode: Decode):
   };
 }
 
-/** How a file is to be read; undefined: nobody knows. */
-function formatFor(
-  { name, bytes, format, expression }: ForeignSource,
-  file: number,
-  troubles: Troubles,
-  decode: Decode,
-): LineFormat | undefined {
-  if (expression !== undefined) return expression.format(name);
-  const recognised = format === undefined ? recognise(bytes, decode) : null;
-  const other = recognised?.also ?? null;
-  if (other !== null) troubles.add('mixed', { file, line: other.line }, { format: other.format });
-  return formats.find(({ id }) => id === (format ?? recognised?.format));
-}
-
-function* readFile(
-  { name, bytes, firstLine: partFrom }: ForeignSource,
-  format: LineFormat | undefined,
-  record: Recorder,
-  troubles: Troubles,
-  decode: Decode,
-): Pieces<ReadProgress, ForeignFile> {
-  const { file } = record;
-  const encoding = encodingOf(bytes);
-  const firstLine = partFrom ?? 1;
-  if (format === undefined || bytes.length === 0) {
-    troubles.add(bytes.length > 0 ? 'unknownFormat' : partFrom === undefined ? 'empty' : 'outside', { file, line: firstLine });
-    return {
-      name,
-      encoding,
-      format: null,
-      lineStarts: new Uint32Array(1),
-      firstLine,
-      told: 0,
-      clock: null,
-      resolution: 0,
-      first: null,
-      last: null,
-      isOpen: false,
-    };
+/** A file of one process, as a test's is, keeps its order. Lines of several processes were mixed by whatever collected them. */
+function strandsOf(logs: readonly LogFile[], files: readonly ForeignFile[], troubles: Troubles): Strand[] {
+  const strands: Strand[] = [];
+  const ofNodes = new Map<number, ForeignEventDraft[]>();
+  for (const { format, record } of logs) {
+    const lanes = groupBy(record.events, ({ lane }) => lane);
+    const isByNode = format?.isServerLog === true || record.lanesOf.size > 1 || (logs.length > 1 && lanes.size === 1);
+    if (isByNode) for (const [lane, events] of lanes) ofNodes.set(lane, ofNodes.get(lane)?.concat(events) ?? events);
+    else if (lanes.size === 0) continue;
+    else if (logs.slice(0, record.file).some((other) => other.isCopy(logs[record.file])))
+      for (const event of record.events) troubles.add('repeated', event);
+    else strands.push(record.events);
   }
-  const reader: LineReader = format.reader(record);
-  const before = firstLine - 1;
-  const pieces = eatLines(bytes, encoding, decode, {
-    line(text, number) {
-      record.line = before + number;
-      if (format.id === 'etcd' || format.id === 'hashicorp') record.witness.line(text, record.line, null, format.stampOf(text));
-      reader.line(text);
-    },
-    complain: (kind, line) => troubles.add(kind, { file, line: before + line }),
-  });
-  let step = pieces.next();
-  for (; step.done !== true; step = pieces.next()) yield { file, bytes: step.value, of: bytes.length, line: record.line };
-  reader.end?.();
-  const { starts, isOpen } = step.value;
-  if (record.told === 0) troubles.add('nothingTold', { file, line: firstLine });
-  const { first, time, told, resolution } = record;
-  return {
-    name,
-    format: format.id,
-    encoding,
-    lineStarts: starts,
-    firstLine,
-    told,
-    clock: first === null ? null : clockOf(first),
-    resolution: first === null ? 0 : resolution,
-    first,
-    last: time,
-    isOpen,
-  };
+  const textOf = ({ file, line }: ForeignEventDraft): string => logs[file]?.textAt(line) ?? '';
+  const ageOf = (file: number): number => rotationOf(files[file]?.name ?? '').age;
+  for (const events of ofNodes.values()) strands.push(strandOf(events, textOf, ageOf, (event) => troubles.add('repeated', event)));
+  return strands;
 }
 
 /** Gives messages their numbers, in the order in which they are first told of, and events those numbers. */
@@ -182,47 +115,37 @@ function compareClocks(
   }
 }
 
-/** Lines that are looked at in search of a time, or of the beginning of a process. */
-const LOOKED_AT = 100;
-
-/** The last line of a process with its time, also when another part of the program wrote it. */
-function endOfLife(
-  file: number,
-  after: number,
-  start: number | null,
-  textAt: (line: number) => string,
-  read: ForeignFile,
-  format: LineFormat | undefined,
-): Life['until'] {
-  let line = start === null ? lastLineOf(read) : start - 1;
-  if (start !== null && format?.boots !== undefined) {
-    for (let at = line; at > Math.max(after, start - LOOKED_AT); at -= 1) if (format.boots.test(textAt(at))) line = at - 1;
-  }
-  for (let at = line; at >= Math.max(after, line - LOOKED_AT); at -= 1) {
-    const stamp = format?.stampOf(textAt(at)) ?? null;
-    if (stamp !== null) return { file, line, time: stamp.ms };
-  }
-  return { file, line, time: null };
-}
-
-/** A file that tells of one node gives it its name, if no other file is called so. */
-function labelled(
-  lanes: readonly Pick<Lane, 'cluster' | 'node'>[],
-  events: readonly ForeignEventDraft[],
-  files: readonly ForeignFile[],
-): Pick<Lane, 'cluster' | 'node' | 'label'>[] {
-  const lanesOf = files.map(() => new Set<number>());
+/** A node is called by what stands before its lines, else by its file or that file's folder, if no other node is called so. */
+function labelled(gathered: Gathered, events: readonly ForeignEventDraft[], logs: readonly LogFile[]): Omit<Lane, 'spans' | 'lives'>[] {
+  const { lanes } = gathered;
   const filesOf = lanes.map(() => new Set<number>());
-  for (const { file, lane } of events) {
-    lanesOf[file]?.add(lane);
-    filesOf[lane]?.add(file);
+  for (const { file, lane } of events) filesOf[lane]?.add(file);
+  const writersOf = lanes.map(() => new Set<string>());
+  for (const { record } of logs) for (const [writer, own] of record.lanesOf) for (const lane of own) writersOf[lane]?.add(writer);
+  const isSeveral = new Set(logs.map(({ record }) => record.path)).size > 1;
+  const partOfPath = (at: number): Set<string>[] =>
+    filesOf.map((own) => new Set(Array.from(isSeveral ? own : [], (file) => logs[file]?.record.path.split(/[\\/]/).at(at) ?? '')));
+  const labels = lanes.map((): string | undefined => undefined);
+  const taken = new Set<string>();
+  for (const namesOf of [writersOf, ...[-1, -2, -3, -4].map(partOfPath)]) {
+    const bearers = groupBy(
+      namesOf.flatMap((names) => [...names]),
+      (name) => name,
+    );
+    namesOf.forEach((names, lane) => {
+      const [name, other] = [...names].filter((each) => each !== '');
+      const isItsOwn = name !== undefined && other === undefined && bearers.get(name)?.length === 1 && !taken.has(name);
+      if (!isItsOwn || labels[lane] !== undefined) return;
+      labels[lane] = name;
+      taken.add(name);
+    });
+    // A folder names a node only beside the folders of others.
+    if (lanes.length === 1 && namesOf !== writersOf) break;
   }
-  const stems = files.map(({ name }) => name.replace(/^.*[\\/]/, '').replace(/\.\w+$/, ''));
-  return lanes.map(({ cluster, node }, i) => {
-    const [file, ...more] = filesOf[i] ?? [];
-    const stem = stems[file ?? -1] ?? '';
-    const isItsOwn =
-      files.length > 1 && more.length === 0 && lanesOf[file ?? -1]?.size === 1 && stems.filter((other) => other === stem).length === 1;
-    return { cluster, node, label: isItsOwn && stem !== '' ? stem : node };
-  });
+  return lanes.map(({ cluster, node }, i) => ({
+    cluster,
+    node,
+    label: labels[i] ?? node,
+    isOnlyFile: gathered.about(node).isOnlyFile === true,
+  }));
 }

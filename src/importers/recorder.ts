@@ -2,7 +2,7 @@
 import type { NodeId, Term } from '../raft/types.ts';
 import type { ForeignOperation } from './foreignHistory.ts';
 import type { Stamp } from './stamps.ts';
-import type { ForeignCluster, ForeignEventKind, ForeignMessageType, ReportedState } from './trace.ts';
+import type { ForeignCluster, ForeignEventKind, ForeignFile, ForeignMessageType, ReportedState } from './trace.ts';
 import type { LogMs } from './lineRef.ts';
 import type { Troubles } from './trouble.ts';
 import { Witness } from './why/witness.ts';
@@ -36,11 +36,14 @@ export interface ForeignEventDraft {
 
 export interface KeptLetter extends Letter {
   readonly key: string;
-  readonly cluster: number;
-  readonly isArrival: boolean;
-  readonly file: number;
-  readonly line: number;
-  readonly time: LogMs | null;
+}
+
+/** What lines say of a node once and for all. */
+interface NodeOrigin {
+  /** etcd, Consul, … */
+  product?: string | undefined;
+  clusterId?: string;
+  isOnlyFile?: boolean;
 }
 
 /** What all files have in common while they are read. */
@@ -49,14 +52,21 @@ export class Gathered {
   readonly lanes: { readonly cluster: number; readonly node: NodeId }[] = [];
   readonly letters: KeptLetter[] = [];
   readonly operations: ForeignOperation[] = [];
-  readonly #laneOf = new Map<string, number>();
+  readonly #laneOf: Map<NodeId, number>[] = [];
+  readonly #origins = new Map<NodeId, NodeOrigin>();
   readonly #clusterOf = new Map<string, number>();
 
+  about(node: NodeId): NodeOrigin {
+    const known = this.#origins.get(node) ?? {};
+    this.#origins.set(node, known);
+    return known;
+  }
+
   lane(cluster: number, node: NodeId): number {
-    const key = `${cluster} ${node}`;
-    const known = this.#laneOf.get(key);
+    const lanes = (this.#laneOf[cluster] ??= new Map<NodeId, number>());
+    const known = lanes.get(node);
     if (known !== undefined) return known;
-    this.#laneOf.set(key, this.lanes.length);
+    lanes.set(node, this.lanes.length);
     return this.lanes.push({ cluster, node }) - 1;
   }
 
@@ -69,6 +79,9 @@ export class Gathered {
   }
 }
 
+/** How far a node's next term is taken to be from its last. */
+const TERMS_AHEAD = 10;
+
 const NONE: readonly number[] = [];
 const NOTHING: ReportedState = {};
 
@@ -76,10 +89,20 @@ export class Recorder {
   readonly events: ForeignEventDraft[] = [];
   readonly gathered: Gathered;
   readonly file: number;
+  /** Of the file, without its ending and its number in a rotation. */
+  readonly path: string;
+  /** The lanes that were told of under each `writer`. */
+  readonly lanesOf = new Map<string, Set<number>>();
   /** Is shown every line of a server's log, unwrapped and with its writer, Raft's or not. */
   readonly witness: Witness;
   /** The line that is being read. */
   line = 0;
+  /** The host, pod or container that stands before it; empty: none. */
+  writer = '';
+  /** Its time: the program's own, else its wrapper's. */
+  stamp: Stamp | null = null;
+  beginning: ForeignFile['beginning'] = 'there';
+  latest: LogMs | null = null;
   time: LogMs | null = null;
   resolution = Infinity;
   first: LogMs | null = null;
@@ -87,28 +110,32 @@ export class Recorder {
   readonly #troubles: Troubles;
   #cluster: number | null = null;
   #toldLine = 0;
+  readonly #clocks = new Map<string, LogMs>();
 
-  constructor(file: number, gathered: Gathered, troubles: Troubles) {
+  constructor(file: number, path: string, gathered: Gathered, troubles: Troubles) {
     this.file = file;
+    this.path = path;
     this.witness = new Witness(file);
     this.gathered = gathered;
     this.#troubles = troubles;
   }
 
-  /** The time of this line and of those after it that have none. */
-  at(stamp: Stamp | null): void {
+  /** The time of this line and of those after it that have none. @param whose a file may have the clocks of several */
+  at(stamp: Stamp | null, whose = this.writer): void {
     if (stamp === null) return;
-    if (this.time !== null && stamp.ms < this.time) {
-      this.#troubles.add('clockBack', this, { ms: this.time - stamp.ms });
-    }
+    const before = this.#clocks.get(whose) ?? stamp.ms;
+    if (stamp.ms < before) this.#troubles.add('clockBack', this, { ms: before - stamp.ms });
+    this.#clocks.set(whose, stamp.ms);
     this.time = stamp.ms;
-    this.first ??= stamp.ms;
+    this.first = Math.min(this.first ?? Infinity, stamp.ms);
+    this.latest = Math.max(this.latest ?? -Infinity, stamp.ms);
     if (stamp.resolution < this.resolution) this.resolution = stamp.resolution;
   }
 
   /** The clock of the log begins anew, so that the next time may be earlier. */
   restartClock(): void {
     this.time = null;
+    this.#clocks.clear();
   }
 
   /** What follows is of this cluster; null: of the only one. */
@@ -136,10 +163,11 @@ export class Recorder {
       lane: this.gathered.lane(cluster, node),
       kind,
       says,
-      sends: mail?.sends === undefined ? NONE : mail.sends.map((letter) => this.#keep(letter, cluster, false)),
-      receives: mail?.receives === undefined ? null : this.#keep(mail.receives, cluster, true),
+      sends: mail?.sends === undefined ? NONE : mail.sends.map((letter) => this.#keep(letter, cluster)),
+      receives: mail?.receives === undefined ? null : this.#keep(mail.receives, cluster),
     };
     this.events.push(draft);
+    if (this.lanesOf.get(this.writer)?.add(draft.lane) === undefined) this.lanesOf.set(this.writer, new Set([draft.lane]));
     this.tellsSomething();
     return draft;
   }
@@ -154,15 +182,35 @@ export class Recorder {
     this.gathered.operations.push(operation);
   }
 
+  /**
+   * A paste is cut anywhere, and an editor then ends it with a line break. Takes back the last event if its term
+   * looks like the first digits of one that could follow its node's.
+   */
+  dropCutTerm(textAt: (line: number) => string): void {
+    const last = this.events.reduce<ForeignEventDraft | undefined>(
+      (found, event) => (event.line >= (found?.line ?? 0) ? event : found),
+      undefined,
+    );
+    if (last === undefined || typeof last.says.term !== 'number' || last.kind === 'start') return;
+    const digits = String(last.says.term);
+    const before =
+      this.events.findLast(({ lane, line, says }) => lane === last.lane && line < last.line && typeof says.term === 'number')?.says.term ??
+      0;
+    const couldFollow = Array.from({ length: TERMS_AHEAD }, (_, i) => String(before + i)).some((term) => term.startsWith(digits));
+    if (digits.length >= String(before).length || !couldFollow || !textAt(last.line).endsWith(digits)) return;
+    this.events.splice(this.events.lastIndexOf(last), 1);
+    this.told -= 1;
+    this.#troubles.add('halfLine', last);
+  }
+
   /** This line isn't what the format has there. */
   half(): void {
     this.#troubles.add('halfLine', this);
   }
 
-  #keep(letter: Letter, cluster: number, isArrival: boolean): number {
-    const { type, from, to, term, granted = null } = letter;
+  #keep(letter: Letter, cluster: number): number {
+    const { type, from, to, term, granted = null, isVague = false, hasSend = false } = letter;
     const key = `${cluster} ${letter.key ?? `${type} ${from} ${to} ${term} ${granted}`}`;
-    const { file, line, time } = this;
-    return this.gathered.letters.push({ ...letter, key, cluster, isArrival, file, line, time }) - 1;
+    return this.gathered.letters.push({ type, from, to, term, granted, isVague, hasSend, key }) - 1;
   }
 }

@@ -1,12 +1,15 @@
-/** What a text is, told by what stands in it and never by its name. */
+/** What a file is, told by what stands in it and never by its name. */
+import { archiveKind } from './archiveKind.ts';
 import type { LogFormat } from './format.ts';
 import { formats } from './formats.ts';
-import { type Decode, encodingOf } from './lines.ts';
+import { type Decode, eatLines, encodingOf } from './lines.ts';
 import type { FormatId } from './lineRef.ts';
+import { columnsOf } from './wrappers/layout.ts';
+import { unwrap } from './wrappers/unwrap.ts';
 
 export interface Recognised {
   readonly format: FormatId;
-  /** The line that gave it away, and which of its characters did. */
+  /** The line that gave it away, without its wrapper, and which of its characters did. */
   readonly line: number;
   readonly text: string;
   readonly from: number;
@@ -15,30 +18,41 @@ export interface Recognised {
   readonly also: { readonly format: FormatId; readonly line: number } | null;
 }
 
-/** How much of a text is looked at. */
+/** How much of a text is looked at closely: its beginning, and what follows the first sign of a format. */
 export const SNIFFED_BYTES = 1 << 16;
-/** A line may be longer than that. */
-export const FIRST_LINE_MAX = 1 << 20;
 
 /** Signs stand near the beginning of a line, and a pattern may be slow on a megabyte. */
 const SIGN_WITHIN = 2000;
+/** Further down, only lines with one of these are unwrapped. */
+const WORTH_A_LOOK = /raft|etcd| term |:invoke|\d [A-Z]{3}[A-Z\d] |"nid/i;
 
-/** null: no format has lines like those at the beginning. */
+export function headOf(bytes: Uint8Array, decode: Decode): string[] {
+  return decode(bytes.subarray(0, SNIFFED_BYTES), encodingOf(bytes)).split(/\r?\n/);
+}
+
+/** null: no format has any of its lines. */
 export function recognise(bytes: Uint8Array, decode: Decode): Recognised | null {
-  const head = bytes.subarray(0, Math.max(SNIFFED_BYTES, Math.min(bytes.indexOf(10) + 1, FIRST_LINE_MAX)));
-  const lines = decode(head, encodingOf(bytes)).split(/\r?\n/);
+  if (archiveKind(bytes) !== null) return null;
+  const columns = columnsOf(headOf(bytes, decode));
   const signs = new Map<LogFormat, { count: number; line: number; text: string; from: number; to: number }>();
-  lines.forEach((text, i) => {
+  let [read, until] = [0, Infinity];
+  const look = (whole: string, line: number): void => {
+    const at = read;
+    read += whole.length + 1;
+    if (at > until || (at > SNIFFED_BYTES && !WORTH_A_LOOK.test(whole))) return;
+    const text = unwrap(whole, columns).text.slice(0, SIGN_WITHIN);
     for (const format of formats) {
-      const found = format.sign.exec(text.slice(0, SIGN_WITHIN));
+      const found = format.sign.exec(text);
       if (found === null) continue;
       const sign = signs.get(format);
-      if (sign === undefined) signs.set(format, { count: 1, line: i + 1, text, from: found.index, to: found.index + found[0].length });
+      if (sign === undefined) signs.set(format, { count: 1, line, text, from: found.index, to: found.index + found[0].length });
       else sign.count += 1;
+      until = Math.min(until, at + SNIFFED_BYTES);
       break;
     }
-  });
-  // What stands earlier in the list of formats is more particular, and wins a tie.
+  };
+  const pieces = eatLines(bytes, encodingOf(bytes), decode, { line: look, complain: () => undefined });
+  while (pieces.next().done !== true) if (read > until) break;
   const [best, second] = [...signs].toSorted(([, a], [, b]) => b.count - a.count);
   if (best === undefined) return null;
   const [{ id }, { line, text, from, to }] = best;

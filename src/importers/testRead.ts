@@ -7,7 +7,7 @@ import type { Decode } from './lines.ts';
 import { readForeign } from './read.ts';
 import type { ForeignTrace } from './trace.ts';
 
-const decoders = new Map(['utf-8', 'utf-16le', 'utf-16be'].map((encoding) => [encoding, new TextDecoder(encoding)]));
+const decoders = new Map(['utf-8', 'utf-16le', 'utf-16be', 'windows-1252'].map((encoding) => [encoding, new TextDecoder(encoding)]));
 export const decode: Decode = (bytes, encoding) => decoders.get(encoding)?.decode(bytes) ?? '';
 
 export function sample(name: string): Uint8Array {

@@ -22,6 +22,10 @@ export interface ForeignFile {
   /** The number of the first line that was read: 1, unless only a part of the file was. */
   readonly firstLine: number;
   readonly encoding: Encoding;
+  /** As its format says of itself. */
+  readonly isServerLog: boolean;
+  /** Of a history: whether it begins with the first operation. */
+  readonly beginning: 'there' | 'missing' | 'unknown';
   /** Lines that told something of a cluster or its clients. */
   readonly told: number;
   /** null: no line has a time. */
@@ -34,7 +38,7 @@ export interface ForeignFile {
   readonly isOpen: boolean;
 }
 
-export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
+export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be' | 'windows-1252';
 
 /** What a line tells, for its mark. */
 export type ForeignEventKind =
@@ -131,8 +135,10 @@ export interface Life {
 export interface Lane {
   readonly cluster: number;
   readonly node: NodeId;
-  /** What to call it: the name of its file where the file is one node's, else `node`. */
+  /** What to call it: what stands before its lines, or the name of its file, else `node`. */
   readonly label: string;
+  /** No line says whose it is, so the file may hold the lines of several nodes. */
+  readonly isOnlyFile: boolean;
   readonly spans: readonly LaneSpan[];
   readonly lives: readonly Life[];
 }
@@ -150,7 +156,7 @@ export interface ForeignTrace {
   readonly clusters: readonly ForeignCluster[];
   readonly lanes: readonly Lane[];
   /**
-   * In an order that keeps every file's own, puts a receive after its send, and else goes by time. Between files
+   * In an order that keeps every node's own, puts a receive after its send, and else goes by time. Between files
    * nothing more is claimed where times are nearer than `resolution`.
    */
   readonly events: readonly ForeignEvent[];

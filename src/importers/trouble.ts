@@ -1,9 +1,20 @@
 /** What was wrong with the texts: each kind once a file, with the first line that had it and how many did. */
+import type { ArchiveKind } from './archiveKind.ts';
 import type { FormatId, LineRef } from './lineRef.ts';
 
 export type TroubleKind =
-  /** Nothing in its beginning is of a format that is known: left out. */
+  /** No line is of a format that is known: left out. */
   | 'unknownFormat'
+  /** Packed in a way that isn't opened, or damaged: left out. */
+  | 'archive'
+  /** Read from its last line to its first. */
+  | 'newestFirst'
+  /** Lines that were read already, here or in another file. */
+  | 'repeated'
+  /** The first line of a cluster that has nothing to do with the first one. */
+  | 'otherCluster'
+  /** A history that begins in the middle. */
+  | 'noBeginning'
   | 'empty'
   /** Nothing of it is in the range that was asked for. */
   | 'outside'
@@ -29,6 +40,7 @@ export type TroubleKind =
 export interface Trouble extends LineRef {
   readonly kind: TroubleKind;
   readonly count: number;
+  readonly archive?: ArchiveKind;
   /** Of `mixed`: the format of those lines. */
   readonly format?: FormatId;
   /** Of `clockBack` and `clocksDiffer`: by how much at most, in ms. */
@@ -39,7 +51,7 @@ export interface Trouble extends LineRef {
 export class Troubles {
   readonly #kept = new Map<string, { -readonly [K in keyof Trouble]: Trouble[K] }>();
 
-  add(kind: TroubleKind, place: LineRef, more: { readonly format?: FormatId; readonly ms?: number } = {}): void {
+  add(kind: TroubleKind, place: LineRef, more: Pick<Trouble, 'format' | 'ms' | 'archive'> = {}): void {
     const key = `${place.file} ${kind} ${more.format ?? ''}`;
     const known = this.#kept.get(key);
     if (known === undefined) this.#kept.set(key, { kind, file: place.file, line: place.line, count: 1, ...more });

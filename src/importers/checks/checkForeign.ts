@@ -2,7 +2,8 @@
 import type { Pieces } from '../../base/pieces.ts';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import { KnownNode } from '../known.ts';
-import type { ForeignEvent, ForeignTrace } from '../trace.ts';
+import { leaderProved } from '../leaders.ts';
+import type { ForeignEvent, ForeignMessage, ForeignTrace } from '../trace.ts';
 import { judgeHistories } from './histories.ts';
 import { CheckFindings } from './checkFindings.ts';
 import { type ReportedVote, ReportedVotes } from './reportedVotes.ts';
@@ -10,6 +11,8 @@ import type { CheckVerdict } from './checkVerdict.ts';
 
 /** Events between two pieces. */
 const PIECE = 20_000;
+/** What the clocks of two servers may differ by before etcd complains. */
+const CLOCKS_MS = 1000;
 
 /** All verdicts; yields the share that is done. */
 export function* judgeForeign(trace: ForeignTrace): Pieces<number, readonly CheckVerdict[]> {
@@ -33,7 +36,12 @@ interface CheckedLane {
   /** The highest that was said since the process began, and where. */
   term: { readonly is: Term; readonly at: number } | null;
   commit: { readonly is: LogIndex; readonly at: number } | null;
-  hasStarted: boolean;
+  /** The highest term that was on its disk: another node has heard it, or it has won or loaded it. */
+  promised: { readonly is: Term; readonly at: number } | null;
+  /** The event with which its process began. */
+  start: number | null;
+  /** Its process has begun, and hasn't said its term yet. */
+  isBack: boolean;
   /** Counts lives. */
   life: number;
 }
@@ -42,7 +50,11 @@ class Judge {
   readonly #trace: ForeignTrace;
   readonly #lanes: readonly CheckedLane[];
   readonly #laneOf: ReadonlyMap<string, number>;
-  readonly #leaders = new Map<string, { readonly lane: number; readonly at: number }>();
+  readonly #leaders = new Map<string, { readonly leader: NodeId; readonly lane: number; readonly at: number }>();
+  /** How often a cluster has begun again from nothing, as tests do. Its terms are then other terms. */
+  readonly #ages: number[] = [];
+  /** For each lane the last event with its highest term. */
+  readonly #lastTerms = new Map<number, ForeignEvent>();
   readonly #votes = new ReportedVotes();
   /** Links over which something came whose sending is written. */
   readonly #links = new Set<string>();
@@ -55,7 +67,17 @@ class Judge {
 
   constructor(trace: ForeignTrace) {
     this.#trace = trace;
-    this.#lanes = trace.lanes.map(() => ({ node: new KnownNode(), term: null, commit: null, hasStarted: false, life: 0 }));
+    for (const event of trace.events)
+      if ((event.says.term ?? -1) >= (this.#lastTerms.get(event.lane)?.says.term ?? 0)) this.#lastTerms.set(event.lane, event);
+    this.#lanes = trace.lanes.map(() => ({
+      node: new KnownNode(),
+      term: null,
+      commit: null,
+      promised: null,
+      start: null,
+      isBack: false,
+      life: 0,
+    }));
     this.#laneOf = new Map(trace.lanes.map(({ cluster, node }, i) => [`${cluster} ${node}`, i]));
     this.#electionSafety = new CheckFindings('electionSafety', trace);
     this.#oneVote = new CheckFindings('oneVote', trace);
@@ -75,33 +97,82 @@ class Judge {
     const lane = this.#lanes[event.lane];
     const cluster = this.#trace.lanes[event.lane]?.cluster ?? 0;
     if (lane === undefined) return;
+    const [termBefore, isFirst] = [lane.node.term, this.#trace.lanes[event.lane]?.lives[0]?.from === at];
     lane.node.add(event);
     if (event.kind === 'start') {
       // A crash takes what wasn't on disk yet, a term or a vote too: nobody had been told of it.
       lane.term = null;
       lane.commit = null;
-      lane.hasStarted = true;
+      lane.start = at;
+      lane.isBack = true;
       lane.life += 1;
     }
+    if (lane.isBack && !isFirst) this.#comesBack(event, lane, cluster, at, termBefore);
+    if (typeof event.says.term === 'number') lane.isBack = false;
     this.#leads(event, lane, cluster, at);
     this.#votesIn(event, lane, cluster, at);
     this.#rises(event, lane, at);
+    this.#promises(event, lane, cluster, at);
     this.#arrives(event, cluster, at);
   }
 
+  /** A term outlasts a crash. Only a node without data, or with a backup's, begins again. Figure 2 */
+  #comesBack({ says, lane, file, kind }: ForeignEvent, known: CheckedLane, cluster: number, at: number, termBefore: Term | null): void {
+    const { term } = says;
+    const { promised } = known;
+    const isEmpty = typeof term === 'number' ? term <= 1 && term < (termBefore ?? 0) : kind === 'start' && says.log?.last === 0;
+    if (isEmpty && this.#trace.files[file]?.isServerLog === true) {
+      this.#ages[cluster] = (this.#ages[cluster] ?? 0) + 1;
+      known.promised = null;
+    } else if (typeof term === 'number' && promised !== null && term < promised.is) {
+      known.promised = null;
+      if (term > 0 && this.#isLater(at, promised.at))
+        this.#monotoneTerm.add(String(at), { kind: 'termForgotten', lane, from: promised.is, to: term, events: [promised.at, at] });
+    }
+  }
+
+  #promises(event: ForeignEvent, own: CheckedLane, cluster: number, at: number): void {
+    // Only with a line of its own in that term: by another node's clock, a message of its next life may seem to be earlier.
+    const promise = (lane: CheckedLane | undefined, term: Term | null | undefined): void => {
+      if (lane?.term != null && lane.term.is === term && term > (lane.promised?.is ?? 0)) lane.promised = lane.term;
+    };
+    const { says, kind, receives } = event;
+    const isLoaded = (kind === 'log' && says.commit !== undefined && this.#trace.files[event.file]?.format === 'etcd') || own.start === at;
+    if (isLoaded || (says.role === 'leader' && own.node.voters?.length !== 1 && this.#trace.files[event.file]?.isServerLog === true))
+      promise(own, says.term);
+    const message = receives === null ? undefined : this.#trace.messages[receives];
+    if (message?.type === 'AppendEntries' || (message?.type === 'RequestVoteReply' && message.granted === true))
+      promise(this.#lanes[this.#laneOf.get(`${cluster} ${message.from}`) ?? -1], message.term);
+  }
+
+  /** Whether one event of a node has certainly come after another. */
+  #isLater(at: number, before: number): boolean {
+    const { events, files, lanes } = this.#trace;
+    const [now, then] = [events[at], events[before]];
+    if (now === undefined || then === undefined || lanes[now.lane]?.isOnlyFile === true) return false;
+    const [file, other] = [files[now.file], files[then.file]];
+    if (now.time === null || then.time === null) return file === other;
+    if (file !== other)
+      return file?.clock === other?.clock && now.time - then.time >= Math.max(file?.resolution ?? 0, other?.resolution ?? 0);
+    // Where times fall, a file's lines aren't in the order in which things happened.
+    return file?.isServerLog === true ? now.time > then.time : now.time >= then.time;
+  }
+
   /** At most one leader a term. P5.2 */
-  #leads({ says, lane }: ForeignEvent, { node }: CheckedLane, cluster: number, at: number): void {
-    if (says.role !== 'leader' || node.term === null) return;
-    const key = `${cluster} ${node.term}`;
+  #leads(event: ForeignEvent, { node }: CheckedLane, cluster: number, at: number): void {
+    const { leader, term = null } = leaderProved(this.#trace, event, node.term) ?? {};
+    if (leader === undefined || term === null) return;
+    const key = `${cluster} ${this.#ages[cluster]} ${term}`;
     const known = this.#leaders.get(key);
     if (known === undefined) {
-      this.#leaders.set(key, { lane, at });
+      this.#leaders.set(key, { leader, lane: event.lane, at });
       this.#electionSafety.asked += 1;
-    } else if (known.lane !== lane)
-      this.#electionSafety.add(`${key} ${lane}`, {
+    } else if (known.leader !== leader)
+      this.#electionSafety.add(`${key} ${leader}`, {
         kind: 'twoLeaders',
-        term: node.term,
-        lanes: [known.lane, lane],
+        term,
+        leaders: [known.leader, leader],
+        lanes: [known.lane, event.lane],
         events: [known.at, at],
       });
   }
@@ -116,7 +187,7 @@ class Judge {
   }
 
   #vote(cluster: number, voter: NodeId, term: Term, vote: ReportedVote): void {
-    const key = `${cluster} ${term} ${voter}`;
+    const key = `${cluster} ${this.#ages[cluster]} ${term} ${voter}`;
     if (this.#votes.isNew(key)) this.#oneVote.asked += 1;
     const other = this.#votes.add(key, vote);
     if (other === null) return;
@@ -130,20 +201,18 @@ class Judge {
   }
 
   /** Within the life of a process neither term nor commit index falls, and nothing is ever committed beyond the log. P5.1, Figure 2 */
-  #rises({ says: { term, commit, log }, lane, time }: ForeignEvent, known: CheckedLane, at: number): void {
-    // Where times fall, a file's lines aren't in the order in which things happened.
-    const isLater = (before: number): boolean => (time ?? 0) >= (this.#trace.events[before]?.time ?? 0);
+  #rises({ says: { term, commit, log }, lane }: ForeignEvent, known: CheckedLane, at: number): void {
     if (typeof term === 'number') {
       this.#monotoneTerm.asked += 1;
       const before = known.term;
-      if (before !== null && term < before.is && isLater(before.at))
+      if (before !== null && term < before.is && this.#isLater(at, before.at))
         this.#monotoneTerm.add(String(at), { kind: 'termFell', lane, from: before.is, to: term, events: [before.at, at] });
       if (before === null || term !== before.is) known.term = { is: term, at };
     }
     if (commit === undefined) return;
     this.#monotoneCommit.asked += 1;
     const before = known.commit;
-    if (before !== null && commit < before.is && isLater(before.at))
+    if (before !== null && commit < before.is && this.#isLater(at, before.at))
       this.#monotoneCommit.add(String(at), { kind: 'commitFell', lane, from: before.is, to: commit, events: [before.at, at] });
     if (before === null || commit !== before.is) known.commit = { is: commit, at };
     // Only where one line has both: a log may have grown since a line named its end.
@@ -164,11 +233,22 @@ class Judge {
     }
     const sender = this.#laneOf.get(`${cluster} ${message.from}`);
     if (!message.isTraced || sender === undefined) return;
-    const reachesBack = this.#lanes[sender]?.hasStarted === true || this.#links.has(link);
+    const reachesBack = this.#lanes[sender]?.start !== null || this.#links.has(link);
     const last = this.#trace.lanes[sender]?.lives.at(-1)?.until;
-    const reachesOn = last !== undefined && (last.file === file || (time !== null && last.time !== null && last.time > time));
-    if (!reachesBack || !reachesOn) return;
+    const isServerLog = this.#trace.files[file]?.isServerLog === true;
+    const reachesOn = (last?.file === file && !isServerLog) || (last?.time ?? -Infinity) > (time ?? Infinity);
+    if (!reachesBack || !reachesOn || (isServerLog && !this.#contradicts(sender, message, cluster))) return;
     this.#receiveHasSend.asked += 1;
     this.#receiveHasSend.add(String(at), { kind: 'noSend', message: receives, events: [at] });
+  }
+
+  /**
+   * Servers' logs are filtered, sampled and cut, so a missing line proves little. But a node that goes on writing in an
+   * earlier term can't have sent a message of a later one.
+   */
+  #contradicts(sender: number, { term, received }: ForeignMessage, cluster: number): boolean {
+    const last = this.#lastTerms.get(sender);
+    const arrival = this.#trace.events[received ?? -1]?.time ?? Infinity;
+    return this.#ages[cluster] === undefined && (last?.says.term ?? Infinity) < (term ?? 0) && (last?.time ?? 0) > arrival + CLOCKS_MS;
   }
 }

@@ -42,6 +42,8 @@ export type LogViolation =
   | {
       readonly kind: 'twoLeaders';
       readonly term: Term;
+      readonly leaders: readonly [NodeId, NodeId];
+      /** Who says so: the leader itself, or a node that has heard it. */
       readonly lanes: readonly [number, number];
       readonly events: readonly [number, number];
     }
@@ -52,7 +54,14 @@ export type LogViolation =
       readonly candidates: readonly [NodeId, NodeId];
       readonly events: readonly [number, number];
     }
-  | { readonly kind: 'termFell'; readonly lane: number; readonly from: Term; readonly to: Term; readonly events: readonly [number, number] }
+  /** `termForgotten`: it comes back in an earlier term than one that was on its disk. */
+  | {
+      readonly kind: 'termFell' | 'termForgotten';
+      readonly lane: number;
+      readonly from: Term;
+      readonly to: Term;
+      readonly events: readonly [number, number];
+    }
   | {
       readonly kind: 'commitFell';
       readonly lane: number;

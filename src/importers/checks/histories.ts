@@ -4,7 +4,7 @@ import { dictModel } from '../../checking/linearizability/dictModel.ts';
 import { createLinearizability, type Linearizability } from '../../checking/linearizability/linearizability.ts';
 import type { Model } from '../../checking/linearizability/model.ts';
 import { type RegisterCall, registerModel } from '../../checking/linearizability/register.ts';
-import type { ForeignTrace } from '../trace.ts';
+import type { ForeignFile, ForeignTrace } from '../trace.ts';
 import { smallestPart } from './smallestPart.ts';
 import { type HistoryStep, type Numbered, stepsOf, take } from './historySteps.ts';
 import type { CheckVerdict, FalseHistory, LogViolation } from './checkVerdict.ts';
@@ -32,7 +32,8 @@ export function* judgeHistories({ operations, files }: ForeignTrace): Pieces<num
   const found: LogViolation[] = [];
   let isUndecided = false;
   for (const { register, dict } of histories.values()) {
-    for (const result of [yield* judgeHistory(registerModel, register, true), yield* judgeHistory(dictModel, dict, false)]) {
+    const start = yield* firstValue(register, files[register[0]?.operation.asked.file ?? -1]?.beginning ?? 'there');
+    for (const result of [yield* judgeHistory({ ...registerModel, start }, register, true), yield* judgeHistory(dictModel, dict, false)]) {
       if (result === 'undecided') isUndecided = true;
       else if (result !== null) found.push({ kind: 'notLinearizable', history: result });
     }
@@ -40,6 +41,37 @@ export function* judgeHistories({ operations, files }: ForeignTrace): Pieces<num
   const asked = operations.length;
   if (found.length > 0) return { check, result: 'violated', asked, count: found.length, found };
   return { check, result: isUndecided ? 'undecided' : 'holds', asked };
+}
+
+/**
+ * What the register held before the first line: the value that explains most. Where no line says whether the beginning
+ * is there, only a value that no operation has tried to write by then can be from before.
+ */
+function* firstValue(history: readonly Numbered<RegisterCall>[], beginning: ForeignFile['beginning']): Pieces<number, string | null> {
+  if (beginning === 'there') return null;
+  const steps = stepsOf(history);
+  const written = new Set<string>();
+  const values = new Set<string | null>([null]);
+  // What is asked after this line can't be the first to see it.
+  let settled = Infinity;
+  for (const { line, isAnswer, of } of steps) {
+    const { call, operation } = of;
+    if (!isAnswer && call.op !== 'read') written.add(call.op === 'write' ? call.value : call.next);
+    if (operation.asked.line > settled) continue;
+    const isDone = isAnswer && operation.outcome === 'ok' && operation.answer !== false;
+    if (isDone) settled = Math.min(settled, line);
+    const seen = call.op === 'cas' ? call.expected : operation.answer;
+    if (typeof seen === 'string' && (beginning === 'missing' || (isDone && !written.has(seen)))) values.add(seen);
+  }
+  let best = { start: null as string | null, explained: -1 };
+  for (const start of values.size > 1 ? values : []) {
+    yield 0;
+    const check = createLinearizability({ ...registerModel, start });
+    const explained = steps.findIndex((step) => take(check, step));
+    if (explained < 0) return start;
+    if (explained > best.explained) best = { start, explained };
+  }
+  return best.start;
 }
 
 /** null: an order explains all answers. */
@@ -63,7 +95,9 @@ function* judgeHistory<Call>(
       of: before.length,
       part: part.map((each) => each.id),
       isSmallest,
-      held: isRegister ? heldBefore(steps.slice(0, i) as unknown as HistoryStep<RegisterCall>[], part[0]?.operation.asked.line ?? 0) : [],
+      held: isRegister
+        ? heldBefore(model.start, steps.slice(0, i) as unknown as HistoryStep<RegisterCall>[], part[0]?.operation.asked.line ?? 0)
+        : [],
     };
   }
   return check.verdict() === 'unknown' ? 'undecided' : null;
@@ -74,9 +108,9 @@ const HELD_LINES = 64;
 const HELD_VALUES = 24;
 
 /** After each line from `from` on: what a read could have been told that began and ended there. */
-function heldBefore(steps: readonly HistoryStep<RegisterCall>[], from: number): FalseHistory['held'] {
-  const check = createLinearizability(registerModel);
-  const values = new Set<string | null>([null]);
+function heldBefore(start: string | null, steps: readonly HistoryStep<RegisterCall>[], from: number): FalseHistory['held'] {
+  const check = createLinearizability({ ...registerModel, start });
+  const values = new Set<string | null>([null, start]);
   const first = Math.max(
     steps.findIndex(({ line }) => line >= from),
     steps.length - HELD_LINES,

@@ -23,7 +23,9 @@ export function stepsOf<Call>(numbered: readonly Numbered<Call>[]): HistoryStep<
     const begins = { line: asked.line, of, isAnswer: false };
     return answered === null ? [begins] : [begins, { line: answered.line, of, isAnswer: true }];
   });
-  return steps.toSorted((a, b) => a.line - b.line);
+  // All that was under way when the history was cut begins at its first line, before the answer that may stand there.
+  const isCut = ({ isAnswer, of, line }: HistoryStep<Call>): number => Number(isAnswer && of.operation.asked.line === line);
+  return steps.toSorted((a, b) => a.line - b.line || isCut(a) - isCut(b));
 }
 
 /** Whether the answer fits no order. */

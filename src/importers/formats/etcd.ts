@@ -5,16 +5,28 @@
  */
 import type { LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
 import type { LineReader, LogFormat } from '../format.ts';
-import type { Letter, Recorder } from '../recorder.ts';
+import type { ForeignEventDraft, Letter, Recorder } from '../recorder.ts';
 import type { ForeignMessageType, LogSaid } from '../trace.ts';
-import { stampOf, unwrap } from './etcdWrappers.ts';
+import { messageIn, stampOf } from './etcdMessages.ts';
 
 export const etcd: LogFormat = {
   id: 'etcd',
-  sign: /\braft\d{4}\/\d\d\/\d\d [\d:]{8} [A-Z]+:|[A-Z] \| (?:raft|etcdserver|rafthttp|etcdmain|embed)\b[\w/]*:|^\d{4}\/\d\d\/\d\d [\d:]{8} (?:raft|etcdserver|rafthttp): |"caller":"(?:raft|etcdserver|rafthttp|embed|etcdmain)\/\w+\.go|"msg":"[0-9a-f]{1,16} (?:became|is starting|switched) |\[(?:raft|raw_node)\.(?:go|rs):\d+\]|raft\/(?:v\d+\/)?raft\.go:\d+/,
+  sign: new RegExp(
+    [
+      /\braft\d{4}\/\d\d\/\d\d [\d:]{8} [A-Z]+:|^\d{4}\/\d\d\/\d\d [\d:]{8} (?:raft|etcdserver|rafthttp): /,
+      /[A-Z] \| (?:raft|etcdserver|rafthttp|etcdmain|embed|wal)\b[\w/]*:/,
+      /(?:"caller": ?"|\s)(?:etcdserver|rafthttp|embed|etcdmain|wal)\/\w+\.go|"caller": ?"raft\/\w+\.go|"logger": ?"raft"/,
+      /\[(?:raft|raw_node)\.(?:go|rs):\d+\]|\braft_id"?[:=]/,
+      /(?<![^\s"])[0-9a-f]{1,16} (?:(?:became [a-z-]+|is starting a new election|no leader) at term|switched to configuration|\[(?:log)?term: \d)/,
+      /\b(?:newRaft|raft\.node:) [0-9a-f]{1,16} |^failed to send out heartbeat on time/,
+    ]
+      .map(({ source }) => source)
+      .join('|'),
+  ),
   reader: (record) => new EtcdReader(record),
   stampOf,
-  boots: /etcdmain: etcd Version|Deprecated '--logger|server has been already initialized|"configuring peer listeners"/,
+  isServerLog: true,
+  boots: /etcd Version: |"Running: "|Deprecated '--logger|server has been already initialized|configuring peer listeners/,
 };
 
 const types: Readonly<Record<string, ForeignMessageType>> = {
@@ -40,27 +52,36 @@ const types: Readonly<Record<string, ForeignMessageType>> = {
 };
 
 /** `x [a: 1, b: 2] rest` */
-const SHAPE = /^([0-9a-f]{1,16}) (?:\[([^\]]*)\] )?(.*)$/;
-const NEW = /^newRaft ([0-9a-f]{1,16}) \[(.*)\]$/;
+const SHAPE = /^([0-9a-f]{1,20}) (?:\[([^\]]*)\] )?(.*)$/;
+const NEW = /^newRaft ([0-9a-f]{1,20}) \[(.*)\]$/;
 const BELIEF =
   /^raft\.node: ([0-9a-f]{1,16}) (?:elected leader ([0-9a-f]+)|lost leader [0-9a-f]+|changed leader from [0-9a-f]+ to ([0-9a-f]+)) at term (\d+)$/;
 
 const BECAME = /^became (follower|pre-candidate|candidate|leader) at term (\d+)$/;
 const STARTING = /^is starting a new election at term (\d+)$/;
-const SENT = /^sent (\w+) request to ([0-9a-f]+) at term (\d+)$/;
+const SENT = /^sent (\w+) request to ([0-9a-f,]+) at term (\d+)$/;
 const ANSWER = /^received (\w+)( rejection)? from ([0-9a-f]+) at term (\d+)$/;
 const TALLY = /^has received (\d+) (?:\w+ )?votes and (\d+) vote rejections$/;
-const DECIDED = /^(cast|rejected|ignored|voted) (\w+) (?:for|from) ([0-9a-f]+) \[(?:logterm: (\d+), index: (\d+))\] at term (\d+)/;
+const DECIDED = /^(cast|rejected|ignored|voted) (?:(\w+) )?(?:for|from) ([0-9a-f]+) \[(?:logterm: (\d+), index: (\d+))\] at term (\d+)/;
 const LATER = /^received a (\w+) message with higher term from ([0-9a-f]+) \[term: (\d+)\]/;
-const VOTERS = /^switched to configuration voters=\(([\d ]*)\)/;
-const HANDS_OVER = /^(?:starts to transfer leadership|sends MsgTimeoutNow) to ([0-9a-f]+)/;
+const VOTERS = /^switched to configuration voters=(\([\d ]*\)(?:&&\([\d ]*\))?)/;
+const LEADERLESS = /^no leader at term (\d+);/;
+const SENT_SNAPSHOT = /^sent snapshot ?\[index: \d+, term: \d+\] to ([0-9a-f]+)/;
+const IN_CLUSTER = /starting member ([0-9a-f]+) in cluster ([0-9a-f]+)/;
+const HANDS_OVER = /^(?:starts to transfer leadership|sen(?:ds|t) MsgTimeoutNow) to ([0-9a-f]+)/;
 const TOLD_TO_STAND = /^received MsgTimeoutNow from ([0-9a-f]+) /;
 const MENDED = /^restored snapshot \[index: (\d+), term: (\d+)\]/;
+
+/** The lines of a start stand this near to each other, also among those of other nodes. */
+const START_MS = 2000;
+const START_EVENTS = 50;
 
 class EtcdReader implements LineReader {
   readonly #record: Recorder;
   /** The request that a node is deciding on: several lines tell of one arrival. */
-  #deciding: Letter | null = null;
+  readonly #deciding = new Map<NodeId, Letter>();
+  /** Who last wrote under each name that stands before lines; null: several nodes do. */
+  readonly #nodeOf = new Map<string, NodeId | null>();
   readonly #termOf = new Map<NodeId, Term>();
   /** Configurations name nodes in decimal. */
   readonly #hex = new Map<string, NodeId>();
@@ -70,15 +91,32 @@ class EtcdReader implements LineReader {
   }
 
   line(text: string): void {
-    const found = unwrap(text);
-    if (found === null) return;
+    const record = this.#record;
+    const found = messageIn(text);
+    if (found === null) return this.#namesCluster(text);
     const { message, group } = found;
     const shape = SHAPE.exec(message);
-    if (shape === null && !message.startsWith('newRaft ') && !message.startsWith('raft.node: ')) return;
-    this.#record.at(stampOf(text));
-    if (group !== null) this.#record.group(group);
-    if (shape === null) this.#whole(message);
-    else this.#about(shape[1] ?? '', numbersOf(shape[2]), shape[3] ?? '');
+    // The one message that doesn't name its node.
+    const isConflict = message.startsWith('found conflict at index');
+    const before = this.#nodeOf.get(record.writer);
+    const node = shape?.[1] ?? (isConflict ? before : /^(?:newRaft|raft\.node:) (\w+)/.exec(message)?.[1]);
+    if (typeof node !== 'string' || node === 'added') return this.#namesCluster(text);
+    if (before !== node) {
+      this.#nodeOf.set(record.writer, before === undefined ? node : null);
+      record.gathered.about(node).product = 'etcd';
+    }
+    record.at(record.stamp, node);
+    if (group !== null) record.group(group);
+    if (isConflict) record.tell(node, 'log');
+    else if (shape === null) this.#whole(message);
+    else this.#about(node, numbersOf(shape[2]), shape[3] ?? '');
+  }
+
+  #namesCluster(text: string): void {
+    if (!/"cluster-id"|starting member /.test(text)) return;
+    const [, node = /"local-member-id": ?"(\w+)"/.exec(text)?.[1], id = /"cluster-id": ?"(\w+)"/.exec(text)?.[1]] =
+      IN_CLUSTER.exec(text) ?? [];
+    if (node !== undefined && id !== undefined && id !== '0') this.#record.gathered.about(node).clusterId = id;
   }
 
   #whole(message: string): void {
@@ -91,8 +129,10 @@ class EtcdReader implements LineReader {
     const [, node, state = ''] = NEW.exec(message) ?? [];
     if (node === undefined) return;
     const { term, commit, lastindex, lastterm } = numbersOf(state);
-    this.#beginsAt(node);
+    const voters = /^peers: \[([0-9a-f,]+)\]/.exec(state)?.[1]?.split(',');
+    this.#beginsAt(node, term);
     this.#record.tell(node, 'log', {
+      ...(voters === undefined ? {} : { voters }),
       ...(term === undefined ? {} : { term }),
       ...(commit === undefined ? {} : { commit }),
       ...(lastindex === undefined ? {} : { log: endOfLog(lastindex, lastterm) }),
@@ -100,16 +140,16 @@ class EtcdReader implements LineReader {
   }
 
   /** A process says what it becomes, and even its configuration, just before it says that it is new. */
-  #beginsAt(node: NodeId): void {
-    const { events, gathered } = this.#record;
-    let first = null;
-    for (const event of events.slice(-2).toReversed()) {
-      const isItsOwn = gathered.lanes[event.lane]?.node === node;
-      const isBeginning = event.says.role === 'follower' || event.says.voters?.length === 0;
-      if (!isItsOwn || !isBeginning) break;
-      first = event;
-    }
-    if (first === null) this.#record.tell(node, 'start');
+  #beginsAt(node: NodeId, term: Term | undefined): void {
+    const { events, gathered, time } = this.#record;
+    const isJustBefore = (event: ForeignEventDraft): boolean =>
+      gathered.lanes[event.lane]?.node === node && (time ?? 0) - (event.time ?? 0) <= START_MS;
+    const own = events.slice(-START_EVENTS).filter(isJustBefore);
+    const last = own.at(-1);
+    const follows = last?.says.role === 'follower' && last.says.term === term ? own.pop() : undefined;
+    const first = own.at(-1)?.kind === 'members' ? own.at(-1) : follows;
+    if (follows !== undefined) follows.kind = 'role';
+    if (first === undefined) this.#record.tell(node, 'start');
     else first.kind = 'start';
   }
 
@@ -121,20 +161,25 @@ class EtcdReader implements LineReader {
     if (term !== undefined) this.#termOf.set(node, term);
     let found: RegExpExecArray | null;
     if ((found = BECAME.exec(rest)) !== null) {
+      // Only a new process is in term 0, also where `newRaft` was filtered out.
+      const isNew = found[2] === '0' && (this.#termOf.get(node) ?? 0) > 0;
       this.#termOf.set(node, Number(found[2]));
-      record.tell(node, 'role', { role: roles[found[1] ?? ''] ?? 'follower', term: Number(found[2]) });
+      record.tell(node, isNew ? 'start' : 'role', { role: roles[found[1] ?? ''] ?? 'follower', term: Number(found[2]) });
     } else if ((found = STARTING.exec(rest)) !== null) record.tell(node, 'timeout', { term: Number(found[1]) });
     else if ((found = SENT.exec(rest)) !== null) {
-      const letter = letterOf(found[1] ?? '', node, found[2] ?? '', Number(found[3]), state);
-      record.tell(node, 'send', { ...says, term: Number(found[3]) }, { sends: [letter] });
+      const [, type = '', all = '', at] = found;
+      const sends = all.split(',').map((to) => letterOf(type, node, to, Number(at), state));
+      record.tell(node, 'send', { ...says, term: Number(at) }, { sends });
     } else if ((found = ANSWER.exec(rest)) !== null) this.#answered(node, found);
     else if ((found = TALLY.exec(rest)) !== null)
       record.tell(node, 'tally', { tally: { granted: Number(found[1]), refused: Number(found[2]) } });
     else if ((found = DECIDED.exec(rest)) !== null) this.#decided(node, says, found);
     else if ((found = LATER.exec(rest)) !== null) {
       const [, type = '', from = '', theirs] = found;
-      this.#deciding = letterOf(type, from, node, Number(theirs), {});
-      record.tell(node, 'receive', says, { receives: this.#deciding });
+      const letter = letterOf(type, from, node, Number(theirs), {});
+      this.#deciding.set(node, letter);
+      // An answer with a later term needn't come from a decision that its sender wrote down.
+      record.tell(node, 'receive', says, { receives: { ...letter, hasSend: letter.type === 'RequestVote' } });
     } else this.#other(node, says, rest);
   }
 
@@ -150,17 +195,19 @@ class EtcdReader implements LineReader {
     }
   }
 
-  #decided(node: NodeId, says: object, [, how, type = '', from = '', logterm, index, at]: RegExpExecArray): void {
+  #decided(node: NodeId, says: object, [, how, type = 'vote', from = '', logterm, index, at]: RegExpExecArray): void {
     const term = Number(at);
     const candidate = { logterm: Number(logterm), index: Number(index) };
-    const asked = letterOf(type, from, node, term, candidate);
+    // A node that ignores a request stays in its own term, and writes that one.
+    const asked = letterOf(type, from, node, how === 'ignored' ? null : term, candidate);
     const isVote = asked.type === 'RequestVote';
     const granted = how === 'cast' || how === 'voted';
     // The line before may have told of the same arrival.
-    const isKnown = this.#deciding !== null && this.#deciding.type === asked.type && this.#deciding.from === from && isVote;
+    const came = this.#deciding.get(node);
+    const isKnown = isVote && came?.type === asked.type && came.from === from && came.term === asked.term;
     const answer = letterOf(isVote ? 'MsgVoteResp' : 'MsgPreVoteResp', node, from, term, {});
     const sends = how === 'ignored' ? [] : [{ ...answer, granted, key: keyOfAnswer(answer, granted) }];
-    this.#deciding = null;
+    this.#deciding.delete(node);
     this.#record.tell(
       node,
       granted ? 'vote' : 'refusal',
@@ -176,15 +223,15 @@ class EtcdReader implements LineReader {
     const record = this.#record;
     let found: RegExpExecArray | null;
     if ((found = VOTERS.exec(rest)) !== null) {
-      record.tell(node, 'members', {
-        voters: (found[1] ?? '')
-          .split(' ')
-          .filter((id) => id !== '')
-          .map((id) => this.#hexOf(id)),
-      });
+      // While members change, both the old and the new ones vote.
+      record.tell(node, 'members', { voters: Array.from(new Set(found[1]?.match(/\d+/g)), (id) => this.#hexOf(id)) });
+    } else if (rest.startsWith('has the voters ')) record.tell(node, 'members', { voters: [...new Set(rest.match(/\d+/g))] });
+    else if ((found = LEADERLESS.exec(rest)) !== null) record.tell(node, 'note', { term: Number(found[1]), leader: null });
+    else if ((found = SENT_SNAPSHOT.exec(rest)) !== null) {
+      record.tell(node, 'snapshot', says, { sends: [letterOf('MsgSnap', node, found[1] ?? '', null, {})] });
     } else if ((found = HANDS_OVER.exec(rest)) !== null) {
       const letter = letterOf('MsgTimeoutNow', node, found[1] ?? '', this.#termOf.get(node) ?? null, {});
-      record.tell(node, 'transfer', says, rest.startsWith('sends') ? { sends: [letter] } : {});
+      record.tell(node, 'transfer', says, rest.startsWith('sen') ? { sends: [letter] } : {});
     } else if ((found = TOLD_TO_STAND.exec(rest)) !== null) {
       record.tell(node, 'transfer', says, {
         receives: letterOf('MsgTimeoutNow', found[1] ?? '', node, this.#termOf.get(node) ?? null, {}),
@@ -193,8 +240,10 @@ class EtcdReader implements LineReader {
       record.tell(node, 'snapshot', { log: endOfLog(Number(found[1]), Number(found[2])) });
     } else if (rest.startsWith('stepped down to follower')) record.tell(node, 'role', { ...says, role: 'follower' });
     else if (/snapshot/.test(rest)) record.tell(node, 'snapshot');
-    else if (/^rejected MsgApp|^ignored a |^received Msg|^decreased progress/.test(rest)) record.tell(node, 'refusal', says);
-    // The first word of other lines may look like a name: "added".
+    // What stands before this one is the entry that was asked for, not the end of the log.
+    else if (/^rejected MsgApp/i.test(rest)) record.tell(node, 'refusal');
+    else if (/^ignored a |^received Msg|^decreased progress/.test(rest)) record.tell(node, 'refusal', says);
+    // The first word of other lines may look like a name.
     else if (this.#termOf.has(node)) record.tell(node, 'note');
   }
 
@@ -223,10 +272,14 @@ interface EtcdNumbers {
   readonly lastterm?: number;
 }
 
+const NUMBER = /\b(term|logterm|index|commit|lastindex|lastterm):? (\d+)(?=,|$)/g;
+
 /** `term: 2, commit: 8` or `term 3` */
 function numbersOf(text: string | undefined): EtcdNumbers {
   if (text === undefined) return {};
-  return Object.fromEntries(Array.from(text.matchAll(/\b(\w+):? (\d+)(?=,|$)/g), ([, name, value]) => [name, Number(value)]));
+  const numbers: Record<string, number> = {};
+  for (let found = NUMBER.exec(text); found !== null; found = NUMBER.exec(text)) numbers[found[1] ?? ''] = Number(found[2]);
+  return numbers;
 }
 
 function endOfLog(last: LogIndex, term: Term | undefined): LogSaid {
@@ -245,7 +298,7 @@ function letterOf(name: string, from: NodeId, to: NodeId, term: Term | null, log
     from,
     to,
     term: isPreVote ? null : term,
-    hasSend: type === 'RequestVote' || type === 'RequestVoteReply' || type === 'TimeoutNow',
+    hasSend: term !== null && (type === 'RequestVote' || type === 'RequestVoteReply'),
     ...(isPreVote ? { key: `${type} ${from} ${to} ${log.logterm} ${log.index}`, isVague: true } : {}),
   };
 }

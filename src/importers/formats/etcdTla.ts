@@ -4,7 +4,7 @@ import type { LineReader, LogFormat } from '../format.ts';
 import { countOf, fieldsOf, type JsonFields, known, listOf, nameOf, parseFields } from '../jsonFields.ts';
 import type { Letter, Recorder } from '../recorder.ts';
 import type { ForeignEventKind, ForeignMessageType, LogSaid, ReportedState } from '../trace.ts';
-import { stampOf } from './etcdWrappers.ts';
+import { stampOf } from './etcdMessages.ts';
 
 export const etcdTla: LogFormat = {
   id: 'etcdTla',

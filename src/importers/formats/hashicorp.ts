@@ -1,132 +1,176 @@
 /**
- * The log of hashicorp/raft, as Consul, Nomad and Vault print it. A file is one
- * node's; it says its own address only where it changes its role, so lines
- * before that are read once it is known.
+ * The log of hashicorp/raft, as Consul, Nomad and Vault print it. Who wrote a line, and whether a candidate only asks for
+ * pre-votes, often stands further down or in another file. So lines are kept, and told once all files are read.
  */
-import type { NodeId, Role } from '../../raft/types.ts';
+import type { NodeId, Term } from '../../raft/types.ts';
 import type { LineReader, LogFormat } from '../format.ts';
-import { nameOf, parseFields } from '../jsonFields.ts';
-import type { Letter, Recorder } from '../recorder.ts';
+import type { Gathered, Recorder } from '../recorder.ts';
 import { type Stamp, stampAt } from '../stamps.ts';
-import type { ForeignEventKind, ReportedState } from '../trace.ts';
+import type { ForeignEventKind } from '../trace.ts';
+import {
+  type HashicorpLine,
+  HashicorpNames,
+  JSON_SIGN,
+  type LineOrigin,
+  messageIn,
+  ownAddress,
+  serversIn,
+  TEXT_SIGN,
+} from './hashicorpLines.ts';
 
 export const hashicorp: LogFormat = {
   id: 'hashicorp',
-  sign: /\[(?:TRACE|DEBUG|INFO|WARN|ERROR|ERR)\] +(?:[\w-]+\.)*raft: |"@module":"(?:[\w-]+\.)*raft"/,
+  sign: new RegExp(`${TEXT_SIGN.source}|${JSON_SIGN.source}`),
   reader: (record) => new HashicorpReader(record),
   stampOf,
+  isServerLog: true,
 };
 
-/** What stands before the time: a container's name, a journal. */
-const TEXT = /(\d{4}[-/]\d\d[-/]\d\d[T ][\d:.]+(?:Z|[+-]\d\d:?\d\d)?) \[[A-Z]+\] +(?:[\w-]+\.)*raft: (.*)$/;
-const TIME = /\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d/;
-
 function stampOf(line: string): Stamp | null {
-  const at = line.search(TIME);
-  return at < 0 ? null : stampAt(line, at);
+  const key = line.startsWith('{') ? /"@timestamp": ?"/.exec(line) : null;
+  return stampAt(line, key === null ? 0 : key.index + key[0].length);
 }
 
-interface HashicorpLine {
-  readonly line: number;
-  readonly stamp: Stamp | null;
-  readonly message: string;
-  readonly value: (key: string) => string | undefined;
+/** What the readers of files that were brought together have in common. */
+interface AllOrigins {
+  readonly origins: LineOrigin[];
+  names?: HashicorpNames;
 }
+const originsOf = new WeakMap<Gathered, AllOrigins>();
 
-/** Lines that may wait for the node's name. */
-const WAITING_MAX = 10_000;
+const ENTERING = /entering (follower|candidate|leader) state/i;
+/** No election takes longer: if a win comes later, lines are missing in between. */
+const ELECTION_MS = 20_000;
 
 class HashicorpReader implements LineReader {
   readonly #record: Recorder;
-  #self: NodeId | null = null;
-  #term: number | undefined;
-  #waiting: HashicorpLine[] = [];
+  readonly #all: AllOrigins;
+  readonly #origins = new Map<string, LineOrigin>();
+  /** The election that a node is in. */
+  readonly #standing = new Map<NodeId, { readonly term: Term; readonly time: number; readonly isPreVote: boolean }>();
 
   constructor(record: Recorder) {
     this.#record = record;
+    this.#all = originsOf.get(record.gathered) ?? { origins: [] };
+    originsOf.set(record.gathered, this.#all);
   }
 
   line(text: string): void {
-    const entry = text.startsWith('{') ? this.#ofJson(text) : this.#ofText(text);
-    if (entry === null) return;
-    const self = /entering \w+ state/i.test(entry.message) ? /Node at (\S+) \[/.exec(text)?.[1] : undefined;
-    if (self !== undefined && this.#self === null) {
-      this.#self = self;
-      this.#tellWaiting();
+    const record = this.#record;
+    const found = messageIn(text);
+    if (found === null) return;
+    if (found === 'half') return record.half();
+    record.at(record.stamp);
+    const { logger, message, value } = found;
+    const key = `${record.writer} ${logger}`;
+    let origin = this.#origins.get(key);
+    if (origin === undefined) {
+      origin = { path: record.path, writer: record.writer, logger, lines: [] };
+      this.#origins.set(key, origin);
+      this.#all.origins.push(origin);
     }
-    if (this.#self !== null) this.#tell(this.#self, entry);
-    else if (this.#waiting.length < WAITING_MAX) this.#waiting.push(entry);
+    origin.lines.push({ logger, message, value, origin, line: record.line, time: record.time, address: ownAddress(text) });
   }
 
-  #tellWaiting(): void {
-    const { line } = this.#record;
-    for (const entry of this.#waiting) if (this.#self !== null) this.#tell(this.#self, entry);
-    this.#waiting = [];
-    this.#record.line = line;
+  get #names(): HashicorpNames {
+    return (this.#all.names ??= new HashicorpNames(this.#all.origins));
   }
 
-  #ofText(text: string): HashicorpLine | null {
-    const found = TEXT.exec(text);
-    if (found === null) return null;
-    const [, time = '', all = ''] = found;
-    // `message: key=value key="quoted"`; older versions have no keys.
-    const [message = all] = all.split(/: (?=[\w-]+=)/, 1);
-    const rest = all.slice(message.length);
-    return {
-      line: this.#record.line,
-      stamp: stampAt(time),
-      message,
-      value: (key) => {
-        const value = new RegExp(`[ :]${key}=(?:"((?:[^"\\\\]|\\\\.)*)"|(\\S+))`).exec(rest);
-        return value?.[1] ?? value?.[2];
-      },
-    };
-  }
-
-  #ofJson(text: string): HashicorpLine | null {
-    if (!hashicorp.sign.test(text)) return null;
-    const fields = parseFields(text);
-    const message = nameOf(fields?.['@message']);
-    if (fields === null || message === undefined) {
-      this.#record.half();
-      return null;
+  end(): void {
+    const record = this.#record;
+    for (const origin of this.#origins.values()) {
+      const only = this.#names.nodeOf(origin);
+      for (const [node, lines] of only === null ? byNearestAddress(origin.lines) : [[only, origin.lines] as const]) {
+        const asking = preVoteRounds(lines);
+        record.gathered.about(node).product ??= productOf(origin.logger, node);
+        if (this.#names.isOnlyFile(origin)) record.gathered.about(node).isOnlyFile = true;
+        for (const line of lines) {
+          [record.line, record.time, record.writer] = [line.line, line.time, origin.writer];
+          const role = ENTERING.exec(line.message)?.[1]?.toLowerCase();
+          if (only === null && line.address === undefined) record.tell(node, kindOf(line.message));
+          else if (role === undefined) this.#tell(node, line);
+          else this.#becomes(node, role, line, asking.has(line));
+        }
+      }
     }
-    return { line: this.#record.line, stamp: stampAt(nameOf(fields['@timestamp']) ?? ''), message, value: (key) => nameOf(fields[key]) };
   }
 
-  #tell(self: NodeId, { line, stamp, message, value }: HashicorpLine): void {
-    this.#record.line = line;
-    this.#record.at(stamp);
-    const term = numberIn(value('term')) ?? numberIn(/in term (\d+)/.exec(message)?.[1]);
-    const role = /entering (\w+) state/i.exec(message)?.[1]?.toLowerCase();
-    if (role === 'follower' || role === 'candidate' || role === 'leader') return this.#becomes(self, role, term);
-    for (const [sign, kind] of kinds) {
-      if (!sign.test(message)) continue;
-      const peer = value('from') ?? value('address') ?? value('peer');
-      const told = factsOf(message, kind, self, peer, term);
-      if (typeof told.says.term === 'number') this.#term = told.says.term;
-      this.#record.tell(self, kind, told.says, told.mail);
-      return;
+  /** A candidate says the term that it wants, a leader has the same one without saying it; a follower may be in a later one. */
+  #becomes(self: NodeId, role: string, line: HashicorpLine, isPreVote: boolean): void {
+    const stood = this.#standing.get(self);
+    const [term = null, time] = [termIn(line), line.time ?? 0];
+    this.#standing.delete(self);
+    if (role === 'candidate') {
+      if (term !== null) this.#standing.set(self, { term, time, isPreVote });
+      this.#record.tell(self, 'role', isPreVote ? { role: 'preCandidate', term: null } : { role, term });
+    } else if (role === 'leader') {
+      const won = stood !== undefined && Math.abs(time - stood.time) <= ELECTION_MS ? stood.term : null;
+      this.#record.tell(self, 'role', { role, term: term ?? won });
+    } else {
+      const leader = line.value('leader-id') ?? line.value('leader-address') ?? line.value('leader');
+      this.#record.tell(self, 'role', { role: 'follower', term, leader: leader === undefined ? null : this.#names.server(leader) });
     }
-    this.#record.tell(self, 'note');
   }
 
-  /** A candidate says its term, a leader the same one without saying it; a follower may be in a later one. */
-  #becomes(self: NodeId, role: Role, said: number | undefined): void {
-    const term = said ?? (role === 'leader' ? this.#term : undefined);
-    if (term !== undefined) this.#term = term;
-    this.#record.tell(self, 'role', { role, term: term ?? null });
+  #tell(self: NodeId, line: HashicorpLine): void {
+    const { message } = line;
+    const kind = kindOf(message);
+    if (kind === 'start' || kind === 'timeout') this.#standing.delete(self);
+    if (kind === 'start' || kind === 'members') {
+      const voters = serversIn(line).flatMap(({ id, votes }) => (votes ? this.#names.server(id) : []));
+      const isEmpty = kind === 'start' && (line.value('index') === '0' || message.includes('(index=0)'));
+      this.#record.tell(self, kind, {
+        ...(voters.length > 0 ? { voters } : {}),
+        ...(isEmpty ? { log: { last: 0, from: 1, terms: [] } } : {}),
+      });
+    } else if (kind === 'vote' || kind === 'send' || kind === 'tally' || message === 'pre-vote denied') this.#campaigns(self, kind, line);
+    else {
+      // The term in any other line may be a request's or a snapshot's.
+      const term = /newer term(?: discovered|, falling back)|^duplicate requestvote for same term/i.test(message)
+        ? termIn(line)
+        : undefined;
+      this.#record.tell(self, kind, term === undefined ? undefined : { term });
+    }
+  }
+
+  #campaigns(self: NodeId, kind: ForeignEventKind, line: HashicorpLine): void {
+    const { message, value } = line;
+    const stood = this.#standing.get(self);
+    const hasBegun = message.startsWith('pre-vote successful');
+    const isPreVote = !hasBegun && message.includes('pre-vot');
+    const term = termIn(line);
+    // The term in a pre-vote's line is the one that the node would stand in.
+    const isOwn = term !== undefined && !isPreVote;
+    if (isOwn) this.#standing.set(self, { term, time: line.time ?? 0, isPreVote });
+    const says = !isOwn ? {} : hasBegun || stood?.isPreVote === true ? { term, role: 'candidate' as const } : { term };
+    const id = value('from') ?? /granted from (\S+?)\.? /.exec(message)?.[1];
+    const peer = id === undefined ? self : this.#names.server(id);
+    if (peer === self) {
+      const votes = kind === 'vote' && isOwn && (id !== undefined || message.endsWith('self'));
+      this.#record.tell(
+        self,
+        hasBegun && isOwn ? 'role' : kind === 'vote' && isPreVote ? 'note' : kind,
+        votes ? { ...says, vote: self } : says,
+      );
+    } else if (kind === 'send') {
+      this.#record.tell(self, kind, says, {
+        sends: [{ type: isPreVote ? 'PreVote' : 'RequestVote', from: self, to: peer, term: term ?? null }],
+      });
+    } else {
+      const type = isPreVote ? 'PreVoteReply' : 'RequestVoteReply';
+      this.#record.tell(self, 'receive', says, { receives: { type, from: peer, to: self, term: term ?? null, granted: kind === 'vote' } });
+    }
   }
 }
 
 /** The first that fits. */
 const kinds: readonly (readonly [RegExp, ForeignEventKind])[] = [
+  [/^failed to (?:contact|heartbeat|append|make|pipeline)/i, 'note'],
   [/^initial configuration/i, 'start'],
   [/timeout (?:from \S* )?reached/i, 'timeout'],
   [/^(?:pre-)?vot(?:e granted|ing for self)/i, 'vote'],
   [/^asking for (?:pre-)?vote/i, 'send'],
-  [/^election won|^pre-vote successful/i, 'tally'],
-  [/^newer term discovered/i, 'note'],
+  [/^election won|^pre-vote (?:successful|campaign failed)/i, 'tally'],
   [/^rejecting|^duplicate requestvote|^previous log term mis-?match|^failed to get previous log|^appendentries/i, 'refusal'],
   [/^clearing log suffix/i, 'log'],
   [/snapshot|^compacting logs/i, 'snapshot'],
@@ -134,29 +178,55 @@ const kinds: readonly (readonly [RegExp, ForeignEventKind])[] = [
   [/leadership transfer/i, 'transfer'],
 ];
 
-function factsOf(
-  message: string,
-  kind: ForeignEventKind,
-  self: NodeId,
-  peer: string | undefined,
-  term: number | undefined,
-): { says: ReportedState; mail: { sends?: Letter[]; receives?: Letter } } {
-  const at = term === undefined ? {} : { term };
-  const isPreVote = /pre-vote/i.test(message);
-  if (kind === 'vote' && (peer === self || /self/i.test(message))) return { says: isPreVote ? {} : { ...at, vote: self }, mail: {} };
-  // What is told of a pre-vote is the term that the node would stand in.
-  const says = isPreVote ? {} : at;
-  if (peer === undefined || peer === self) return { says, mail: {} };
-  const letter = { term: term ?? null };
-  if (kind === 'send') return { says, mail: { sends: [{ ...letter, type: isPreVote ? 'PreVote' : 'RequestVote', from: self, to: peer }] } };
-  if (kind === 'vote')
-    return {
-      says,
-      mail: { receives: { ...letter, type: isPreVote ? 'PreVoteReply' : 'RequestVoteReply', from: peer, to: self, granted: true } },
-    };
-  return { says: {}, mail: {} };
+function kindOf(message: string): ForeignEventKind {
+  return kinds.find(([sign]) => sign.test(message))?.[1] ?? 'note';
 }
 
-function numberIn(text: string | undefined): number | undefined {
+function termIn({ message, value }: HashicorpLine): Term | undefined {
+  const text = value('term') ?? /in term (\d+)/.exec(message)?.[1];
   return text === undefined || !/^\d{1,15}$/.test(text) ? undefined : Number(text);
+}
+
+/** The lines `entering candidate state` after which a node only asks for pre-votes: it says so, or it wants the same term again. */
+function preVoteRounds(lines: readonly HashicorpLine[]): ReadonlySet<HashicorpLine> {
+  const asking = new Set<HashicorpLine>();
+  let round: HashicorpLine | undefined;
+  let asksFirst = false;
+  for (const line of lines) {
+    if (/^(?:asking for )?pre-vot/.test(line.message)) {
+      asksFirst = true;
+      if (round !== undefined) asking.add(round);
+    } else if (line.message === 'entering candidate state') {
+      if (round !== undefined && (round.time ?? 0) < (line.time ?? 0) && termIn(round) === termIn(line)) {
+        asksFirst = true;
+        asking.add(round);
+      }
+      if (asksFirst) asking.add(line);
+      round = line;
+    } else if (line.message === 'initial configuration') [round, asksFirst] = [undefined, false];
+  }
+  return asking;
+}
+
+/** Lines of several nodes with nothing before them. One without an address is shown with its neighbour, and proves nothing. */
+function byNearestAddress(lines: readonly HashicorpLine[]): ReadonlyMap<NodeId, readonly HashicorpLine[]> {
+  const nodes = new Map<NodeId, HashicorpLine[]>();
+  let above = lines.find(({ address }) => address !== undefined)?.address;
+  lines.forEach((line, i) => {
+    above = line.address ?? above;
+    const leadsToRole = /reached|^election won|^initial conf|stepping down/i.test(line.message);
+    const node = (leadsToRole ? lines[i + 1]?.address : undefined) ?? above ?? line.origin.path;
+    if (nodes.get(node)?.push(line) === undefined) nodes.set(node, [line]);
+  });
+  return nodes;
+}
+
+/** By the name of the logger, else by the port that each has by default. */
+function productOf(logger: string, address: string): string | undefined {
+  const products = [
+    ['Consul', /(?:server|consul)\.raft$/, ':8300'],
+    ['Nomad', /nomad\.raft$/, ':4647'],
+    ['Vault', /(?:storage|ha)\.raft$/, ':8201'],
+  ] as const;
+  return (products.find(([, sign]) => sign.test(logger)) ?? products.find(([, , port]) => address.endsWith(port)))?.[0];
 }

@@ -1,5 +1,5 @@
 /** Histories of Jepsen and Maelstrom: one invocation or completion a line, as text or as an EDN map. */
-import { type Edn, ednText, type EdnMap, parseEdn } from '../edn.ts';
+import { type Edn, ednText, type EdnMap, parseEdn, restAfterEdn } from '../edn.ts';
 import type { LineReader, LogFormat } from '../format.ts';
 import type { ClientCall, ForeignOperation, Instant } from '../foreignHistory.ts';
 import type { Recorder } from '../recorder.ts';
@@ -7,18 +7,18 @@ import { type Stamp, stampAt } from '../stamps.ts';
 
 export const jepsen: LogFormat = {
   id: 'jepsen',
-  sign: /(?:jepsen\.[\w.]+|^INFO .*) - (?:\d+|:\w+)\s+:(?:invoke|ok|fail|info)\s+:|^\s*[[(]?(?:#[\w.]+)?\{.*:type :(?:invoke|ok|fail|info)\b/,
+  sign: /(?<!\S)(?:\d+|:\w+)\s+:(?:invoke|ok|fail|info)\s+:|^\s*[[(]?(?:#[\w.]+)?\{.*:type :(?:invoke|ok|fail|info)\b/,
   reader: (record) => new JepsenReader(record),
   stampOf,
 };
 
 /** `4 :invoke :cas [1 2]` */
-const TEXT = /(?:^| - |\t)(\d+|:\w+)\s+:(invoke|ok|fail|info)\s+:([\w-]+)\s*(.*)$/;
+const TEXT = /(?<!\S)(\d+|:\w+)\s+:(invoke|ok|fail|info)\s+:([\w-]+)\s*(.*)$/;
 
 function stampOf(line: string): Stamp | null {
   const ns = /:time (\d+)/.exec(line)?.[1];
   if (ns !== undefined) return { ms: Number(ns) / 1e6, resolution: 1e-6 };
-  return /^\d{4}-/.test(line) ? stampAt(line) : null;
+  return stampAt(line, line.startsWith('INFO [') ? 6 : 0);
 }
 
 interface JepsenLine {
@@ -26,6 +26,8 @@ interface JepsenLine {
   readonly type: string;
   readonly f: string;
   readonly value: Edn;
+  /** It says why it failed, and so nothing of what was held. */
+  readonly hasError: boolean;
 }
 
 type OpenOperation = Pick<ForeignOperation, 'client' | 'key' | 'what' | 'asked'>;
@@ -33,6 +35,9 @@ type OpenOperation = Pick<ForeignOperation, 'client' | 'key' | 'what' | 'asked'>
 class JepsenReader implements LineReader {
   readonly #record: Recorder;
   readonly #open = new Map<string, OpenOperation>();
+  readonly #seen = new Set<string>();
+  #first: Instant | null = null;
+  #isText = false;
 
   constructor(record: Recorder) {
     this.#record = record;
@@ -40,11 +45,22 @@ class JepsenReader implements LineReader {
 
   line(text: string): void {
     if (text.trim() === '' || !/:(?:invoke|ok|fail|info)\b/.test(text)) return;
-    const line = text.includes(':type ') ? ofMap(text) : ofText(text);
+    const plain = TEXT.exec(text);
+    // A test's log ends with its analysis, which quotes operations as maps.
+    if (plain === null && (this.#isText || !text.includes(':type '))) return;
+    const line = plain === null ? ofMap(text) : ofText(plain);
     if (line === null) return this.#record.half();
+    this.#isText = plain !== null;
+    if (this.#seen.size === 0) {
+      const index = /:index (\d+)/.exec(text)?.[1];
+      this.#record.beginning = index === undefined ? 'unknown' : index === '0' ? 'there' : 'missing';
+    }
+    const isNew = !this.#seen.has(line.process);
+    this.#seen.add(line.process);
     // The nemesis and others that aren't clients.
     if (line.process.startsWith(':')) return;
-    this.#record.at(stampOf(text));
+    this.#record.at(this.#record.stamp, line.process);
+    this.#first ??= this.#now;
     this.#record.tellsSomething();
     const asked = this.#open.get(line.process);
     if (line.type === 'invoke') {
@@ -52,6 +68,11 @@ class JepsenReader implements LineReader {
       if (asked !== undefined) this.#close(asked, null, 'unknown', null);
       const [key, value] = keyed(line.f, line.value);
       this.#open.set(line.process, { client: line.process, key, what: callOf(line.f, value), asked: this.#now });
+    } else if (isNew && this.#record.beginning !== 'there') {
+      // It was asked before the first line.
+      this.#record.beginning = 'missing';
+      const [key, value] = keyed(line.f, line.value);
+      if (!hasReason(value)) this.#end({ client: line.process, key, what: callOf(line.f, value), asked: this.#first }, line);
     } else if (asked === undefined) this.#record.half();
     else {
       this.#open.delete(line.process);
@@ -68,14 +89,14 @@ class JepsenReader implements LineReader {
     return { file, line, time };
   }
 
-  #end(asked: OpenOperation, { type, value }: JepsenLine): void {
+  #end(asked: OpenOperation, { type, value, hasError }: JepsenLine): void {
     const { what } = asked;
     const isCas = what.of === 'register' && what.call.op === 'cas';
     if (type === 'ok') {
       const read = asked.key === '' ? value : keyed('read', value)[1];
       const isRead = what.of === 'register' && what.call.op === 'read';
       this.#close(asked, this.#now, 'ok', isRead ? (read === null ? null : ednText(read)) : isCas ? true : null);
-    } else if (type === 'fail' && isCas && !hasReason(value)) this.#close(asked, this.#now, 'ok', false);
+    } else if (type === 'fail' && isCas && !hasError) this.#close(asked, this.#now, 'ok', false);
     else this.#close(asked, this.#now, type === 'fail' ? 'refused' : 'unknown', null);
   }
 
@@ -89,12 +110,9 @@ function hasReason(value: Edn): boolean {
   return typeof value === 'string' && value.startsWith(':');
 }
 
-function ofText(text: string): JepsenLine | null {
-  const found = TEXT.exec(text);
-  if (found === null) return null;
-  const [, process = '', type = '', f = '', rest = ''] = found;
+function ofText([, process = '', type = '', f = '', rest = '']: RegExpExecArray): JepsenLine | null {
   const value = rest === '' ? null : parseEdn(rest);
-  return value === undefined ? null : { process, type, f, value };
+  return value === undefined ? null : { process, type, f, value, hasError: hasReason(value) || restAfterEdn(rest) !== '' };
 }
 
 function ofMap(text: string): JepsenLine | null {
@@ -104,9 +122,9 @@ function ofMap(text: string): JepsenLine | null {
   const { fields } = value;
   const [process, type, f] = [':process', ':type', ':f'].map((key) => fields.get(key));
   if (process === undefined || typeof type !== 'string' || typeof f !== 'string') return null;
-  // A compare-and-set that failed for another reason than its value says so.
-  const reason = type === ':fail' && fields.has(':error') ? ':error' : null;
-  return { process: ednText(process), type: type.slice(1), f: f.slice(1), value: reason ?? fields.get(':value') ?? null };
+  const held = fields.get(':value') ?? null;
+  const hasError = hasReason(held) || fields.has(':error') || fields.has(':exception');
+  return { process: ednText(process), type: type.slice(1), f: f.slice(1), value: held, hasError };
 }
 
 function isMap(value: Edn | undefined): value is EdnMap {

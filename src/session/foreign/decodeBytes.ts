@@ -8,5 +8,5 @@ export const decodeBytes: Decode = (bytes, encoding) => (decoders[encoding] ??= 
 
 /** The text of a whole file, in whichever encoding a spreadsheet or a shell has saved it. */
 export function textOf(bytes: Uint8Array): string {
-  return decodeBytes(bytes, encodingOf(bytes));
+  return decodeBytes(bytes, encodingOf(bytes, bytes.length));
 }

@@ -1,5 +1,5 @@
 /** Parts of files that are too large to be read whole. Looks into them where it has to, and holds no more than a piece at a time. */
-import { LINES_MAX } from '../../importers/lines.ts';
+import { LINES_MAX, widthOf } from '../../importers/lines.ts';
 import type { LogMs } from '../../importers/lineRef.ts';
 import { clockOf, type Stamp, timeIn } from '../../importers/stamps.ts';
 import type { Encoding } from '../../importers/trace.ts';
@@ -48,6 +48,7 @@ export interface LargeFile {
   readonly blob: Sliced;
   readonly encoding: Encoding;
   readonly stampOf: (line: string) => Stamp | null;
+  readonly isNewestFirst?: boolean;
 }
 
 /** Even, so that no character of UTF-16 is cut in two. */
@@ -61,6 +62,10 @@ const SURE = 0.9;
 export function textOfTime(ms: LogMs): string {
   const clock = clockOf(ms);
   if (clock === 'run') return String(ms);
+  if (clock === 'year') {
+    const day = new Date(ms).toLocaleDateString('en-US', { month: 'short', day: 'numeric', timeZone: 'UTC' });
+    return `${day} ${new Date(ms).toISOString().slice(11, 23)}`;
+  }
   return new Date(ms)
     .toISOString()
     .slice(clock === 'day' ? 11 : 0, 23)
@@ -87,7 +92,7 @@ function timeWithin(whole: LogRange, text: string): Stamp {
   const [clock, wanted] = [clockOf(ms), clockOf(whole.from)];
   if (clock === wanted) return { ms, resolution };
   const [first, last] = [whole.from, whole.to].map((end) => Math.floor(end / DAY_MS) * DAY_MS) as [number, number];
-  return { ms: clock === 'day' && wanted === 'date' && first === last ? first + (ms % DAY_MS) : NaN, resolution };
+  return { ms: clock === 'day' && wanted !== 'run' && first === last ? first + (ms % DAY_MS) : NaN, resolution };
 }
 
 /** All that could be chosen. */
@@ -126,11 +131,12 @@ async function rangesOf(
 ): Promise<Pick<TooMuch, 'whole' | 'offered'>> {
   const busy = files.filter(({ blob }) => blob.size > 0);
   const times = await Promise.all(
-    busy.map(async (file) => ({
-      first: (await lineWithTime(file, 0))?.ms,
-      last: await lastTime(file),
-      offered: (await lineWithTime(file, Math.floor(file.blob.size * (1 - share))))?.ms,
-    })),
+    busy.map(async (file) => {
+      const ends = [(await lineWithTime(file, 0))?.ms, await lastTime(file)];
+      const [first, last] = file.isNewestFirst === true ? ends.toReversed() : ends;
+      const from = Math.floor(file.blob.size * (file.isNewestFirst === true ? share : 1 - share));
+      return { first, last, offered: share === 1 ? first : (await lineWithTime(file, from))?.ms };
+    }),
   );
   const [firsts, lasts, offered] = (['first', 'last', 'offered'] as const).map((key) => times.flatMap((each) => each[key] ?? []));
   const areAlike = new Set(firsts?.map(clockOf)).size === 1;
@@ -148,20 +154,21 @@ async function partOf(file: LargeFile, breaks: Breaks, range: LogRange): Promise
     const end = Math.max(firstLine, Math.min(range.to, breaks.lines) + 1);
     return { from: await breaks.placeOf(firstLine), to: await breaks.placeOf(end), firstLine, lines: end - firstLine };
   }
-  const from = await firstFrom(file, range.from);
-  // Who gives a time means all of its millisecond.
-  const to = Math.max(from, await firstFrom(file, Math.floor(range.to) + 1));
+  // A time means all of its millisecond.
+  const ends = [await firstFrom(file, range.from), await firstFrom(file, Math.floor(range.to) + 1)];
+  const [from = 0, end = 0] = file.isNewestFirst === true ? ends.toReversed() : ends;
+  const to = Math.max(from, end);
   const firstLine = await breaks.lineAt(from);
   return { from, to, firstLine, lines: (await breaks.lineAt(to)) - firstLine };
 }
 
-/** Where the first line begins that isn't earlier than `ms`; the size of the file: there is none. Times are taken to rise. */
+/** Where the times of the lines pass `ms`; the size of the file: they never do. Times are taken to be in order. */
 async function firstFrom(file: LargeFile, ms: LogMs): Promise<number> {
   let [low, high] = [0, file.blob.size];
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
     const line = await lineWithTime(file, middle);
-    if (line === null || line.ms >= ms) high = middle;
+    if (line === null || (file.isNewestFirst === true ? line.ms < ms : line.ms >= ms)) high = middle;
     else low = line.at + 1;
   }
   return (await lineWithTime(file, low))?.at ?? file.blob.size;
@@ -278,7 +285,7 @@ function breaksIn(bytes: Uint8Array, encoding: Encoding): number {
 
 /** The end of the first line break from `from` on, which is the beginning of a character; -1: there is none. */
 function breakFrom(bytes: Uint8Array, from: number, encoding: Encoding): number {
-  if (encoding === 'utf-8') return bytes.indexOf(LF, from) + 1 || -1;
+  if (widthOf(encoding) === 1) return bytes.indexOf(LF, from) + 1 || -1;
   const [place, other] = encoding === 'utf-16le' ? [0, 1] : [1, -1];
   for (let lf = bytes.indexOf(LF, from); lf >= 0; lf = bytes.indexOf(LF, lf + 1))
     if (lf % 2 === place && bytes[lf + other] === 0) return lf - place + 2;
@@ -286,7 +293,3 @@ function breakFrom(bytes: Uint8Array, from: number, encoding: Encoding): number 
 }
 
 const LF = 10;
-
-function widthOf(encoding: Encoding): 1 | 2 {
-  return encoding === 'utf-8' ? 1 : 2;
-}

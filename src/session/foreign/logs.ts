@@ -9,8 +9,10 @@ import type { ReadLogs } from './readerProtocol.ts';
 
 export class ForeignLogs {
   readonly read: ReadLogs;
-  /** For each file its events, in its order. */
+  /** For each file its events, in the order of its lines. */
   readonly eventsOf: readonly Int32Array[];
+  /** The same in the order in which they happened. */
+  readonly #happened: readonly Int32Array[];
   /** For each file the lines that tell something, ascending. */
   readonly #told: readonly Int32Array[];
   readonly #violated: ReadonlyMap<string, LineOfViolation>;
@@ -20,7 +22,8 @@ export class ForeignLogs {
     this.read = read;
     const lists = read.trace.files.map((): number[] => []);
     read.trace.events.forEach(({ file }, i) => lists[file]?.push(i));
-    this.eventsOf = lists.map((list) => Int32Array.from(list));
+    this.#happened = lists.map((list) => Int32Array.from(list));
+    this.eventsOf = lists.map((list) => Int32Array.from(list.sort((a, b) => (this.event(a)?.line ?? 0) - (this.event(b)?.line ?? 0))));
     this.#told = toldLines(read.trace);
     this.#violated = violatedLines(read);
     this.#known = this.#nothing();
@@ -89,7 +92,7 @@ export class ForeignLogs {
   /** The line of another file that was the last to tell something by then; its first if none had. */
   placeIn(file: number, place: LineRef): LineRef {
     if (file === place.file) return place;
-    const events = this.eventsOf[file] ?? new Int32Array();
+    const events = this.#happened[file] ?? new Int32Array();
     const before = countBelow(events, this.momentAt(place) + 1, (each) => each);
     return { file, line: this.event(events[before - 1] ?? null)?.line ?? this.firstLine(file) };
   }

@@ -36,7 +36,7 @@ export const reading = {
   format: (name: string) => `Format of ${printable(name, 60)}`,
   noFormat: 'Not recognised',
   change: 'How the files were read, and in which other way they could be',
-  unknown: 'no format fits its beginning',
+  unknown: 'no format fits its lines',
   express: 'Read with an expression…',
   begins: 'It begins with',
   tried: (formats: readonly string[]) => `Tried: ${formats.join('; ')}. Your own program can print @raft lines, which are read too.`,

@@ -63,21 +63,43 @@ const restsOn: Readonly<Record<CheckId, readonly [one: string, many: string]>> =
 
 type Files = Pick<ForeignTrace, 'files'>;
 
-/** `n1.log:163` */
-function place({ files }: Files, { file, line }: LineRef): string {
-  return `${printable(files[file]?.name ?? '', 60)}:${line}`;
+const PATH_SHOWN = 60;
+
+/** A long path is told from others by its end. */
+function fileName(path: string): string {
+  const end = path.length > PATH_SHOWN ? `…${path.slice(-PATH_SHOWN).replace(/^[^\\/]*(?=[\\/])/, '')}` : path;
+  return printable(end, 2 * PATH_SHOWN);
 }
 
-function trouble(trace: Files, { kind, count, format, ms, ...at }: Trouble): string {
+/** `n1.log:163` */
+function place({ files }: Files, { file, line }: LineRef): string {
+  return `${fileName(files[file]?.name ?? '')}:${line}`;
+}
+
+function trouble(trace: Files, { kind, count, format, ms, archive, ...at }: Trouble): string {
   const where = place(trace, at);
+  const file = fileName(trace.files[at.file]?.name ?? '');
   const more = count > 1 ? `, and ${grouped(count - 1)} more like it` : '';
   switch (kind) {
     case 'unknownFormat':
-      return `${where}: no format fits the beginning of this file, so it is left out.`;
+      return `${file}: no format fits any line of this file, so it’s left out.`;
+    case 'archive':
+      if (archive === 'journal') return `${file} is a binary journal. Save it as text with journalctl --file, then open that.`;
+      return archive === 'gzip' || archive === 'zip' || archive === 'tar'
+        ? `${file} is a ${archive} archive that couldn’t be opened in full. It may be damaged, locked or too large. Unpack it, then open the logs.`
+        : `${file} is an archive (${archive}). Only gzip, zip and tar are opened here, so unpack it first.`;
+    case 'newestFirst':
+      return `${file} has its newest line first, so it was turned round.`;
+    case 'repeated':
+      return `${where} repeats a line that was already read${more}. Each line counts once.`;
+    case 'otherCluster':
+      return `${where} is from another cluster. Each cluster is judged on its own.`;
+    case 'noBeginning':
+      return `${file}: the beginning of this history is missing, so the first value is unknown.`;
     case 'empty':
       return `${where}: the file is empty.`;
     case 'outside':
-      return `${printable(trace.files[at.file]?.name ?? '', 60)}: nothing of this file is in the range that was chosen.`;
+      return `${file}: nothing of this file is in the range that was chosen.`;
     case 'nothingTold':
       return `${where}: no line of this file tells anything of a cluster or its clients.`;
     case 'halfLine':
@@ -145,8 +167,17 @@ function violation(trace: ForeignTrace, found: LogViolation): string {
   const label = (lane: number): string => name(trace.lanes[lane]?.label ?? '');
   const called = (node: string): string => name(trace.lanes.find((lane) => lane.node === node)?.label ?? node);
   switch (found.kind) {
-    case 'twoLeaders':
-      return `${label(found.lanes[0])} (${at(found.events[0])}) and ${label(found.lanes[1])} (${at(found.events[1])}) both lead term ${found.term}.`;
+    case 'twoLeaders': {
+      const { lanes, leaders, events, term } = found;
+      const isOwn = (i: 0 | 1): boolean => trace.lanes[lanes[i]]?.node === leaders[i];
+      const proof = (i: 0 | 1): string =>
+        `${label(lanes[i])} ${isOwn(i) ? 'leads' : `follows ${called(leaders[i])} in`} term ${term} (${at(events[i])})`;
+      return isOwn(0) && isOwn(1)
+        ? `${label(lanes[0])} (${at(events[0])}) and ${label(lanes[1])} (${at(events[1])}) both lead term ${term}.`
+        : `${proof(0)}, and ${proof(1)}.`;
+    }
+    case 'termForgotten':
+      return `${label(found.lane)} had to keep term ${found.from} on disk (${at(found.events[0])}), but it comes back in term ${found.to} (${at(found.events[1])}).`;
     case 'twoVotes':
       return `${called(found.voter)} votes for ${called(found.candidates[0])} (${at(found.events[0])}) and for ${called(found.candidates[1])} (${at(found.events[1])}) in term ${found.term}.`;
     case 'termFell':
@@ -197,4 +228,4 @@ function name(text: string): string {
   return printable(text, 40);
 }
 
-export const importers = { formats, checks, place, trouble, verdict, basis, violation, call, expressionFault, slowExpression };
+export const importers = { formats, checks, fileName, place, trouble, verdict, basis, violation, call, expressionFault, slowExpression };

@@ -44,5 +44,5 @@ export function timeText(logs: ForeignLogs, ms: number, isFine: boolean): string
 }
 
 function isDated({ read }: ForeignLogs): boolean {
-  return read.trace.files.some(({ clock }) => clock === 'date' || clock === 'day');
+  return read.trace.files.some(({ clock }) => clock !== null && clock !== 'run');
 }

@@ -1,0 +1,197 @@
+/** One file while it is read: its lines go to their format's reader unwrapped, whole, and the oldest first. */
+import type { Pieces } from '../base/pieces.ts';
+import { archiveKind } from './archiveKind.ts';
+import type { LineFormat, LineReader } from './format.ts';
+import type { LineExpression } from './formats/expression.ts';
+import { formats } from './formats.ts';
+import type { FormatId } from './lineRef.ts';
+import { type Decode, eatLines, encodingOf, lastLineOf, textOf } from './lines.ts';
+import type { Recorder } from './recorder.ts';
+import { headOf, recognise } from './sniff.ts';
+import { clockOf } from './stamps.ts';
+import type { ForeignEvent, ForeignFile, Life } from './trace.ts';
+import type { Troubles } from './trouble.ts';
+import { LogLayout } from './wrappers/layout.ts';
+
+export interface ForeignSource {
+  readonly name: string;
+  readonly bytes: Uint8Array;
+  /** What somebody has said that it is; absent: what it is taken for. */
+  readonly format?: FormatId | undefined;
+  /** Instead of a format. */
+  readonly expression?: LineExpression | undefined;
+  /** Where `bytes` are a part of the file: the number of its first line. */
+  readonly firstLine?: number | undefined;
+  /** Where `bytes` are a part of the file: the first lines of the whole. */
+  readonly head?: readonly string[] | undefined;
+}
+
+/** Lines that are looked at in search of a time, or of the beginning of a process. */
+const LOOKED_AT = 100;
+/** Lines between two pieces, where they aren't read in blocks. */
+const PIECE = 10_000;
+
+export class LogFile {
+  readonly record: Recorder;
+  /** undefined: no format fits. */
+  readonly format: LineFormat | undefined;
+  readonly #source: ForeignSource;
+  readonly #troubles: Troubles;
+  readonly #decode: Decode;
+  readonly #layout: LogLayout | undefined;
+  readonly #reader: LineReader | undefined;
+  #lines: Pick<ForeignFile, 'lineStarts' | 'firstLine' | 'encoding' | 'isOpen'>;
+  /** The newest line of each name that stands before lines. */
+  readonly #lastOf = new Map<string, number>();
+
+  constructor(source: ForeignSource, record: Recorder, troubles: Troubles, decode: Decode) {
+    const { bytes, firstLine = 1 } = source;
+    this.record = record;
+    this.#source = source;
+    this.#troubles = troubles;
+    this.#decode = decode;
+    this.#lines = { lineStarts: new Uint32Array(1), firstLine, encoding: encodingOf(bytes), isOpen: false };
+    this.format = this.#chooseFormat();
+    if (this.format === undefined) return;
+    this.#layout = new LogLayout(source.head ?? headOf(bytes, decode), this.format);
+    this.#reader = this.format.reader(record);
+  }
+
+  /** From one line to the one that was written next. */
+  get step(): 1 | -1 {
+    return this.#layout?.isNewestFirst === true ? -1 : 1;
+  }
+
+  /** Yields how many bytes are done. */
+  *read(): Pieces<number, void> {
+    const { record } = this;
+    const [layout, reader] = [this.#layout, this.#reader];
+    if (layout === undefined || reader === undefined) return;
+    const { bytes } = this.#source;
+    const { firstLine, encoding } = this.#lines;
+    const isServerLog = this.format?.isServerLog === true;
+    // The other formats find the time while they parse the line.
+    const needsStamp = isServerLog || this.format?.id === 'jepsen';
+    const take = (text: string, line: number): void => {
+      const current = layout.unwrap(text);
+      if (current.writer !== record.writer) this.#lastOf.set(record.writer, record.line);
+      record.line = line;
+      record.writer = current.writer;
+      if (needsStamp) record.stamp = layout.stampOf(current);
+      if (isServerLog) record.witness.line(current.text, line, current.writer || null, record.stamp);
+      reader.line(current.text);
+    };
+    const isPlain = !layout.isNewestFirst && !layout.hasBrokenLines;
+    const { starts, isOpen } = yield* eatLines(bytes, encoding, this.#decode, {
+      line: isPlain ? (text, number) => take(text, firstLine - 1 + number) : () => undefined,
+      complain: (kind, number) => this.#troubles.add(kind, { file: record.file, line: firstLine - 1 + number }),
+    });
+    this.#lines = { lineStarts: starts, firstLine, encoding, isOpen };
+    if (layout.isNewestFirst) this.#troubles.add('newestFirst', { file: record.file, line: firstLine });
+    for (let i = 0; !isPlain && i < starts.length - 1; i += 1) {
+      const line = layout.isNewestFirst ? lastLineOf(this.#lines) - i : firstLine + i;
+      if (!layout.hasBrokenLines || layout.joint(this.#raw(line - 1), this.#raw(line)) === null) take(this.#whole(line), line);
+      if (i % PIECE === 0) yield bytes.length;
+    }
+    this.#lastOf.set(record.writer, record.line);
+  }
+
+  /** Once all files are read. */
+  end(): ForeignFile {
+    this.#reader?.end?.();
+    if (this.format?.isServerLog === true && this.step > 0) this.record.dropCutTerm((line) => this.textAt(line));
+    const { file, first, latest: last, told, resolution, beginning } = this.record;
+    if (this.format !== undefined && told === 0) this.#troubles.add('nothingTold', { file, line: this.#lines.firstLine });
+    if (beginning === 'missing') this.#troubles.add('noBeginning', { file, line: this.#lines.firstLine });
+    return {
+      ...this.#lines,
+      name: this.#source.name,
+      format: this.format?.id ?? null,
+      isServerLog: this.format?.isServerLog === true,
+      beginning,
+      told,
+      clock: first === null ? null : clockOf(first),
+      resolution: first === null ? 0 : resolution,
+      first,
+      last,
+    };
+  }
+
+  isCopy(other: LogFile | undefined): boolean {
+    const [own, theirs] = [this.#source.bytes, other === undefined ? undefined : other.#source.bytes];
+    return own.length === theirs?.length && own.every((byte, i) => byte === theirs[i]);
+  }
+
+  /** As the program wrote it. */
+  textAt(line: number): string {
+    return this.#layout?.unwrap(this.#whole(line)).text ?? '';
+  }
+
+  /**
+   * The last line of a process with its time, also when another part of the program wrote it.
+   * @param last its last event
+   * @param start the line at which the next process begins; null: none does
+   */
+  endOfLife(last: ForeignEvent, start: number | null): Life['until'] {
+    const { step, format } = this;
+    const layout = this.#layout;
+    const { file } = last;
+    const lastEvent = { file, line: last.line, time: last.time };
+    if (layout === undefined || format === undefined) return lastEvent;
+    const own = layout.unwrap(this.#whole(last.line));
+    // Among lines with the program's own time, one without is systemd's or the shell's.
+    const hasOwnTimes = format.stampOf(own.text) !== null;
+    const reach = LOOKED_AT * Math.min(10, this.#lastOf.size);
+    const back = (from: number): number[] =>
+      Array.from({ length: Math.max(0, Math.min(reach, (from - last.line) * step)) }, (_, i) => from - i * step);
+    let end = start === null ? (this.#lastOf.get(own.writer) ?? last.line) : start - step;
+    for (const line of start === null || format.boots === undefined ? [] : back(end)) {
+      const { text, writer } = layout.unwrap(this.#raw(line));
+      if (writer === own.writer && format.boots?.test(text) === true) end = line - step;
+    }
+    for (const line of back(end)) {
+      const found = layout.unwrap(this.#raw(line));
+      const stamp = found.writer !== own.writer ? null : hasOwnTimes ? format.stampOf(found.text) : layout.stampOf(found);
+      if (stamp !== null && stamp.ms + stamp.resolution > (last.time ?? 0)) return { file, line, time: stamp.ms };
+    }
+    return lastEvent;
+  }
+
+  #raw(line: number): string {
+    return textOf(this.#lines, this.#source.bytes, line, this.#decode);
+  }
+
+  /** With what a terminal or a mail program has moved to the lines below. */
+  #whole(line: number): string {
+    let whole = this.#raw(line);
+    if (this.#layout?.hasBrokenLines !== true) return whole;
+    for (let [above, at] = [whole, line + 1]; ; at += 1) {
+      const below = this.#raw(at);
+      const joint = this.#layout.joint(above, below);
+      if (joint === null) return whole;
+      whole += joint + below;
+      above = below;
+    }
+  }
+
+  #chooseFormat(): LineFormat | undefined {
+    const { name, bytes, format, expression, firstLine } = this.#source;
+    const place = { file: this.record.file, line: firstLine ?? 1 };
+    const archive = archiveKind(bytes);
+    if (archive !== null) return void this.#troubles.add('archive', place, { archive });
+    if (bytes.length === 0) return void this.#troubles.add(firstLine === undefined ? 'empty' : 'outside', place);
+    if (expression !== undefined) return expression.format(name);
+    const recognised = format === undefined ? recognise(bytes, this.#decode) : { format, also: null };
+    if (recognised === null) return void this.#troubles.add('unknownFormat', place);
+    const { also } = recognised;
+    if (also !== null) this.#troubles.add('mixed', { ...place, line: also.line }, { format: also.format });
+    return formats.find(({ id }) => id === recognised.format);
+  }
+}
+
+/** `logs/n1` of `logs/n1.log`, `logs/n1.log.2` and `logs/n1-2024-05-02T09-00-00.000.log`; `age` is the 2. */
+export function rotationOf(name: string): { readonly path: string; readonly age: number } {
+  const plain = name.replace(/\.gz$| \(records\)$/, '');
+  const [, current = plain, age = '0'] = /^(.*[a-z])(?:\.(\d{1,3})|[.-]\d{4}-?\d\d-?\d\d[\d:.T-]*)$/i.exec(plain) ?? [];
+  return { path: current.replace(/(?:-\d{4}-\d\d-\d\dT[\d.-]+|-\d{19})?\.[a-z]\w*$/i, ''), age: Number(age) };
+}

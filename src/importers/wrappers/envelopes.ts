@@ -1,0 +1,121 @@
+/** Lines that Docker, the journal or a log store has put into a field of a record, as JSON or as a row of a table. */
+import { fieldsOf, type JsonFields, nameOf, parseFields } from '../jsonFields.ts';
+
+export interface Unwrapped {
+  /** As the program wrote it. */
+  text: string;
+  /** The host, pod or container that the wrapper names; empty: none. */
+  writer: string;
+  /** The wrapper's time as it stands there; empty: none. */
+  time: string;
+}
+
+/** What the fields are called, the best first. */
+const TEXTS = ['log', 'MESSAGE', 'message', 'line', 'Line', '@message', 'textPayload', '_raw', 'body', 'content'];
+const TIMES = ['@timestamp', 'timestamp', 'time', 'Time', '__REALTIME_TIMESTAMP', '_time', 'ts', 'date', 'tsNs'];
+const WRITERS = [
+  'kubernetes.pod.name',
+  'kubernetes.pod_name',
+  'pod',
+  'pod_name',
+  'CONTAINER_NAME',
+  'logStreamName',
+  '@logStream',
+  '_HOSTNAME',
+  'host.name',
+  'hostname',
+  'host',
+  'instance',
+  'container.name',
+  'container_name',
+  'container',
+];
+/** Where stores keep the fields of a record, beside its top. */
+const NESTS = ['_source', 'fields', 'labels', 'stream', 'resource.labels'];
+const HAS_TEXT = new RegExp(`"(?:${TEXTS.join('|')})" ?: ?["[{]`);
+
+/** null: it's no such record, and may be the program's own JSON. */
+export function fromJson(line: string): Unwrapped | null {
+  const record = HAS_TEXT.test(line) ? parseFields(line.endsWith(',') ? line.slice(0, -1) : line) : null;
+  return record === null ? null : fromRecord(record);
+}
+
+export function fromRecord(record: JsonFields): Unwrapped | null {
+  if ('@module' in record || 'raft_id' in record || 'msg' in record) return null;
+  const places = [record, ...NESTS.map((nest) => fieldsOf(valueAt(record, nest))).filter((nest) => nest !== undefined)];
+  const first = (keys: readonly string[]): string => {
+    for (const key of keys) {
+      for (const place of places) {
+        const text = textIn(valueAt(place, key));
+        if (text !== undefined) return text;
+      }
+    }
+    return '';
+  };
+  const text = first(TEXTS);
+  return text === '' ? null : { text, writer: first(WRITERS), time: first(TIMES) };
+}
+
+const PATHS = new Map([...WRITERS, ...NESTS].filter((key) => key.includes('.')).map((key) => [key, key.split('.')]));
+
+/** `host.name` is one key or two. */
+function valueAt(record: JsonFields, key: string): unknown {
+  return record[key] ?? PATHS.get(key)?.reduce<unknown>((value, step) => fieldsOf(value)?.[step], record);
+}
+
+function textIn(value: unknown): string | undefined {
+  // The journal writes a text with colours as its bytes, Elastic every field as a list.
+  if (Array.isArray(value))
+    return value.length > 1 && value.every((byte) => typeof byte === 'number')
+      ? value.map((byte) => String.fromCharCode(byte)).join('')
+      : nameOf(value[0]);
+  // CloudWatch parses a line that is JSON.
+  const parsed = fieldsOf(value);
+  if (parsed === undefined) return nameOf(value);
+  if (!('msg' in parsed || '@module' in parsed || 'log' in parsed)) return undefined;
+  return JSON.stringify(Object.fromEntries(Object.entries(parsed).filter(([, each]) => typeof each !== 'object')));
+}
+
+/** Which column of a table has what; -1: none. */
+export interface ExportColumns {
+  readonly separator: string;
+  readonly text: number;
+  readonly writer: number;
+  readonly time: number;
+}
+
+/** Of a table whose heads stand in one of these lines; null: none has heads. */
+export function columnsIn(lines: readonly string[]): ExportColumns | null {
+  for (const line of lines) {
+    if (line.length > 10_000 || /\d\d:\d\d|\{/.test(line)) continue;
+    for (const separator of [',', ';', '\t']) {
+      const heads = cellsOf(line, separator).map((head) => head.trim().toLowerCase());
+      const column = (keys: readonly string[]): number => keys.map((key) => heads.indexOf(key.toLowerCase())).find((at) => at >= 0) ?? -1;
+      const text = column([...TEXTS, 'msg']);
+      if (text >= 0 && heads.length > 1) return { separator, text, writer: column(WRITERS), time: column(TIMES) };
+    }
+  }
+  return null;
+}
+
+export function fromRow(line: string, columns: ExportColumns): Unwrapped | null {
+  const cells = cellsOf(line, columns.separator);
+  const text = cells[columns.text];
+  return text === undefined ? null : { text, writer: cells[columns.writer]?.trim() ?? '', time: cells[columns.time] ?? '' };
+}
+
+/** A cell whose quotes stay open ends with the line: stores keep a line's break inside its cell. */
+function cellsOf(line: string, separator: string): string[] {
+  const cells: string[] = [];
+  const next = (mark: string, from: number): number => (line.indexOf(mark, from) + 1 || line.length + 1) - 1;
+  for (let at = 0; at <= line.length; at = next(separator, at) + 1) {
+    while (line[at] === ' ') at += 1;
+    if (line[at] === '"') {
+      let end = next('"', at + 1);
+      while (line[end + 1] === '"') end = next('"', end + 2);
+      cells.push(line.slice(at + 1, end).replaceAll('""', '"'));
+      at = end;
+    } else cells.push(line.slice(at, next(separator, at)));
+  }
+  return cells;
+}
