@@ -20,11 +20,11 @@ test('fast and slow backtracking, side by side: the figures differ', async ({ pa
   const playground = await ready(page, /^Fast backtracking, off and on/);
   await expect(side(page, 'A').getByRole('heading', { name: 'Fast backtracking off' })).toBeVisible();
   await expect(side(page, 'B').getByRole('heading', { name: 'Fast backtracking on' })).toBeVisible();
-  await expect(figure(page, 'Rollbacks')).toHaveText(['24', '2']);
+  await expect(figure(page, 'Steps back')).toHaveText(['24', '2']);
   // Both go back together, and before the first refusal they were the same.
   await playground.key('Home');
   await playground.idle();
-  await expect(figure(page, 'Rollbacks')).toHaveText(['0', '0']);
+  await expect(figure(page, 'Steps back')).toHaveText(['0', '0']);
   await page.getByRole('button', { name: 'Close the comparison' }).click();
   await expect(side(page, 'A')).toBeHidden();
   await expect(page.getByRole('region', { name: 'Cluster' })).toBeVisible();

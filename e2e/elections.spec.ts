@@ -39,7 +39,7 @@ test('crashing without a leader says that there is none', async ({ page }) => {
   const playground = await Playground.open(page);
   await playground.key('Home');
   await playground.key('c');
-  await expect(playground.messages).toContainText('Nobody leads right now');
+  await expect(playground.messages).toContainText('No node leads right now');
   const button = playground.crashLeader;
   await expect(button).toHaveAttribute('aria-disabled', 'true');
   await expect(button).toHaveAttribute('title', /no leader to crash/);

@@ -76,7 +76,7 @@ test('what comes with the page: a lesson’s question, a story, a comparison', a
 
   await playground.openOffered(/^Fast backtracking, off and on/);
   await playground.key('End');
-  await expect(page.getByRole('row', { name: 'Rollbacks' }).getByRole('cell')).toHaveText(['24', '2']);
+  await expect(page.getByRole('row', { name: 'Steps back' }).getByRole('cell')).toHaveText(['24', '2']);
   await page.getByRole('button', { name: 'Close the comparison' }).click();
   await expect(page.getByRole('region', { name: 'Cluster' })).toBeVisible();
 });

@@ -7,7 +7,7 @@ test('Figure 2 lights the rule that decides, and tells what would come without i
   await playground.openOffered(/^Figure 8: an entry on a majority, overwritten/);
   await page.getByRole('tab', { name: 'Figure 2' }).click();
   const panel = page.getByRole('region', { name: 'Figure 2, at work' });
-  const rule = panel.getByRole('button', { name: /^Count copies only for entries of my own term/ });
+  const rule = panel.getByRole('button', { name: /^Count copies only of entries from your own term/ });
   await expect(rule).toContainText('never');
 
   await page
@@ -30,7 +30,7 @@ test('Figure 2 lights the rule that decides, and tells what would come without i
   await expect(rule).toContainText('never');
 
   await off
-    .or(panel.getByRole('region', { name: 'Who had this rule wrong' }))
+    .or(panel.getByRole('region', { name: 'Who got this rule wrong' }))
     .getByRole('button', { name: 'Watch it break' })
     .click();
   await expect(page.getByRole('button', { name: /^bug on: commits-old-term/ })).toBeVisible();

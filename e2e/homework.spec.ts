@@ -15,7 +15,7 @@ test('a task from this run, done on a phone, comes back as a link and is judged'
   await form.getByRole('textbox', { name: 'title' }).fill('Another leader');
   const add = form.getByRole('combobox', { name: 'Add a goal' });
   await add.selectOption({ label: 'one node is leader' });
-  await expect(form.getByRole('status')).toHaveText(/hold at the start already/);
+  await expect(form.getByRole('status')).toHaveText(/already reached at the start/);
   await add.selectOption({ label: `${leader} is down` });
   expect(await complaints(page)).toEqual([]);
   await form.getByRole('button', { name: 'Copy the task’s link' }).click();
@@ -42,7 +42,7 @@ test('a task from this run, done on a phone, comes back as a link and is judged'
   await expect(goals.getByRole('checkbox', { name: `${leader} is down` })).toBeChecked();
   await student.setSpeed();
   await student.play();
-  await expect(sheet).toContainText('All goals hold. Hand it in.');
+  await expect(sheet).toContainText('You’ve reached all goals.');
   await student.pause();
   await sheet.getByRole('button', { name: 'Hand in' }).tap();
   await expect(sheet).toContainText('Passed with 1 action');

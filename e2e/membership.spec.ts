@@ -33,7 +33,7 @@ test('the leader is removed: it says so before, and steps down when the change i
   const plan = dialog.getByRole('region', { name: 'What will happen' });
   await expect(plan).toContainText('Joint consensus');
   await expect(plan).toContainText('3 of 5');
-  await expect(plan).toContainText(`${leader} leads and has no place in it: it steps down`);
+  await expect(plan).toContainText(`${leader} leads, but won’t be a voter. It will step down`);
   await dialog.getByRole('button', { name: 'Propose' }).click();
   await expect(dialog).toBeHidden();
   await expect(page.getByText('joint: 3 of 5 and 3 of 4')).toBeVisible();

@@ -84,7 +84,7 @@ test('what if a node crashed, timed out, or heard a message now: nothing happens
   await expect(why).toContainText(`${to} appends entry 2.`);
   const rules = await why
     .getByRole('listitem')
-    .filter({ hasText: 'Entries are taken only after an entry that both logs share.' })
+    .filter({ hasText: 'A follower takes entries only after an entry that both logs share.' })
     .innerText();
   expect(rules).toContain('1: t1 = t1');
   await expect(why.getByRole('listitem').filter({ hasText: 'its log ends at' })).toContainText('1 → 2');

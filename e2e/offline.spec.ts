@@ -129,12 +129,12 @@ test.describe('in a browser that keeps no sites', () => {
     await site.renew();
     // A small one is left out.
     await playground.facts.getByRole('button', { name: 'term', exact: true }).hover();
-    await expect(playground.messages).toContainText('A part of this page could not be fetched');
+    await expect(playground.messages).toContainText('A part of this page couldn’t be fetched');
     await playground.crash(leader);
 
     await page.getByRole('button', { name: 'Library', exact: true }).click();
     const failure = page.getByRole('alert');
-    await expect(failure).toContainText('A part of this page could not be fetched');
+    await expect(failure).toContainText('A part of this page couldn’t be fetched');
     await failure.getByRole('button', { name: 'Reload' }).click();
     await expect(playground.messages).toContainText('Here’s your last run');
     // The library is, too.

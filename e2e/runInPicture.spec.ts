@@ -53,7 +53,7 @@ test('a picture that is dropped on another page opens its run at its moment; wit
   const colleague = await Playground.open(await elsewhere.newPage());
   const stripped = png.replaceAll('iTXt', 'iXXt');
   await drop(colleague.page, 'sent.png', 'image/png', stripped);
-  await expect(colleague.messages).toContainText('This picture holds no run: some programs remove it when they send pictures.');
+  await expect(colleague.messages).toContainText('This picture contains no run. Some programs remove the run when they send pictures.');
   const before = await shown(colleague);
   for (const [name, type, content] of [
     ['run.raft.png', 'image/png', png],

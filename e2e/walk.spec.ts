@@ -92,7 +92,7 @@ function differences(page: Shown, moment: Moment, asked: NodeTruth | undefined):
     hold(`the headline “${page.headline}”`, named?.replace('Nobody', ''), leaders.join(', '));
   hold(
     `the browser’s tab, “${page.tab}”,`,
-    /^(.+?) leads? (?:term|yet)/.exec(page.tab)?.[1]?.replace(' and ', ', ').replace('Nobody', ''),
+    /^(.+?) leads? (?:term|yet)/.exec(page.tab)?.[1]?.replace(' and ', ', ').replace('No node', ''),
     broken.length > 0 ? undefined : leaders.join(', '),
   );
 

@@ -14,7 +14,7 @@ test('the property that a bug breaks sees it, and by the paper’s rule the same
   const playground = await Playground.open(page);
   await playground.setSpeed();
   for (const { bug, name, breaks } of [
-    { bug: 'half-is-enough', name: /^21 Half of four for a majority/, breaks: 'Election Safety' },
+    { bug: 'half-is-enough', name: /^21 Counts half of four as a majority/, breaks: 'Election Safety' },
     { bug: 'lease-without-drift', name: /^22 A lease with no room for drift/, breaks: 'Linearizability' },
   ]) {
     await playground.openOffered(name);

@@ -47,13 +47,13 @@ export const bugZoo: readonly Bug[] = [
   bug(
     1,
     'commits-old-term',
-    'commits an entry of an earlier term by counting its copies',
+    'commits an entry from an earlier term by counting its copies',
     'Commit Rule',
     'LogCabin #44, canonical/raft #220, PySyncObj #169',
     'mayCommit',
     () => true,
   ),
-  bug(2, 'forgets-its-vote', 'does not write its vote to disk', 'One Vote', 'seaweedfs/raft #9, raftos', 'hardStateWrites', (state) => [
+  bug(2, 'forgets-its-vote', 'doesn’t write its vote to disk', 'One Vote', 'seaweedfs/raft #9, raftos', 'hardStateWrites', (state) => [
     { ...state, votedFor: null },
   ]),
   bug(
@@ -80,7 +80,7 @@ export const bugZoo: readonly Bug[] = [
     'votes-blindly',
     'votes without comparing the logs',
     'Leader Completeness',
-    'the paper’s own example of what must not be, P5.4.1',
+    'the paper’s own counterexample, P5.4.1',
     'logIsUpToDate',
     () => true,
   ),
@@ -141,7 +141,7 @@ export const bugZoo: readonly Bug[] = [
   bug(
     12,
     'keeps-timer-on-grant',
-    'does not restart its election timer when it grants a vote',
+    'doesn’t restart its election timer when it grants a vote',
     'Liveness',
     'jgroups-raft #45, raftos',
     'resetsElectionTimer',
@@ -150,7 +150,7 @@ export const bugZoo: readonly Bug[] = [
   bug(
     13,
     'changes-members-too-early',
-    'changes the members before it has committed an entry of its own term',
+    'changes the members before it has committed an entry from its own term',
     'Leader Completeness',
     'raft-dev, 2015',
     'mayChangeMembers',
@@ -159,7 +159,7 @@ export const bugZoo: readonly Bug[] = [
   bug(
     14,
     'drops-stale-pre-votes',
-    'drops a pre-vote of an earlier term without a word',
+    'drops a pre-vote from an earlier term without answering',
     'Liveness',
     'etcd #8243',
     'answersStalePreVote',
@@ -177,7 +177,7 @@ export const bugZoo: readonly Bug[] = [
   bug(
     16,
     'learners-refuse-votes',
-    'refuses its vote as long as it believes to be a learner',
+    'refuses to vote while it thinks it’s a learner',
     'Liveness',
     'etcd PR 10998',
     'mayGrantVotes',
@@ -195,7 +195,7 @@ export const bugZoo: readonly Bug[] = [
   bug(
     18,
     'takes-compacted-for-conflict',
-    'takes a prevLogIndex that it has compacted for a conflict, and cuts all',
+    'treats a prevLogIndex inside its snapshot as a conflict, and deletes its log',
     'Truncation Safety',
     'openraft #511',
     'truncationPoint',
@@ -211,7 +211,7 @@ export const bugZoo: readonly Bug[] = [
     'countsVote',
     ({ isCandidate }) => isCandidate,
   ),
-  bug(21, 'half-is-enough', 'takes half of an even cluster for a majority', 'Election Safety', 'raftos (2 of 4)', 'quorumSize', (voters) =>
+  bug(21, 'half-is-enough', 'counts half of an even cluster as a majority', 'Election Safety', 'raftos (2 of 4)', 'quorumSize', (voters) =>
     Math.max(1, Math.floor(voters / 2)),
   ),
   bug(

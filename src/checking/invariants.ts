@@ -24,7 +24,7 @@ const byProperty: Readonly<Record<Property, Omit<Invariant, 'property'>>> = {
   'Election Safety': {
     number: 1,
     section: 'P5.2, Figure 3',
-    sentence: 'At most one node is ever elected leader in a term, and by the votes of a quorum.',
+    sentence: 'A term has at most one leader, and a majority has voted for that leader.',
     figure3: true,
   },
   'One Vote': {
@@ -36,15 +36,13 @@ const byProperty: Readonly<Record<Property, Omit<Invariant, 'property'>>> = {
   'Leader Append-Only': {
     number: 3,
     section: 'P5.3, Figure 3',
-    sentence:
-      'A leader adds entries to its log and never overwrites or removes one while it leads, but for those that its snapshot stands for.',
+    sentence: 'A leader only adds entries to its log. It never overwrites or removes one, except into a snapshot.',
     figure3: true,
   },
   'Log Matching': {
     number: 4,
     section: 'P5.3, Figure 3',
-    sentence:
-      'If two logs hold an entry with the same index and term, they are the same in every entry up to it, and so is what their snapshots hold.',
+    sentence: 'If two logs hold an entry with the same index and term, they are the same up to that entry. That includes their snapshots.',
     figure3: true,
   },
   'Leader Completeness': {
@@ -62,21 +60,20 @@ const byProperty: Readonly<Record<Property, Omit<Invariant, 'property'>>> = {
   'Monotone State': {
     number: 7,
     section: 'P Figure 2',
-    sentence:
-      'A term never goes back; commitIndex, lastApplied and the snapshot never go back while a node is up, nor matchIndex while it leads.',
+    sentence: 'A node’s term only grows. So do its commitIndex, lastApplied and snapshot while it’s up, and its matchIndex while it leads.',
     figure3: false,
   },
   'State Order': {
     number: 8,
     section: 'P5.1, P Figure 2',
-    sentence: 'snapshotIndex ≤ lastApplied ≤ commitIndex ≤ last index; terms never fall along a log and never exceed currentTerm.',
+    sentence: 'snapshotIndex ≤ lastApplied ≤ commitIndex ≤ last index. The terms in a log never go down, and never exceed currentTerm.',
     figure3: false,
   },
   'Commit Rule': {
     number: 9,
     section: 'P5.4.2',
     sentence:
-      'A leader commits only up to an entry of its own term that a quorum holds on disk, a quorum of both configurations while there are two.',
+      'A leader commits only up to an entry from its own term that a majority has on disk. With two lists of voters, it needs a majority of each.',
     figure3: false,
   },
   'Match Index': {
@@ -88,20 +85,20 @@ const byProperty: Readonly<Record<Property, Omit<Invariant, 'property'>>> = {
   'Persist Before Send': {
     number: 11,
     section: 'P5.1, P Figure 2',
-    sentence: 'No vote and no acknowledgement leaves a node before what it promises is on its disk.',
+    sentence: 'A node saves a vote or an entry to disk before it confirms it to another node.',
     figure3: false,
   },
   'Votes For Oneself': {
     number: 12,
     section: 'P5.2, T9.6',
-    sentence: 'A leader has voted for itself in the term that it leads; a pre-vote changes neither term nor vote.',
+    sentence: 'A leader has voted for itself in the term that it leads. A pre-vote changes neither term nor vote.',
     figure3: false,
   },
   Configurations: {
     number: 13,
     section: 'P6, T4.1',
     sentence:
-      'One change of the members at a time, none before the leader has committed an entry of its term, and every quorum of one configuration meets every quorum of the next.',
+      'A leader makes one change of members at a time, and only after it has committed an entry from its own term. Every old majority shares a node with every new one.',
     figure3: false,
   },
   'Truncation Safety': {
@@ -114,14 +111,13 @@ const byProperty: Readonly<Record<Property, Omit<Invariant, 'property'>>> = {
     number: 15,
     section: 'P8, T6.3',
     sentence:
-      'Every request that was answered took effect at one moment between its request and its answer, and once, however often it was sent. Local reads don’t promise that.',
+      'Every answered request took effect exactly once, at some moment between when it was first sent and its answer. Local reads don’t promise that.',
     figure3: false,
   },
   'Won Elections': {
     number: 16,
     section: 'P5.2',
-    sentence:
-      'A candidate that was given the votes of a majority for its term leads it, a majority of both configurations while there are two.',
+    sentence: 'A candidate that gets the votes of a majority leads its term. With two lists of voters, it needs a majority of each.',
     figure3: false,
   },
 };

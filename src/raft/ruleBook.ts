@@ -11,18 +11,18 @@ export interface RuleEntry {
 export const ruleBook = {
   stepsDown: {
     section: 'P5.1',
-    sentence: 'A node that sees a higher term takes it over and becomes a follower.',
+    sentence: 'A node that sees a higher term switches to it and becomes a follower.',
   },
-  isStale: { section: 'P5.1', sentence: 'A message of an earlier term is refused or ignored.' },
+  isStale: { section: 'P5.1', sentence: 'A node refuses or ignores a message from an earlier term.' },
   voteAfterTermChange: {
     section: 'P5.2',
-    sentence: 'A vote belongs to its term: it is kept in the same term and void in the next.',
+    sentence: 'A node keeps its vote for the whole term, and has a new one in the next.',
   },
   startElection: {
     section: 'P5.2',
     sentence: 'A follower that hears from no leader for an election timeout starts an election.',
   },
-  mayCampaign: { section: 'P5.2', sentence: 'Only a voter that is not leading may campaign.' },
+  mayCampaign: { section: 'P5.2', sentence: 'Only a voter that isn’t leading may start an election.' },
   mayVoteFor: { section: 'P5.2', sentence: 'A node votes for at most one candidate in a term.' },
   logIsUpToDate: {
     section: 'P5.4.1',
@@ -30,16 +30,16 @@ export const ruleBook = {
   },
   countsVote: {
     section: 'P5.2',
-    sentence: 'A candidate counts one vote per voter, in answer to what it asks now.',
+    sentence: 'A candidate counts one vote per voter, and only for its current election.',
   },
-  quorumSize: { section: 'P5.2', sentence: 'A majority of all voters wins, never of those reachable.' },
+  quorumSize: { section: 'P5.2', sentence: 'A majority is more than half of all voters, including those out of reach.' },
   recognisesLeader: {
     section: 'P5.2',
-    sentence: 'An AppendEntries of the current term comes from the one leader of that term.',
+    sentence: 'An AppendEntries with the current term comes from the one leader of that term.',
   },
   resetsElectionTimer: {
     section: 'P5.2',
-    sentence: 'The election timer restarts on hearing the current leader or granting a vote.',
+    sentence: 'A node restarts its election timer when it hears the current leader or gives its vote.',
   },
   noOpOnElection: {
     section: 'P8',
@@ -53,26 +53,26 @@ export const ruleBook = {
     section: 'P5.3',
     sentence: 'The leader appends a client’s command to its log and sends it to the others.',
   },
-  onlyLeaderAccepts: { section: 'P8', sentence: 'Only the leader takes commands; others name it.' },
+  onlyLeaderAccepts: { section: 'P8', sentence: 'Only the leader takes commands. The other nodes say who leads.' },
   leaderLost: {
     section: 'P8',
-    sentence: 'A command whose leader lost its role may or may not commit: nobody can say yet.',
+    sentence: 'When a leader steps down, its unfinished commands may still be committed, or may be lost.',
   },
   matchesPrevious: {
     section: 'P5.3',
-    sentence: 'Entries are taken only after an entry that both logs share.',
+    sentence: 'A follower takes entries only after an entry that both logs share.',
   },
   truncationPoint: {
     section: 'P5.3',
-    sentence: 'Only an entry that conflicts (same index, other term) is deleted, with all after it.',
+    sentence: 'A follower deletes only an entry that conflicts (same index, different term), and all after it.',
   },
   ackedIndex: {
     section: 'P Fig. 2',
-    sentence: 'A follower acknowledges what the message proved, not what its log happens to hold.',
+    sentence: 'A follower acknowledges only the entries that the message covers, even if its log is longer.',
   },
   countsAck: {
     section: 'P5.1',
-    sentence: 'A leader counts answers of its own term only: a log may have lost what it held in an earlier one.',
+    sentence: 'A leader counts only answers from its own term, because a follower may have deleted entries since an earlier one.',
   },
   matchAfterAck: {
     section: 'P Fig. 2',
@@ -84,19 +84,19 @@ export const ruleBook = {
   },
   sendsAgain: {
     section: 'P5.3, T10.2.2',
-    sentence: 'What a follower hasn’t acknowledged is sent again when nothing was heard of it for an election timeout.',
+    sentence: 'If a follower is silent for an election timeout, the leader sends the unacknowledged entries again.',
   },
   followerCommit: {
     section: 'P Fig. 2',
-    sentence: 'commitIndex = min(leaderCommit, index of the last entry this message proves).',
+    sentence: 'commitIndex = min(leaderCommit, index of the last entry this message covers).',
   },
   mayCommit: {
     section: 'P5.4.2',
-    sentence: 'Only an entry of the leader’s own term is committed by counting copies.',
+    sentence: 'Only an entry from the leader’s own term is committed by counting copies.',
   },
   appliesInOrder: {
     section: 'P5.3',
-    sentence: 'Committed entries are applied to the dict in log order.',
+    sentence: 'Committed entries are applied to the dictionary in log order.',
   },
   persistsFirst: {
     section: 'P Fig. 2',
@@ -104,11 +104,11 @@ export const ruleBook = {
   },
   ignoresVoteRequest: {
     section: 'P6, T4.2.3',
-    sentence: 'A node that heard a leader within the least election timeout takes no part in an election.',
+    sentence: 'A node that heard a leader within the shortest election timeout takes no part in an election.',
   },
   mayGrantVotes: {
     section: 'T4.1',
-    sentence: 'A node votes by its log, whether or not it has heard that it is a voter.',
+    sentence: 'A node gives its vote even if it hasn’t heard yet that it’s a voter.',
   },
   preVote: {
     section: 'T9.6',
@@ -116,7 +116,7 @@ export const ruleBook = {
   },
   answersStalePreVote: {
     section: 'P5.1, etcd #8243',
-    sentence: 'A pre-vote of an earlier term is answered, so that the asker learns the term.',
+    sentence: 'A node answers a pre-vote from an earlier term, so that the sender learns the current term.',
   },
   checkQuorum: {
     section: 'T6.2',
@@ -124,31 +124,31 @@ export const ruleBook = {
   },
   transfersLeadership: {
     section: 'T3.10',
-    sentence: 'A leader that hands over takes no commands, brings its successor up to date and tells it to campaign.',
+    sentence: 'A leader that hands over takes no commands, brings its successor up to date and tells it to start an election.',
   },
   givesUpTransfer: {
     section: 'T3.10',
-    sentence: 'A transfer that takes longer than an election timeout is given up.',
+    sentence: 'A leader gives up handing over after an election timeout.',
   },
   changeRests: {
     section: 'T3.10, P6',
-    sentence: 'A change of members rests while leadership is handed over: the successor is to have the whole log.',
+    sentence: 'A change of members waits while the leader hands over, because the successor needs the whole log.',
   },
   mayCompact: {
     section: 'P7',
-    sentence: 'A snapshot stands for applied entries only, and never goes back.',
+    sentence: 'A snapshot covers only applied entries, and more of them than the last one.',
   },
   sendsSnapshot: {
     section: 'P7',
-    sentence: 'A follower that needs entries which are compacted away is sent the snapshot, chunk by chunk.',
+    sentence: 'If the leader no longer has the entries that a follower needs, it sends its snapshot, chunk by chunk.',
   },
   installsSnapshot: {
     section: 'P7',
-    sentence: 'A snapshot that covers nothing new is not installed: newer entries stay.',
+    sentence: 'A follower installs a snapshot only if it covers something new.',
   },
   keepsTail: {
     section: 'P7, Fig. 13',
-    sentence: 'Entries after the snapshot stay only if the log holds the snapshot’s last entry; else all of it goes.',
+    sentence: 'Entries after the snapshot stay only if the log holds the snapshot’s last entry. Otherwise the whole log is deleted.',
   },
   configTakesEffect: {
     section: 'P6',
@@ -156,7 +156,7 @@ export const ruleBook = {
   },
   mayChangeMembers: {
     section: 'raft-dev 2015',
-    sentence: 'Members change only after the leader has committed an entry of its own term.',
+    sentence: 'Members change only after the leader has committed an entry from its own term.',
   },
   oneChangeAtATime: {
     section: 'P6, T4.1',
@@ -166,14 +166,14 @@ export const ruleBook = {
     section: 'T4.1',
     sentence: 'Without a joint configuration, voters are added or removed one at a time, so that majorities overlap.',
   },
-  needsVoter: { section: 'P6', sentence: 'A configuration has at least one voter, and nobody in it twice.' },
+  needsVoter: { section: 'P6', sentence: 'A configuration has at least one voter, and names each node once.' },
   isCaughtUp: {
     section: 'T4.2.1',
     sentence: 'A new voter catches up first, so that it doesn’t hold up commits.',
   },
   leavesJoint: {
     section: 'P6',
-    sentence: 'When the joint configuration is committed, the leader appends the new one alone.',
+    sentence: 'When the joint configuration is committed, the leader appends one with only the new voters.',
   },
   removedLeader: {
     section: 'P6, T4.2.2',
@@ -181,7 +181,7 @@ export const ruleBook = {
   },
   mayServeReads: {
     section: 'T6.4',
-    sentence: 'A leader reads from its dict only when it has committed an entry of its own term.',
+    sentence: 'A leader answers reads only when it has committed an entry from its own term.',
   },
   confirmsLeadership: {
     section: 'T6.4',
@@ -189,23 +189,23 @@ export const ruleBook = {
   },
   keepsLease: {
     section: 'T6.4.1',
-    sentence: 'A leader that has told a successor to campaign reads by lease no more in its term.',
+    sentence: 'Once a leader has told a successor to start an election, it uses no lease for the rest of its term.',
   },
   leaseMs: {
     section: 'T6.4.1',
-    sentence: 'While a majority’s promise not to elect another lasts, less the clocks’ drift, the leader reads alone.',
+    sentence: 'A leader answers reads on its own while no other node can be elected. It stops early, because clocks drift.',
   },
   readsLocally: {
     section: 'T6.4',
-    sentence: 'A local read asks nobody: it may be stale, and isn’t linearizable.',
+    sentence: 'A local read asks no other node, so it may be stale and isn’t linearizable.',
   },
   isRepeated: {
     section: 'T6.3',
-    sentence: 'A command that its client’s session has had before is answered, not applied again.',
+    sentence: 'If a client repeats a command, it gets the same answer, and nothing is applied twice.',
   },
   sessionExpired: {
     section: 'T6.3',
-    sentence: 'A command of an expired session is refused: nobody can tell any more whether it is a retry.',
+    sentence: 'Nodes refuse a command from an expired session, because they can’t tell whether it’s a retry.',
   },
 } as const satisfies Record<string, RuleEntry>;
 

@@ -33,7 +33,7 @@ export const app = {
     buttons: {
       newRun: { label: 'New run', title: 'New run (N)' },
       course: { label: 'Course', title: 'Lessons that ask before they show (U)' },
-      open: { label: 'Library', title: 'Scenarios, the bug zoo, comparisons, files (O)' },
+      open: { label: 'Library', title: 'Stories, the bug zoo, comparisons, files (O)' },
       compare: { label: 'Compare', title: 'Compare with a second cluster (V)' },
       share: { label: 'Share', title: 'A link to this run at this moment (Shift S)' },
     },
@@ -85,9 +85,9 @@ export const app = {
   downloadB: 'Download B',
   /** Lines between panels, by what they size. */
   split: {
-    stageShare: { label: 'Width of the stage', title: 'Drag to share the width; double-click puts it back' },
-    inspector: { label: 'Width of the inspector', title: 'Drag to widen; double-click puts it back' },
-    timeline: { label: 'Height of the timeline', title: 'Drag to heighten; double-click puts it back' },
+    stageShare: { label: 'Width of the stage', title: 'Drag to resize, double-click to reset' },
+    inspector: { label: 'Width of the inspector', title: 'Drag to resize, double-click to reset' },
+    timeline: { label: 'Height of the timeline', title: 'Drag to resize, double-click to reset' },
   },
   /** Panels that are put away, and brought back. */
   fold: {
@@ -144,6 +144,6 @@ function documentTitle(title: DocumentTitle): string {
     case 'leads':
       return `${plain(nodes(title.leaders))} ${agree(title.leaders.length, 'leads', 'lead')} term ${title.term}${title.hindered ? ', can’t commit' : ''} · ${name}`;
     case 'leaderless':
-      return `Nobody leads ${title.term === 0 ? 'yet' : `term ${title.term}`} · ${name}`;
+      return `No node leads ${title.term === 0 ? 'yet' : `term ${title.term}`} · ${name}`;
   }
 }

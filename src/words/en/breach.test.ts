@@ -32,7 +32,7 @@ test.each<[Breach, string]>([
   ],
   [
     { kind: 'entriesDiffer', node: 'S2', entry: set(3, 2, '7'), other: 'S1', otherEntry: set(3, 2, '8') },
-    'Entry 3 of term 2 is x=7 on S2 and x=8 on S1.',
+    'Entry 3 from term 2 is x=7 on S2 and x=8 on S1.',
   ],
   [
     { kind: 'dictsDiffer', node: 'S1', lastApplied: 4, dict: '[["l",["a"]],["x","1"]]', other: 'S2', otherDict: '[["l",["a"]]]' },
@@ -40,7 +40,7 @@ test.each<[Breach, string]>([
   ],
   [
     { kind: 'otherEffect', node: 'S1', index: 4, key: 'l', has: ['a', 'b'], wanted: { length: 1, last: 'a' } },
-    'By the committed entries up to 4, l should be a list of 1 that ends with a. On S1 it is the list a, b.',
+    'After the committed entries up to 4, l should be a list of 1 that ends with a. On S1 it is the list a, b.',
   ],
   [
     { kind: 'effectTwice', node: 'S1', index: 4, key: 'l', has: ['a', 'a'] },

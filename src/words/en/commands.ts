@@ -116,7 +116,7 @@ export function describeRunCommand(command: RunCommand): string {
     case 'transfer':
       return `transfer leadership from ${command.from} to ${command.to}`;
     case 'compact':
-      return command.upTo === null ? `compact ${command.node}’s log` : `compact ${command.node}’s log through ${command.upTo}`;
+      return command.upTo === null ? `compact ${command.node}’s log` : `compact ${command.node}’s log up to ${command.upTo}`;
     case 'addNode':
       return `add ${command.node}`;
     case 'startClient':

@@ -38,5 +38,5 @@ it('calls the sides by what they differ in', () => {
 it('says how many options differ', () => {
   expect(compare.dialog.differs([])).toBe('The same so far.');
   expect(compare.dialog.differs(['PreVote'])).toBe('Differs in PreVote.');
-  expect(compare.dialog.differs(['PreVote', 'CheckQuorum'])).toBe('Differs in 2 options; one alone tells more.');
+  expect(compare.dialog.differs(['PreVote', 'CheckQuorum'])).toBe('Differs in 2 options. With only one, it’s easier to see what it does.');
 });

@@ -29,7 +29,7 @@ export const compare = {
   },
   panel: {
     close: 'Close the comparison',
-    note: 'Same seed, same nodes, same commands; each node of both runs in a worker of its own.',
+    note: 'Both clusters have the same seed, the same nodes and the same commands. Each node runs in its own worker.',
     change: 'Change…',
     onlyInA: 'Only in A',
     command: (command: RunCommand) => describeRunCommand(command),
@@ -49,7 +49,7 @@ export const compare = {
       leaderless: { label: 'Without a majority', title: 'Virtual time in which no leader was followed by a majority' },
       messages: { label: 'Messages sent', title: 'All messages, the lost ones included' },
       refusals: { label: 'Appends refused', title: 'AppendEntries that a follower refused' },
-      rollbacks: { label: 'Rollbacks', title: 'How often a leader moved a nextIndex back' },
+      rollbacks: { label: 'Steps back', title: 'How often a leader moved a nextIndex back' },
       committed: { label: 'Entries committed', title: 'The highest index that was ever committed' },
     } satisfies Record<FigureId, { label: string; title: string }>,
     value: figureText,
@@ -58,7 +58,7 @@ export const compare = {
   key: {
     label: 'Key of the timeline',
     leader: 'a leader',
-    nobody: 'nobody leads',
+    nobody: 'no leader',
     election: 'election',
     commit: 'commit',
     crash: 'crash',
@@ -82,7 +82,7 @@ function side({ options, bugs }: Differences, { cluster }: RunSetup, which: 0 | 
 function differs(names: readonly string[]): string {
   const [first, ...more] = names;
   if (first === undefined) return 'The same so far.';
-  return more.length === 0 ? `Differs in ${first}.` : `Differs in ${names.length} options; one alone tells more.`;
+  return more.length === 0 ? `Differs in ${first}.` : `Differs in ${names.length} options. With only one, it’s easier to see what it does.`;
 }
 
 function figureText(value: FigureValue): string {

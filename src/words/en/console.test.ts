@@ -84,7 +84,7 @@ describe('a console of the whole of Raft', () => {
       'Election timeout: pre-vote for term 5, still in term 4',
     ]);
     expect(line([started], { message: envelopeOf(preVoteReply({ to: 'S2' })) })).toEqual(['Pre-vote won: candidate for term 5']);
-    expect(line([started], { message: envelopeOf(timeoutNow()) })).toEqual(['Told to campaign: candidate for term 5']);
+    expect(line([started], { message: envelopeOf(timeoutNow()) })).toEqual(['Told to take over: candidate for term 5']);
   });
 
   it('says that nobody leads any more when a leader heard no majority, or was removed', () => {
@@ -112,7 +112,7 @@ describe('a console of the whole of Raft', () => {
           leaseMs: null,
         }),
       ]),
-    ).toEqual(['Installed the snapshot through 12, kept 2 after it', 'Members now: S1 S2 +S3', 'Read x (local, perhaps stale)']);
+    ).toEqual(['Installed the snapshot up to 12, kept 2 after it', 'Members now: S1 S2 +S3', 'Read x (local, perhaps stale)']);
   });
 });
 
@@ -142,17 +142,13 @@ describe('reading on', () => {
     const texts = (events: readonly TraceEvent[], id: string, eventCount = 99) =>
       (quiet.read(events, frameOf(nodes, { eventCount })).get(id) ?? []).map(read);
     const beat = traceEvent({ id: 50, node: 'S3', kind: 'timer' });
-    expect(texts([beat], 'S2')).toEqual(['… what was before is out of reach', 'Leader is now: S3']);
+    expect(texts([beat], 'S2')).toEqual(['… earlier lines aren’t shown', 'Leader is now: S3']);
     expect(texts([beat, campaign(51)], 'S2').slice(2)).toEqual(['Election timeout: candidate for term 51', 'Leader is now: None']);
     const again =
       createConsoleReader()
         .read([campaign(51)], frameOf(nodes, { eventCount: 51 }))
         .get('S2') ?? [];
-    expect(again.map(read)).toEqual([
-      '… what was before is out of reach',
-      'Election timeout: candidate for term 51',
-      'Leader is now: None',
-    ]);
+    expect(again.map(read)).toEqual(['… earlier lines aren’t shown', 'Election timeout: candidate for term 51', 'Leader is now: None']);
   });
 
   it('keeps a quiet console’s array, and only the newest lines', () => {

@@ -18,7 +18,7 @@ export const console = {
   status,
   fileLabel: (file: string, parted: boolean) => `${file}${parted ? ', on disk and in memory' : ''}`,
   downDisk: (id: NodeId) => `${id} is down: this is its disk`,
-  copied: (file: string) => `${file} is copied.`,
+  copied: (file: string) => `Copied ${file}.`,
   notCopied: (file: string) => `${file} can’t be copied: the browser doesn’t allow it here. Download it instead.`,
   panel: 'Consoles and files',
   open: 'What to open',
@@ -29,9 +29,9 @@ export const console = {
   /** What the views show, as their tooltips. */
   views: {
     tail: 'What the node says while it runs',
-    '.log': 'Its log, one entry a line',
+    '.log': 'Its log, one entry per line',
     '.storage': 'Its term and vote',
-    '.state_machine': 'The dict, as JSON',
+    '.state_machine': 'Its dictionary, as JSON',
   },
 };
 
@@ -43,13 +43,13 @@ const process: Record<Extract<ConsoleFact, { kind: 'process' }>['did'], string> 
   restarts: 'Started from disk, as follower',
   isAdded: 'Started with an empty disk',
   pauses: 'Paused',
-  resumes: 'Going on',
+  resumes: 'Resumed',
 };
 
 const elections: Record<Extract<ConsoleFact, { kind: 'election' }>['because'], string> = {
   timeout: 'Election timeout',
   preVote: 'Pre-vote won',
-  transfer: 'Told to campaign',
+  transfer: 'Told to take over',
 };
 
 function line(fact: ConsoleFact): Text {
@@ -61,7 +61,7 @@ function line(fact: ConsoleFact): Text {
     case 'failed':
       return say`Stopped: ${fact.error}`;
     case 'begins':
-      return say`… what was before is out of reach`;
+      return say`… earlier lines aren’t shown`;
     case 'election':
       return say`${elections[fact.because]}: candidate for ${term(fact.note.values.term)}`;
     case 'entries':
@@ -86,15 +86,17 @@ function remark(fact: FileRemark): string {
     case 'noEntries':
       return 'No entries yet.';
     case 'dictDown':
-      return `${fact.node} is down. Its dict is made again from ${sources(fact.snapshot)} when it starts.`;
+      return `${fact.node} is down. It will rebuild its dictionary from ${sources(fact.snapshot)} when it starts.`;
     case 'dict':
-      return `As applied up to entry ${fact.lastApplied}. Made again from ${sources(fact.snapshot)} after a crash.`;
+      return `This is the result of the entries up to ${fact.lastApplied}. After a crash the node rebuilds it from ${sources(fact.snapshot)}.`;
   }
 }
 
 function durability({ name, volatile }: NodeFile): string {
-  if (name === '.state_machine') return 'The dict is in memory: it is what the committed part of the log makes of it.';
-  return volatile.length === 0 ? 'All of it is on disk: a crash takes nothing.' : 'A crash takes what is below the line.';
+  if (name === '.state_machine') return 'The dictionary is only in memory. The node builds it from its committed entries.';
+  return volatile.length === 0
+    ? 'The whole file is on disk, so it survives a crash.'
+    : 'Everything below the line would be lost in a crash.';
 }
 
 /** Beside a console's name. */
@@ -103,5 +105,5 @@ function status(node: Pick<NodeFrame, 'status' | 'role' | 'currentTerm'>, oldLea
 }
 
 function sources(snapshot: boolean): string {
-  return snapshot ? 'snapshot and log' : 'the log';
+  return snapshot ? 'the snapshot and the log' : 'the log';
 }

@@ -31,7 +31,7 @@ function voteLine(note: Note): Text | null {
       const { from, currentTerm, messageTerm } = note.values;
       if (note.rule === 'removedLeader') return say`Follower in ${term(currentTerm)}: removed from the members`;
       if (from !== 'leader' && from !== 'candidate') return say`Term is now ${messageTerm}`;
-      return say`Follower in ${term(messageTerm)}, was ${from} of ${term(currentTerm)}`;
+      return say`Follower in ${term(messageTerm)}, was ${from} in ${term(currentTerm)}`;
     }
     case 'voteGranted':
       return say`Vote for ${node(note.values.candidate)} in ${term(note.values.messageTerm)}`;
@@ -57,7 +57,7 @@ function logLine(note: Note): Text | null {
     case 'commitAdvanced':
       return say`Committed ${indexRange(note.values.from + 1, note.values.to)}`;
     case 'proposalRefused':
-      return say`Not a leader: client sent to ${note.values.leader === null ? 'nobody' : node(note.values.leader)}`;
+      return say`Not a leader: ${note.values.leader === null ? 'no leader known' : say`client sent to ${node(note.values.leader)}`}`;
     case 'proposalLost':
       return say`Lost the client of ${entry(note.values.index)}`;
     default:
@@ -76,13 +76,13 @@ function electionLine(note: Note): Text | null {
     case 'preVoteDropped':
       return say`Dropped ${node(note.values.candidate)}’s pre-vote for ${term(note.values.proposedTerm)}`;
     case 'voteIgnored':
-      return say`Ignored ${node(note.values.candidate)} in ${term(note.values.messageTerm)}: a leader is heard`;
+      return say`Ignored ${node(note.values.candidate)} in ${term(note.values.messageTerm)}: a leader may still be active`;
     case 'quorumLost':
       return say`Follower in ${term(note.values.term)}: heard no majority for ${note.values.timeoutMs} ms`;
     case 'transferStarted':
       return say`Handing over to ${node(note.values.target)}`;
     case 'timeoutNowSent':
-      return say`Told ${node(note.values.target)} to campaign`;
+      return say`Told ${node(note.values.target)} to take over`;
     case 'timeoutNowTaken':
       return say`${node(note.values.leader)} hands over`;
     case 'timeoutNowIgnored':
@@ -93,7 +93,7 @@ function electionLine(note: Note): Text | null {
     case 'transferTargetLeft':
       return say`Gave up handing over to ${node(note.values.target)}`;
     case 'changeRests':
-      return say`Lets the change of members rest`;
+      return say`Change of members put on hold`;
     default:
       return null;
   }
@@ -102,12 +102,12 @@ function electionLine(note: Note): Text | null {
 function snapshotLine(note: Note): Text | null {
   switch (note.what) {
     case 'snapshotTaken':
-      return say`Snapshot through ${note.values.to}, ${note.values.bytes} characters`;
+      return say`Snapshot up to ${note.values.to}, ${note.values.bytes} characters`;
     case 'compactRefused':
-      return say`No snapshot through ${note.values.upTo}`;
+      return say`No snapshot up to ${note.values.upTo}`;
     case 'snapshotSent': {
       const { peer, lastIncludedIndex, offset, bytes, total } = note.values;
-      return say`Sent ${node(peer)} the snapshot through ${lastIncludedIndex}${bytes < total ? `, ${characters(offset, bytes)} of ${total}` : ''}`;
+      return say`Sent ${node(peer)} the snapshot up to ${lastIncludedIndex}${bytes < total ? `, ${characters(offset, bytes)} of ${total}` : ''}`;
     }
     case 'chunkTaken':
       return say`Got ${characters(note.values.offset, note.values.bytes)} of ${node(note.values.leader)}’s snapshot`;
@@ -116,7 +116,7 @@ function snapshotLine(note: Note): Text | null {
     case 'snapshotInstalled': {
       const { lastIncludedIndex, kept, dropped } = note.values;
       const tail = kept > 0 ? `, kept ${kept} after it` : dropped > 0 ? `, dropped ${dropped} after it` : '';
-      return say`Installed the snapshot through ${lastIncludedIndex}${tail}`;
+      return say`Installed the snapshot up to ${lastIncludedIndex}${tail}`;
     }
     default:
       return null;

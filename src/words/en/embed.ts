@@ -5,7 +5,7 @@ export const embed = {
   lines: 'Lines for another page',
   shows: 'What it shows',
   panels: { stage: 'Stage', logs: 'Logs', timeline: 'Timeline' },
-  last: 'It shows at least one of them',
+  last: 'At least one part has to be shown',
   open: 'Open in Raft Playground',
-  openTitle: 'Open this very moment in Raft Playground, in a new tab',
+  openTitle: 'Open this moment in Raft Playground, in a new tab',
 };

@@ -1,13 +1,13 @@
 /** What broke, and what helps. These words come with the page itself: it may be the others that can't be fetched. */
 export const failure = {
-  noStart: 'The page did not start',
+  noStart: 'The page didn’t start',
   engine: 'The engine stopped',
   noReason: 'It gave no reason.',
   page: 'The page failed',
   part: (part: string) => `${part} failed`,
   inPage: (error: string) => `Something in this page failed: ${error}`,
   missing:
-    'A part of this page could not be fetched: there is no connection, or the site was updated. Reload the page once you’re connected.',
+    'A part of this page couldn’t be fetched: there is no connection, or the site was updated. Reload the page once you’re connected.',
   title: (what: string) => `${what}.`,
   retry: 'Try again',
   reload: 'Reload',

@@ -7,12 +7,12 @@ export const feed = {
   all: 'All',
   which: 'Which events',
   decisions: 'Only decisions',
-  decisionsTitle: 'What could have gone otherwise, and what you did',
+  decisionsTitle: 'Show only what the nodes decided, and what was done to them',
   heartbeats: 'Heartbeats',
   heartbeatsTitle: 'Show every heartbeat instead of folding them',
   unfold: 'Show every heartbeat',
   nothingYet: 'Nothing has happened yet. Press play.',
-  nothingFits: 'No event fits this choice.',
+  nothingFits: 'No event matches these filters.',
   toCursor: 'To the cursor',
   /** Beats where a leader sent some; else the messages of a beat that began before. */
   fold: ({ beats, events }: { beats: number; events: number }) =>

@@ -76,7 +76,8 @@ const terms = {
   },
   oldLeader: {
     name: 'old leader',
-    sentence: 'It still thinks it leads, but can’t commit any more: another leader was elected, or the others are about to elect one.',
+    sentence:
+      'This node still thinks it leads, but can’t commit anything new: another leader was elected, or the others are about to elect one.',
     sections: ['P5.1'],
     where: 'Two rings.',
     forms: ['old leader'],
@@ -174,11 +175,11 @@ const terms = {
     forms: ['committed'],
   },
   dict: {
-    name: 'dict',
+    name: 'dictionary',
     sentence: 'The data: the keys and values that clients read and write. Committed commands change it.',
     sections: ['P2'],
     where: 'Under the logs.',
-    forms: ['dict', 'dicts'],
+    forms: ['dictionary', 'dictionaries', 'dict', 'dicts'],
   },
   vote: {
     name: 'vote',

@@ -9,7 +9,7 @@ export const handout = {
   role: (role: Role, old: boolean) => (old ? 'old leader' : roleWord(role)),
   status: { down: 'crashed', paused: 'paused' },
   marks: 'Marks',
-  committed: 'found committed by some node',
+  committed: 'committed by at least one node',
   onDisk: 'on disk, not committed',
   numbers: 'The number in an entry is its term.',
   notes: 'Notes',

@@ -29,10 +29,10 @@ const goals: Sentences<TaskGoal> = {
     count === 0 ? ['no node is leader'] : [`${inWords(count)} ${count === 1 ? 'node is leader' : 'nodes are leader at once'}`],
   down: ({ node: id }) => say`${node(id)} is down`,
   term: (goal) => say`a node has reached ${term(goal.term)}`,
-  committed: ({ node: id, index }) => say`commitIndex of ${node(id)} has reached ${index}`,
-  committedByAll: ({ index }) => say`commitIndex of every node has reached ${index}`,
-  entry: (goal) => say`${node(goal.node)} holds ${entry(goal.index)} of ${term(goal.term)}`,
-  gone: (goal) => say`no node holds ${entry(goal.index)} of ${term(goal.term)}`,
+  committed: ({ node: id, index }) => say`${node(id)}’s commitIndex has reached ${index}`,
+  committedByAll: ({ index }) => say`every node’s commitIndex has reached ${index}`,
+  entry: (goal) => say`${node(goal.node)} holds ${entry(goal.index)} from ${term(goal.term)}`,
+  gone: (goal) => say`no node holds ${entry(goal.index)} from ${term(goal.term)}`,
   value: ({ node: id, key, value }) => say`${clip(key, 30)} is ${clip(value, 30)} on ${node(id)}`,
   broken: ({ property }) => say`${property} is violated`,
 };
@@ -51,16 +51,16 @@ const notes: Sentences<TaskVerdict | NoVerdict> = {
   passed: () => [],
   notYet: (reached) => {
     const lacks = missing(reached);
-    return lacks === undefined ? [] : say`${lacks.first === null ? 'not reached' : 'held, and was lost again'}: ${goal(lacks.goal)}`;
+    return lacks === undefined ? [] : say`${lacks.first === null ? 'not reached' : 'reached, but undone later'}: ${goal(lacks.goal)}`;
   },
   overLimit: ({ of, most }) => (of === 'actions' ? say`more than ${counted(most, 'action')}` : say`longer than ${seconds(most)} s`),
   notAllowed: ({ number, action }) => say`action ${number}, “${actionNames[action]}”, isn’t allowed`,
   otherTask: ({ title }) => say`an answer to another task, “${clip(title, 60)}”`,
-  otherSeed: ({ of }) => (of === null ? say`the seed isn’t this name’s` : say`made with the seed of ${called(of)}`),
-  otherStart: () => say`what comes before the task was changed`,
+  otherSeed: ({ of }) => (of === null ? say`the seed doesn’t belong to this name` : say`made with ${called(of)}’s seed`),
+  otherStart: () => say`the run was changed before the task begins`,
   otherCore: ({ core }) => say`made by version ${core} of the core, which plays it differently`,
   tooLong: ({ most }) => say`more than ${grouped(most)} events`,
-  unreadable: ({ trouble }) => [trouble === null ? 'no answer’s link' : linkTrouble(trouble).replace(/\.$/, '')],
+  unreadable: ({ trouble }) => [trouble === null ? 'not a link to an answer' : linkTrouble(trouble).replace(/\.$/, '')],
   missing: () => say`no link`,
 };
 
@@ -121,7 +121,7 @@ export const homework = {
   /** The task as a form. */
   form: {
     title: 'Task',
-    detail: 'Made from the run that is open. What leaves this page is the link alone.',
+    detail: 'The task starts from the open run. It’s all in the link, and nothing is uploaded.',
     another: 'New task',
     name: 'title',
     text: 'what to do',
@@ -132,25 +132,25 @@ export const homework = {
     add: 'Add a goal…',
     holdsNow: 'Holds now',
     notYet: 'Doesn’t hold now',
-    remove: (text: string) => `Take away: ${text}`,
+    remove: (text: string) => `Remove: ${text}`,
     holds: 'holds now',
     allowed: 'may be used',
     most: 'at most',
     mostActions: 'actions',
     mostSeconds: 'virtual seconds',
     ownSeeds: 'Another seed for each name',
-    ownSeedsDetail: 'Every cluster begins alike and goes on in its own way, so another’s answer doesn’t fit.',
-    noOwnSeeds: 'No other seed leads to this moment, so all would begin with the same. Start earlier to change that.',
+    ownSeedsDetail: 'Each student’s cluster starts the same and then runs differently, so a copied answer won’t work.',
+    noOwnSeeds: 'No other seed leads to this moment, so all students would get the same one. Start earlier to change that.',
     tryIt: 'Try it',
     copy: 'Copy the task’s link',
     copied: 'Copied',
     needs: {
-      title: 'Give it a title first.',
+      title: 'Give the task a title first.',
       goal: 'Add a goal first.',
-      node: 'A goal names a node that isn’t there at the start. Take it away, or start elsewhere.',
-      done: 'All goals hold at the start already. Start earlier, or add another.',
-      long: (most: number) => `A task can begin ${grouped(most)} events into a run at most. Start earlier.`,
-      number: 'A limit is a number above 0, or empty.',
+      node: 'A goal names a node that isn’t there at the start. Remove that goal, or start at another moment.',
+      done: 'All goals are already reached at the start. Start earlier, or add another goal.',
+      long: (most: number) => `A task can begin at most ${grouped(most)} events into a run. Start earlier.`,
+      number: 'Enter a limit above 0, or leave the field empty.',
     },
   },
 
@@ -158,16 +158,16 @@ export const homework = {
   answers: {
     title: 'Answers',
     detail:
-      'Paste links, one a line, or a table with a column of them. A task’s link among them says which task is meant; without one it is that of most answers.',
+      'Paste one link per line, or a table with a column of links. Include the task’s link to choose the task. Otherwise the task with the most answers counts.',
     judged: (count: number, title: string | null, real: string) =>
-      `${counted(count, 'answer')}${title === null ? '' : ` to “${title}”`}, judged in ${real} s on this device alone`,
+      `${counted(count, 'answer')}${title === null ? '' : ` to “${title}”`}, judged in ${real} s on this device`,
     judging: (done: number, of: number) => `Judging ${done} of ${of}`,
     field: 'Links or a table',
     judge: 'Judge answers',
     file: 'From a file…',
     other: 'Paste others',
     save: 'Save as CSV',
-    none: 'There is no answer’s link in this text. One begins with the page’s address and has #v1.a. in it.',
+    none: 'This text has no link to an answer. Such a link begins with the page’s address and has #v1.a. in it.',
     nothing: 'Paste something first.',
     passed: 'passed',
     notYet: 'not yet',
@@ -183,7 +183,7 @@ export const homework = {
     label: 'Homework',
     reset: 'Begin the task again',
     yourName: 'Your name',
-    nameWhy: 'It goes into your answer’s link, and nowhere else.',
+    nameWhy: 'Your name goes into your answer’s link, and nowhere else.',
     begin: 'Begin',
     nameFirst: 'Write your name first.',
     goals: 'Goals',
@@ -195,16 +195,16 @@ export const homework = {
     allowed: (kinds: readonly ActionKind[], others: readonly ActionKind[]) => {
       if (others.length === 0) return 'You may use everything.';
       return others.length < kinds.length
-        ? `Not to be used: ${quoted(others)}.`
-        : `To be used: ${kinds.length === 0 ? 'nothing, only time' : quoted(kinds)}.`;
+        ? `You may not use ${quoted(others)}.`
+        : `You may only ${kinds.length === 0 ? 'let time run' : `use ${quoted(kinds)}`}.`;
     },
     notAllowed: (kind: ActionKind) => `“${actionNames[kind]}” isn’t allowed here. Undo takes it back.`,
-    before: 'This is before the task begins. What is done here doesn’t count.',
-    done: 'All goals hold. Hand it in.',
+    before: 'The task begins later in this run. What you do here doesn’t count.',
+    done: 'You’ve reached all goals. Hand in your answer.',
     handIn: 'Hand in',
     handInAgain: 'Hand in again',
-    handed: 'Send this link to your teacher. It holds what you did, and your name.',
-    notMade: 'The run isn’t there yet. Try again in a moment.',
+    handed: 'Send this link to your teacher. It contains your name and what you did.',
+    notMade: 'The run isn’t ready yet. Try again in a moment.',
     answerOf: (name: string) => `${name}’s answer`,
     judging: 'Judging…',
     firstAt: (ms: VirtualMs) => `${seconds(ms)} s`,
@@ -217,5 +217,5 @@ export const homework = {
     if (verdict.kind === 'passed') return `Passed with ${counted(verdict.actions, 'action')}, ${seconds(verdict.ms)} s after the start.`;
     return verdict.kind === 'notYet' ? `Not yet. ${capital(about)}.` : `This doesn’t count: ${about}.`;
   },
-  noTask: 'This link holds no task that can be begun.',
+  noTask: 'The task in this link can’t be started. Ask your teacher for the link again.',
 };

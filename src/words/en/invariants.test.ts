@@ -31,7 +31,7 @@ test('any violated invariant is named, the paper’s own first', () => {
 test('where nobody leads though somebody could, it is no green mark', () => {
   const holds = [invariant(1, 'A', { figure3: true })];
   expect(pillStatus(holds, true).state).toBe('stuck');
-  expect(invariants.pill(pillStatus(holds, true), false)).toBe('nobody leads');
+  expect(invariants.pill(pillStatus(holds, true), false)).toBe('no leader');
   expect(pillStatus([invariant(1, 'A', { violation })], true).state).toBe('violated');
 });
 

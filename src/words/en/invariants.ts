@@ -3,11 +3,11 @@ import type { PillStatus } from '../../session/facts/invariantsPill.ts';
 
 export const invariants = {
   label: 'Invariants',
-  title: 'All invariants, checked after every event',
+  title: 'The properties that Raft promises, checked after every event',
   pill,
   spokenViolated: ' violated',
   list: 'List of invariants',
-  none: 'The checker hasn’t spoken yet.',
+  none: 'Nothing has been checked yet.',
   holds: 'holds',
   isViolated: 'violated',
   goTo: (seconds: string) => `Go to ${seconds} s`,
@@ -21,7 +21,7 @@ export const invariants = {
 /** `5/5 properties hold`, `Log Matching +1` */
 function pill({ state, first, more, holding, of }: PillStatus, short: boolean): string {
   if (state === 'checking') return 'checking';
-  if (state === 'stuck') return short ? 'stuck' : 'nobody leads';
+  if (state === 'stuck') return short ? 'stuck' : 'no leader';
   if (first !== null) return more > 0 ? `${first} +${more}` : first;
   const count = `${holding}/${of}`;
   return short ? count : `${count} properties hold`;

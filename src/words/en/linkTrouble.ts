@@ -8,10 +8,11 @@ export function linkTrouble(of: LinkTrouble): string {
 }
 
 const troubles: Sentences<LinkTrouble> = {
-  noRun: () => say`The address holds no run.`,
-  newer: ({ version }) => say`This link was made by a later version of the page (its format is ${version}). Reload the page to get that.`,
-  cutOff: () => say`This link was cut off: its end is missing. Copy it again, whole.`,
-  altered: () => say`This link isn’t as it was written: characters of it were changed on the way. Copy it again.`,
-  tooLarge: ({ most }) => say`This link is larger than any run’s: at most ${grouped(most)} characters are read.`,
-  impossible: ({ defect }) => say`This link holds what can’t be. ${defect}.`,
+  noRun: () => say`This address doesn’t contain a run.`,
+  newer: ({ version }) =>
+    say`This link was made by a later version of the page (its format is ${version}). Reload the page to get that version.`,
+  cutOff: () => say`This link was cut off: its end is missing. Copy the whole link again.`,
+  altered: () => say`Some characters of this link were changed on the way. Copy it again.`,
+  tooLarge: ({ most }) => say`This link is too large. The page reads at most ${grouped(most)} characters.`,
+  impossible: ({ defect }) => say`This link isn’t valid. ${defect}.`,
 };

@@ -8,8 +8,8 @@ describe('a change of members, in words', () => {
   it('names who catches up, and the leader that steps down', () => {
     const consequences = { catchUp: ['S4', 'S5'], stepsDown: 'S1' };
     expect(said({ kind: 'joint', consequences, steps: [] })).toBe(
-      'Two entries: first a joint one that needs a majority of the old voters and a majority of the new ones; once it is committed, the new one alone (P6). ' +
-        'S4 and S5 catch up first (T4.2.1). S1 leads and has no place in it: it steps down when the change is committed (T4.2.2).',
+      'The leader writes two entries. The first needs a majority of the old voters and a majority of the new ones. The second has only the new list (P6). ' +
+        'S4 and S5 catch up first (T4.2.1). S1 leads, but won’t be a voter. It will step down when the change is committed (T4.2.2).',
     );
     expect(said({ kind: 'single', consequences: { catchUp: ['S4'], stepsDown: null }, steps: [] })).toMatch(
       /\(T4\.1\)\. S4 catches up first \(T4\.2\.1\)\.$/,
@@ -21,7 +21,7 @@ describe('a change of members, in words', () => {
 
   it('says why no leader would take it', () => {
     expect(said({ kind: 'refused', because: { is: 'severalVoters', moved: ['S2', 'S4'] }, steps: [] })).toBe(
-      'A leader refuses this: without joint consensus voters change one at a time, and these are 2: S2 and S4 (T4.1).',
+      'A leader refuses this. Without joint consensus only one voter can change at a time, and this changes 2: S2 and S4 (T4.1).',
     );
     expect(said({ kind: 'refused', because: { is: 'noVoter' }, steps: [] })).toContain('at least one voter (P6)');
   });
@@ -29,7 +29,7 @@ describe('a change of members, in words', () => {
   it('says which configuration is in force', () => {
     const config = { voters: ['S1', 'S2', 'S3'], votersOutgoing: [], learners: ['S4'] };
     expect(plain(members.now({ config, index: 7, committed: false }))).toBe(
-      'Now S1, S2 and S3 vote; S4 listens. In force since entry 7, not committed yet.',
+      'Now S1, S2 and S3 vote; S4 listens. That comes from entry 7, which isn’t committed yet.',
     );
     expect(plain(members.now({ config: { ...config, voters: [] }, index: 0, committed: true }))).toBe('No configuration yet.');
   });

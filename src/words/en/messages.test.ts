@@ -30,13 +30,13 @@ describe('a message', () => {
       [preVote(), 'PreVote', 'pre-vote request'],
       [preVoteReply(), 'PreVote reply: granted', 'pre-vote'],
       [preVoteReply({ voteGranted: false }), 'PreVote reply: refused', 'refusal of a pre-vote'],
-      [installSnapshot(), 'InstallSnapshot: whole, through 12', 'snapshot through 12'],
-      [installSnapshot({ done: false }), 'InstallSnapshot: through 12, first chunk', 'chunk of the snapshot through 12'],
-      [installSnapshot({ offset: 40, done: false }), 'InstallSnapshot: through 12, from 40 on', 'chunk of the snapshot through 12'],
-      [installSnapshot({ offset: 40 }), 'InstallSnapshot: through 12, last chunk', 'chunk of the snapshot through 12'],
+      [installSnapshot(), 'InstallSnapshot: whole, up to 12', 'snapshot up to 12'],
+      [installSnapshot({ done: false }), 'InstallSnapshot: up to 12, first chunk', 'chunk of the snapshot up to 12'],
+      [installSnapshot({ offset: 40, done: false }), 'InstallSnapshot: up to 12, from 40 on', 'chunk of the snapshot up to 12'],
+      [installSnapshot({ offset: 40 }), 'InstallSnapshot: up to 12, last chunk', 'chunk of the snapshot up to 12'],
       [installSnapshotReply(), 'InstallSnapshot reply: installed', 'acknowledgement of a snapshot'],
-      [installSnapshotReply({ installed: false, nextOffset: 40 }), 'InstallSnapshot reply: go on at 40', 'answer to a chunk'],
-      [timeoutNow(), 'TimeoutNow: campaign at once', 'TimeoutNow'],
+      [installSnapshotReply({ installed: false, nextOffset: 40 }), 'InstallSnapshot reply: continue at 40', 'answer to a chunk'],
+      [timeoutNow(), 'TimeoutNow: start an election', 'TimeoutNow'],
     ] as const;
     for (const [message, title, noun] of cases) {
       expect([messageTitle(message), messageNoun(message)]).toEqual([title, noun]);
@@ -121,6 +121,6 @@ describe('a message', () => {
       ['round', '1'],
       ['voteGranted', 'true'],
     ]);
-    expect(messageFields(preVote())[0]?.hint).toContain('nobody is in it');
+    expect(messageFields(preVote())[0]?.hint).toContain('No node switches to it');
   });
 });

@@ -40,9 +40,9 @@ export function messageTitle(message: Message): string {
     case 'InstallSnapshot':
       return `InstallSnapshot: ${chunkName(message)}`;
     case 'InstallSnapshotReply':
-      return `InstallSnapshot reply: ${message.installed ? 'installed' : `go on at ${message.nextOffset}`}`;
+      return `InstallSnapshot reply: ${message.installed ? 'installed' : `continue at ${message.nextOffset}`}`;
     case 'TimeoutNow':
-      return 'TimeoutNow: campaign at once';
+      return 'TimeoutNow: start an election';
     default:
       return unreachable(message);
   }
@@ -66,9 +66,7 @@ export function messageNoun(message: Message): string {
     case 'PreVoteReply':
       return message.voteGranted ? 'pre-vote' : 'refusal of a pre-vote';
     case 'InstallSnapshot':
-      return isWhole(message)
-        ? `snapshot through ${message.lastIncludedIndex}`
-        : `chunk of the snapshot through ${message.lastIncludedIndex}`;
+      return isWhole(message) ? `snapshot up to ${message.lastIncludedIndex}` : `chunk of the snapshot up to ${message.lastIncludedIndex}`;
     case 'InstallSnapshotReply':
       return message.installed ? 'acknowledgement of a snapshot' : 'answer to a chunk';
     case 'TimeoutNow':
@@ -104,7 +102,7 @@ export function messageFields(message: Message): MessageField[] {
         field('candidateId', message.from),
         field('lastLogIndex', message.lastLogIndex),
         field('lastLogTerm', message.lastLogTerm),
-        hinted('transfer', message.transfer, 'the leader itself asked for this election, so nobody ignores it'),
+        hinted('transfer', message.transfer, 'the leader itself asked for this election, so no node ignores it'),
       ];
     case 'RequestVoteReply':
       return [field('term', message.term), askedField(message.forTerm), field('voteGranted', message.voteGranted)];
@@ -123,12 +121,12 @@ export function messageFields(message: Message): MessageField[] {
         field('term', message.term),
         askedField(message.forTerm),
         field('success', message.success),
-        ...(message.success ? [hinted('matchIndex', message.matchIndex, 'last index the message proved')] : refusalHints(message)),
+        ...(message.success ? [hinted('matchIndex', message.matchIndex, 'both logs match up to this index')] : refusalHints(message)),
         roundField(message.round),
       ];
     case 'PreVote':
       return [
-        hinted('term', message.term, 'the term it would campaign in; nobody is in it because of this'),
+        hinted('term', message.term, 'the term that the sender asks about. No node switches to it yet'),
         preVoteRoundField(message.round),
         field('candidateId', message.from),
         field('lastLogIndex', message.lastLogIndex),
@@ -136,7 +134,7 @@ export function messageFields(message: Message): MessageField[] {
       ];
     case 'PreVoteReply':
       return [
-        hinted('term', message.term, 'the answering node’s own, so that the asker learns it'),
+        hinted('term', message.term, 'the sender’s own term, so that a node that is behind can catch up'),
         askedField(message.forTerm),
         preVoteRoundField(message.round),
         field('voteGranted', message.voteGranted),
@@ -168,9 +166,9 @@ function snapshotFields(message: InstallSnapshot | InstallSnapshotReply): Messag
   return [
     field('term', message.term),
     askedField(message.forTerm),
-    hinted('lastIncludedIndex', message.lastIncludedIndex, 'which snapshot is answered'),
-    hinted('installed', message.installed, 'it has everything up to there now'),
-    ...(message.installed ? [] : [hinted('nextOffset', message.nextOffset, 'where the chunk begins that it waits for')]),
+    hinted('lastIncludedIndex', message.lastIncludedIndex, 'which snapshot this answers'),
+    hinted('installed', message.installed, 'whether the sender now has everything up to that index'),
+    ...(message.installed ? [] : [hinted('nextOffset', message.nextOffset, 'where the next chunk should begin')]),
     roundField(message.round),
   ];
 }
@@ -182,16 +180,16 @@ function isWhole({ offset, done }: InstallSnapshot): boolean {
 /** `whole, through 12`, `through 12, from 40 on`, `through 12, last chunk`. */
 function chunkName(message: InstallSnapshot): string {
   const { lastIncludedIndex, offset, done } = message;
-  if (isWhole(message)) return `whole, through ${lastIncludedIndex}`;
-  return `through ${lastIncludedIndex}, ${done ? 'last chunk' : offset === 0 ? 'first chunk' : `from ${offset} on`}`;
+  if (isWhole(message)) return `whole, up to ${lastIncludedIndex}`;
+  return `up to ${lastIncludedIndex}, ${done ? 'last chunk' : offset === 0 ? 'first chunk' : `from ${offset} on`}`;
 }
 
 function askedField(forTerm: number): MessageField {
-  return hinted('forTerm', forTerm, 'the term of the request: an answer to an earlier one counts for nothing');
+  return hinted('forTerm', forTerm, 'the term of the request. An answer to an earlier term’s request doesn’t count');
 }
 
 function preVoteRoundField(round: number): MessageField {
-  return hinted('round', round, 'how often the sender has asked: an answer counts for the latest time only');
+  return hinted('round', round, 'how many times the node has asked. Only answers to its latest request count');
 }
 
 function roundField(round: number): MessageField {
@@ -200,9 +198,9 @@ function roundField(round: number): MessageField {
 
 function refusalHints(message: Extract<Message, { type: 'AppendEntriesReply' }>): MessageField[] {
   return [
-    hinted('prevLogIndex', message.prevLogIndex, 'the probe that is answered'),
-    hinted('conflictTerm', message.conflictTerm ?? 'none', 'the term the follower has there; none: its log is shorter'),
-    hinted('conflictIndex', message.conflictIndex, 'its first index of that term, or the one after its last'),
+    hinted('prevLogIndex', message.prevLogIndex, 'which AppendEntries this answers'),
+    hinted('conflictTerm', message.conflictTerm ?? 'none', 'the follower’s term at that index, or none if its log is shorter'),
+    hinted('conflictIndex', message.conflictIndex, 'where that term begins in the follower’s log, or the index after its last entry'),
   ];
 }
 

@@ -18,10 +18,10 @@ describe('a notice', () => {
   });
 
   it('of two clusters says in which', () => {
-    expect(text({ kind: 'noLeaderToCrash', inB: false })).toBe('Nobody leads right now, so there is no leader to crash.');
-    expect(text({ kind: 'noLeaderToCrash', inB: true })).toBe('Nobody leads in B right now, so there is no leader to crash.');
+    expect(text({ kind: 'noLeaderToCrash', inB: false })).toBe('No node leads right now, so there is no leader to crash.');
+    expect(text({ kind: 'noLeaderToCrash', inB: true })).toBe('No node leads in B right now, so there is no leader to crash.');
     expect(text({ kind: 'crashesFollowerInB', crashed: 'S1', leader: 'S3' })).toBe(
-      'The same command goes to both: crash S1. In B S3 leads, and loses a follower.',
+      'S1 crashes in both clusters. In B S3 leads, so B doesn’t lose its leader.',
     );
     expect(
       text({ kind: 'onlyInA', command: { type: 'crash', node: 'S1' }, reason: { kind: 'isAlready', node: 'S1', status: 'down' } }),
@@ -31,7 +31,9 @@ describe('a notice', () => {
   it('of what was lost says why, and what goes on', () => {
     expect(text({ kind: 'processLost', node: 'S2', reason: 'no answer' })).toBe('S2 stopped: no answer. The run goes on without it.');
     expect(text({ kind: 'twinLost', reason: 'boom' })).toBe('The second cluster stopped, and the comparison with it: boom');
-    expect(text({ kind: 'outcomeUnknown', node: 'S1', reason: null })).toBe('S1 can’t say what happened to it: it stopped leading.');
+    expect(text({ kind: 'outcomeUnknown', node: 'S1', reason: null })).toBe(
+      'S1 can’t say what happened to the request: it stopped leading.',
+    );
   });
 
   it('of nodes without a place names all of them', () => {

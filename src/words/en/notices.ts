@@ -39,10 +39,10 @@ function text(fact: NoticeFact): string {
     case 'onlyInA':
       return `Only A did it: ${describeRunCommand(fact.command)}. In B: ${plain(refused(fact.reason))}`;
     case 'noLeaderToCrash':
-      return `Nobody leads ${fact.inB ? 'in B ' : ''}right now, so there is no leader to crash.`;
+      return `No node leads ${fact.inB ? 'in B ' : ''}right now, so there is no leader to crash.`;
     case 'crashesFollowerInB': {
-      const there = fact.leader === null ? 'nobody leads' : `${fact.leader} leads`;
-      return `The same command goes to both: crash ${fact.crashed}. In B ${there}, and loses a follower.`;
+      const there = fact.leader === null ? 'no node leads' : `${fact.leader} leads`;
+      return `${fact.crashed} crashes in both clusters. In B ${there}, so B doesn’t lose its leader.`;
     }
     case 'branched':
       return 'You changed the past, so this is a new branch. The old future is still there.';
@@ -59,7 +59,7 @@ function text(fact: NoticeFact): string {
     case 'nothingToUndo':
       return 'Nothing was done before this moment, so there is nothing to undo.';
     case 'nothingToRedo':
-      return 'Nothing was undone, or the run has gone on since: there is nothing to redo.';
+      return 'There is nothing to redo. You can only redo right after an undo.';
     case 'autopilotNeedsTime':
       return 'Nothing happens on its own in this run, so the autopilot can’t do anything.';
     case 'cancelled':
@@ -69,7 +69,7 @@ function text(fact: NoticeFact): string {
     case 'processLost':
       return `${fact.node} stopped: ${fact.reason}. The run goes on without it.`;
     case 'processNotStarted':
-      return `${fact.node} did not start: ${fact.reason}.`;
+      return `${fact.node} didn’t start: ${fact.reason}.`;
     case 'twinNotStarted':
     case 'twinLost':
     case 'twinSilent':
@@ -81,7 +81,7 @@ function text(fact: NoticeFact): string {
     case 'onBranch':
       return `This is now the branch “${transport.branch(fact)}”.`;
     case 'outcomeUnknown':
-      return `${fact.node} can’t say what happened to it: ${fact.reason === null ? 'it stopped leading' : plain(replyReason(fact.reason))}.`;
+      return `${fact.node} can’t say what happened to the request: ${fact.reason === null ? 'it stopped leading' : plain(replyReason(fact.reason))}.`;
     case 'requestRefused':
       return plain(requestRefused(fact));
     case 'noClientActs':
@@ -94,7 +94,7 @@ function text(fact: NoticeFact): string {
 function ofTwin(fact: Extract<NoticeFact, { kind: 'twinNotStarted' | 'twinLost' | 'twinSilent' }>): string {
   switch (fact.kind) {
     case 'twinNotStarted':
-      return `The second cluster could not start: ${failed(fact.reason)}`;
+      return `The second cluster couldn’t start: ${failed(fact.reason)}`;
     case 'twinLost':
       return `The second cluster stopped, and the comparison with it: ${failed(fact.reason)}`;
     case 'twinSilent':

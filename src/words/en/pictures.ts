@@ -4,7 +4,7 @@ import { counted } from './nouns.ts';
 
 export const pictures = {
   title: 'Picture',
-  detail: 'The run rides inside: drop or open the file on this page.',
+  detail: 'The picture contains the run. Drop it on this page to open it.',
   shows: 'Shows',
   parts: { stage: 'Stage', logs: 'Logs', timeline: 'Timeline', whole: 'Whole' },
   theme: 'Theme',
@@ -18,9 +18,9 @@ export const pictures = {
   noCode: 'This link’s QR code needs a wider picture.',
   save: 'Save',
   copy: 'Copy picture',
-  copied: 'Copied. A pasted picture may have lost its run; a saved one holds it.',
-  notCopied: 'The browser refused the clipboard. Save the picture instead.',
-  notMade: 'This browser can’t make a picture as large as that. Choose a smaller width, or SVG.',
+  copied: 'Copied. A pasted picture may lose its run. Save the picture to keep the run in it.',
+  notCopied: 'Your browser blocked the clipboard. Save the picture instead.',
+  notMade: 'This browser can’t make a picture that large. Choose a smaller width, or SVG.',
   /** The picture for those who don't see it. */
   alt: (headline: string, name: string, time: string) => `${name}, at ${time}. ${headline}`,
   untitled: 'A Raft cluster',
@@ -32,5 +32,5 @@ export const pictures = {
     const later = after === 0 ? [] : [`… ${after} more after these`];
     return [...earlier, ...later].join('   ');
   },
-  noRun: 'This picture holds no run: some programs remove it when they send pictures. Ask for the file or the link.',
+  noRun: 'This picture contains no run. Some programs remove the run when they send pictures. Ask for the file or the link.',
 };

@@ -8,7 +8,7 @@ const day = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short' })
 
 export const recent = {
   title: 'Recent',
-  detail: 'kept in this browser, on this machine only',
+  detail: 'saved in this browser, on this device only',
   /** `place`: where it stands. */
   facts: ({ nodes, branches, events, atEnd, compared }: RunFacts, place: string) =>
     [
@@ -37,14 +37,14 @@ export const recent = {
   undo: 'Undo',
   all: (count: number) => `All ${count}`,
   room: (used: number, most: number) =>
-    `${size(used)} of ${size(most)}. When it is full, the run unused for longest goes first, but none that is pinned.`,
+    `${size(used)} of ${size(most)}. When that’s full, the page deletes the run that you haven’t opened for longest. Pinned runs stay.`,
   refused: {
     noPlace: 'This browser saves nothing for this page. Files still work.',
     full: 'This device is full, so nothing new is saved. Files still work.',
   },
-  earlier: 'Made by an earlier version of this page: it may go differently now.',
-  broken: (reason: string) => `It can’t be opened. ${capital(reason)}`,
-  gone: 'It is no longer kept.',
+  earlier: 'An earlier version of this page made this run, so it may play differently now.',
+  broken: (reason: string) => `This run can’t be opened. ${capital(reason)}`,
+  gone: 'This run is no longer saved.',
   /** A run of which not even the name can be read. */
   unnamed: 'A run',
   newer: 'A newer version of this page saved it. Reload the page to open it.',

@@ -31,9 +31,9 @@ const noneAhead: Record<Grain, string> = {
   event: 'Nothing happens',
   decision: 'Nothing is decided',
   commit: 'Nothing is committed',
-  election: 'Nobody is elected',
+  election: 'No leader is elected',
   term: 'No term begins',
-  violation: 'No property is found broken',
+  violation: 'No property is violated',
 };
 
 const sentences: Sentences<Refused> = {
@@ -80,21 +80,21 @@ const sentences: Sentences<Refused> = {
   tooManyInFlight: (of) => say`${of.inFlight} messages are in flight at ${of.now} ms; a run has at most ${of.most} at once.`,
 
   document: (of) => [of.defect],
-  keptByNewer: () => say`A newer version of this page kept this run. Reload the page to open it.`,
-  notMade: (of) => say`This run can’t be made again: ${of.error}.`,
+  keptByNewer: () => say`A newer version of this page saved this run. Reload the page to open it.`,
+  notMade: (of) => say`This run can’t be replayed: ${of.error}.`,
   atRest: () => say`Nothing more will happen on its own. Restart a node or send a command.`,
   noneAhead: (of) =>
     say`${noneAhead[of.grain]} ${of.until === null ? 'before the run comes to rest' : `before ${placeText('time', of.until)}, where the search stopped`}. You haven’t moved.`,
   unknownBranch: (of) => say`There is no branch ${of.branch}.`,
   notYet: (of) => say`Event ${of.event} hasn’t happened yet.`,
-  longSchedule: (of) => say`It has ${of.events} events up to here; a schedule is written of ${of.most} at most. Go back in time first.`,
+  longSchedule: (of) => say`The run has ${of.events} events up to here, and a schedule can hold at most ${of.most}. Go back in time first.`,
   noSuchMessage: (of) => say`No ${of.type} of ${term(of.term)} is on its way from ${node(of.from)} to ${node(of.to)}.`,
   messageGone: (of) => say`Message ${of.message} is not in flight.`,
 };
 
 /** `S1 refuses (P6, T4.1): S1 has another change under way; one at a time.` */
 export function requestRefused({ node: id, reason, section }: RequestRefusal): Text {
-  const why = reason === null ? 'it does not say why' : replyReason(reason);
+  const why = reason === null ? 'it doesn’t say why' : replyReason(reason);
   return say`${node(id)} refuses${section === null ? '' : ` (${section})`}: ${why}.`;
 }
 

@@ -5,9 +5,9 @@ import { failed } from './refusals.ts';
 
 export const schedule = {
   ledTo: 'Only what led to this',
-  ledToTitle: 'Download a scenario in which this event happens again by hand, and of the run nothing else',
+  ledToTitle: 'Download a scenario with only the steps that lead to this event',
   /** What the file is called, before it becomes a file's name. */
   fileTitle: (title: string | null, seed: number, event: EventId | null) =>
     `${title ?? `run seed ${seed}`} ${event === null ? 'by hand' : `event ${event}`}`,
-  failed: (why: Failure) => `The schedule could not be written: ${failed(why)}`,
+  failed: (why: Failure) => `The schedule couldn’t be written: ${failed(why)}`,
 };

@@ -12,7 +12,7 @@ import { transport } from './transport.ts';
 
 export const share = {
   title: 'Share',
-  detail: 'This run, at this moment. Anyone who opens it can go on from here.',
+  detail: 'Anyone who opens this link sees your run at this moment, and can continue from here.',
   link: 'Link',
   copied: 'Copied',
   copy: 'Copy',
@@ -57,20 +57,20 @@ export const share = {
     event: (event: EventId) => `event ${event}`,
     link: (a: NodeId, b: NodeId) => `link ${a}–${b}`,
   },
-  core: (version: number) => `Made by version ${version} of the core. Another version compares what it plays, and says so if it differs.`,
+  core: (version: number) => `Made by version ${version} of the core. If another version plays this run differently, it will say so.`,
 
   trouble: linkTrouble,
   notOpened: failed,
   gone: 'This browser no longer has the run that was here. The runs that it saved are in the library.',
   noLesson: (name: string) => `This version of the page has no lesson named ${name}.`,
-  noChapter: (at: string) => `This run has no chapter and no event ${at}, so it is at its beginning.`,
+  noChapter: (at: string) => `This run has no chapter and no event ${at}, so it opened at the beginning.`,
   /** `core`: by which the link was made; `here`: this one. */
   playsDifferently: (core: number, here: number, { term, leader, commitIndex }: AuthorView) => {
     const why =
       core === here
-        ? 'This run doesn’t play here as it did where its link was made.'
+        ? 'This run plays differently here than where its link was made.'
         : `This link was made by version ${core} of the core; version ${here} plays its run differently.`;
-    const led = leader === null ? `nobody lead term ${term}` : `${leader} lead term ${term}`;
+    const led = leader === null ? `no leader in term ${term}` : `${leader} lead term ${term}`;
     return `${why} Its author saw ${led}, with ${commitIndex === 0 ? 'nothing' : `entries up to ${commitIndex}`} committed.`;
   },
 };

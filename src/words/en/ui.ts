@@ -13,7 +13,7 @@ export const ui = {
   messages: {
     label: 'Messages on the timeline',
     filters: {
-      causes: { label: 'Causes', title: 'What led to the selection in ink, the rest faint' },
+      causes: { label: 'Causes', title: 'Highlight the messages that led to what you selected' },
       all: { label: 'All messages', title: 'Every message' },
       noHeartbeats: { label: 'No heartbeats', title: 'Without heartbeats and their answers' },
     },

@@ -9,7 +9,7 @@ const titles: Readonly<Partial<Record<WorkUnderWay['op'], string>>> = {
   seekEvent: 'Going to that moment',
   branch: 'Going to the other branch',
   step: 'Going to the next event',
-  twin: 'Making the run again with the change',
+  twin: 'Replaying the run with the change',
   follow: 'Bringing the second cluster to this moment',
 };
 
@@ -28,5 +28,5 @@ export const work = {
   spoken: (title: string, share: number | null) =>
     `${title}${share === null ? '' : `: ${Math.floor(share * 100)} percent`}. Escape cancels it.`,
   cancel: 'Cancel',
-  cancelling: 'It is being called off.',
+  cancelling: 'Cancelling…',
 };

@@ -37,22 +37,22 @@ const commands: Record<CommandType, readonly (readonly [RunCommand, flag: string
   restart: [[{ type: 'restart', node: 'S1' }, 'restart S1', 'S1 starts again from its disk, as a follower.']],
   pause: [[{ type: 'pause', node: 'S1' }, 'pause S1', 'S1 is paused: it does nothing, but time goes on and messages wait.']],
   resume: [
-    [{ type: 'resume', node: 'S1' }, 'resume S1', 'S1 goes on where it was paused.'],
+    [{ type: 'resume', node: 'S1' }, 'resume S1', 'S1 continues where it was paused.'],
     [
       { type: 'resume', node: 'S1', keepInbox: true },
       'resume S1',
-      'S1 goes on where it was paused; what came in the meantime keeps waiting.',
+      'S1 continues where it was paused; what came in the meantime keeps waiting.',
     ],
   ],
   timer: [
     [{ type: 'timer', node: 'S1', which: 'due' }, 'S1’s timers', 'S1 looks at its timers.'],
-    [{ type: 'timer', node: 'S1', which: 'clock' }, 'S1’s deadlines', 'S1 looks at its clock: quorum, transfer, catching up.'],
+    [{ type: 'timer', node: 'S1', which: 'clock' }, 'S1’s deadlines', 'S1 looks at its clock: it checks whether a deadline has passed.'],
     [{ type: 'timer', node: 'S1', which: 'election' }, 'S1’s election timer', 'S1’s election timer runs out.'],
   ],
-  write: [[{ type: 'write', node: 'S1' }, 'complete S1’s write', 'The oldest write of S1’s disk becomes durable.']],
+  write: [[{ type: 'write', node: 'S1' }, 'complete S1’s write', 'S1’s disk finishes its oldest write.']],
   take: [
-    [{ type: 'take', node: 'S1', nth: 1 }, 'S1 takes from its inbox', 'S1 takes the first thing from its inbox.'],
-    [{ type: 'take', node: 'S1', nth: 3 }, 'S1 takes from its inbox', 'S1 takes thing 3 from its inbox.'],
+    [{ type: 'take', node: 'S1', nth: 1 }, 'S1 takes from its inbox', 'S1 takes the first item from its inbox.'],
+    [{ type: 'take', node: 'S1', nth: 3 }, 'S1 takes from its inbox', 'S1 takes item 3 from its inbox.'],
   ],
   partition: [
     [
@@ -100,10 +100,10 @@ const commands: Record<CommandType, readonly (readonly [RunCommand, flag: string
   ],
   transfer: [[{ type: 'transfer', from: 'S1', to: 'S3' }, 'transfer leadership from S1 to S3', 'S1 is asked to hand over to S3.']],
   compact: [
-    [{ type: 'compact', node: 'S1', upTo: 12 }, 'compact S1’s log through 12', 'S1 is asked for a snapshot through entry 12.'],
-    [{ type: 'compact', node: 'S1', upTo: null }, 'compact S1’s log', 'S1 is asked for a snapshot through what it has applied.'],
+    [{ type: 'compact', node: 'S1', upTo: 12 }, 'compact S1’s log up to 12', 'S1 is asked for a snapshot up to entry 12.'],
+    [{ type: 'compact', node: 'S1', upTo: null }, 'compact S1’s log', 'S1 is asked for a snapshot up to what it has applied.'],
   ],
-  addNode: [[{ type: 'addNode', node: 'S6' }, 'add S6', 'S6 starts with an empty disk: no configuration has it yet.']],
+  addNode: [[{ type: 'addNode', node: 'S6' }, 'add S6', 'S6 starts with an empty disk: it isn’t a member yet.']],
   startClient: [
     [
       { type: 'startClient', client: 'c1', settings: defaultClient },
@@ -111,12 +111,12 @@ const commands: Record<CommandType, readonly (readonly [RunCommand, flag: string
       'c1 starts sending requests: append on list, in a session.',
     ],
   ],
-  stopClient: [[{ type: 'stopClient', client: 'c1' }, 'client c1 stops', 'c1 asks for nothing any more.']],
+  stopClient: [[{ type: 'stopClient', client: 'c1' }, 'client c1 stops', 'c1 stops sending requests.']],
   deliver: [[{ type: 'deliver', message: 7 }, 'deliver message 7', 'S3’s heartbeat to S2 is delivered by hand.']],
   drop: [[{ type: 'drop', message: 7 }, 'drop message 7', 'S3’s heartbeat to S2 is dropped by hand.']],
   duplicate: [[{ type: 'duplicate', message: 7 }, 'duplicate message 7', 'S3’s heartbeat to S2 is duplicated by hand.']],
   delay: [[{ type: 'delay', message: 7, byMs: 50 }, 'delay message 7 by 50 ms', 'S3’s heartbeat to S2 is delayed by 50 ms.']],
-  hold: [[{ type: 'hold', message: 7 }, 'hold message 7', 'S3’s heartbeat to S2 is held back until somebody delivers it.']],
+  hold: [[{ type: 'hold', message: 7 }, 'hold message 7', 'S3’s heartbeat to S2 is held back until it’s delivered by hand.']],
   network: [
     [
       { type: 'network', link: null, settings: { latencyMs: [26, 44], loss: 0.105, duplicate: 0, reorder: false } },

@@ -12,7 +12,7 @@ import { because, type EventSentence, tell } from './eventSentences.ts';
 /** An event of kind `command`, without what a node answered. */
 export function act(event: TraceEvent): EventSentence {
   const { command, refused } = event;
-  if (command === null) return tell('Somebody acts on the run');
+  if (command === null) return tell('A command changes the run');
   const told =
     refused === undefined
       ? done(event, command)
@@ -41,9 +41,9 @@ function done(event: TraceEvent, command: RunCommand): EventSentence {
     case 'timer':
       return timer(command);
     case 'write':
-      return tell(say`The oldest write of ${node(command.node)}’s disk becomes durable`);
+      return tell(say`${node(command.node)}’s disk finishes its oldest write`);
     case 'take':
-      return tell(say`${node(command.node)} takes ${command.nth === 1 ? 'the first thing' : `thing ${command.nth}`} from its inbox`);
+      return tell(say`${node(command.node)} takes ${command.nth === 1 ? 'the first item' : `item ${command.nth}`} from its inbox`);
     case 'crash':
       return command.reason === undefined
         ? because(say`${node(command.node)} crashes`, 'it keeps what is on its disk and forgets the rest')
@@ -54,7 +54,7 @@ function done(event: TraceEvent, command: RunCommand): EventSentence {
       return because(say`${node(command.node)} is paused`, 'it does nothing, but time goes on and messages wait');
     case 'resume':
       return tell(
-        say`${node(command.node)} goes on where it was paused`,
+        say`${node(command.node)} continues where it was paused`,
         command.keepInbox === true ? '; what came in the meantime keeps waiting' : '',
       );
     case 'propose':
@@ -67,10 +67,10 @@ function done(event: TraceEvent, command: RunCommand): EventSentence {
       return tell(say`${node(command.from)} is asked to hand over to ${node(command.to)}`);
     case 'compact':
       return tell(
-        say`${node(command.node)} is asked for a snapshot through ${command.upTo === null ? 'what it has applied' : entry(command.upTo)}`,
+        say`${node(command.node)} is asked for a snapshot up to ${command.upTo === null ? 'what it has applied' : entry(command.upTo)}`,
       );
     case 'addNode':
-      return because(say`${node(command.node)} starts with an empty disk`, 'no configuration has it yet');
+      return because(say`${node(command.node)} starts with an empty disk`, 'it isn’t a member yet');
     case 'startClient': {
       const { does, key, session } = command.settings;
       return because(
@@ -79,7 +79,7 @@ function done(event: TraceEvent, command: RunCommand): EventSentence {
       );
     }
     case 'stopClient':
-      return tell(`${command.client} asks for nothing any more`);
+      return tell(`${command.client} stops sending requests`);
     case 'deliver':
     case 'drop':
     case 'duplicate':
@@ -110,7 +110,7 @@ function aroundNodes(
       return because(
         'Disks change',
         command.settings.mode === 'manual'
-          ? 'a write waits until somebody completes it'
+          ? 'a write waits until it’s completed by hand'
           : `a write takes ${formatMsRange(command.settings.fsyncMs)}`,
       );
     case 'clockRate':
@@ -127,13 +127,13 @@ function aroundNodes(
 function timer({ node: id, which }: Extract<RunCommand, { type: 'timer' }>): EventSentence {
   if (which === 'due') return tell(say`${node(id)} looks at its timers`);
   return which === 'clock'
-    ? because(say`${node(id)} looks at its clock`, 'quorum, transfer, catching up')
+    ? because(say`${node(id)} looks at its clock`, 'it checks whether a deadline has passed')
     : tell(say`${node(id)}’s ${which} timer runs out`);
 }
 
 function byHand(command: Extract<RunCommand, { type: 'deliver' | 'drop' | 'duplicate' | 'delay' | 'hold' }>): string {
   if (command.type === 'delay') return `delayed by ${milliseconds(command.byMs)}`;
-  if (command.type === 'hold') return 'held back until somebody delivers it';
+  if (command.type === 'hold') return 'held back until it’s delivered by hand';
   return `${{ deliver: 'delivered', drop: 'dropped', duplicate: 'duplicated' }[command.type]} by hand`;
 }
 

@@ -17,7 +17,7 @@ export function clientStep({ client, did, node: id, attempt, reply, asks: asked,
     case 'loses':
       return because(say`${client} asks ${node(id)}`, `${what}, but the request is lost`);
     case 'timesOut':
-      return tell(say`${client} has heard nothing of “${what}” from ${node(id)} and will try another node`);
+      return tell(say`${client} has no answer to “${what}” from ${node(id)} and will try another node`);
     case 'hears': {
       const heard = say`${client} hears from ${node(id)}`;
       if (reply?.status === 'ok') return because(heard, `“${what}” is done`);

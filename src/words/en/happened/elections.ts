@@ -25,13 +25,13 @@ export const elections = {
     const message = place.event.message?.message;
     const then = say`it becomes a candidate for ${term(of)} and votes for itself`;
     if (message?.type === 'PreVoteReply') return because(say`${place.who} has won its pre-vote`, then);
-    if (message?.type === 'TimeoutNow') return because(say`${place.who} campaigns because ${node(message.from)} hands over`, then);
+    if (message?.type === 'TimeoutNow') return because(say`${place.who} starts an election because ${node(message.from)} hands over`, then);
     return because(fires(place, 'election'), then);
   },
   campaignIgnored: ({ role, voter }, { who }) =>
     because(
-      say`${who} doesn’t campaign`,
-      !voter ? 'it is no voter of its own configuration' : role === 'leader' ? 'it is already the leader' : `it is a ${roleWord(role)}`,
+      say`${who} doesn’t start an election`,
+      !voter ? 'it isn’t a voter in its own configuration' : role === 'leader' ? 'it is already the leader' : `it is a ${roleWord(role)}`,
     ),
   becameLeader: ({ term: of, votes, needed }, { who }) => {
     const done = say`${who} becomes leader of ${term(of)}`;
@@ -46,9 +46,9 @@ export const elections = {
   voteVoid: ({ votedFor, votedIn, currentTerm }, { event, who }) => {
     if (currentTerm === votedIn) return tell(say`${who} forgets whom it voted for in ${term(votedIn)}`);
     const vote = say`${who}’s vote for ${votedFor === event.node ? 'itself' : node(votedFor)}`;
-    return because(say`${vote} is void`, say`it was for ${term(votedIn)}`, compared(currentTerm, votedIn));
+    return because(say`${vote} no longer counts`, say`it was for ${term(votedIn)}`, compared(currentTerm, votedIn));
   },
-  leaderKnown: ({ leader, term: of }, { who }) => tell(say`${who} now knows ${node(leader)} as the leader of ${term(of)}`),
+  leaderKnown: ({ leader, term: of }, { who }) => tell(say`${who} learns that ${node(leader)} leads ${term(of)}`),
   voteGranted: (values, { who }) =>
     because(say`${who} votes for ${node(values.candidate)} in ${term(values.messageTerm)}`, logEnds(values), comparedEnds(values, '≥')),
   voteRefused,
@@ -103,7 +103,7 @@ export const elections = {
         numbers,
       );
     }
-    const so = say`${votes} of the ${needed} it needs to campaign for ${term(proposedTerm)}`;
+    const so = say`${votes} of the ${needed} it needs to begin ${term(proposedTerm)}`;
     if (own) return because(say`${who} would vote for itself`, say`it has ${so}`, numbers);
     return granted
       ? because(say`${who} counts ${node(voter)}’s pre-vote`, say`it has ${so}`, numbers)
@@ -116,9 +116,9 @@ export const elections = {
       leader === place.event.node
         ? `it leads, and a majority answered it ${heard}`
         : leader === null
-          ? `it came up or heard a leader ${heard}`
-          : say`it heard ${node(leader)} lead ${heard}`;
-    return because(say`${place.who} ignores ${sentBy(candidate, 'vote request', place)} of ${term(messageTerm)}`, why, stickiness(values));
+          ? `it started or heard a leader ${heard}`
+          : say`it heard its leader ${node(leader)} ${heard}`;
+    return because(say`${place.who} ignores ${sentBy(candidate, 'vote request', place)} for ${term(messageTerm)}`, why, stickiness(values));
   },
   ownVoteWaits: ({ term: of, forMs }, { who }) =>
     because(
@@ -135,13 +135,13 @@ export const elections = {
 } satisfies Partial<Tellers<keyof NoteValues>>;
 
 function steppedDown({ from, currentTerm, messageTerm }: NoteValues['steppedDown'], { event, rule, who }: NoteSite): EventSentence {
-  if (rule === 'removedLeader') return because(say`${who} steps down`, 'it is no voter of the configuration that is committed now');
+  if (rule === 'removedLeader') return because(say`${who} steps down`, 'it isn’t a voter in the newly committed configuration');
   const source = event.message === null ? 'a message' : messageWithSender(event.message);
   const numbers = compared(messageTerm, currentTerm);
   const carries = say`${source} carries ${term(messageTerm)}`;
   if (from === 'leader') return because(say`${who} steps down`, say`${carries}, and ${who} led ${term(currentTerm)}`, numbers);
   if (from === 'follower' || from === 'learner') {
-    return because(say`${who} takes over ${term(messageTerm)} from ${source}`, say`it was in ${term(currentTerm)}`, numbers);
+    return because(say`${who} switches to ${term(messageTerm)} after ${source}`, say`it was in ${term(currentTerm)}`, numbers);
   }
   const attempt = say`${who} gives up its ${from === 'preCandidate' ? 'pre-vote' : 'candidacy'}`;
   if (messageTerm === currentTerm) return because(attempt, say`${source} shows that ${term(messageTerm)} has a leader`, numbers);
@@ -152,11 +152,11 @@ function steppedDown({ from, currentTerm, messageTerm }: NoteValues['steppedDown
 
 function voteRefused(values: NoteValues['voteRefused'], { event, rule, who }: NoteSite): EventSentence {
   const { candidate, messageTerm, currentTerm, votedFor } = values;
-  const done = say`${who} refuses ${node(candidate)} its vote`;
+  const done = say`${who} refuses to vote for ${node(candidate)}`;
   if (rule === 'isStale' || messageTerm < currentTerm) {
     return because(
       done,
-      say`the request is of ${term(messageTerm)}, and ${who} is already in ${term(currentTerm)}`,
+      say`the request is from ${term(messageTerm)}, and ${who} is already in ${term(currentTerm)}`,
       compared(messageTerm, currentTerm),
     );
   }
@@ -174,7 +174,7 @@ function whyNoPreVote(values: PreVoteValues, { rule, who }: NoteSite): [Text, st
   const { proposedTerm, currentTerm } = values;
   if (rule === 'isStale') return [say`${who} is already in ${term(currentTerm)}`, compared(proposedTerm, currentTerm)];
   if (rule === 'ignoresVoteRequest') return [[`it heard a leader ${heardOf(values)}`], stickiness(values)];
-  if (rule === 'mayVoteFor') return [['in that term it has already voted for another'], null];
+  if (rule === 'mayVoteFor') return [['in that term it has already voted for another node'], null];
   return rule === 'mayGrantVotes' ? [[LEARNS], null] : [logEnds(values), comparedEnds(values, '<')];
 }
 
@@ -187,7 +187,7 @@ function whyIgnored({ peer, askedTerm, currentTerm, role, why }: NoteValues['rep
     case 'saidBefore':
       return say`${node(peer)} has answered already`;
     case 'notWaiting':
-      return role === 'leader' ? ['it leads already, and needs no more votes'] : say`as ${roleWord(role)} it isn’t waiting for one`;
+      return role === 'leader' ? ['it already leads, and needs no more votes'] : say`as a ${roleWord(role)} it isn’t waiting for one`;
     case 'stranger':
       return say`${node(peer)} is not in its configuration`;
     default:

@@ -4,7 +4,7 @@ import type { RuleId } from '../../../raft/ruleBook.ts';
 import type { LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { say, type Piece, type Text } from '../../text.ts';
-import { index, node, term } from '../nouns.ts';
+import { entry, node, term } from '../nouns.ts';
 
 export interface EventSentence {
   /** What was done, without the reason and without a full stop: a line in a chain of causes. */
@@ -78,11 +78,11 @@ interface ComparedLogEnds {
 
 /** Compares the two log ends of a vote decision. P5.4.1 */
 export function logEnds({ candidate, candidateLastTerm, candidateLastIndex, lastLogTerm, lastLogIndex }: ComparedLogEnds): Text {
-  const end = (at: LogIndex, of: Term): Text => (at === 0 ? ['is empty'] : say`ends at ${index(at)} with ${term(of)}`);
+  const end = (at: LogIndex, of: Term): Text => (at === 0 ? ['is empty'] : say`ends with ${entry(at)} from ${term(of)}`);
   if (candidateLastTerm !== lastLogTerm || candidateLastIndex !== lastLogIndex) {
-    return say`${node(candidate)}’s log ${end(candidateLastIndex, candidateLastTerm)}, its own ${end(lastLogIndex, lastLogTerm)}`;
+    return say`${node(candidate)}’s log ${end(candidateLastIndex, candidateLastTerm)}, and its own ${end(lastLogIndex, lastLogTerm)}`;
   }
-  return lastLogIndex === 0 ? ['both logs are empty'] : say`both logs end at ${index(lastLogIndex)} with ${term(lastLogTerm)}`;
+  return lastLogIndex === 0 ? ['both logs are empty'] : say`both logs end with ${entry(lastLogIndex)} from ${term(lastLogTerm)}`;
 }
 
 /** `t3@17 ≥ t3@16`: the candidate's log first. */

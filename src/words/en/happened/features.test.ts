@@ -48,7 +48,7 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteCase[]> = {
   requestLost: [
     [
       note('requestLost', 'leaderLost', { request: 3, op: 'read' }),
-      'S2 drops its client’s read: it no longer leads, and nobody was told anything.',
+      'S2 drops its client’s read: it no longer leads, so it can’t confirm the value.',
       null,
     ],
     [
@@ -65,7 +65,11 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteCase[]> = {
     ],
   ],
   preVoteGranted: [
-    [note('preVoteGranted', 'logIsUpToDate', asked), 'S2 would vote for S5 in term 5: both logs end at 17 with term 3.', 't3@17 ≥ t3@17'],
+    [
+      note('preVoteGranted', 'logIsUpToDate', asked),
+      'S2 would vote for S5 in term 5: both logs end with entry 17 from term 3.',
+      't3@17 ≥ t3@17',
+    ],
   ],
   preVoteRefused: [
     [
@@ -80,12 +84,12 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteCase[]> = {
     ],
     [
       note('preVoteRefused', 'mayVoteFor', { ...asked, currentTerm: 5 }),
-      'S2 would not vote for S5 in term 5: in that term it has already voted for another.',
+      'S2 would not vote for S5 in term 5: in that term it has already voted for another node.',
       null,
     ],
     [
       note('preVoteRefused', 'logIsUpToDate', { ...asked, candidateLastIndex: 16 }),
-      'S2 would not vote for S5 in term 5: S5’s log ends at 16 with term 3, its own ends at 17 with term 3.',
+      'S2 would not vote for S5 in term 5: S5’s log ends with entry 16 from term 3, its own ends with entry 17 from term 3.',
       't3@16 < t3@17',
     ],
   ],
@@ -99,12 +103,12 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteCase[]> = {
   preVoteCounted: [
     [
       note('preVoteCounted', 'preVote', { voter: 'S2', granted: true, votes: 1, needed: 3, proposedTerm: 5 }),
-      'S2 would vote for itself: it has 1 of the 3 it needs to campaign for term 5.',
+      'S2 would vote for itself: it has 1 of the 3 it needs to begin term 5.',
       '1 < 3',
     ],
     [
       note('preVoteCounted', 'preVote', { voter: 'S1', granted: true, votes: 2, needed: 3, proposedTerm: 5 }),
-      'S2 counts S1’s pre-vote: it has 2 of the 3 it needs to campaign for term 5.',
+      'S2 counts S1’s pre-vote: it has 2 of the 3 it needs to begin term 5.',
       '2 < 3',
     ],
     [
@@ -114,24 +118,24 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteCase[]> = {
     ],
     [
       note('preVoteCounted', 'preVote', { voter: 'S1', granted: false, votes: 1, needed: 3, proposedTerm: 5 }),
-      'S2 gets no pre-vote from S1: it still has 1 of the 3 it needs to campaign for term 5.',
+      'S2 gets no pre-vote from S1: it still has 1 of the 3 it needs to begin term 5.',
       '1 < 3',
     ],
   ],
   voteIgnored: [
     [
       note('voteIgnored', 'ignoresVoteRequest', { ...ignored, leader: 'S3' }),
-      'S2 ignores S5’s vote request of term 7: it heard S3 lead 20 ms ago, less than 150 ms.',
+      'S2 ignores S5’s vote request for term 7: it heard its leader S3 20 ms ago, less than 150 ms.',
       '20 ms < 150 ms',
     ],
     [
       note('voteIgnored', 'ignoresVoteRequest', { ...ignored, leader: 'S2' }),
-      'S2 ignores S5’s vote request of term 7: it leads, and a majority answered it 20 ms ago, less than 150 ms.',
+      'S2 ignores S5’s vote request for term 7: it leads, and a majority answered it 20 ms ago, less than 150 ms.',
       '20 ms < 150 ms',
     ],
     [
       note('voteIgnored', 'ignoresVoteRequest', { ...ignored, leader: null }),
-      'S2 ignores S5’s vote request of term 7: it came up or heard a leader 20 ms ago, less than 150 ms.',
+      'S2 ignores S5’s vote request for term 7: it started or heard a leader 20 ms ago, less than 150 ms.',
       '20 ms < 150 ms',
     ],
   ],
@@ -157,7 +161,7 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteCase[]> = {
   transferStarted: [
     [
       note('transferStarted', 'transfersLeadership', { target: 'S3', matchIndex: 15, lastLogIndex: 19 }),
-      'S2 begins to hand over to S3: it takes no commands until S3, known to match up to 15, has all 19 entries.',
+      'S2 begins to hand over to S3: it takes no more commands, and S3 has confirmed only 15 of its 19 entries.',
       '15 < 19',
     ],
     [
@@ -169,7 +173,7 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteCase[]> = {
   timeoutNowSent: [
     [
       note('timeoutNowSent', 'transfersLeadership', { target: 'S3', term: 4 }),
-      'S2 tells S3 to campaign at once: S3 has everything in its log.',
+      'S2 tells S3 to start an election at once: S3 has all of S2’s log.',
       null,
     ],
   ],
@@ -183,7 +187,7 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteCase[]> = {
   timeoutNowIgnored: [
     [
       note('timeoutNowIgnored', 'mayCampaign', { leader: 'S3', messageTerm: 3, currentTerm: 4, role: 'follower' }),
-      'S2 ignores S3’s TimeoutNow: it is of term 3, and S2 is in term 4.',
+      'S2 ignores S3’s TimeoutNow: the message is from term 3, and S2 is in term 4.',
       '3 < 4',
     ],
     [
@@ -193,7 +197,7 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteCase[]> = {
     ],
     [
       note('timeoutNowIgnored', 'mayCampaign', { leader: 'S3', messageTerm: 4, currentTerm: 4, role: 'follower' }),
-      'S2 ignores S3’s TimeoutNow: it is no voter of its own configuration.',
+      'S2 ignores S3’s TimeoutNow: it isn’t a voter in its own configuration.',
       null,
     ],
   ],
@@ -201,47 +205,43 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteCase[]> = {
   sentAgain: [
     [
       note('sentAgain', 'sendsAgain', { peer: 'S3', from: 7, to: 4, silentMs: 160, timeoutMs: 150 }),
-      'S2 has heard nothing of S3 for 160 ms, and sends again all that S3 hasn’t acknowledged, from 4 on.',
+      'S2 hasn’t heard from S3 for 160 ms, so it sends its log again, starting with entry 4.',
       '160 ms ≥ 150 ms',
     ],
   ],
   transferTargetLeft: [
-    [
-      note('transferTargetLeft', 'givesUpTransfer', { target: 'S4' }),
-      'S2 gives up handing over to S4, which is no voter of its configuration any more.',
-      null,
-    ],
+    [note('transferTargetLeft', 'givesUpTransfer', { target: 'S4' }), 'S2 gives up handing over to S4, which is no longer a voter.', null],
   ],
   changeRests: [
     [
       note('changeRests', 'changeRests', { target: 'S4' }),
-      'S2 lets the change of members rest until it has handed over: S4 is to have its whole log.',
+      'S2 puts the change of members on hold until it has handed over: S4 needs the whole log.',
       null,
     ],
   ],
   transferGivenUp: [
     [
       note('transferGivenUp', 'givesUpTransfer', { target: 'S3', timeoutMs: 150 }),
-      'S2 gives up handing over to S3: as far as S2 knows, it doesn’t lead after 150 ms.',
+      'S2 gives up handing over to S3: as far as S2 knows, S3 doesn’t lead after 150 ms.',
       null,
     ],
   ],
   snapshotTaken: [
     [
       note('snapshotTaken', 'mayCompact', { from: 4, to: 12, term: 3, bytes: 84 }),
-      'S2 takes a snapshot through 12: 84 characters stand for the log so far, and entries 5–12 are discarded.',
+      'S2 takes a snapshot up to 12: the snapshot has 84 characters, and entries 5–12 are discarded.',
       '4 → 12',
     ],
   ],
   compactRefused: [
     [
       note('compactRefused', 'mayCompact', { upTo: 12, lastApplied: 10, snapshotIndex: 4 }),
-      'S2 takes no snapshot through 12: it has applied entries up to 10 only.',
+      'S2 takes no snapshot up to 12: it has applied entries up to 10 only.',
       '12 > 10',
     ],
     [
       note('compactRefused', 'mayCompact', { upTo: 4, lastApplied: 10, snapshotIndex: 8 }),
-      'S2 takes no snapshot through 4: its last one reaches to 8 already.',
+      'S2 takes no snapshot up to 4: its last one already goes up to 8.',
       '4 ≤ 8',
     ],
     [
@@ -253,85 +253,85 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteCase[]> = {
   snapshotSent: [
     [
       note('snapshotSent', 'sendsSnapshot', { peer: 'S3', lastIncludedIndex: 12, nextIndex: 5, offset: 0, bytes: 84, total: 84 }),
-      'S2 sends S3 its snapshot through 12: S3 needs entry 5, which is compacted away.',
+      'S2 sends S3 its snapshot up to 12: S3 needs entry 5, which is no longer in the log.',
       '5 ≤ 12',
     ],
     [
       note('snapshotSent', 'sendsSnapshot', { peer: 'S3', lastIncludedIndex: 12, nextIndex: 5, offset: 0, bytes: 40, total: 84 }),
-      'S2 sends S3 its snapshot through 12: S3 needs entry 5, which is compacted away; this is characters 1–40 of 84.',
+      'S2 sends S3 its snapshot up to 12: S3 needs entry 5, which is no longer in the log; this is characters 1–40 of 84.',
       '5 ≤ 12',
     ],
     [
       note('snapshotSent', 'sendsSnapshot', { peer: 'S3', lastIncludedIndex: 12, nextIndex: 5, offset: 80, bytes: 4, total: 84 }),
-      'S2 sends S3 the next chunk of its snapshot through 12: characters 81–84 of 84.',
+      'S2 sends S3 the next chunk of its snapshot up to 12: characters 81–84 of 84.',
       '5 ≤ 12',
     ],
   ],
   chunkTaken: [
     [
       note('chunkTaken', 'sendsSnapshot', { ...chunk, done: false }),
-      'S2 keeps characters 41–80 of S3’s snapshot through 12, and asks for the next.',
+      'S2 keeps characters 41–80 of S3’s snapshot up to 12, and asks for the next.',
       null,
     ],
-    [note('chunkTaken', 'sendsSnapshot', { ...chunk, done: true }), 'S2 has all of S3’s snapshot through 12: 80 characters.', null],
+    [note('chunkTaken', 'sendsSnapshot', { ...chunk, done: true }), 'S2 has all of S3’s snapshot up to 12: 80 characters.', null],
   ],
   chunkRefused: [
     [
       note('chunkRefused', 'sendsSnapshot', refusedChunk),
-      'S2 can’t use this chunk of S3’s snapshot through 12: it begins with character 41, and S2 waits for character 1.',
+      'S2 can’t use this chunk of S3’s snapshot up to 12: it begins with character 41, and S2 waits for character 1.',
       '40 ≠ 0',
     ],
     [
       note('chunkRefused', 'isStale', { ...refusedChunk, messageTerm: 3 }),
-      'S2 refuses S3’s snapshot: it speaks for term 3, and S2 is already in term 4.',
+      'S2 refuses S3’s snapshot: the message is from term 3, and S2 is already in term 4.',
       '3 < 4',
     ],
   ],
   snapshotInstalled: [
     [
       note('snapshotInstalled', 'keepsTail', { ...installed, haveTerm: null }),
-      'S2 installs the snapshot through 12: its log ended before that, and its dict is the snapshot’s now.',
+      'S2 installs the snapshot up to 12: its log ended before that, and its dictionary now comes from the snapshot.',
       null,
     ],
     [
       note('snapshotInstalled', 'keepsTail', { ...installed, kept: 2 }),
-      'S2 installs the snapshot through 12: its log has term 3 there as well, and the 2 entries after it stay.',
+      'S2 installs the snapshot up to 12: its log has term 3 there as well, and the 2 entries after it stay.',
       't3 = t3',
     ],
     [
       note('snapshotInstalled', 'keepsTail', { ...installed, haveTerm: 2, dropped: 1 }),
-      'S2 installs the snapshot through 12: its log has term 2 there, not 3, and the entry after it goes as well.',
+      'S2 installs the snapshot up to 12: its log has term 2 there, not 3, and the entry after it is deleted as well.',
       't2 ≠ t3',
     ],
     [
       note('snapshotInstalled', 'keepsTail', { ...installed, haveTerm: 2, kept: 2 }),
-      'S2 installs the snapshot through 12: its log has term 2 there, not 3, yet the 2 entries after it stay.',
+      'S2 installs the snapshot up to 12: its log has term 2 there, not 3, yet the 2 entries after it stay.',
       't2 ≠ t3',
     ],
   ],
   snapshotStale: [
     [
       note('snapshotStale', 'installsSnapshot', { lastIncludedIndex: 12, commitIndex: 14 }),
-      'S2 needs nothing of the snapshot through 12: it has committed up to 14 already.',
+      'S2 doesn’t need the snapshot up to 12: it has committed up to 14 already.',
       '12 ≤ 14',
     ],
   ],
   configInForce: [
     [
       note('configInForce', 'configTakesEffect', { index: 20, config: members(['S2', 'S4'], ['S1', 'S2', 'S3'], ['S5']), before }),
-      'S2 goes by the joint configuration of entry 20: a majority of S1, S2 and S3 and a majority of S2 and S4 have to agree; S5 listens.',
+      'S2 now uses the joint configuration from entry 20: a majority of S1, S2 and S3 and a majority of S2 and S4 have to agree; S5 listens.',
       'S1 S2 S3 → S1 S2 S3 | S2 S4 +S5',
     ],
     [
       note('configInForce', 'configTakesEffect', { index: 21, config: members(['S1', 'S3']), before }),
-      'S2 goes by the configuration of entry 21: S1 and S3 vote. S2 itself is not in it.',
+      'S2 now uses the configuration from entry 21: S1 and S3 vote. S2 itself is not in it.',
       'S1 S2 S3 → S1 S3',
     ],
   ],
   configReverted: [
     [
       note('configReverted', 'configTakesEffect', { index: 0, config: before, before: members(['S1', 'S2']) }),
-      'S2 goes back to the configuration it started with: the entry with the newer one was cut, and S1, S2 and S3 vote.',
+      'S2 goes back to the configuration it started with: the entry with the newer one was deleted, and S1, S2 and S3 vote.',
       'S1 S2 → S1 S2 S3',
     ],
   ],
@@ -348,7 +348,7 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteCase[]> = {
   catchUpGivenUp: [
     [
       note('catchUpGivenUp', 'isCaughtUp', { peer: 'S4', matchIndex: 3, target: 19 }),
-      'S2 gives up waiting for S4: it is at entry 3 of 19 and doesn’t answer.',
+      'S2 gives up waiting for S4: S4 is at entry 3 of 19 and doesn’t answer.',
       '3 < 19',
     ],
   ],
@@ -367,14 +367,14 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteCase[]> = {
     ],
     [
       note('readStarted', 'confirmsLeadership', { request: 3, key: 'x', mode: 'lease', readIndex: null, round: 7 }),
-      'S2 takes a lease read of x: it waits until an entry of its own term is committed.',
+      'S2 takes a lease read of x: it waits until an entry from its own term is committed.',
       null,
     ],
   ],
   readWaits: [
     [
       note('readWaits', 'mayServeReads', { request: 3, commitTerm: 3, currentTerm: 4 }),
-      'S2 may not read from its dict yet: its last committed entry is of term 3, and it leads term 4.',
+      'S2 may not answer reads yet: its last committed entry is from term 3, and it leads term 4.',
       't3 ≠ t4',
     ],
   ],
@@ -386,24 +386,24 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteCase[]> = {
     ],
     [
       note('leaseMissing', 'leaseMs', { request: 3, leaseMs: 136, sinceMs: null }),
-      'S2 holds no lease: no heartbeat round that a majority answered counts for one. It asks a majority instead.',
+      'S2 holds no lease: none of its heartbeat rounds gives it one. It asks a majority instead.',
       null,
     ],
   ],
   readServed: [
     [
       note('readServed', 'confirmsLeadership', { ...served, mode: 'readIndex', confirmed: 2, needed: 2 }),
-      'S2 reads x from its dict: 2 voters say that it still leads, 2 are needed, and it has applied up to 18.',
+      'S2 reads x from its dictionary: 2 voters say that it still leads, 2 are needed, and it has applied up to 18.',
       '2 ≥ 2',
     ],
     [
       note('readServed', 'leaseMs', { ...served, mode: 'lease', sinceMs: 20, leaseMs: 136 }),
-      'S2 reads x from its dict by its lease: the last round that a majority answered began 20 ms ago, and the lease lasts 136 ms.',
+      'S2 reads x from its dictionary by its lease: the last round that a majority answered began 20 ms ago, and the lease lasts 136 ms.',
       '20 ms < 136 ms',
     ],
     [
       note('readServed', 'readsLocally', { ...served, mode: 'local' }),
-      'S2 reads x from its dict without asking anybody: it has applied up to 18, and the value may be stale.',
+      'S2 reads x from its dictionary without asking another node: it has applied up to 18, and the value may be stale.',
       null,
     ],
   ],
@@ -420,7 +420,7 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteCase[]> = {
   commandRepeated: [
     [
       note('commandRepeated', 'isRepeated', { client: 'c1', seq: 2, lastSeq: 2, index: 14 }),
-      'S2 doesn’t apply entry 14 again: it is command 2 of c1, whose session has had command 2; the answer of then is given.',
+      'S2 doesn’t apply entry 14 again: it is command 2 of c1, whose session has had command 2. The client gets the same answer again.',
       '2 ≤ 2',
     ],
   ],

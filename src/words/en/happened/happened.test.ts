@@ -66,7 +66,7 @@ describe('the sentence about an event', () => {
     expect(asLeader.text).toBe('S2 steps down: S5’s vote request carries term 4, and S2 led term 2.');
     const follower = note('steppedDown', 'stepsDown', { from: 'follower', currentTerm: 2, messageTerm: 4 });
     const asFollower = all(traceEvent({ message: envelopeOf(requestVote()), notes: [follower, ...notes.slice(1)] }));
-    expect(asFollower.text).toMatch(/^S2 refuses S5 its vote/);
+    expect(asFollower.text).toMatch(/^S2 refuses to vote for S5/);
   });
 
   it('finds deleting entries more telling than appending and committing them', () => {
@@ -122,13 +122,15 @@ describe('the sentence about an event', () => {
       notes: [durable],
       sent: [envelopeOf(appendEntriesReply({ success: true, to: 'S5' }))],
     });
-    expect(told(acknowledged)).toBe('S2’s write is on disk: its log is durable up to 19. Now its acknowledgement to S5 may leave.');
+    expect(told(acknowledged)).toBe(
+      'S2’s write is on disk: it has saved its log up to entry 19. Now it can send its acknowledgement to S5.',
+    );
     const asked = traceEvent({
       kind: 'disk',
       notes: [note('durable', 'persistsFirst', { lastIndex: 0 })],
       sent: [envelopeOf(requestVote({ to: 'S1' })), envelopeOf(requestVote({ to: 'S3' }))],
     });
-    expect(told(asked)).toBe('S2’s write is on disk. Now its vote requests to S1 and S3 may leave.');
+    expect(told(asked)).toBe('S2’s write is on disk. Now it can send its vote requests to S1 and S3.');
     const commits = note('commitAdvanced', 'mayCommit', { from: 18, to: 19, copies: 3, needed: 3, leaderCommit: null, proven: null });
     expect(all(traceEvent({ kind: 'disk', notes: [durable, commits] })).rule).toBe('mayCommit');
   });
@@ -197,7 +199,7 @@ describe('the sentence about an event', () => {
     } as const;
     const served = note('readServed', 'leaseMs', values);
     expect(all(traceEvent({ kind: 'command', command: read, notes: [served] }))).toMatchObject({
-      text: expect.stringMatching(/^A client asks S2: read x \(lease\)\. S2 reads x from its dict by its lease/),
+      text: expect.stringMatching(/^A client asks S2: read x \(lease\)\. S2 reads x from its dictionary by its lease/),
       rule: 'leaseMs',
       more: [],
     });
@@ -208,7 +210,7 @@ describe('the sentence about an event', () => {
       note('timeoutNowTaken', 'transfersLeadership', { leader: 'S3', term: 4 }),
       note('electionStarted', 'startElection', { term: 5, timeoutMs: 200 }),
     ];
-    expect(told(traceEvent({ message: envelopeOf(timeoutNow()), notes }))).toMatch(/^S2 campaigns because S3 hands over/);
+    expect(told(traceEvent({ message: envelopeOf(timeoutNow()), notes }))).toMatch(/^S2 starts an election because S3 hands over/);
   });
 
   it('says that a timer was made to fire', () => {
@@ -220,7 +222,7 @@ describe('the sentence about an event', () => {
   });
 
   it('says when a node threw, and why a command did nothing', () => {
-    expect(told(traceEvent({ error: 'missing: entry 3' }))).toBe('S2 stops by an error of its own: missing: entry 3');
+    expect(told(traceEvent({ error: 'missing: entry 3' }))).toBe('S2 stops with an error: missing: entry 3');
     const refused = traceEvent({
       kind: 'command',
       command: { type: 'crash', node: 'S2' },
@@ -232,12 +234,12 @@ describe('the sentence about an event', () => {
   it('has words for every kind with nothing else to tell', () => {
     const message = envelopeOf(appendEntries({ entries: noOps(1, 1, 2) }));
     const kinds: Record<EventKind, string> = {
-      deliver: 'S3’s AppendEntries 1 reaches S2 and changes nothing.',
+      deliver: 'S3’s AppendEntries 1 reaches S2, with nothing new.',
       lost: 'S3’s AppendEntries 1 to S2 is lost: S2 is down.',
       inbox: 'S3’s AppendEntries 1 waits in S2’s inbox: S2 is paused.',
       timer: 'S2’s timer fires: there is nothing to do.',
       disk: 'S2’s write is on disk.',
-      command: 'Somebody acts on the run.',
+      command: 'A command changes the run.',
       client: 'A client acts.',
     };
     for (const [kind, text] of Object.entries(kinds)) {

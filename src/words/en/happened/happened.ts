@@ -86,7 +86,7 @@ function ofEvent(event: TraceEvent): EventSentence {
   const { kind, error, message } = event;
   const who = whoOf(event);
   if (error !== null) {
-    return { brief: say`${who} stops by an error of its own`, full: say`${who} stops by an error of its own: ${error}`, numbers: null };
+    return { brief: say`${who} stops with an error`, full: say`${who} stops with an error: ${error}`, numbers: null };
   }
   const note = noteOnTop(event);
   switch (kind) {
@@ -107,9 +107,7 @@ function ofEvent(event: TraceEvent): EventSentence {
       return note === null || note.what === 'durable' ? written(event, note?.values.lastIndex ?? 0) : ofNote(event, note);
     case 'deliver':
       if (note !== null) return ofNote(event, note);
-      return message === null
-        ? tell(say`${who} gets a message`)
-        : tell(say`${messageWithSender(message)} reaches ${node(message.message.to)} and changes nothing`);
+      return message === null ? tell(say`${who} gets a message`) : decidesNothing(message);
     case 'client':
       return event.client === undefined ? tell('A client acts') : clientStep(event.client);
     default:
@@ -131,6 +129,14 @@ function ofCommand(event: TraceEvent, note: Note | null): EventSentence {
   return { brief: asked.brief, full: say`${asked.full} ${answer}`, numbers };
 }
 
+/** Mostly the answer to a heartbeat. */
+function decidesNothing(envelope: Envelope): EventSentence {
+  const { message } = envelope;
+  return message.type === 'AppendEntriesReply' && message.success
+    ? tell(say`${messageWithSender(envelope)} tells ${node(message.to)} that ${node(message.from)} has heard it`)
+    : tell(say`${messageWithSender(envelope)} reaches ${node(message.to)} and changes nothing`);
+}
+
 function isLost(envelope: Envelope): EventSentence {
   return because(say`${messageOnItsWay(envelope)} is lost`, whyLost(envelope));
 }
@@ -143,8 +149,8 @@ export function whyLost({ lost, message: { from, to } }: Envelope, is: 'is' | 'w
 
 /** A write that is done matters for what it sets free: a copy or a vote that counts, messages that may leave. */
 function written(event: TraceEvent, lastIndex: number): EventSentence {
-  const durable = lastIndex > 0 ? say`: its log is durable up to ${index(lastIndex)}` : '';
-  const released = event.sent.length > 0 ? say`. Now ${outgoing(event.sent)} may leave` : '';
+  const durable = lastIndex > 0 ? say`: it has saved its log up to entry ${index(lastIndex)}` : '';
+  const released = event.sent.length > 0 ? say`. Now it can send ${outgoing(event.sent)}` : '';
   return tell(say`${whoOf(event)}’s write is on disk`, say`${durable}${released}`);
 }
 

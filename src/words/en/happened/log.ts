@@ -9,31 +9,36 @@ export const log = {
   heartbeatSent: ({ peers }, place) => {
     const { event, who } = place;
     const fired = event.kind === 'timer' || event.command?.type === 'heartbeat';
-    if (peers === 0) return because(fires(place, 'heartbeat'), 'there is nobody to send to');
+    if (peers === 0) return because(fires(place, 'heartbeat'), 'there is no other node to send to');
     // Each once: the network may copy a message at once.
     const to = new Set(event.sent.flatMap(({ message }) => (message.type === 'AppendEntries' ? [message.to] : [])));
     const sends = say`sends AppendEntries to ${to.size > 0 ? nodes([...to]) : counted(peers, 'other node')}`;
     return fired ? because(fires(place, 'heartbeat'), say`it ${sends}`) : tell(say`${who} ${sends}`);
   },
-  heartbeatAccepted: ({ leader, term: of }, place) => tell(say`${place.who} accepts ${sentBy(leader, 'heartbeat', place)} of ${term(of)}`),
+  heartbeatAccepted: ({ leader, term: of }, place) =>
+    tell(say`${place.who} accepts ${sentBy(leader, 'heartbeat', place)} from ${term(of)}`),
   appendRefused,
   truncated: ({ from, to, haveTerm, newTerm }, { who }) =>
     because(
       say`${who} deletes ${entries(from, to)}`,
-      say`at ${index(from)} it has ${term(haveTerm)}, and the leader has ${term(newTerm)}`,
+      say`its ${entry(from)} is from ${term(haveTerm)}, and the leader’s is from ${term(newTerm)}`,
       `t${haveTerm} ≠ t${newTerm}`,
     ),
   appended: ({ from, to, already }, { who }) => {
     if (to < from) return because(say`${who} already has ${already === 1 ? 'that entry' : `all ${already} entries`}`, 'nothing to append');
-    return tell(say`${who} appends ${entries(from, to)}`, already > 0 ? `: the first ${already} it already had` : '', indexRange(from, to));
+    return tell(
+      say`${who} appends ${entries(from, to)}`,
+      already > 0 ? `: it already had the ${already === 1 ? 'one' : already} before` : '',
+      indexRange(from, to),
+    );
   },
   ackedLess: ({ leader, acked, lastLogIndex }, place) =>
     because(
-      say`${place.who} acknowledges ${acked === 0 ? 'nothing' : say`no more than ${index(acked)}`}`,
-      say`its log goes on to ${index(lastLogIndex)}, but ${sentBy(leader, 'AppendEntries', place)} says nothing of that`,
+      say`${place.who} acknowledges ${acked === 0 ? 'nothing' : say`only up to ${entry(acked)}`}`,
+      say`its log ends at ${entry(lastLogIndex)}, but ${sentBy(leader, 'AppendEntries', place)} doesn’t cover the rest`,
       compared(acked, lastLogIndex),
     ),
-  durable: ({ lastIndex }, { who }) => tell(say`${who}’s disk has its log up to ${index(lastIndex)}`),
+  durable: ({ lastIndex }, { who }) => tell(say`${who}’s disk has its log up to ${entry(lastIndex)}`),
   proposed: (values, place) =>
     tell(say`${place.who} appends ${whatIsAppended(values, place)} at index ${index(values.index)} in ${term(values.term)}`),
   proposalRefused: ({ leader, role }, { who }) =>
@@ -44,57 +49,53 @@ export const log = {
   proposalLost: ({ index: at }, { who }) =>
     because(say`${who} can’t tell its client what will happen to ${entry(at)}`, 'it no longer leads'),
   matchAdvanced: ({ peer, from, to }, { who }) =>
-    because(say`${who} learns that ${node(peer)} holds its log up to ${index(to)}`, `matchIndex was ${from}`, `${from} → ${to}`),
+    because(say`${who} learns that ${node(peer)} has its log up to ${entry(to)}`, `matchIndex was ${from}`, `${from} → ${to}`),
   ackStale: ({ peer, acked, matchIndex }, place) => {
     const numbers = `${acked} ≤ ${matchIndex}`;
     if (place.rule !== 'backtrack') {
       return because(
         say`${place.who} learns nothing new`,
-        say`${node(peer)} acknowledges ${index(acked)}, and matchIndex is ${matchIndex}`,
+        say`${node(peer)} acknowledges ${entry(acked)}, and matchIndex is already ${matchIndex}`,
         numbers,
       );
     }
     const done = say`${place.who} ignores ${sentBy(peer, 'refusal', place)}`;
     return matchIndex === 0 || acked > matchIndex
-      ? because(done, say`the question about ${entry(acked)} is settled`)
+      ? because(done, say`it’s no longer waiting for an answer about ${entry(acked)}`)
       : because(done, say`${node(peer)} has acknowledged its log up to ${index(matchIndex)}, and ${place.who} relies on that`, numbers);
   },
-  rolledBack: ({ peer, from, to, conflictTerm, conflictIndex, rollbacks }, { who }) => {
+  rolledBack: ({ peer, from, to, conflictTerm, conflictIndex }, { who }) => {
     const theirs =
       conflictTerm === null
-        ? say`${node(peer)}’s log ends at ${index(conflictIndex - 1)}`
-        : say`${node(peer)} has ${term(conflictTerm)} there, from ${index(conflictIndex)} on`;
-    return because(
-      say`${who} moves nextIndex for ${node(peer)} back from ${from} to ${to}`,
-      say`${theirs}; roll-back ${rollbacks}`,
-      `${from} → ${to}`,
-    );
+        ? say`${node(peer)} answered that its log ${conflictIndex === 1 ? 'is empty' : say`ends at ${entry(conflictIndex - 1)}`}`
+        : say`${node(peer)} answered that it has entries from ${term(conflictTerm)} there, starting at ${index(conflictIndex)}`;
+    return because(say`${who} goes back to ${entry(to)} for ${node(peer)}`, theirs, `${from} → ${to}`);
   },
   sentAgain: ({ peer, to, silentMs, timeoutMs }, { who }) => ({
-    brief: say`${who} sends ${node(peer)} again what it hasn’t acknowledged`,
-    full: say`${who} has heard nothing of ${node(peer)} for ${milliseconds(silentMs)}, and sends again all that ${node(peer)} hasn’t acknowledged, from ${index(to)} on.`,
+    brief: say`${who} sends ${node(peer)} the unacknowledged entries again`,
+    full: say`${who} hasn’t heard from ${node(peer)} for ${milliseconds(silentMs)}, so it sends its log again, starting with ${entry(to)}.`,
     numbers: `${milliseconds(silentMs)} ≥ ${milliseconds(timeoutMs)}`,
   }),
   commitAdvanced: ({ from, to, copies, needed, leaderCommit, proven }, { who }) => {
     const which = entries(from + 1, to);
     if (copies !== null && needed !== null) {
-      const held = say`${counted(copies, 'node holds', 'nodes hold')} ${index(to)}, and ${needed} ${needed === 1 ? 'is' : 'are'} needed`;
+      const held = say`${counted(copies, 'node has', 'nodes have')} ${to === from + 1 ? 'it' : 'them'}, and ${needed} ${needed === 1 ? 'is' : 'are'} needed`;
       return because(say`${who} commits ${which}`, held, `${copies} ≥ ${needed}`);
     }
     const [told, agreed] = [leaderCommit ?? to, proven ?? to];
     return because(
       say`${who} learns that ${which} ${to === from + 1 ? 'is' : 'are'} committed`,
-      say`the leader has committed ${index(told)}, and the logs agree up to ${index(agreed)}`,
+      say`the leader has committed up to ${index(told)}, and the logs agree up to ${index(agreed)}`,
       `min(${told}, ${agreed}) = ${to}`,
     );
   },
   commitHeld: ({ index: at, entryTerm, currentTerm }, { who }) =>
     because(
-      say`${who} may not commit ${entry(at)} by counting`,
-      say`it is of ${term(entryTerm)}, and ${who} leads ${term(currentTerm)}`,
+      say`${who} may not commit ${entry(at)} by counting copies`,
+      say`the entry is from ${term(entryTerm)}, and ${who} leads ${term(currentTerm)}`,
       `t${entryTerm} ≠ t${currentTerm}`,
     ),
-  applied: ({ from, to }, { who }) => tell(say`${who} applies ${entries(from, to)} to its dict`, '', indexRange(from, to)),
+  applied: ({ from, to }, { who }) => tell(say`${who} applies ${entries(from, to)} to its dictionary`, '', indexRange(from, to)),
 } satisfies Partial<Tellers<keyof NoteValues>>;
 
 function appendRefused(values: NoteValues['appendRefused'], place: NoteSite): EventSentence {
@@ -104,13 +105,17 @@ function appendRefused(values: NoteValues['appendRefused'], place: NoteSite): Ev
   if (rule === 'isStale' || messageTerm < currentTerm) {
     return because(
       done,
-      say`it speaks for ${term(messageTerm)}, and ${who} is already in ${term(currentTerm)}`,
+      say`the message is from ${term(messageTerm)}, and ${who} is already in ${term(currentTerm)}`,
       compared(messageTerm, currentTerm),
     );
   }
   const builds = say`it builds on ${entry(prevLogIndex)}`;
   if (haveTerm !== null) {
-    return because(done, say`${builds} of ${term(prevLogTerm)}, and ${who} has ${term(haveTerm)} there`, `t${prevLogTerm} ≠ t${haveTerm}`);
+    return because(
+      done,
+      say`${builds} from ${term(prevLogTerm)}, and ${who} has ${term(haveTerm)} there`,
+      `t${prevLogTerm} ≠ t${haveTerm}`,
+    );
   }
   const ends = lastLogIndex === 0 ? 'is empty' : say`ends at ${index(lastLogIndex)}`;
   return because(done, say`${builds}, and ${who}’s log ${ends}`, compared(prevLogIndex, lastLogIndex));

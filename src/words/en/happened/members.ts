@@ -9,7 +9,7 @@ export const members = {
   configInForce: ({ index, config, before }, { event, who }) => {
     const isMember = event.node === null || [...config.voters, ...config.votersOutgoing, ...config.learners].includes(event.node);
     return because(
-      say`${who} goes by the ${config.votersOutgoing.length > 0 ? 'joint configuration' : 'configuration'} ${source(index)}`,
+      say`${who} now uses the ${config.votersOutgoing.length > 0 ? 'joint configuration' : 'configuration'} ${source(index)}`,
       say`${configClause(config)}${isMember ? '' : say`. ${who} itself is not in it`}`,
       `${configLabel(before)} → ${configLabel(config)}`,
     );
@@ -17,7 +17,7 @@ export const members = {
   configReverted: ({ index, config, before }, { who }) =>
     because(
       say`${who} goes back to the configuration ${source(index)}`,
-      say`the entry with the newer one was cut, and ${configClause(config)}`,
+      say`the entry with the newer one was deleted, and ${configClause(config)}`,
       `${configLabel(before)} → ${configLabel(config)}`,
     ),
   catchUpStarted: ({ peers, round, target }, { who }) =>
@@ -30,7 +30,7 @@ export const members = {
   catchUpGivenUp: ({ peer, matchIndex, target }, { who }) =>
     because(
       say`${who} gives up waiting for ${node(peer)}`,
-      say`it is at ${entry(matchIndex)} of ${target} and doesn’t answer`,
+      say`${node(peer)} is at ${entry(matchIndex)} of ${target} and doesn’t answer`,
       compared(matchIndex, target),
     ),
   changeDone: ({ index, config }, { who }) =>
@@ -39,5 +39,5 @@ export const members = {
 
 /** Where a configuration came from. */
 function source(index: LogIndex): Piece {
-  return index === 0 ? 'it started with' : say`of ${entry(index)}`;
+  return index === 0 ? 'it started with' : say`from ${entry(index)}`;
 }

@@ -37,10 +37,14 @@ const told: Record<BasicNoteKind, readonly NoteCase[]> = {
     ],
   ],
   campaignIgnored: [
-    [note('campaignIgnored', 'mayCampaign', { role: 'leader', voter: true }), 'S2 doesn’t campaign: it is already the leader.', null],
+    [
+      note('campaignIgnored', 'mayCampaign', { role: 'leader', voter: true }),
+      'S2 doesn’t start an election: it is already the leader.',
+      null,
+    ],
     [
       note('campaignIgnored', 'mayCampaign', { role: 'learner', voter: false }),
-      'S2 doesn’t campaign: it is no voter of its own configuration.',
+      'S2 doesn’t start an election: it isn’t a voter in its own configuration.',
       null,
     ],
   ],
@@ -79,7 +83,7 @@ const told: Record<BasicNoteKind, readonly NoteCase[]> = {
     ],
     [
       note('steppedDown', 'stepsDown', { from: 'follower', currentTerm: 2, messageTerm: 4 }),
-      'S2 takes over term 4 from S3’s AppendEntries 16–18: it was in term 2.',
+      'S2 switches to term 4 after S3’s AppendEntries 16–18: it was in term 2.',
       '4 > 2',
     ],
     [
@@ -94,19 +98,19 @@ const told: Record<BasicNoteKind, readonly NoteCase[]> = {
     ],
     [
       note('steppedDown', 'removedLeader', { from: 'leader', currentTerm: 4, messageTerm: 4 }),
-      'S2 steps down: it is no voter of the configuration that is committed now.',
+      'S2 steps down: it isn’t a voter in the newly committed configuration.',
       null,
     ],
   ],
   voteVoid: [
     [
       note('voteVoid', 'voteAfterTermChange', { votedFor: 'S5', votedIn: 2, currentTerm: 4 }),
-      'S2’s vote for S5 is void: it was for term 2.',
+      'S2’s vote for S5 no longer counts: it was for term 2.',
       '4 > 2',
     ],
     [
       note('voteVoid', 'voteAfterTermChange', { votedFor: 'S2', votedIn: 2, currentTerm: 4 }),
-      'S2’s vote for itself is void: it was for term 2.',
+      'S2’s vote for itself no longer counts: it was for term 2.',
       '4 > 2',
     ],
     // The bug that forgets a vote within its term.
@@ -116,34 +120,34 @@ const told: Record<BasicNoteKind, readonly NoteCase[]> = {
       null,
     ],
   ],
-  leaderKnown: [[note('leaderKnown', 'recognisesLeader', { leader: 'S5', term: 4 }), 'S2 now knows S5 as the leader of term 4.', null]],
+  leaderKnown: [[note('leaderKnown', 'recognisesLeader', { leader: 'S5', term: 4 }), 'S2 learns that S5 leads term 4.', null]],
   voteGranted: [
-    [note('voteGranted', 'logIsUpToDate', vote), 'S2 votes for S5 in term 4: both logs end at 17 with term 3.', 't3@17 ≥ t3@17'],
+    [note('voteGranted', 'logIsUpToDate', vote), 'S2 votes for S5 in term 4: both logs end with entry 17 from term 3.', 't3@17 ≥ t3@17'],
     [
       note('voteGranted', 'logIsUpToDate', { ...vote, lastLogIndex: 16 }),
-      'S2 votes for S5 in term 4: S5’s log ends at 17 with term 3, its own ends at 16 with term 3.',
+      'S2 votes for S5 in term 4: S5’s log ends with entry 17 from term 3, its own ends with entry 16 from term 3.',
       't3@17 ≥ t3@16',
     ],
   ],
   voteRefused: [
     [
       note('voteRefused', 'isStale', { ...vote, messageTerm: 2 }),
-      'S2 refuses S5 its vote: the request is of term 2, and S2 is already in term 4.',
+      'S2 refuses to vote for S5: the request is from term 2, and S2 is already in term 4.',
       '2 < 4',
     ],
     [
       note('voteRefused', 'mayVoteFor', { ...vote, votedFor: 'S1' }),
-      'S2 refuses S5 its vote: in term 4 it has already voted for S1.',
+      'S2 refuses to vote for S5: in term 4 it has already voted for S1.',
       'S1 ≠ S5',
     ],
     [
       note('voteRefused', 'mayVoteFor', { ...vote, votedFor: 'S2' }),
-      'S2 refuses S5 its vote: in term 4 it has already voted for itself.',
+      'S2 refuses to vote for S5: in term 4 it has already voted for itself.',
       'S2 ≠ S5',
     ],
     [
       note('voteRefused', 'logIsUpToDate', { ...vote, candidateLastTerm: 0, candidateLastIndex: 0 }),
-      'S2 refuses S5 its vote: S5’s log is empty, its own ends at 17 with term 3.',
+      'S2 refuses to vote for S5: S5’s log is empty, its own ends with entry 17 from term 3.',
       't0@0 < t3@17',
     ],
   ],
@@ -177,7 +181,7 @@ const told: Record<BasicNoteKind, readonly NoteCase[]> = {
     ],
     [
       note('replyIgnored', 'countsVote', { peer: 'S1', askedTerm: 4, currentTerm: 4, role: 'leader', why: 'notWaiting' }),
-      'S2 ignores S1’s reply: it leads already, and needs no more votes.',
+      'S2 ignores S1’s reply: it already leads, and needs no more votes.',
       null,
     ],
     [
@@ -202,15 +206,19 @@ const told: Record<BasicNoteKind, readonly NoteCase[]> = {
       'S2’s heartbeat timer fires: it sends AppendEntries to 4 other nodes.',
       null,
     ],
-    [note('heartbeatSent', 'sendsHeartbeats', { term: 4, peers: 0 }), 'S2’s heartbeat timer fires: there is nobody to send to.', null],
+    [
+      note('heartbeatSent', 'sendsHeartbeats', { term: 4, peers: 0 }),
+      'S2’s heartbeat timer fires: there is no other node to send to.',
+      null,
+    ],
   ],
   heartbeatAccepted: [
-    [note('heartbeatAccepted', 'resetsElectionTimer', { leader: 'S5', term: 4 }), 'S2 accepts S5’s heartbeat of term 4.', null],
+    [note('heartbeatAccepted', 'resetsElectionTimer', { leader: 'S5', term: 4 }), 'S2 accepts S5’s heartbeat from term 4.', null],
   ],
   appendRefused: [
     [
       note('appendRefused', 'isStale', { ...refusedAppend, messageTerm: 2 }),
-      'S2 refuses S3’s AppendEntries: it speaks for term 2, and S2 is already in term 4.',
+      'S2 refuses S3’s AppendEntries: the message is from term 2, and S2 is already in term 4.',
       '2 < 4',
     ],
     [
@@ -220,7 +228,7 @@ const told: Record<BasicNoteKind, readonly NoteCase[]> = {
     ],
     [
       note('appendRefused', 'matchesPrevious', { ...refusedAppend, haveTerm: 2, lastLogIndex: 18 }),
-      'S2 refuses S3’s AppendEntries: it builds on entry 18 of term 4, and S2 has term 2 there.',
+      'S2 refuses S3’s AppendEntries: it builds on entry 18 from term 4, and S2 has term 2 there.',
       't4 ≠ t2',
     ],
     [
@@ -232,25 +240,25 @@ const told: Record<BasicNoteKind, readonly NoteCase[]> = {
   truncated: [
     [
       note('truncated', 'truncationPoint', { from: 16, to: 18, haveTerm: 2, newTerm: 3 }),
-      'S2 deletes entries 16–18: at 16 it has term 2, and the leader has term 3.',
+      'S2 deletes entries 16–18: its entry 16 is from term 2, and the leader’s is from term 3.',
       't2 ≠ t3',
     ],
   ],
   ackedLess: [
     [
       note('ackedLess', 'ackedIndex', { leader: 'S3', acked: 16, lastLogIndex: 18 }),
-      'S2 acknowledges no more than 16: its log goes on to 18, but S3’s AppendEntries says nothing of that.',
+      'S2 acknowledges only up to entry 16: its log ends at entry 18, but S3’s AppendEntries doesn’t cover the rest.',
       '16 < 18',
     ],
     [
       note('ackedLess', 'ackedIndex', { leader: 'S3', acked: 0, lastLogIndex: 2 }),
-      'S2 acknowledges nothing: its log goes on to 2, but S3’s AppendEntries says nothing of that.',
+      'S2 acknowledges nothing: its log ends at entry 2, but S3’s AppendEntries doesn’t cover the rest.',
       '0 < 2',
     ],
   ],
   appended: [
     [note('appended', 'matchesPrevious', { from: 16, to: 18, already: 0 }), 'S2 appends entries 16–18.', '16–18'],
-    [note('appended', 'matchesPrevious', { from: 18, to: 18, already: 2 }), 'S2 appends entry 18: the first 2 it already had.', '18'],
+    [note('appended', 'matchesPrevious', { from: 18, to: 18, already: 2 }), 'S2 appends entry 18: it already had the 2 before.', '18'],
     [note('appended', 'matchesPrevious', { from: 19, to: 18, already: 3 }), 'S2 already has all 3 entries: nothing to append.', null],
   ],
   proposed: [
@@ -276,23 +284,23 @@ const told: Record<BasicNoteKind, readonly NoteCase[]> = {
       null,
     ],
   ],
-  durable: [[note('durable', 'persistsFirst', { lastIndex: 19 }), 'S2’s disk has its log up to 19.', null]],
+  durable: [[note('durable', 'persistsFirst', { lastIndex: 19 }), 'S2’s disk has its log up to entry 19.', null]],
   matchAdvanced: [
     [
       note('matchAdvanced', 'matchAfterAck', { peer: 'S1', from: 17, to: 18 }),
-      'S2 learns that S1 holds its log up to 18: matchIndex was 17.',
+      'S2 learns that S1 has its log up to entry 18: matchIndex was 17.',
       '17 → 18',
     ],
   ],
   ackStale: [
     [
       note('ackStale', 'matchAfterAck', { peer: 'S1', acked: 17, matchIndex: 18 }),
-      'S2 learns nothing new: S1 acknowledges 17, and matchIndex is 18.',
+      'S2 learns nothing new: S1 acknowledges entry 17, and matchIndex is already 18.',
       '17 ≤ 18',
     ],
     [
       note('ackStale', 'backtrack', { peer: 'S1', acked: 17, matchIndex: 0 }),
-      'S2 ignores S1’s refusal: the question about entry 17 is settled.',
+      'S2 ignores S1’s refusal: it’s no longer waiting for an answer about entry 17.',
       null,
     ],
     [
@@ -304,35 +312,35 @@ const told: Record<BasicNoteKind, readonly NoteCase[]> = {
   rolledBack: [
     [
       note('rolledBack', 'backtrack', { peer: 'S3', from: 19, to: 16, conflictTerm: 2, conflictIndex: 14, rollbacks: 1 }),
-      'S2 moves nextIndex for S3 back from 19 to 16: S3 has term 2 there, from 14 on; roll-back 1.',
+      'S2 goes back to entry 16 for S3: S3 answered that it has entries from term 2 there, starting at 14.',
       '19 → 16',
     ],
     [
       note('rolledBack', 'backtrack', { peer: 'S4', from: 19, to: 18, conflictTerm: null, conflictIndex: 18, rollbacks: 2 }),
-      'S2 moves nextIndex for S4 back from 19 to 18: S4’s log ends at 17; roll-back 2.',
+      'S2 goes back to entry 18 for S4: S4 answered that its log ends at entry 17.',
       '19 → 18',
     ],
   ],
   commitAdvanced: [
     [
       note('commitAdvanced', 'mayCommit', { from: 17, to: 19, copies: 3, needed: 3, leaderCommit: null, proven: null }),
-      'S2 commits entries 18–19: 3 nodes hold 19, and 3 are needed.',
+      'S2 commits entries 18–19: 3 nodes have them, and 3 are needed.',
       '3 ≥ 3',
     ],
     [
       note('commitAdvanced', 'followerCommit', { from: 17, to: 18, copies: null, needed: null, leaderCommit: 19, proven: 18 }),
-      'S2 learns that entry 18 is committed: the leader has committed 19, and the logs agree up to 18.',
+      'S2 learns that entry 18 is committed: the leader has committed up to 19, and the logs agree up to 18.',
       'min(19, 18) = 18',
     ],
   ],
   commitHeld: [
     [
       note('commitHeld', 'mayCommit', { index: 16, entryTerm: 2, currentTerm: 4 }),
-      'S2 may not commit entry 16 by counting: it is of term 2, and S2 leads term 4.',
+      'S2 may not commit entry 16 by counting copies: the entry is from term 2, and S2 leads term 4.',
       't2 ≠ t4',
     ],
   ],
-  applied: [[note('applied', 'appliesInOrder', { from: 16, to: 18 }), 'S2 applies entries 16–18 to its dict.', '16–18']],
+  applied: [[note('applied', 'appliesInOrder', { from: 16, to: 18 }), 'S2 applies entries 16–18 to its dictionary.', '16–18']],
 };
 
 const byMessage = traceEvent({ message: envelopeOf(appendEntries({ entries: noOps(16, 18, 4) })) });
@@ -357,7 +365,9 @@ describe('a note in words', () => {
     const won = traceEvent({ node: 'S5', message: envelopeOf(preVoteReply()) });
     expect(said(won, started)).toBe('S5 has won its pre-vote: it becomes a candidate for term 5 and votes for itself.');
     const told = traceEvent({ message: envelopeOf(timeoutNow()) });
-    expect(said(told, started)).toBe('S2 campaigns because S3 hands over: it becomes a candidate for term 5 and votes for itself.');
+    expect(said(told, started)).toBe(
+      'S2 starts an election because S3 hands over: it becomes a candidate for term 5 and votes for itself.',
+    );
   });
 
   it('counts the vote that completes a majority as just that', () => {

@@ -12,18 +12,18 @@ export const requests = {
   requestRefused: ({ op, reason }, { who }) => because(say`${who} refuses the ${requestNouns[op]}`, replyReason(reason)),
   requestLost: ({ op }, { who }) =>
     op === 'read'
-      ? because(say`${who} drops its client’s read`, 'it no longer leads, and nobody was told anything')
+      ? because(say`${who} drops its client’s read`, 'it no longer leads, so it can’t confirm the value')
       : because(say`${who} can’t tell what will happen to the ${requestNouns[op]}`, 'it no longer leads'),
   readStarted: ({ key, mode, readIndex, round }, { who }) => {
     const done = say`${who} takes a ${readModeWord(mode)} read of ${clip(key, NAME)}`;
-    if (readIndex === null) return because(done, 'it waits until an entry of its own term is committed');
+    if (readIndex === null) return because(done, 'it waits until an entry from its own term is committed');
     const applied = readIndex === 0 ? '' : say`${entry(readIndex)} is applied and `;
     return because(done, say`it answers when ${applied}a majority has confirmed in round ${round} that it still leads`);
   },
   readWaits: ({ commitTerm, currentTerm }, { who }) => {
-    const last = commitTerm === 0 ? 'it has committed nothing yet' : say`its last committed entry is of ${term(commitTerm)}`;
+    const last = commitTerm === 0 ? 'it has committed nothing yet' : say`its last committed entry is from ${term(commitTerm)}`;
     return because(
-      say`${who} may not read from its dict yet`,
+      say`${who} may not answer reads yet`,
       say`${last}, and it leads ${term(currentTerm)}`,
       `t${commitTerm} ≠ t${currentTerm}`,
     );
@@ -31,7 +31,7 @@ export const requests = {
   leaseMissing: ({ leaseMs, sinceMs }, { who }) => {
     const asks = '. It asks a majority instead';
     const done = say`${who} holds no lease`;
-    if (sinceMs === null) return because(done, `no heartbeat round that a majority answered counts for one${asks}`);
+    if (sinceMs === null) return because(done, `none of its heartbeat rounds gives it one${asks}`);
     const [since, lasts] = [milliseconds(sinceMs), milliseconds(leaseMs)];
     return because(
       done,
@@ -50,7 +50,7 @@ export const requests = {
   commandRepeated: ({ client, seq, lastSeq, index: at }, { who }) =>
     because(
       say`${who} doesn’t apply ${entry(at)} again`,
-      `it is command ${seq} of ${clip(client, NAME)}, whose session has had command ${lastSeq}; the answer of then is given`,
+      `it is command ${seq} of ${clip(client, NAME)}, whose session has had command ${lastSeq}. The client gets the same answer again`,
       `${seq} ≤ ${lastSeq}`,
     ),
   sessionRefused: ({ index: at, reason }, { who }) => because(say`${who} doesn’t apply ${entry(at)}`, replyReason(reason)),
@@ -60,7 +60,7 @@ function readServed(
   { key, mode, lastApplied, confirmed, needed, sinceMs, leaseMs }: NoteValues['readServed'],
   { who }: NoteSite,
 ): EventSentence {
-  const done = say`${who} reads ${clip(key, NAME)} from its dict`;
+  const done = say`${who} reads ${clip(key, NAME)} from its dictionary`;
   const state = lastApplied === 0 ? 'nothing is applied yet' : say`it has applied up to ${index(lastApplied)}`;
   if (confirmed !== null && needed !== null) {
     const still = `${counted(confirmed, 'voter says', 'voters say')} that it still leads, ${needed} ${needed === 1 ? 'is' : 'are'} needed`;
@@ -74,5 +74,7 @@ function readServed(
       `${since} < ${lasts}`,
     );
   }
-  return mode === 'local' ? because(say`${done} without asking anybody`, say`${state}, and the value may be stale`) : because(done, state);
+  return mode === 'local'
+    ? because(say`${done} without asking another node`, say`${state}, and the value may be stale`)
+    : because(done, state);
 }

@@ -10,7 +10,7 @@ export function besides({ foresight, spared }: Extract<Remark, { kind: 'foreseen
   const { event, paper, waits, before } = foresight;
   const byTerm = event.notes.some(({ what, rule }) => what === 'appendRefused' && rule === 'isStale');
   return joined([
-    waits ? say`${node(before.node)} is paused: the message waits in its inbox until it goes on.` : [],
+    waits ? say`${node(before.node)} is paused: the message waits in its inbox until it resumes.` : [],
     spared === 0
       ? ofMessage(foresight)
       : say`${byTerm ? 'The term alone' : 'This check'} keeps ${counted(spared, 'committed entry', 'committed entries')} safe here.`,
@@ -24,15 +24,17 @@ function ofMessage({ event, after }: Foresight): Text {
   const has = (what: NoteKind): boolean => event.notes.some((note) => note.what === what);
   switch (message?.type) {
     case 'RequestVote':
-      return message.transfer ? say`The leader itself asked for this election, so nobody passes the request over.` : [];
+      return message.transfer ? say`The leader itself asked for this election, so no node ignores the request.` : [];
     case 'PreVote':
-      return say`Either way no term and no vote changes: it is only asked.`;
+      return say`A pre-vote is only a question, so terms and votes stay as they are.`;
     case 'PreVoteReply':
-      return has('preVoteCounted') && !has('electionStarted') ? say`Until then its term stays ${after.term}, and nobody is disturbed.` : [];
+      return has('preVoteCounted') && !has('electionStarted')
+        ? say`Until then its term stays ${after.term}, so it disturbs no leader.`
+        : [];
     case 'TimeoutNow':
-      return has('timeoutNowTaken') ? say`It asks no pre-vote, and its requests say that nobody may pass them over.` : [];
+      return has('timeoutNowTaken') ? say`It skips the pre-vote, and its requests say that the leader wants this election.` : [];
     case 'InstallSnapshot':
-      return has('snapshotInstalled') ? say`Its dict, its client sessions and its configuration become the snapshot’s.` : [];
+      return has('snapshotInstalled') ? say`It takes its dictionary, its client sessions and its configuration from the snapshot.` : [];
     case 'InstallSnapshotReply':
       return message.installed && after.role === 'leader' ? say`From now on ${node(message.from)} gets entries again.` : [];
     default:

@@ -31,7 +31,7 @@ export function checkSaid(check: Check): CheckSaid {
 /** Both halves of Figure 2's last rule for leaders; the book has them apart. */
 const commits: RuleEntry = {
   section: 'P5.3, P5.4.2',
-  sentence: 'An entry commits once a majority has it on disk and it is of the leader’s own term.',
+  sentence: 'An entry commits once a majority has it on disk and it’s from the leader’s own term.',
 };
 
 function paperSays(says: boolean | Value | null): Text {
@@ -52,7 +52,7 @@ const names: Record<FactName, string | ((of: number | string) => string)> = {
   logEnd: 'its log ends at',
   commitIndex: 'commitIndex',
   reached: (node) => `voters that ${node} reaches, itself included`,
-  notBeyond: 'voters not beyond its term',
+  notBeyond: 'voters that aren’t in a later term',
   wouldVote: (node) => `votes that ${node} would get`,
   commitIndexes: 'commitIndex here, at the leader',
   nextIndex: (node) => `nextIndex[${node}]`,
@@ -61,8 +61,8 @@ const names: Record<FactName, string | ((of: number | string) => string)> = {
   copiesThen: 'copies when it was committed',
   entryTerm: (index) => `log[${index}].term, currentTerm`,
   members: 'members',
-  goesBy: 'it still goes by',
-  inForceOn: 'in force on',
+  goesBy: 'it still uses',
+  inForceOn: 'used by',
   unsent: 'messages that wait for its disk, never sent',
   unknown: 'requests that would end with “outcome unknown”',
   unread: 'reads never answered',

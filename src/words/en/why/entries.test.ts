@@ -48,7 +48,7 @@ describe('an entry that is not committed', () => {
     const answer = why(waiting, 'S5', 19);
     expect(answer.question).toBe('Why isn’t x←7 committed yet?');
     expect(answer.answer).toBe(
-      'S5 knows of its own copy only: 1 of the 3 copies it needs. S2 is still writing it to disk. S1 is being sent it. S3 and S4 can’t be reached.',
+      'S5 knows of its own copy only: 1 of the 3 copies it needs. S2 is still writing it to disk. S1 has a copy on its way. S3 and S4 can’t be reached.',
     );
     expect(answer.checks.map((check) => check.value)).toEqual([null, '1 < 3', '4 = 4']);
     expect(answer.checks[0]?.section).toBe('P5.3, P5.4.2');

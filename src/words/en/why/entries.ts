@@ -31,7 +31,7 @@ export const ofEntries: Sayings<EntryQuestions> = {
         ? say`${counts(leader, copies)} But it is from ${term(older.term)}, and ${node(leader)} leads ${term(older.leaderTerm)}: it can only be committed together with ${older.later ? 'a later entry' : 'an entry'} from ${term(older.leaderTerm)}.`
         : joined([counts(leader, copies), missing(copies)]),
     promise: paused
-      ? say`${node(leader)} is paused, so nothing is committed until it goes on.`
+      ? say`${node(leader)} is paused, so nothing is committed until it resumes.`
       : stuck === null
         ? []
         : say`Only ${stuck.left} of ${stuck.voters} ${stuck.half === 'voters' ? '' : 'voters of the '}${stuck.half} can answer, so ${node(leader)} can’t commit it now.`,
@@ -61,7 +61,7 @@ export const ofEntries: Sayings<EntryQuestions> = {
         ? everyone
           ? 'So the next leader has it too, and commits it with its own first entry.'
           : say`It can stay if ${holders.length === 1 ? nodes(holders) : 'one of them'} wins the next election. If another node wins, it can be overwritten.`
-        : say`${node(leader.node)}, the leader of ${term(leader.term)}, ${leader.another ? 'has another entry there' : 'doesn’t'}. If ${node(leader.node)} lives to send ${
+        : say`${node(leader.node)}, the leader of ${term(leader.term)}, ${leader.another ? 'has another entry there' : 'doesn’t'}. If ${node(leader.node)} gets to send ${
             leader.another ? 'that one' : 'an entry of its own for that place'
           }, this one is overwritten.`
     }`,
@@ -100,7 +100,7 @@ const waiting: Record<Exclude<CopyState, 'counted'>, readonly [one: string, many
   answering: ['has it on disk and has answered', 'have it on disk and have answered'],
   unheard: ['has it on disk but hasn’t said so yet', 'have it on disk but haven’t said so yet'],
   writing: ['is still writing it to disk', 'are still writing it to disk'],
-  inFlight: ['is being sent it', 'are being sent it'],
+  inFlight: ['has a copy on its way', 'have copies on their way'],
   missing: ['doesn’t have it yet', 'don’t have it yet'],
   beyond: ['is in a later term and refuses it', 'are in a later term and refuse it'],
   cut: ['can’t be reached', 'can’t be reached'],

@@ -20,9 +20,9 @@ export const ofEvents: Sayings<EventQuestions> = {
     const { from, to } = envelope.message;
     const span = spanOf(lacks);
     return {
-      question: say`Why did it not arrive?`,
+      question: say`Why didn’t it arrive?`,
       answer: say`It was lost: ${whyLost(event?.message ?? envelope, 'was')}. ${node(from)} isn’t told.${span === null ? '' : say` ${node(to)} lacks ${entryRange(span.from, span.to)}.`}`,
-      remark: say`A leader sends again what isn’t acknowledged.`,
+      remark: say`A leader keeps sending entries until they’re acknowledged.`,
     };
   },
   arrives: ({ foresight }) => ({ question: say`What if it arrived now?`, answer: happened(foresight.event) }),
@@ -84,23 +84,21 @@ function losses(
 ): Text {
   const vote = diskVotedFor === null ? 'no vote' : say`its vote for ${node(diskVotedFor)}`;
   const kept = say`${term(diskTerm)}, ${vote} and ${logUpTo(diskLastIndex)}`;
-  if (!recovers) return say`On its disk are ${kept}. ${FINDS_NOTHING}`;
+  if (!recovers) return say`Its disk has ${kept}. ${FINDS_NOTHING}`;
   const said: Text[] = [];
   const one = (range: NonNullable<Loss['entries']>) => range.from === range.to;
   if (entries !== null)
     said.push(say`${node(id)} loses ${entryRange(entries.from, entries.to)}: ${one(entries) ? 'it is' : 'they are'} in memory only.`);
   if (returns !== null) {
-    said.push(
-      say`On its disk there ${one(returns) ? 'is' : 'are'} still ${entryRange(returns.from, returns.to)} as ${one(returns) ? 'it was' : 'they were'} before.`,
-    );
+    said.push(say`Its disk still has ${entryRange(returns.from, returns.to)} as ${one(returns) ? 'it was' : 'they were'} before.`);
   }
   if (diskTerm !== own) said.push(say`It forgets ${term(own)}: its disk says ${term(diskTerm)}.`);
   else if (diskVotedFor !== votedFor)
     said.push(
-      say`It forgets its vote for ${votedFor === null ? 'nobody' : node(votedFor)}: its disk says ${diskVotedFor === null ? 'none' : node(diskVotedFor)}.`,
+      say`It forgets ${votedFor === null ? 'that it cleared its vote' : say`its vote for ${node(votedFor)}`}: its disk says ${diskVotedFor === null ? 'none' : node(diskVotedFor)}.`,
     );
   if (said.length > 0) return joined(said);
-  return say`${node(id)} loses nothing that counts: on its disk are ${kept}. Its dict is made again from that.`;
+  return say`${node(id)} loses nothing that counts: its disk has ${kept}. It can rebuild its dictionary from that.`;
 }
 
 function logUpTo(last: number): Text {
@@ -110,7 +108,7 @@ function logUpTo(last: number): Text {
 function whatThen({ leader, goesOn }: Loss, polls: readonly Poll[]): Pick<AnswerSentences, 'remark' | 'promise'> {
   if (leader !== null) {
     return goesOn
-      ? { remark: say`${node(leader)} still leads and reaches a majority.`, promise: ['So the cluster goes on.'] }
+      ? { remark: say`${node(leader)} still leads and reaches a majority.`, promise: ['So the cluster keeps working.'] }
       : { remark: say`${node(leader)} still leads, but reaches no majority. So it can’t commit anything new.` };
   }
   const who = (wins: boolean): NodeId[] => polls.filter((poll) => poll.wins === wins).map(({ candidate }) => candidate);
@@ -124,8 +122,8 @@ function whatThen({ leader, goesOn }: Loss, polls: readonly Poll[]): Pick<Answer
 function returned({ node: id, term: own, lastIndex, commitIndex, role }: Foresight['after']): Text {
   const dict =
     commitIndex > 0
-      ? `Its dict is the snapshot’s, through ${commitIndex}; what came after it is applied when a leader says that it is committed.`
-      : 'Its dict is empty until a leader says what is committed: then it applies the log again.';
+      ? `Its dictionary comes from its snapshot up to entry ${commitIndex}. It applies later entries once a leader says that they’re committed.`
+      : 'Its dictionary is empty until a leader says what is committed. Then the node applies the log again.';
   return say`${node(id)} comes back as a ${role} in ${term(own)} with ${logUpTo(lastIndex)}. ${dict}`;
 }
 

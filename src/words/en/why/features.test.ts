@@ -120,10 +120,10 @@ describe('a node that gets a snapshot', () => {
     const why = ask(frame, 'S1');
     expect(why.question).toBe('Why does S1 get a snapshot?');
     expect(why.answer).toBe(
-      'S5 should send it entry 11 next, but has compacted its log up to entry 12. So it sends the state that those entries made. 40 of 84 characters have arrived.',
+      'S5 should send it entry 11 next, but has compacted its log up to entry 12. So it sends the data that those entries produced. 40 of 84 characters have arrived.',
     );
     expect(decided(why)).toEqual([['P7', '11 ≤ 12']]);
-    expect(why.chain).toMatchObject([{ text: 'S5’s chunk of the snapshot through 12 reaches S1', message: 9 }]);
+    expect(why.chain).toMatchObject([{ text: 'S5’s chunk of the snapshot up to 12 reaches S1', message: 9 }]);
     const begun = pictured({ S1: empty, S5: { progress: { S1: sending } } });
     expect(ask(begun, 'S1').answer).toMatch(/None of it has arrived yet\.$/);
   });
@@ -166,7 +166,7 @@ describe('an entry', () => {
     const why = entry19(found);
     expect(why?.question).toBe('Why isn’t the configuration S1 S2 S5 committed yet?');
     expect(why?.remark).toMatch(/^S5 uses this list of members/);
-    expect(why?.checks.at(-1)).toMatchObject({ text: 'in force on', value: 'S5' });
+    expect(why?.checks.at(-1)).toMatchObject({ text: 'used by', value: 'S5' });
   });
 
   it('with a retry says that it isn’t applied again', () => {

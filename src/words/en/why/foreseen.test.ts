@@ -37,7 +37,7 @@ describe('an AppendEntries that arrives now', () => {
 
   it('is refused for its term, and what that saves is said', () => {
     const { answer, ladder, remark, facts } = told(fromOld);
-    expect(answer).toBe('S2 refuses S3’s AppendEntries: it speaks for term 2, and S2 is already in term 4.');
+    expect(answer).toBe('S2 refuses S3’s AppendEntries: the message is from term 2, and S2 is already in term 4.');
     expect(ladder).toEqual(['decides P5.1 2 < 4', 'moot P5.3 15: t2 = t2', 'moot P5.3 would delete 16–19']);
     expect(remark).toBe('The term alone keeps 3 committed entries safe here.');
     expect(facts).toEqual([]);
@@ -45,7 +45,7 @@ describe('an AppendEntries that arrives now', () => {
 
   it('is refused where the logs do not meet; the term is taken over first', () => {
     const other = told(appendEntries({ from: 'S5', to: 'S3', term: 4, prevLogIndex: 18, prevLogTerm: 4 }));
-    expect(other.answer).toBe('S3 refuses S5’s AppendEntries: it builds on entry 18 of term 4, and S3 has term 2 there.');
+    expect(other.answer).toBe('S3 refuses S5’s AppendEntries: it builds on entry 18 from term 4, and S3 has term 2 there.');
     expect(other.ladder).toEqual(['passes P5.1 4 > 2', 'passes P5.1 4 = 4', 'passes P5.2 it restarts', 'decides P5.3 18: t4 ≠ t2']);
     expect(other.facts).toEqual([['currentTerm', '2 → 4']]);
     expect(told(appendEntries({ from: 'S5', to: 'S4', term: 4, prevLogIndex: 18, prevLogTerm: 4 })).ladder.at(-1)).toBe(
@@ -65,7 +65,7 @@ describe('an AppendEntries that arrives now', () => {
         entries: [...noOps(16, 17, 3), ...noOps(18, 19, 4)],
       }),
     );
-    expect(repair.answer).toBe('S4 deletes entries 16–17: at 16 it has term 2, and the leader has term 3.');
+    expect(repair.answer).toBe('S4 deletes entries 16–17: its entry 16 is from term 2, and the leader’s is from term 3.');
     expect(repair.ladder.slice(-3)).toEqual(['passes P5.3 15: t2 = t2', 'decides P5.3 deletes 16–17', 'passes P Fig. 2 0 → 18']);
     expect(repair.facts).toEqual([
       ['currentTerm', '2 → 4'],
@@ -85,9 +85,9 @@ describe('an AppendEntries that arrives now', () => {
 
   it('is a heartbeat when it carries nothing', () => {
     const beat = told(appendEntries({ from: 'S5', to: 'S2', term: 4, prevLogIndex: 18, prevLogTerm: 4, leaderCommit: 18 }));
-    expect(beat.answer).toBe('S2 accepts S5’s heartbeat of term 4.');
+    expect(beat.answer).toBe('S2 accepts S5’s heartbeat from term 4.');
     expect(beat.checks.find(({ state }) => state === 'decides')).toMatchObject({
-      text: expect.stringMatching(/^The election timer restarts/) as string,
+      text: expect.stringMatching(/^A node restarts its election timer/) as string,
       value: 'it restarts',
     });
   });
@@ -97,8 +97,8 @@ describe('an AppendEntries that arrives now', () => {
     const beat = appendEntries({ from: 'S5', to: 'S1', term: 4, prevLogIndex: 18, prevLogTerm: 4 });
     await quiet.does({ type: 'pause', node: 'S1' });
     expect(heard(quiet, beat)).toMatchObject({
-      answer: 'S1 accepts S5’s heartbeat of term 4.',
-      remark: 'S1 is paused: the message waits in its inbox until it goes on.',
+      answer: 'S1 accepts S5’s heartbeat from term 4.',
+      remark: 'S1 is paused: the message waits in its inbox until it resumes.',
     });
     await quiet.does({ type: 'cut', links: [{ from: 'S5', to: 'S1' }] });
     expect(heard(quiet, beat).answer).toBe('S5’s heartbeat to S1 is lost: the link from S5 to S1 is cut.');
@@ -123,10 +123,10 @@ describe('an answer to an AppendEntries', () => {
   });
 
   it('commits when it completes a majority, and not before', async () => {
-    expect(told(ack).answer).toBe('S5 learns that S1 holds its log up to 19: matchIndex was 18.');
+    expect(told(ack).answer).toBe('S5 learns that S1 has its log up to entry 19: matchIndex was 18.');
     const almost = await playedPictured();
     await almost.delivers('AppendEntriesReply');
-    expect(heard(almost, ack).answer).toBe('S5 commits entry 19: 3 nodes hold 19, and 3 are needed.');
+    expect(heard(almost, ack).answer).toBe('S5 commits entry 19: 3 nodes have it, and 3 are needed.');
     expect(heard(almost, ack).facts).toEqual([['commitIndex', '18 → 19']]);
   });
 
@@ -142,7 +142,7 @@ describe('an answer to an AppendEntries', () => {
     expect(heard(await playedPictured({ fastBacktracking: false }), refusal).ladder).toEqual(['decides P5.3 18 → 17']);
     // At or above nextIndex: the page used to foretell that it moves nextIndex back.
     expect(told({ ...refusal, prevLogIndex: 20 })).toMatchObject({
-      answer: 'S5 ignores S3’s refusal: the question about entry 20 is settled.',
+      answer: 'S5 ignores S3’s refusal: it’s no longer waiting for an answer about entry 20.',
       ladder: ['decides P5.3 –'],
     });
   });
@@ -152,13 +152,15 @@ describe('a vote request', () => {
   const ask = requestVote({ from: 'S4', to: 'S1', term: 5, lastLogIndex: 17, lastLogTerm: 2 });
 
   it('is refused to the log that is less up to date, although its term is taken over', () => {
-    expect(told(ask).answer).toBe('S1 refuses S4 its vote: S4’s log ends at 17 with term 2, its own ends at 18 with term 4.');
+    expect(told(ask).answer).toBe(
+      'S1 refuses to vote for S4: S4’s log ends with entry 17 from term 2, its own ends with entry 18 from term 4.',
+    );
     expect(told(ask).ladder).toEqual([
       'passes P5.1 5 > 4',
       'passes P5.1 5 = 5',
       'passes P5.2 votedFor none',
       'decides P5.4.1 t2@17 < t4@18',
-      'passes P5.2 it runs on',
+      'passes P5.2 it keeps running',
     ]);
     expect(told(ask).facts).toEqual([
       ['currentTerm', '4 → 5'],
@@ -174,7 +176,7 @@ describe('a vote request', () => {
     expect(told({ ...ask, term: 4, lastLogTerm: 4, lastLogIndex: 18 }).ladder).toEqual([
       'passes P5.1 4 = 4',
       'decides P5.2 votedFor S5',
-      'passes P5.2 it runs on',
+      'passes P5.2 it keeps running',
       'moot P5.4.1 t4@18 ≥ t4@18',
     ]);
     expect(told({ ...ask, term: 3 }).ladder).toEqual(['decides P5.1 3 < 4', 'moot P5.2 votedFor S5', 'moot P5.4.1 t2@17 < t4@18']);
@@ -182,10 +184,12 @@ describe('a vote request', () => {
 
   it('under a bug is answered as the bug does, and what the paper says stands beside it', async () => {
     const blind = heard(await playedPictured({}, ['votes-blindly']), ask);
-    expect(blind.answer).toBe('S1 votes for S4 in term 5: S4’s log ends at 17 with term 2, its own ends at 18 with term 4.');
+    expect(blind.answer).toBe(
+      'S1 votes for S4 in term 5: S4’s log ends with entry 17 from term 2, its own ends with entry 18 from term 4.',
+    );
     expect(blind.checks.find(({ state }) => state === 'decides')).toMatchObject({ value: 't2@17 < t4@18', paper: 'The paper says no.' });
     expect(blind.remark).toBe(
-      'By the paper’s rules: S1 refuses S4 its vote: S4’s log ends at 17 with term 2, its own ends at 18 with term 4.',
+      'By the paper’s rules: S1 refuses to vote for S4: S4’s log ends with entry 17 from term 2, its own ends with entry 18 from term 4.',
     );
   });
 
@@ -211,17 +215,17 @@ describe('a node that hears a leader', () => {
       'moot P5.2 votedFor none',
       'moot P5.4.1 t4@30 ≥ t4@19',
     ]);
-    expect(heard(sticky, ask).answer).toBe('S2 ignores S4’s vote request of term 5: it heard S5 lead 0 ms ago, less than 150 ms.');
+    expect(heard(sticky, ask).answer).toBe('S2 ignores S4’s vote request for term 5: it heard its leader S5 0 ms ago, less than 150 ms.');
     expect(heard(sticky, { ...ask, transfer: true })).toMatchObject({
-      answer: 'S2 votes for S4 in term 5: S4’s log ends at 30 with term 4, its own ends at 19 with term 4.',
-      remark: 'The leader itself asked for this election, so nobody passes the request over.',
+      answer: 'S2 votes for S4 in term 5: S4’s log ends with entry 30 from term 4, its own ends with entry 19 from term 4.',
+      remark: 'The leader itself asked for this election, so no node ignores the request.',
     });
   });
 
   it('says no to a pre-vote; nothing changes either way', () => {
     const ask = preVote({ from: 'S4', to: 'S2', term: 5, lastLogIndex: 30, lastLogTerm: 4 });
     expect(told(ask).answer).toBe('S2 would not vote for S4 in term 5: it heard a leader 0 ms ago, less than 150 ms.');
-    expect(told(ask).remark).toBe('Either way no term and no vote changes: it is only asked.');
+    expect(told(ask).remark).toBe('A pre-vote is only a question, so terms and votes stay as they are.');
     expect(told(ask).facts).toEqual([]);
     expect(told({ ...ask, term: 3 }).ladder[0]).toBe('decides P5.1 3 < 4');
   });
@@ -232,8 +236,8 @@ it('a pre-vote’s answers begin the campaign when they are enough', async () =>
   await asking.does({ type: 'campaign', node: 'S1' });
   const yes = preVoteReply({ from: 'S2', to: 'S1', term: 0, forTerm: 1 });
   expect(heard(asking, yes)).toMatchObject({
-    answer: 'S1 counts S2’s pre-vote: it has 2 of the 3 it needs to campaign for term 1.',
-    remark: 'Until then its term stays 0, and nobody is disturbed.',
+    answer: 'S1 counts S2’s pre-vote: it has 2 of the 3 it needs to begin term 1.',
+    remark: 'Until then its term stays 0, so it disturbs no leader.',
   });
   await asking.delivers('PreVote', { to: 'S3' });
   await asking.delivers('PreVoteReply', { from: 'S3' });
@@ -245,14 +249,14 @@ describe('TimeoutNow', () => {
   const now = timeoutNow({ from: 'S5', to: 'S2', term: 4 });
 
   it('makes a voter campaign at once', () => {
-    expect(told(now).answer).toBe('S2 campaigns because S5 hands over: it becomes a candidate for term 5 and votes for itself.');
+    expect(told(now).answer).toBe('S2 starts an election because S5 hands over: it becomes a candidate for term 5 and votes for itself.');
     expect(told(now).ladder).toEqual(['passes P5.1 4 = 4', 'passes P5.2 a voter', 'decides T3.10 –']);
-    expect(told(now).remark).toBe('It asks no pre-vote, and its requests say that nobody may pass them over.');
+    expect(told(now).remark).toBe('It skips the pre-vote, and its requests say that the leader wants this election.');
   });
 
   it('does nothing to who is ahead, leads or has no vote', async () => {
     expect(told({ ...now, term: 3 }).ladder).toEqual(['decides P5.1 3 < 4']);
-    expect(told({ ...now, to: 'S5' }).answer).toBe('S5 ignores S5’s TimeoutNow: it leads already.');
+    expect(told({ ...now, to: 'S5' }).answer).toBe('S5 ignores S5’s TimeoutNow: it already leads.');
     const listening = await Stage.of([{}, {}, {}], {}, [], ['S2']);
     expect(heard(listening, { ...now, term: 0 }).answer).toBe('S2 ignores S5’s TimeoutNow: it is a learner, and can’t lead.');
   });
@@ -270,14 +274,14 @@ describe('a chunk of a snapshot', () => {
   });
 
   it('is kept when it is the one that is waited for', () => {
-    expect(told(chunk).answer).toBe('S4 keeps characters 1–40 of S5’s snapshot through 18, and asks for the next.');
+    expect(told(chunk).answer).toBe('S4 keeps characters 1–40 of S5’s snapshot up to 18, and asks for the next.');
     expect(told({ ...chunk, offset: 40 }).ladder.at(-1)).toBe('decides P7 40 ≠ 0');
     expect(told({ ...chunk, term: 1 }).ladder).toEqual(['decides P5.1 1 < 2', 'moot P7 18 > 0']);
   });
 
   it('is needless when nothing in it is new', () => {
     const known = told({ ...chunk, to: 'S2', lastIncludedIndex: 15 });
-    expect(known.answer).toBe('S2 needs nothing of the snapshot through 15: it has committed up to 18 already.');
+    expect(known.answer).toBe('S2 doesn’t need the snapshot up to 15: it has committed up to 18 already.');
     expect(known.ladder.at(-1)).toBe('decides P7 15 ≤ 18');
   });
 
@@ -290,12 +294,14 @@ describe('a chunk of a snapshot', () => {
     const [sent] = compacted.flying('InstallSnapshot', { to: 'S4' });
     if (sent === undefined) throw new Error('no snapshot is sent');
     const last = heard(compacted, sent.message);
-    expect(last.answer).toBe('S4 installs the snapshot through 18: its log ended before that, and its dict is the snapshot’s now.');
+    expect(last.answer).toBe(
+      'S4 installs the snapshot up to 18: its log ended before that, and its dictionary now comes from the snapshot.',
+    );
     expect(last.ladder).toContain('decides P7, Fig. 13 18: none ≠ t4');
-    expect(last.remark).toBe('Its dict, its client sessions and its configuration become the snapshot’s.');
+    expect(last.remark).toBe('It takes its dictionary, its client sessions and its configuration from the snapshot.');
     const answer = heard(compacted, installSnapshotReply({ from: 'S4', to: 'S5', term: 4, lastIncludedIndex: 18 }));
     expect(answer).toMatchObject({
-      answer: 'S5 learns that S4 holds its log up to 18: matchIndex was 0.',
+      answer: 'S5 learns that S4 has its log up to entry 18: matchIndex was 0.',
       remark: 'From now on S4 gets entries again.',
     });
   });

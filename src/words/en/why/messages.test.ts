@@ -81,7 +81,7 @@ describe('why a message', () => {
     expect(answer?.chain.map((item) => [item.text, item.state]).slice(-3)).toEqual([
       ['Heartbeat, S5 to S4', 'past'],
       ['S4 refuses S5’s AppendEntries', 'now'],
-      ['S5 moves nextIndex for S4 back from 20 to 18', 'expected'],
+      ['S5 goes back to entry 18 for S4', 'expected'],
     ]);
   });
 
@@ -111,11 +111,13 @@ describe('why a message', () => {
     const [ask] = stage.flying('RequestVote', { from: 'S4', to: 'S3' });
     const answer = ask === undefined ? null : why(stage, ask);
     expect(answer?.question).toBe('What if it arrived now?');
-    expect(answer?.answer).toBe('S3 refuses S4 its vote: S4’s log ends at 17 with term 2, its own ends at 18 with term 2.');
+    expect(answer?.answer).toBe(
+      'S3 refuses to vote for S4: S4’s log ends with entry 17 from term 2, its own ends with entry 18 from term 2.',
+    );
     expect(answer?.checks.filter(({ state }) => state === 'fact').map(({ text, value }) => [text, value])).toEqual([
       ['currentTerm', '2 → 3'],
     ]);
-    expect(answer?.chain.at(-1)).toMatchObject({ text: 'S3 refuses S4 its vote', state: 'expected' });
+    expect(answer?.chain.at(-1)).toMatchObject({ text: 'S3 refuses to vote for S4', state: 'expected' });
   });
 
   it('has no answer before it is foreseen', () => {

@@ -51,7 +51,7 @@ describe('the question about a leader', () => {
     expect(answer.answer).toBe('S5 leads term 4 now, but S3 hasn’t heard of that yet.');
     expect(answer.checks.map((check) => check.value)).toEqual(['4 > 2', '3 ≥ 3', '2 < 3']);
     expect(answer.remark).toBe('S3 can’t commit anything more.');
-    expect(answer.chain).toMatchObject([{ time: 12_494, text: 'S2’s refusal of term 4 reaches S3', state: 'expected', message: 9 }]);
+    expect(answer.chain).toMatchObject([{ time: 12_494, text: 'S2’s refusal from term 4 reaches S3', state: 'expected', message: 9 }]);
   });
 });
 
@@ -192,7 +192,7 @@ describe('an event as an answer', () => {
     expect(why.chain.map((item) => [item.time, item.text, item.state])).toEqual([
       [10, 'S5’s election timer fires', 'past'],
       [10, 'Vote request, S5 to S2', 'past'],
-      [20, 'S5’s vote request reaches S2 and changes nothing', 'past'],
+      [20, 'S5’s vote request reaches S2, with nothing new', 'past'],
       [21, 'S2’s write is on disk', 'past'],
       [21, 'Vote, S2 to S5', 'past'],
       [30, 'S5 becomes leader of term 4', 'now'],

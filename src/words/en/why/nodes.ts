@@ -91,7 +91,7 @@ export const ofNodes: Sayings<NodeQuestions> = {
   }),
   getsSnapshot: ({ node: id, leader, needs, compacted, has }) => ({
     question: say`Why does ${node(id)} get a snapshot?`,
-    answer: say`${node(leader)} should send it ${entry(needs)} next, but has compacted its log up to ${entry(compacted)}. So it sends the state that those entries made. ${
+    answer: say`${node(leader)} should send it ${entry(needs)} next, but has compacted its log up to ${entry(compacted)}. So it sends the data that those entries produced. ${
       has === null ? 'None of it has arrived yet.' : `${has.bytes}${has.total === null ? '' : ` of ${has.total}`} characters have arrived.`
     }`,
     remark: say`The parts stay in memory until the last one is there. If ${node(id)} crashes before that, it needs them all again.`,
@@ -156,7 +156,7 @@ function lacking(id: Piece, leader: Piece, lack: Lack, one: boolean): Text {
         lack.leaderKnows ? say`${leader} says so in its next heartbeat.` : say`${leader}, the leader, doesn’t know it yet either.`
       }`;
     case 'other':
-      return say`From ${entry(lack.from)} on, ${id} has other entries than ${leader}, the leader. ${leader} has to replace ${entries(lack.from, lack.to)} first.`;
+      return say`From ${entry(lack.from)} on, ${id} and its leader ${leader} have different entries. ${leader} has to replace ${entries(lack.from, lack.to)} first.`;
     case 'entries':
       return say`${id}’s log ends before ${entry(lack.from)}${sending[lack.state](leader)}.`;
     case 'nothing':

@@ -49,13 +49,13 @@ export function instant(at: VirtualMs): string {
 
 const words: Record<StatedFact, string> = {
   restarts: 'it restarts',
-  runsOn: 'it runs on',
+  runsOn: 'it keeps running',
   askedAgain: 'has asked again since',
   answered: 'has answered already',
   isntAsking: 'isn’t asking',
   fromTheStart: 'from the start',
   voter: 'a voter',
-  noVoter: 'no voter',
+  noVoter: 'not a voter',
   learner: 'learner',
   joint: 'joint',
   handingOver: 'handing over',

@@ -13,7 +13,7 @@ describe('what if it crashed now', () => {
     const why = said(stage.whatIf('S5', 'crash'));
     expect(why.question).toBe('What if S5 crashed now?');
     expect(why.answer).toBe(
-      'S5 loses nothing that counts: on its disk are term 4, its vote for S5 and its log up to 19. Its dict is made again from that.',
+      'S5 loses nothing that counts: its disk has term 4, its vote for S5 and its log up to 19. It can rebuild its dictionary from that.',
     );
     expect(why.facts).toEqual([
       ['requests that would end with “outcome unknown”', '1'],
@@ -25,7 +25,7 @@ describe('what if it crashed now', () => {
   });
 
   it('a follower: the leader goes on as long as it reaches a majority', async () => {
-    expect(said(stage.whatIf('S3', 'crash')).remark).toBe('S5 still leads and reaches a majority. So the cluster goes on.');
+    expect(said(stage.whatIf('S3', 'crash')).remark).toBe('S5 still leads and reaches a majority. So the cluster keeps working.');
     const thin = await playedPictured();
     for (const node of ['S1', 'S4']) await thin.does({ type: 'crash', node });
     expect(said(thin.whatIf('S3', 'crash')).remark).toBe('S5 still leads, but reaches no majority. So it can’t commit anything new.');
@@ -61,7 +61,7 @@ describe('what if it crashed now', () => {
   it('under the bug that loses the disk nothing of it comes back', async () => {
     const forgetful = await playedPictured({}, ['returns-with-empty-disk']);
     expect(said(forgetful.whatIf('S1', 'crash')).answer).toBe(
-      'On its disk are term 4, its vote for S5 and its log up to 18. But with this bug it finds nothing there when it restarts.',
+      'Its disk has term 4, its vote for S5 and its log up to 18. But with this bug it finds nothing there when it restarts.',
     );
   });
 
@@ -143,7 +143,7 @@ describe('what if its timer fired, or it started again', () => {
       return said(stage.whatIf('S2', 'restart')).answer;
     };
     expect(await back([])).toBe(
-      'S2 comes back as a follower in term 4 with its log up to 19. Its dict is empty until a leader says what is committed: then it applies the log again.',
+      'S2 comes back as a follower in term 4 with its log up to 19. Its dictionary is empty until a leader says what is committed. Then the node applies the log again.',
     );
     expect(await back(['returns-with-empty-disk'])).toMatch(/^S2 comes back as a follower in term 0 with an empty log\./);
   });

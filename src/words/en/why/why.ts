@@ -105,10 +105,12 @@ function link(of: CauseLink): Text {
       return say`${capital(messageNoun(message))}, ${node(message.from)} to ${node(message.to)}`;
     }
     case 'arrives':
-      return say`${sendersMessage(of.envelope)}${of.brings === undefined ? '' : say` of ${term(of.brings)}`} reaches ${node(of.envelope.message.to)}`;
+      return say`${sendersMessage(of.envelope)}${of.brings === undefined ? '' : say` from ${term(of.brings)}`} reaches ${node(of.envelope.message.to)}`;
     case 'lostOnItsWay':
       return say`It is lost on its way`;
     case 'campaigns':
-      return of.unlessHeard ? say`Unless it hears again, ${node(of.node)} campaigns` : say`${node(of.node)} becomes a candidate`;
+      return of.unlessHeard
+        ? say`Unless it hears a leader, ${node(of.node)} starts an election`
+        : say`${node(of.node)} becomes a candidate`;
   }
 }
