@@ -9,9 +9,9 @@ import { tryDocument } from './documents/tryDocument.ts';
 
 const USAGE = `npm run documents -- [A..B] [--run-every N] [--events N]
 
-  A..B            the numbers of the documents; 1..2000 unless told
-  --run-every N   runs every N-th of them; 1 unless told, 0 runs none
-  --events N      calls a run off after so many events; 100000 unless told`;
+  A..B            the numbers of the documents; 1..2000 by default
+  --run-every N   runs every N-th of them; 1 by default, 0 runs none
+  --events N      stops a run after this many events; 100000 by default`;
 
 const MOST_FINDINGS = 10;
 const TELL_MS = 10_000;

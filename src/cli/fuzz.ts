@@ -63,7 +63,7 @@ function tell(result: FuzzResult, args: FuzzArgs): void {
   console.error(`leaving out commands of ${run.commands.length} …`);
   const shrunk = shrink(run, finding, rules);
   if (shrunk === null) {
-    console.log(`  It shows only after the repair, so its ${run.commands.length} commands can't be made fewer.`);
+    console.log(`  It shows only after the repair, so its ${run.commands.length} commands can't be reduced.`);
     return;
   }
   console.log(

@@ -15,8 +15,8 @@ import type { Terminal } from './scenarioProgram.ts';
 const USAGE = `usage: ${callOf('homework')} FILE [--task LINK] [--csv | --json]
 
   FILE    answers: links, one a line, or a CSV with a column of them; - reads standard input
-  --task  what was set. Without it: the task whose link stands in FILE, else that of most answers
-  --csv, --json  instead of a table for people
+  --task  the task to judge by. Default: the task linked in FILE, or the one with the most answers
+  --csv, --json  print CSV or JSON instead of a table
 
 exit code 0: every answer has passed; 1: one hasn't; 2: there is none to judge`;
 

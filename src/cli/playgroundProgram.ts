@@ -17,7 +17,7 @@ const programs: Readonly<Record<string, { readonly what: string; run(): Promise<
   homework: { what: 'judges students’ answers', run: () => import('./homework.ts') },
   hunt: { what: 'looks for a run that shows a bug', run: () => import('./hunt.ts') },
   fuzz: { what: 'random clusters and faults, with every property checked', run: () => import('./fuzz.ts') },
-  explore: { what: 'every order of events within bounds', run: () => import('./explore.ts') },
+  explore: { what: 'tries every order of events within bounds', run: () => import('./explore.ts') },
   lesson: { what: 'plays a lesson file without the page', run: () => import('./lesson.ts') },
 };
 
@@ -28,9 +28,9 @@ Serves the page, prints its address and opens it, with these files if there are 
 a picture that holds a run, or students’ answers. A file named - is standard input. LINK is that of a
 run, from the # of its address on.
 
-  --port N        this port and no other (also PORT)
+  --port N        uses exactly this port (also PORT)
   --host ADDRESS  where to listen: 0.0.0.0 lets a class in, 127.0.0.1 is only this machine (also HOST)
-  --no-open       leaves the browser alone
+  --no-open       doesn’t open a browser
   --version, --help
 
 Commands:
@@ -81,7 +81,7 @@ async function pageProgram(args: readonly string[], { site, version, opens }: Su
   const port = await choosePort(values.port ?? process.env.PORT ?? '', host);
   const server = await serveSite(site, { port, host }, handed).catch((error: unknown) => {
     throw new Misuse(
-      `Nobody can listen at ${printable(host, 60)}, port ${port}: ${error instanceof Error ? error.message : String(error)}`,
+      `Can’t listen at ${printable(host, 60)}, port ${port}: ${error instanceof Error ? error.message : String(error)}`,
     );
   });
   const { here, others } = addressesOf(host, server.port);
@@ -133,7 +133,7 @@ async function choosePort(wanted: string, host: string): Promise<number> {
   if (!/^\d+$/.test(wanted) || port > 65_535) return refuse(`A port is a number from 1 to 65535, not “${printable(wanted, 40)}”.`);
   return port === 0 || (await portIsFree(port, host))
     ? port
-    : refuse(`Port ${port} is in use. Choose another one, or none: then a free one is taken.`);
+    : refuse(`Port ${port} is in use. Choose another one, or leave the port out to get a free one.`);
 }
 
 function refuse(sentence: string): never {

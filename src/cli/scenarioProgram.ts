@@ -20,12 +20,12 @@ import { openTrace, type TraceFile } from './traceFile.ts';
 const USAGE = `usage: ${callOf('scenario')} FILE [--trace OUT.ndjson] [--full] [--schedule OUT.json] [--event N]
 
   FILE     a scenario document; - reads standard input
-  --trace  write every event to OUT.ndjson, one a line
+  --trace  write every event to OUT.ndjson, one per line
   --full   each of those lines also carries every node's state and the messages in flight,
            after a first line with the state at the start (docs/trace-format.md)
   --schedule  write the run to OUT.json as a scenario of manual mode: every delivery, loss,
            timer and write a step
-  --event  of the run only what led to its event N, and N itself`;
+  --event  write only event N and what led to it`;
 
 /** Where a program's words go. */
 export interface Terminal {

@@ -3,7 +3,7 @@ import { testedBounds } from '../../model/explore.ts';
 import { parseArgs } from './args.ts';
 
 describe('the words after npm run explore', () => {
-  it('explores what the tests explore unless told', () => {
+  it('explores what the tests explore by default', () => {
     expect(parseArgs([]).bounds).toEqual(testedBounds);
   });
 

@@ -13,8 +13,8 @@ export interface ExploreArgs {
 
 export const usage = `npm run explore -- [--nodes N] [--terms N] [--entries N] [--crashes N] [--max-states N] [--own-messages] [--slow-disks] [--no-op] [--model]
 
-  --nodes, --terms, --entries, --crashes   how far to go; 3, 2, 2 and 1 unless told
-  --max-states N   stops there; 20000000 unless told
+  --nodes, --terms, --entries, --crashes   how far to go; 3, 2, 2 and 1 by default
+  --max-states N   stops there; 20000000 by default
   --own-messages   only the AppendEntries that the core sends, not all that the paper lets it send
   --slow-disks     a write takes any time, and a crash loses it
   --no-op          a new leader appends a no-op

@@ -33,9 +33,9 @@ ${callOf('fuzz')} --acts A..B [--shard i/n]
   --arm NAME     one kind of run, whichever the seed would draw: broad (long, everything at once), swarm (short, whole kinds
                  of trouble left out), liveness (then a majority alone has to elect a leader), stories (what known mistakes
                  have needed), hands (somebody campaigns, writes and empties inboxes by hand)
-  --events N     most events of trouble in a broad run before the repair, ${defaultEvents} unless told
+  --events N     most events of trouble in a broad run before the repair, ${defaultEvents} by default
   --bug NAME     with this bug of the zoo switched on
-  --schedules N  hold each run against its schedule instead, and N of its events against what led to them
+  --schedules N  compare each run with its schedule instead, and N of its events with what led to them
   --zoo N        how many of the seeds it takes to find each bug of the zoo, from N starting seeds, a thousand apart
   --acts A..B    random sequences of what a person does at the page; each run is exported, opened again and compared.
                  One alone (--acts N) is told with the fewest acts that show it`;

@@ -69,7 +69,7 @@ export function converge(run: WatchedRun): void {
   // Writes that were under way take the old disk's time; only then does the bound count.
   run.to(simulation.now + 400);
   if (!until(run, TIMEOUTS_TO_LEAD, () => newestLeader(run) !== null)) {
-    return run.report('A leader emerges', `nobody leads ${TIMEOUTS_TO_LEAD} election timeouts after all was repaired`);
+    return run.report('A leader emerges', `no node leads ${TIMEOUTS_TO_LEAD} election timeouts after all was repaired`);
   }
   // An old leader may still have to hear of its end.
   run.to(simulation.now + 4 * high);

@@ -48,8 +48,8 @@ export function requireLeader(run: WatchedRun, prng: Prng): void {
   const until = simulation.now + TIMEOUTS * high;
   while (run.finding === null && run.one(until)) if (isLed(simulation, core)) return;
   if (run.finding === null && (start === null || paperElects(start, core))) {
-    const paper = start === null ? '' : `; by the paper's rules somebody leads within ${PAPER_TIMEOUTS}`;
-    run.report('Liveness', `${core.join(', ')} hear each other, and nobody leads them for ${TIMEOUTS} election timeouts${paper}`);
+    const paper = start === null ? '' : `; by the paper's rules a node leads within ${PAPER_TIMEOUTS}`;
+    run.report('Liveness', `${core.join(', ')} hear each other, and have no leader for ${TIMEOUTS} election timeouts${paper}`);
   }
 }
 

@@ -12,6 +12,6 @@ test('the tab says the state of the cluster first', () => {
   expect(app.documentTitle({ is: 'leads', leaders: ['S1', 'S3'], term: 4, hindered: false })).toBe(
     'S1 and S3 lead term 4 · Raft Playground',
   );
-  expect(app.documentTitle({ is: 'leaderless', term: 5 })).toBe('No leader in term 5 · Raft Playground');
-  expect(app.documentTitle({ is: 'leaderless', term: 0 })).toBe('No leader yet · Raft Playground');
+  expect(app.documentTitle({ is: 'leaderless', term: 5 })).toBe('No node leads term 5 · Raft Playground');
+  expect(app.documentTitle({ is: 'leaderless', term: 0 })).toBe('No node leads yet · Raft Playground');
 });

@@ -89,7 +89,7 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteCase[]> = {
     ],
     [
       note('preVoteRefused', 'logIsUpToDate', { ...asked, candidateLastIndex: 16 }),
-      'S2 would not vote for S5 in term 5: S5’s log ends with entry 16 from term 3, its own ends with entry 17 from term 3.',
+      'S2 would not vote for S5 in term 5: S5’s log ends with entry 16 from term 3, and its own ends with entry 17 from term 3.',
       't3@16 < t3@17',
     ],
   ],

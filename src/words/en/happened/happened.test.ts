@@ -234,7 +234,7 @@ describe('the sentence about an event', () => {
   it('has words for every kind with nothing else to tell', () => {
     const message = envelopeOf(appendEntries({ entries: noOps(1, 1, 2) }));
     const kinds: Record<EventKind, string> = {
-      deliver: 'S3’s AppendEntries 1 reaches S2, with nothing new.',
+      deliver: 'S3’s AppendEntries 1 reaches S2 and changes nothing.',
       lost: 'S3’s AppendEntries 1 to S2 is lost: S2 is down.',
       inbox: 'S3’s AppendEntries 1 waits in S2’s inbox: S2 is paused.',
       timer: 'S2’s timer fires: there is nothing to do.',

@@ -125,7 +125,7 @@ const told: Record<BasicNoteKind, readonly NoteCase[]> = {
     [note('voteGranted', 'logIsUpToDate', vote), 'S2 votes for S5 in term 4: both logs end with entry 17 from term 3.', 't3@17 ≥ t3@17'],
     [
       note('voteGranted', 'logIsUpToDate', { ...vote, lastLogIndex: 16 }),
-      'S2 votes for S5 in term 4: S5’s log ends with entry 17 from term 3, its own ends with entry 16 from term 3.',
+      'S2 votes for S5 in term 4: S5’s log ends with entry 17 from term 3, and its own ends with entry 16 from term 3.',
       't3@17 ≥ t3@16',
     ],
   ],
@@ -147,7 +147,7 @@ const told: Record<BasicNoteKind, readonly NoteCase[]> = {
     ],
     [
       note('voteRefused', 'logIsUpToDate', { ...vote, candidateLastTerm: 0, candidateLastIndex: 0 }),
-      'S2 refuses to vote for S5: S5’s log is empty, its own ends with entry 17 from term 3.',
+      'S2 refuses to vote for S5: S5’s log is empty, and its own ends with entry 17 from term 3.',
       't0@0 < t3@17',
     ],
   ],

@@ -153,7 +153,7 @@ describe('a vote request', () => {
 
   it('is refused to the log that is less up to date, although its term is taken over', () => {
     expect(told(ask).answer).toBe(
-      'S1 refuses to vote for S4: S4’s log ends with entry 17 from term 2, its own ends with entry 18 from term 4.',
+      'S1 refuses to vote for S4: S4’s log ends with entry 17 from term 2, and its own ends with entry 18 from term 4.',
     );
     expect(told(ask).ladder).toEqual([
       'passes P5.1 5 > 4',
@@ -185,11 +185,11 @@ describe('a vote request', () => {
   it('under a bug is answered as the bug does, and what the paper says stands beside it', async () => {
     const blind = heard(await playedPictured({}, ['votes-blindly']), ask);
     expect(blind.answer).toBe(
-      'S1 votes for S4 in term 5: S4’s log ends with entry 17 from term 2, its own ends with entry 18 from term 4.',
+      'S1 votes for S4 in term 5: S4’s log ends with entry 17 from term 2, and its own ends with entry 18 from term 4.',
     );
     expect(blind.checks.find(({ state }) => state === 'decides')).toMatchObject({ value: 't2@17 < t4@18', paper: 'The paper says no.' });
     expect(blind.remark).toBe(
-      'By the paper’s rules: S1 refuses to vote for S4: S4’s log ends with entry 17 from term 2, its own ends with entry 18 from term 4.',
+      'By the paper’s rules: S1 refuses to vote for S4: S4’s log ends with entry 17 from term 2, and its own ends with entry 18 from term 4.',
     );
   });
 
@@ -217,7 +217,7 @@ describe('a node that hears a leader', () => {
     ]);
     expect(heard(sticky, ask).answer).toBe('S2 ignores S4’s vote request for term 5: it heard its leader S5 0 ms ago, less than 150 ms.');
     expect(heard(sticky, { ...ask, transfer: true })).toMatchObject({
-      answer: 'S2 votes for S4 in term 5: S4’s log ends with entry 30 from term 4, its own ends with entry 19 from term 4.',
+      answer: 'S2 votes for S4 in term 5: S4’s log ends with entry 30 from term 4, and its own ends with entry 19 from term 4.',
       remark: 'The leader itself asked for this election, so no node ignores the request.',
     });
   });

@@ -112,7 +112,7 @@ describe('why a message', () => {
     const answer = ask === undefined ? null : why(stage, ask);
     expect(answer?.question).toBe('What if it arrived now?');
     expect(answer?.answer).toBe(
-      'S3 refuses to vote for S4: S4’s log ends with entry 17 from term 2, its own ends with entry 18 from term 2.',
+      'S3 refuses to vote for S4: S4’s log ends with entry 17 from term 2, and its own ends with entry 18 from term 2.',
     );
     expect(answer?.checks.filter(({ state }) => state === 'fact').map(({ text, value }) => [text, value])).toEqual([
       ['currentTerm', '2 → 3'],

@@ -192,7 +192,7 @@ describe('an event as an answer', () => {
     expect(why.chain.map((item) => [item.time, item.text, item.state])).toEqual([
       [10, 'S5’s election timer fires', 'past'],
       [10, 'Vote request, S5 to S2', 'past'],
-      [20, 'S5’s vote request reaches S2, with nothing new', 'past'],
+      [20, 'S5’s vote request reaches S2 and changes nothing', 'past'],
       [21, 'S2’s write is on disk', 'past'],
       [21, 'Vote, S2 to S5', 'past'],
       [30, 'S5 becomes leader of term 4', 'now'],
