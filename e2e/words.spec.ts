@@ -17,4 +17,10 @@ test('texts outside of the room of words become fewer', async ({ page }) => {
   await expect(page.getByTestId('before-entries')).toBeVisible();
   const outside = await unbracketed(page, data);
   expect(outside.length, `outside of src/words:\n${outside.join('\n')}`).toBeLessThanOrEqual(STILL_OUTSIDE);
+
+  // Lessons and stories come in the page's language too.
+  await page.goto('./?lang=en-XA#lesson=handing-over');
+  await expect(page.locator('body')).toContainText('⟦S1 léádš térm 1, áñd áll lógš');
+  await page.goto('./?lang=en-XA#scenario=first-election&at=a');
+  await expect(page.locator('body')).toContainText('⟦S3 štártš térm 1');
 });

@@ -11,7 +11,7 @@ import { Failure } from './ui/app/Failure.tsx';
 import { preloadFirstLayout } from './ui/app/layouts.ts';
 import { address, newAddress } from './ui/state/address/addressSource.ts';
 import { nameMissingParts } from './ui/state/missingPart.ts';
-import { loadWords, pageLanguage } from './ui/state/language.ts';
+import { loadTranslation, loadWords, pageLanguage } from './ui/state/language.ts';
 import { failure } from './words/en/failure.ts';
 import './ui/styles/tokens.css';
 import './ui/styles/base.css';
@@ -35,6 +35,7 @@ function letProgramsDrive(page: Page): void {
 async function start(at: HTMLElement): Promise<void> {
   const root = createRoot(at);
   try {
+    await loadTranslation();
     if (isEmbedded) return await (await import('./ui/app/embed/startEmbed.tsx')).startEmbed(root);
     const notes = new URLSearchParams(location.search).get('notes');
     if (notes !== null) return await (await import('./ui/features/notes/startNotes.tsx')).startNotes(root, notes);

@@ -80,9 +80,7 @@ async function pageProgram(args: readonly string[], { site, version, opens }: Su
   const host = values.host ?? (process.env.HOST || '127.0.0.1');
   const port = await choosePort(values.port ?? process.env.PORT ?? '', host);
   const server = await serveSite(site, { port, host }, handed).catch((error: unknown) => {
-    throw new Misuse(
-      `Can’t listen at ${printable(host, 60)}, port ${port}: ${error instanceof Error ? error.message : String(error)}`,
-    );
+    throw new Misuse(`Can’t listen at ${printable(host, 60)}, port ${port}: ${error instanceof Error ? error.message : String(error)}`);
   });
   const { here, others } = addressesOf(host, server.port);
   const query = link ?? (handed.length === 0 ? '' : '?handed');

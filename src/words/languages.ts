@@ -2,7 +2,7 @@
 import type { Language } from './catalogue.ts';
 import { english } from './en/english.ts';
 
-const languages: Readonly<Record<string, () => Promise<Language>>> = {
+export const languages: Readonly<Record<string, () => Promise<Language>>> = {
   en: () => Promise.resolve(english),
   // Made from English: what it doesn't change stands outside of the room of words.
   'en-XA': async () => (await import('./pseudo/pseudo.ts')).pseudo,

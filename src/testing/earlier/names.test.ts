@@ -10,6 +10,7 @@ import { library } from '../../scenarios/library.ts';
 import { talks } from '../../scenarios/talks.ts';
 import { zooScenarios } from '../../scenarios/zoo.ts';
 import { actionKinds } from '../../session/homework/task.ts';
+import lessonSteps from './lessonSteps.json' with { type: 'json' };
 import names from './names.json' with { type: 'json' };
 
 const idsOf = (all: readonly { readonly id: string }[]): string[] => all.map(({ id }) => id);
@@ -24,6 +25,13 @@ it.each<[where: string, earlier: readonly string[], now: readonly string[]]>([
   ['actions that a task allows', names.actions, actionKinds],
 ])('%s', (_where, earlier, now) => {
   expect(earlier.filter((name) => !now.includes(name))).toEqual([]);
+});
+
+it('steps of lessons by number, in addresses and saved progress', () => {
+  for (const [lesson, earlier] of Object.entries(lessonSteps)) {
+    const now = course.find(({ id }) => id === lesson)?.steps.map(({ kind, run }) => `${kind}: ${run.name}`);
+    expect(now?.slice(0, earlier.length), lesson).toEqual(earlier);
+  }
 });
 
 it('bugs by number', () => {

@@ -43,7 +43,7 @@ export function whoLeads(frame: Frame, options: RaftOptions): Readonly<Record<st
 
 /** Empty: the sentence is about something else. */
 function inSentence(text: string): LeaderText {
-  if (/^Nobody (leads|can lead)|^Every node is down/.test(text)) return 'none';
+  if (/^(Nobody|No node) (leads|can lead)|^Every node is down/.test(text)) return 'none';
   const [, who, rest = ''] = /^(.+?) (?:both |all )?leads? term \d+([^.·]*)/.exec(text) ?? [];
   if (who === undefined) return '';
   const hindered = /can’t|is paused/.test(rest);

@@ -1,4 +1,6 @@
 import { comparisons } from '../../scenarios/comparisons.ts';
+import { translatedText } from '../../scenarios/translation.ts';
+import { pageTranslation } from '../state/language.ts';
 import { openOffered } from '../state/offered.ts';
 import { usePage } from '../state/PageProvider.tsx';
 import { useWords } from '../state/WordsProvider.tsx';
@@ -17,8 +19,8 @@ export function ReadyComparisons({ onChosen }: { onChosen: () => void }) {
       {comparisons.map((comparison) => (
         <li key={comparison.id}>
           <button type="button" className={styles.comparison} onClick={() => show(comparison.id)}>
-            <span className={styles.name}>{comparison.name}</span>
-            <span className={styles.description}>{comparison.description}</span>
+            <span className={styles.name}>{translatedText(comparison.name, pageTranslation)}</span>
+            <span className={styles.description}>{translatedText(comparison.description, pageTranslation)}</span>
           </button>
         </li>
       ))}

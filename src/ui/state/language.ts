@@ -26,6 +26,16 @@ export function loadWords<Part extends LanguagePart>(part: Part): Promise<WordsO
   return coming as Promise<WordsOf<Part>>;
 }
 
+let translation: WordsOf<'documents'> = (english) => english;
+
+/** Comes before anything is opened, so that lists of lessons and stories needn't wait. English fetches nothing. */
+export async function loadTranslation(): Promise<void> {
+  translation = await loadWords('documents');
+}
+
+/** A text of a lesson or story in the page's language, if it has one. */
+export const pageTranslation: typeof translation = (english) => translation(english);
+
 /** Waits for them. */
 export const useAskedWords = () => use(loadWords('asked'));
 export const useLessonWords = () => use(loadWords('lesson'));

@@ -3,6 +3,7 @@ import type { ReadyComparison } from '../../scenarios/comparisons.ts';
 import type { Page } from '../../session/contract/page.ts';
 import type { FirstWords } from '../../words/catalogue.ts';
 import { beginBookmark } from './bookmarks.ts';
+import { pageTranslation } from './language.ts';
 
 /** A scenario of the library, a schedule of the bug zoo, or a ready comparison, by its file's name. */
 export type OfferedName = { readonly scenario: string } | { readonly bug: string } | { readonly comparison: string };
@@ -23,11 +24,15 @@ export function offeredBy(key: string): OfferedName | null {
 
 /** Opens it paused at its beginning, or where it was left. Gives whether it is open; if not, the page says why. */
 export async function openOffered(page: Page, words: FirstWords, offered: OfferedName, resume = false): Promise<boolean> {
-  const { name, text, options } = await find(offered);
-  if (text === undefined) {
+  const [{ name, text: english, options }, { translatedStory }] = await Promise.all([
+    find(offered),
+    import('../../scenarios/translation.ts'),
+  ]);
+  if (english === undefined) {
     page.notify('bad', words.story.notFound(name));
     return false;
   }
+  const text = translatedStory(english, pageTranslation);
   const left = beginBookmark(keyOf(offered), text);
   if (!(await page.openScenario(text, name))) return false;
   if (options !== undefined) await page.compare({ options });

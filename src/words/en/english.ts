@@ -1,3 +1,5 @@
+import type { Translation } from '../../scenarios/translation.ts';
+
 /** English, in the parts in which the page fetches it. */
 export const english = {
   /** From the first picture on. */
@@ -9,6 +11,8 @@ export const english = {
   library: async () => (await import('./inLibrary.ts')).inLibrary,
   /** Around the lessons' own texts. */
   lesson: async () => (await import('./lesson.ts')).lesson,
+  /** The texts of lessons and stories, which are written in English. */
+  documents: () => Promise.resolve<Translation>((text) => text),
   /** In front of a class. */
   presenter: async () => (await import('./presenter.ts')).presenter,
   homework: async () => (await import('./homework.ts')).homework,

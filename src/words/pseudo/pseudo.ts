@@ -5,9 +5,11 @@
 import type { Language } from '../catalogue.ts';
 import { english } from '../en/english.ts';
 
-export const pseudo = Object.fromEntries(
+const catalogues = Object.fromEntries(
   Object.entries(english).map(([part, load]) => [part, async () => spoken(await load())]),
 ) as unknown as Language;
+
+export const pseudo: Language = { ...catalogues, documents: () => Promise.resolve(bracketedInPlace) };
 
 const accents: Readonly<Record<string, string>> = {
   a: 'á',
@@ -28,16 +30,25 @@ const accents: Readonly<Record<string, string>> = {
   S: 'Š',
 };
 const LONGER_BY = 0.4;
+const SHORT_TEXT = 38;
 
 function bracketed(text: string): string {
   if (text.trim() === '') return text;
   // A sentence around another: one pair of brackets for both.
   if (text.includes('⟦')) return `⟦${text.replace(/[⟦⟧]/g, '')}⟧`;
-  // Names such as S1 stay: letters beside a digit are left alone.
-  const accented = text.replace(/[A-Za-z]+\d*/g, (word) =>
+  return `⟦${accented(text)}${'·'.repeat(Math.ceil(text.length * LONGER_BY))}⟧`;
+}
+
+/** The scenario format limits a story's texts, so in all but short ones the brackets take the place of two characters. */
+function bracketedInPlace(text: string): string {
+  return `⟦${accented(text.length > SHORT_TEXT ? text.slice(0, -2) : text)}⟧`;
+}
+
+/** Names such as S1 stay: letters beside a digit are left alone. */
+function accented(text: string): string {
+  return text.replace(/[A-Za-z]+\d*/g, (word) =>
     /\d/.test(word) ? word : word.replace(/[aeioucnsAEIOUCNS]/g, (letter) => accents[letter] ?? letter),
   );
-  return `⟦${accented}${'·'.repeat(Math.ceil(text.length * LONGER_BY))}⟧`;
 }
 
 /** Texts in whatever a catalogue holds, and in whatever its functions give. */

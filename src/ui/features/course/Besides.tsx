@@ -1,14 +1,15 @@
 import { Check } from 'lucide-react';
 import { useState } from 'react';
-import { challenges } from '../../../scenarios/challenges.ts';
-import { findTheBug } from '../../../scenarios/findTheBug.ts';
 import type { Lesson } from '../../../scenarios/lesson/lesson.ts';
 import { fewestActions } from '../../../session/lessons/practice.ts';
 import { useProgress } from '../../state/lessons/courseProgress.ts';
+import { lessonsOfKind } from '../../state/lessons/walk.ts';
 import { useLessonWords } from '../../state/language.ts';
 import styles from './Besides.module.css';
 import { RulesSeen } from './RulesSeen.tsx';
 import { Talks } from './Talks.tsx';
+
+const { challenge: challenges, bug: findTheBug } = lessonsOfKind;
 
 /** What stands beside the lessons: challenges, with the fewest actions, and bugs, which are found by number. */
 export function Besides({ onOpen }: { onOpen: (id: string) => void }) {

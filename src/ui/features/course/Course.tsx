@@ -1,9 +1,9 @@
 import { Check } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useRef } from 'react';
-import { course, type CourseLesson } from '../../../scenarios/course.ts';
+import type { CourseLesson } from '../../../scenarios/course.ts';
 import { Button } from '../../components/Button.tsx';
 import { clearProgress, type CourseProgress, useProgress } from '../../state/lessons/courseProgress.ts';
-import { openLesson } from '../../state/lessons/walk.ts';
+import { lessonsOfKind, openLesson } from '../../state/lessons/walk.ts';
 import { useLessonWords } from '../../state/language.ts';
 import { forgetVotes } from '../../state/presenting/hands.ts';
 import { usePage } from '../../state/PageProvider.tsx';
@@ -12,6 +12,8 @@ import { showOverRun } from '../../state/uiStore.ts';
 import { Besides } from './Besides.tsx';
 import styles from './Course.module.css';
 import { saveProgress } from './saveProgress.ts';
+
+const course = lessonsOfKind.lesson;
 
 /** The last lesson of each group. */
 const GROUP_ENDS = [3, 7, 12, 14, Infinity];

@@ -2,10 +2,12 @@
 import { bugZoo } from '../../../bugs/zoo.ts';
 import { comparisons } from '../../../scenarios/comparisons.ts';
 import { libraryGroups } from '../../../scenarios/library.ts';
+import { translatedStory, translatedText } from '../../../scenarios/translation.ts';
 import { zooScenarios } from '../../../scenarios/zoo.ts';
 import type { ScenarioDocument } from '../../../trace/scenario.ts';
 import type { StoryLevel } from '../../../trace/storyText.ts';
 import type { LibraryWords } from '../../../words/catalogue.ts';
+import { pageTranslation } from '../../state/language.ts';
 import { keyOf, type OfferedName } from '../../state/offered.ts';
 
 export interface LibraryItem {
@@ -42,7 +44,14 @@ type ItemSource = Pick<LibraryItem, 'offered'> &
   Partial<Pick<LibraryItem, 'number' | 'breaks' | 'seenIn'>> & { readonly text: string; readonly also?: string };
 
 function itemOf(words: LibraryWords, { offered, text, number = null, breaks = [], seenIn = null, also = '' }: ItemSource): LibraryItem {
-  const { name = '', description = '', cites = [], level = 1, chapters = [], ending } = JSON.parse(text) as ScenarioDocument;
+  const {
+    name = '',
+    description = '',
+    cites = [],
+    level = 1,
+    chapters = [],
+    ending,
+  } = JSON.parse(translatedStory(text, pageTranslation)) as ScenarioDocument;
   const called = number === null ? name : words.library.bugName(name);
   const sections = cites.flatMap((section) => [section, ...words.sections(section).map(({ label }) => label)]);
   const told = [...chapters.flatMap((chapter) => [chapter.name, ...[chapter.text].flat()]), ending?.saw ?? ''];
@@ -56,7 +65,7 @@ export function stepsOf(words: LibraryWords): LibraryStep[] {
   const { zoo, zooDetail, sideBySide, sideBySideDetail } = words.library;
   const course = libraryGroups.map(({ title, scenarios }, i) => ({
     id: title,
-    title,
+    title: translatedText(title, pageTranslation),
     number: i + 1,
     detail: null,
     items: scenarios.map(({ id, text, breaks }) => itemOf(words, { offered: { scenario: id }, text, breaks })),

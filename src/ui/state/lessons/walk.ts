@@ -6,14 +6,24 @@ import { challenges } from '../../../scenarios/challenges.ts';
 import { course, type CourseLesson } from '../../../scenarios/course.ts';
 import { findTheBug } from '../../../scenarios/findTheBug.ts';
 import { roomStore } from '../roomStore.ts';
+import { translatedLesson } from '../../../scenarios/translation.ts';
+import { pageTranslation } from '../language.ts';
 import { goToMoment } from '../storyWalk.ts';
 import { showTab, uiStore } from '../uiStore.ts';
 import { keepProgress, progressOf } from './courseProgress.ts';
 import { attemptOf, changeAttempt, forgetAttempts, showCard } from './lessonAttempts.ts';
 
-/** What is a lesson in its form: the course, challenges, bugs to find. */
-const lessonsOfKind = { lesson: course, challenge: challenges, bug: findTheBug } as const;
+/** What is a lesson in its form: the course, challenges, bugs to find. All in the page's language. */
+export const lessonsOfKind = {
+  lesson: course.map(inPageLanguage),
+  challenge: challenges.map(inPageLanguage),
+  bug: findTheBug.map(inPageLanguage),
+} as const;
 export type LessonKind = keyof typeof lessonsOfKind;
+
+function inPageLanguage(lesson: CourseLesson): CourseLesson {
+  return translatedLesson(lesson, pageTranslation);
+}
 
 export function lessonOf(id: string): CourseLesson | null {
   return lessonsOfKind[kindOf(id)].find((lesson) => lesson.id === id) ?? null;

@@ -38,7 +38,8 @@ export const log = {
       say`its log ends at ${entry(lastLogIndex)}, but ${sentBy(leader, 'AppendEntries', place)} doesn’t cover the rest`,
       compared(acked, lastLogIndex),
     ),
-  durable: ({ lastIndex }, { who }) => tell(lastIndex === 0 ? say`${who}’s write is on disk` : say`${who}’s disk has its log up to ${entry(lastIndex)}`),
+  durable: ({ lastIndex }, { who }) =>
+    tell(lastIndex === 0 ? say`${who}’s write is on disk` : say`${who}’s disk has its log up to ${entry(lastIndex)}`),
   proposed: (values, place) =>
     tell(say`${place.who} appends ${whatIsAppended(values, place)} at index ${index(values.index)} in ${term(values.term)}`),
   proposalRefused: ({ leader, role }, { who }) =>

@@ -1,0 +1,55 @@
+import { describe, expect, it } from 'vitest';
+import { challenges } from '../scenarios/challenges.ts';
+import { comparisons } from '../scenarios/comparisons.ts';
+import { course } from '../scenarios/course.ts';
+import { decodeScenario } from '../scenarios/decode/decode.ts';
+import { findTheBug } from '../scenarios/findTheBug.ts';
+import { library } from '../scenarios/library.ts';
+import { translatedLesson, translatedStory } from '../scenarios/translation.ts';
+import { zooScenarios } from '../scenarios/zoo.ts';
+import { languages } from './languages.ts';
+import { pseudo } from './pseudo/pseudo.ts';
+
+const stories = [...library, ...zooScenarios, ...comparisons];
+const lessons = [...course, ...challenges, ...findTheBug];
+
+/** Texts of several words that have no brackets, except under `dataKeys`. */
+function unbracketed(value: unknown, dataKeys: readonly string[]): string[] {
+  if (typeof value === 'string') return /[a-z] [a-z]/.test(value) && !value.startsWith('⟦') ? [value] : [];
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([key, inner]) => (dataKeys.includes(key) ? [] : unbracketed(inner, dataKeys)));
+}
+
+describe('lessons and stories in another language', () => {
+  it('have every text translated', async () => {
+    const translation = await pseudo.documents();
+    expect(
+      unbracketed(
+        lessons.map((lesson) => translatedLesson(lesson, translation)),
+        ['run', 'solve', 'bug'],
+      ),
+    ).toEqual([]);
+    expect(
+      unbracketed(
+        stories.map(({ text }): unknown => JSON.parse(translatedStory(text, translation))),
+        ['steps', 'cluster'],
+      ),
+    ).toEqual([]);
+  });
+
+  it('keep the English of each text that has no translation', () => {
+    const translation = (english: string) => (english === 'Reads' ? 'Lectures' : undefined);
+    for (const lesson of lessons) {
+      expect(translatedLesson(lesson, translation)).toEqual(lesson.id === 'reads' ? { ...lesson, name: 'Lectures' } : lesson);
+    }
+    for (const { text } of stories) expect(translatedStory(text, translation)).toBe(text);
+  });
+
+  it.each(Object.entries(languages))('open as the same runs in %s', async (_tag, load) => {
+    const translation = await (await load()).documents();
+    for (const { id, text } of stories) {
+      const [english, translated] = [decodeScenario(text), decodeScenario(translatedStory(text, translation))];
+      expect([translated.setup, translated.steps], id).toEqual([english.setup, english.steps]);
+    }
+  });
+});
