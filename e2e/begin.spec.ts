@@ -12,7 +12,7 @@ test('the page waits before its first election and explains its words; one press
 }) => {
   const playground = await Playground.open(page);
   await expect(page.getByTestId('clock')).toHaveText('0.000 s');
-  await expect(playground.headline).toHaveText(/^Nobody leads yet\. S\d’s timer runs out first, at 0\.\d{3} s\.$/);
+  await expect(playground.headline).toHaveText(/^No node leads yet\. S\d’s timer runs out first, at 0\.\d{3} s\.$/);
   const first = (await playground.headline.innerText()).match(/S\d/)?.[0] ?? '';
 
   // Under the pointer, by keyboard, and one at a time.

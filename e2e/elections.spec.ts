@@ -4,7 +4,7 @@ import { Playground } from './support/playground.ts';
 test('once it plays, a leader appears by itself', async ({ page }) => {
   const playground = new Playground(page);
   await playground.load();
-  await expect(playground.headline).toContainText('Nobody leads');
+  await expect(playground.headline).toContainText('No node leads');
   await playground.setSpeed();
   await playground.play();
   await expect(playground.fact('leader')).toHaveText(/^S[1-5]$/);

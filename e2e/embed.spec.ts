@@ -50,7 +50,7 @@ test('three runs come up at their moments, keep nothing, and leave keys and focu
   await expect(headline(figure8)).toContainText('S1 leads term 4.');
   await expect(figure8.getByRole('button', { name: '(c) On three of five, not committed' })).toHaveAttribute('aria-current', 'step');
   const linked = await frameOf(page, 'Five nodes whose leader has just crashed');
-  await expect(headline(linked)).toContainText('Nobody leads term 1.');
+  await expect(headline(linked)).toContainText('No node leads term 1.');
   await expect(linked.getByRole('status')).toHaveText('');
   const before = await headline(linked).innerText();
   await frameOf(page, 'An old leader returns');

@@ -5,6 +5,29 @@ import { course } from '../src/scenarios/course.ts';
 import { keys, predict } from './support/lessons.ts';
 import { Playground } from './support/playground.ts';
 
+test.describe('a newcomer', () => {
+  test.use({ newcomer: true });
+
+  test('starts, stores a value, crashes the leader, and finds the value still there', async ({ page }) => {
+    const playground = await Playground.openCalm(page);
+    const now = page.getByRole('region', { name: 'Now' });
+    await page.getByRole('button', { name: 'Start' }).press('Enter');
+    await playground.playButton('Pause').press('Enter');
+    await playground.idle();
+    // How far it has played depends on the machine.
+    await playground.key('Home');
+    const first = await playground.elect();
+    await playground.takeTurn('Write x = 1');
+    await playground.cluster.agreement();
+    await playground.takeTurn(`Crash ${first}`);
+    const second = await playground.elect();
+    await expect(now).toContainText('x = 1 is still there.');
+    await playground.expectDicts([second], 'x', '1');
+    await now.getByRole('button', { name: `Why did ${second} win?` }).click();
+    await expect(now.getByTestId('why')).toContainText(`Why does ${second} lead?`);
+  });
+});
+
 test('a run: elect, crash, cut, write, go back and do something else, share it, and load the page again', async ({ page }) => {
   test.slow();
   const playground = await Playground.open(page);

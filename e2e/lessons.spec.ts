@@ -51,7 +51,13 @@ test('Figure 8 by right answers: quiet while it asks, then why, then by hand, an
   await expect(question(page)).toBeFocused();
   await playground.idle();
   // The page tells what is so, and nothing that follows from it.
-  for (const given of ['will be overwritten', 'needs an entry of term', 'S5 has', 'S1 has others', 'committed together with the first'])
+  for (const given of [
+    'will be overwritten',
+    'needs an entry from term',
+    'S5 has',
+    'S1 has other entries',
+    'committed together with the first',
+  ])
     await expect(page.getByText(given)).toHaveCount(0);
   expect(await complaints(page)).toEqual([]);
   await press(page, 'd', 'Enter');

@@ -68,7 +68,7 @@ test('a long press on a node opens its menu, the strip scrubs, the reason strip 
   if (box === null) throw new Error('There is no strip.');
   await page.touchscreen.tap(box.x + 20, box.y + box.height / 2);
   await playground.idle();
-  await expect(playground.headline).toContainText('Nobody leads');
+  await expect(playground.headline).toContainText('No node leads');
   await page.getByRole('button', { name: /Why$/ }).tap();
   await expect(playground.inspector).toBeVisible();
 });

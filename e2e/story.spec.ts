@@ -21,7 +21,7 @@ async function open(page: Page, name: RegExp): Promise<Playground> {
 test('Figure 8 is told in chapters: play to (a), go on, jump to (c), act, return, and to the end', async ({ page }) => {
   test.slow();
   const playground = await open(page, /^Figure 8: an entry on a majority/);
-  await expect(playground.headline).toHaveText('Nobody leads term 1.');
+  await expect(playground.headline).toHaveText('No node leads term 1.');
   await expect(chapter(page, 'a')).not.toHaveAttribute('aria-current', 'step');
 
   await page.getByRole('button', { name: /^Speed, / }).click();
@@ -71,7 +71,7 @@ test('Figure 8 is told in chapters: play to (a), go on, jump to (c), act, return
   await expect(rail(page).getByRole('heading', { name: 'Try this' })).toBeVisible();
   await foot(page, 'Again').click();
   await playground.idle();
-  await expect(playground.headline).toHaveText('Nobody leads term 1.');
+  await expect(playground.headline).toHaveText('No node leads term 1.');
 });
 
 test('what a run of the zoo violates stands in its story, and what is offered at the end opens', async ({ page }) => {

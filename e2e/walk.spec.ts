@@ -79,7 +79,7 @@ function differences(page: Shown, moment: Moment, asked: NodeTruth | undefined):
     page.facts.join(' '),
     [term, `${leaders.join(', ') || 'none'}${hindered ? ', can’t commit' : ''}`, Math.max(0, ...committed.keys())].join(' '),
   );
-  for (const [, id, of] of page.headline.matchAll(/(?!Nobody)\b(\S+) (?:still thinks it )?leads term (\d+)/g)) {
+  for (const [, id, of] of page.headline.matchAll(/(?!node )\b(\S+) (?:still thinks it )?leads term (\d+)/g)) {
     hold(
       `the headline “${page.headline}”`,
       true,
@@ -87,9 +87,9 @@ function differences(page: Shown, moment: Moment, asked: NodeTruth | undefined):
     );
   }
   const named =
-    /^(\S+) leads (?:term|yet)/.exec(page.headline)?.[1] ?? /^(.+) both lead term/.exec(page.headline)?.[1]?.replace(' and ', ', ');
-  if (!/^(Nobody can lead|Every node is down|No majority)/.test(page.headline))
-    hold(`the headline “${page.headline}”`, named?.replace('Nobody', ''), leaders.join(', '));
+    /^(No node|\S+) leads (?:term|yet)/.exec(page.headline)?.[1] ?? /^(.+) both lead term/.exec(page.headline)?.[1]?.replace(' and ', ', ');
+  if (!/^(No node can lead|Every node is down|No majority)/.test(page.headline))
+    hold(`the headline “${page.headline}”`, named?.replace('No node', ''), leaders.join(', '));
   hold(
     `the browser’s tab, “${page.tab}”,`,
     /^(.+?) leads? (?:term|yet)/.exec(page.tab)?.[1]?.replace(' and ', ', ').replace('No node', ''),

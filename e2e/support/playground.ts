@@ -142,6 +142,19 @@ export class Playground {
     await this.idle();
   }
 
+  /** A button that has just appeared, or changed its meaning, takes no click yet. */
+  async ready(button: Locator): Promise<void> {
+    await expect(button.and(this.page.locator(':not([data-fresh])'))).toBeVisible();
+  }
+
+  /** Clicks one of the calm page's three buttons. */
+  async takeTurn(name: string | RegExp): Promise<void> {
+    const button = this.page.getByRole('group', { name: 'Your turn' }).getByRole('button', { name });
+    await this.ready(button);
+    await button.click();
+    await this.idle();
+  }
+
   // The cluster
 
   fact(name: 'term' | 'leader' | 'commit index'): Locator {

@@ -8,7 +8,8 @@ export const CONCLUSION = new RegExp(
     'are a majority',
     'no majority',
     'may fail',
-    'not there now', // who can still decide
+    '(\\d|none) can fail',
+    'too few left', // who can still decide
     'needs? (\\d|an?\\b)',
     'has enough copies',
     'can’t (commit|win|reach|lead)', // what is missing
@@ -19,14 +20,17 @@ export const CONCLUSION = new RegExp(
     'fires? first', // what somebody will do
     'will be',
     'will try',
+    'will time out first',
+    'It takes \\w+ to win',
     'overwritten',
     'another log differs',
-    'has others there', // what will become of an entry
+    'has other entries here', // what will become of an entry
     'violated',
     'is broken',
     'believes?\\b',
     'taken? for committed',
-    'not wrong',
+    'another entry is committed',
+    '\\d (is|are) behind',
     'differs',
     'propert(y|ies) hold', // what was judged
   ].join('|'),

@@ -7,7 +7,7 @@ import { newestLeader } from '../../session/facts/clusterFacts.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { AskedWords } from '../../words/catalogue.ts';
 import { commandAndTell } from '../state/askCluster.ts';
-import { choosePart } from '../state/calmParts.ts';
+import { bringPart, choosePart } from '../state/calmParts.ts';
 import { textSizes } from '../state/pageRoom.ts';
 import { roomStore, setRoom } from '../state/roomStore.ts';
 import { speeds } from '../state/speeds.ts';
@@ -185,7 +185,10 @@ function commandOffer({ page, cluster, asked }: FindTools, command: RunCommand):
   return {
     id: JSON.stringify(command),
     label: asked.find.command(command),
-    run: () => void commandAndTell(page, cluster, command),
+    run: () => {
+      if (command.type === 'propose') bringPart('logs');
+      void commandAndTell(page, cluster, command);
+    },
   };
 }
 

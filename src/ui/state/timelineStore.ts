@@ -4,7 +4,8 @@ import { createStore } from 'zustand/vanilla';
 import type { RuleId } from '../../raft/ruleBook.ts';
 
 /** `causes`: the selection's causes bold, the rest faint. `all`: every message. `noHeartbeats`: without the routine. */
-export type ShownMessages = 'causes' | 'all' | 'noHeartbeats';
+export const messageFilters = ['causes', 'all', 'noHeartbeats'] as const;
+export type ShownMessages = (typeof messageFilters)[number];
 
 /** Marks that a reader may need explained, in the order of the key. */
 export const markKinds = [

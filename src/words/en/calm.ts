@@ -23,5 +23,10 @@ export const calm = {
   },
   knows: { label: 'What the leader knows', detail: 'Copies, matchIndex and nextIndex' },
   views: 'More views',
-  timeline: { open: 'Timeline', openTitle: 'Show the timeline (Shift T)', close: 'Close the timeline' },
+  timeline: {
+    open: 'Timeline',
+    openTitle: 'Show the timeline (Shift T)',
+    close: 'Close the timeline',
+    kinds: 'Kinds of message and of step',
+  },
 };

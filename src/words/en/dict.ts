@@ -1,8 +1,8 @@
 /** The dicts of all nodes, side by side. */
 import type { LogIndex, NodeId } from '../../raft/types.ts';
 import type { DictColumn, DictSummary } from '../../session/facts/dictionaries.ts';
-import { joined, say, type Text } from '../text.ts';
-import { clip, node } from './nouns.ts';
+import { say, type Text } from '../text.ts';
+import { agree, clip, nodes } from './nouns.ts';
 
 export const dict = {
   title: 'Dictionary',
@@ -16,7 +16,8 @@ export const dict = {
   empty: (coming: string | null) => `${coming === null ? 'A value' : clip(coming, 24)} appears here once it’s committed.`,
   summary,
   foot,
-  restoredTitle: (node: NodeId, index: LogIndex) => `${node}’s dict is restored from the snapshot ≤${index}; it has applied nothing since`,
+  restoredTitle: (node: NodeId, index: LogIndex) =>
+    `${node} restored its data from the snapshot up to entry ${index}, and hasn’t applied anything since.`,
 };
 
 /** The line over the table: who is behind, or that something is wrong. */
@@ -25,19 +26,12 @@ function summary(fact: DictSummary): Text {
     case 'nothing':
       return [];
     case 'wrong':
-      return say`${inRow(fact.nodes)} applied as much and differ: State Machine Safety is broken`;
+      return say`${nodes(fact.nodes)} applied as many entries, but their data differs: State Machine Safety is broken`;
     case 'behind':
-      return say`${inRow(fact.nodes)} behind, not wrong`;
+      return say`${nodes(fact.nodes)} ${agree(fact.nodes.length, 'is', 'are')} behind`;
     case 'agree':
       return [fact.all ? 'all nodes agree' : 'all running nodes agree'];
   }
-}
-
-function inRow(ids: readonly NodeId[]): Text {
-  return joined(
-    ids.map((id) => [node(id)]),
-    ', ',
-  );
 }
 
 /** Under a column: how far it is behind, whether a snapshot has just made it (`restored` up to there), or why it is empty. */

@@ -48,7 +48,7 @@ describe('when nobody leads for long', () => {
     const one = { S1: { status: 'down' as const }, S2: { entries: [] } };
     expect(text(five(one, { time: 2500, leaderlessSince: 100 }))).toBe(
       'No majority has followed a leader for 8 election timeouts, though S3, S4 and S5 could lead. | ' +
-        'S3, S4 and S5 are up and reach a majority whose logs are no newer. No safety property is broken; liveness is.',
+        'S3, S4 and S5 are up and reach a majority whose logs are no newer. The data is safe, but the cluster makes no progress.',
     );
     expect(text(five(one, { time: 2499, leaderlessSince: 100 }))).not.toContain('election timeouts');
     expect(text(five(one, { time: 2500, leaderlessSince: null }))).not.toContain('election timeouts');
@@ -92,7 +92,7 @@ describe('with a leader', () => {
   it('names old leaders and why they can do no harm', () => {
     const olds = { S5: leader, S3: { ...leader, currentTerm: 2 }, S4: { currentTerm: 2 } };
     expect(text(five(olds, { cuts: cutOff(['S3', 'S4']) }))).toBe(
-      'S5 leads term 4. S3 still thinks it leads term 2. | Two leaders, one majority. S3 reaches only S4, so it can’t commit anything.',
+      'S5 leads term 4. S3 still thinks it leads term 2. | Two nodes think they lead, but only one has a majority. S3 reaches only S4, so it can’t commit anything.',
     );
     expect(text(five({ ...olds, S3: { ...olds.S3, status: 'paused' } }))).toContain('S3 is paused and can’t know yet.');
     const refusal: Message = {
@@ -109,13 +109,13 @@ describe('with a leader', () => {
       round: 1,
     };
     expect(text(five(olds, { inFlight: [envelope(refusal)] }))).toContain(
-      'Two leaders, one majority. S2 has just told S3 that its term is over.',
+      'Two nodes think they lead, but only one has a majority. S2 has just told S3 that its term is over.',
     );
   });
 
   it('tells a leader without a majority from one that has it', () => {
     expect(text(five({ S5: leader }, { cuts: cutOff(['S5', 'S1']) }))).toBe(
-      'S5 leads term 4, but can’t reach a majority. | S5 reaches only S1, so nothing it appends can commit. S2 will try to lead next.',
+      'S5 leads term 4, but can’t reach a majority. | S5 reaches only S1, so it can’t commit anything new. S2 will try to lead next.',
     );
     expect(text(five({ S5: leader, S1: { status: 'down' }, S2: { status: 'down' }, S3: { status: 'down' } }))).toContain(
       'but can’t reach a majority',
@@ -129,7 +129,7 @@ describe('with a leader', () => {
 
   it('says that it is paused', () => {
     expect(text(five({ S5: { ...leader, status: 'paused' } }))).toBe(
-      'S5 leads term 4, but is paused. | The others hear no heartbeat from S5; S1’s election timer fires first.',
+      'S5 leads term 4, but is paused. | The others hear no heartbeat from S5. S1 will time out first.',
     );
   });
 
@@ -158,7 +158,7 @@ describe('with a leader', () => {
   it('says who tries to replace one that has no majority', () => {
     const S1 = { role: 'candidate', currentTerm: 5, votes: { S1: true } } as const;
     expect(text(five({ S5: leader, S1 }, { cuts: cutOff(['S4', 'S5']) }))).toBe(
-      'S5 leads term 4, but can’t reach a majority. S1 has one vote and needs three. | S5 reaches only S4, so nothing it appends can commit.',
+      'S5 leads term 4, but can’t reach a majority. S1 has one vote and needs three. | S5 reaches only S4, so it can’t commit anything new.',
     );
     const voted = { currentTerm: 5 };
     expect(text(five({ S5: leader, S1, S2: voted, S3: voted }))).toBe(
@@ -188,10 +188,10 @@ describe('without a leader', () => {
       { cuts: cutOff(['S3', 'S4']), ledTerm: 3 },
     );
     expect(text(frame)).toBe(
-      'Nobody leads term 4 yet. S5 has one vote and needs three. | S5 can’t reach a majority, so it can’t win. S3 still thinks it leads term 2.',
+      'No node leads term 4 yet. S5 has one vote and needs three. | S5 can’t reach a majority, so it can’t win. S3 still thinks it leads term 2.',
     );
     const whole = five({ S5: { role: 'candidate', votes: { S5: true, S2: true } }, S1: { status: 'down' } });
-    expect(text(whole)).toBe('Nobody leads term 4 yet. S5 has two votes and needs three. | S1 is down.');
+    expect(text(whole)).toBe('No node leads term 4 yet. S5 has two votes and needs three. | S1 is down.');
   });
 
   it('counts several candidates and sees a split vote', () => {
@@ -199,7 +199,7 @@ describe('without a leader', () => {
       S1: { role: 'candidate', votes: { S1: true, S2: true } },
       S5: { role: 'candidate', votes: { S5: true, S1: false } },
     } as const;
-    expect(text(five(two))).toContain('S1 has two votes, S5 has one; three are needed.');
+    expect(text(five(two))).toContain('S1 has two votes, S5 has one. It takes three to win.');
     const split = { S1: two.S1, S5: { ...two.S5, votes: { S5: true, S4: true } }, S3: { role: 'candidate', votes: { S3: true } } } as const;
     expect(text(five(split))).toContain('The vote is split: S1 has two votes, S3 has one, S5 has two.');
   });
@@ -207,34 +207,36 @@ describe('without a leader', () => {
   it('counts candidates when they are many', () => {
     const asks = (id: string) => ({ role: 'candidate', votes: { [id]: true } }) as const;
     expect(text(five({ S1: asks('S1'), S2: asks('S2'), S3: asks('S3'), S4: asks('S4') }))).toContain(
-      'Nobody leads term 4 yet. Four nodes ask for votes; the best has one and needs three.',
+      'No node leads term 4 yet. Four nodes ask for votes. The one in front has one and needs three.',
     );
   });
 
   it('names a leader that was replaced by one that is gone', () => {
     expect(text(five({ S3: { ...leader, currentTerm: 2 }, S4: { currentTerm: 2 } }, { ledTerm: 4 }))).toMatch(
-      /^Nobody leads term 4\. S3 still thinks it leads term 2\. \|/,
+      /^No node leads term 4\. S3 still thinks it leads term 2\. \|/,
     );
   });
 
   it('says who tries first, and before the first election that nobody leads yet', () => {
-    expect(text(five({}))).toBe('Nobody leads term 4. | Followers hear no leader; S1’s timer fires first and asks for votes in term 5.');
+    expect(text(five({}))).toBe(
+      'No node leads term 4. | The followers hear no leader. S1 will time out first and ask for votes in term 5.',
+    );
     const fresh = frameOf(config.voters.map((id) => nodeFrame(id, { config, currentTerm: 0, electionAt: 170 })));
-    expect(text(fresh)).toContain('Nobody leads yet. | Followers hear no leader; S1’s timer fires first and asks for votes in term 1.');
+    expect(text(fresh)).toContain('No node leads yet. | The followers hear no leader. S1 will time out first and ask for votes in term 1.');
   });
 
   it('before anything has happened, says when the first timer runs out, unless something comes before it', () => {
     const nodes = config.voters.map((id, i) => nodeFrame(id, { config, currentTerm: 0, electionAt: 170 + i }));
     expect(text(frameOf(nodes, { eventCount: 0, nextEventAt: 170 }))).toBe(
-      'Nobody leads yet. S1’s timer runs out first, at 0.170 s. | Then S1 asks for votes in term 1.',
+      'No node leads yet. S1’s timer runs out first, at 0.170 s. | Then S1 asks for votes in term 1.',
     );
-    expect(text(frameOf(nodes, { eventCount: 0, nextEventAt: 100 }))).toBe('Nobody leads yet. | Followers hear no leader.');
+    expect(text(frameOf(nodes, { eventCount: 0, nextEventAt: 100 }))).toBe('No node leads yet. | The followers hear no leader.');
   });
 
   it('says when too few are up', () => {
     const down = { status: 'down' } as const;
     expect(text(five({ S1: down, S2: down, S3: down }))).toContain(
-      'Nobody can lead: only two of five nodes are up. | An election needs three votes',
+      'No node can lead: only two of five nodes are up. | An election needs three votes',
     );
     expect(text(five({ S1: down, S2: down, S3: down, S4: down, S5: down }))).toContain('Every node is down.');
   });
@@ -261,7 +263,7 @@ it('tells what happens where a property is found broken, and from then on since 
   expect(text(frame)).toBe('S5 leads term 4. | All running nodes think the log is committed up to entry 2.');
   const later = five({ S5: leader }, { eventCount: 4, invariants: [{ ...invariant, violation }] });
   expect(text(later)).toBe(
-    'S5 leads term 4. Election Safety is violated since event 3. | All running nodes think the log is committed up to entry 2.',
+    'S5 leads term 4. Election Safety was violated at event 3. | All running nodes think the log is committed up to entry 2.',
   );
 });
 
@@ -269,9 +271,9 @@ describe('with the whole of Raft', () => {
   it('says to whom the leader hands over', () => {
     const transfer = { request: 1, target: 'S2', told: false, until: null };
     expect(text(five({ S5: { ...leader, transfer } }))).toBe(
-      'S5 leads term 4. It hands over to S2. | S2 gets what it lacks first; S5 takes no commands meanwhile.',
+      'S5 leads term 4. It hands over to S2. | S2 first gets the entries it’s missing. S5 takes no commands meanwhile.',
     );
-    expect(text(five({ S5: { ...leader, transfer: { ...transfer, told: true } } }))).toContain('was told to campaign');
+    expect(text(five({ S5: { ...leader, transfer: { ...transfer, told: true } } }))).toContain('was told to start an election');
   });
 
   it('says that two majorities have to agree, and which', () => {
@@ -307,8 +309,8 @@ describe('with the whole of Raft', () => {
   it('says who asks whether it could win, and what comes of it', () => {
     const S2 = { role: 'preCandidate', votes: { S2: true, S3: false } } as const;
     expect(text(five({ S2 }))).toBe(
-      'Nobody leads term 4. S2 asks whether it could win: it is promised 1 of the 3 votes it needs. | ' +
-        'Asking doesn’t raise the term. A node that a majority would vote for stands for election in term 5.',
+      'No node leads term 4. S2 asks whether it could win. So far it would get 1 of the 3 votes it needs. | ' +
+        'Asking doesn’t raise the term. A node that a majority would vote for starts an election for term 5.',
     );
     expect(text(five({ S5: leader, S2 }))).toBe(
       'S5 leads term 4. S2 asks whether it could win. | Asking doesn’t raise the term, and nodes that hear S5 say no to S2.',

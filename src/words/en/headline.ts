@@ -33,7 +33,7 @@ const MOST_NAMED = 3;
 export function headline(facts: HeadlineFacts, broken: Violation | null = null, waits = false, log: PlainLog | null = null): Headline {
   const { title, detail } = ofMoment(facts, waits, log);
   if (broken === null) return { title, detail };
-  return { title: [...title, sentence(say`${broken.property} is violated since event ${broken.event}.`, null, 'bad')], detail };
+  return { title: [...title, sentence(say`${broken.property} was violated at event ${broken.event}.`, null, 'bad')], detail };
 }
 
 function ofMoment(facts: HeadlineFacts, waits: boolean, log: PlainLog | null): Headline {
@@ -58,7 +58,7 @@ function ofMoment(facts: HeadlineFacts, waits: boolean, log: PlainLog | null): H
             'bad',
           ),
         ],
-        detail: say`${nodes(facts.could)} ${agree(facts.could.length, 'is', 'are')} up and ${agree(facts.could.length, 'reaches', 'reach')} a majority whose logs are no newer. No safety property is broken; liveness is.`,
+        detail: say`${nodes(facts.could)} ${agree(facts.could.length, 'is', 'are')} up and ${agree(facts.could.length, 'reaches', 'reach')} a majority whose logs are no newer. The data is safe, but the cluster makes no progress.`,
       };
     case 'everybodyDown':
       return {
@@ -69,18 +69,18 @@ function ofMoment(facts: HeadlineFacts, waits: boolean, log: PlainLog | null): H
       return { title: leads(facts), detail: leaderDetail(facts.detail, facts.leader, log) };
     case 'election':
       return {
-        title: [sentence(say`Nobody leads ${term(facts.term)} yet.`, facts.term), sentence(election(facts), facts.term, 'plain')],
+        title: [sentence(say`No node leads ${term(facts.term)} yet.`, facts.term), sentence(election(facts), facts.term, 'plain')],
         detail: electionDetail(facts.detail, facts.split, facts.needed),
       };
     case 'tooFewUp':
       return {
-        title: [sentence(say`Nobody can lead: ${fewUp(facts)} up.`)],
+        title: [sentence(say`No node can lead: ${fewUp(facts)} up.`)],
         detail: say`An election needs ${inWords(facts.needed)} votes, and nothing more can commit. Restart a node.`,
       };
     case 'asking':
       return {
         title: [nobody(facts.term), ...facts.replaced.map(stillThinks), sentence(asking(facts), facts.term, 'plain')],
-        detail: say`Asking doesn’t raise the term. A node that a majority would vote for stands for election in ${term(facts.nextTerm)}.`,
+        detail: say`Asking doesn’t raise the term. A node that a majority would vote for starts an election for ${term(facts.nextTerm)}.`,
       };
     case 'beginning':
       return {
@@ -97,7 +97,7 @@ function ofMoment(facts: HeadlineFacts, waits: boolean, log: PlainLog | null): H
 
 /** What comes of the first timer, if nothing comes before. */
 function firstCampaign({ node: first, term: next, voters, preVote }: HeadlineOf<'beginning'>): Text {
-  if (voters === 0) return say`Then ${node(first)}, alone, votes for itself and leads ${term(next)}.`;
+  if (voters === 0) return say`Then ${node(first)} votes for itself and leads ${term(next)}.`;
   if (preVote) return say`Then ${node(first)} asks whether it could win ${term(next)}.`;
   return say`Then ${node(first)} asks for votes in ${term(next)}.`;
 }
@@ -109,7 +109,7 @@ function sentence(text: Text, inTerm: Term | null = null, tone: TitleSentence['t
 }
 
 function nobody(inTerm: Term): TitleSentence {
-  return inTerm === 0 ? sentence(say`Nobody leads yet.`) : sentence(say`Nobody leads ${term(inTerm)}.`, inTerm);
+  return inTerm === 0 ? sentence(say`No node leads yet.`) : sentence(say`No node leads ${term(inTerm)}.`, inTerm);
 }
 
 const hindrances: Readonly<Record<Hindrance, string>> = {
@@ -166,9 +166,9 @@ function election({ candidates, needed, split, joint }: Vote): Text {
     return say`${node(first.node)} has ${votes(first.votes)} ${first.votes === 0 ? 'yet ' : ''}and needs ${need}.`;
   if (candidates.length > MOST_NAMED) {
     const best = inWords(Math.max(...candidates.map((each) => each.votes)));
-    return say`${capital(inWords(candidates.length))} nodes ask for votes; the best has ${best} and needs ${need}.`;
+    return say`${capital(inWords(candidates.length))} nodes ask for votes. The one in front has ${best} and needs ${need}.`;
   }
-  return split ? say`The vote is split: ${tally(candidates)}.` : say`${tally(candidates)}; ${need} ${agree(needed, 'is', 'are')} needed.`;
+  return split ? say`The vote is split: ${tally(candidates)}.` : say`${tally(candidates)}. It takes ${need} to win.`;
 }
 
 function tally(candidates: readonly CandidateFacts[]): Text {
@@ -189,7 +189,7 @@ function fewUp({ up, voters }: HeadlineOf<'tooFewUp'>): string {
 
 function asking({ askers, promised }: HeadlineOf<'asking'>): Text {
   if (askers.length > 1) return say`${nodes(askers)} ask whether they could win.`;
-  return say`${nodes(askers)} asks whether it could win: it is promised ${tallyClause(promised, 'votes')}.`;
+  return say`${nodes(askers)} asks whether it could win. So far it would get ${tallyClause(promised, 'votes')}.`;
 }
 
 function taskTitle(task: LeaderTask): Text {
@@ -200,10 +200,10 @@ function taskTitle(task: LeaderTask): Text {
       return say`Two majorities have to agree.`;
     case 'catchUp': {
       const joining = task.joining.map((each) => each.node);
-      return say`${nodes(joining)} ${agree(joining.length, 'catches', 'catch')} up to become a voter.`;
+      return say`${nodes(joining)} ${agree(joining.length, 'catches', 'catch')} up to become ${agree(joining.length, 'a voter', 'voters')}.`;
     }
     case 'asked':
-      return say`${nodes(task.askers)} ${agree(task.askers.length, 'asks', 'ask')} whether it could win.`;
+      return say`${nodes(task.askers)} ${agree(task.askers.length, 'asks', 'ask')} whether ${agree(task.askers.length, 'it', 'they')} could win.`;
   }
 }
 
@@ -213,12 +213,12 @@ function leaderDetail(detail: LeaderDetail, leader: NodeId, log: PlainLog | null
       return deposed(detail);
     case 'paused': {
       const others = say`The others hear no heartbeat from ${node(detail.leader)}`;
-      return detail.next === null ? say`${others}.` : say`${others}; ${node(detail.next)}’s election timer fires first.`;
+      return detail.next === null ? say`${others}.` : say`${others}. ${node(detail.next)} will time out first.`;
     }
     case 'noMajority':
       return noMajority(detail);
     case 'olds':
-      return say`${detail.olds.length > 1 ? 'Several' : 'Two'} leaders, ${oldLeader(detail.olds)}`;
+      return say`${detail.olds.length > 1 ? 'Several' : 'Two'} nodes think they lead, ${oldLeader(detail.olds)}`;
     case 'task':
       return taskDetail(detail.task, detail.leader);
     case 'log':
@@ -241,7 +241,7 @@ function noMajority({ leader, peers, short, checkQuorum, next }: Extract<LeaderD
     short.map(({ name, voters }) => say`the ${name} ${nodes(voters)}`),
     ' nor of ',
   );
-  const reach = say`${node(leader)} reaches ${fewPeers(peers)}${short.length === 0 ? '' : say`, no majority of ${halves}`}, so nothing it appends can commit.`;
+  const reach = say`${node(leader)} reaches ${fewPeers(peers)}${short.length === 0 ? '' : say`, no majority of ${halves}`}, so it can’t commit anything new.`;
   if (checkQuorum) return say`${reach} With CheckQuorum it steps down after an election timeout.`;
   return next === null ? reach : say`${reach} ${node(next)} will try to lead next.`;
 }
@@ -255,7 +255,7 @@ function oldLeader(olds: readonly OldLeader[]): Text {
   const old = olds.find(({ because }) => because === 'commits') ?? olds.find(({ because }) => because === 'told') ?? olds[0];
   if (old === undefined) return [];
   if (old.because === 'commits') return say`and ${node(old.node)} can commit too.`;
-  return say`one majority. ${harmless(old)}`;
+  return say`but only one has a majority. ${harmless(old)}`;
 }
 
 function harmless(old: Exclude<OldLeader, { readonly because: 'commits' }>): Text {
@@ -265,7 +265,7 @@ function harmless(old: Exclude<OldLeader, { readonly because: 'commits' }>): Tex
     case 'paused':
       return say`${node(old.node)} is paused and can’t know yet.`;
     case 'reachesMajority':
-      return say`${node(old.node)} steps down at the first message of the newer term.`;
+      return say`${node(old.node)} will step down as soon as it hears of the newer term.`;
     case 'reachesFew':
       return say`${node(old.node)} reaches ${fewPeers(old.peers)}, so it can’t commit anything.`;
   }
@@ -274,8 +274,8 @@ function harmless(old: Exclude<OldLeader, { readonly because: 'commits' }>): Tex
 function taskDetail(task: LeaderTask, leader: NodeId): Text {
   switch (task.kind) {
     case 'transfer': {
-      const state = task.told ? 'has everything and was told to campaign' : 'gets what it lacks first';
-      return say`${node(task.target)} ${state}; ${node(leader)} takes no commands meanwhile.`;
+      const state = task.told ? 'has everything and was told to start an election' : 'first gets the entries it’s missing';
+      return say`${node(task.target)} ${state}. ${node(leader)} takes no commands meanwhile.`;
     }
     case 'joint': {
       const until = task.until === null ? say`Until the new configuration is appended` : say`Until ${entry(task.until)} is committed`;
@@ -319,14 +319,14 @@ function logState(log: LogState): Text {
       return say`${what} ${counted(log.missing, 'more copy', 'more copies')} to commit.`;
     }
     case 'empty':
-      return say`The log is empty: send it a command.`;
+      return say`The log is empty until a client writes something.`;
     case 'believed':
       if (log.by.length === 0) return say`Everything up to ${entry(log.commit)} was thought to be committed.`;
       return log.everybody
         ? say`All running nodes think the log is committed up to ${entry(log.commit)}.`
         : say`${nodes(log.by)} ${agree(log.by.length, 'thinks', 'think')} everything up to ${entry(log.commit)} is committed.`;
     case 'behind':
-      return say`Committed up to ${index(log.commit)}; ${nodes(log.nodes)} ${agree(log.nodes.length, 'is', 'are')} behind.`;
+      return say`The log is committed up to ${entry(log.commit)}. ${nodes(log.nodes)} ${agree(log.nodes.length, 'is', 'are')} behind.`;
     case 'whole':
       return say`All running ${log.outsiders ? 'members' : 'nodes'} have the committed log, up to ${entry(log.commit)}.`;
   }
@@ -334,8 +334,8 @@ function logState(log: LogState): Text {
 
 function electionDetail({ next, absent, hopeless, replaced }: ElectionDetail, split: boolean, needed: number): Text {
   if (split) {
-    const again = say`No candidate can get ${inWords(needed)}.`;
-    return next === null ? again : say`${again} ${node(next)}’s timer fires first and tries again.`;
+    const again = say`No candidate can get ${votes(needed)}.`;
+    return next === null ? again : say`${again} ${node(next)} will time out first and try again.`;
   }
   const odd = hopeless === null ? [] : [say`${node(hopeless)} can’t reach a majority, so it can’t win.`];
   for (const old of replaced) odd.push(say`${node(old.node)} still thinks it leads ${term(old.term)}.`);
@@ -355,8 +355,8 @@ function quietDetail(detail: QuietDetail): Text {
     next === null
       ? say`No election timer is running.`
       : !next.first
-        ? say`Followers hear no leader.`
-        : say`Followers hear no leader; ${node(next.node)}’s timer fires first and asks for votes in ${term(next.term)}.`;
+        ? say`The followers hear no leader.`
+        : say`The followers hear no leader. ${node(next.node)} will time out first and ask for votes in ${term(next.term)}.`;
   return joined([absence(detail.absent), timer]);
 }
 

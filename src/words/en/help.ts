@@ -1,8 +1,7 @@
 /** How the page is worked, and how its pictures are read; the keys are in `actions.ts`. */
 export const help = {
   title: 'How this page works',
-  detail:
-    'Every node is a whole Raft node in a worker of its own. A run is its seed, its cluster and what you did: nothing is random twice.',
+  detail: 'Every node runs all of Raft in its own worker. The same seed, cluster and actions always give the same run.',
   marksTitle: 'What the marks mean',
   allKeys: 'All keys',
   close: 'Close',
@@ -27,21 +26,21 @@ export const help = {
   pointer: 'Pointer',
   /** What the pointer does, and what comes of it. */
   gestures: [
-    { what: 'Click', sentence: 'Select a node, message, link, entry or event; every view shows it, the inspector says why.' },
-    { what: 'Right-click', sentence: 'Or a long press: what can be done with a node, a message or a link.' },
-    { what: 'Drag a message', sentence: 'Along its link to delay it, off the link to drop it. Alt-click duplicates it.' },
-    { what: 'Alt-drag', sentence: 'On the empty stage: cut the links that the line crosses.' },
+    { what: 'Click', sentence: 'Select a node, message, link, entry or event to have it explained.' },
+    { what: 'Right-click', sentence: 'See what you can do with a node, a message or a link. A long press works too.' },
+    { what: 'Drag a message', sentence: 'Move it back along its link to delay it, or off the link to drop it. Alt-click duplicates it.' },
+    { what: 'Alt-drag', sentence: 'Draw a line across the stage to cut the links that it crosses.' },
     {
       what: 'Drag the time axis',
-      sentence: 'Go to any moment. The wheel zooms. Acting in the past starts a branch; the old future is kept.',
+      sentence: 'Go to any moment. The wheel zooms. If you act in the past, a branch starts and the old future is kept.',
     },
   ],
   version: (version: string) => `This is version ${version}.`,
-  offline: 'Without a connection',
-  kept: 'This browser has the whole page: it opens and works offline.',
+  offline: 'Using it offline',
+  kept: 'This browser has the whole page, so it also works offline.',
   reading: 'Reading the picture',
   readings: [
-    'Form is role, colour is term, and the numeral repeats the term.',
-    'Solid is in force. An outline is on disk and undecided. Dashed isn’t real yet: in memory only, a candidate, the future. Hatched will lose. Red is only for loss, crash and violation.',
+    'A node’s shape shows its role. Its number and its colour show its term.',
+    'A filled entry is committed. An outlined one is on disk, and a dashed one is only in memory. Stripes mark an entry or a leader that will be replaced. Red marks a lost message, a crash or a broken property.',
   ],
 };

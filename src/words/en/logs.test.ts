@@ -6,7 +6,7 @@ describe('around the log matrix', () => {
   it('says what the next entry needs', () => {
     expect(logs.need({ kind: 'none' })).toBe('');
     expect(logs.need({ kind: 'leader' })).toBe('needs a leader');
-    expect(logs.need({ kind: 'ownTerm', term: 4 })).toBe('needs an entry of term 4');
+    expect(logs.need({ kind: 'ownTerm', term: 4 })).toBe('needs an entry from term 4');
     expect(logs.need({ kind: 'copies', missing: 1 })).toBe('needs 1 more');
     expect(logs.need({ kind: 'copies', missing: 0 })).toBe('has enough copies');
   });

@@ -13,11 +13,10 @@ export const logs = {
   grid: 'Logs: arrow keys go from entry to entry',
   views: 'Whose knowledge is shown',
   asLeaderSees: (leader: NodeId, short: boolean) => (short ? `as ${leader} sees them` : `as leader ${leader} sees them`),
-  onDisks: (nobodyLeads: boolean, short: boolean) =>
-    `${nobodyLeads ? 'nobody leads: ' : ''}${short ? 'on each disk' : 'what is on each disk'}`,
+  onDisks: (nobodyLeads: boolean, short: boolean) => `${nobodyLeads ? 'no leader: ' : ''}${short ? 'on each disk' : 'what’s on each disk'}`,
   majority,
   /** Beside the majority: how many nodes may still fail; negative: too few are left already. */
-  spare: (count: number) => (count < 0 ? 'not there now' : count === 0 ? 'none may fail' : `${count} may fail`),
+  spare: (count: number) => (count < 0 ? 'too few left' : count === 0 ? 'none can fail' : `${count} can fail`),
   spareTitle: (count: number) => {
     if (count < 0) return 'No majority is up and connected, so no node can be elected and nothing commits.';
     if (count === 0) return 'If one more voter fails, no node can be elected and nothing commits.';
@@ -25,7 +24,7 @@ export const logs = {
   },
   follow: 'follow',
   followTitle: 'Follow the commit line again',
-  noEntries: (led: boolean) => `No entries yet. They come with a ${led ? 'command' : 'leader'}.`,
+  noEntries: (led: boolean) => `Entries appear here once ${led ? 'a client writes something' : 'there’s a leader'}.`,
   /** At the commit line; `believers` where it is no more than a belief. */
   committed,
   index: 'index',
@@ -44,9 +43,10 @@ export const logs = {
   snapshotTitle,
   matchTitle: (leader: NodeId, peer: NodeId, match: LogIndex) =>
     match === 0
-      ? `${leader}’s matchIndex[${peer}] = 0: it knows of no entry there`
-      : `${leader}’s matchIndex[${peer}] = ${match}: known to be on ${peer}’s disk up to there`,
-  nextTitle: (leader: NodeId, peer: NodeId, next: LogIndex) => `${leader}’s nextIndex[${peer}] = ${next}: the entry it sends next`,
+      ? `${leader}’s matchIndex[${peer}] = 0. ${leader} hasn’t heard that ${peer} has any of its entries.`
+      : `${leader}’s matchIndex[${peer}] = ${match}. ${leader} knows that ${peer} has saved everything up to this entry.`,
+  nextTitle: (leader: NodeId, peer: NodeId, next: LogIndex) =>
+    `${leader}’s nextIndex[${peer}] = ${next}. ${leader} will send ${peer} this entry next.`,
   cellText,
   cellStamp,
   cellTitle,
@@ -64,7 +64,7 @@ export const logs = {
     doomed: 'will be overwritten',
     down: 'crashed',
     applied: 'applied',
-    noOp: 'no-op: an empty entry',
+    noOp: 'no-op',
     matchIndex: 'matchIndex',
     nextIndex: 'nextIndex',
   },
@@ -91,7 +91,7 @@ function copiesTitle({
   /** Null: that is kept back. */
   needed: number | null;
 }): string {
-  const who = holders.length === 0 ? 'nobody' : holders.join(', ');
+  const who = holders.length === 0 ? 'no node' : holders.join(', ');
   const how = knower === null ? 'on disk at' : `as ${knower} knows by matchIndex:`;
   return `index ${index}, ${how} ${who}\n${holders.length} of ${voters} copies${needed === null ? '' : `, ${needed} are a majority`}`;
 }
@@ -113,7 +113,7 @@ function need(fact: CommitNeed): string {
     case 'leader':
       return 'needs a leader';
     case 'ownTerm':
-      return `needs an entry of term ${fact.term}`;
+      return `needs an entry from term ${fact.term}`;
     case 'copies':
       return fact.missing === 0 ? 'has enough copies' : `needs ${fact.missing} more`;
   }
@@ -125,11 +125,11 @@ function doom({ why, leader, believers }: Pick<DoomedRun, 'why' | 'leader' | 'be
     case 'never':
       return 'never a majority';
     case 'many':
-      return 'yet not committed';
+      return 'but not committed';
     case 'believed':
-      return `${plain(nodes(believers))} ${agree(believers.length, 'takes', 'take')} another for committed`;
+      return `${plain(nodes(believers))} ${agree(believers.length, 'thinks', 'think')} another entry is committed`;
     case 'leader':
-      return leader === null ? 'another log differs' : `${leader} has others there`;
+      return leader === null ? 'another log differs' : `${leader} has other entries here`;
   }
 }
 
@@ -151,5 +151,5 @@ function snapshotTitle({
 }: Pick<NodeFrame, 'id' | 'snapshotIndex' | 'snapshotTerm' | 'snapshot'>): string {
   const size =
     snapshot === null ? '' : `; ${snapshot.bytes} characters: ${snapshot.keys} keys, ${snapshot.sessions} sessions, the configuration`;
-  return `${id}’s snapshot: every entry up to index ${snapshotIndex}, the last one of term ${snapshotTerm}${size}`;
+  return `${id}’s snapshot: every entry up to index ${snapshotIndex}, the last one from term ${snapshotTerm}${size}`;
 }

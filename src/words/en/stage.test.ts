@@ -42,7 +42,7 @@ describe('a node', () => {
     expect(told({ role: 'preCandidate', votes: { S1: true, S2: true } })).toEqual(['pre-candidate', '2 would vote, needs 3']);
     expect(told({ status: 'down' })).toEqual(['crashed', 'disk intact']);
     expect(told({ status: 'down', error: 'boom' })).toEqual(['stopped', 'it stopped on its own']);
-    expect(told({ status: 'paused' })).toEqual(['paused follower', 'its process stands still']);
+    expect(told({ status: 'paused' })).toEqual(['paused follower', 'frozen until resumed']);
     expect(told({ clockRate: 0.5, electionAt: null })).toEqual(['follower, clock ½×', 'no timer running']);
   });
 
@@ -64,7 +64,7 @@ describe('a node', () => {
     expect(nodes.map((_, at) => stage.node.role(view(at)))).toEqual(['leader', 'leaving', 'learner', 'joining', 'outside']);
     expect(stage.node.role(view(1, { role: 'candidate' }))).toBe('candidate, leaving');
     expect([view(4), view(2, { role: 'learner' }), view(3, { role: 'learner' })].map(({ doing }) => stage.node.doing(doing, 0))).toEqual([
-      'in no configuration',
+      'not a member',
       'listens, has no vote',
       'a voter, not told yet',
     ]);
@@ -83,7 +83,7 @@ describe('a node', () => {
     expect(stage.node.spoken(nodeView(frameOf([node]), node, null))).toBe('S2, follower, term 2, log up to 3');
     expect([true, false, null].map((granted) => stage.node.answer('S3', granted, true))).toEqual([
       'S3: would vote for it',
-      'S3: would not',
+      'S3: wouldn’t vote for it',
       'S3: no answer yet',
     ]);
   });
@@ -121,7 +121,7 @@ describe('a message', () => {
     expect(label(installSnapshot({ offset: 40, data: 'x'.repeat(20) }))).toEqual(['snapshot chunk', 'characters 41–60, the last']);
     expect(label(installSnapshotReply({ installed: false, nextOffset: 40 }))?.[0]).toBe('has 40 characters');
     expect(label(installSnapshotReply({ installed: false, nextOffset: 1 }))?.[0]).toBe('has 1 character');
-    expect(label(timeoutNow({ to: 'S3' }))?.[0]).toBe('campaign now');
+    expect(label(timeoutNow({ to: 'S3' }))?.[0]).toBe('start an election');
     expect(label(preVoteReply())?.[0]).toBe('would vote for it');
   });
 
@@ -139,7 +139,7 @@ describe('a message', () => {
 
   it('in hand says what letting go does', () => {
     expect(stage.message.drag({ kind: 'delay', byMs: 12 })).toBe('delay by 12 ms');
-    expect(stage.message.drag({ kind: 'none' })).toBe('back to delay, off the link to drop');
+    expect(stage.message.drag({ kind: 'none' })).toBe('drag back to delay, or off the link to drop');
   });
 });
 
@@ -201,13 +201,13 @@ describe('a client that acts by itself', () => {
   it('says what it does', () => {
     expect(told({ kind: 'asks', node: 'S2', attempt: 1, redirected: false })).toBe('asks S2');
     expect(told({ kind: 'asks', node: 'S2', attempt: 3, redirected: false })).toBe('asks S2, try 3');
-    expect(told({ kind: 'asks', node: 'S2', attempt: 2, redirected: true })).toBe('sent on to S2, try 2');
+    expect(told({ kind: 'asks', node: 'S2', attempt: 2, redirected: true })).toBe('redirected to S2, try 2');
     expect(told({ kind: 'waits', node: 'S2', attempt: 1 })).toBe('waits for S2');
     expect([true, false].map((good) => told({ kind: 'hears', node: 'S2', good }))).toEqual(['S2 answers', 'S2 says no']);
     expect(told({ kind: 'answerLost', attempt: 2 })).toBe('answer lost, try 2');
     expect([true, false].map((late) => told({ kind: 'next', node: 'S3', late }))).toEqual(['timed out; S3 next', 'S3 next']);
     expect(told({ kind: 'done' }, { operation: { ...operation, outcome: 'ok', result: 4 } })).toBe('done → 4');
-    expect(told({ kind: 'done' }, { operation: { ...operation, outcome: 'gaveUp' } })).toBe('given up');
+    expect(told({ kind: 'done' }, { operation: { ...operation, outcome: 'gaveUp' } })).toBe('gave up');
     expect(told({ kind: 'sessionExpired' })).toBe('session expired');
   });
 
@@ -223,5 +223,5 @@ it('says of a cut when it was made and how many links are cut', () => {
 });
 
 it('names clocks in menus', () => {
-  expect([0.5, 1, 2].map(stage.menu.clock)).toEqual(['Clock at ½×', 'Clock as it should be', 'Clock at 2×']);
+  expect([0.5, 1, 2].map(stage.menu.clock)).toEqual(['Clock at ½×', 'Clock at normal speed', 'Clock at 2×']);
 });

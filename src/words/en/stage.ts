@@ -20,7 +20,7 @@ export const stage = {
   moreTools: 'More tools',
   /** What the pointer does. */
   tools: {
-    select: { name: 'Select', title: 'Click to select; right-click or press long for actions' },
+    select: { name: 'Select', title: 'Click to select. Right-click, or press and hold, for actions' },
     slice: { name: 'Slice', title: 'Drag a line over links to cut them (X, or Alt-drag)' },
     client: { name: 'Client', title: 'Send a command as a client (S)' },
   },
@@ -48,7 +48,7 @@ export const stage = {
     isolate: 'Isolate',
     reconnect: 'Reconnect',
     send: 'Send a command…',
-    clock: (rate: number) => (rate === 1 ? 'Clock as it should be' : `Clock at ${rateText(rate)}`),
+    clock: (rate: number) => (rate === 1 ? 'Clock at normal speed' : `Clock at ${rateText(rate)}`),
     handOver: 'Hand over leadership…',
     deliver: 'Deliver now',
     hold: 'Hold',
@@ -66,14 +66,14 @@ export const stage = {
   },
   /** Why something can't be done now. */
   reasons: {
-    down: 'it is down',
-    paused: 'it is paused',
+    down: 'it’s down',
+    paused: 'it’s paused',
     noVote: 'it has no vote',
-    alone: 'it is alone',
+    alone: 'it’s the only node',
     noSuccessor: 'no other voter',
-    waits: 'it waits already',
+    waits: 'it’s already held',
     cut: 'cut',
-    whole: 'it is whole',
+    whole: 'it isn’t cut',
     stopped: 'it has stopped',
   },
 };
@@ -119,7 +119,7 @@ function doing({ doing: what, operation }: ClientView): string {
     case 'begins':
       return 'begins';
     case 'done':
-      if (operation?.outcome === 'gaveUp') return 'given up';
+      if (operation?.outcome === 'gaveUp') return 'gave up';
       return ['done', operation === null ? '' : resultMark(operation)].filter((part) => part !== '').join(' ');
     case 'stopped':
       return 'stopped';
@@ -128,7 +128,7 @@ function doing({ doing: what, operation }: ClientView): string {
     case 'next':
       return `${what.late ? 'timed out; ' : ''}${what.node} next`;
     case 'asks':
-      return `${what.redirected ? 'sent on to' : 'asks'} ${what.node}${nth(what)}`;
+      return `${what.redirected ? 'redirected to' : 'asks'} ${what.node}${nth(what)}`;
     case 'waits':
       return `waits for ${what.node}${nth(what)}`;
     case 'requestLost':

@@ -31,7 +31,11 @@ export const stageMessages = {
   } satisfies Record<LegendMark, string>,
   /** What letting go of a message in hand does. */
   drag: (outcome: { readonly kind: 'none' | 'drop' } | { readonly kind: 'delay'; readonly byMs: number }) =>
-    outcome.kind === 'drop' ? 'drop' : outcome.kind === 'delay' ? `delay by ${outcome.byMs} ms` : 'back to delay, off the link to drop',
+    outcome.kind === 'drop'
+      ? 'drop'
+      : outcome.kind === 'delay'
+        ? `delay by ${outcome.byMs} ms`
+        : 'drag back to delay, or off the link to drop',
 };
 
 /** A few words beside a glyph. */
@@ -49,13 +53,13 @@ function name(message: Message): string {
     case 'preGranted':
       return 'would vote for it';
     case 'preDenied':
-      return 'would not';
+      return 'wouldn’t vote for it';
     case 'snapshot':
       return message.type === 'InstallSnapshot' ? `snapshot through ${message.lastIncludedIndex}` : 'snapshot';
     case 'chunk':
       return 'snapshot chunk';
     case 'timeoutNow':
-      return 'campaign now';
+      return 'start an election';
     case 'entries':
       return entriesName(message);
     case 'heartbeat':
@@ -129,7 +133,7 @@ function contents(message: Message): string {
     case 'InstallSnapshotReply':
       return message.installed ? 'installed' : `waits for character ${message.nextOffset + 1}`;
     case 'TimeoutNow':
-      return 'campaign at once';
+      return 'start an election now';
   }
 }
 

@@ -16,8 +16,8 @@ export const stageNodes = {
   half: { joining: 'votes in the new half only', leaving: 'votes in the old half only' },
   restart: 'Restart',
   emptyLog: 'log empty',
-  starts: 'its worker starts',
-  startsLabel: (id: NodeId) => `${id}: its worker starts`,
+  starts: 'starting up',
+  startsLabel: (id: NodeId) => `${id}: starting up`,
 };
 
 const forms: Record<Exclude<NodeForm, 'crashed'>, string> = {
@@ -52,7 +52,7 @@ function doing(what: NodeDoing, now: VirtualMs, plain = false): string {
     case 'stopped':
       return 'it stopped on its own';
     case 'paused':
-      return 'its process stands still';
+      return 'frozen until resumed';
     case 'snapshot':
       return what.share === null ? `gets snapshot ≤${what.through}` : `gets snapshot, ${Math.floor(100 * what.share)} %`;
     case 'transfer':
@@ -74,7 +74,7 @@ function doing(what: NodeDoing, now: VirtualMs, plain = false): string {
     case 'votesUntold':
       return 'a voter, not told yet';
     case 'outside':
-      return 'in no configuration';
+      return 'not a member';
     case 'untold':
       return 'not told yet';
     case 'timeout':
@@ -116,6 +116,6 @@ function shares(halves: VoteCount['halves']): string {
 function answer(voter: NodeId, granted: boolean | null, ahead: boolean): string {
   if (granted === null) return `${voter}: no answer yet`;
   const yes = ahead ? 'would vote for it' : 'granted';
-  const no = ahead ? 'would not' : 'refused';
+  const no = ahead ? 'wouldn’t vote for it' : 'refused';
   return `${voter}: ${granted ? yes : no}`;
 }

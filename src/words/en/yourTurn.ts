@@ -24,6 +24,7 @@ export const yourTurn = {
   whyEvent: 'Why did this happen?',
   back: (headline: string) => `Back: ${headline}`,
   showFigure2: 'Show Figure 2 of the paper',
+  more: 'More',
   allFields: (node: NodeId) => `Everything that ${node} stores`,
 };
 

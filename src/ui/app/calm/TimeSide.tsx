@@ -1,4 +1,6 @@
 import { PanelBottom, X } from 'lucide-react';
+import { useState } from 'react';
+import { grains } from '../../../trace/grain.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/IconButton.tsx';
 import { BranchMenu } from '../../features/transport/BranchMenu.tsx';
@@ -8,6 +10,11 @@ import { useWords } from '../../state/WordsProvider.tsx';
 import { docked, type Panel } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
 import styles from './TimeSide.module.css';
+import { ContextMenu } from '../../components/Menu.tsx';
+import type { MenuEntry } from '../../components/menuEntry.ts';
+import { setGrain, useGrain } from '../../state/stepping.ts';
+import { messageFilters, setMessageFilter, useTimelineState } from '../../state/timelineStore.ts';
+import type { Point } from '../../viz/point.ts';
 
 /** The run in one line, and the way to its lanes. */
 export function TimeStrip() {
@@ -30,8 +37,17 @@ export function TimeStrip() {
 /** Every node's lane, with the messages between them. */
 export function TimeLanes({ panels }: { panels: readonly Panel[] }) {
   const { timeline: words } = useWords().calm;
+  const [menuAt, setMenuAt] = useState<Point | null>(null);
+  const kinds = useKinds();
   return (
-    <div className={styles.lanes}>
+    <div
+      className={styles.lanes}
+      onContextMenu={(event) => {
+        event.preventDefault();
+        setMenuAt({ x: event.clientX, y: event.clientY });
+      }}
+    >
+      <ContextMenu at={menuAt} label={words.kinds} entries={kinds} onClose={() => setMenuAt(null)} />
       {docked(panels, 'time').map((panel) => (
         <PanelView key={panel.id} panel={panel} />
       ))}
@@ -43,4 +59,20 @@ export function TimeLanes({ panels }: { panels: readonly Panel[] }) {
       </div>
     </div>
   );
+}
+
+/** Which messages the lanes show, and how far a step goes. */
+function useKinds(): MenuEntry[] {
+  const { ui, transport } = useWords();
+  const filter = useTimelineState((state) => state.filter);
+  const grain = useGrain();
+  return [
+    ...messageFilters.map((each) => ({
+      label: ui.messages.filters[each].label,
+      checked: each === filter,
+      run: () => setMessageFilter(each),
+    })),
+    'separator',
+    ...grains.map((each) => ({ label: transport.grain.by(each), checked: each === grain, run: () => setGrain(each) })),
+  ];
 }

@@ -13,6 +13,9 @@ import styles from './NewRun.module.css';
 import { BugsPart, NetworkPart, RaftPart, SeedPart, TimingPart } from './RunFormParts.tsx';
 import { changedSettings, formFrom, type RunBasis, type RunForm } from './runForm.ts';
 import { validateRunForm } from './validateRunForm.ts';
+import { presetOf } from './presets.ts';
+import { roomStore } from '../../state/roomStore.ts';
+import { showTab } from '../../state/uiStore.ts';
 
 const sizes = Array.from({ length: 9 }, (_, i) => ({ value: String(i + 1), label: String(i + 1) }));
 
@@ -49,9 +52,14 @@ export function NewRun({ onClose, basis }: { onClose: () => void; basis?: RunBas
     if (checked.setup === null) return;
     lastForm = { ...form, bugs: [] };
     onClose();
-    page.newRun(checked.setup).catch((error: unknown) => {
-      page.notify('bad', run.notStarted(failureOf(error)));
-    });
+    // The lab is about its terminals, which the calm page has no tab for.
+    const lab = presetOf(form)?.name === 'raftos' && !roomStore.getState().everything;
+    page
+      .newRun(checked.setup)
+      .then(() => lab && showTab('right', 'console'))
+      .catch((error: unknown) => {
+        page.notify('bad', run.notStarted(failureOf(error)));
+      });
   };
   const broken = checked.errors.length;
   const changed = changedSettings(form);

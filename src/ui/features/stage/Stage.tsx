@@ -84,7 +84,9 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
   const onCanvas = frame.inFlight.length > SVG_LIMIT;
   const trackOf = (message: Message) => linkTrackOf(ways, message)?.track ?? null;
 
-  const actions = useStageActions({ svg, geometry, ways, cuts, standing, onCanvas, tool, openMenu });
+  const free = useClusterState(({ story }) => story === null);
+  const explainsLinks = useCalm() && free;
+  const actions = useStageActions({ svg, geometry, ways, cuts, standing, onCanvas, tool, explainsLinks, openMenu });
   const { slice, drag, handlers } = useStageGestures(actions);
   if (frame.nodes.length === 0) return null;
   return (

@@ -145,5 +145,6 @@ export function LegendLayer({
 }) {
   const below = useCalm();
   const slots = useMemo(() => legendSlots(geometry.centre, taken, below ? geometry.height : null), [geometry, taken, below]);
-  return geometry.narrow && !below ? null : <Legend marks={legend(messages, lost).slice(0, slots.length)} slots={slots} />;
+  const marks = legend(messages, lost).slice(0, slots.length);
+  return geometry.narrow && !below ? null : <Legend marks={below ? marks.toReversed() : marks} slots={slots} />;
 }

@@ -32,6 +32,8 @@ export interface StageScene {
   readonly cuts: ReturnType<typeof useCuts>;
   readonly standing: ReadonlyMap<number, number>;
   readonly onCanvas: boolean;
+  /** A click on a link selects it, and its menu needs a right-click. */
+  readonly explainsLinks: boolean;
   readonly tool: StageTool;
   readonly openMenu: (menu: StageMenu) => void;
 }
@@ -102,7 +104,13 @@ export function useStageActions(scene: StageScene): GesturePort {
   };
 }
 
-function clicked(cluster: Cluster, target: StageTarget, alt: boolean, { cuts, tool }: StageScene, openMenu: () => void): void {
+function clicked(
+  cluster: Cluster,
+  target: StageTarget,
+  alt: boolean,
+  { cuts, tool, explainsLinks }: StageScene,
+  openMenu: () => void,
+): void {
   switch (target.kind) {
     case 'node':
       if (target.restart) void cluster.command({ type: 'restart', node: target.node });
@@ -116,6 +124,7 @@ function clicked(cluster: Cluster, target: StageTarget, alt: boolean, { cuts, to
       const link = cuts.links.find(({ key }) => key === target.key);
       if (link === undefined) return;
       if (cuts.cut.has(link.key)) void cluster.command({ type: 'heal', links: bothWays(link.a, link.b) });
+      else if (explainsLinks) cluster.select({ kind: 'link', a: link.a, b: link.b });
       else openMenu();
       return;
     }

@@ -2,7 +2,7 @@
 import { around, type Box, lengthIn, outside, overlap, shared } from '../box.ts';
 import { crossing, distance, type Point, type Segment } from '../point.ts';
 
-export const NOTE = { width: 208, height: 68 } as const;
+export const NOTE = { width: 232, height: 68 } as const;
 
 export interface MarkNote<Mark> {
   readonly mark: Mark;

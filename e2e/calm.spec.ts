@@ -1,0 +1,253 @@
+/** The page of a reader who has never been here: little on it, nothing that moves on its own, and everything within reach. */
+import { actions } from '../src/words/en/actions.ts';
+import { complaints, complaintsInBothThemes } from './support/axe.ts';
+import { Playground } from './support/playground.ts';
+import { expect, type Locator, type Page, test } from './support/test.ts';
+
+test.use({ newcomer: true });
+
+const CONTROLS = 'button, a, input, select, textarea, summary, [role=button], [role=slider], [role=tab]';
+
+function partsOf(page: Page) {
+  return {
+    now: page.getByRole('region', { name: 'Now' }),
+    logs: page.getByRole('region', { name: 'Logs', exact: true }),
+    lanes: page.getByRole('button', { name: 'Close the timeline' }),
+    everything: page.getByRole('switch', { name: 'Show everything' }),
+    button: (name: string | RegExp) => page.getByRole('button', { name, exact: true }),
+  };
+}
+
+function placesOf(elements: Locator): Promise<string[]> {
+  return elements.evaluateAll((all) =>
+    all.map((each) => each.getBoundingClientRect()).map(({ x, y }) => `${Math.round(x)} ${Math.round(y)}`),
+  );
+}
+
+/** Two slow clicks on one pixel, near the right end of `first`. The second has to meet `second`. */
+async function clickTwice(playground: Playground, first: Locator, second: Locator): Promise<void> {
+  await playground.ready(first);
+  const { x, y } = await first.evaluate((element) => {
+    const { right, top, height } = element.getBoundingClientRect();
+    return { x: right - 14, y: top + height / 2 };
+  });
+  await playground.page.mouse.click(x, y);
+  await playground.ready(second);
+  await playground.page.mouse.click(x, y);
+  await expect(second).toBeHidden();
+  await playground.idle();
+}
+
+test('a first visit: few controls, a frame that stands still, and parts that come with their use', async ({ page }) => {
+  test.slow();
+  const playground = await Playground.openCalm(page);
+  const { now, logs, lanes, everything, button } = partsOf(page);
+  const { cluster, inspector } = playground;
+
+  await test.step('at most twelve controls, and one is black', async () => {
+    await expect(now).toContainText('Five computers are about to choose a leader.');
+    await expect(page.locator('[data-first]')).toHaveText('waits 186 ms');
+    const controls = page.locator(CONTROLS).filter({ visible: true });
+    expect(await controls.count()).toBeLessThanOrEqual(12);
+    const black = await controls.evaluateAll((all) =>
+      all.filter((each) => /^rgb\(\d\d?, \d\d?, \d\d?\)$/.test(getComputedStyle(each).backgroundColor)).map((each) => each.textContent),
+    );
+    expect(black).toEqual(['Start']);
+    expect(await complaints(page)).toEqual([]);
+  });
+
+  await test.step('nothing changes its place in the ten seconds after Start, which are 500 ms of the run', async () => {
+    const frame = page
+      .locator('[data-focus=node] > g > circle:first-child, h1')
+      .or(button(/^(Start|Play|Course|Library|New run)$/))
+      .or(everything);
+    const before = await placesOf(frame);
+    expect(before).toHaveLength(11);
+    await clickTwice(playground, button('Start'), button('Pause'));
+    // How far it has played depends on the machine.
+    await playground.key('Home');
+    for (const until of [190, 260, 500]) {
+      await cluster.until(({ time }) => time >= until);
+      await playground.idle();
+      expect(await placesOf(frame)).toEqual(before);
+    }
+    await expect(now).toContainText('You can write now.');
+    await expect(logs.or(lanes)).toHaveCount(0);
+  });
+
+  await test.step('? names the marks', async () => {
+    await page.keyboard.press('?');
+    const names = page.getByRole('dialog', { name: 'What the marks mean' });
+    await expect(names).toContainText(/The number is the term.*A filled disc is the leader.*The ring is a timer/);
+    expect(await complaints(page, '[role=dialog]')).toEqual([]);
+    await page.keyboard.press('Escape');
+    await expect(names).toBeHidden();
+  });
+
+  await test.step('a write opens the logs, and a question about it what the leader knows', async () => {
+    await playground.takeTurn('Write x = 1');
+    await expect(logs).toContainText('x appears here once it’s committed.');
+    await expect(logs).not.toContainText('matchIndex');
+    await button('Why isn’t x = 1 committed yet?').click();
+    await expect(now.getByTestId('why')).toContainText('committed yet?');
+    await logs.getByTitle(/matchIndex\[S1\]/).hover();
+    await expect(page.getByRole('dialog', { name: 'matchIndex' })).toContainText('S2’s matchIndex[S1] = 1');
+    await button(/^Back: S2 leads/).click();
+    await expect(page.getByRole('dialog')).toBeHidden();
+    await cluster.agreement();
+  });
+
+  await test.step('every answer begins at its top', async () => {
+    await playground.key('2');
+    await now.getByText('Everything that S2 stores').click();
+    await inspector.getByRole('row').last().scrollIntoViewIfNeeded();
+    await expect(inspector.getByRole('heading', { level: 2 })).not.toBeInViewport();
+    await playground.key('3');
+    await expect(inspector.getByRole('heading', { level: 2 })).toBeInViewport();
+    expect(await complaints(page)).toEqual([]);
+    await playground.key('Escape');
+  });
+
+  await test.step('the same pixel undoes a click', async () => {
+    await clickTwice(playground, button('Cut the network'), button('Heal the cut'));
+    await clickTwice(playground, button('Crash S2'), button('Restart S2'));
+    await clickTwice(playground, everything, page.getByRole('switch', { name: 'Show everything', checked: true }));
+    await cluster.leader();
+  });
+
+  await test.step('going back opens the timeline', async () => {
+    await playground.key('ArrowLeft');
+    await expect(lanes).toBeVisible();
+    await expect(now.getByRole('group', { name: 'Just now' })).toContainText(/S\d/);
+    expect(await complaintsInBothThemes(page)).toEqual([]);
+    await page.mouse.click(900, 800, { button: 'right' });
+    await page.getByRole('menu').getByText('All messages').click();
+    await expect(page.getByRole('menu')).toBeHidden();
+  });
+
+  await test.step('what was closed stays closed, also after a link has shown it', async () => {
+    await playground.key('End');
+    await page.keyboard.press('Shift+S');
+    const link = await page.getByRole('dialog', { name: 'Share' }).getByRole('textbox', { name: 'Link' }).inputValue();
+    await page.keyboard.press('Escape');
+    await button('Close the logs').click();
+    await page.goto('about:blank');
+    await Playground.openCalm(page, link);
+    await expect(logs).toBeVisible();
+    await page.goto('about:blank');
+    await Playground.openCalm(page);
+    await expect(lanes).toBeVisible();
+    await cluster.leader();
+    await playground.takeTurn(/^Write/);
+    await expect(button('Logs')).toBeVisible();
+  });
+});
+
+test('a link answers in the column, a cut may begin on the headline, and a broken property shows in red', async ({ page }) => {
+  const playground = await Playground.openCalm(page);
+  const { now } = partsOf(page);
+  await playground.cluster.open({ nodes: 4, bugs: ['half-is-enough'] });
+  await playground.link('S1', 'S2').click();
+  await expect(now.getByRole('slider').first()).toBeVisible();
+  await playground.key('Escape');
+  await playground.elect();
+
+  await playground.key('Shift+E');
+  await playground.key('x');
+  await playground.headline.hover();
+  const [top, right, bottom] = [await playground.placeOf('S1'), await playground.placeOf('S2'), await playground.placeOf('S3')];
+  const aside = (right.x - top.x) / 2;
+  await page.mouse.move(top.x + aside, 70);
+  await page.mouse.down();
+  await page.mouse.move(top.x - aside, bottom.y + 40, { steps: 4 });
+  await page.mouse.up();
+  await expect(page.locator('[data-cut=both]')).toHaveCount(4);
+
+  await playground.key('Shift+E');
+  await playground.cluster.until(({ violations }) => violations.length > 0);
+  await expect(now.getByRole('button', { name: /without the bug/i })).toBeInViewport();
+  expect(await complaints(page)).toEqual([]);
+});
+
+type ActionName = keyof typeof actions.names;
+
+/** They act on the run or on the browser, and need no part of the page. Other journeys have them, and a lesson's and a story's own. */
+type NeedsNoPart =
+  | `${'step' | 'node' | 'theme' | 'copy'}${string}`
+  | `autopilot${'Lively' | 'Wild'}`
+  | `${string}Chapter`
+  | 'toggle'
+  | 'finer'
+  | 'coarser'
+  | 'skipWait'
+  | 'end'
+  | 'start'
+  | 'undo'
+  | 'redo'
+  | 'slower'
+  | 'faster'
+  | 'selectNode'
+  | 'crash'
+  | 'pause'
+  | 'timeout'
+  | 'heal'
+  | 'stopClients'
+  | 'lesson'
+  | 'endComparison'
+  | 'export'
+  | 'schedule'
+  | 'clear'
+  | 'palette';
+
+test('what Find offers works without Show everything', async ({ page }) => {
+  test.slow();
+  const playground = await Playground.openCalm(page);
+  const { now, logs, lanes, everything, button } = partsOf(page);
+  const dialog = (name: string | RegExp) => page.getByRole('dialog', { name });
+  await playground.elect();
+
+  // A new action has to be named here, or above.
+  const passing = {
+    why: now.getByTestId('why'),
+    slice: now.getByText('Drag a line across the links'),
+    client: now.locator('input[name=key]:focus'),
+    waysIn: now.getByRole('region'),
+    members: dialog(/Members/),
+    partition: dialog('Partition'),
+    addClient: dialog(/client/i),
+    newRun: dialog('New run'),
+    compare: dialog(/Compare/),
+    share: dialog('Share'),
+    marks: dialog('What the marks mean'),
+    help: dialog('How this page works'),
+    open: page.getByRole('heading', { name: 'Library', exact: true }),
+    course: page.getByRole('heading', { name: 'Course', exact: true }),
+    homework: page.locator('[data-over]').getByRole('heading').first(),
+  };
+  const staying: Record<Exclude<ActionName, NeedsNoPart | keyof typeof passing | 'everything' | 'present' | 'autopilotOff'>, Locator> = {
+    logs,
+    timeline: lanes,
+    crashLeader: button('Restart S2'),
+    addNode: playground.node('S6'),
+    autopilotCalm: now.getByRole('group', { name: /autopilot/i }),
+  };
+  const find = async (name: string) => playground.find(name, new RegExp(`^${name}`));
+  const labelOf = (id: string) => actions.names[id as ActionName].split(': ')[0] ?? '';
+  const windows = ['Properties', 'Network and disks'].map((name) => [name, dialog(name)] as const);
+  for (const [name, shown] of [...Object.entries(passing).map(([id, part]) => [labelOf(id), part] as const), ...windows]) {
+    await find(name);
+    await expect(shown, name).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(shown, name).toBeHidden();
+  }
+  for (const [id, shown] of Object.entries(staying)) {
+    await find(labelOf(id));
+    await expect(shown, id).toBeVisible();
+  }
+  await find(labelOf('autopilotOff'));
+  await expect(staying.autopilotCalm).toBeHidden();
+  await expect(everything).not.toBeChecked();
+  await find(labelOf('present'));
+  await expect(now).toBeHidden();
+  await expect(playground.page.getByTestId('node-S1').filter({ visible: true })).toBeVisible();
+});

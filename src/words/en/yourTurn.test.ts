@@ -1,0 +1,107 @@
+/** What the calm page's column says and offers, in real runs. */
+import { expect, it } from 'vitest';
+import { TestPage } from '../../session/engine/testPage.ts';
+import { headlineFacts } from '../../session/facts/headline/headline.ts';
+import { plainLog } from '../../session/facts/headline/plainLog.ts';
+import { whyEntry } from '../../session/facts/why/entry.ts';
+import { questionOf, whysOf } from '../../session/facts/why/node.ts';
+import { offeredQuestion, turnOffers } from '../../session/facts/yourTurn.ts';
+import { defaultDisk, defaultNetwork, defaultOptions, freshCluster } from '../../trace/run.ts';
+import { plain } from '../text.ts';
+import { headline } from './headline.ts';
+import { yourTurn } from './yourTurn.ts';
+
+const spaced = (text: string) => text.replaceAll('\u00a0', ' ');
+
+class Reader {
+  readonly page = new TestPage();
+  time = 0;
+
+  static async afterElection(size = 5, seed = 1): Promise<Reader> {
+    const reader = new Reader();
+    await reader.page.open({ seed, cluster: freshCluster(size), network: defaultNetwork, disk: defaultDisk });
+    await reader.waits(2000);
+    return reader;
+  }
+
+  async waits(ms: number): Promise<void> {
+    await this.page.play((this.time += ms));
+  }
+
+  async clicks(row: number): Promise<void> {
+    const command = turnOffers(this.page.state.frame)[row]?.command ?? null;
+    if (command !== null) await this.page.command(command, this.time);
+  }
+
+  get buttons(): string[] {
+    return turnOffers(this.page.state.frame).map((offer) => spaced(yourTurn.offer(offer)));
+  }
+
+  get words(): string {
+    const { frame } = this.page.state;
+    const { title, detail } = headline(headlineFacts(frame, defaultOptions), null, false, plainLog(frame));
+    const question = offeredQuestion(frame);
+    return spaced([...title.map(({ text }) => plain(text)), plain(detail), question === null ? '' : yourTurn.question(question)].join(' '));
+  }
+}
+
+it('follows a value from its write to the next leader, and undoes each fault in its place', async () => {
+  const reader = await Reader.afterElection();
+  const { id } = reader.page.leader;
+  expect(reader.buttons).toEqual(['Write x = 1', `Crash ${id}`, 'Cut the network']);
+  expect(reader.words).toContain(`none of them asks for votes. Why did ${id} win?`);
+  await reader.clicks(0);
+  expect(reader.words).toContain('three of the five have saved it, x = 1 is committed. Why isn’t x = 1 committed yet?');
+  await reader.waits(200);
+  expect(reader.words).toContain('every later leader will have it too. Why is x = 1 committed?');
+  await reader.clicks(1);
+  expect(turnOffers(reader.page.state.frame)[0]?.command).toBeNull();
+  await reader.waits(2000);
+  expect(reader.words).toContain(`${id} is down. x = 1 is still there.`);
+  await reader.clicks(2);
+  expect(reader.buttons).toEqual(['Write x = 2', `Restart ${id}`, 'Heal the cut']);
+  await reader.clicks(1);
+  await reader.clicks(2);
+  expect(reader.buttons).toEqual(['Write x = 2', `Crash ${reader.page.leader.id}`, 'Cut the network']);
+});
+
+it('goes on with the reader’s own key, and has no network to cut around one node', async () => {
+  const reader = await Reader.afterElection(1);
+  await reader.page.command({ type: 'propose', to: 'S1', command: { set: ['k', '41'] } }, reader.time);
+  expect(reader.buttons).toEqual(['Write k = 42', 'Crash S1']);
+  expect(reader.words).not.toContain('the others');
+});
+
+it('calls a leader with three of five the leader, for ten seconds in which the other two ask for votes', async () => {
+  const reader = await Reader.afterElection();
+  const { id, currentTerm, config } = reader.page.leader;
+  const others = config.voters.filter((voter) => voter !== id);
+  await reader.page.command({ type: 'partition', groups: [[id, ...others.slice(2)], others.slice(0, 2)] }, reader.time);
+  for (let ms = 0; ms < 10_000; ms += 10) {
+    await reader.waits(10);
+    expect(reader.words).toMatch(new RegExp(`^${id} leads term ${currentTerm}(, with three of five)?\\. `));
+  }
+  expect(reader.words).toMatch(/for votes and can’t win\..* Why can’t S\d win\?$/);
+});
+
+it('offers only questions that the inspector answers', async () => {
+  const seen = new Set<string>();
+  for (const seed of [1, 2, 3]) {
+    const reader = await Reader.afterElection(5, seed);
+    for (const row of [0, 2, 0, 1, 2, 1, 1, 0, 2, 1, 2]) {
+      await reader.clicks(row);
+      for (let ms = 0; ms < 300 * seed; ms += 15) {
+        await reader.waits(15);
+        const { frame, events } = reader.page.state;
+        const question = offeredQuestion(frame);
+        if (question === null) continue;
+        const { about, kind } = question;
+        const node = reader.page.node(about.node);
+        const answers = about.kind === 'node' ? whysOf(frame, events, node) : [whyEntry(frame, events, node, about.index)];
+        expect(answers.map((why) => (why === null ? null : questionOf(why)))).toContain(kind);
+        seen.add(kind);
+      }
+    }
+  }
+  expect([...seen].sort()).toEqual(['committed', 'down', 'leads', 'notElected', 'thinksItLeads', 'waits']);
+});
