@@ -41,7 +41,7 @@ test('a story stands under its stage, and Next waits until a chapter has been in
   await story.getByRole('listitem').getByRole('button').first().tap();
   await expect(playground.inspector).toBeVisible();
   await expect(playground.node('S1')).toBeInViewport();
-  await button('Back to the text').tap();
+  await page.getByRole('button', { name: /^Back: / }).tap();
   await button('3 of 4').tap();
   await page
     .getByRole('menu')

@@ -194,7 +194,7 @@ test('every kind of task is done by mouse, with what its step shows', async ({ p
     await acts.getByRole('button', { name: 'Restart' }).click();
     await acts.getByRole('button', { name: 'Why?' }).click();
     await expect(playground.inspector).toBeVisible();
-    await page.getByRole('button', { name: 'Back to the text' }).click();
+    await page.getByRole('button', { name: /^Back: / }).click();
   });
   await task('cut-in-two', () => playground.partition(['S1', 'S2', 'S3', 'S4', 'S5']));
   await task('late-and-twice', async () => {

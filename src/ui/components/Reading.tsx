@@ -5,8 +5,8 @@ import { useWords } from '../state/WordsProvider.tsx';
 import { Button, type ButtonProps } from './Button.tsx';
 import styles from './Reading.module.css';
 
-/** px of padding under the last line, which nobody has to scroll to. */
-const SLACK = 12;
+/** px under the last line's letters, which the reader needn't scroll to. */
+const SLACK = 16;
 /** How much of the height one press scrolls: the last lines stay in view. */
 const TURN = 0.8;
 

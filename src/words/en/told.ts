@@ -8,10 +8,9 @@ export const told = {
   leaveTitle: 'Leave, and play on your own',
   allTools: 'Show all tools',
   write: 'Write or read',
-  showStage: 'Show the nodes',
-  showSide: (panel: string) => `Show the ${panel.toLowerCase()}`,
+  nodes: 'Nodes',
+  show: (panel: string) => `Show the ${panel.toLowerCase()}`,
   closeSide: (panel: string) => `Close the ${panel.toLowerCase()}`,
-  backToText: 'Back to the text',
   acts: {
     label: 'What you can do',
     choose: 'Choose a node or a message. Play lets time run.',

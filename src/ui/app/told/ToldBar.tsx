@@ -71,16 +71,15 @@ export function ToldBar({ head, more }: { head: ToldHead; more: readonly MenuEnt
 export function PhoneBar({ more, side }: { more: readonly MenuEntry[]; side: string | null }) {
   const page = usePage();
   const { app, told } = useAllWords();
+  const other = side ?? told.nodes;
   return (
     <header className={styles.bar} data-phone>
       <h1 className={styles.product}>{app.name}</h1>
       <span className={styles.space} />
-      <IconButton
-        label={side === null ? told.showStage : told.showSide(side)}
-        onClick={() => showTab('phone', side === null ? 'stage' : 'logs')}
-      >
-        {side === null ? <CircleDot size={18} /> : <PanelBottom size={18} />}
-      </IconButton>
+      <Button look="quiet" aria-label={told.show(other)} onClick={() => showTab('phone', side === null ? 'stage' : 'logs')}>
+        {other}
+        {side === null ? <CircleDot size={17} aria-hidden /> : <PanelBottom size={17} aria-hidden />}
+      </Button>
       <MoreMenu own={more} />
       <IconButton label={told.leave} onClick={() => void page.newRun(firstRun)}>
         <X size={18} />

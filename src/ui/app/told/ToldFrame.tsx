@@ -1,19 +1,20 @@
-import { ChevronLeft, PanelRight, X } from 'lucide-react';
-import { type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
+import { PanelRight, X } from 'lucide-react';
+import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { StepNeeds } from '../../../session/lessons/stepNeeds.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/IconButton.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';
 import { ClientBar } from '../../features/client/ClientBar.tsx';
 import { LogsPanel } from '../../features/logs/LogsPanel.tsx';
-import { showPart, useCalmPart } from '../../state/calmParts.ts';
-import { useCluster, usePage } from '../../state/PageProvider.tsx';
+import { type CalmPart, isPartShown, showPart, useCalmPart } from '../../state/calmParts.ts';
+import { usePage } from '../../state/PageProvider.tsx';
 import type { LayoutName } from '../../state/pageRoom.ts';
 import { showTab, uiStore, useUi } from '../../state/uiStore.ts';
-import { useClusterState } from '../../state/useClusterState.ts';
+import { useMediaQuery } from '../../state/useMediaQuery.ts';
 import { usePageState } from '../../state/usePageState.ts';
 import { useAllWords } from '../../state/WordsProvider.tsx';
 import { CalmFrame } from '../calm/CalmFrame.tsx';
+import { Answer } from '../calm/Questions.tsx';
 import { ErrorBoundary } from '../ErrorBoundary.tsx';
 import { chosen, docked, type Panel } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
@@ -36,6 +37,8 @@ interface ToldFrameProps extends ToldPlace {
   readonly head: ToldHead;
   /** Without it, everything. */
   readonly needs?: StepNeeds | undefined;
+  /** The logs show what the leader knows of them. */
+  readonly knows?: boolean;
   readonly time: ReactNode;
   /** The text, with its buttons. */
   readonly children: ReactNode;
@@ -44,22 +47,25 @@ interface ToldFrameProps extends ToldPlace {
 const everything: StepNeeds = { side: 'logs', data: true, acts: true, client: true, tools: true };
 
 /** Stage and text, and what the text needs beside them. From 1024 px on the text is at the left; below that it's under the stage. */
-export function ToldFrame({ layout, panels, label, scene, head, needs = everything, time, children }: ToldFrameProps) {
+export function ToldFrame({ layout, panels, label, scene, head, needs = everything, knows = false, time, children }: ToldFrameProps) {
   const words = useAllWords();
-  const phone = layout === 'mobile';
-  const stacked = phone || layout === 'tablet';
+  // A phone on its side is a phone, whatever its width.
+  const turned = useMediaQuery('(max-height: 560px) and (max-width: 1023px) and (orientation: landscape)');
+  const phone = layout === 'mobile' || turned;
   const { free, setFree, open } = useScene(scene, needs.side, phone);
   const { acts, tools, client, data } = free ? everything : needs;
-  const lanes = useCalmPart('timeline') && !stacked;
-  const views = [...usePresent(docked(panels, 'right')), ...(stacked ? docked(panels, 'time') : [])];
-  const tab = useUi((state) => state.tabs.right);
+  const known = usePartFrom('knows', knows, head.name);
+  const lanes = usePartFrom('timeline', false, head.name) && !phone;
+  const views = [...usePresent(docked(panels, 'right')), ...(phone ? docked(panels, 'time') : [])];
+  const tab = useUi(({ tabs }) => (phone && open && tabs.phone !== 'logs' ? tabs.phone : tabs.right));
   const view = chosen(views, tab);
   const viewName = view?.words(words).label ?? '';
   const more: MenuEntry[] = [
     ...(head.more ?? []),
-    ...(needs === everything ? [] : [{ label: words.told.allTools, checked: free, run: () => setFree(!free) }]),
+    ...(needs.client && needs.tools ? [] : [{ label: words.told.allTools, checked: free, run: () => setFree(!free) }]),
     ...views.map((panel) => ({ label: panel.words(words).label, checked: open && panel === view, run: () => showSide(panel.id, phone) })),
-    ...(stacked ? [] : [{ label: words.app.panels.timeline.label, checked: lanes, run: () => showPart('timeline', !lanes) }]),
+    ...(open && view?.id === 'logs' ? [{ ...words.calm.knows, checked: known, run: () => showPart('knows', !known) }] : []),
+    ...(phone ? [] : [{ label: words.app.panels.timeline.label, checked: lanes, run: () => showPart('timeline', !lanes) }]),
   ];
   const opener = (
     <Button look="quiet" onClick={() => showPart('logs')}>
@@ -67,9 +73,26 @@ export function ToldFrame({ layout, panels, label, scene, head, needs = everythi
       <PanelRight size={15} aria-hidden />
     </Button>
   );
-  const stage = <ToldStage acts={acts} tools={tools} write={client && !open} corner={!phone && !open && opener} />;
+  const stage = (
+    <ToldStage
+      acts={acts}
+      tools={tools}
+      onWrite={client && !open ? () => showSide(view?.id ?? 'logs', phone) : null}
+      corner={!phone && !open && opener}
+    />
+  );
   const side = open && view !== null ? <Side key={scene} view={view} data={data} client={client} closes={!phone} /> : null;
-  const clock = free ? <RunTime /> : time;
+  const clock = (
+    <div className={styles.times} data-lanes={lanes || undefined}>
+      {free ? <RunTime /> : time}
+      {lanes &&
+        docked(panels, 'time').map((panel) => (
+          <div key={panel.id}>
+            <PanelView panel={panel} />
+          </div>
+        ))}
+    </div>
+  );
   const text = (
     <TextOrWhy label={label} panels={panels} acts={acts} size={phone ? 'phone' : open || layout !== 'desktop' ? 'narrow' : 'wide'}>
       {phone && head.of > 1 && <PhoneHead head={head} />}
@@ -77,9 +100,14 @@ export function ToldFrame({ layout, panels, label, scene, head, needs = everythi
     </TextOrWhy>
   );
   const bar = phone ? <PhoneBar more={more} side={open ? null : viewName} /> : <ToldBar head={head} more={more} />;
-  if (stacked)
+  if (layout !== 'desktop')
     return (
-      <div className={styles.stack} data-share={acts ? 'less' : head.chapters === undefined ? 'more' : undefined}>
+      <div
+        className={styles.stack}
+        data-beside={turned || layout === 'laptop' || undefined}
+        data-lanes={lanes || undefined}
+        data-share={acts ? 'less' : head.chapters === undefined ? 'more' : undefined}
+      >
         {bar}
         <main className={styles.pictures}>
           {!(phone && open) && <section aria-label={words.app.panels.stage.label}>{stage}</section>}
@@ -91,29 +119,7 @@ export function ToldFrame({ layout, panels, label, scene, head, needs = everythi
         {text}
       </div>
     );
-  return (
-    <CalmFrame
-      layout={layout}
-      wide
-      lanes={lanes}
-      bar={bar}
-      column={text}
-      foot={null}
-      stage={stage}
-      logs={side}
-      time={
-        <div className={styles.times} data-lanes={lanes || undefined}>
-          {clock}
-          {lanes &&
-            docked(panels, 'time').map((panel) => (
-              <div key={panel.id}>
-                <PanelView panel={panel} />
-              </div>
-            ))}
-        </div>
-      }
-    />
-  );
+  return <CalmFrame layout={layout} wide lanes={lanes} bar={bar} column={text} foot={null} stage={stage} logs={side} time={clock} />;
 }
 
 function showSide(panel: string, phone: boolean): void {
@@ -122,12 +128,22 @@ function showSide(panel: string, phone: boolean): void {
   showPart('logs', !phone);
 }
 
+/** Whether the part is on show. Each lesson or story starts it as `shown`, and free play gets it back as it was. */
+function usePartFrom(part: CalmPart, shown: boolean, name: string): boolean {
+  useLayoutEffect(() => {
+    const before = isPartShown(part);
+    showPart(part, shown);
+    return () => showPart(part, before);
+  }, [part, shown, name]);
+  return useCalmPart(part);
+}
+
 /** A scene starts with what it needs. `open`: the side is on show. `free`: the reader has asked for all tools. */
 function useScene(scene: string, side: StepNeeds['side'], phone: boolean) {
   const page = usePage();
   const [freeIn, setFreeIn] = useState<string | null>(null);
   const beside = useCalmPart('logs');
-  const instead = useUi((state) => state.tabs.phone === 'logs');
+  const instead = useUi(({ tabs }) => ![null, 'stage', 'inspector'].includes(tabs.phone));
   const writes = usePageState((state) => state.tool === 'client');
   useLayoutEffect(() => {
     const { title } = page.first.store.getState();
@@ -188,27 +204,26 @@ interface TextProps extends Pick<ToldFrameProps, 'label' | 'panels' | 'children'
 /** A click on a mark is answered where the text is. While the reader `acts` a click only chooses, and the answer waits for *Why?*. */
 function TextOrWhy({ label, panels, acts, size, children }: TextProps) {
   const words = useAllWords();
-  const cluster = useCluster();
   const [inspector] = usePresent(docked(panels, 'over'));
-  const selected = useClusterState(({ selection }) => JSON.stringify(selection));
   const wanted = useUi((state) => state.tabs.phone === 'inspector');
   useEffect(() => {
     if (wanted && inspector === undefined) showTab('phone', 'stage');
   }, [wanted, inspector]);
   const why = acts && !wanted ? undefined : inspector;
+  const text = useRef<HTMLElement>(null);
+  useEffect(() => {
+    // The way back had the focus, and is gone.
+    if (why === undefined && document.activeElement === document.body)
+      text.current?.querySelector<HTMLElement>('[data-heading]')?.focus({ preventScroll: true });
+  }, [why]);
   return (
     <div className={styles.words}>
-      <section className={styles.text} data-told={size} data-region="left" aria-label={label} inert={why !== undefined}>
+      <section ref={text} className={styles.text} data-told={size} data-region="left" aria-label={label} inert={why !== undefined}>
         <ErrorBoundary part={words.app.parts.view}>{children}</ErrorBoundary>
       </section>
       {why !== undefined && (
-        <aside className={styles.why} data-region={why.id} aria-label={why.words(words).label} tabIndex={-1}>
-          <Button look="quiet" icon={<ChevronLeft size={15} aria-hidden />} onClick={() => cluster.select(null)}>
-            {words.told.backToText}
-          </Button>
-          <div key={selected} className={styles.view} data-scrolls>
-            <PanelView panel={why} />
-          </div>
+        <aside className={styles.why}>
+          <Answer panel={why} back={label} />
         </aside>
       )}
     </div>

@@ -49,6 +49,7 @@ function ToldStory(place: ToldPlace) {
         })),
       }}
       needs={{ side: sideOf(story), data: true, acts: false, client: false, tools: false }}
+      knows={story.chapters.some(({ text }) => /nextIndex|matchIndex/.test(text.join()))}
       time={<RunTime />}
     >
       <StoryPage view={view} />
@@ -57,9 +58,9 @@ function ToldStory(place: ToldPlace) {
 }
 
 /** The view that a story's text speaks of; null: the stage says it all. */
-function sideOf({ description, chapters }: RunStory): SidePanel | null {
+function sideOf({ name, description, chapters }: RunStory): SidePanel | null {
   const text = [description, ...chapters.flatMap((chapter) => chapter.text)].join(' ');
-  if (/\bconsole\b|tail -f/i.test(text)) return 'console';
+  if (/\braftos lab\b/i.test(name ?? '')) return 'console';
   return chapters.length === 0 || /\b(logs?|entry|entries|snapshots?|dictionar\w+)\b/i.test(text) ? 'logs' : null;
 }
 

@@ -45,7 +45,8 @@ function Step({ place, view }: { place: ToldPlace; view: LessonView }) {
         of: lesson.steps.length,
         more: card ? [] : [{ label: words.reset, run: () => void resetStep(page, lesson, at) }],
       }}
-      needs={free ? undefined : kind === 'bug' ? { ...needs, side: 'logs', data: true } : needs}
+      needs={free ? { ...needs, data: true, client: true, tools: true } : kind === 'bug' ? { ...needs, side: 'logs', data: true } : needs}
+      knows={kind === 'bug'}
       time={needs.acts || kind === 'bug' ? <RunTime /> : <StepTime view={view} />}
     >
       <OpenLesson view={view} />

@@ -20,9 +20,7 @@ import { HeadlineTitle } from '../../features/stage/HeadlineTitle.tsx';
 import { type MenuTools, messageMenu, nodeMenu, type StageMenu } from '../../features/stage/menus.ts';
 import { StageField } from '../../features/stage/StagePanel.tsx';
 import { useHeadline } from '../../features/stage/useHeadline.ts';
-import { showPart } from '../../state/calmParts.ts';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
-import { useLayout } from '../../state/roomStore.ts';
 import { hurry } from '../../state/storyWalk.ts';
 import { showTab } from '../../state/uiStore.ts';
 import { useClusterState } from '../../state/useClusterState.ts';
@@ -36,13 +34,13 @@ const QUIET_MS = 1000;
 interface ToldStageProps {
   readonly acts: boolean;
   readonly tools: boolean;
-  /** The task needs the client's form, which isn't in sight. */
-  readonly write: boolean;
+  /** Shows the client's form; null: it's in sight, or isn't needed. */
+  readonly onWrite: (() => void) | null;
   /** Stands at the end of the line. */
   readonly corner: ReactNode;
 }
 
-export function ToldStage({ acts, tools, write, corner }: ToldStageProps) {
+export function ToldStage({ acts, tools, onWrite, corner }: ToldStageProps) {
   const page = usePage();
   // A click that skips to a question's outcome chooses nothing, or its answer would cover the text.
   const skip = (): void => {
@@ -59,24 +57,20 @@ export function ToldStage({ acts, tools, write, corner }: ToldStageProps) {
         <StageField />
       </div>
       {acts && <Acts />}
-      {(tools || write) && <Tools network={tools} write={write} />}
+      {(tools || onWrite !== null) && <Tools network={tools} onWrite={onWrite} />}
     </div>
   );
 }
 
-function Tools({ network, write }: { network: boolean; write: boolean }) {
+function Tools({ network, onWrite }: { network: boolean } & Pick<ToldStageProps, 'onWrite'>) {
   const page = usePage();
   const { stage, told } = useAllWords();
-  const phone = useLayout() === 'mobile';
+  const write = onWrite !== null;
   const slices = usePageState((state) => state.tool === 'slice');
   return (
     <div className={styles.tools} role="toolbar" aria-label={stage.toolbar} data-write={write || undefined}>
       {write && (
-        <Button
-          look="quiet"
-          icon={<SquareTerminal size={15} aria-hidden />}
-          onClick={() => (phone ? showTab('phone', 'logs') : showPart('logs'))}
-        >
+        <Button look="quiet" icon={<SquareTerminal size={15} aria-hidden />} onClick={onWrite}>
           {told.write}
         </Button>
       )}

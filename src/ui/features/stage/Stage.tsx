@@ -162,11 +162,12 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
   );
 }
 
-/** The calm page says no fact twice: its nodes show their logs only once the reader has closed the large ones. */
+/** The calm page says no fact twice: its nodes show their logs only once the reader, or a lesson, has closed the large ones. */
 function useSquares(): boolean {
   const closed = useRoom((state) => state.calmLogs === false);
   const shown = useCalmPart('logs');
-  return !useCalm() || (closed && !shown);
+  const told = useClusterState((state) => state.story !== null);
+  return !useCalm() || ((closed || told) && !shown);
 }
 
 /** On the canvas nothing can be marked, so the selected message is drawn over it. */

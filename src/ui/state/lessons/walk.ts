@@ -128,6 +128,8 @@ function isStill(): boolean {
 
 /** Shows a stretch, from its beginning unless it is `ended`; what follows it is known as far as it goes, and playing stops there. */
 async function open(page: Page, step: OpenedStep): Promise<void> {
+  // Or the answer about what was chosen would come between the two steps, and take the focus.
+  page.first.select(null);
   const failure = await page.openKept(keptStep(step));
   const { lesson, at } = step;
   if (failure !== null) throw new Error(`lesson ${lesson.id}, step ${at + 1}: ${JSON.stringify(failure)}`);
