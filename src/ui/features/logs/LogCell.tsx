@@ -5,6 +5,7 @@ import { Animated, type StyleChange } from '../../components/Animated.tsx';
 import { termVars } from '../../components/term.ts';
 import type { MotionGate } from '../../state/motionGate.ts';
 import { useWords } from '../../state/WordsProvider.tsx';
+import { TERM_ONLY } from './geometry.ts';
 import styles from './LogCell.module.css';
 
 export interface LogCellProps {
@@ -45,6 +46,7 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
       aria-selected={selected}
       title={useWords().logs.cellTitle(node, entry, fate, down)}
       className={styles.cell}
+      data-slim={width === TERM_ONLY || undefined}
       data-down={down || undefined}
       data-selected={selected || undefined}
       data-broken={broken || undefined}

@@ -35,7 +35,9 @@ export function LogsPanel() {
   const { base, last, hasSnapshot } = axisOf(frame.nodes);
   // Where somebody has a snapshot its slot is about a column.
   const width = useBox(panel)?.width ?? 0;
-  const cell = cellWidth(width - 2 * PADDING, last - base + (hasSnapshot ? 1 : 0), narrow);
+  // Where no entry has a command, it's better to see all of them.
+  const termsSuffice = useCalm() && frame.nodes.every(({ entries }) => entries.every(({ command }) => command === null));
+  const cell = cellWidth(width - 2 * PADDING, last - base + (hasSnapshot ? 1 : 0), narrow, termsSuffice);
   const height = tall ? 'tall' : low ? 'low' : 'usual';
   const knows = useCalmPart('knows');
   // There the frame has the title.

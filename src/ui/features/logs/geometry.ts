@@ -32,9 +32,13 @@ const WIDE = [96, 66, 50] as const;
 /** What stands beside a single column has as much room as that. */
 const COLUMNS_LEAST = 2;
 
+/** A cell with room for its term alone, as in the paper's Figure 7. */
+export const TERM_ONLY = 27;
+
 /** How wide cells are when `width` px are there for the row heads and so many columns. */
-export function cellWidth(width: number, columns: number, narrow: boolean): number {
+export function cellWidth(width: number, columns: number, narrow: boolean, termsSuffice = false): number {
   const each = (width - HEAD - MARGIN) / Math.max(COLUMNS_LEAST, columns) - GAP;
+  if (termsSuffice && each < 41) return TERM_ONLY;
   return WIDE.find((wide) => wide <= each) ?? (narrow ? 38 : 41);
 }
 
