@@ -167,7 +167,8 @@ function useSquares(): boolean {
   const closed = useRoom((state) => state.calmLogs === false);
   const shown = useCalmPart('logs');
   const told = useClusterState((state) => state.story !== null);
-  return !useCalm() || ((closed || told) && !shown);
+  const other = useUi(({ tabs }) => (tabs.right ?? 'logs') !== 'logs');
+  return !useCalm() || (shown ? told && other : closed || told);
 }
 
 /** On the canvas nothing can be marked, so the selected message is drawn over it. */
