@@ -178,6 +178,7 @@ test('larger type is chosen in the top bar, remembered, and leaves nothing small
   expect(await smallest()).toBeGreaterThanOrEqual(13.74);
   expect(await page.evaluate(faults)).toEqual([]);
   // The last row of five is in view with the others.
+  await playground.elect();
   await expect(playground.row('S5')).toBeInViewport({ ratio: 1 });
   // What a pointer does is where it points.
   const { x, y } = await playground.placeOf('S2');

@@ -143,7 +143,7 @@ test('a document that is pasted opens, into a field it is only text; what is no 
   await key.focus();
   await paste(text);
   await expect(key).toHaveValue(text);
-  await expect(playground.row('S1')).toBeVisible();
+  await expect(playground.node('S1')).toBeVisible();
   await key.press('Escape');
   await paste(text);
   await expect(page.getByRole('banner')).toContainText('pasted');

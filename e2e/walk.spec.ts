@@ -77,7 +77,7 @@ function differences(page: Shown, moment: Moment, asked: NodeTruth | undefined):
   hold(
     'the header',
     page.facts.join(' '),
-    [term, `${leaders.join(', ') || 'none'}${hindered ? ', can’t commit' : ''}`, Math.max(0, ...committed.keys())].join(' '),
+    [`${leaders.join(', ') || 'none'}${hindered ? ', can’t commit' : ''}`, term, Math.max(0, ...committed.keys())].join(' '),
   );
   for (const [, id, of] of page.headline.matchAll(/(?!node )\b(\S+) (?:still thinks it )?leads term (\d+)/g)) {
     hold(

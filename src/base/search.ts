@@ -18,7 +18,7 @@ export interface SearchVocabulary {
   readonly synonyms: readonly Synonyms[];
 }
 
-export interface SearchResult<T> {
+export interface SearchHits<T> {
   readonly items: readonly T[];
   /** Nothing matches, and `items` are the nearest. */
   readonly guessed: boolean;
@@ -51,7 +51,7 @@ function wordsOf(text: string): string[] {
 export function searchIn<T extends Searchable>(
   items: readonly T[],
   { fillers, synonyms }: SearchVocabulary,
-): (query: string) => SearchResult<T> {
+): (query: string) => SearchHits<T> {
   const read = items.map((item) => ({ item, texts: item.texts.map((text) => ` ${wordsOf(text).join(' ')} `) }));
   const best = (rankOf: (texts: readonly string[]) => number): T[] =>
     read

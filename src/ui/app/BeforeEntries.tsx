@@ -6,7 +6,7 @@ import { useAskedWords } from '../state/language.ts';
 import { usePage } from '../state/PageProvider.tsx';
 import { openDialog, showOverRun } from '../state/uiStore.ts';
 import { useClusterState } from '../state/useClusterState.ts';
-import { useLibraryWords } from '../state/WordsProvider.tsx';
+import { useLibraryWords, useWords } from '../state/WordsProvider.tsx';
 import styles from './BeforeEntries.module.css';
 
 const RUNS_SHOWN = 4;
@@ -14,6 +14,7 @@ const RUNS_SHOWN = 4;
 /** What stands in place of the logs until they have an entry: this run's settings, and the last runs. */
 export function BeforeEntries() {
   const { emptyLogs: words, fields } = useAskedWords().run;
+  const { logs } = useWords();
   const { seed, cluster } = useClusterState((state) => state.setup);
   const { size, network, fsyncMs } = useClusterState(
     ({ frame }) => ({ size: frame.nodes.length, network: frame.network, fsyncMs: frame.fsyncMs }),
@@ -30,7 +31,9 @@ export function BeforeEntries() {
   ] as const;
   return (
     <div className={styles.before} data-testid="before-entries">
-      <p className={styles.sentence}>{words.sentence(cluster.options.noOpOnElection)}</p>
+      <section className={styles.sentence} aria-label={logs.title}>
+        {words.sentence(cluster.options.noOpOnElection)}
+      </section>
       <section>
         <header>
           <h2>{words.settings}</h2>
