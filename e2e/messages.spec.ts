@@ -60,7 +60,7 @@ test('what if a node crashed, timed out, or heard a message now: nothing happens
   await whatIf.getByRole('radio', { name: 'crashed' }).click();
   await expect(whatIf.getByRole('heading', { name: `What if ${leader} crashed now?` })).toBeVisible();
   await expect(whatIf).toContainText('could win the election that follows');
-  await expect(whatIf.getByRole('listitem').filter({ hasText: 'requests of clients' })).toContainText('may or may not take effect');
+  await expect(whatIf.getByRole('listitem').filter({ hasText: 'requests that would end' })).toContainText('outcome unknown');
   await whatIf.getByRole('radio', { name: 'crashed' }).press('ArrowRight');
   // The focus goes there a moment after the key.
   await expect(whatIf.getByRole('radio', { name: 'sent heartbeats' })).toBeFocused();

@@ -46,7 +46,7 @@ test('the property that a bug breaks sees it, and by the paper’s rule the same
 
 test('with the bug on the left and without it on the right; and a new run can have one on', async ({ page }) => {
   const playground = await Playground.open(page);
-  await playground.openOffered(/^21 Half of four/);
+  await playground.openOffered(/^21 Counts half of four/);
   await chip(page).click();
   await page.getByRole('button', { name: 'Side by side' }).click();
   const pills = page.getByTestId('invariants-pill');

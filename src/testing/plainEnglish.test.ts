@@ -6,14 +6,16 @@ import { expect, test } from 'vitest';
 const root = join(import.meta.dirname, '..', '..');
 
 const habits: readonly (readonly [habit: string, pattern: RegExp, left: number])[] = [
-  ['“Who waits gets the answer”, for a node that waits', /[.:;] Who [a-z]+ [^?.]{3,120}[.,;]/g, 1],
+  ['“Who waits gets the answer”, for a node that waits', /[.:;] Who [a-z]+ [^?.]{3,120}[.,;]/g, 0],
   ['“so many”, “so long” for a number', /\bso (?:many|long)\b/gi, 0],
   ['a verdict tacked on behind', /that’s (?:right|true)\b/g, 0],
   ['“leads on”, “waits on”', /\b(?:leads?|led|waits?) on\b/g, 0],
   ['“what becomes of”', /\bwhat becomes? of\b/gi, 0],
   ['“takes itself for”', /\btakes? (?:itself|it) for\b/g, 0],
   ['“anew”, “seldom”', /\b(?:anew|seldom)\b/gi, 0],
-  ['“nobody”, where it is a node or the leader', /\bnobody\b/gi, 69],
+  ['“is to become”, for what was asked', /\b(?:is|are) to (?:become|follow|hand|have|leave|replace)\b/g, 0],
+  ['“takes a term over”, for switching to it', /\btakes? it over\b/g, 0],
+  ['“nobody”, where it is a node or the leader', /\bnobody\b/gi, 28],
 ];
 
 /** All that a reader may see: the page's sentences, the texts of runs and lessons, the documents. */

@@ -46,6 +46,18 @@ test.each<[Breach, string]>([
     { kind: 'effectTwice', node: 'S1', index: 4, key: 'l', has: ['a', 'a'] },
     'The command in entry 4 came twice, and S1 has carried it out twice: l is the list a, a now.',
   ],
+  [
+    { kind: 'secondVote', node: 'S3', term: 2, first: 'S1', second: 'S2', shown: 'disk' },
+    'S3 voted twice in term 2: first for S1, and now for S2.',
+  ],
+  [
+    { kind: 'commitsOfOldTerm', node: 'S1', currentTerm: 4, from: 1, index: 3, term: 2 },
+    'S1 leads term 4, but committed entry 3 from term 2 by counting its copies.',
+  ],
+  [
+    { kind: 'cutCommitted', node: 'S2', where: 'log', index: 3, lastIndex: 5, term: 1, other: 'S1', commitTerm: 2 },
+    'S2 deleted entry 3 from its log, but S1 had committed that entry in term 2.',
+  ],
   [{ kind: 'secondLeader', node: 'S3', term: 2, first: 'S1' }, 'S3 became leader of term 2, which S1 was already elected to lead.'],
 ])('%j', (of, said) => {
   expect(plain(breach(of))).toBe(said);
