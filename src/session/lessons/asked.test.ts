@@ -8,6 +8,7 @@ import { Bench, settled } from '../page/testBench.ts';
 import { commitNeed } from '../facts/copies.ts';
 import { doomedRuns } from '../facts/doomedRuns.ts';
 import { keptStep } from './keptStep.ts';
+import { answerOf } from './lessonAnswers.ts';
 import { lessonSegment } from './lessonRun.ts';
 import { seenOn } from './seenMoment.ts';
 
@@ -43,6 +44,8 @@ describe.each(questions)('%s', (_question, lesson, step, at) => {
     const next = lesson.steps[at + 1];
     const [tells, { run, at: from, until }] = next?.kind === 'reveal' ? [at + 1, next] : [at, step];
     const whole = lessonSegment(run, from, until);
+    // A reveal may go on to tell what followed, but it never stops before the answer is in the picture.
+    expect(answerOf({ ...step, until: Math.min(until, step.until) })).toEqual(answerOf(step));
     await page.openKept(keptStep({ lesson, at: tells, segment: whole, shown: 'outcome' }));
     expect(state().frame).toMatchObject({ asked: true, eventCount: whole.from, endTime: whole.time });
     for (const round of ['at once', 'again']) {
