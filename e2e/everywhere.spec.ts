@@ -118,9 +118,11 @@ test('in other places: a run inside another page, and the logs of another system
   await Playground.open(page);
   await drop(page, ['n1.log', 'n2.log', 'n3.log']);
   await expect(page.getByRole('banner')).toContainText('3 logs of etcd Raft');
+  await expect(page.getByRole('heading', { name: 'n1’s process ended.' })).toBeVisible();
+  await page.getByRole('button', { name: 'Stage and lines' }).click();
   const lines = page.getByRole('listbox', { name: 'Lines of the file' });
-  await lines.getByRole('option', { name: 'received MsgVoteResp from n3 at term 4' }).click();
-  await expect(page.getByRole('img', { name: 'n1, candidate, term 4' })).toBeVisible();
+  await lines.getByRole('option', { name: 'received MsgVoteResp from n2 at term 3' }).click();
+  await expect(page.getByRole('img', { name: 'n3, candidate, term 3' })).toBeVisible();
 });
 
 /** All that tells one moment from another. */

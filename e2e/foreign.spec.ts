@@ -4,13 +4,17 @@ import { complaints } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 
 /** Drops files on the page, whatever is on show. */
-async function drop(page: Page, files: readonly { readonly name: string; readonly text: string }[]): Promise<void> {
+async function drop(
+  page: Page,
+  files: readonly { readonly name: string; readonly text: string }[],
+  onto = page.getByRole('main'),
+): Promise<void> {
   const carried = await page.evaluateHandle((all) => {
     const transfer = new DataTransfer();
     for (const { name, text } of all) transfer.items.add(new File([text], name));
     return transfer;
   }, files);
-  await page.getByRole('main').dispatchEvent('drop', { dataTransfer: carried });
+  await onto.dispatchEvent('drop', { dataTransfer: carried });
 }
 
 async function samples(folder: string, names: readonly string[]): Promise<{ name: string; text: string }[]> {
@@ -22,12 +26,28 @@ async function samples(folder: string, names: readonly string[]): Promise<{ name
   );
 }
 
-test('three logs of etcd are one cluster: a line selects node, message and moment; a vote given twice is found in the text', async ({
+test('three logs of etcd are one cluster: they say why the leader was lost; a line selects node, message and moment; a vote given twice is found in the text', async ({
   page,
 }) => {
   const playground = await Playground.open(page);
   const logs = await samples('etcd-text/', ['n1.log', 'n2.log', 'n3.log']);
-  await drop(page, logs);
+  await drop(page, logs.slice(1));
+  const answer = page.getByRole('region', { name: 'Why the leader changed' });
+  await expect(answer).toContainText('The log of bdae… may say more.');
+  await drop(page, logs.slice(0, 1), answer.getByText('or drop them here'));
+  await expect(answer.getByRole('heading', { level: 2 })).toHaveText('n1’s process ended. Nobody led for 1.1 to 1.4 s.');
+  const behind = page.getByRole('region', { name: 'The lines behind it' });
+  await behind.getByRole('button', { name: 'n2.log:76' }).first().click();
+  await expect(answer.getByRole('button', { name: 'refused new connections', pressed: true })).toBeVisible();
+  expect(await complaints(page)).toEqual([]);
+  await page.keyboard.press('5');
+  await page.keyboard.press('a');
+  await expect(behind.getByRole('option', { selected: true })).toContainText('n3 lost leader n1');
+  await page.keyboard.press('a');
+  await page.keyboard.press('ArrowDown');
+  await expect(answer.getByRole('heading', { level: 2 })).toContainText('n3 handed over to n1, as asked.');
+
+  await page.getByRole('button', { name: 'Stage and lines' }).click();
   const lines = page.getByRole('listbox', { name: 'Lines of the file' });
   await expect(page.getByRole('banner')).toContainText('3 logs of etcd Raft');
   await expect(page.getByRole('banner')).toContainText('6 of 6 that can be asked hold');
@@ -39,7 +59,7 @@ test('three logs of etcd are one cluster: a line selects node, message and momen
   await page.getByRole('button', { name: 'n3.log:120' }).click();
   await expect(lines.getByRole('option', { selected: true })).toContainText('cast MsgVote for n1');
   await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('1');
+  await page.keyboard.press('3');
   await expect(lines.getByRole('option', { selected: true })).toContainText('n1');
   expect(await complaints(page)).toEqual([]);
 
@@ -136,6 +156,7 @@ test('our nodes follow three logs of etcd beside them, each side with its own ti
   await drop(page, await samples('etcd-text/', ['n1.log', 'n2.log', 'n3.log']));
   const line = page.getByRole('listbox', { name: 'Lines of the file' }).getByRole('option', { selected: true });
   const run = page.getByRole('region', { name: 'The playground’s run' });
+  await page.getByRole('button', { name: 'n3 handed over to n1' }).click();
   await page.getByRole('button', { name: 'Show the run beside' }).click();
   await expect(run.getByRole('heading', { name: 'Your run' })).toBeVisible();
   await expect(line).toContainText('n1 became leader at term 4');

@@ -75,6 +75,8 @@ test('other systems’ logs are there again after a reload, at the same line; wh
     })),
   );
   await drop(logs);
+  await page.getByRole('button', { name: 'n3 handed over to n1' }).click();
+  await page.getByRole('button', { name: 'Stage and lines' }).click();
   const line = page.getByRole('listbox', { name: 'Lines of the file' }).getByRole('option', { selected: true });
   await expect(line).toContainText('n1 became leader at term 4');
   await page.keyboard.press('ArrowLeft');

@@ -15,6 +15,7 @@ import { reading } from '../words/en/foreignReading.ts';
 import { importers as words } from '../words/en/importers.ts';
 import { callersFile, callOf } from './caller.ts';
 import { fileSlices } from './fileSlices.ts';
+import { whyJson, whyLines } from './leaderAnswer.ts';
 import type { Terminal } from './scenarioProgram.ts';
 
 const USAGE = `usage: ${callOf('judge')} [--expression EXPRESSION] [--from WHEN] [--to WHEN] FILE…
@@ -107,9 +108,10 @@ function judgeSources(sources: readonly ForeignSource[], { print, complain }: Pi
     return EXIT_INVALID;
   }
   for (const trouble of trace.troubles) complain(`note: ${words.trouble(trace, trouble)}`);
-  if (trace.files.every(({ told }) => told === 0)) return EXIT_INVALID;
+  if (trace.files.every(({ told }) => told === 0) && trace.why.length === 0) return EXIT_INVALID;
   const verdicts = finish(judgeForeign(trace));
   print(`${JSON.stringify(report(trace, verdicts), null, 2)}\n`);
+  for (const line of whyLines(trace)) complain(line);
   return verdicts.some(({ result }) => result === 'violated') ? EXIT_VIOLATED : EXIT_HOLDS;
 }
 
@@ -148,6 +150,7 @@ function report(trace: ForeignTrace, verdicts: readonly CheckVerdict[]): object 
       told,
     })),
     nodes: trace.lanes.map(({ label, node, cluster }) => ({ name: label, node, cluster: trace.clusters[cluster]?.title ?? null })),
+    why: whyJson(trace),
     verdicts: verdicts.map((verdict) => ({
       check: verdict.check,
       result: verdict.result,

@@ -8,6 +8,7 @@ import { mergeEvents, pairLetters, type Strand, strandOf } from './merge.ts';
 import { type ForeignEventDraft, Gathered, type KeptLetter, Recorder } from './recorder.ts';
 import type { ForeignEvent, ForeignFile, ForeignMessage, ForeignTrace, Lane, Life } from './trace.ts';
 import { Troubles } from './trouble.ts';
+import { explainLeaders } from './why/explainLeaders.ts';
 
 /** Bytes of one file that are read, and of how many; the lists are put together after the last. */
 export interface ReadProgress {
@@ -48,7 +49,7 @@ export function* readForeign(sources: readonly ForeignSource[], decode: Decode):
   const messages = numberMessages(merged, gathered.letters, messageOf);
   compareClocks(messages, merged, files, troubles);
   const endOf = (last: ForeignEvent, start: number | null): Life['until'] => logs[last.file]?.endOfLife(last, start) ?? last;
-  return {
+  const trace = {
     files,
     clusters: gathered.clusters,
     lanes: makeLanes(labelled(gathered, merged, logs), merged, endOf),
@@ -57,6 +58,9 @@ export function* readForeign(sources: readonly ForeignSource[], decode: Decode):
     operations: gathered.operations.toSorted((a, b) => a.asked.file - b.asked.file || a.asked.line - b.asked.line),
     troubles: troubles.all,
   };
+  yield done;
+  const records = logs.map(({ record }) => record);
+  return { ...trace, why: explainLeaders(trace, records) };
 }
 
 /** A file of one process, as a test's is, keeps its order. Lines of several processes were mixed by whatever collected them. */

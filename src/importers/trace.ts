@@ -12,6 +12,7 @@ import type { ForeignOperation } from './foreignHistory.ts';
 import type { FormatId, LineRef, LogMs } from './lineRef.ts';
 import type { Clock } from './stamps.ts';
 import type { Trouble } from './trouble.ts';
+import type { LeaderReport } from './why/leaderReport.ts';
 
 export interface ForeignFile {
   readonly name: string;
@@ -164,4 +165,6 @@ export interface ForeignTrace {
   /** What clients asked and heard, in the order of asking. */
   readonly operations: readonly ForeignOperation[];
   readonly troubles: readonly Trouble[];
+  /** Why leaders changed, for each cluster. */
+  readonly why: readonly LeaderReport[];
 }

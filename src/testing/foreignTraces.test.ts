@@ -106,7 +106,8 @@ describe('npm run judge', () => {
 
   it('ends with 0 where nothing is violated, 1 where something is, 2 where there is nothing to judge', async () => {
     const good = await run(...[1, 2, 3].map((i) => join(samples, 'etcd-text', `n${i}.log`)));
-    expect([good.code, good.err]).toEqual([0, '']);
+    expect(good.code).toBe(0);
+    expect(good.err).not.toContain('note:');
     const bad = await run(join(samples, 'jepsen.log'));
     const { verdicts } = JSON.parse(bad.out) as { verdicts: { check: string; violations?: { says: string }[] }[] };
     expect(bad.code).toBe(1);

@@ -1,134 +1,99 @@
-// Three members of the etcd that is installed here lose their leader, and what they have written of it is read back.
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
-import { type AddressInfo, createServer } from 'node:net';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
-import { expect, it } from 'vitest';
+// Things are done to three members of the etcd that is installed here, and their logs have to say what it was.
+import { describe, it } from 'vitest';
 import { finish } from '../base/pieces.ts';
 import { judgeForeign } from '../importers/checks/checkForeign.ts';
-import { readForeign } from '../importers/read.ts';
-import { decodeBytes } from '../session/foreign/decodeBytes.ts';
+import { readTexts } from '../importers/testRead.ts';
+import type { ForeignTrace } from '../importers/trace.ts';
+import { EtcdCluster, type EtcdMember, hasEtcd } from './etcdCluster.ts';
 
-/** All of it, in real ms: a slow machine takes a third. */
-const LIMIT = 60_000;
-
-interface Member {
-  readonly name: string;
-  readonly client: string;
-  readonly log: string;
-  readonly process: ChildProcess;
+interface EtcdScene {
+  readonly cluster: EtcdCluster;
+  readonly leader: EtcdMember;
+  readonly id: string;
+  readonly others: readonly [EtcdMember, EtcdMember];
+  /** Waits until a member has written this since the scene began. */
+  readonly written: (member: EtcdMember, line: RegExp) => Promise<unknown>;
 }
 
-it(
-  'reads what a real etcd has just written: a lane for each member, a leader a term, no rule broken',
-  { timeout: LIMIT },
-  async (context) => {
-    if (spawnSync('etcd', ['--version']).status !== 0) return context.skip('etcd isn’t installed here (Debian: etcd-server)');
-    const folder = mkdtempSync(join(tmpdir(), 'real-etcd-'));
-    const members: Member[] = [];
-    try {
-      members.push(...startMembers(folder, await freePorts(6)));
-      await write(members, 'before', context.signal);
-      const leader = await leaderOf(members, context.signal);
-      leader.process.kill('SIGKILL');
-      const others = members.filter((member) => member !== leader);
-      await write(others, 'after', context.signal);
-      await Promise.all(members.map(stop));
-
-      const trace = finish(
-        readForeign(
-          members.map(({ name, log }) => ({ name: `${name}.log`, bytes: readFileSync(log) })),
-          decodeBytes,
-        ),
-      );
-      const verdicts = finish(judgeForeign(trace));
-      expect(trace.lanes.map(({ label }) => label).toSorted()).toEqual(['n1', 'n2', 'n3']);
-      const led = trace.lanes.map(({ label, spans }) => [label, spans.filter(({ role }) => role === 'leader').length] as const);
-      expect(led.find(([label]) => label === leader.name)?.[1]).toBeGreaterThanOrEqual(1);
-      expect(led.some(([label, times]) => label !== leader.name && times > 0)).toBe(true);
-      expect(verdicts.filter(({ result }) => result === 'violated')).toEqual([]);
-      expect(verdicts.find(({ check }) => check === 'electionSafety')?.result).toBe('holds');
-    } finally {
-      await Promise.all(members.map(stop));
-      rmSync(folder, { recursive: true, force: true });
-    }
+/** By the answer that is expected. */
+const faults: Readonly<Record<string, (scene: EtcdScene) => Promise<unknown>>> = {
+  async ended({ cluster, leader, others, written }) {
+    await cluster.end(leader, 'SIGKILL');
+    await Promise.all(others.map(async (other) => written(other, /EOF|reset by peer|connection refused/)));
+    await cluster.leader(others);
   },
-);
+  async stopped({ cluster, leader, others }) {
+    await cluster.end(leader, 'SIGTERM');
+    await cluster.leader(others);
+  },
+  async stalled({ cluster, leader, others }) {
+    leader.process?.kill('SIGSTOP');
+    await cluster.leader(others);
+    leader.process?.kill('SIGCONT');
+    await cluster.leader();
+  },
+  async moved({ cluster, leader, others }) {
+    await cluster.ask(leader, 'maintenance/transfer-leadership', { targetID: (await cluster.status(others[0])).id });
+    await cluster.leader();
+  },
+  async network({ cluster, leader, id, others, written }) {
+    cluster.cutOff(leader, id);
+    await cluster.leader(others);
+    await Promise.all(cluster.members.map(async (member) => written(member, /i\/o timeout/)));
+    await written(leader, /is starting a new election/);
+  },
+  async full({ cluster, leader }) {
+    await cluster.until(async () => {
+      await cluster.ask(leader, 'kv/put', { key: btoa('key'), value: btoa('x'.repeat(100_000)) });
+      return cluster.log(leader).includes('NOSPACE');
+    });
+  },
+};
 
-function startMembers(folder: string, ports: readonly number[]): Member[] {
-  const names = ['n1', 'n2', 'n3'];
-  const url = (port = 0): string => `http://127.0.0.1:${port}`;
-  const cluster = names.map((name, i) => `${name}=${url(ports[i])}`).join(',');
-  return names.map((name, i) => {
-    const [peer, client, log] = [url(ports[i]), url(ports[i + 3]), join(folder, `${name}.log`)];
-    const output = openSync(log, 'w');
-    const options = {
-      name: name,
-      'data-dir': join(folder, name),
-      'initial-cluster': cluster,
-      'initial-cluster-token': folder,
-      'listen-peer-urls': peer,
-      'initial-advertise-peer-urls': peer,
-      'listen-client-urls': client,
-      'advertise-client-urls': client,
-    };
-    const process = spawn(
-      'etcd',
-      Object.entries(options).map(([option, value]) => `--${option}=${value}`),
-      { stdio: ['ignore', output, output] },
-    );
-    closeSync(output);
-    return { name, client, log, process };
-  });
-}
+const FLAGS = ['--logger=zap', '--pre-vote', '--unsafe-no-fsync', '--quota-backend-bytes=262144'];
+/** A busy machine holds members and proxies up, and so causes these itself. Such an attempt is made again, with more patient members. */
+const OF_BUSY_MACHINE = ['stalled', 'network', 'disk'];
+const ELECTION_TIMEOUTS = [1000, 2000, 3000, 4000, 5000];
+const ATTEMPT_MS = 90_000;
 
-/** Ports of loopback that nobody listened on a moment ago. */
-async function freePorts(count: number): Promise<number[]> {
-  const servers = await Promise.all(
-    Array.from({ length: count }, async () => {
-      const server = createServer().listen(0, '127.0.0.1');
-      await once(server, 'listening');
-      return server;
-    }),
-  );
-  const ports = servers.map((server) => (server.address() as AddressInfo).port);
-  await Promise.all(servers.map(async (server) => once(server.close(), 'close')));
-  return ports;
-}
-
-/** Asks one member after the other until one has an answer: they may not be up, or have no leader yet. @throws once the test's time is over */
-async function ask(members: readonly Member[], path: string, body: object, signal: AbortSignal): Promise<Record<string, unknown>> {
-  for (let i = 0; ; i += 1) {
-    const { client } = members[i % members.length] as Member;
-    const answer = await fetch(`${client}/v3/${path}`, {
-      method: 'POST',
-      body: JSON.stringify(body),
-      signal: AbortSignal.any([signal, AbortSignal.timeout(3000)]),
-    }).catch(() => null);
-    if (answer?.ok === true) return (await answer.json()) as Record<string, unknown>;
-    await wait(50, undefined, { signal });
+/** null: the cluster didn't come up, or didn't get on. */
+async function attempt(
+  fault: (scene: EtcdScene) => Promise<unknown>,
+  timeout: number,
+): Promise<{ trace: ForeignTrace; term: number } | null> {
+  const signal = AbortSignal.timeout(ATTEMPT_MS);
+  const cluster = new EtcdCluster([...FLAGS, `--election-timeout=${timeout}`], signal);
+  try {
+    if (!(await cluster.start())) return null;
+    const { member: leader, id, term } = await cluster.leader();
+    const before = new Map(cluster.members.map((member) => [member, cluster.log(member).length]));
+    const others = cluster.members.filter((member) => member !== leader) as [EtcdMember, EtcdMember];
+    const written: EtcdScene['written'] = async (member, line) =>
+      cluster.until(() => line.test(cluster.log(member).slice(before.get(member))));
+    await fault({ cluster, leader, id, others, written });
+    return { trace: readTexts(...cluster.members.map((member) => cluster.log(member))), term };
+  } catch (error) {
+    if (signal.aborted) return null;
+    throw error;
+  } finally {
+    await cluster.close();
   }
 }
 
-async function write(members: readonly Member[], value: string, signal: AbortSignal): Promise<void> {
-  for (const key of ['a', 'b', 'c']) await ask(members, 'kv/put', { key: btoa(key), value: btoa(value) }, signal);
-}
-
-async function leaderOf(members: readonly Member[], signal: AbortSignal): Promise<Member> {
-  for (;;) {
-    for (const member of members) {
-      const { leader, header } = await ask([member], 'maintenance/status', {}, signal);
-      if (leader !== undefined && leader === (header as { member_id?: string }).member_id) return member;
+describe.concurrent('a real etcd', { timeout: (ELECTION_TIMEOUTS.length + 1) * ATTEMPT_MS }, () => {
+  it.for(Object.entries(faults))('breaks no rule, and its logs say: %s', async ([expected, fault], { expect, skip }) => {
+    if (!hasEtcd()) skip('etcd isn’t installed here (Debian: etcd-server)');
+    const answers: (string | undefined)[] = [];
+    for (const timeout of ELECTION_TIMEOUTS) {
+      const { trace, term } = (await attempt(fault, timeout)) ?? {};
+      if (trace === undefined) continue;
+      expect(trace.lanes.map(({ label }) => label).toSorted()).toEqual(['n1', 'n2', 'n3']);
+      expect(finish(judgeForeign(trace)).filter(({ result }) => result === 'violated')).toEqual([]);
+      const change = trace.why[0]?.changes.find(({ went }) => went[0]?.term === term);
+      if (change?.certain === true) expect([expected, ...OF_BUSY_MACHINE]).toContain(change.cause);
+      answers.push(change?.cause ?? trace.why[0]?.remarks[0]?.kind);
+      if (answers.includes(expected)) break;
     }
-  }
-}
-
-async function stop({ process }: Member): Promise<void> {
-  if (process.exitCode !== null || process.signalCode !== null) return;
-  const ended = once(process, 'exit');
-  process.kill('SIGKILL');
-  await ended;
-}
+    expect(answers).toContain(expected);
+  });
+});

@@ -1,5 +1,6 @@
 /** Kinds of lines that bear on a lost leader, found by a phrase in them. A line's own guess ("likely from slow disk") isn't read. */
 import { stampAt } from '../stamps.ts';
+import { phraseFinder } from './phraseFinder.ts';
 
 export type SignKind =
   // Of Raft's events, whatever the format.
@@ -8,7 +9,9 @@ export type SignKind =
   | 'stands'
   | 'timerFired'
   | 'votes'
+  /** `peer` refused a vote. */
   | 'refuses'
+  | 'heard'
   | 'follower'
   /** It no longer has `peer` for its leader. */
   | 'missed'
@@ -17,6 +20,8 @@ export type SignKind =
   /** It turns `peer` down, as it still has a leader. */
   | 'content'
   | 'quorumLost'
+  /** It says that it has no leader. */
+  | 'leaderless'
   /** The program above Raft says that it no longer leads. */
   | 'deposed'
   /** A later term came with an answer, or with a request. */
@@ -59,7 +64,8 @@ export interface LineSign {
   readonly term?: number | undefined;
   readonly ms?: number | undefined;
   readonly error?: LinkError | undefined;
-  readonly detail?: 'nonVoter' | 'preVote' | 'asLeader' | 'memory' | 'space' | undefined;
+  /** `asLeader`: only a leader writes this. `anyPeer`: `peer` may be a client. */
+  readonly detail?: 'anyPeer' | 'nonVoter' | 'preVote' | 'asLeader' | 'memory' | 'space' | undefined;
 }
 
 type SignReader = (text: string) => LineSign | null;
@@ -87,7 +93,9 @@ function duration(pattern: RegExp, text: string): number | undefined {
 }
 
 const PEER = either(
-  field('remote-peer-id|peer-id|added-peer-id|removed-remote-peer-id|transferee-member-id|server-id|peer|from|Address|member'),
+  field(
+    'remote-peer-id|remote-member-id|peer-id|added-peer-id|removed-remote-peer-id|transferee-member-id|server-id|peer|from|Address|member',
+  ),
   String.raw`\{(?:Voter|Nonvoter|Staging) \S+ ([^\s}]+)\}`,
   String.raw`(?:peer|member|read|dial|write|from|to|with) ([0-9a-f]{12,16})\b`,
   String.raw`(?:to|contact|peer|from) ([\w.-]+:\d+|[0-9a-f-]{36})`,
@@ -123,6 +131,7 @@ function link(text: string): LineSign | null {
   const [, error = 'other'] = linkErrors.find(([pattern]) => pattern.test(text)) ?? [];
   const peer = first(PEER, text);
   if (error === null || peer === undefined) return null;
+  if (/rejected connection|no acks|EventMember/.test(text)) return { kind: 'link', peer, error, detail: 'anyPeer' };
   return { kind: 'link', peer, error, detail: /to (?:heartbeat|appendEntries) to/i.test(text) ? 'asLeader' : undefined };
 }
 
@@ -171,8 +180,10 @@ function lateHeartbeat(text: string): LineSign {
 
 function laterTerm(text: string): LineSign {
   const term = first(LATER_TERM, text);
+  // raft-rs says in no other line whom a member follows.
+  const isOfLeader = /=Msg(?:Append|Heartbeat|Snapshot)\]/.test(text);
   return {
-    kind: /Msg(?:App|Append|Heartbeat)Resp/.test(text) ? 'laterAnswer' : 'laterRequest',
+    kind: isOfLeader ? 'follows' : /Msg(?:App|Append|Heartbeat)Resp/.test(text) ? 'laterAnswer' : 'laterRequest',
     peer: first(PEER, text),
     term: term === undefined ? undefined : Number(term),
   };
@@ -213,6 +224,7 @@ const phrases: Readonly<Record<string, SignReader>> = {
   'lease is not expired|since we have a leader': about('content'),
   'quorum is not active|contact quorum of nodes': plainly('quorumLost'),
   'cluster leadership lost|leadership lost, stopping': plainly('deposed'),
+  'no leader at term|No cluster leader': plainly('leaderless'),
   'with higher term': laterTerm,
   'has newer term': (text) => ({
     kind: 'laterAnswer',
@@ -254,7 +266,8 @@ const phrases: Readonly<Record<string, SignReader>> = {
     'certificate',
   ),
   'health check for peer|failed to read |failed to dial|failed to write |cluster ID mismatch': link,
-  'ailed to heartbeat to|ppendEntries to|Vote RPC|ailed to pipeline|no acks received|EventMemberFailed': link,
+  'failed to reach the peer': link,
+  'ailed to heartbeat to|to appendEntries to|to AppendEntries to|Vote RPC|ailed to pipeline|no acks received|EventMemberFailed': link,
   'rejected connection': linkWith('certificate'),
   'became active|pipelining replication': about('linkUp'),
 
@@ -271,12 +284,11 @@ const phrases: Readonly<Record<string, SignReader>> = {
 };
 
 const readers = new Map(Object.entries(phrases).flatMap(([all, read]) => all.split('|').map((phrase) => [phrase, read] as const)));
-/** One search a line: most lines have none of the phrases. */
-const ANY_PHRASE = either(...Array.from(readers.keys(), (phrase) => phrase.replace(/[.()[\]]/g, String.raw`\$&`)));
+const phraseIn = phraseFinder([...readers.keys()]);
 /** No line that matters is longer. */
 export const SIGN_LENGTH_MAX = 4000;
 
 export function signIn(text: string): LineSign | null {
-  const phrase = ANY_PHRASE.exec(text)?.[0];
+  const phrase = phraseIn(text);
   return phrase === undefined ? null : (readers.get(phrase)?.(text.slice(0, SIGN_LENGTH_MAX)) ?? null);
 }

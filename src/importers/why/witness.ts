@@ -1,6 +1,7 @@
 /** Sees every line of a file, Raft's or not, and keeps what may explain a lost leader: who wrote when, and the signs. */
 import type { LogMs } from '../lineRef.ts';
 import type { Stamp } from '../stamps.ts';
+import type { LoggedProgram } from './leaderReport.ts';
 import { type LineSign, SIGN_LENGTH_MAX, signIn } from './signs.ts';
 
 /** The lines of one writer in one file, in the order of reading. The three lists run side by side. */
@@ -17,6 +18,7 @@ export interface WriterLog {
   readonly signs: Map<number, LineSign>;
   /** What the writer calls itself. */
   self: string | undefined;
+  program: LoggedProgram | undefined;
 }
 
 /** Each finds a name or an id, and the address that belongs to it. */
@@ -31,13 +33,22 @@ const ALIASES = [
 const HAS_ALIAS = /oter |Addr|addr|EventMember/;
 const PEER_HOST = /https?:\/\/([\w.-]+):\d/;
 
+/** The first that fits, in a writer's first lines. */
+const PROGRAMS: readonly (readonly [RegExp, LoggedProgram])[] = [
+  [/\.rs:\d/, 'tikv'],
+  [/\bnomad[.:"]/, 'nomad'],
+  [/\bstorage\.raft|\bcore: /, 'vault'],
+  [/\bagent\.server|\bconsul: /, 'consul'],
+  [/etcd|rafthttp|\bwal\b|\b[0-9a-f]{15,16} /, 'etcd'],
+];
+const FIRST_LINES = 200;
+
 export class Witness {
   readonly logs = new Map<string | null, WriterLog>();
-  /** Addresses, with a port where one is known, by the ids and names that hashicorp's programs use beside them. */
+  /** Addresses, with a port where one is known, by the ids and names that lines use beside them. */
   readonly addresses = new Map<string, string>();
-  /** The hosts of etcd's members, by id. */
-  readonly hosts = new Map<string, string>();
   readonly #file: number;
+  readonly #started = new Set<WriterLog>();
 
   constructor(file: number) {
     this.#file = file;
@@ -51,21 +62,34 @@ export class Witness {
       if (sign.kind !== 'naming') log.signs.set(log.lines.length, sign);
       this.#readNames(text.slice(0, SIGN_LENGTH_MAX), sign, log);
     }
+    if (log.lines.length < FIRST_LINES) log.program ??= PROGRAMS.find(([pattern]) => pattern.test(text))?.[1];
     log.lines.push(line);
     log.times.push(stamp?.ms ?? log.times.at(-1) ?? NaN);
     log.slacks.push(stamp === null ? NaN : stamp.resolution > 1 ? stamp.resolution : 0);
   }
 
   #begin(writer: string | null): WriterLog {
-    const log: WriterLog = { file: this.#file, writer, lines: [], times: [], slacks: [], signs: new Map(), self: undefined };
+    const log: WriterLog = {
+      file: this.#file,
+      writer,
+      lines: [],
+      times: [],
+      slacks: [],
+      signs: new Map(),
+      self: undefined,
+      program: undefined,
+    };
     this.logs.set(writer, log);
     return log;
   }
 
   #readNames(text: string, { kind, peer }: LineSign, log: WriterLog): void {
     log.self ??= /"local-member-id": ?"(\w+)"/.exec(text)?.[1];
+    // The first member that a new Consul or Nomad server sees joining is the server itself.
+    if (text.includes('nitial configuration')) this.#started.add(log);
+    if (this.#started.has(log)) log.self ??= /EventMemberJoin: (\S+)/.exec(text)?.[1];
     const host = kind === 'added' ? PEER_HOST.exec(text)?.[1] : undefined;
-    if (host !== undefined && peer !== undefined) this.hosts.set(peer, host);
+    if (host !== undefined && peer !== undefined) this.addresses.set(peer, host);
     if (!HAS_ALIAS.test(text) || (kind === 'link' && this.addresses.has(peer ?? ''))) return;
     for (const { groups } of ALIASES.flatMap((pattern) => [...text.matchAll(pattern)])) {
       const { name = '', address = '' } = groups ?? {};

@@ -60,8 +60,10 @@ export function DropZone({ children }: { children: ReactNode }) {
       onDragOver={(event) => carriesFiles(event) && event.preventDefault()}
       onDrop={(event) => {
         if (!carriesFiles(event)) return;
-        event.preventDefault();
         settle(0);
+        // A view has taken the files itself.
+        if (event.isDefaultPrevented()) return;
+        event.preventDefault();
         open(files, event.dataTransfer);
       }}
     >

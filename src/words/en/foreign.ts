@@ -10,6 +10,7 @@ import { history } from './foreignHistory.ts';
 import { played } from './foreignPlayed.ts';
 import { reading } from './foreignReading.ts';
 import { importers } from './importers.ts';
+import { lostLeader } from './lostLeader.ts';
 import { counted } from './nouns.ts';
 
 const roles: Readonly<Record<Role, string>> = {
@@ -35,7 +36,7 @@ const types: Readonly<Record<ForeignMessageType, string>> = {
 
 /** `3 logs of etcd Raft`, or the one file’s name. */
 function title(files: readonly ForeignFile[]): string {
-  const read = files.filter(({ told }) => told > 0);
+  const read = files.filter(({ told, isServerLog }) => told > 0 || isServerLog);
   const [first] = read;
   if (first === undefined) return 'Nothing';
   const format = first.format === null ? '' : importers.formats[first.format];
@@ -60,6 +61,7 @@ function pill(asked: number, violated: readonly CheckId[], undecided: number, sh
 export const foreign = {
   ...importers,
   history,
+  lostLeader,
   played,
   told,
   roles,
@@ -146,6 +148,16 @@ export const foreign = {
   },
   cluster: (number: number, title: string | null, passed: boolean | null) =>
     `${title === null ? `Cluster ${number}` : printable(title, 60)}${passed === null ? '' : passed ? ', passed' : ', failed'}`,
-  tabs: { label: 'Views', text: 'Text', picture: 'Nodes', lanes: 'Timeline', history: 'Operations', verdicts: 'Verdicts', run: played.tab },
+  tabs: {
+    label: 'Views',
+    leader: 'Leader',
+    stage: 'Stage and lines',
+    text: 'Text',
+    picture: 'Nodes',
+    lanes: 'Timeline',
+    history: 'Operations',
+    verdicts: 'Verdicts',
+    run: played.tab,
+  },
   reading,
 };

@@ -4,6 +4,7 @@ import { useLogs } from '../../state/foreign/foreignStore.ts';
 import { useForeignWords } from '../../state/language.ts';
 import styles from './ForeignBar.module.css';
 import { useMoment } from './useMoment.ts';
+import { useNames } from './useNames.ts';
 
 /** Which logs these are, what the lines up to the selected one say of the cluster, and whether all that can be asked holds. */
 export function ForeignBar({ short = false }: { short?: boolean }) {
@@ -40,7 +41,11 @@ function Facts() {
   const { known, lanes } = useMoment();
   const terms = lanes.flatMap((lane) => known[lane]?.term ?? []);
   const term = terms.length === 0 ? null : Math.max(...terms);
-  const leader = lanes.find((lane) => known[lane]?.role === 'leader' && known[lane].term === term);
+  const names = useNames();
+  const leading = lanes.find((lane) => known[lane]?.role === 'leader' && known[lane].term === term);
+  // The leader's own log may be missing.
+  const followed = lanes.flatMap((lane) => (known[lane]?.term === term ? (known[lane].leader ?? []) : []));
+  const leader = trace.lanes[leading ?? -1]?.node ?? followed.find((id) => !trace.lanes.some(({ node }) => node === id));
   const commits = lanes.flatMap((lane) => known[lane]?.commit ?? []);
   return (
     <dl className={styles.facts}>
@@ -50,7 +55,7 @@ function Facts() {
       </div>
       <div>
         <dt>{words.leader}</dt>
-        <dd>{leader === undefined ? words.none : trace.lanes[leader]?.label}</dd>
+        <dd>{leader === undefined ? words.none : names.label(leader)}</dd>
       </div>
       <div>
         <dt>{words.commit}</dt>

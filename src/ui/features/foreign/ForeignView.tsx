@@ -8,9 +8,12 @@ import { Headline } from './Headline.tsx';
 import { HistoryProof } from './HistoryProof.tsx';
 import { HistoryPicture, HistoryView, useHistory } from './HistoryView.tsx';
 import { LanesPicture } from './LanesPicture.tsx';
+import { LeaderAnswer } from './leader/LeaderAnswer.tsx';
+import { LinesBehind } from './leader/LinesBehind.tsx';
 import { LogsTold } from './LogsTold.tsx';
 import { NodesPicture } from './NodesPicture.tsx';
 import { Steps } from './Steps.tsx';
+import tabStyles from './TextColumn.module.css';
 import { TextColumn } from './TextColumn.tsx';
 import { useLogKeys } from './useLogKeys.ts';
 import { Verdicts } from './Verdicts.tsx';
@@ -21,10 +24,15 @@ export function ForeignView({ run }: { run: ReactNode }) {
   const { trace } = useLogs().read;
   useLogKeys();
   if (layout === 'mobile') return <Tabs run={run} />;
-  return trace.lanes.length === 0 ? <HistoryView /> : <Wide run={run} />;
+  return trace.lanes.length + trace.why.length === 0 ? <HistoryView /> : <Wide run={run} />;
 }
 
 function Wide({ run }: { run: ReactNode }) {
+  const words = useForeignWords().tabs;
+  const hasNodes = useLogs().read.trace.lanes.length > 0;
+  const answer = useForeign((state) => state.answer);
+  const view = useForeign(({ tab }) => (tab === 'leader' || tab === 'verdicts' ? tab : 'text'));
+  const views = (['leader', 'text', 'verdicts'] as const).filter((each) => (each === 'leader' ? answer !== null : hasNodes));
   if (useForeign((state) => state.beside)) {
     return (
       <main className={styles.beside}>
@@ -38,14 +46,27 @@ function Wide({ run }: { run: ReactNode }) {
     );
   }
   return (
-    <main className={styles.wide}>
-      <NodesPicture />
-      <TextColumn />
+    <main className={styles.wide} data-view={view}>
       <div className={styles.side}>
-        <LogsTold />
-        <Verdicts />
+        <div className={tabStyles.files} role="group" aria-label={words.label}>
+          {views.map((each) => (
+            <button key={each} type="button" className={tabStyles.file} aria-pressed={each === view} onClick={() => showTabOfLogs(each)}>
+              {each === 'text' ? words.stage : words[each]}
+            </button>
+          ))}
+        </div>
+        {view === 'leader' && answer !== null && <LeaderAnswer choice={answer} />}
+        {view === 'text' && <NodesPicture />}
+        {view === 'verdicts' && <Verdicts />}
       </div>
-      <Time />
+      {view === 'leader' && answer !== null ? <LinesBehind choice={answer} /> : <TextColumn />}
+      {view === 'text' && (
+        <div className={styles.side}>
+          <LogsTold />
+          <Verdicts />
+        </div>
+      )}
+      {hasNodes && <Time />}
     </main>
   );
 }
@@ -56,7 +77,9 @@ function Tabs({ run }: { run: ReactNode }) {
   const shown = useHistory();
   const { trace } = useLogs().read;
   const hasNodes = trace.lanes.length > 0;
-  const tabs = hasNodes ? (['text', 'picture', 'lanes', 'verdicts', 'run'] as const) : (['text', 'history', 'verdicts'] as const);
+  const answer = useForeign((state) => state.answer);
+  const others = hasNodes ? (['text', 'picture', 'lanes', 'verdicts', 'run'] as const) : (['text', 'history', 'verdicts'] as const);
+  const tabs = answer === null ? others : (['leader', ...others] as const).filter((each) => each !== 'history');
   const tab = useForeign((state) => (state.beside && hasNodes ? 'run' : state.tab));
   return (
     <main className={styles.narrow}>
@@ -69,6 +92,7 @@ function Tabs({ run }: { run: ReactNode }) {
         />
       </div>
       {hasNodes && (tab === 'text' || tab === 'lanes') && <Headline />}
+      {tab === 'leader' && answer !== null && <LeaderAnswer choice={answer} />}
       {tab === 'text' && <TextColumn />}
       {tab === 'picture' && <NodesPicture />}
       {tab === 'lanes' && <Time />}

@@ -12,7 +12,7 @@ export function Headline() {
   const { event: at, known } = useMoment();
   const event = logs.event(at);
   if (event === null) return <h2 className={styles.headline}>{words.noEvent}</h2>;
-  const node = logs.read.trace.lanes[event.lane]?.label ?? '';
+  const node = label(logs.read.trace.lanes[event.lane]?.node ?? '');
   return (
     <header className={styles.headline}>
       <h2>{words.told({ event, message: logs.messageOf(event), node, known: known[event.lane] ?? null, label })}</h2>

@@ -24,6 +24,7 @@ import {
 import styles from './LanesPicture.module.css';
 import { paintScene } from './paintForeignLanes.ts';
 import { useMoment } from './useMoment.ts';
+import { useNames } from './useNames.ts';
 
 const STEP = 1.5;
 /** A pointer that has moved no farther has clicked. */
@@ -33,6 +34,7 @@ const CLICK_PX = 4;
 export function LanesPicture() {
   const logs = useLogs();
   const words = useForeignWords();
+  const names = useNames();
   const { known, lanes, event: moment, cluster } = useMoment();
   const area = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
@@ -121,7 +123,7 @@ export function LanesPicture() {
       {scene !== null &&
         lanes.map((lane, row) => {
           const state = known[lane];
-          const label = logs.read.trace.lanes[lane]?.label ?? '';
+          const label = names.label(logs.read.trace.lanes[lane]?.node ?? '');
           return (
             <p
               key={lane}

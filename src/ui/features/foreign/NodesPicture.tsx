@@ -30,7 +30,7 @@ export function NodesPicture() {
       : stageGeometry(
           box.width,
           box.height,
-          lanes.map((lane) => all[lane]?.label ?? ''),
+          lanes.map((lane) => names.label(all[lane]?.node ?? '')),
         );
   const event = logs.event(logs.eventAt(place));
   const at = (node: string): NodePlace | undefined => geometry?.nodes[lanes.findIndex((lane) => all[lane]?.node === node)];

@@ -1,7 +1,7 @@
 import { ChevronLeft, ChevronRight, Columns2 } from 'lucide-react';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/IconButton.tsx';
-import { selectEvent, showBeside, stepEvent, useForeign, useLogs } from '../../state/foreign/foreignStore.ts';
+import { showBeside, showCluster, stepEvent, useForeign, useLogs } from '../../state/foreign/foreignStore.ts';
 import { useForeignWords } from '../../state/language.ts';
 import { useLayout } from '../../state/roomStore.ts';
 import { timeText } from './axisTicks.ts';
@@ -33,11 +33,7 @@ export function Steps() {
       {time !== null && <p className={styles.time}>{timeText(logs, time, axis.resolution < 1000)}</p>}
       <p className={styles.count}>{words.steps.event(at + 1, trace.events.length)}</p>
       {trace.clusters.length > 1 && (
-        <select
-          aria-label={words.lanes.cluster}
-          value={cluster}
-          onChange={({ target }) => selectEvent(trace.events.findIndex(({ lane }) => trace.lanes[lane]?.cluster === Number(target.value)))}
-        >
+        <select aria-label={words.lanes.cluster} value={cluster} onChange={({ target }) => showCluster(Number(target.value))}>
           {trace.clusters.map(({ title, passed }, i) => (
             <option key={i} value={i}>
               {words.cluster(i + 1, title, passed)}

@@ -1,5 +1,6 @@
 /** Round places of the lanes' axis, and times as their logs write them. */
 import { scaleUtc, ticks } from 'd3';
+import { clockOf } from '../../../importers/stamps.ts';
 import type { ForeignLogs } from '../../../session/foreign/logs.ts';
 import type { AxisView } from './laneScene.ts';
 
@@ -39,7 +40,7 @@ export function ticksOf(logs: ForeignLogs, { from, to }: AxisView, count: number
 
 /** `17:44:34`, or seconds since the log began. */
 export function timeText(logs: ForeignLogs, ms: number, isFine: boolean): string {
-  if (isDated(logs)) return new Date(ms).toISOString().slice(11, isFine ? 23 : 19);
+  if (isDated(logs) || clockOf(ms) !== 'run') return new Date(ms).toISOString().slice(11, isFine ? 23 : 19);
   return `${(ms / SECOND).toFixed(isFine ? 3 : 0)} s`;
 }
 

@@ -18,8 +18,11 @@ const DATE = /^(?:raft)?\d{4}[-/]\d\d[-/]\d\d[ T]/;
 /** More of a line isn't looked at: no row is that wide. */
 const LOOKED_AT = 600;
 
-export function namesOf({ lanes }: Pick<ForeignTrace, 'lanes'>): Names {
+export function namesOf({ lanes, why }: Pick<ForeignTrace, 'lanes' | 'why'>): Names {
   const labels = new Map(lanes.map(({ node, label }) => [node, label]));
+  // Lines also call members by other ids, and name members whose logs aren't here.
+  for (const { name, ids } of why.flatMap(({ members }) => members))
+    for (const id of ids) if (/^[0-9a-f-]{12,}$|:\d+$/.test(id)) labels.set(id, name);
   const ids = [...labels.keys()].filter((id) => id.length > 1).toSorted((a, b) => b.length - a.length);
   const any =
     ids.length === 0 ? null : new RegExp(`(?<!\\w)(?:${ids.map((id) => id.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')).join('|')})(?!\\w)`, 'g');

@@ -10,10 +10,12 @@ import type { Page } from '../../../session/contract/page.ts';
 import { loadWords } from '../language.ts';
 import { chooseFiles } from '../chooseFiles.ts';
 import { openDialog, showOverRun, uiStore } from '../uiStore.ts';
-import { foreignStore, type Intake, openRead, selectLine } from './foreignStore.ts';
+import { foreignStore, type Intake, openRead, selectLine, showTabOfLogs } from './foreignStore.ts';
 import { keepLogs, keepPlace, keptLogs } from './keptLogs.ts';
 
-foreignStore.subscribe((now, before) => now.place !== before.place && keepPlace(now.place));
+foreignStore.subscribe(
+  (now, before) => (now.place !== before.place || now.tab !== before.tab) && keepPlace({ ...now.place, tab: now.tab }),
+);
 
 /** What is read sooner needs no window about it, in real ms. */
 const UNSEEN_MS = 300;
@@ -28,6 +30,11 @@ export async function bringLogs(files: readonly File[]): Promise<boolean> {
   return true;
 }
 
+/** Reads more files together with those that are open. */
+export function addLogs(files: readonly File[]): void {
+  if (files.length > 0) void bringLogs([...(foreignStore.getState().wanted?.files ?? []), ...files]);
+}
+
 /** Opens the logs that this tab had open before it was loaded again. Gives whether any are open now; the page says it of those that it couldn't keep. */
 export async function logsAgain(page: Page): Promise<boolean> {
   const { logs, intake } = foreignStore.getState();
@@ -37,6 +44,7 @@ export async function logsAgain(page: Page): Promise<boolean> {
   if ('wanted' in kept) {
     await read(kept.wanted);
     selectLine(kept.place);
+    if (kept.place.tab !== undefined) showTabOfLogs(kept.place.tab);
     return foreignStore.getState().logs !== null;
   }
   const { again } = await loadWords('foreign');
@@ -75,7 +83,7 @@ async function read(wanted: ReadingRequest): Promise<void> {
     const outcome = await reading.done;
     if (outcome.kind === 'tooMuch') stop({ tooMuch: outcome.tooMuch });
     else if (outcome.kind === 'slow') stop({ slow: outcome });
-    else if (outcome.logs.trace.files.some(({ told }) => told > 0)) {
+    else if (outcome.logs.trace.files.some(({ told }) => told > 0) || outcome.logs.trace.why.length > 0) {
       openRead(outcome.logs, wanted);
       void keepLogs(wanted);
       if (isCurrent()) closeIntake();

@@ -9,6 +9,7 @@ import type { ReadLogs } from '../../../session/foreign/readerProtocol.ts';
 import type { Followed } from '../../../session/foreign/played/follow.ts';
 import type { ToldStory } from '../../../session/foreign/played/electionsFromLogs.ts';
 import type { ReadingRequest } from '../../../session/foreign/logReader.ts';
+import { type LeaderChoice, lineOfChoice, mainChoice } from './leaderChoice.ts';
 
 /** Files on their way into the page, or, once they are open, how they were read. */
 export interface Intake extends ReadingRequest {
@@ -38,7 +39,7 @@ export interface FollowedLogs {
   readonly document: string;
 }
 
-export type LogTab = 'text' | 'picture' | 'lanes' | 'history' | 'verdicts';
+export type LogTab = 'leader' | 'text' | 'picture' | 'lanes' | 'history' | 'verdicts';
 
 interface ForeignState {
   readonly intake: Intake | null;
@@ -50,8 +51,10 @@ interface ForeignState {
   readonly onlyTold: boolean;
   /** The playground's run is in sight too: beside the logs, or on a phone in their stead. */
   readonly beside: boolean;
-  /** What else a phone shows of the logs. */
+  /** What else is shown of the logs. A wide page has text, nodes and lanes in one view. */
   readonly tab: LogTab;
+  /** null: the logs tell of no cluster. */
+  readonly answer: LeaderChoice | null;
   /** What was followed here last. */
   readonly played: FollowedLogs | null;
 }
@@ -64,6 +67,7 @@ export const foreignStore = createStore<ForeignState>(() => ({
   onlyTold: false,
   beside: false,
   tab: 'text',
+  answer: null,
   played: null,
 }));
 
@@ -88,7 +92,7 @@ export function selectEvent(at: number | null): void {
   if (event !== null) selectLine(event);
 }
 
-/** Shows them from the line that matters most: where a rule is broken, else where somebody came to lead last. */
+/** Shows them from the line that matters most: where a rule is broken, else why servers lost their leader, else the last election. */
 export function openRead(read: ReadLogs, wanted: ReadingRequest): void {
   const logs = new ForeignLogs(read);
   const broken = read.verdicts.flatMap((verdict) => (verdict.result === 'violated' ? verdict.found.slice(0, 1) : []))[0];
@@ -98,13 +102,40 @@ export function openRead(read: ReadLogs, wanted: ReadingRequest): void {
       : broken.kind === 'notLinearizable'
         ? read.trace.operations[broken.history.operation]?.answered
         : logs.event(broken.events.at(-1) ?? null);
-  const tab = read.trace.lanes.length > 0 ? 'text' : 'history';
+  const answer = mainChoice(read.trace.why);
+  const isAnswered = answer !== null && broken === undefined && read.trace.files.some(({ isServerLog }) => isServerLog);
+  const tab = isAnswered ? 'leader' : answer !== null || read.trace.lanes.length > 0 ? 'text' : 'history';
   foreignStore.setState({
     logs,
     wanted,
     tab,
+    answer,
     place: place === undefined || place === null ? { file: 0, line: 1 } : { file: place.file, line: place.line },
   });
+  if (isAnswered) chooseInAnswer({});
+}
+
+/** Chooses a report, a change or a sentence, and moves the playhead to it. */
+export function chooseInAnswer(chosen: Partial<LeaderChoice>): void {
+  const { answer: before } = foreignStore.getState();
+  if (before === null) return;
+  const answer = { ...before, ...chosen };
+  foreignStore.setState({ answer });
+  const line = lineOfChoice(answer);
+  if (line !== undefined) selectLine(line);
+}
+
+export function showAround(isAround: boolean): void {
+  foreignStore.setState(({ answer }) => ({ answer: answer && { ...answer, isAround }, onlyTold: false }));
+}
+
+/** Goes to the first event of another cluster, and to its answer. */
+export function showCluster(cluster: number): void {
+  const { logs, answer } = foreignStore.getState();
+  if (logs === null) return;
+  const { events, lanes, why } = logs.read.trace;
+  foreignStore.setState({ answer: mainChoice(why.filter((report) => report.cluster === cluster)) ?? answer });
+  selectEvent(events.findIndex(({ lane }) => lanes[lane]?.cluster === cluster));
 }
 
 export function showOnlyTold(onlyTold: boolean): void {

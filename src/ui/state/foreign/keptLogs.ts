@@ -3,6 +3,7 @@ import { fromBase64Url, toBase64Url } from '../../../base/base64url.ts';
 import type { LineRef } from '../../../importers/lineRef.ts';
 import type { ReadingRequest } from '../../../session/foreign/logReader.ts';
 import { visitStorage } from '../../../session/page/keeping/deviceStorage.ts';
+import type { LogTab } from './foreignStore.ts';
 
 /** Bytes of logs; more isn't even squeezed. */
 const SIZE_MOST = 100_000_000;
@@ -16,6 +17,10 @@ const placeStorage = visitStorage('logs-place');
 interface KeptLogs extends Omit<ReadingRequest, 'files'> {
   /** `text`: squeezed; null: there was no room. */
   readonly files: readonly { readonly name: string; readonly text: string | null }[];
+}
+
+interface KeptPlace extends LineRef {
+  readonly tab?: LogTab;
 }
 
 export function hasKeptLogs(): boolean {
@@ -36,21 +41,21 @@ export async function keepLogs(wanted: ReadingRequest): Promise<void> {
   if (texts !== null && turn === turns && !write(texts)) write(null);
 }
 
-export function keepPlace(place: LineRef): void {
+export function keepPlace(place: KeptPlace): void {
   placeStorage.write(JSON.stringify(place));
 }
 
 /** What this tab had open; null: nothing. Names alone: it was too much to be kept. */
-export async function keptLogs(): Promise<{ readonly wanted: ReadingRequest; readonly place: LineRef } | readonly string[] | null> {
+export async function keptLogs(): Promise<{ readonly wanted: ReadingRequest; readonly place: KeptPlace } | readonly string[] | null> {
   try {
     const { files, choices, range } = JSON.parse(storage.read() ?? '') as KeptLogs;
-    const { file, line } = JSON.parse(placeStorage.read() ?? '{"file":0,"line":1}') as LineRef;
+    const place = JSON.parse(placeStorage.read() ?? '{"file":0,"line":1}') as KeptPlace;
     const whole: File[] = [];
     for (const { name, text } of files) {
       if (text === null) return files.map((each) => each.name);
       whole.push(await unsqueezed(name, text));
     }
-    return { wanted: { files: whole, choices, range }, place: { file, line } };
+    return { wanted: { files: whole, choices, range }, place };
   } catch {
     return null;
   }

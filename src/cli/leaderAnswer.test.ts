@@ -1,0 +1,40 @@
+import { fileURLToPath } from 'node:url';
+import { expect, it } from 'vitest';
+import { judgeProgram } from './judgeProgram.ts';
+
+async function judged(file: string): Promise<{ why: unknown; answer: string | undefined }> {
+  const [printed, said]: [string[], string[]] = [[], []];
+  const path = fileURLToPath(new URL(`../importers/samples/incidents/${file}`, import.meta.url));
+  expect(await judgeProgram([path], { print: (text) => void printed.push(text), complain: (line) => void said.push(line) })).toBe(0);
+  return { why: (JSON.parse(printed.join('')) as { why: unknown }).why, answer: said.at(-1) };
+}
+
+it.each([
+  [
+    'etcd-slow-disk/m1.log',
+    'disk',
+    'm1 stepped down, as it no longer heard a majority. Nobody led for 5.3 to 7 s. Probably the disks were slow.',
+  ],
+  ['etcd-upgrade/node1.log', 'stopped', 'node1 was told to stop and handed over to 4c90… first. Nobody led for 3 ms. Nothing was lost.'],
+  [
+    'consul-two-servers/srv-42.log',
+    'ended',
+    'srv-43’s process ended, so srv-42 lost its majority. Nobody leads when the logs end, 38 s later.',
+  ],
+  ['consul-removed-server/compose.log', 'disturbed', 'consul-node0-1 came back with a later term, so consul-node2-1 stepped down.'],
+  ['etcd-filled/n1.log', 'none', 'The leader never changes in these logs. Space ran out'],
+])('judge ends with the answer for %s', async (file, cause, words) => {
+  expect(await judged(file)).toMatchObject({ why: { cause }, answer: expect.stringContaining(words) });
+});
+
+it('judge gives each change its time, its members in full, and its lines', async () => {
+  const change = {
+    at: '2026-06-15T14:19:19.245Z',
+    from: '1f0a7c5e93b2d864',
+    to: '6d42be8107fa935c',
+    withoutLeaderMs: [5350, 7028],
+    certain: false,
+  };
+  const evidence: unknown = expect.arrayContaining([expect.stringMatching(/m1\.log:1$/)]);
+  expect((await judged('etcd-slow-disk/m1.log')).why).toMatchObject({ changes: [{ ...change, evidence }] });
+});

@@ -1,0 +1,233 @@
+import { readdirSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { readSamples, readTexts, sample } from '../testRead.ts';
+import type { ForeignTrace } from '../trace.ts';
+import { changesByCause, mainReport } from './leaderReport.ts';
+
+const filesOf = (name: string): string[] =>
+  readdirSync(new URL(`../samples/incidents/${name}`, import.meta.url))
+    .toSorted()
+    .map((file) => `incidents/${name}/${file}`);
+const changesOf = ({ why }: ForeignTrace) => why.flatMap(({ changes }) => changes);
+/** `disk`, or `disk?` where it isn't certain. */
+const causesOf = (trace: ForeignTrace): string =>
+  changesOf(trace)
+    .map(({ cause, certain }) => (certain ? cause : `${cause}?`))
+    .join(' ');
+
+describe('incidents', () => {
+  it.each([
+    [
+      'etcd-slow-disk',
+      { from: 'm1', to: '6d42…', term: 154, cause: 'disk', certain: false, withoutLeaderMs: [5350, 7028] },
+      [1, 3, 10, 13],
+    ],
+    ['etcd-upgrade', { from: 'node1', to: '4c90…', cause: 'stopped', certain: true, wanted: true, withoutLeaderMs: [0, 3.3] }, [4, 8, 14]],
+    [
+      'consul-two-servers',
+      { from: 'srv-42', to: null, who: ['srv-43'], cause: 'ended', certain: true, withoutLeaderMs: [38_221, 40_721] },
+      [3, 7, 8, 14],
+    ],
+    ['consul-removed-server', { from: 'consul-node2-1', to: null, who: ['consul-node0-1'], cause: 'disturbed', certain: true }, [2, 3, 7]],
+  ])('%s', (name, change, lines) => {
+    const changes = changesOf(readSamples(...filesOf(name)));
+    expect(changes).toMatchObject([change]);
+    expect(changes[0]?.went.flatMap((statement) => statement.lines.map(({ line }) => line))).toEqual(expect.arrayContaining(lines));
+  });
+});
+
+describe.each([
+  ['etcd-killed', 'ended'],
+  ['etcd-stopped', 'stopped'],
+  ['etcd-paused', 'stalled?'],
+  ['etcd-paused-long', 'stalled'],
+  ['etcd-moved', 'moved'],
+  ['etcd-cut-off', 'network'],
+  ['etcd-filled', ''],
+  ['etcd-hiccups', ''],
+  ['consul-paused', 'stalled'],
+  ['consul-follower-paused', 'disturbed'],
+  ['consul-two-killed', 'ended'],
+])('the recording %s', (name, expected) => {
+  const files = filesOf(name);
+  it(`says ${expected || 'that nothing was lost'}, in any order of its files`, () => {
+    expect(causesOf(readSamples(...files))).toBe(expected);
+    expect(causesOf(readSamples(...files.toReversed()))).toBe(expected);
+  });
+
+  it('is certain of no other cause when files are missing or cut short', () => {
+    const texts = files.map((file) => new TextDecoder().decode(sample(file)));
+    // The hand-over before a stop is one.
+    const truths = [expected.replace('?', ''), ...(expected === 'stopped' ? ['moved'] : [])];
+    const parts = texts.flatMap((text, i) => [
+      [text],
+      texts.toSpliced(i, 1),
+      ...[0.3, 0.5, 0.7, 0.9].flatMap((share) => [
+        texts.with(i, text.slice(0, share * text.length)),
+        texts.with(i, text.slice(share * text.length)),
+      ]),
+    ]);
+    expect(
+      parts.flatMap((part) => changesOf(readTexts(...part))).filter(({ certain, cause }) => certain && !truths.includes(cause)),
+    ).toEqual([]);
+  });
+});
+
+const ids: Readonly<Record<string, string>> = { A: 'a1a1a1a1a1a1a1a1', B: 'b2b2b2b2b2b2b2b2', C: 'c3c3c3c3c3c3c3c3' };
+
+/** Lines as `SECONDS text`. */
+function stamped(lines: readonly string[], form: (time: string, text: string) => string): string {
+  const timed = lines.map((line) => [parseFloat(line), line.slice(line.indexOf(' ') + 1)] as const).toSorted(([a], [b]) => a - b);
+  return timed.map(([seconds, text]) => `${form(new Date(1.7e12 + seconds * 1000).toISOString(), text)}\n`).join('');
+}
+
+const etcd = (...lines: readonly string[]): string =>
+  stamped(lines, (time, text) => `${time.replace('T', ' ').replace('Z', '000')} I | ${text.replace(/\b[ABC]\b/g, (id) => ids[id] ?? '')}`);
+
+const LEADS = '0 raft: A became leader at term 5';
+const STEPS_DOWN = [LEADS, '100 raft: A stepped down to follower since quorum is not active', '100 raft: A became follower at term 5'];
+const WAKES = [LEADS, '103 raft: A became follower at term 6', '103 raft: raft.node: A changed leader from A to B at term 6'];
+const LATE = '103 etcdserver: failed to send out heartbeat on time (exceeded the 100ms timeout for 4s)';
+const SYNC = '103 wal: sync duration of 4.2s, expected less than 1s';
+const MEANWHILE = '101 etcdserver: timed out waiting for read index response';
+const WINS = [
+  '100 raft: B is starting a new election at term 5',
+  '100 raft: B became candidate at term 6',
+  '100 raft: raft.node: B lost leader A at term 6',
+  '100.01 raft: B became leader at term 6',
+];
+const fails = (seconds: number, peer: string, error: string): string =>
+  `${seconds} rafthttp: health check for peer ${peer} could not connect: ${error}`;
+const stands = (...terms: readonly number[]): string[] =>
+  terms.flatMap((term) => [
+    `${term} raft: A became candidate at term ${term}`,
+    `${term} raft: A [logterm: 1, index: 3] sent MsgVote request to B at term ${term}`,
+  ]);
+
+describe('kinds of loss', () => {
+  it.each<[string, string, ...string[][]]>([
+    ['a long sync during which the process wrote', 'disk', [...WAKES, SYNC, LATE, MEANWHILE], WINS],
+    ['a long sync in silence', 'disk?', [...WAKES, SYNC, LATE], WINS],
+    ['a sync that is reported minutes later', 'disk', [LEADS, MEANWHILE, '229 wal: sync duration of 2m10s, expected less than 1s'], WINS],
+    ['a sync that began after the loss', 'stalled?', [...WAKES, '110 wal: sync duration of 2s, expected less than 1s'], WINS],
+    ['a late heartbeat, which is no proof of a slow disk', 'stalled?', [...WAKES, LATE], WINS],
+    ['a late heartbeat of a process that wrote', 'cpu?', [...WAKES, LATE, MEANWHILE], WINS],
+    [
+      'a defragmentation',
+      'blocked',
+      [
+        ...WAKES,
+        LATE,
+        '98.8 v3rpc: starting to defragment the storage backend...',
+        '102.99 v3rpc: finished defragmenting the storage backend',
+      ],
+      WINS,
+    ],
+    ['a log that just ends', 'ended?', [LEADS], WINS],
+    ['a start without a stop', 'ended', [LEADS, '130 etcdmain: etcd Version: 3.3.10'], WINS],
+    ['a full disk', 'ended', [LEADS, '99 etcdserver: raft save state and entries error: no space left on device'], WINS],
+    ['a timeout alone', 'network?', [...WINS, fails(103, 'A', 'i/o timeout')]],
+    ['a firewall that refuses', 'network?', STEPS_DOWN, [...WINS, fails(99.5, 'A', 'connection refused')]],
+    ['a signal after the loss', 'stalled?', [...WAKES, '105 pkg/osutil: received terminated signal, shutting down...'], WINS],
+    ['both others gone', 'ended', [...STEPS_DOWN, fails(99, 'B', 'connection refused'), fails(99, 'C', 'connection refused')]],
+    [
+      'one of three gone, and a slow disk',
+      'disk?',
+      [...STEPS_DOWN, fails(99, 'B', 'connection refused'), '98 wal: sync duration of 2s, expected less than 1s'],
+    ],
+    [
+      'a new voter that never runs',
+      'members',
+      [...STEPS_DOWN, '98.5 etcdserver/membership: added member B [http://10.0.0.2:2380] to cluster 1'],
+    ],
+    ['a leader that is removed', 'members', [LEADS, '99 etcdserver/membership: removed member A from cluster 1'], WINS],
+    ['a name that is gone', 'address', [...stands(2, 3), fails(3, 'B', 'dial tcp: lookup etcd-1 on 10.0.0.10:53: no such host')]],
+    [
+      'a name server that refuses',
+      'network?',
+      [...stands(2, 3), fails(3, 'B', 'dial tcp: lookup etcd-1 on 10.0.0.10:53: connection refused')],
+    ],
+    ['a member’s certificate', 'certificate', [...stands(2, 3), fails(3, 'B', 'x509: certificate has expired')]],
+    [
+      'a certificate that may be a client’s',
+      'certificate?',
+      [...stands(2, 3), '3 embed: rejected connection from "10.9.9.9:4000" (error "remote error: tls: bad certificate")'],
+    ],
+    [
+      'elections although the others answer',
+      'timeouts?',
+      [...stands(2, 3, 4), ...[2, 3, 4].map((term) => `${term}.5 raft: A received MsgVoteResp rejection from B at term ${term}`)],
+    ],
+    [
+      'a member that comes back',
+      'disturbed',
+      [
+        LEADS,
+        '100 raft: A [term: 5] received a MsgAppResp message with higher term from C [term: 9]',
+        '100 raft: A became follower at term 9',
+        '101 raft: A became leader at term 10',
+      ],
+    ],
+    ['clocks that differ', 'unknown?', [...WINS, '95 rafthttp: the clock difference against peer A is too high [3.1s > 1s]']],
+    [
+      'a follower that finds its leader again',
+      '',
+      [
+        '1 raft: B became pre-candidate at term 5',
+        '1 raft: raft.node: B lost leader A at term 5',
+        '2 raft: raft.node: B elected leader A at term 5',
+      ],
+    ],
+  ])('%s: %s', (_, expected, ...logs) => {
+    expect(causesOf(readTexts(...logs.map((lines) => etcd(...lines))))).toBe(expected);
+  });
+
+  it('counts a stuck leader’s gap from its last heartbeat', () => {
+    expect(changesOf(readTexts(etcd(...WAKES, LATE), etcd(...WINS)))[0]?.withoutLeaderMs).toEqual([1110, 1210]);
+    expect(changesOf(readTexts(etcd(...WAKES, LATE)))[0]?.withoutLeaderMs).toEqual([0, 4200]);
+  });
+
+  it('counts a file that is given twice once', () => {
+    const text = etcd(...STEPS_DOWN, SYNC);
+    expect(readTexts(text, text).why).toMatchObject([{ members: [{ hasLog: true }], changes: [{ cause: 'disk' }] }]);
+  });
+
+  it('says how close it was, also from a log without roles', () => {
+    const [report] = readTexts(etcd(LATE.replace('4s', '450ms'), '104 etcdserver: leaderelection lost')).why;
+    expect(report).toMatchObject({ changes: [], closeCalls: [{ ms: 650 }], firstLeader: null });
+    expect(report?.remarks[0]?.kind).toBe('notRaft');
+  });
+
+  it('puts a loss before wanted changes', () => {
+    const changes = changesOf(readSamples('etcd-text/n1.log', 'etcd-text/n2.log', 'etcd-text/n3.log'));
+    expect(changesByCause(changes.toReversed()).map(([first]) => first?.cause)).toEqual(['ended', 'moved', 'stopped']);
+  });
+
+  it('answers for each region of TiKV', () => {
+    const region = (id: number, ...lines: readonly string[]): string =>
+      stamped(
+        lines,
+        (time, text) =>
+          `[${time.replaceAll('-', '/').replace('T', ' ').replace('Z', ' +00:00')}] [INFO] [raft.rs:1] ${text} [raft_id=${id}1] [region_id=${id}]`,
+      );
+    const trace = readTexts(
+      region(
+        7,
+        '1 ["[term 6] starts to transfer leadership to 72"]',
+        '1.002 ["received a message with higher term from 72"] ["msg type"=MsgRequestVote] [message_term=7] [term=6] [from=72]',
+        '1.002 ["became follower at term 7"] [term=7]',
+      ) +
+        region(
+          8,
+          '5 ["became leader at term 3"] [term=3]',
+          '60 ["stepped down to follower since quorum is not active"]',
+          '70 ["received a message with higher term from 82"] ["msg type"=MsgHeartbeat] [message_term=4] [term=3] [from=82]',
+        ),
+    );
+    expect(changesOf(trace)).toMatchObject([
+      { cause: 'moved', to: '72' },
+      { cause: 'unknown', to: '82' },
+    ]);
+    expect(mainReport(trace.why)?.cluster).toBe(1);
+  });
+});

@@ -1,0 +1,230 @@
+/** Puts Raft's events and what the witnesses kept together, into a chronicle for each cluster. */
+import type { ForeignEvent, ForeignTrace } from '../trace.ts';
+import { Chronicle, type MemberSign, type WrittenLines } from './chronicle.ts';
+import type { LoggedProgram } from './leaderReport.ts';
+import { Roster } from './roster.ts';
+import type { LineSign, SignKind } from './signs.ts';
+import type { Witness, WriterLog } from './witness.ts';
+
+export type ReadTrace = Omit<ForeignTrace, 'why'>;
+
+/** One file: its witness, and its events, also those that another file has too. */
+export interface WitnessedFile {
+  readonly witness: Witness;
+  readonly events: readonly ForeignEvent[];
+}
+
+interface ClusterSigns {
+  readonly roster: Roster;
+  /** Peers still have the names that their lines give them. */
+  readonly signs: { -readonly [K in keyof MemberSign]: MemberSign[K] }[];
+  readonly written: Map<string, WrittenLines[]>;
+  /** Members that lines only name. */
+  readonly mentioned: Set<string>;
+  program: LoggedProgram;
+}
+
+/** A member of a cluster, as the author of lines. */
+interface SignAuthor {
+  readonly cluster: ClusterSigns;
+  readonly name: string;
+}
+
+/** A process with more Raft groups than this shares only its starts and ends with each of them. */
+const GROUPS_MAX = 16;
+const OF_PROCESS: ReadonlySet<SignKind> = new Set(['start', 'signal', 'crash']);
+
+export function gatherSigns(trace: ReadTrace, records: readonly WitnessedFile[]): Chronicle[] {
+  const { files, lanes, events } = trace;
+  const addresses = new Map(records.flatMap(({ witness }) => [...witness.addresses]));
+  const clusters = Array.from({ length: Math.max(1, trace.clusters.length) }, (): ClusterSigns => ({
+    roster: new Roster(addresses),
+    signs: [],
+    written: new Map(),
+    mentioned: new Set(),
+    program: 'other',
+  }));
+  const eventsOf = eventsByLog(
+    records,
+    records.flatMap((record) => record.events),
+  );
+  const countedOf = eventsByLog(records, events);
+  const called = new Map<number, string>();
+  for (const [log, own] of eventsOf) {
+    const [name, lane] = [nameOf(log, trace), own[0]?.lane ?? -1];
+    // `etcd.log` names no member, `etcd-2.log` does.
+    if (/^\D.{0,30}$/.test(name) && /\d/.test(name) && own.every((event) => event.lane === lane)) called.set(lane, name);
+  }
+  const authors = lanes.map(({ cluster: at, node, label }, lane): SignAuthor => {
+    const cluster = clusters[at] as ClusterSigns;
+    return { cluster, name: cluster.roster.writer(node, label, called.get(lane)) };
+  });
+  const isTimed = new Set(files.flatMap(({ clock }) => clock ?? [])).size <= 1 && events.every(({ time }) => time !== null);
+  for (const [log, own] of eventsOf) {
+    const ofLog = [...new Set(own.map(({ lane }) => lane))].flatMap((lane) => authors[lane] ?? []);
+    const all = ofLog.length > 0 ? ofLog : authorWithoutEvents(log, trace, clusters);
+    if (isTimed) takeLog(log, countedOf.get(log) ?? [], all, authors, trace);
+  }
+  const witnessed = new Set(isTimed ? Array.from(eventsOf.keys(), ({ file }) => file) : []);
+  events.forEach((event, i) => {
+    const author = authors[event.lane];
+    if (witnessed.has(event.file) || author === undefined) return;
+    const [at, resolution] = isTimed ? [event.time ?? 0, files[event.file]?.resolution ?? 0] : [i, 0];
+    for (const sign of signsOfEvent(event, trace)) keep(author, sign, event.file, event.line, at, resolution > 1 ? resolution : 0);
+  });
+  const isHashicorp = files.some(({ format }) => format === 'hashicorp');
+  return clusters.map(({ roster, signs, written, mentioned, program }) => {
+    for (const id of mentioned) roster.peer(id);
+    const named = eachOnce(withMembers(signs, roster).toSorted((a, b) => a.at - b.at));
+    return new Chronicle({ program, isHashicorp, isTimed, members: roster.members, signs: named, written });
+  });
+}
+
+function eventsByLog(records: readonly WitnessedFile[], events: readonly ForeignEvent[]): Map<WriterLog, ForeignEvent[]> {
+  const byLog = new Map<WriterLog, ForeignEvent[]>();
+  const listAt = new Map<number, (line: number) => ForeignEvent[] | undefined>();
+  for (const { logs } of records.map(({ witness }) => witness)) {
+    const byLine = new Map<number, ForeignEvent[]>();
+    for (const log of logs.values()) {
+      const list: ForeignEvent[] = [];
+      byLog.set(log, list);
+      if (logs.size > 1) for (const line of log.lines) byLine.set(line, list);
+      listAt.set(log.file, logs.size > 1 ? (line) => byLine.get(line) : () => list);
+    }
+  }
+  for (const event of events) listAt.get(event.file)?.(event.line)?.push(event);
+  return byLog;
+}
+
+function nameOf({ writer, file }: WriterLog, { files }: ReadTrace): string {
+  return writer ?? (files[file]?.name ?? '').replace(/^.*[\\/]/, '').replace(/\.(?:log|txt|json|out)\b.*$/, '');
+}
+
+/** A log at level *warn* has no line of Raft's, and still tells much. */
+function authorWithoutEvents(log: WriterLog, trace: ReadTrace, clusters: readonly ClusterSigns[]): SignAuthor[] {
+  const name = nameOf(log, trace);
+  const id = log.self ?? name;
+  const cluster = clusters.length === 1 ? clusters[0] : clusters.find(({ roster }) => roster.known(id) !== undefined);
+  return cluster === undefined || log.signs.size === 0 ? [] : [{ cluster, name: cluster.roster.writer(id, name, name) }];
+}
+
+/** @param all the members that wrote this log @param authors by lane */
+function takeLog(
+  log: WriterLog,
+  events: readonly ForeignEvent[],
+  all: readonly SignAuthor[],
+  authors: readonly SignAuthor[],
+  trace: ReadTrace,
+): void {
+  const { file, lines, times, slacks } = log;
+  narrowSeconds(log);
+  // Logs of several members, pasted one after the other: a line belongs to the member that Raft named last.
+  const isMixed = new Set(all.map(({ cluster }) => cluster)).size < all.length;
+  const written = writtenLines(log);
+  for (const { cluster, name } of all) {
+    if (!isMixed && log.self !== undefined) cluster.roster.calledItself(name, log.self);
+    cluster.program = log.program ?? cluster.program;
+    if (!isMixed) cluster.written.set(name, [...(cluster.written.get(name) ?? []), written]);
+  }
+  const step = (lines[0] ?? 0) <= (lines.at(-1) ?? 0) ? 1 : -1;
+  const ordered = events.toSorted((a, b) => step * (a.line - b.line));
+  let next = 0;
+  lines.forEach((line, i) => {
+    const from = next;
+    while (next < ordered.length && step * ((ordered[next]?.line ?? 0) - line) <= 0) next += 1;
+    const sign = log.signs.get(i);
+    if (sign === undefined && from === next) return;
+    const at = timeAt(log, i, sign?.kind === 'start') ?? ordered[from]?.time ?? times[i] ?? NaN;
+    const author = authors[ordered[Math.max(0, next - 1)]?.lane ?? -1];
+    if (Number.isNaN(at)) return;
+    if (sign !== undefined) {
+      const isOwn = author !== undefined && (from < next || isMixed);
+      const owners = isOwn ? [author] : all.length <= GROUPS_MAX || OF_PROCESS.has(sign.kind) ? all : [];
+      for (const owner of owners) keep(owner, sign, file, line, at, slacks[i] || 0);
+    }
+    for (const event of ordered.slice(from, next)) {
+      for (const each of signsOfEvent(event, trace)) keep(authors[event.lane] as SignAuthor, each, file, line, at, slacks[i] || 0);
+    }
+  });
+}
+
+function keep(
+  { cluster, name }: SignAuthor,
+  { kind, peer, term, ms, error, detail }: LineSign,
+  file: number,
+  line: number,
+  at: number,
+  slack: number,
+): void {
+  if (kind === 'naming') cluster.mentioned.add(peer ?? name);
+  else cluster.signs.push({ kind, peer, term, ms, error, detail, file, line, at, latest: at + slack, by: name });
+}
+
+/** A banner without a stamp belongs to the lines below it, a panic to those above. */
+function timeAt({ times, slacks }: WriterLog, i: number, isBanner: boolean): number | undefined {
+  if (!isBanner && !Number.isNaN(times[i])) return times[i];
+  const stamped = slacks.slice(i, i + 60).findIndex((slack) => !Number.isNaN(slack));
+  return stamped < 0 ? undefined : times[i + stamped];
+}
+
+/** etcd 3.4 stamps Raft's lines with whole seconds, and the lines around them finely. Those narrow the second down. */
+function narrowSeconds({ times, slacks }: WriterLog): void {
+  for (let i = 1; i < times.length; i += 1) {
+    const [time = 0, slack = 0, before = 0] = [times[i], slacks[i], times[i - 1]];
+    if (before > time && before < time + slack) [times[i], slacks[i]] = [before, time + slack - before];
+  }
+  for (let i = times.length - 2; i >= 0; i -= 1) {
+    const left = (times[i + 1] ?? 0) + (slacks[i + 1] ?? 0) - (times[i] ?? 0);
+    if (left >= 0 && left < (slacks[i] ?? 0)) slacks[i] = left;
+  }
+}
+
+function writtenLines(log: WriterLog): WrittenLines {
+  const { file, lines, times, slacks } = log;
+  if (times.every((time, i) => time >= (times[i - 1] ?? time) && !Number.isNaN(slacks[i]))) return log;
+  const order = lines.map((_, i) => i).filter((i) => !Number.isNaN(slacks[i]));
+  order.sort((a, b) => (times[a] ?? 0) - (times[b] ?? 0));
+  const sorted = (list: readonly number[]): number[] => order.map((i) => list[i] ?? 0);
+  return { file, lines: sorted(lines), times: sorted(times), slacks: sorted(slacks) };
+}
+
+function signsOfEvent({ kind, says, sends, receives }: ForeignEvent, { messages }: ReadTrace): LineSign[] {
+  const signs: LineSign[] = [];
+  const term = says.term ?? undefined;
+  if (kind === 'start') signs.push({ kind: 'start' });
+  else if (says.role === 'leader') signs.push({ kind: 'won', term });
+  else if (says.role === 'follower' || kind === 'stop') signs.push({ kind: 'follower', term });
+  else if (says.role === 'candidate') signs.push({ kind: 'stands', term });
+  else if (says.role === 'preCandidate') signs.push({ kind: 'stands', detail: 'preVote' });
+  if (kind === 'timeout') signs.push({ kind: 'timerFired' });
+  if (typeof says.leader === 'string') signs.push({ kind: 'follows', peer: says.leader, term });
+  if (typeof says.vote === 'string') signs.push({ kind: 'votes', peer: says.vote, term });
+  const message = messages[sends[0] ?? receives ?? -1];
+  if (message?.granted === false && message.type.endsWith('VoteReply')) signs.push({ kind: 'refuses', peer: message.from });
+  if (message !== undefined && receives !== null) signs.push({ kind: 'heard', peer: messages[receives]?.from });
+  else if (message !== undefined) signs.push({ kind: 'naming', peer: message.to });
+  for (const peer of says.voters ?? []) signs.push({ kind: 'naming', peer });
+  return signs;
+}
+
+/** The same lines may be in two files. */
+function eachOnce(signs: readonly MemberSign[]): MemberSign[] {
+  const firstOf = new Map<string, MemberSign>();
+  return signs.filter((sign) => {
+    const first = firstOf.get(sign.by);
+    if (first?.at === sign.at) return first.file === sign.file || sign.term !== undefined || sign.latest > sign.at;
+    firstOf.set(sign.by, sign);
+    return true;
+  });
+}
+
+/** Gossip and TLS also name clients, so their lines count only if Raft names that member too. */
+function withMembers(signs: ClusterSigns['signs'], roster: Roster): MemberSign[] {
+  const isHearsay = ({ kind, detail }: LineSign): boolean => kind === 'announced' || detail === 'anyPeer';
+  for (const sign of signs) if (sign.peer !== undefined && !isHearsay(sign)) sign.peer = roster.peer(sign.peer);
+  for (const sign of signs) {
+    if (sign.peer === undefined || !isHearsay(sign)) continue;
+    sign.peer = roster.known(sign.peer) ?? (sign.kind === 'announced' ? sign.peer : undefined);
+  }
+  return signs.filter(({ kind, peer, error }) => kind !== 'link' || peer !== undefined || error === 'certificate');
+}

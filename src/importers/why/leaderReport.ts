@@ -1,0 +1,179 @@
+/** The answer to "Why did we lose our leader?" as plain data. Members are called by `ReportedMember.name`. docs/lost-leader.md */
+import type { LineRef, LogMs } from '../lineRef.ts';
+
+export type LossCause =
+  | 'disk'
+  | 'cpu'
+  | 'stalled'
+  | 'network'
+  | 'clock'
+  | 'ended'
+  | 'stopped'
+  | 'moved'
+  | 'members'
+  | 'disturbed'
+  | 'address'
+  | 'timeouts'
+  | 'certificate'
+  | 'blocked'
+  | 'unknown';
+
+export type StatementKind =
+  // What Raft did.
+  | 'led'
+  | 'missed'
+  | 'stood'
+  | 'quorumLost'
+  | 'gaveUp'
+  | 'voteRefused'
+  | 'elected'
+  | 'notElected'
+  | 'handedOver'
+  | 'stoodUnprompted'
+  | 'turnedDown'
+  | 'laterTerm'
+  | 'laterTermOfNonVoter'
+  | 'added'
+  | 'removed'
+  | 'twoVoters'
+  // What happened around it.
+  | 'signal'
+  | 'crashed'
+  | 'outOfMemory'
+  | 'outOfSpace'
+  | 'logStops'
+  | 'restarted'
+  | 'silent'
+  | 'paused'
+  | 'closed'
+  | 'refused'
+  | 'unreachable'
+  | 'badAddress'
+  | 'badCertificate'
+  | 'noContact'
+  | 'slowSync'
+  | 'lateHeartbeat'
+  | 'slowRequest'
+  | 'chore'
+  | 'clockJump'
+  | 'full'
+  // What it wasn't, or what was looked for.
+  | 'notNetwork'
+  | 'notEnded'
+  | 'notStalled'
+  | 'notFailure'
+  | 'notClock'
+  | 'notRaft'
+  | 'noSlowSync'
+  | 'noLinkLost';
+
+export interface EvidenceLine extends LineRef {
+  readonly at: LogMs;
+}
+
+/** One sentence, and the lines that it rests on. */
+export interface LogStatement {
+  readonly kind: StatementKind;
+  /** The writers of its lines, unless it is about another member. */
+  readonly who: readonly string[];
+  /** The members that its lines name. */
+  readonly whom: readonly string[];
+  /** When it began. */
+  readonly at: LogMs;
+  /** The longest that its lines name. */
+  readonly ms: number | null;
+  readonly term: number | null;
+  /** A few of `count`. A flood of lines is counted only to some hundreds. */
+  readonly lines: readonly EvidenceLine[];
+  readonly count: number;
+}
+
+export interface LossDiagnosis {
+  readonly cause: LossCause;
+  /** The lines exclude the other causes. */
+  readonly certain: boolean;
+  /** Another cause that fits the lines. */
+  readonly rival?: LossCause | undefined;
+  /** The members that it happened to. */
+  readonly who: readonly string[];
+  readonly went: readonly LogStatement[];
+  readonly wasnt?: readonly LogStatement[];
+}
+
+export interface LeaderChange extends LossDiagnosis {
+  /** The first line that shows the loss. */
+  readonly at: LogMs;
+  /** null: no line names a leader before. */
+  readonly from: string | null;
+  /** null: no node leads up to the end of the logs. */
+  readonly to: string | null;
+  /** The term of `to`. */
+  readonly term: number | null;
+  /** When `to` is first known to lead, or the logs end. */
+  readonly until: LogMs;
+  /** null: the lines have no times that can be compared. */
+  readonly withoutLeaderMs: readonly [least: number, most: number] | null;
+  /** Somebody asked for it. */
+  readonly wanted: boolean;
+  /** Only a minority says that it has no leader: the others may still have one. */
+  readonly isOneSided: boolean;
+  readonly wasnt: readonly LogStatement[];
+}
+
+export interface ReportedMember {
+  /** The best name that the lines give it. */
+  readonly name: string;
+  /** Its lane's label, or its id or address if it has no lane. */
+  readonly label: string;
+  /** What lines call it. */
+  readonly ids: readonly string[];
+  readonly hasLog: boolean;
+}
+
+export type LoggedProgram = 'etcd' | 'consul' | 'vault' | 'nomad' | 'tikv' | 'other';
+
+/** Of one cluster. */
+export interface LeaderReport {
+  readonly cluster: number;
+  readonly program: LoggedProgram;
+  readonly members: readonly ReportedMember[];
+  /** false: `at` only counts lines. */
+  readonly isTimed: boolean;
+  readonly from: LogMs;
+  readonly until: LogMs;
+  /** The shortest wait before a follower asks for votes. */
+  readonly electionTimeout: { readonly ms: number; readonly isLogged: boolean };
+  /** The first leader; null: no line names one, or the logs have no roles. */
+  readonly firstLeader: LogStatement | null;
+  readonly changes: readonly LeaderChange[];
+  /** The place in `changes` of the one that matters most. */
+  readonly main: number;
+  /** Where nothing was lost: the longest silences that the leader survived, and what else was looked for. */
+  readonly closeCalls: readonly LogStatement[];
+  readonly remarks: readonly LogStatement[];
+  /** The largest difference between two members' clocks that a line names. */
+  readonly clocksApart: LogStatement | null;
+}
+
+/** The report to show first: the cluster that was longest without a leader against anybody's wish. */
+export function mainReport(reports: readonly LeaderReport[]): LeaderReport | undefined {
+  const weights = reports.map(({ changes }) => weightOfAll(changes));
+  return reports[weights.indexOf(weights.reduce((a, b) => Math.max(a, b), 0))];
+}
+
+/** A loss counts by its length. A wanted change counts less than any loss, and a shutdown at the end of the logs least. */
+function weightOf({ wanted, to, withoutLeaderMs }: LeaderChange): number {
+  if (wanted) return to === null ? 1e-9 : 1e-6;
+  // A wide range only says that little is known.
+  const [least, most] = withoutLeaderMs ?? [0, 0];
+  return 1 + Math.min(most, least + 1000);
+}
+
+const weightOfAll = (changes: readonly LeaderChange[]): number => changes.reduce((sum, change) => sum + weightOf(change), 0);
+
+/** The weightiest group comes first, and in each group its weightiest change. */
+export function changesByCause(changes: readonly LeaderChange[]): LeaderChange[][] {
+  const sorted = changes.toSorted((a, b) => weightOf(b) - weightOf(a));
+  const groups = Array.from(new Set(sorted.map(({ cause }) => cause)), (cause) => sorted.filter((change) => change.cause === cause));
+  return groups.toSorted((a, b) => weightOfAll(b) - weightOfAll(a));
+}

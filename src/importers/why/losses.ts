@@ -1,0 +1,222 @@
+/** Who led when, by the leader's own lines or by what the others say of it, and where one leadership ended. */
+import type { LogMs } from '../lineRef.ts';
+import { type Chronicle, type MemberLine, type MemberSign, writersOf } from './chronicle.ts';
+import type { SignKind } from './signs.ts';
+
+/** One member's time as leader. */
+export interface Leadership {
+  readonly leader: string;
+  term: number | undefined;
+  /** Its own line that it won, else the first line that shows it leading. */
+  proof: MemberSign;
+  /** Its own first line that shows it no longer leading. */
+  end?: MemberSign;
+  /** The line with which each member lost it. A member that found it again isn't here. */
+  readonly missedBy: Map<string, MemberSign>;
+}
+
+export interface LeaderLoss {
+  readonly old: Leadership | undefined;
+  readonly next: Leadership | undefined;
+  /** The first line that shows the loss. */
+  readonly noticed: MemberLine & { readonly kind?: SignKind };
+  /** The others' lines that they have lost the leader. */
+  readonly missed: readonly MemberSign[];
+  /** From when lines may explain it, and when the next leader is known or the logs end. */
+  readonly from: LogMs;
+  readonly until: LogMs;
+}
+
+const ENDS: ReadonlySet<SignKind> = new Set(['quorumLost', 'follower', 'stands', 'start', 'crash', 'deposed']);
+/** Gossip tells of an election within this time. */
+const GOSSIP_MS = 10_000;
+
+/** Whether a line tells of its election, not only of its work or its end. */
+export const isElected = ({ proof }: Leadership): boolean => ['won', 'follows', 'announced', 'laterRequest'].includes(proof.kind);
+
+export function leadershipsOf(chronicle: Chronicle): Leadership[] {
+  const succession = new Succession(chronicle);
+  for (const sign of chronicle.parts.signs) succession.add(sign);
+  return succession.all;
+}
+
+class Succession {
+  readonly all: Leadership[] = [];
+  readonly #chronicle: Chronicle;
+  readonly #lastOf = new Map<string, Leadership>();
+  /** Members that have said which role they have. */
+  readonly #hasRole = new Set<string>();
+  /** The term in which each last asked for votes: hashicorp's winner doesn't say it again. */
+  readonly #stoodIn = new Map<string, number | undefined>();
+
+  constructor(chronicle: Chronicle) {
+    this.#chronicle = chronicle;
+  }
+
+  add(sign: MemberSign): void {
+    const { kind, by, peer } = sign;
+    if (kind === 'stands') this.#stoodIn.set(by, sign.term);
+    if (kind === 'won') this.#leads(by, sign.term ?? this.#stoodIn.get(by), sign);
+    else if (kind === 'follows' && peer !== undefined) this.#leads(peer, sign.term, sign);
+    else if (kind === 'announced' && peer !== undefined) this.#announced(peer, sign);
+    else if ((kind === 'missed' || kind === 'takesOver') && peer !== undefined) this.#missed(peer, sign);
+    else if (kind === 'laterRequest' && peer !== undefined && this.#isHeir(sign)) this.#leads(peer, sign.term, sign);
+    else if (this.#showsNewLeader(sign)) this.#begin(by, undefined, sign);
+    if (kind === 'timerFired') this.#timerFired(sign);
+    if (ENDS.has(kind)) this.#ends(sign);
+  }
+
+  /** raft-rs never says that the member won to which it has handed over. That member's request is the last word of it. */
+  #isHeir({ by, peer, at }: MemberSign): boolean {
+    const { parts, electionTimeout } = this.#chronicle;
+    return (
+      parts.program === 'tikv' && this.#chronicle.find('handsOver', at - electionTimeout.ms, at, by).some((sign) => sign.peer === peer)
+    );
+  }
+
+  /** Only a leader writes these. Most may come late, after it has stepped down, so they count only where its role is unknown. */
+  #showsNewLeader({ kind, by, detail, at }: MemberSign): boolean {
+    const last = this.#lastOf.get(by);
+    if (kind === 'quorumLost') return last === undefined || (last.end !== undefined && last.end.latest < at);
+    if (last !== undefined) return false;
+    if (kind === 'deposed') return true;
+    return !this.#hasRole.has(by) && (detail === 'asLeader' || detail === 'nonVoter' || kind === 'noContact' || kind === 'handsOver');
+  }
+
+  #leads(leader: string, term: number | undefined, sign: MemberSign): void {
+    const last = this.#lastOf.get(leader);
+    if (last === undefined || !this.#isSame(last, term, sign)) return void this.#begin(leader, term, sign);
+    last.term ??= term;
+    last.missedBy.delete(sign.by);
+    if (sign.kind !== 'won' || last.proof.kind === 'won') return;
+    last.proof = sign;
+    delete last.end;
+  }
+
+  #isSame(last: Leadership, term: number | undefined, sign: MemberSign): boolean {
+    if (term !== undefined && last.term !== undefined) return term === last.term || (term < last.term && sign.kind !== 'won');
+    if (sign.kind === 'won')
+      return last.proof.by === sign.by ? last.end === undefined : last.missedBy.size === 0 && sign.at - last.proof.at < GOSSIP_MS;
+    // A member that voted for it since has seen a new election.
+    if (this.#chronicle.find('votes', last.proof.at, sign.at, sign.by).some((vote) => vote.term === term && vote.peer === last.leader))
+      return false;
+    return this.#logCovers(last.leader, sign.at) || (last === this.all.at(-1) && last.end === undefined);
+  }
+
+  #logCovers(member: string, time: LogMs): boolean {
+    return this.#chronicle.lineBefore(member, time) !== undefined && this.#chronicle.lineFrom(member, time) !== undefined;
+  }
+
+  #announced(leader: string, sign: MemberSign): void {
+    const last = this.all.at(-1);
+    const isOver = last !== undefined && (last.end !== undefined || last.missedBy.has(sign.by));
+    const wins = this.#chronicle.find('won', isOver ? last.proof.latest + 1 : sign.at - GOSSIP_MS, sign.latest + 1000);
+    if (wins.length > 0 || (last?.leader === leader && !isOver)) return;
+    // Gossip also tells a member that joins, or wakes, of elections long ago.
+    if (last !== undefined && last.end === undefined && this.#logCovers(last.leader, sign.at + GOSSIP_MS)) return;
+    this.#begin(leader, undefined, sign);
+  }
+
+  #missed(leader: string, sign: MemberSign): void {
+    let last = this.#lastOf.get(leader);
+    // hashicorp's follower names a leader only when it loses it.
+    const before = last?.missedBy.get(sign.by);
+    const isAgain = this.#chronicle.parts.isHashicorp && before?.kind === 'missed' && !this.#logCovers(leader, before.at);
+    if (last === undefined || isAgain) last = this.#begin(leader, undefined, sign);
+    if (leader === sign.by) last.end ??= sign;
+    else if (!last.missedBy.has(sign.by) || this.#chronicle.parts.isHashicorp) last.missedBy.set(sign.by, sign);
+  }
+
+  /** raft-rs and most other formats don't say whom a member has lost. */
+  #timerFired(sign: MemberSign): void {
+    const last = this.all.at(-1);
+    if (last?.end !== undefined || this.#chronicle.all('missed').length > 0) return;
+    // The leader before may still be cut off, and never have heard of this one.
+    const before = this.all.at(-2);
+    if (before?.leader === sign.by && before.end?.kind === 'quorumLost') return;
+    if (last === undefined || last.leader === sign.by || last.missedBy.has(sign.by) || sign.at <= last.proof.latest) return;
+    last.missedBy.set(sign.by, sign);
+  }
+
+  #ends(sign: MemberSign): void {
+    this.#hasRole.add(sign.by);
+    const own = this.#lastOf.get(sign.by);
+    if (own === undefined) return;
+    if (own.end?.kind === 'quorumLost' && sign.kind === 'follower' && sign.at - own.end.latest < 100) own.term ??= sign.term;
+    // Word of its election can come before its own lines of it, and `deposed` can come after it has won again.
+    const isStale =
+      sign.kind === 'deposed' ? own.proof.kind === 'won' : sign.kind === 'stands' && (sign.term ?? Infinity) <= (own.term ?? 0);
+    if (!isStale) own.end ??= sign;
+  }
+
+  /** Terms put leaders in order where clocks don't. A leader that only shows by its end led before one that still leads. */
+  #begin(leader: string, term: number | undefined, proof: MemberSign): Leadership {
+    const begun: Leadership = { leader, term, proof, missedBy: new Map() };
+    const last = this.all.at(-1);
+    const isByItsEnd = !isElected(begun);
+    const isOfPast = isByItsEnd && this.all.length === 1 && last?.end === undefined && last?.missedBy.size === 0 && last.term !== undefined;
+    const isEarlier = (term ?? Infinity) < (last?.term ?? 0) && (proof.kind !== 'won' || proof.at - (last?.proof.at ?? 0) < GOSSIP_MS);
+    this.all.splice(this.all.length - (isOfPast || isEarlier ? 1 : 0), 0, begun);
+    this.#lastOf.set(leader, begun);
+    return begun;
+  }
+}
+
+export function lossesOf(chronicle: Chronicle, leaderships: readonly Leadership[]): LeaderLoss[] {
+  const later = leaderships.flatMap((old, i) => lossOf(chronicle, old, leaderships[i + 1]) ?? []);
+  const first = lossBefore(chronicle, leaderships[0]);
+  return first === undefined ? later : [first, ...later];
+}
+
+/** Logs may begin without a leader. The first election of members that have just started is no loss. */
+function lossBefore(chronicle: Chronicle, next: Leadership | undefined): LeaderLoss | undefined {
+  if (next !== undefined && !isElected(next)) return undefined;
+  const until = next?.proof.latest ?? chronicle.until;
+  const [noticed] = chronicle.find(['stands', 'timerFired', 'leaderless'], -Infinity, until);
+  if (noticed === undefined) return undefined;
+  if (next !== undefined && ((next.term ?? Infinity) <= 2 || chronicle.find('start', -Infinity, noticed.latest).length > 0))
+    return undefined;
+  return { old: undefined, next, noticed, missed: [], from: noticed.at - lookBack(chronicle), until };
+}
+
+function lookBack({ electionTimeout }: Chronicle): number {
+  return Math.max(10_000, 4 * electionTimeout.ms);
+}
+
+function lossOf(chronicle: Chronicle, old: Leadership, next: Leadership | undefined): LeaderLoss | undefined {
+  const timeout = chronicle.electionTimeout.ms;
+  const until = next?.proof.latest ?? chronicle.until;
+  const end = old.end !== undefined && old.end.at <= until ? old.end : undefined;
+  const [signal] = chronicle.find('signal', old.proof.at, end?.at ?? until, old.leader);
+  const gaveUp = end?.kind === 'start' ? undefined : end;
+  const all = [...old.missedBy.values()].filter(({ at }) => at <= until).toSorted((a, b) => a.at - b.at);
+  if (next === undefined && end === undefined && signal === undefined && !isDeserted(chronicle, old, all)) return undefined;
+  // A member that lost touch long before, while the others kept their leader, doesn't date the loss.
+  const anchor = gaveUp ?? all.at(-1);
+  const missed = all.filter(({ at }) => at >= (anchor?.at ?? 0) - 3 * timeout);
+  const shown = [gaveUp, missed[0], gaveUp === undefined ? signal : undefined].filter((sign) => sign !== undefined);
+  const [first] = shown.toSorted((a, b) => a.at - b.at);
+  const restart = end?.kind === 'start' && end.at < (first?.at ?? Infinity) ? end : undefined;
+  const noticed = restart ?? first ?? chronicle.find('stands', old.proof.at, until, next?.leader).at(-1) ?? next?.proof ?? old.proof;
+  const since = old.proof.kind === 'won' || old.proof.kind === 'follows' ? old.proof.at : -Infinity;
+  return {
+    old,
+    next,
+    noticed,
+    missed,
+    from: Math.max(Math.min(since, noticed.at), noticed.at - lookBack(chronicle)),
+    until: Math.max(until, noticed.at),
+  };
+}
+
+/** Whether the last leader is lost although it never says so. Not if it goes on writing, or a member still hears it. */
+function isDeserted(chronicle: Chronicle, old: Leadership, missed: readonly MemberSign[]): boolean {
+  const last = missed.at(-1);
+  if (last === undefined) return false;
+  const { members } = chronicle.parts;
+  if (writersOf(missed).length > Math.max(3, members.length) / 2) return true;
+  const later = last.latest + 2 * chronicle.electionTimeout.ms;
+  if (chronicle.find('content', later, Infinity).length > 0 || chronicle.find('content', last.at, Infinity, old.leader).length > 0)
+    return false;
+  return chronicle.lineFrom(old.leader, later) === undefined;
+}
