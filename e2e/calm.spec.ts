@@ -174,7 +174,6 @@ type ActionName = keyof typeof actions.names;
 /** They act on the run or on the browser, and need no part of the page. Other journeys have them, and a lesson's and a story's own. */
 type NeedsNoPart =
   | `${'step' | 'node' | 'theme' | 'copy'}${string}`
-  | `autopilot${'Lively' | 'Wild'}`
   | `${string}Chapter`
   | 'toggle'
   | 'finer'
@@ -224,16 +223,21 @@ test('what Find offers works without Show everything', async ({ page }) => {
     course: page.getByRole('heading', { name: 'Course', exact: true }),
     homework: page.locator('[data-over]').getByRole('heading').first(),
   };
-  const staying: Record<Exclude<ActionName, NeedsNoPart | keyof typeof passing | 'everything' | 'present' | 'autopilotOff'>, Locator> = {
+  const staying: Record<
+    Exclude<ActionName, NeedsNoPart | keyof typeof passing | 'everything' | 'present' | `autopilot${string}`>,
+    Locator
+  > = {
     logs,
     timeline: lanes,
     crashLeader: button('Restart S2'),
     addNode: playground.node('S6'),
-    autopilotCalm: now.getByRole('group', { name: /autopilot/i }),
   };
   const find = async (name: string) => playground.find(name, new RegExp(`^${name}`));
   const labelOf = (id: string) => actions.names[id as ActionName].split(': ')[0] ?? '';
-  const windows = ['Properties', 'Network and disks'].map((name) => [name, dialog(name)] as const);
+  const windows = [
+    ['Properties', dialog(/./).getByText('Election Safety').first()],
+    ['Network and disks', dialog(/./).getByRole('slider').first()],
+  ] as const;
   for (const [name, shown] of [...Object.entries(passing).map(([id, part]) => [labelOf(id), part] as const), ...windows]) {
     await find(name);
     await expect(shown, name).toBeVisible();
@@ -244,8 +248,14 @@ test('what Find offers works without Show everything', async ({ page }) => {
     await find(labelOf(id));
     await expect(shown, id).toBeVisible();
   }
+  // The autopilot plays, so the page doesn't come to rest.
+  await button(/^Find anything/).click();
+  await page.getByRole('option', { name: labelOf('autopilotCalm') }).click();
+  const autopilot = now.getByRole('group', { name: /autopilot/i });
+  await expect(autopilot).toBeVisible();
+  await button('Pause').press('Enter');
   await find(labelOf('autopilotOff'));
-  await expect(staying.autopilotCalm).toBeHidden();
+  await expect(autopilot).toBeHidden();
   await expect(everything).not.toBeChecked();
   await find(labelOf('present'));
   await expect(now).toBeHidden();

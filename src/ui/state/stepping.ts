@@ -4,6 +4,7 @@ import { createStore } from 'zustand/vanilla';
 import type { Page } from '../../session/contract/page.ts';
 import { type Grain, grains } from '../../trace/grain.ts';
 import { bringPart } from './calmParts.ts';
+import { isFreePlay } from '../../session/facts/story/moments.ts';
 
 const stepStore = createStore<{ readonly grain: Grain }>(() => ({ grain: 'auto' }));
 
@@ -31,8 +32,8 @@ export function stepOn(page: Page): void {
 }
 
 export function stepBack(page: Page): void {
-  const { story, frame } = page.first.store.getState();
-  if (story === null && frame.eventCount > 0) bringPart('timeline');
+  const state = page.first.store.getState();
+  if (isFreePlay(state) && state.frame.eventCount > 0) bringPart('timeline');
   const { grain } = stepStore.getState();
   if (grain === 'event') page.stepBack();
   else page.stepBackTo(grain);

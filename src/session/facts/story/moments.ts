@@ -82,3 +82,8 @@ export function stoppedAt(before: Pick<ClusterState, 'story' | 'frame'>, frame: 
   const violation = { event: latestViolation(frame)?.event ?? frame.eventCount, time: 0 };
   return told !== null && told.event < violation.event ? told : violation;
 }
+
+/** No story, lesson or task stands beside the run. */
+export function isFreePlay(state: Pick<ClusterState, 'story'>): boolean {
+  return !tellsStory(state) && !showsLesson(state) && !showsTask(state);
+}

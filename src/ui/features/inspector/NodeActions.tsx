@@ -7,13 +7,14 @@ import { useCluster } from '../../state/PageProvider.tsx';
 import { useAllWords } from '../../state/WordsProvider.tsx';
 import { useCalm } from '../../state/calmPage.ts';
 import { useClusterState } from '../../state/useClusterState.ts';
+import { isFreePlay } from '../../../session/facts/story/moments.ts';
 
 /** What a person can do to a node: to its process, and to its place in the cluster. */
 export function NodeActions({ node }: { node: NodeFrame }) {
   const { node: words } = useAllWords().inspector;
   const { more } = useAllWords().yourTurn;
   // A lesson may ask for any of them.
-  const free = useClusterState(({ story }) => story === null);
+  const free = useClusterState(isFreePlay);
   const folds = useCalm() && free;
   const [open, setOpen] = useState(false);
   const cluster = useCluster();

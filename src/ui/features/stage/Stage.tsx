@@ -35,6 +35,7 @@ import { useWordPlaces } from './useWordPlaces.ts';
 import { useCalm } from '../../state/calmPage.ts';
 import { useCalmPart } from '../../state/calmParts.ts';
 import { useRoom } from '../../state/roomStore.ts';
+import { isFreePlay } from '../../../session/facts/story/moments.ts';
 
 /** Loaded with the first client. */
 const ActorsLayer = lazyPart(async () => (await import('./ActorsLayer.tsx')).ActorsLayer);
@@ -84,7 +85,7 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
   const onCanvas = frame.inFlight.length > SVG_LIMIT;
   const trackOf = (message: Message) => linkTrackOf(ways, message)?.track ?? null;
 
-  const free = useClusterState(({ story }) => story === null);
+  const free = useClusterState(isFreePlay);
   const explainsLinks = useCalm() && free;
   const actions = useStageActions({ svg, geometry, ways, cuts, standing, onCanvas, tool, explainsLinks, openMenu });
   const { slice, drag, handlers } = useStageGestures(actions);
