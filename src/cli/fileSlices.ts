@@ -1,26 +1,40 @@
-/** A file of any size, of which only what is asked for is held. */
-import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs';
+/** Files of any size, of which only what is asked for is held. */
+import { closeSync, openSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { isLitter } from '../session/foreign/archives.ts';
 import type { Sliced } from '../session/foreign/fileRanges.ts';
 
-/** What another program hands over as it comes (`<(…)`, `/dev/stdin`) is read at once. @throws Error, why it can't be read */
-export function fileSlices(path: string): { readonly blob: Sliced; close(): void } {
-  const file = openSync(path, 'r');
-  const close = (): void => closeSync(file);
-  const stat = fstatSync(file);
-  if (!stat.isFile()) return { blob: new Blob([readFileSync(file)]), close };
-  const { size } = stat;
-  const slice = (from = 0, to = size): ReturnType<Sliced['slice']> => ({
-    arrayBuffer: () => {
-      const bytes = new Uint8Array(Math.max(0, Math.min(to, size) - from));
-      let read = 0;
-      while (read < bytes.length) {
-        const more = readSync(file, bytes, read, bytes.length - read, from + read);
-        // It has become shorter meanwhile.
-        if (more === 0) break;
-        read += more;
-      }
-      return Promise.resolve(bytes.buffer.slice(0, read));
-    },
+/** The paths of all files below a folder, from there. Links to files count, as Kubernetes keeps its logs so; links to folders don't. */
+export function filesBelow(folder: string): string[] {
+  const paths = readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    const path = join(folder, entry.name);
+    if (isLitter(entry.name)) return [];
+    if (entry.isDirectory()) return filesBelow(path).map((below) => join(entry.name, below));
+    return statSync(path, { throwIfNoEntry: false })?.isFile() === true ? [entry.name] : [];
   });
-  return { blob: { size, slice }, close };
+  return paths.toSorted();
+}
+
+/** What another program hands over as it comes (`<(…)`, `/dev/stdin`) is read at once. @throws Error, why it can't be read */
+export function fileSlices(path: string): Sliced {
+  const stat = statSync(path);
+  if (!stat.isFile()) return new Blob([readFileSync(path)]);
+  const { size } = stat;
+  return { size, slice: (from = 0, to = size) => ({ arrayBuffer: () => Promise.resolve(readPart(path, from, Math.min(to, size))) }) };
+}
+
+function readPart(path: string, from: number, to: number): ArrayBuffer {
+  const bytes = new Uint8Array(Math.max(0, to - from));
+  const file = openSync(path, 'r');
+  try {
+    for (let read = 0; read < bytes.length;) {
+      const more = readSync(file, bytes, read, Math.min(bytes.length - read, 1 << 30), from + read);
+      // It has become shorter meanwhile.
+      if (more === 0) return bytes.buffer.slice(0, read);
+      read += more;
+    }
+    return bytes.buffer;
+  } finally {
+    closeSync(file);
+  }
 }

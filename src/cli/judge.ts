@@ -1,5 +1,5 @@
 /**
- * `npm run --silent judge -- [--expression EXPRESSION] [--from WHEN] [--to WHEN] FILE…`
+ * `npm run --silent judge -- [--format FORMAT | --expression EXPRESSION] [--from WHEN] [--to WHEN] FILE…`
  *
  * Reads logs of other systems (docs/foreign-traces.md), one file a node or one of all, and prints what can be asked of
  * them as one JSON document. Exit code 0: nothing is violated; 1: something is; 2: there is nothing to judge.

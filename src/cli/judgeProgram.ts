@@ -1,26 +1,34 @@
 /** Judging logs of other systems, without the process around it. */
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { createContext, Script } from 'node:vm';
 import { finish } from '../base/pieces.ts';
 import { printable } from '../base/quote.ts';
 import { judgeForeign } from '../importers/checks/checkForeign.ts';
 import type { CheckVerdict } from '../importers/checks/checkVerdict.ts';
+import { formats } from '../importers/formats.ts';
+import { ledTerms } from '../importers/leaders.ts';
+import { clockOf } from '../importers/stamps.ts';
 import { faultIn } from '../importers/formats/expression.ts';
 import type { ForeignTrace } from '../importers/trace.ts';
 import type { ForeignSource } from '../importers/logFile.ts';
 import { readForeign } from '../importers/read.ts';
+import { type NamedFile, unpack } from '../session/foreign/archives.ts';
 import { decodeBytes } from '../session/foreign/decodeBytes.ts';
 import { type LogRange, rangeIn, readable, textOfTime, type TooMuch, wholeOf } from '../session/foreign/fileRanges.ts';
 import { lookAt, type LookedAt, take } from '../session/foreign/sources.ts';
 import { reading } from '../words/en/foreignReading.ts';
 import { importers as words } from '../words/en/importers.ts';
 import { callersFile, callOf } from './caller.ts';
-import { fileSlices } from './fileSlices.ts';
 import { whyJson, whyLines } from './leaderAnswer.ts';
+import { filesBelow, fileSlices } from './fileSlices.ts';
 import type { Terminal } from './scenarioProgram.ts';
 
-const USAGE = `usage: ${callOf('judge')} [--expression EXPRESSION] [--from WHEN] [--to WHEN] FILE…
+const USAGE = `usage: ${callOf('judge')} [--format FORMAT | --expression EXPRESSION] [--from WHEN] [--to WHEN] FILE…
 
-  FILE          a log of one node or of all; several are merged by time (docs/foreign-traces.md)
+  FILE          a log, a folder, a gzip, zip or tar archive, or - for standard input (docs/foreign-traces.md)
+  --format      reads all files as one of: ${formats.map(({ id }) => id).join(', ')}
   --expression  reads lines of no known format: a regular expression whose named groups say what is what
   --from, --to  reads only this part, both ends included: times as in the logs, or numbers of lines where lines have no time`;
 
@@ -28,7 +36,7 @@ const EXIT_HOLDS = 0;
 const EXIT_VIOLATED = 1;
 const EXIT_INVALID = 2;
 
-const OPTIONS = ['--expression', '--from', '--to'] as const;
+const OPTIONS = ['--format', '--expression', '--from', '--to'] as const;
 type Options = Partial<Record<(typeof OPTIONS)[number], string>>;
 
 /** Judges the files; gives the exit code. */
@@ -39,40 +47,52 @@ export async function judgeProgram(args: readonly string[], { print, complain }:
   };
   const options: Options = {};
   const names = [...args];
-  while (names[0]?.startsWith('-') === true) {
+  while (isOption(names[0] ?? '')) {
     const [given = '', value] = names.splice(0, 2);
     const option = OPTIONS.find((each) => each === given);
     if (option === undefined) return refuse(`there is no option ${printable(given, 60)}`);
     if (value === undefined) return refuse(`what is ${option}?`);
     options[option] = value;
   }
-  const late = names.find((name) => name.startsWith('-'));
+  const late = names.find(isOption);
   if (late !== undefined) return refuse(`options come before the files, and ${printable(late, 60)} comes after one`);
   if (names.length === 0) return refuse('which files?');
   const expression = options['--expression'];
   const fault = expression === undefined ? null : faultIn(expression);
   if (fault !== null) return refuse(words.expressionFault(fault));
+  const wanted = options['--format'];
+  const format = formats.find(({ id }) => id.toLowerCase() === wanted?.toLowerCase())?.id;
+  if (wanted !== undefined && format === undefined) return refuse(`there is no format ${printable(wanted, 60)}`);
+  if (format !== undefined && expression !== undefined) return refuse('choose either --format or --expression');
+  const choice = expression === undefined ? (format === undefined ? {} : { format }) : { expression };
   const files: LookedAt[] = [];
-  const opened: ReturnType<typeof fileSlices>[] = [];
-  try {
-    for (const name of names) {
-      try {
-        const file = fileSlices(callersFile(name, 'judge'));
-        opened.push(file);
-        files.push(await lookAt(name, file.blob, expression === undefined ? {} : { expression }));
-      } catch (error) {
-        complain(`cannot read ${printable(name, 100)}: ${printable(error instanceof Error ? error.message : String(error), 200)}`);
-        return EXIT_INVALID;
-      }
+  for (const name of names) {
+    try {
+      for (const file of await unpack(await filesCalled(name))) files.push(await lookAt(file.name, file.blob, choice));
+    } catch (error) {
+      complain(`cannot read ${words.fileName(name)}: ${printable(error instanceof Error ? error.message : String(error), 200)}`);
+      return EXIT_INVALID;
     }
-    const range = await chosenRange(files, options);
-    if (typeof range === 'string') return refuse(range);
-    const taken = await take(files, range);
-    if ('offered' in taken) return refuse(tooMuch(taken));
-    return judgeSources(taken.sources, { print, complain });
-  } finally {
-    for (const file of opened) file.close();
   }
+  const range = await chosenRange(files, options);
+  if (typeof range === 'string') return refuse(range);
+  const taken = await take(files, range);
+  if ('offered' in taken) return refuse(tooMuch(taken));
+  return judgeSources(taken.sources, { print, complain });
+}
+
+function isOption(word: string): boolean {
+  return word.startsWith('-') && word !== '-';
+}
+
+/** @throws Error, why there are none */
+async function filesCalled(name: string): Promise<NamedFile[]> {
+  if (name === '-') return [{ name: 'stdin', blob: new Blob([new Uint8Array(await buffer(process.stdin))]) }];
+  const path = callersFile(name, 'judge');
+  if (!statSync(path).isDirectory()) return [{ name, blob: fileSlices(path) }];
+  const files = filesBelow(path).map((below) => ({ name: join(name, below), blob: fileSlices(join(path, below)) }));
+  if (files.length === 0) throw new Error('the folder has no files');
+  return files;
 }
 
 /** null: nobody has chosen a part. A text: what was expected instead. */
@@ -136,7 +156,7 @@ function readWithin(sources: readonly ForeignSource[]): ForeignTrace | { readonl
     // It is of the script's own realm, and so no Error of ours.
     const { code } = error as { readonly code?: string };
     if (code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT' || at === undefined) throw error;
-    return { slowAt: `${printable(at.name, 60)}:${at.expression?.begun}` };
+    return { slowAt: `${words.fileName(at.name)}:${at.expression?.begun}` };
   }
 }
 
@@ -151,6 +171,7 @@ function report(trace: ForeignTrace, verdicts: readonly CheckVerdict[]): object 
     })),
     nodes: trace.lanes.map(({ label, node, cluster }) => ({ name: label, node, cluster: trace.clusters[cluster]?.title ?? null })),
     why: whyJson(trace),
+    terms: termsOf(trace),
     verdicts: verdicts.map((verdict) => ({
       check: verdict.check,
       result: verdict.result,
@@ -160,6 +181,19 @@ function report(trace: ForeignTrace, verdicts: readonly CheckVerdict[]): object 
         : {}),
     })),
   };
+}
+
+function termsOf(trace: ForeignTrace): object[] {
+  const labels = new Map(trace.lanes.map(({ cluster, node, label }) => [`${cluster} ${node}`, label]));
+  const when = (ms: number | null): string | null => (ms === null ? null : clockOf(ms) === 'date' ? new Date(ms).toJSON() : textOfTime(ms));
+  return ledTerms(trace).map(({ cluster, term, leader, from, until }) => ({
+    term,
+    leader,
+    name: labels.get(`${cluster} ${leader}`) ?? leader,
+    from: when(from),
+    until: when(until),
+    cluster: trace.clusters[cluster]?.title ?? null,
+  }));
 }
 
 /** `n1.log:163`, in the order of what happened. */

@@ -1,11 +1,12 @@
 /** The command `raft-playground`, without the process around it: serves the page, or passes on to another program. */
 import { readFileSync, statSync } from 'node:fs';
-import { basename } from 'node:path';
+import { basename, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { didYouMean } from '../base/nearest.ts';
 import { printable } from '../base/quote.ts';
 import { callersFile, Misuse } from './caller.ts';
 import { addressesOf, freePort, portIsFree } from './site/addresses.ts';
+import { filesBelow } from './fileSlices.ts';
 import type { HandedFile } from './site/handedFiles.ts';
 import { openBrowser } from './site/openBrowser.ts';
 import { serveSite } from './site/siteServer.ts';
@@ -76,7 +77,7 @@ async function pageProgram(args: readonly string[], { site, version, opens }: Su
     return 0;
   }
   const link = positionals.length === 1 ? (/^(?:https?:\S*)?(#v\d\S+)$/.exec(positionals[0] ?? '')?.[1] ?? null) : null;
-  const handed = link === null ? positionals.map(handedFile) : [];
+  const handed = link === null ? positionals.flatMap(handedFiles) : [];
   const host = values.host ?? (process.env.HOST || '127.0.0.1');
   const port = await choosePort(values.port ?? process.env.PORT ?? '', host);
   const server = await serveSite(site, { port, host }, handed).catch((error: unknown) => {
@@ -107,8 +108,8 @@ function readArguments(args: readonly string[]): ReturnType<typeof parseArgs<{ o
   }
 }
 
-function handedFile(name: string): HandedFile {
-  if (name === '-') return { name: 'standard input', source: { bytes: readFileSync(0) } };
+function handedFiles(name: string): HandedFile[] {
+  if (name === '-') return [{ name: 'standard input', source: { bytes: readFileSync(0) } }];
   const path = callersFile(name, 'start');
   const shown = printable(name, 100);
   const stat = statSync(path, { throwIfNoEntry: false });
@@ -116,10 +117,11 @@ function handedFile(name: string): HandedFile {
     throw new Misuse(
       `There is no file ${shown}${didYouMean(name, Object.keys(programs))}. Run npx raft-playground --help to see what it can do.`,
     );
-  if (stat.isDirectory()) throw new Misuse(`${shown} is a folder. Name the files in it: ${shown.replace(/\/$/, '')}/*`);
   try {
+    if (stat.isDirectory())
+      return filesBelow(path).map((below) => ({ name: join(basename(path), below), source: { path: join(path, below) } }));
     // What another program hands over as it comes (`<(…)`) can be read only once.
-    return { name: basename(name), source: stat.isFile() ? { path } : { bytes: readFileSync(path) } };
+    return [{ name: basename(name), source: stat.isFile() ? { path } : { bytes: readFileSync(path) } }];
   } catch (error) {
     throw new Misuse(`${shown} can’t be read: ${error instanceof Error ? error.message : String(error)}`);
   }

@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { finish } from '../base/pieces.ts';
 import { createPrng, nextBelow, type Prng } from '../base/prng.ts';
-import { judgeForeign } from './checks/checkForeign.ts';
 import { readForeign } from './read.ts';
 import { recognise } from './sniff.ts';
-import { decode, judged, readSamples, readTexts, sample } from './testRead.ts';
+import { answerOf, decode, excerpts, judged, readNamed, readSamples, readTexts, sample } from './testRead.ts';
+import { savedAs, storyAsText } from './wrappers/testWrappers.ts';
 
 const etcd = new TextDecoder().decode(sample('etcd-text/n1.log'));
 
@@ -64,7 +64,9 @@ describe('a text', () => {
   });
 });
 
-const RUNS = 3000;
+/** `READER_RUNS=200000` looks for longer. */
+const RUNS = Number(process.env['READER_RUNS'] ?? 2000);
+const TIME_ALLOWED = 60 * RUNS;
 const names = ['etcd-text/n1.log', 'etcd-zap/n2.log', 'etcdTla.ndjson', 'hashicorp/server2.log', 'lab.log', 'jepsen.log'];
 const insane = [
   '99999999999999999999',
@@ -105,9 +107,11 @@ function mutated(lines: readonly string[], prng: Prng): Uint8Array {
   return bytes;
 }
 
-it(`reads and judges ${RUNS} broken texts, and keeps no more than they hold`, () => {
+it(`reads and judges ${RUNS} broken texts, and keeps no more than they hold`, { timeout: TIME_ALLOWED }, () => {
   const prng = createPrng(1, 0x666f72);
   const samples = names.map((name) => new TextDecoder().decode(sample(name)).split('\n'));
+  for (const files of excerpts().values()) samples.push(files.flatMap(([, text]) => text.split('\n')));
+  for (const save of Object.values(savedAs)) samples.push(save(storyAsText).split('\n'));
   const read = new Set<string>();
   for (let run = 0; run < RUNS; run += 1) {
     const files = Array.from({ length: 1 + nextBelow(prng, 2) }, (_, i) => ({
@@ -115,12 +119,51 @@ it(`reads and judges ${RUNS} broken texts, and keeps no more than they hold`, ()
       bytes: mutated(samples[nextBelow(prng, samples.length)] ?? [], prng),
     }));
     const trace = finish(readForeign(files, decode));
-    finish(judgeForeign(trace));
+    answerOf(trace);
     const size = files.reduce((sum, { bytes }) => sum + bytes.length, 0);
     expect(trace.events.length + trace.messages.length + trace.operations.length).toBeLessThanOrEqual(size);
     for (const { format } of trace.files) if (format !== null) read.add(format);
   }
   expect(read.size).toBeGreaterThanOrEqual(6);
+});
+
+const sayNothing = [
+  '',
+  '   ',
+  '...',
+  '[snip]',
+  '--',
+  '```',
+  '-- Reboot --',
+  '$ kubectl logs etcd-0',
+  'here the leader was lost:',
+  '{}',
+  '\tmain.go:12 +0x1d',
+];
+
+it('gives the same answer with lines added that say nothing', { timeout: TIME_ALLOWED }, () => {
+  const prng = createPrng(2, 0x666f72);
+  const whole = Object.entries(savedAs).filter(([name]) => !name.startsWith('broken'));
+  const cases = [...excerpts().values(), ...whole.map(([name, save]) => [[name, save(storyAsText)] as const])];
+  const told = (files: (typeof cases)[number]): unknown => {
+    const trace = readNamed(files);
+    return [
+      answerOf(trace),
+      trace.lanes.map(({ label }) => label),
+      trace.events.map(({ time, says }) => [time, says]),
+      trace.operations.length,
+    ];
+  };
+  const wanted = cases.map(told);
+  for (let run = 0; run < RUNS / 4; run += 1) {
+    const noisy = (cases[run % cases.length] ?? []).map(([name, text]) => {
+      const lines = text.split('\n');
+      for (let i = nextBelow(prng, 4); i >= 0; i -= 1)
+        lines.splice(nextBelow(prng, lines.length), 0, sayNothing[nextBelow(prng, sayNothing.length)] ?? '');
+      return [name, lines.join('\n')] as const;
+    });
+    expect(told(noisy), noisy.join('\n')).toEqual(wanted[run % cases.length]);
+  }
 });
 
 // A pattern that goes back over what it has read would take hours here.
@@ -130,6 +173,11 @@ it.each([
   ['[a/', 'I181218 18:38:55.202325 123 raft/raft.go:785 ', ''],
   ['timeout from ', '2026-12-18T04:03:21.165Z [WARN]  agent.server.raft: ', ''],
   ['a.', '2026-12-18T04:03:21.165Z [WARN]  ', ''],
+  ['> ', '', ''],
+  ['""', 'Time,Line\n1,"', ''],
+  ['[a ', 'INFO raft_id: 1 ', ''],
+  ['1', '0 :invoke :read nil\n', ' :ok'],
+  [' ', '0 :invoke :write [', '"'],
   ['jepsen.', '', ' - 1 :invoke :read nil'],
   ['[', 'INFO  jepsen.util - 0 :invoke :write ', ''],
   ['\t1 ', 'INFO  jepsen.util - 0 :invoke :write 1', ''],

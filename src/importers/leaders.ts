@@ -29,7 +29,7 @@ export interface LedTerm {
 }
 
 export function ledTerms(trace: ForeignTrace): readonly LedTerm[] {
-  const nodes = trace.lanes.map(() => ({ known: new KnownNode(), lives: 0 }));
+  const nodes = trace.lanes.map(() => ({ known: new KnownNode(), lives: 0, led: undefined as LedTerm | undefined }));
   const terms = new Map<string, LedTerm>();
   const open = trace.clusters.map(() => new Map<NodeId, LedTerm>());
   trace.events.forEach((event, at) => {
@@ -43,15 +43,22 @@ export function ledTerms(trace: ForeignTrace): readonly LedTerm[] {
     node.known.add(event);
     if (lane.lives[node.lives]?.from === at) node.lives += 1;
     const own = leading.get(lane.node);
-    if (event.kind === 'start') end(own, lane.lives[node.lives - 2]?.until.time ?? event.time);
-    else if (wasLeader ? node.known.role !== 'leader' : event.says.role === 'follower' && (node.known.term ?? Infinity) >= (own?.term ?? 0))
+    if (event.kind === 'start') {
+      end(own, event.time);
+      // Only now is it known that its process ended with its last line.
+      const died = lane.lives[node.lives - 2]?.until.time ?? null;
+      if (wasLeader && node.led !== undefined && died !== null) node.led.until = Math.min(node.led.until ?? died, died);
+    } else if (
+      wasLeader ? node.known.role !== 'leader' : event.says.role === 'follower' && (node.known.term ?? Infinity) >= (own?.term ?? 0)
+    )
       end(own, event.time);
     const proved = leaderProved(trace, event, node.known.term);
     if (proved === null || (proved.term === null && wasLeader)) return;
     const key = `${lane.cluster} ${proved.term ?? `at ${at}`} ${proved.leader}`;
+    const led = terms.get(key) ?? { cluster: lane.cluster, ...proved, from: event.time, until: null };
+    if (proved.leader === lane.node) node.led = led;
     if (terms.has(key)) return;
-    for (const led of leading.values()) if ((led.term ?? -1) < (proved.term ?? Infinity)) end(led, event.time);
-    const led = { cluster: lane.cluster, ...proved, from: event.time, until: null };
+    for (const other of leading.values()) if ((other.term ?? -1) < (proved.term ?? Infinity)) end(other, event.time);
     terms.set(key, led);
     leading.set(led.leader, led);
   });

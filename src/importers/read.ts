@@ -128,7 +128,19 @@ function labelled(gathered: Gathered, events: readonly ForeignEventDraft[], logs
   for (const { record } of logs) for (const [writer, own] of record.lanesOf) for (const lane of own) writersOf[lane]?.add(writer);
   const isSeveral = new Set(logs.map(({ record }) => record.path)).size > 1;
   const partOfPath = (at: number): Set<string>[] =>
-    filesOf.map((own) => new Set(Array.from(isSeveral ? own : [], (file) => logs[file]?.record.path.split(/[\\/]/).at(at) ?? '')));
+    filesOf.map(
+      (own) =>
+        new Set(
+          Array.from(
+            isSeveral ? own : [],
+            (file) =>
+              logs[file]?.record.path
+                .split(/[\\/]/)
+                .at(at)
+                ?.replace(/\.(?:zip|tar|tgz)$/, '') ?? '',
+          ),
+        ),
+    );
   const labels = lanes.map((): string | undefined => undefined);
   const taken = new Set<string>();
   for (const namesOf of [writersOf, ...[-1, -2, -3, -4].map(partOfPath)]) {

@@ -67,7 +67,7 @@ export function wrapperStamp(text: string): Stamp | null {
 export function epochStamp(digits: string): Stamp | null {
   const count = Number(digits);
   if (!(count < 1e20)) return null;
-  const ms = count < 1e11 ? count * 1000 : count < 1e14 ? count : count / (count < 1e17 ? 1e3 : 1e6);
+  const ms = count < 1e11 ? count * 1000 : count < 1e14 ? count : (count < 1e17 ? count : Math.round(count / 1e3)) / 1e3;
   return { ms, resolution: count < 1e11 && !digits.includes('.') ? 1000 : 1 };
 }
 

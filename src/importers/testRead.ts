@@ -3,6 +3,8 @@ import { readFileSync } from 'node:fs';
 import { finish } from '../base/pieces.ts';
 import { judgeForeign } from './checks/checkForeign.ts';
 import type { CheckVerdict } from './checks/checkVerdict.ts';
+import { groupBy } from './clusters.ts';
+import { ledTerms } from './leaders.ts';
 import type { Decode } from './lines.ts';
 import { readForeign } from './read.ts';
 import type { ForeignTrace } from './trace.ts';
@@ -25,12 +27,27 @@ export function readSamples(...names: readonly string[]): ForeignTrace {
 
 /** Each text is a file, called n1.log and so on. */
 export function readTexts(...texts: readonly string[]): ForeignTrace {
-  return finish(
-    readForeign(
-      texts.map((text, i) => ({ name: `n${i + 1}.log`, bytes: new TextEncoder().encode(text) })),
-      decode,
-    ),
-  );
+  return readNamed(texts.map((text, i) => [`n${i + 1}.log`, text]));
+}
+
+export type NamedText = readonly [name: string, text: string];
+
+export function readNamed(files: readonly NamedText[]): ForeignTrace {
+  const sources = files.map(([name, text]) => ({ name, bytes: new TextEncoder().encode(text) }));
+  return finish(readForeign(sources, decode));
+}
+
+/** The files of each case in samples/excerpts.txt. */
+export function excerpts(): ReadonlyMap<string, readonly NamedText[]> {
+  const parts = decode(sample('excerpts.txt'), 'utf-8').split('\n==> ').slice(1);
+  const files = parts.map((part): NamedText => [part.slice(0, part.indexOf(' <==')), part.slice(part.indexOf('\n') + 1)]);
+  return groupBy(files, ([name]) => name.slice(0, name.indexOf('/')));
+}
+
+/** Who led which term, and what is violated: `a1 leads 4`, `twoLeaders`. */
+export function answerOf(trace: ForeignTrace): string[] {
+  const violations = finish(judgeForeign(trace)).flatMap((verdict) => (verdict.result === 'violated' ? verdict.found : []));
+  return [...ledTerms(trace).map(({ leader, term }) => `${leader} leads ${term}`), ...violations.map(({ kind }) => kind)];
 }
 
 /** What came of each check that could be asked: how many things it rests on, or what it found. */

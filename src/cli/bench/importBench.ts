@@ -20,7 +20,12 @@ export function benchImport(): ImportFigures {
   const sources = ['n1.log', 'n2.log', 'n3.log'].map((name) => {
     const text = readFileSync(join(SAMPLES, name), 'utf8');
     const lines = text.split('\n').length - 1;
-    return { name, bytes: new TextEncoder().encode(text.repeat(Math.ceil(LINES / 3 / lines))) };
+    // Each time on another day, since the same lines twice count once.
+    const days = Array.from({ length: Math.ceil(LINES / 3 / lines) }, (_, i) =>
+      new Date(Date.UTC(2026, 0, 1 + i)).toISOString().slice(0, 10),
+    );
+    const all = days.map((day) => text.replaceAll('2026-11-27', day).replaceAll('2026/11/27', day.replaceAll('-', '/')));
+    return { name, bytes: new TextEncoder().encode(all.join('')) };
   });
   const before = process.cpuUsage();
   const { files } = finish(readForeign(sources, decodeBytes));

@@ -55,6 +55,8 @@ class Judge {
   readonly #ages: number[] = [];
   /** For each lane the last event with its highest term. */
   readonly #lastTerms = new Map<number, ForeignEvent>();
+  /** By lane and term: whether a message brought it there, and not its own timer. */
+  readonly #learned = new Map<string, boolean>();
   readonly #votes = new ReportedVotes();
   /** Links over which something came whose sending is written. */
   readonly #links = new Set<string>();
@@ -67,8 +69,14 @@ class Judge {
 
   constructor(trace: ForeignTrace) {
     this.#trace = trace;
-    for (const event of trace.events)
-      if ((event.says.term ?? -1) >= (this.#lastTerms.get(event.lane)?.says.term ?? 0)) this.#lastTerms.set(event.lane, event);
+    for (const event of trace.events) {
+      const { lane, says, receives, file } = event;
+      if (typeof says.term !== 'number' || trace.files[file]?.isServerLog !== true) continue;
+      if (says.term >= (this.#lastTerms.get(lane)?.says.term ?? 0)) this.#lastTerms.set(lane, event);
+      const heard = receives === null ? 0 : (trace.messages[receives]?.term ?? 0);
+      if (says.role === 'candidate') this.#learned.set(`${lane} ${says.term}`, false);
+      else if (heard > says.term && !this.#learned.has(`${lane} ${heard}`)) this.#learned.set(`${lane} ${heard}`, true);
+    }
     this.#lanes = trace.lanes.map(() => ({
       node: new KnownNode(),
       term: null,
@@ -244,11 +252,13 @@ class Judge {
 
   /**
    * Servers' logs are filtered, sampled and cut, so a missing line proves little. But a node that goes on writing in an
-   * earlier term can't have sent a message of a later one.
+   * earlier term can't have sent a message of a later one, and a node that learned of a term from another hasn't stood in it.
    */
-  #contradicts(sender: number, { term, received }: ForeignMessage, cluster: number): boolean {
+  #contradicts(sender: number, { type, term, received }: ForeignMessage, cluster: number): boolean {
     const last = this.#lastTerms.get(sender);
     const arrival = this.#trace.events[received ?? -1]?.time ?? Infinity;
-    return this.#ages[cluster] === undefined && (last?.says.term ?? Infinity) < (term ?? 0) && (last?.time ?? 0) > arrival + CLOCKS_MS;
+    if (this.#ages[cluster] !== undefined) return false;
+    if (type === 'RequestVote' && this.#learned.get(`${sender} ${term}`) === true) return true;
+    return (last?.says.term ?? Infinity) < (term ?? 0) && (last?.time ?? 0) > arrival + CLOCKS_MS;
   }
 }

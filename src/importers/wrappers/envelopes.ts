@@ -87,7 +87,7 @@ export interface ExportColumns {
 /** Of a table whose heads stand in one of these lines; null: none has heads. */
 export function columnsIn(lines: readonly string[]): ExportColumns | null {
   for (const line of lines) {
-    if (line.length > 10_000 || /\d\d:\d\d|\{/.test(line)) continue;
+    if (line.length > 10_000 || /\d\d:\d\d|\{|":/.test(line)) continue;
     for (const separator of [',', ';', '\t']) {
       const heads = cellsOf(line, separator).map((head) => head.trim().toLowerCase());
       const column = (keys: readonly string[]): number => keys.map((key) => heads.indexOf(key.toLowerCase())).find((at) => at >= 0) ?? -1;

@@ -83,14 +83,22 @@ interface LineBreaks {
 const TERMINAL_MIN = 60;
 const TERMINAL_MAX = 250;
 const MAIL_MAX = 80;
+/** What follows such an end is no sign that lines were broken. */
+const LOOKS_WHOLE = /(?:term[ =]\d+|"\}|\]"?)\s?$/;
 
 function breaksIn(head: readonly string[]): LineBreaks | null {
-  const width = head.reduce((most, { length }) => Math.max(most, length), 0);
-  if (width < TERMINAL_MIN || width > TERMINAL_MAX) return null;
-  const [inside = 0, between = 0] = [false, true].map(
-    (isBetweenWords) => head.filter((line, i) => jointOf({ width, isBetweenWords }, head[i - 1] ?? '', line) !== null).length,
+  // A mail program leaves a longer word whole.
+  const width = head.reduce(
+    (most, line) => (line.length > MAIL_MAX && !line.includes(' ') ? most : Math.max(most, line.length)),
+    TERMINAL_MIN,
   );
-  const enough = Math.max(width === MAIL_MAX ? 1 : 2, head.length / 10);
+  if (width > TERMINAL_MAX) return null;
+  const [inside = 0, between = 0] = [false, true].map(
+    (isBetweenWords) =>
+      head.filter((line, i) => !LOOKS_WHOLE.test(head[i - 1] ?? '') && jointOf({ width, isBetweenWords }, head[i - 1] ?? '', line) !== null)
+        .length,
+  );
+  const enough = Math.max(width === MAIL_MAX ? 1 : 3, head.length / 10);
   if (inside >= enough && inside >= 0.9 * between) return { width, isBetweenWords: false };
   return between >= enough && width <= MAIL_MAX ? { width, isBetweenWords: true } : null;
 }
@@ -98,7 +106,14 @@ function breaksIn(head: readonly string[]): LineBreaks | null {
 function jointOf({ width, isBetweenWords }: LineBreaks, above: string, line: string): string | null {
   const word = isBetweenWords ? line.indexOf(' ') + 1 || line.length : 0;
   // A space at the break may have been dropped.
-  if (line === '' || above === '' || above.length > width || above.length + 1 + word < width || beginsLine(line)) return null;
+  if (
+    /^[\s.…`-]*$/.test(line) ||
+    above === '' ||
+    (above.length > width && !isBetweenWords) ||
+    above.length + 1 + word < width ||
+    beginsLine(line)
+  )
+    return null;
   if (!isBetweenWords) return above.length < width ? ' ' : '';
   return above.endsWith(' ') || (above.length === width && !above.includes(' ')) ? '' : ' ';
 }

@@ -5,11 +5,12 @@ import { fromRecord } from './envelopes.ts';
 const JOURNAL = /^(?:__CURSOR=|\w{3} \d{4}-[^[\n]{10,60} \[s=)/m;
 const DOCUMENT = /^\s*(?:\[\s*[[{]\s*[{"]|\{[ \t]*\r?\n|\{ ?"(?:events|hits|took|status|data|results|streams)")/;
 const HAS_RECORDS = /"(?:@?message|MESSAGE|line|values|textPayload|_source|msg)"\s*:|"log"\s*:\s*"/;
+const IS_SCENARIO = /"(?:steps|nodes)"\s*:\s*\[/;
 const DEPTH_MAX = 6;
 
 /** Whether a file that begins so is worth `recordLines`. */
 export function mayHoldRecords(head: string): boolean {
-  return JOURNAL.test(head.slice(0, 500)) || (DOCUMENT.test(head) && HAS_RECORDS.test(head));
+  return JOURNAL.test(head.slice(0, 500)) || (DOCUMENT.test(head) && HAS_RECORDS.test(head) && !IS_SCENARIO.test(head));
 }
 
 /** One line of JSON for each record, in the order of the export; empty: it has none. */

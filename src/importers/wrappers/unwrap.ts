@@ -28,6 +28,10 @@ const PREFIXES = [
   String.raw`(?:\d{13}\t)?(?<time>${DATED}|${BY_MONTH}|${CLOCK})(?: std(?:out|err) [FP])?(?=\s)`,
   // kubectl --prefix
   String.raw`\[pod/(?<writer>[^/\]]+)/[^\]]*\]`,
+  // Loki's logcli
+  String.raw`\{(?=\w+=")(?:[^}]*?\b(?:pod|host|hostname|instance)="(?<writer>[^"]*)")?[^}]*\}`,
+  // journalctl -o json-sse and json-seq
+  String.raw`(?:data: |\x1E)(?=\{)`,
   // RFC 5424
   String.raw`(?:\d+ )?<\d+>1 (?<time>\S+) (?<writer>\S+) \S+ \S+ \S+ (?:-|(?:\[[^\]]*\])+)`,
   // grep -n, cat -n, a quotation
@@ -36,9 +40,9 @@ const PREFIXES = [
   String.raw`(?<writer>[\w./@-]+?)\.(?:log|txt|out|json)(?:[.-]\d+(?=[:.]))?(?:\.gz)?[:-]`,
 ].map((source) => new RegExp(`^(?:${source})`));
 
-/** Also as rsyslog and `cat -v` spell them out. */
+/** Also as rsyslog spells them out. */
 // oxlint-disable-next-line no-control-regex
-const COLOURS = /(?:\u001B|#033|\^\[)\[[\d;]{0,30}[mK]/g;
+const COLOURS = /(?:\u001B|#033)\[[\d;]{0,30}[mK]/g;
 /** No prefix is longer, and a pattern may be slow on a megabyte. */
 const PREFIX_MAX = 500;
 const LAYERS_MAX = 8;
@@ -47,7 +51,8 @@ const LAYERS_MAX = 8;
 export function unwrap(line: string, columns: ExportColumns | null = null): Unwrapped {
   const found = (columns === null ? null : fromRow(line, columns)) ?? { text: line, writer: '', time: '' };
   for (let layer = 0; layer < LAYERS_MAX; layer += 1) {
-    if (found.text.includes('\u001B')) found.text = found.text.replace(COLOURS, '');
+    if (found.text.includes('\u001B') || (layer > 0 && found.text.includes('#0')))
+      found.text = found.text.replace(COLOURS, '').replaceAll('#011', '\t');
     found.text = found.text.trim();
     if (OWN_FIRST.test(found.text)) break;
     const inner = peel(found.text, found.writer !== '');
@@ -68,14 +73,14 @@ export function beginsLine(line: string): boolean {
 
 /** Takes one layer off; null: there is none. */
 function peel(text: string, isNamed: boolean): Unwrapped | null {
-  if (text.startsWith('{')) return fromJson(text);
+  if (/^\{\s*"/.test(text)) return fromJson(text);
   const head = text.slice(0, PREFIX_MAX);
   for (const prefix of PREFIXES) {
     const found = prefix.exec(head);
     if (found !== null)
       return { text: text.slice(found[0].length), writer: found.groups?.['writer'] ?? '', time: found.groups?.['time'] ?? '' };
   }
-  const bare = unquoted(text.replace(COLOURS, ''));
+  const bare = unquoted(text);
   if (bare !== text) return { text: bare, writer: '', time: '' };
   const at = head.search(OWN_WITHIN);
   return at <= 0 ? null : { text: text.slice(at), writer: isNamed ? '' : nameIn(head.slice(0, at)), time: '' };

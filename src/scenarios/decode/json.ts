@@ -144,11 +144,16 @@ function take(cursor: Cursor, mark: string): boolean {
   return true;
 }
 
+const COMMENT = /\/\/[^\n]*|\/\*[^]*?\*\//y;
+
+/** Comments count as space: the manual's example has some, and people copy it. */
 function skipSpace(cursor: Cursor): void {
   for (;;) {
     const unit = cursor.text.charCodeAt(cursor.at);
-    if (unit !== 0x20 && unit !== 0x0a && unit !== 0x0d && unit !== 0x09) return;
-    cursor.at += 1;
+    COMMENT.lastIndex = cursor.at;
+    if (unit === 0x20 || unit === 0x0a || unit === 0x0d || unit === 0x09) cursor.at += 1;
+    else if (unit === 0x2f && COMMENT.test(cursor.text)) cursor.at = COMMENT.lastIndex;
+    else return;
   }
 }
 

@@ -4,9 +4,15 @@ import type { Encoding } from '../../importers/trace.ts';
 
 const decoders: Partial<Record<Encoding, TextDecoder>> = {};
 
-export const decodeBytes: Decode = (bytes, encoding) => (decoders[encoding] ??= new TextDecoder(encoding)).decode(bytes);
+/** Some versions of Node take Windows-1252 for Latin-1, which has no ’ and no €, unless it comes as a stream. */
+export const decodeBytes: Decode = (bytes, encoding) =>
+  (decoders[encoding] ??= new TextDecoder(encoding)).decode(bytes, { stream: encoding === 'windows-1252' });
 
 /** The text of a whole file, in whichever encoding a spreadsheet or a shell has saved it. */
 export function textOf(bytes: Uint8Array): string {
   return decodeBytes(bytes, encodingOf(bytes, bytes.length));
+}
+
+export async function fileText(file: Blob): Promise<string> {
+  return textOf(new Uint8Array(await file.arrayBuffer()));
 }

@@ -273,7 +273,7 @@ class Breaks {
   }
 }
 
-async function bytesOf(blob: Sliced, from: number, to: number): Promise<Uint8Array<ArrayBuffer>> {
+export async function bytesOf(blob: Sliced, from?: number, to?: number): Promise<Uint8Array<ArrayBuffer>> {
   return new Uint8Array(await blob.slice(from, to).arrayBuffer());
 }
 

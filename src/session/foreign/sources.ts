@@ -6,7 +6,7 @@ import type { ForeignSource } from '../../importers/logFile.ts';
 import { headOf, type Recognised, recognise } from '../../importers/sniff.ts';
 import { LogLayout } from '../../importers/wrappers/layout.ts';
 import { decodeBytes } from './decodeBytes.ts';
-import { type FileRange, type LargeFile, type LogRange, partsOf, readable, type Sliced, type TooMuch } from './fileRanges.ts';
+import { bytesOf, type FileRange, type LargeFile, type LogRange, partsOf, readable, type Sliced, type TooMuch } from './fileRanges.ts';
 import type { ReadingChoice } from './readerProtocol.ts';
 
 /** A file whose beginning was looked at. */
@@ -64,8 +64,4 @@ export async function take(files: readonly LookedAt[], range: LogRange | null): 
     firstLine: parts?.[i]?.firstLine,
   }));
   return { sources: await Promise.all(sources), parts };
-}
-
-async function bytesOf(blob: Sliced, from?: number, to?: number): Promise<Uint8Array<ArrayBuffer>> {
-  return new Uint8Array(await blob.slice(from, to).arrayBuffer());
 }

@@ -23,8 +23,8 @@ const LINK = /#v\d{1,6}\.([a-z]+)\.[\w-]*/g;
 const WHOLE_NAME = /^(full |student |display |your )?name( of student)?$|^student$|^who$/i;
 const FIRST_NAME = /^(first|given) ?name$/i;
 const LAST_NAME = /^(last|sur|family) ?name$/i;
-/** Most rows of a table: more than any course has. */
-export const ROWS_MAX = 5000;
+/** Characters in which the separator shows. */
+const TRIED = 100_000;
 
 /** Finds the answers in `text`, whatever it is. */
 export function findAnswers(text: string): FoundAnswers {
@@ -34,15 +34,15 @@ export function findAnswers(text: string): FoundAnswers {
   const rows = rowsOf(plain);
   const column = columnOfLinks(rows);
   if (column === null) return { handed: lines(plain), tasks };
-  const head = rows.find((row) => linksIn(row.join('\n'), 'a').length > 0) === rows[0] ? null : (rows[0] ?? null);
-  const nameIn = nameReader(head, rows, column);
+  const head = rowOfHeads(rows, column);
+  const nameIn = nameReader(rows[head] ?? null, rows, column);
   const handed = rows.flatMap((row, i): Handed[] => {
     const whole = row.join('\n');
     const [link = null] = linksIn(row[column] ?? '', 'a').concat(linksIn(whole, 'a'));
-    if ((i === 0 && head !== null) || whole.trim() === '' || (link === null && linksIn(whole, 't').length > 0)) return [];
+    if (i <= head || whole.trim() === '' || (link === null && linksIn(whole, 't').length > 0)) return [];
     return [{ row: i + 1, name: nameIn(row), link, empty: (row[column] ?? '').trim() === '' }];
   });
-  return { handed: handed.slice(0, ROWS_MAX), tasks };
+  return { handed, tasks };
 }
 
 /** `rows` as a table for other programs. What a spreadsheet would take for a formula is text there. */
@@ -58,19 +58,43 @@ function linksIn(text: string, kind: 'a' | 't'): string[] {
   return [...text.matchAll(LINK)].flatMap(([link, of]) => (of === kind ? [link] : []));
 }
 
-/** By the separator that the first line has most of. */
+/** By the separator that Excel's first line names, else by the one that most rows have. */
 function rowsOf(text: string): string[][] {
-  const [first = ''] = text.split(/\r?\n/, 1);
-  const [separator = ','] = [',', ';', '\t'].sort((a, b) => first.split(b).length - first.split(a).length);
-  return dsvFormat(separator).parseRows(text);
+  const named = /^"?sep=([,;\t|])/i.exec(text)?.[1];
+  const tried = ['\t', ';', ',', '|'].map((separator) => {
+    const split = dsvFormat(separator)
+      .parseRows(text.slice(0, TRIED))
+      .filter(({ length }) => length > 1);
+    return { separator, rows: split.length, cells: split.flat().length };
+  });
+  const [best] = tried.sort((a, b) => b.rows - a.rows || b.cells - a.cells);
+  return dsvFormat(named ?? best?.separator ?? ',').parseRows(text);
+}
+
+function widthOf(rows: readonly (readonly string[])[]): number {
+  return rows.reduce((most, { length }) => Math.max(most, length), 0);
+}
+
+/** A title may stand above the heads, and students without an answer below them. -1: the table begins with an answer. */
+function rowOfHeads(rows: readonly (readonly string[])[], links: number): number {
+  const above = rows.slice(
+    0,
+    rows.findIndex((row) => linksIn(row.join('\n'), 'a').length > 0),
+  );
+  const isFilled = (row: readonly string[]): boolean =>
+    (row[links] ?? '').trim() !== '' && row.filter((cell) => cell.trim() !== '').length > 1;
+  const hasNames = (row: readonly string[]): boolean =>
+    row.some((cell) => [WHOLE_NAME, FIRST_NAME, LAST_NAME].some((head) => head.test(cell.trim())));
+  return [above.findIndex(hasNames), above.findIndex(isFilled)].find((at) => at >= 0) ?? Math.min(0, above.length - 1);
 }
 
 /** The column with most answers; null: it is no table. */
 function columnOfLinks(rows: readonly (readonly string[])[]): number | null {
-  const width = Math.max(0, ...rows.map(({ length }) => length));
-  if (width < 2) return null;
-  const counts = Array.from({ length: width }, (_, column) => rows.filter((row) => linksIn(row[column] ?? '', 'a').length > 0).length);
-  const most = Math.max(...counts);
+  const counts = Array.from({ length: widthOf(rows) }, () => 0);
+  if (counts.length < 2) return null;
+  for (const row of rows)
+    for (const [column, cell] of row.entries()) if (linksIn(cell, 'a').length > 0) counts[column] = (counts[column] ?? 0) + 1;
+  const most = counts.reduce((a, b) => Math.max(a, b));
   return most === 0 ? null : counts.lastIndexOf(most);
 }
 
@@ -82,7 +106,7 @@ function nameReader(
 ): (row: readonly string[]) => string | null {
   const named = (pattern: RegExp): number => head?.findIndex((cell) => pattern.test(cell.trim())) ?? -1;
   const whole = named(WHOLE_NAME);
-  const width = Math.max(...rows.map(({ length }) => length));
+  const width = widthOf(rows);
   const columns = whole >= 0 ? [whole] : [named(FIRST_NAME), named(LAST_NAME)].filter((column) => column >= 0);
   const [only] = columns.length === 0 && width === 2 ? [1 - links] : [];
   const from = only === undefined ? columns : [only];
@@ -97,13 +121,10 @@ function nameReader(
 
 /** Every line with a link is an answer; one that has the look of a link and is none is told, all others are talk. */
 function lines(text: string): Handed[] {
-  return text
-    .split(/\r?\n/)
-    .flatMap((line, i): Handed[] => {
-      const links = linksIn(line, 'a');
-      if (links.length > 0) return links.map((link) => ({ row: i + 1, name: null, link, empty: false }));
-      const isOther = /https?:\/\/|#v\d/.test(line) && linksIn(line, 't').length === 0;
-      return isOther ? [{ row: i + 1, name: null, link: null, empty: false }] : [];
-    })
-    .slice(0, ROWS_MAX);
+  return text.split(/\r?\n/).flatMap((line, i): Handed[] => {
+    const links = linksIn(line, 'a');
+    if (links.length > 0) return links.map((link) => ({ row: i + 1, name: null, link, empty: false }));
+    const isOther = /https?:\/\/|#v\d/.test(line) && linksIn(line, 't').length === 0;
+    return isOther ? [{ row: i + 1, name: null, link: null, empty: false }] : [];
+  });
 }

@@ -95,7 +95,7 @@ function commonest(tasks: readonly Task[]): Task | null {
   const alike = new Map<string, Task[]>();
   for (const task of tasks) {
     const key = textOf(task);
-    alike.set(key, [...(alike.get(key) ?? []), task]);
+    if (alike.get(key)?.push(task) === undefined) alike.set(key, [task]);
   }
   return [...alike.values()].sort((a, b) => b.length - a.length)[0]?.[0] ?? null;
 }

@@ -1,5 +1,6 @@
 /** Takes in a run that was saved as a file since the page couldn’t read or make it: another version of the page may. */
 import { printable } from '../../base/quote.ts';
+import { fileText } from '../../session/foreign/decodeBytes.ts';
 import { KEPT_HEAD, readKept } from '../../session/page/keeping/readKept.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { openLeft } from '../../session/page/view.ts';
@@ -9,8 +10,8 @@ const NAME_SHOWN = 60;
 
 /** Opens what `file` holds if it is a kept run, or says why that can’t be; false: it is none, and nothing was done. */
 export async function bringKept(page: Page, file: File): Promise<boolean> {
-  if (!KEPT_HEAD.test(await file.slice(0, 100).text())) return false;
-  const kept = readKept(await file.text());
+  if (!KEPT_HEAD.test(await fileText(file.slice(0, 200)))) return false;
+  const kept = readKept(await fileText(file));
   const failure = 'run' in kept ? await openLeft(page, kept) : kept;
   if (failure !== null) {
     const reason = typeof failure === 'string' ? { kind: 'notMade' as const, error: failure } : failure;

@@ -33,10 +33,12 @@ async function openText(page: Page, words: FileWords, name: string, size: number
 }
 
 /** What holds no text to open, or that of other systems; else one scenario, the first. */
-async function openFiles(page: Page, words: FileWords, files: readonly File[]): Promise<void> {
-  const [file] = files;
+async function openFiles(page: Page, words: FileWords, given: readonly File[], entries: readonly FileSystemEntry[] = []): Promise<void> {
   // Without the part that knows others every file is taken for a scenario, whose reader says what is wrong with it.
   const others = await import('../../state/bringOthers.ts').catch(() => null);
+  const inFolders = entries.some(({ isDirectory }) => isDirectory) ? await others?.filesIn(entries).catch(() => []) : [];
+  const files = inFolders !== undefined && inFolders.length > 0 ? inFolders : given;
+  const [file] = files;
   if (file === undefined || (await others?.bringOthers(page, files).catch(() => false)) === true) return;
   await openText(page, words, printable(file.name, NAME_SHOWN), file.size, () => others?.fileText(file) ?? file.text());
 }
@@ -46,7 +48,9 @@ function openCarried(page: Page, words: FileWords, carried: DataTransfer): boole
   const text = carried.getData('text/plain');
   const files = carried.files.length > 0 ? [...carried.files] : text === '' ? [] : [new File([text], words.pasted)];
   if (files.length === 0) return false;
-  void openFiles(page, words, files);
+  // Folders can be asked for only while the drop lasts.
+  const entries = Array.from(carried.items).flatMap((item) => item.webkitGetAsEntry() ?? []);
+  void openFiles(page, words, files, entries);
   return true;
 }
 

@@ -1,7 +1,8 @@
 /** Takes files in that are no scenario: logs of other systems. The run on show stays as it is. */
-import { encodingOf } from '../../../importers/lines.ts';
+import { archiveKind } from '../../../importers/archiveKind.ts';
 import { recognise, SNIFFED_BYTES } from '../../../importers/sniff.ts';
-import { decodeBytes } from '../../../session/foreign/decodeBytes.ts';
+import { unpack } from '../../../session/foreign/archives.ts';
+import { decodeBytes, textOf } from '../../../session/foreign/decodeBytes.ts';
 import type { LogRange } from '../../../session/foreign/fileRanges.ts';
 import type { ReadingChoice } from '../../../session/foreign/readerProtocol.ts';
 import { type ReadingRequest, readLogs } from '../../../session/foreign/logReader.ts';
@@ -23,9 +24,11 @@ const UNSEEN_MS = 300;
 const SHOWN_LINES = 3;
 
 /** Reads the files if they are logs, and then shows them; false: none is, and nothing was done. */
-export async function bringLogs(files: readonly File[]): Promise<boolean> {
+export async function bringLogs(brought: readonly File[]): Promise<boolean> {
+  const unpacked = await unpack(brought.map((file) => ({ name: file.name, blob: file })));
+  const files = unpacked.map(({ name, blob }) => (blob instanceof File ? blob : new File([blob], name)));
   const logs = await Promise.all(files.map(isLog));
-  if (!logs.includes(true)) return false;
+  if (!logs.includes(true) && files.every((file) => brought.includes(file))) return false;
   void read({ files, choices: files.map(() => ({})), range: null });
   return true;
 }
@@ -52,11 +55,16 @@ export async function logsAgain(page: Page): Promise<boolean> {
   return false;
 }
 
+const JSON_LINES = /^\{.*\}\r?\n\{/;
+
 /** A scenario is one JSON document; several lines of anything else are a log, if perhaps of a kind that nobody knows. */
 async function isLog(file: File): Promise<boolean> {
   const head = new Uint8Array(await file.slice(0, SNIFFED_BYTES).arrayBuffer());
-  if (recognise(head, decodeBytes) !== null) return true;
-  return !file.name.endsWith('.json') && !/^\s*\{/.test(decodeBytes(head, 'utf-8')) && head.includes(10);
+  const text = textOf(head);
+  // A scenario may quote a log in its description.
+  if (/^\s*(?:\/[/*]|\{\s*"(?:\$schema|version|seed|cluster|steps)")/.test(text) && !JSON_LINES.test(text)) return false;
+  if (archiveKind(head) !== null || JSON_LINES.test(text) || recognise(head, decodeBytes) !== null) return true;
+  return !file.name.endsWith('.json') && !/^\s*\{/.test(text) && head.includes(10);
 }
 
 async function read(wanted: ReadingRequest): Promise<void> {
@@ -147,6 +155,6 @@ export const lastExpression = deviceStorage('log-expression');
 
 async function firstLines(file: File): Promise<string[]> {
   const head = new Uint8Array(await file.slice(0, SNIFFED_BYTES).arrayBuffer());
-  const lines = decodeBytes(head, encodingOf(head)).split(/\r?\n/);
+  const lines = archiveKind(head) === null ? textOf(head).split(/\r?\n/) : [];
   return lines.filter((line) => line.trim() !== '').slice(0, SHOWN_LINES);
 }

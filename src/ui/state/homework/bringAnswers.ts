@@ -1,5 +1,5 @@
 /** Takes in a file of answers to homework, as a course's own system or a spreadsheet saves it. */
-import { textOf } from '../../../session/foreign/decodeBytes.ts';
+import { fileText } from '../../../session/foreign/decodeBytes.ts';
 import { findAnswers } from '../../../session/homework/answerTable.ts';
 import { showOverRun } from '../uiStore.ts';
 import { judgeText } from './pastedAnswers.ts';
@@ -9,7 +9,7 @@ const HEAD = 100_000;
 
 /** Judges the answers in `file`, beside the form for a task; false: there is none, and nothing was done. */
 export async function bringAnswers(file: File): Promise<boolean> {
-  const head = textOf(new Uint8Array(await file.slice(0, HEAD).arrayBuffer()));
+  const head = await fileText(file.slice(0, HEAD));
   // Findable at a glance: logs are long, and mostly have none.
   if (!/(#|%23)v\d/i.test(head) || findAnswers(head).handed.every(({ link }) => link === null)) return false;
   showOverRun('homework');
@@ -18,5 +18,5 @@ export async function bringAnswers(file: File): Promise<boolean> {
 }
 
 export async function judgeFile(file: File): Promise<void> {
-  await judgeText(textOf(new Uint8Array(await file.arrayBuffer())), null);
+  await judgeText(await fileText(file), null);
 }

@@ -1,0 +1,78 @@
+import { describe, expect, it } from 'vitest';
+import { readTexts } from '../testRead.ts';
+import { mayHoldRecords, recordLines } from './records.ts';
+import { savedAs, storyAs, storyAsText } from './testWrappers.ts';
+
+const ofVault = [
+  'heartbeat timeout reached, starting election: last-leader=',
+  'entering candidate state: node="Node at 10.0.0.1:8201 [Candidate]" term=2',
+  'election won: term=2 tally=2',
+  'entering leader state: leader="Node at 10.0.0.1:8201 [Leader]"',
+  'entering follower state: follower="Node at 10.0.0.1:8201 [Follower]" leader=',
+];
+const programs = {
+  text: storyAsText,
+  zap: storyAs((clock, msg) =>
+    JSON.stringify({ level: 'info', ts: `2026-11-27T${clock}Z`, logger: 'raft', caller: 'etcdserver/zap_raft.go:77', msg }),
+  ),
+  console: storyAs((clock, message) => `2026-11-27T${clock}Z\tinfo\traft\tetcdserver/zap_raft.go:77\t${message}`),
+  hclog: storyAs((clock, _, i) => `2026-11-27T${clock}Z [INFO]  storage.raft: ${ofVault[i]}`),
+};
+
+const told = (text: string): unknown[] => readTexts(text).events.map(({ time, kind, says }) => [time, kind, says]);
+
+describe.each(Object.entries(programs))('a story in %s', (_, lines) => {
+  const plain = told(`${lines.join('\n')}\n`);
+
+  it('has its leader at its time, also with the newest line first', () => {
+    expect(plain).toHaveLength(5);
+    expect(plain[3]).toEqual([Date.parse('2026-11-27T17:44:46.335Z'), 'role', { role: 'leader', term: 2 }]);
+    expect(told(`${lines.toReversed().join('\n')}\n`)).toEqual(plain);
+  });
+
+  it.each(Object.entries(savedAs))('is the same: %s', (_name, save) => {
+    const text = save(lines);
+    expect(told(text)).toEqual(plain);
+    expect(readTexts(text).lanes.map(({ label }) => label === 'cp-0')).toEqual([text.includes('cp-0')]);
+  });
+});
+
+const bare = storyAs((_, message) => message);
+
+it.each(['journal json', 'rsyslog', 'RFC 5424', 'Kibana’s CSV', 'CloudWatch’s CSV', 'CRI'])(
+  'a line without a time has that of %s',
+  (name) => {
+    expect(told(savedAs[name]?.(bare) ?? '')).toEqual(told(storyAsText.join('\n')));
+  },
+);
+
+const records = storyAs((clock) => `2026-11-27T${clock}Z`).map((iso, i) => ({ iso, ms: Date.parse(iso), line: bare[i] }));
+const pretty = (value: unknown): string => JSON.stringify(value, null, 2);
+
+it.each(
+  Object.entries({
+    Grafana: JSON.stringify(records.map(({ ms, line }) => ({ line, timestamp: `${ms}000000`, fields: { pod: 'cp-0' } })).toReversed()),
+    Loki: JSON.stringify({
+      status: 'success',
+      data: { result: [{ stream: { pod: 'cp-0' }, values: records.map(({ ms, line }) => [`${ms}000000`, line]) }] },
+    }),
+    Elastic: pretty({
+      hits: { hits: records.map(({ iso, line }) => ({ _source: { '@timestamp': iso, host: { name: 'cp-0' }, message: line } })) },
+    }),
+    CloudWatch: pretty({ events: records.map(({ ms, line }) => ({ logStreamName: 'cp-0', timestamp: ms, message: line })) }),
+    'journal json-pretty': records
+      .map(({ ms, line }) => pretty({ __REALTIME_TIMESTAMP: `${ms}000`, _HOSTNAME: 'cp-0', MESSAGE: line }))
+      .join('\n'),
+    'journal export': records
+      .map(({ ms, line }) => `__CURSOR=s=1\n__REALTIME_TIMESTAMP=${ms}000\nMESSAGE=${line}\n_HOSTNAME=cp-0\n`)
+      .join('\n'),
+    'journal verbose': storyAs((clock, line) => `Fri 2026-11-27 ${clock}000 UTC [s=1;i=2]\n    _HOSTNAME=cp-0\n    MESSAGE=${line}`).join(
+      '\n',
+    ),
+  }),
+)('the records of %s become lines', (_, document) => {
+  const text = recordLines(document).join('\n');
+  expect(mayHoldRecords(document)).toBe(true);
+  expect(told(text)).toEqual(told(storyAsText.join('\n')));
+  expect(readTexts(text).lanes[0]?.label).toBe('cp-0');
+});

@@ -1,0 +1,128 @@
+/** Opens what logs come packed in: gzip, zip, tar, one inside another, and exports that are one JSON document. */
+import { Gunzip, unzipSync } from 'fflate';
+import { archiveKind } from '../../importers/archiveKind.ts';
+import { SNIFFED_BYTES } from '../../importers/sniff.ts';
+import { mayHoldRecords, recordLines } from '../../importers/wrappers/records.ts';
+import { textOf } from './decodeBytes.ts';
+import { bytesOf, readable, type Sliced } from './fileRanges.ts';
+
+export interface NamedFile<Content extends Sliced = Sliced> {
+  readonly name: string;
+  readonly blob: Content;
+}
+
+/** What may still be unpacked: a few kilobytes can hold terabytes. */
+interface UnpackingRoom {
+  bytes: number;
+  files: number;
+}
+
+const FILES_MAX = 5000;
+const DEPTH_MAX = 4;
+/** A longer text can't be parsed at once. */
+const EXPORT_MAX = 400e6;
+
+/** What file managers and version control leave in folders. */
+export function isLitter(path: string): boolean {
+  return /(?:^|\/)(?:__MACOSX|\.git|\.DS_Store|Thumbs\.db|\._[^/]*)(?:\/|$)/.test(path);
+}
+
+/**
+ * The files inside the archives, named by their paths, and all other files as they are. An archive that couldn't be
+ * opened in full stays in the list behind what came out of it, so that the reader names it.
+ */
+export function unpack<Content extends Sliced>(
+  files: readonly NamedFile<Content>[],
+  mostBytes = 2 * readable.bytes,
+): Promise<NamedFile<Content | Blob>[]> {
+  return unpackWithin(files, { bytes: mostBytes, files: FILES_MAX }, 0);
+}
+
+async function unpackWithin<Content extends Sliced>(
+  files: readonly NamedFile<Content>[],
+  room: UnpackingRoom,
+  depth: number,
+): Promise<NamedFile<Content | Blob>[]> {
+  const all: NamedFile<Content | Blob>[] = [];
+  for (const file of files) {
+    const head = await bytesOf(file.blob, 0, SNIFFED_BYTES);
+    const kind = archiveKind(head);
+    const open = kind === 'gzip' ? gunzip : kind === 'zip' ? unzip : kind === 'tar' ? untar : null;
+    if (open === null || depth === DEPTH_MAX) {
+      all.push((await asRecords(file, head)) ?? file);
+      continue;
+    }
+    const inside: NamedFile<Blob>[] = [];
+    const isWhole = await open(file, room, inside).then(
+      () => inside.length > 0,
+      () => false,
+    );
+    all.push(...(await unpackWithin(inside, room, depth + 1)));
+    if (!isWhole) all.push(file);
+  }
+  return all;
+}
+
+async function asRecords({ name, blob }: NamedFile, head: Uint8Array): Promise<NamedFile<Blob> | null> {
+  const lines = blob.size <= EXPORT_MAX && mayHoldRecords(textOf(head)) ? recordLines(textOf(await bytesOf(blob))) : [];
+  return lines.length === 0 ? null : { name: `${name} (records)`, blob: new Blob([lines.join('\n'), '\n']) };
+}
+
+function spend(room: UnpackingRoom, bytes: number, files: number): void {
+  if (!(bytes >= 0 && bytes <= room.bytes && files <= room.files)) throw new RangeError('more than may be unpacked');
+  room.bytes -= bytes;
+  room.files -= files;
+}
+
+/** Small enough that the page draws in between, and that one piece can't fill the memory. */
+const PACKED_PIECE = 1 << 16;
+
+/** Of a file that was cut, what comes before the cut is kept. */
+async function gunzip({ name, blob }: NamedFile, room: UnpackingRoom, inside: NamedFile<Blob>[]): Promise<void> {
+  const parts: Blob[] = [];
+  const stream = new Gunzip((part) => {
+    spend(room, part.length, 0);
+    if (part.length > 0) parts.push(new Blob([part]));
+  });
+  try {
+    for (let at = 0; at < blob.size; at += PACKED_PIECE) stream.push(await bytesOf(blob, at, at + PACKED_PIECE));
+    stream.push(new Uint8Array(), true);
+  } finally {
+    if (parts.length > 0) inside.push({ name: name.replace(/\.gz$/i, ''), blob: new Blob(parts) });
+  }
+}
+
+async function unzip({ name, blob }: NamedFile, room: UnpackingRoom, inside: NamedFile<Blob>[]): Promise<void> {
+  const files = unzipSync(await bytesOf(blob), {
+    filter(entry) {
+      spend(room, Math.max(entry.size, entry.originalSize), 1);
+      return entry.originalSize > 0 && !isLitter(entry.name);
+    },
+  });
+  for (const [path, bytes] of Object.entries(files)) inside.push({ name: `${name}/${path}`, blob: new Blob([bytes]) });
+}
+
+const TAR_BLOCK = 512;
+
+/** A block with name, size and kind stands before each file. A long name is an entry of its own before that. */
+async function untar({ name, blob }: NamedFile, room: UnpackingRoom, inside: NamedFile<Blob>[]): Promise<void> {
+  let longName: string | undefined;
+  for (let at = 0; at < blob.size;) {
+    const head = await bytesOf(blob, at, at + TAR_BLOCK);
+    if (head[0] === 0) return;
+    const field = (from: number, length: number): string => beforeZero(head.subarray(from, from + length));
+    const [size, kind] = [Number.parseInt(field(124, 12), 8), field(156, 1)];
+    spend(room, size, 1);
+    const bytes = await bytesOf(blob, at + TAR_BLOCK, at + TAR_BLOCK + size);
+    const folder = field(257, 6) === 'ustar' ? field(345, 155) : '';
+    const path = (longName ?? `${folder}/${field(0, 100)}`).replace(/^(?:\.?\/)+/, '');
+    if ((kind === '0' || kind === '') && size > 0 && !isLitter(path)) inside.push({ name: `${name}/${path}`, blob: new Blob([bytes]) });
+    if (bytes.length < size) throw new RangeError('the archive is cut');
+    longName = kind === 'L' ? beforeZero(bytes) : kind === 'x' ? /^\d+ path=(.*)$/m.exec(textOf(bytes))?.[1] : undefined;
+    at += TAR_BLOCK * (1 + Math.ceil(size / TAR_BLOCK));
+  }
+}
+
+function beforeZero(bytes: Uint8Array): string {
+  return textOf(bytes.includes(0) ? bytes.subarray(0, bytes.indexOf(0)) : bytes);
+}
