@@ -60,6 +60,7 @@ function circlesOf(gathered: Gathered, events: readonly ForeignEventDraft[]): Ci
   };
   const firsts = new Map<NodeId, ForeignEventDraft>();
   const listed = new Set<NodeId>();
+  const lists = new Map<readonly NodeId[], NodeId>();
   const asked = new Map<NodeId, NodeId>();
   for (const event of events) {
     const { says, sends, receives } = event;
@@ -67,7 +68,10 @@ function circlesOf(gathered: Gathered, events: readonly ForeignEventDraft[]): Ci
     if (!firsts.has(node)) firsts.set(node, event);
     join(node, says.leader);
     if (receives !== null) join(node, gathered.letters[receives]?.from);
-    for (const voter of says.voters ?? []) {
+    // The same configuration comes again and again.
+    const voters = says.voters === undefined || lists.get(says.voters) === node ? [] : says.voters;
+    if (voters.length > 0) lists.set(voters, node);
+    for (const voter of voters) {
       join(node, voter);
       listed.add(node);
     }

@@ -143,8 +143,9 @@ function eatBlock(block: Uint8Array, offset: number, encoding: Encoding, decode:
     const line = text.slice(from, end > from && text.charCodeAt(end - 1) === CR ? end - 1 : end);
     if (!isClean && (line.includes('\uFFFD') || line.includes('\0'))) eater.complain('notText', starts.count);
     eater.line(line, starts.count);
+    // Most lines are plain in any block, and their end needs no search.
+    if (!isPlain) byte = encoding === 'utf-8' && block[byte + end - from] === LF ? byte + end - from + 1 : lineEnd(block, byte, encoding);
     from = end + 1;
-    if (!isPlain) byte = lineEnd(block, byte, encoding);
   }
 }
 

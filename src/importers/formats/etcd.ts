@@ -6,7 +6,7 @@
 import type { LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
 import type { LineReader, LogFormat } from '../format.ts';
 import type { ForeignEventDraft, Letter, Recorder } from '../recorder.ts';
-import type { ForeignMessageType, LogSaid } from '../trace.ts';
+import type { ForeignMessageType, LogSaid, ReportedState } from '../trace.ts';
 import { messageIn, stampOf } from './etcdMessages.ts';
 
 export const etcd: LogFormat = {
@@ -83,8 +83,7 @@ class EtcdReader implements LineReader {
   /** Who last wrote under each name that stands before lines; null: several nodes do. */
   readonly #nodeOf = new Map<string, NodeId | null>();
   readonly #termOf = new Map<NodeId, Term>();
-  /** Configurations name nodes in decimal. */
-  readonly #hex = new Map<string, NodeId>();
+  readonly #configurations = new Map<string, ReportedState>();
 
   constructor(record: Recorder) {
     this.#record = record;
@@ -113,7 +112,7 @@ class EtcdReader implements LineReader {
   }
 
   #namesCluster(text: string): void {
-    if (!/"cluster-id"|starting member /.test(text)) return;
+    if (!(text.endsWith('}') ? /"cluster-id"/ : /starting member /).test(text)) return;
     const [, node = /"local-member-id": ?"(\w+)"/.exec(text)?.[1], id = /"cluster-id": ?"(\w+)"/.exec(text)?.[1]] =
       IN_CLUSTER.exec(text) ?? [];
     if (node !== undefined && id !== undefined && id !== '0') this.#record.gathered.about(node).clusterId = id;
@@ -157,7 +156,7 @@ class EtcdReader implements LineReader {
     const record = this.#record;
     const { term } = state;
     const log = state.logterm === undefined || state.index === undefined ? undefined : endOfLog(state.index, state.logterm);
-    const says = { ...(term === undefined ? {} : { term }), ...(log === undefined ? {} : { log }) };
+    const says = log === undefined ? (term === undefined ? {} : { term }) : { log };
     if (term !== undefined) this.#termOf.set(node, term);
     let found: RegExpExecArray | null;
     if ((found = BECAME.exec(rest)) !== null) {
@@ -169,7 +168,7 @@ class EtcdReader implements LineReader {
     else if ((found = SENT.exec(rest)) !== null) {
       const [, type = '', all = '', at] = found;
       const sends = all.split(',').map((to) => letterOf(type, node, to, Number(at), state));
-      record.tell(node, 'send', { ...says, term: Number(at) }, { sends });
+      record.tell(node, 'send', log === undefined ? { term: Number(at) } : { log, term: Number(at) }, { sends });
     } else if ((found = ANSWER.exec(rest)) !== null) this.#answered(node, found);
     else if ((found = TALLY.exec(rest)) !== null)
       record.tell(node, 'tally', { tally: { granted: Number(found[1]), refused: Number(found[2]) } });
@@ -178,8 +177,7 @@ class EtcdReader implements LineReader {
       const [, type = '', from = '', theirs] = found;
       const letter = letterOf(type, from, node, Number(theirs), {});
       this.#deciding.set(node, letter);
-      // An answer with a later term needn't come from a decision that its sender wrote down.
-      record.tell(node, 'receive', says, { receives: { ...letter, hasSend: letter.type === 'RequestVote' } });
+      record.tell(node, 'receive', says, { receives: letter });
     } else this.#other(node, says, rest);
   }
 
@@ -189,13 +187,10 @@ class EtcdReader implements LineReader {
     const isVote = types[type] === 'RequestVoteReply' || type === 'vote';
     // A candidate hears itself first.
     if (from === node) this.#record.tell(node, 'vote', isVote && granted ? { term, vote: node } : { term });
-    else {
-      const letter = letterOf(isVote ? 'MsgVoteResp' : type, from, node, term, {});
-      this.#record.tell(node, 'receive', { term }, { receives: { ...letter, granted, key: keyOfAnswer(letter, granted) } });
-    }
+    else this.#record.tell(node, 'receive', { term }, { receives: letterOf(isVote ? 'MsgVoteResp' : type, from, node, term, {}, granted) });
   }
 
-  #decided(node: NodeId, says: object, [, how, type = 'vote', from = '', logterm, index, at]: RegExpExecArray): void {
+  #decided(node: NodeId, says: ReportedState, [, how, type = 'vote', from = '', logterm, index, at]: RegExpExecArray): void {
     const term = Number(at);
     const candidate = { logterm: Number(logterm), index: Number(index) };
     // A node that ignores a request stays in its own term, and writes that one.
@@ -205,26 +200,17 @@ class EtcdReader implements LineReader {
     // The line before may have told of the same arrival.
     const came = this.#deciding.get(node);
     const isKnown = isVote && came?.type === asked.type && came.from === from && came.term === asked.term;
-    const answer = letterOf(isVote ? 'MsgVoteResp' : 'MsgPreVoteResp', node, from, term, {});
-    const sends = how === 'ignored' ? [] : [{ ...answer, granted, key: keyOfAnswer(answer, granted) }];
+    const sends = how === 'ignored' ? [] : [letterOf(isVote ? 'MsgVoteResp' : 'MsgPreVoteResp', node, from, term, {}, granted)];
     this.#deciding.delete(node);
-    this.#record.tell(
-      node,
-      granted ? 'vote' : 'refusal',
-      { ...says, term, ...(isVote && granted ? { vote: from } : {}) },
-      {
-        sends,
-        ...(isKnown ? {} : { receives: asked }),
-      },
-    );
+    const decided = Object.assign(isVote && granted ? { term, vote: from } : { term }, says);
+    this.#record.tell(node, granted ? 'vote' : 'refusal', decided, isKnown ? { sends } : { sends, receives: asked });
   }
 
-  #other(node: NodeId, says: object, rest: string): void {
+  #other(node: NodeId, says: ReportedState, rest: string): void {
     const record = this.#record;
     let found: RegExpExecArray | null;
     if ((found = VOTERS.exec(rest)) !== null) {
-      // While members change, both the old and the new ones vote.
-      record.tell(node, 'members', { voters: Array.from(new Set(found[1]?.match(/\d+/g)), (id) => this.#hexOf(id)) });
+      record.tell(node, 'members', this.#configuration(found[1] ?? ''));
     } else if (rest.startsWith('has the voters ')) record.tell(node, 'members', { voters: [...new Set(rest.match(/\d+/g))] });
     else if ((found = LEADERLESS.exec(rest)) !== null) record.tell(node, 'note', { term: Number(found[1]), leader: null });
     else if ((found = SENT_SNAPSHOT.exec(rest)) !== null) {
@@ -244,15 +230,16 @@ class EtcdReader implements LineReader {
     else if (/^rejected MsgApp/i.test(rest)) record.tell(node, 'refusal');
     else if (/^ignored a |^received Msg|^decreased progress/.test(rest)) record.tell(node, 'refusal', says);
     // The first word of other lines may look like a name.
-    else if (this.#termOf.has(node)) record.tell(node, 'note');
+    else if (node.length > 8 || this.#termOf.has(node)) record.tell(node, 'note');
   }
 
-  #hexOf(decimal: string): NodeId {
-    const known = this.#hex.get(decimal);
-    if (known !== undefined) return known;
-    const hex = decimal.length > 20 ? decimal : BigInt(decimal).toString(16);
-    this.#hex.set(decimal, hex);
-    return hex;
+  /** Configurations name nodes in decimal. While members change, both the old and the new ones vote. */
+  #configuration(text: string): ReportedState {
+    const known = this.#configurations.get(text) ?? {
+      voters: Array.from(new Set(text.match(/\d{1,20}/g)), (id) => BigInt(id).toString(16)),
+    };
+    this.#configurations.set(text, known);
+    return known;
   }
 }
 
@@ -290,19 +277,10 @@ function endOfLog(last: LogIndex, term: Term | undefined): LogSaid {
  * A candidate asks each node once a term, so term and ends name a request. A pre-vote is asked again and again in one
  * term, and its receiver writes its own term: only the candidate's log tells such requests apart, if it does.
  */
-function letterOf(name: string, from: NodeId, to: NodeId, term: Term | null, log: EtcdNumbers): Letter {
+function letterOf(name: string, from: NodeId, to: NodeId, term: Term | null, log: EtcdNumbers, granted: boolean | null = null): Letter {
   const type = types[name] ?? 'other';
-  const isPreVote = type === 'PreVote' || type === 'PreVoteReply';
-  return {
-    type,
-    from,
-    to,
-    term: isPreVote ? null : term,
-    hasSend: term !== null && (type === 'RequestVote' || type === 'RequestVoteReply'),
-    ...(isPreVote ? { key: `${type} ${from} ${to} ${log.logterm} ${log.index}`, isVague: true } : {}),
-  };
-}
-
-function keyOfAnswer({ type, from, to, term }: Letter, granted: boolean): string {
-  return `${type} ${from} ${to} ${term} ${granted}`;
+  if (type === 'PreVote' || type === 'PreVoteReply')
+    return { type, from, to, term: null, granted, key: `${type} ${from} ${to} ${log.logterm} ${log.index} ${granted}`, isVague: true };
+  // An answer that is only known by its later term needn't come from a decision that its sender wrote down.
+  return { type, from, to, term, granted, hasSend: term !== null && (type === 'RequestVote' || granted !== null) };
 }

@@ -16,6 +16,7 @@ import {
   ownAddress,
   serversIn,
   TEXT_SIGN,
+  valueIn,
 } from './hashicorpLines.ts';
 
 export const hashicorp: LogFormat = {
@@ -46,6 +47,7 @@ class HashicorpReader implements LineReader {
   readonly #record: Recorder;
   readonly #all: AllOrigins;
   readonly #origins = new Map<string, LineOrigin>();
+  #last: LineOrigin | undefined;
   /** The election that a node is in. */
   readonly #standing = new Map<NodeId, { readonly term: Term; readonly time: number; readonly isPreVote: boolean }>();
 
@@ -61,15 +63,25 @@ class HashicorpReader implements LineReader {
     if (found === null) return;
     if (found === 'half') return record.half();
     record.at(record.stamp);
-    const { logger, message, value } = found;
-    const key = `${record.writer} ${logger}`;
-    let origin = this.#origins.get(key);
-    if (origin === undefined) {
-      origin = { path: record.path, writer: record.writer, logger, lines: [] };
-      this.#origins.set(key, origin);
-      this.#all.origins.push(origin);
-    }
-    origin.lines.push({ logger, message, value, origin, line: record.line, time: record.time, address: ownAddress(text) });
+    const { logger, message, keys } = found;
+    const origin = this.#originOf(record.writer, logger);
+    origin.lines.push({
+      message,
+      keys,
+      origin,
+      line: record.line,
+      time: record.time,
+      address: ENTERING.test(message) ? ownAddress(text) : undefined,
+    });
+  }
+
+  #originOf(writer: string, logger: string): LineOrigin {
+    if (this.#last?.writer === writer && this.#last.logger === logger) return this.#last;
+    const key = `${writer} ${logger}`;
+    this.#last = this.#origins.get(key) ?? { path: this.#record.path, writer, logger, lines: [] };
+    if (this.#last.lines.length === 0) this.#all.origins.push(this.#last);
+    this.#origins.set(key, this.#last);
+    return this.#last;
   }
 
   get #names(): HashicorpNames {
@@ -79,13 +91,15 @@ class HashicorpReader implements LineReader {
   end(): void {
     const record = this.#record;
     for (const origin of this.#origins.values()) {
+      record.writer = origin.writer;
       const only = this.#names.nodeOf(origin);
       for (const [node, lines] of only === null ? byNearestAddress(origin.lines) : [[only, origin.lines] as const]) {
         const asking = preVoteRounds(lines);
         record.gathered.about(node).product ??= productOf(origin.logger, node);
         if (this.#names.isOnlyFile(origin)) record.gathered.about(node).isOnlyFile = true;
         for (const line of lines) {
-          [record.line, record.time, record.writer] = [line.line, line.time, origin.writer];
+          record.line = line.line;
+          record.time = line.time;
           const role = ENTERING.exec(line.message)?.[1]?.toLowerCase();
           if (only === null && line.address === undefined) record.tell(node, kindOf(line.message));
           else if (role === undefined) this.#tell(node, line);
@@ -107,7 +121,7 @@ class HashicorpReader implements LineReader {
       const won = stood !== undefined && Math.abs(time - stood.time) <= ELECTION_MS ? stood.term : null;
       this.#record.tell(self, 'role', { role, term: term ?? won });
     } else {
-      const leader = line.value('leader-id') ?? line.value('leader-address') ?? line.value('leader');
+      const leader = valueIn(line, 'leader-id') ?? valueIn(line, 'leader-address') ?? valueIn(line, 'leader');
       this.#record.tell(self, 'role', { role: 'follower', term, leader: leader === undefined ? null : this.#names.server(leader) });
     }
   }
@@ -118,7 +132,7 @@ class HashicorpReader implements LineReader {
     if (kind === 'start' || kind === 'timeout') this.#standing.delete(self);
     if (kind === 'start' || kind === 'members') {
       const voters = serversIn(line).flatMap(({ id, votes }) => (votes ? this.#names.server(id) : []));
-      const isEmpty = kind === 'start' && (line.value('index') === '0' || message.includes('(index=0)'));
+      const isEmpty = kind === 'start' && (valueIn(line, 'index') === '0' || message.includes('(index=0)'));
       this.#record.tell(self, kind, {
         ...(voters.length > 0 ? { voters } : {}),
         ...(isEmpty ? { log: { last: 0, from: 1, terms: [] } } : {}),
@@ -134,7 +148,7 @@ class HashicorpReader implements LineReader {
   }
 
   #campaigns(self: NodeId, kind: ForeignEventKind, line: HashicorpLine): void {
-    const { message, value } = line;
+    const { message } = line;
     const stood = this.#standing.get(self);
     const hasBegun = message.startsWith('pre-vote successful');
     const isPreVote = !hasBegun && message.includes('pre-vot');
@@ -143,7 +157,7 @@ class HashicorpReader implements LineReader {
     const isOwn = term !== undefined && !isPreVote;
     if (isOwn) this.#standing.set(self, { term, time: line.time ?? 0, isPreVote });
     const says = !isOwn ? {} : hasBegun || stood?.isPreVote === true ? { term, role: 'candidate' as const } : { term };
-    const id = value('from') ?? /granted from (\S+?)\.? /.exec(message)?.[1];
+    const id = valueIn(line, 'from') ?? /granted from (\S+?)\.? /.exec(message)?.[1];
     const peer = id === undefined ? self : this.#names.server(id);
     if (peer === self) {
       const votes = kind === 'vote' && isOwn && (id !== undefined || message.endsWith('self'));
@@ -182,8 +196,8 @@ function kindOf(message: string): ForeignEventKind {
   return kinds.find(([sign]) => sign.test(message))?.[1] ?? 'note';
 }
 
-function termIn({ message, value }: HashicorpLine): Term | undefined {
-  const text = value('term') ?? /in term (\d+)/.exec(message)?.[1];
+function termIn(line: HashicorpLine): Term | undefined {
+  const text = valueIn(line, 'term') ?? /in term (\d+)/.exec(line.message)?.[1];
   return text === undefined || !/^\d{1,15}$/.test(text) ? undefined : Number(text);
 }
 

@@ -1,12 +1,12 @@
 /** The lines of hashicorp/raft, as text or JSON, and which node wrote each. A node says its address only where it changes its role. */
 import type { NodeId } from '../../raft/types.ts';
-import { nameOf, parseFields } from '../jsonFields.ts';
+import { type JsonFields, nameOf, parseFields } from '../jsonFields.ts';
 import type { LogMs } from '../lineRef.ts';
 
 export interface HashicorpMessage {
-  readonly logger: string;
   readonly message: string;
-  readonly value: (key: string) => string | undefined;
+  /** For `valueIn`. */
+  readonly keys: string | JsonFields;
 }
 
 export interface HashicorpLine extends HashicorpMessage {
@@ -33,23 +33,24 @@ export const JSON_SIGN = /"@module": ?"(?:[\w-]+\.){0,8}raft"/;
 const LOOKED_AT = 4000;
 
 /** null: another part of the program wrote the line. */
-export function messageIn(text: string): HashicorpMessage | 'half' | null {
+export function messageIn(text: string): (HashicorpMessage & { readonly logger: string }) | 'half' | null {
   if (text.startsWith('{')) {
     if (!JSON_SIGN.test(text)) return null;
     const fields = parseFields(text);
     const message = nameOf(fields?.['@message'])?.slice(0, LOOKED_AT);
     if (fields === null || message === undefined) return 'half';
-    return { logger: nameOf(fields['@module']) ?? '', message, value: (key) => nameOf(fields[key]) };
+    return { logger: nameOf(fields['@module']) ?? '', message, keys: fields };
   }
   const found = TEXT_SIGN.exec(text);
   if (found === null) return null;
   // `message: key=value key="quoted"`; older versions have no keys.
   const all = text.slice(found.index + found[0].length, found.index + LOOKED_AT);
   const keys = all.search(/: [\w-]+=/);
-  return { logger: found[1] ?? '', message: keys < 0 ? all : all.slice(0, keys), value: (key) => valueIn(all, key) };
+  return { logger: found[1] ?? '', message: keys < 0 ? all : all.slice(0, keys), keys: all };
 }
 
-function valueIn(text: string, key: string): string | undefined {
+export function valueIn({ keys: text }: HashicorpMessage, key: string): string | undefined {
+  if (typeof text !== 'string') return nameOf(text[key]);
   const at = text.indexOf(` ${key}=`);
   const [, quoted, plain] = (at < 0 ? null : /^(?:"([^"]+)"|([^\s"]+))/.exec(text.slice(at + key.length + 2))) ?? [];
   return quoted ?? plain;
@@ -63,6 +64,8 @@ export function ownAddress(text: string): string | undefined {
   const address = /Node at (\S{1,300}) \[/.exec(text)?.[1];
   return address === undefined || ANY_ADDRESS.test(address) ? undefined : address;
 }
+
+const NAMES_SERVERS = /^(?:initial|updating|asking|entering f|pipelining|(?:pre-)?voting)/i;
 
 /** Who is who, by the lines of all files. Votes carry server IDs, and nodes are named by their addresses. */
 export class HashicorpNames {
@@ -79,8 +82,9 @@ export class HashicorpNames {
     for (const [origin, name] of this.#names) {
       for (const line of origin.lines) {
         if (line.address !== undefined) addTo(users, line.address, name);
+        if (!NAMES_SERVERS.test(line.message)) continue;
         for (const { id, address } of serversIn(line)) addTo(idsAt, address, id);
-        const id = line.message.endsWith('voting for self') ? line.value('id') : undefined;
+        const id = line.message.endsWith('voting for self') ? valueIn(line, 'id') : undefined;
         if (id !== undefined) ownIds.set(origin, id);
       }
     }
@@ -136,12 +140,10 @@ export class HashicorpNames {
 }
 
 /** The servers that a line names with both ID and address. */
-export function serversIn({
-  message,
-  value,
-}: HashicorpMessage): { readonly id: string; readonly address: string; readonly votes: boolean }[] {
+export function serversIn(line: HashicorpMessage): { readonly id: string; readonly address: string; readonly votes: boolean }[] {
+  const { message } = line;
   if (/^(?:initial|updating) configuration/i.test(message)) {
-    const servers = (value('servers') ?? message).matchAll(/\{Suffrage:(\w+) ID:(\S+) Address:([^\s}]+)\}/g);
+    const servers = (valueIn(line, 'servers') ?? message).matchAll(/\{Suffrage:(\w+) ID:(\S+) Address:([^\s}]+)\}/g);
     return Array.from(servers, ([, suffrage, id = '', address = '']) => ({ id, address, votes: suffrage === 'Voter' }));
   }
   const keys = message.startsWith('asking for')
@@ -150,8 +152,8 @@ export function serversIn({
       ? ['leader-id', 'leader-address']
       : [];
   const [id, address] = message.startsWith('pipelining')
-    ? (/^\{\w+ (\S+) (\S+)\}$/.exec(value('peer') ?? '')?.slice(1) ?? [])
-    : keys.map(value);
+    ? (/^\{\w+ (\S+) (\S+)\}$/.exec(valueIn(line, 'peer') ?? '')?.slice(1) ?? [])
+    : keys.map((key) => valueIn(line, key));
   return id === undefined || address === undefined ? [] : [{ id, address, votes: true }];
 }
 

@@ -80,7 +80,7 @@ interface LineBreaks {
   readonly isBetweenWords: boolean;
 }
 
-const TERMINAL_MIN = 60;
+const MAIL_MIN = 60;
 const TERMINAL_MAX = 250;
 const MAIL_MAX = 80;
 /** What follows such an end is no sign that lines were broken. */
@@ -90,7 +90,7 @@ function breaksIn(head: readonly string[]): LineBreaks | null {
   // A mail program leaves a longer word whole.
   const width = head.reduce(
     (most, line) => (line.length > MAIL_MAX && !line.includes(' ') ? most : Math.max(most, line.length)),
-    TERMINAL_MIN,
+    MAIL_MIN,
   );
   if (width > TERMINAL_MAX) return null;
   const [inside = 0, between = 0] = [false, true].map(
@@ -99,7 +99,7 @@ function breaksIn(head: readonly string[]): LineBreaks | null {
         .length,
   );
   const enough = Math.max(width === MAIL_MAX ? 1 : 3, head.length / 10);
-  if (inside >= enough && inside >= 0.9 * between) return { width, isBetweenWords: false };
+  if (width >= MAIL_MAX && inside >= enough && inside >= 0.9 * between) return { width, isBetweenWords: false };
   return between >= enough && width <= MAIL_MAX ? { width, isBetweenWords: true } : null;
 }
 
@@ -115,5 +115,5 @@ function jointOf({ width, isBetweenWords }: LineBreaks, above: string, line: str
   )
     return null;
   if (!isBetweenWords) return above.length < width ? ' ' : '';
-  return above.endsWith(' ') || (above.length === width && !above.includes(' ')) ? '' : ' ';
+  return above.endsWith(' ') || (above.length === MAIL_MAX && !above.includes(' ')) ? '' : ' ';
 }
