@@ -93,6 +93,8 @@ export function Answer({ panel, back }: { panel: Panel; back: string }) {
   const cluster = useCluster();
   const words = useAllWords();
   const ofLink = useClusterState(({ selection }) => selection?.kind === 'link');
+  // Unless the answer is about that event.
+  const broken = useClusterState((state) => violationHere(state) !== null && state.selection?.kind !== 'event');
   const answer = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // The question that had the focus is gone.
@@ -110,6 +112,11 @@ export function Answer({ panel, back }: { panel: Panel; back: string }) {
       >
         <span className="clip">{back}</span>
       </Button>
+      {broken && (
+        <div className={styles.broken}>
+          <ViolationBar />
+        </div>
+      )}
       <div className={styles.scroll}>
         <PanelView panel={panel} />
         {ofLink && (

@@ -9,6 +9,7 @@ import { FactTable } from './FactTable.tsx';
 import { InspectorHead } from './InspectorHead.tsx';
 import inspector from './Inspector.module.css';
 import { MessageRows } from './MessageRows.tsx';
+import { useCalm } from '../../state/calmPage.ts';
 
 /** One link, both directions: whether it carries messages, and which are on it. */
 export function LinkInspector({ a, b }: { a: NodeId; b: NodeId }) {
@@ -84,7 +85,8 @@ function LinkActions({ a, b, there, back }: { a: NodeId; b: NodeId; there: boole
 function OnTheWay({ frame, a, b }: { frame: Frame; a: NodeId; b: NodeId }) {
   const { link: own } = useAllWords().inspector;
   const messages = [...onTheWay(frame, a, b), ...onTheWay(frame, b, a)];
-  if (messages.length === 0) return null;
+  // The calm page has sliders below, which rows that come and go would move.
+  if (useCalm() || messages.length === 0) return null;
   return (
     <section className={inspector.block} aria-label={own.messages}>
       <MessageRows title={own.messagesTitle} messages={messages} tell={({ message }) => `${message.from} → ${message.to}`} />

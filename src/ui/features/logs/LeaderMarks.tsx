@@ -23,16 +23,19 @@ export const LeaderMarks = memo(function LeaderMarks({
   sizes,
   match,
   next,
+  free,
 }: MarkProps & {
   match: LogIndex;
   next: LogIndex;
+  /** The follower's log ends before `next`. */
+  free: boolean;
 }) {
   const words = useWords().logs;
   const middle = (index: LogIndex) => columnX(axis, sizes, index) + sizes.cell / 2;
   return (
     // For a pointer. The leader's inspector has the same numbers as a table.
     <div className={styles.lane} style={termVars(term)} aria-hidden>
-      <i className={styles.slot} style={{ left: columnX(axis, sizes, Math.max(next, axis.base + 1)), width: sizes.cell }} />
+      {free && <i className={styles.slot} style={{ left: columnX(axis, sizes, Math.max(next, axis.base + 1)), width: sizes.cell }} />}
       {match > axis.base && (
         <span className={styles.mark} style={{ left: middle(match) }} title={words.matchTitle(leader, peer, match)}>
           <Explained what="matchIndex" now={words.matchTitle(leader, peer, match)} inText>

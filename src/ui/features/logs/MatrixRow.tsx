@@ -2,7 +2,7 @@ import { useCallback } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { clusterConfig, membershipIn } from '../../../session/facts/members/membership.ts';
-import { isOldLeader } from '../../../session/facts/clusterFacts.ts';
+import { isOldLeader, lastLogIndex } from '../../../session/facts/clusterFacts.ts';
 import type { Selection } from '../../../session/contract/cluster.ts';
 import { useCluster } from '../../state/PageProvider.tsx';
 import type { ColumnWindow, LogColumns, MatrixSizes } from './geometry.ts';
@@ -74,6 +74,7 @@ export function MatrixRow({
             sizes={sizes}
             match={progress.matchIndex}
             next={progress.nextIndex}
+            free={progress.nextIndex > lastLogIndex(node)}
           />
         )}
       </div>

@@ -44,7 +44,7 @@ export function layoutOf(width: number, height: number, count: number, told = fa
   return {
     width,
     height,
-    left: width < 600 ? 50 : 64,
+    left: width < 432 ? 50 : 64,
     right: Math.max(80, width - (width < 600 ? 8 : 16)),
     chapters: told ? 9 : null,
     flagRows: Array.from({ length: rows }, (_, i) => top + 9 + i * 15),
