@@ -1,6 +1,7 @@
 /** `?` names the marks that are on screen, each with a line to one of them. It reads their places off the page, so it fits every layout. */
 import { Dialog } from 'radix-ui';
 import { useEffect, useState } from 'react';
+import { afterFrame } from '../../../session/page/frameLoop.ts';
 import type { AskedWords } from '../../../words/catalogue.ts';
 import { Button } from '../../components/Button.tsx';
 import { Kbd } from '../../components/Kbd.tsx';
@@ -93,14 +94,10 @@ function useNotes(sheet: HTMLElement | null): readonly MarkNote<NamedMark>[] {
   const playing = usePageState((state) => state.playing);
   useEffect(() => {
     if (sheet === null || playing || frame.nodes.length === 0) return;
-    let waiting = 0;
     // The stage follows the window a frame later.
-    const observer = new ResizeObserver(() => (waiting = requestAnimationFrame(() => setNotes(measured(sheet)))));
+    const observer = new ResizeObserver(() => afterFrame(() => setNotes(measured(sheet))));
     observer.observe(sheet);
-    return () => {
-      observer.disconnect();
-      cancelAnimationFrame(waiting);
-    };
+    return () => observer.disconnect();
   }, [sheet, frame, playing]);
   return notes;
 }
