@@ -55,7 +55,7 @@ export function whyLines(trace: ForeignTrace): string[] {
   const open = words.open(report, change);
   const title = trace.why.length > 1 ? trace.clusters[report.cluster]?.title : null;
   return [
-    ...(report.clocksApart === null ? [] : [words.clocksApart(report.clocksApart.ms ?? 0)]),
+    ...(report.clocksApartMs === null ? [] : [words.clocksApart(report.clocksApartMs)]),
     ...section(words.table.label, report.changes.length > 1 ? changeRows(report) : []),
     ...section(words.sections.went, told(change?.went ?? [])),
     ...section(words.sections.wasnt, told(change?.wasnt ?? [])),

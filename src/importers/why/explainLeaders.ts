@@ -2,7 +2,7 @@
 import { beginOf, type Chronicle, type MemberSign, stated } from './chronicle.ts';
 import { gatherSigns, type ReadTrace, type WitnessedFile } from './gatherSigns.ts';
 import { changesByCause, type LeaderChange, type LeaderReport, type LogStatement, type LossDiagnosis } from './leaderReport.ts';
-import { isElected, type LeaderLoss, type Leadership, leadershipsOf, lossesOf } from './losses.ts';
+import { isElected, type LeaderLoss, type LoggedTenure, leadershipsOf, lossesOf } from './losses.ts';
 import * as plain from './plainCauses.ts';
 import * as timing from './timingCauses.ts';
 
@@ -32,21 +32,25 @@ const rules: readonly plain.CauseRule[] = [
 const UNKNOWN: LossDiagnosis = { cause: 'unknown', certain: false, who: [], went: [] };
 /** A connection that hangs is reported this much later: hashicorp waits 10 s, etcd 5 s, and its prober comes every 5 s. */
 const REPORTED_MS = 12_000;
+/** Clocks that differ by less change no answer. */
+const SKEW_MS = 100;
 const CLOSE_CALLS_MAX = 5;
 
 /** A report for each cluster of which lines tell anything. */
 export function explainLeaders(trace: ReadTrace, records: readonly WitnessedFile[]): LeaderReport[] {
+  const skew = trace.troubles.reduce((most, { kind, ms }) => (kind === 'clocksDiffer' ? Math.max(most, ms ?? 0) : most), 0);
   return gatherSigns(trace, records).flatMap((chronicle, cluster) =>
-    chronicle.parts.signs.length === 0 ? [] : [reportOf(chronicle, cluster)],
+    chronicle.parts.signs.length === 0 ? [] : [reportOf(chronicle, cluster, skew)],
   );
 }
 
-function reportOf(chronicle: Chronicle, cluster: number): LeaderReport {
+function reportOf(chronicle: Chronicle, cluster: number, skew: number): LeaderReport {
   const { parts, from, until, electionTimeout } = chronicle;
   const leaderships = leadershipsOf(chronicle);
   const losses = lossesOf(chronicle, leaderships);
   const changes = losses.map((loss, i) => changeOf(inquiryOf(chronicle, loss, losses[i + 1])));
   const main = changesByCause(changes)[0]?.[0];
+  const apart = chronicle.all('clockApart').reduce((most, { ms = 0 }) => Math.max(most, ms), skew);
   const isQuiet = main === undefined;
   return {
     cluster,
@@ -61,7 +65,7 @@ function reportOf(chronicle: Chronicle, cluster: number): LeaderReport {
     main: main === undefined ? 0 : changes.indexOf(main),
     closeCalls: isQuiet ? closeCalls(chronicle) : [],
     remarks: isQuiet ? remarks(chronicle, leaderships[0]) : stated('full', chronicle.all('full')),
-    clocksApart: stated('notClock', chronicle.all('clockApart'))[0] ?? null,
+    clocksApartMs: apart < SKEW_MS ? null : apart,
   };
 }
 
@@ -92,7 +96,7 @@ function diagnose(inquiry: plain.LossInquiry): LossDiagnosis {
   let likeliest: LossDiagnosis | undefined;
   for (const rule of rules) {
     const found = rule(inquiry);
-    if (found?.certain === true) return { ...found, rival: undefined };
+    if (found?.certain === true) return plain.stoppedInstead(inquiry, found) ?? { ...found, rival: undefined };
     likeliest ??= found;
   }
   return likeliest ?? UNKNOWN;
@@ -111,7 +115,10 @@ function changeOf(inquiry: plain.LossInquiry): LeaderChange {
     old.end === undefined &&
     !wanted &&
     missed.length <= Math.max(3, chronicle.parts.members.length) / 2;
-  const least = isOneSided ? 0 : Math.max(0, leaderlessUntil(inquiry) - latest);
+  // One member that asks again and again may be the only one without a leader.
+  const isAlone =
+    old?.end === undefined && !diagnosis.certain && missed.length === 1 && chronicle.find('timerFired', noticed.at - 10, until).length > 2;
+  const least = isOneSided || isAlone ? 0 : Math.max(0, leaderlessUntil(inquiry) - latest);
   const exact = (ms: number): number => Math.round(ms * 10) / 10;
   return {
     ...diagnosis,
@@ -139,7 +146,7 @@ function lostBetween(
   const handOver = said('handedOver', 'stoodUnprompted');
   if (handOver !== undefined) return [Math.min(noticed.at, handOver.lines.at(-1)?.at ?? Infinity), noticed.latest];
   const isOfLeader = leader !== undefined && who.includes(leader);
-  const gone = isOfLeader ? said('crashed', 'outOfMemory', 'outOfSpace', 'closed') : undefined;
+  const gone = isOfLeader && cause === 'ended' ? said('crashed', 'outOfMemory', 'outOfSpace', 'closed') : undefined;
   if (gone !== undefined) return [gone.at, gone.at + (gone.at % 1000 === 0 ? slack : 0)];
   if (isOfLeader && (cause === 'stopped' || cause === 'members') && noticed.kind !== 'quorumLost') return [noticed.at, noticed.latest];
   const held = went.find(
@@ -171,11 +178,11 @@ function leaderlessUntil({ chronicle, next, noticed, until }: plain.LossInquiry)
   return votesFor(chronicle, next, noticed.at)[0]?.at ?? -Infinity;
 }
 
-function votesFor(chronicle: Chronicle, { leader, term, proof }: Leadership, from: number): MemberSign[] {
+function votesFor(chronicle: Chronicle, { leader, term, proof }: LoggedTenure, from: number): MemberSign[] {
   return chronicle.find('votes', from, proof.latest).filter((vote) => vote.peer === leader && vote.by !== leader && vote.term === term);
 }
 
-function led(leadership: Leadership | undefined): LogStatement[] {
+function led(leadership: LoggedTenure | undefined): LogStatement[] {
   if (leadership === undefined) return [];
   const { leader, proof, term = null } = leadership;
   return stated('led', [proof], { who: [leader], term, at: proof.at });
@@ -247,7 +254,7 @@ function closeCalls(chronicle: Chronicle): LogStatement[] {
 }
 
 /** What went wrong without costing the leader, and what didn't. */
-function remarks(chronicle: Chronicle, leadership: Leadership | undefined): LogStatement[] {
+function remarks(chronicle: Chronicle, leadership: LoggedTenure | undefined): LogStatement[] {
   const { program, written } = chronicle.parts;
   const since = leadership?.proof.kind === 'won' || leadership?.proof.kind === 'follows' ? leadership.proof.latest : -Infinity;
   const later = (kind: MemberSign['kind']): MemberSign[] => chronicle.all(kind).filter(({ at }) => at > since);

@@ -151,8 +151,8 @@ export interface LeaderReport {
   /** Where nothing was lost: the longest silences that the leader survived, and what else was looked for. */
   readonly closeCalls: readonly LogStatement[];
   readonly remarks: readonly LogStatement[];
-  /** The largest difference between two members' clocks that a line names. */
-  readonly clocksApart: LogStatement | null;
+  /** The largest difference between two members' clocks that a line names, or a message shows by arriving before it left. */
+  readonly clocksApartMs: number | null;
 }
 
 /** The report to show first: the cluster that was longest without a leader against anybody's wish. */

@@ -4,7 +4,7 @@ import { type Chronicle, type MemberLine, type MemberSign, writersOf } from './c
 import type { SignKind } from './signs.ts';
 
 /** One member's time as leader. */
-export interface Leadership {
+export interface LoggedTenure {
   readonly leader: string;
   term: number | undefined;
   /** Its own line that it won, else the first line that shows it leading. */
@@ -16,8 +16,8 @@ export interface Leadership {
 }
 
 export interface LeaderLoss {
-  readonly old: Leadership | undefined;
-  readonly next: Leadership | undefined;
+  readonly old: LoggedTenure | undefined;
+  readonly next: LoggedTenure | undefined;
   /** The first line that shows the loss. */
   readonly noticed: MemberLine & { readonly kind?: SignKind };
   /** The others' lines that they have lost the leader. */
@@ -32,18 +32,18 @@ const ENDS: ReadonlySet<SignKind> = new Set(['quorumLost', 'follower', 'stands',
 const GOSSIP_MS = 10_000;
 
 /** Whether a line tells of its election, not only of its work or its end. */
-export const isElected = ({ proof }: Leadership): boolean => ['won', 'follows', 'announced', 'laterRequest'].includes(proof.kind);
+export const isElected = ({ proof }: LoggedTenure): boolean => ['won', 'follows', 'announced', 'laterRequest'].includes(proof.kind);
 
-export function leadershipsOf(chronicle: Chronicle): Leadership[] {
+export function leadershipsOf(chronicle: Chronicle): LoggedTenure[] {
   const succession = new Succession(chronicle);
   for (const sign of chronicle.parts.signs) succession.add(sign);
   return succession.all;
 }
 
 class Succession {
-  readonly all: Leadership[] = [];
+  readonly all: LoggedTenure[] = [];
   readonly #chronicle: Chronicle;
-  readonly #lastOf = new Map<string, Leadership>();
+  readonly #lastOf = new Map<string, LoggedTenure>();
   /** Members that have said which role they have. */
   readonly #hasRole = new Set<string>();
   /** The term in which each last asked for votes: hashicorp's winner doesn't say it again. */
@@ -63,7 +63,7 @@ class Succession {
     else if (kind === 'laterRequest' && peer !== undefined && this.#isHeir(sign)) this.#leads(peer, sign.term, sign);
     else if (this.#showsNewLeader(sign)) this.#begin(by, undefined, sign);
     if (kind === 'timerFired') this.#timerFired(sign);
-    if (ENDS.has(kind)) this.#ends(sign);
+    if (ENDS.has(kind) || (kind === 'removed' && (peer ?? by) === by)) this.#ends(sign);
   }
 
   /** raft-rs never says that the member won to which it has handed over. That member's request is the last word of it. */
@@ -93,7 +93,7 @@ class Succession {
     delete last.end;
   }
 
-  #isSame(last: Leadership, term: number | undefined, sign: MemberSign): boolean {
+  #isSame(last: LoggedTenure, term: number | undefined, sign: MemberSign): boolean {
     if (term !== undefined && last.term !== undefined) return term === last.term || (term < last.term && sign.kind !== 'won');
     if (sign.kind === 'won')
       return last.proof.by === sign.by ? last.end === undefined : last.missedBy.size === 0 && sign.at - last.proof.at < GOSSIP_MS;
@@ -109,6 +109,9 @@ class Succession {
 
   #announced(leader: string, sign: MemberSign): void {
     const last = this.all.at(-1);
+    // Its own log tells of these elections, and by its own clock.
+    const told = this.#chronicle.find('announced', -Infinity, Infinity, sign.by).filter(({ peer }) => peer === leader);
+    if (this.#chronicle.all('won', leader).length >= Math.max(1, told.length)) return;
     const isOver = last !== undefined && (last.end !== undefined || last.missedBy.has(sign.by));
     const wins = this.#chronicle.find('won', isOver ? last.proof.latest + 1 : sign.at - GOSSIP_MS, sign.latest + 1000);
     if (wins.length > 0 || (last?.leader === leader && !isOver)) return;
@@ -150,8 +153,8 @@ class Succession {
   }
 
   /** Terms put leaders in order where clocks don't. A leader that only shows by its end led before one that still leads. */
-  #begin(leader: string, term: number | undefined, proof: MemberSign): Leadership {
-    const begun: Leadership = { leader, term, proof, missedBy: new Map() };
+  #begin(leader: string, term: number | undefined, proof: MemberSign): LoggedTenure {
+    const begun: LoggedTenure = { leader, term, proof, missedBy: new Map() };
     const last = this.all.at(-1);
     const isByItsEnd = !isElected(begun);
     const isOfPast = isByItsEnd && this.all.length === 1 && last?.end === undefined && last?.missedBy.size === 0 && last.term !== undefined;
@@ -162,14 +165,14 @@ class Succession {
   }
 }
 
-export function lossesOf(chronicle: Chronicle, leaderships: readonly Leadership[]): LeaderLoss[] {
+export function lossesOf(chronicle: Chronicle, leaderships: readonly LoggedTenure[]): LeaderLoss[] {
   const later = leaderships.flatMap((old, i) => lossOf(chronicle, old, leaderships[i + 1]) ?? []);
   const first = lossBefore(chronicle, leaderships[0]);
   return first === undefined ? later : [first, ...later];
 }
 
 /** Logs may begin without a leader. The first election of members that have just started is no loss. */
-function lossBefore(chronicle: Chronicle, next: Leadership | undefined): LeaderLoss | undefined {
+function lossBefore(chronicle: Chronicle, next: LoggedTenure | undefined): LeaderLoss | undefined {
   if (next !== undefined && !isElected(next)) return undefined;
   const until = next?.proof.latest ?? chronicle.until;
   const [noticed] = chronicle.find(['stands', 'timerFired', 'leaderless'], -Infinity, until);
@@ -183,7 +186,7 @@ function lookBack({ electionTimeout }: Chronicle): number {
   return Math.max(10_000, 4 * electionTimeout.ms);
 }
 
-function lossOf(chronicle: Chronicle, old: Leadership, next: Leadership | undefined): LeaderLoss | undefined {
+function lossOf(chronicle: Chronicle, old: LoggedTenure, next: LoggedTenure | undefined): LeaderLoss | undefined {
   const timeout = chronicle.electionTimeout.ms;
   const until = next?.proof.latest ?? chronicle.until;
   const end = old.end !== undefined && old.end.at <= until ? old.end : undefined;
@@ -210,7 +213,7 @@ function lossOf(chronicle: Chronicle, old: Leadership, next: Leadership | undefi
 }
 
 /** Whether the last leader is lost although it never says so. Not if it goes on writing, or a member still hears it. */
-function isDeserted(chronicle: Chronicle, old: Leadership, missed: readonly MemberSign[]): boolean {
+function isDeserted(chronicle: Chronicle, old: LoggedTenure, missed: readonly MemberSign[]): boolean {
   const last = missed.at(-1);
   if (last === undefined) return false;
   const { members } = chronicle.parts;

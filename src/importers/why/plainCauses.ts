@@ -97,7 +97,8 @@ export const membersChanged: CauseRule = ({ chronicle, leader, noticed, quorumLo
       // A member that starts repeats every change that its log has.
       .filter(
         ({ by, at }) =>
-          (old !== undefined && old.proof.latest < at && by === leader) || chronicle.find('start', at - 10_000, at, by).length === 0,
+          chronicle.find('start', Math.max(at - 10_000, old !== undefined && old.proof.latest < at ? old.proof.latest + 1 : 0), at, by)
+            .length === 0,
       );
   const removed = near('removed', noticed.latest + 100).filter(({ by, peer = by }) => peer === leader);
   if (leader !== undefined && removed.length > 0)
@@ -114,6 +115,15 @@ export const membersChanged: CauseRule = ({ chronicle, leader, noticed, quorumLo
   const isPrompt = noticed.at - (unheard.at(-1)?.at ?? 0) < 5 * chronicle.electionTimeout.ms;
   return went[0] && { cause: 'members', certain: quorumLost !== undefined && isPrompt, who: went[0].whom, went };
 };
+
+/** Clocks that differ can put a leader's signal after the others' lines. Its own log has the order right. */
+export function stoppedInstead({ chronicle, old }: LossInquiry, found: LossDiagnosis): LossDiagnosis | undefined {
+  if (old === undefined || (found.cause !== 'ended' && found.cause !== 'moved') || !found.who.includes(old.leader)) return undefined;
+  const [signal] = chronicle.find('signal', old.proof.at, old.end?.at ?? Infinity, old.leader);
+  return (
+    signal && { cause: 'stopped', certain: false, rival: found.cause, who: found.who, went: [...stated('signal', [signal]), ...found.went] }
+  );
+}
 
 /** Whether a member's process had ended when the loss showed. */
 function ended(inquiry: LossInquiry, member: string): LossDiagnosis | undefined {
@@ -204,6 +214,8 @@ export const majorityGone: CauseRule = (inquiry) => {
   const found = absences(inquiry);
   const [newest] = found;
   if (newest === undefined) return next === undefined ? misconfigured(inquiry, undefined) : undefined;
+  // If connections to several members merely close, one network is likelier than several crashes.
+  if (found.length > 1 && found.every(({ went }) => went.every(({ kind }) => kind === 'closed'))) return undefined;
   const members = membersAt(inquiry);
   const { isHashicorp } = chronicle.parts;
   // hashicorp's leader names the voters that it misses, and any candidate those that it asks.

@@ -172,7 +172,8 @@ export const unreachable: CauseRule = (inquiry) => {
 /** The leader's log has no line from the loss on, though a leader that is only cut off would say that it steps down. */
 export const leaderVanished: CauseRule = (inquiry) => {
   const { chronicle, leader, noticed, old } = inquiry;
-  const last = leader === undefined || old?.end !== undefined ? undefined : chronicle.lineBefore(leader, Infinity);
+  const last =
+    leader === undefined || (old?.end?.kind ?? 'start') !== 'start' ? undefined : chronicle.lineBefore(leader, old?.end?.at ?? Infinity);
   if (last === undefined || last.at >= noticed.at) return undefined;
   const went = [...stated('logStops', [last]), ...stated('unreachable', linksTo(inquiry, leader, 'timeout', 'noRoute', 'other'))];
   const wasOpen = linksTo(inquiry, leader, 'closed').length > 0;

@@ -20,7 +20,7 @@ export function LeaderAnswer({ choice }: { choice: LeaderChoice }) {
   const words = useForeignWords().lostLeader;
   const isPhone = useLayout() === 'mobile';
   const { report, change } = choice;
-  const { firstLeader, closeCalls, clocksApart } = report;
+  const { firstLeader, closeCalls, clocksApartMs } = report;
   const section = (title: string, statements: readonly LogStatement[]): ReactNode =>
     statements.length > 0 && (
       <>
@@ -35,7 +35,7 @@ export function LeaderAnswer({ choice }: { choice: LeaderChoice }) {
       <header>
         <h2>{words.headline(report, change)}</h2>
         <p>{words.summary(report)}</p>
-        {clocksApart !== null && <p className={styles.warning}>{words.clocksApart(clocksApart.ms ?? 0)}</p>}
+        {clocksApartMs !== null && <p className={styles.warning}>{words.clocksApart(clocksApartMs)}</p>}
       </header>
       {isPhone && change !== undefined && <LeaderStrip report={report} />}
       {change !== undefined && <LeaderChanges choice={choice} />}
