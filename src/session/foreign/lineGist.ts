@@ -18,3 +18,10 @@ export function lineGist(line: string): string {
   // The error comes last, so the middle is left out.
   return gist.length <= GIST_MAX ? gist : `${gist.slice(0, GIST_MAX / 2)} … ${gist.slice(-GIST_MAX / 2)}`;
 }
+
+/** A line of JSON has its message far to the right, so it's shown as time and gist. Other lines stay as they are. */
+export function readableLine(line: string): string {
+  if (!line.includes('{"')) return line;
+  const time = /\d\d:\d\d:\d\d(?:\.\d{3})?/.exec(line)?.[0];
+  return time === undefined ? line : [time, unwrap(line).writer, lineGist(line)].filter((part) => part !== '').join(' ');
+}

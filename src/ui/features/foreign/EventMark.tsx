@@ -1,8 +1,10 @@
 import type { ForeignEvent, ForeignMessage } from '../../../importers/trace.ts';
 import type { Role } from '../../../raft/types.ts';
+import type { MessageKind } from '../../../session/facts/messageKind.ts';
 import { RoleMark } from '../../components/RoleMark.tsx';
-import { termColours } from '../../components/term.ts';
-import { bolt, check, cross, diamond, power } from '../../viz/glyphPaths.ts';
+import { MessageShape } from '../../components/StageShapes.tsx';
+import { termColours, termVars } from '../../components/term.ts';
+import { check, cross, power } from '../../viz/glyphPaths.ts';
 import styles from './EventMark.module.css';
 
 /** What a line tells, in the glyphs of stage and lanes. `term`: of its node after it; null: unknown. */
@@ -13,7 +15,13 @@ export function EventMark({ event, message, term }: { event: ForeignEvent; messa
   if (says.role !== undefined && event.kind === 'role') return <RoleGlyph role={says.role} term={term} />;
   return (
     <svg className={styles.mark} width="16" height="16" viewBox="-8 -8 16 16" fill="none" stroke={line} strokeWidth="1.4" aria-hidden>
-      {message === null ? ofNode(event.kind, fill, on) : <MessageShape message={message} fill={fill} on={on} />}
+      {message === null ? (
+        ofNode(event.kind, fill, on)
+      ) : (
+        <g transform="scale(.75)" style={termVars(term ?? 0)}>
+          <MessageShape kind={kindOfMessage(message)} />
+        </g>
+      )}
     </svg>
   );
 }
@@ -34,33 +42,25 @@ export function RoleGlyph({ role, term }: { role: Role | null; term: number | nu
   );
 }
 
-/** Around the origin, in the stroke that is set. */
-export function MessageShape({ message, fill, on }: { message: ForeignMessage; fill: string; on: string }) {
-  switch (message.type) {
-    case 'RequestVote':
-      return <path d={diamond(5.6)} />;
-    case 'PreVote':
-      return <path d={diamond(5.6)} strokeDasharray="2.4 1.6" />;
-    case 'RequestVoteReply':
-    case 'PreVoteReply':
-      if (message.granted !== true) return <path d={`${diamond(6)}${cross(1.8)}`} />;
-      return (
-        <>
-          <path d={diamond(6.4)} fill={fill} />
-          <path d={check} stroke={on} transform="scale(.8)" />
-        </>
-      );
-    case 'TimeoutNow':
-      return <path d={bolt} fill={fill} stroke="none" transform="scale(.72)" />;
-    case 'AppendEntries':
-    case 'InstallSnapshot':
-      return <rect x="-4" y="-4" width="8" height="8" rx="1" fill={fill} />;
-    case 'AppendEntriesReply':
-    case 'InstallSnapshotReply':
-      return <circle r="3.6" />;
-    case 'other':
-      return <circle r="2.5" fill={fill} />;
-  }
+/** The shape of each type, and of an answer that says no. */
+const kinds: Readonly<Record<ForeignMessage['type'], readonly [MessageKind, MessageKind?]>> = {
+  RequestVote: ['request'],
+  RequestVoteReply: ['granted', 'denied'],
+  PreVote: ['preRequest'],
+  PreVoteReply: ['preGranted', 'preDenied'],
+  AppendEntries: ['entries'],
+  AppendEntriesReply: ['ack', 'refusal'],
+  InstallSnapshot: ['snapshot'],
+  InstallSnapshotReply: ['ack'],
+  TimeoutNow: ['timeoutNow'],
+  other: ['heartbeat'],
+};
+
+/** An answer of which no line says more is a plain ring. */
+export function kindOfMessage({ type, granted }: ForeignMessage): MessageKind {
+  const [yes, no] = kinds[type];
+  if (no === undefined || granted === true) return yes;
+  return granted === false ? no : 'ack';
 }
 
 function ofNode(kind: ForeignEvent['kind'], fill: string, on: string) {

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { frameLoop } from '../../../session/page/frameLoop.ts';
-import { selectEvent, useLogs } from '../../state/foreign/foreignStore.ts';
+import { selectEvent, useForeign, useLogs } from '../../state/foreign/foreignStore.ts';
 import { useForeignWords } from '../../state/language.ts';
 import { pointIn } from '../../state/pointIn.ts';
 import { pixelRatio } from '../../state/roomStore.ts';
@@ -8,22 +8,10 @@ import { useBox } from '../../state/useBox.ts';
 import { readPalette } from '../../viz/canvasPalette.ts';
 import { onTheme } from '../../viz/onTheme.ts';
 import { RoleGlyph } from './EventMark.tsx';
-import {
-  atOf,
-  type AxisView,
-  eventUnder,
-  HEADS,
-  inside,
-  type LaneScene,
-  pitchOf,
-  revealing,
-  rowY,
-  wholeView,
-  zoomed,
-} from './laneScene.ts';
+import { atOf, type AxisView, eventUnder, inside, type LaneScene, logLayout, revealing, rowY, wholeView, zoomed } from './laneScene.ts';
 import styles from './LanesPicture.module.css';
 import { paintScene } from './paintForeignLanes.ts';
-import { useMoment } from './useMoment.ts';
+import { useMoment, useSelectedTime } from './useMoment.ts';
 import { useNames } from './useNames.ts';
 
 const STEP = 1.5;
@@ -34,7 +22,8 @@ const CLICK_PX = 4;
 export function LanesPicture() {
   const logs = useLogs();
   const words = useForeignWords();
-  const names = useNames();
+  const { label } = useNames();
+  const time = useSelectedTime();
   const { known, lanes, event: moment, cluster } = useMoment();
   const area = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
@@ -51,10 +40,11 @@ export function LanesPicture() {
     const shown = revealing(view, at, whole);
     if (shown !== view) setView(shown);
   }
-  const scene = useMemo<LaneScene | null>(
-    () => (box === null ? null : { logs, lanes, view, width: box.width, height: box.height, moment }),
-    [box, logs, lanes, view, moment],
-  );
+  const answer = useForeign((state) => (logs.read.axis.of === 'time' && state.answer?.report.cluster === cluster ? state.answer : null));
+  const scene = useMemo<LaneScene | null>(() => {
+    const names = lanes.map((lane) => label(logs.read.trace.lanes[lane]?.node ?? ''));
+    return box === null ? null : { logs, lanes, names, view, layout: logLayout(box.width, box.height, names), moment, time, answer };
+  }, [box, logs, lanes, label, view, moment, time, answer]);
 
   useEffect(() => {
     const [at2d, surface] = [canvas.current?.getContext('2d'), canvas.current];
@@ -64,10 +54,10 @@ export function LanesPicture() {
       takeBack();
       takeBack = frameLoop.onFrame('paint', () => {
         const ratio = pixelRatio();
-        surface.width = Math.round(scene.width * ratio);
-        surface.height = Math.round(scene.height * ratio);
+        surface.width = Math.round(scene.layout.width * ratio);
+        surface.height = Math.round(scene.layout.height * ratio);
         at2d.setTransform(ratio, 0, 0, ratio, 0, 0);
-        paintScene({ ctx: at2d, palette: readPalette(surface) }, scene);
+        paintScene({ ctx: at2d, palette: readPalette(surface), words }, scene);
       });
     };
     paint();
@@ -76,7 +66,7 @@ export function LanesPicture() {
       stop();
       takeBack();
     };
-  }, [scene]);
+  }, [scene, words]);
 
   const drag = useRef<{ readonly x: number; readonly view: AxisView; moved: boolean } | null>(null);
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -123,16 +113,12 @@ export function LanesPicture() {
       {scene !== null &&
         lanes.map((lane, row) => {
           const state = known[lane];
-          const label = names.label(logs.read.trace.lanes[lane]?.node ?? '');
+          const { pitch, left } = scene.layout;
           return (
-            <p
-              key={lane}
-              className={styles.head}
-              style={{ top: rowY(scene, row) - pitchOf(scene) / 2, height: pitchOf(scene), width: HEADS - 10 }}
-            >
-              {pitchOf(scene) > 13 && <RoleGlyph role={state?.role ?? null} term={state?.term ?? null} />}
-              <span className="clip" title={label}>
-                {label}
+            <p key={lane} className={styles.head} style={{ top: rowY(scene, row) - pitch / 2, height: pitch, width: left - 14 }}>
+              {pitch > 13 && <RoleGlyph role={state?.role ?? null} term={state?.term ?? null} />}
+              <span className="clip" title={scene.names[row]}>
+                {scene.names[row]}
               </span>
             </p>
           );

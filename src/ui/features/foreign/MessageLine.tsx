@@ -1,9 +1,10 @@
 import type { ForeignMessage } from '../../../importers/trace.ts';
+import { MessageShape } from '../../components/StageShapes.tsx';
 import { termVars } from '../../components/term.ts';
 import { chevron } from '../../viz/glyphPaths.ts';
 import type { Point } from '../../viz/point.ts';
 import { pointOn, trackBetween } from '../../viz/travel.ts';
-import { MessageShape } from './EventMark.tsx';
+import { kindOfMessage } from './EventMark.tsx';
 import styles from './NodesPicture.module.css';
 
 /** A message of the selected line: drawn through where lines tell of both ends, dotted where of one. */
@@ -34,9 +35,7 @@ export function MessageLine({
       <path d={chevron} transform={`translate(${track.b.x} ${track.b.y}) rotate(${track.angle})`} />
       <g transform={`translate(${middle.x} ${middle.y})`}>
         <circle r="12" className={styles.around} />
-        <g transform="scale(1.25)">
-          <MessageShape message={message} fill="var(--term-fill)" on="var(--term-on)" />
-        </g>
+        <MessageShape kind={kindOfMessage(message)} />
       </g>
     </g>
   );

@@ -1,10 +1,10 @@
 import { useRef } from 'react';
 import type { Known } from '../../../importers/known.ts';
+import { NodeShape } from '../../components/StageShapes.tsx';
 import { termVars } from '../../components/term.ts';
 import { useForeign, useLogs } from '../../state/foreign/foreignStore.ts';
 import { useForeignWords } from '../../state/language.ts';
 import { useBox } from '../../state/useBox.ts';
-import { notches } from '../../viz/glyphPaths.ts';
 import { NAME } from '../../viz/labels/nodeLabels.ts';
 import { fitted, fittedName, textWidth } from '../../viz/labels/textWidth.ts';
 import { type NodePlace, stageGeometry, type StageGeometry } from '../../viz/ring.ts';
@@ -94,25 +94,10 @@ function Node({ place, known, geometry, isSpeaking, voteOf }: NodeProps) {
   const detail =
     tally !== null && role !== 'follower' ? words.votes(tally.granted, tally.refused) : voteOf === null ? '' : words.votedFor(voteOf);
   return (
-    <g
-      className={styles.node}
-      data-role={role ?? 'unknown'}
-      style={termVars(term ?? 0)}
-      role="img"
-      aria-label={words.node(place.id, known)}
-    >
+    <g data-form={role ?? 'unknown'} style={termVars(term ?? 0)} role="img" aria-label={words.node(place.id, known)}>
       <g transform={`translate(${place.x} ${place.y})`}>
         {isSpeaking && <circle r={disc + 12} className={styles.speaking} />}
-        <circle r={disc} className={styles.disc} />
-        {role === 'leader' && (
-          <>
-            <circle r={disc + 6} className={styles.ring} />
-            <path d={notches(disc + 6.5)} className={styles.notches} />
-          </>
-        )}
-        <text className={styles.numeral} dy=".355em" style={{ fontSize: String(term ?? '').length > 2 ? disc * 0.6 : disc * 0.85 }}>
-          {term ?? words.unknownTerm}
-        </text>
+        <NodeShape form={role ?? 'unknown'} radius={disc} numeral={term ?? words.unknownTerm} />
       </g>
       <text x={label.x} y={label.nameY} textAnchor={label.anchor}>
         <tspan className={styles.name}>{name}</tspan>

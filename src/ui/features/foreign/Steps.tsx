@@ -8,7 +8,7 @@ import { timeText } from './axisTicks.ts';
 import { RoleGlyph } from './EventMark.tsx';
 import { PlayButton } from './PlayButton.tsx';
 import styles from './Steps.module.css';
-import { useMoment } from './useMoment.ts';
+import { useMoment, useSelectedTime } from './useMoment.ts';
 
 const KEY = ['leader', 'candidate', 'follower', null] as const;
 
@@ -21,7 +21,7 @@ export function Steps() {
   const hasRun = useLayout() === 'mobile';
   const isBeside = useForeign((state) => state.beside);
   const { trace, axis } = logs.read;
-  const time = logs.event(at)?.time ?? null;
+  const time = useSelectedTime();
   return (
     <div className={styles.steps}>
       <IconButton label={words.steps.back} shortcut="←" onClick={() => stepEvent(-1)}>

@@ -1,5 +1,6 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { type CSSProperties, useEffect, useRef } from 'react';
+import { readableLine } from '../../../session/foreign/lineGist.ts';
 import type { ForeignLogs } from '../../../session/foreign/logs.ts';
 import { Segmented } from '../../components/Segmented.tsx';
 import { showReading } from '../../state/foreign/bringLogs.ts';
@@ -115,7 +116,9 @@ function Line({ logs, file, line, isSelected, top }: { logs: ForeignLogs; file: 
         {event !== null && <EventMark event={event} message={logs.messageOf(event)} term={logs.termAt(at)} />}
       </span>
       <span className={styles.text}>
-        {names.inLine(text).map((stretch, i) => (stretch.isName ? <strong key={i}>{stretch.text}</strong> : stretch.text))}
+        {names
+          .inLine(logs.read.trace.files[file]?.isServerLog === true ? readableLine(text) : text)
+          .map((stretch, i) => (stretch.isName ? <strong key={i}>{stretch.text}</strong> : stretch.text))}
       </span>
     </div>
   );

@@ -1,7 +1,8 @@
 /** What one drawing of the lanes is made of, and where things stand in it, in px. */
 import type { Life } from '../../../importers/trace.ts';
 import type { ForeignLogs } from '../../../session/foreign/logs.ts';
-import type { Palette } from '../../viz/canvasPalette.ts';
+import type { LeaderChoice } from '../../state/foreign/leaderChoice.ts';
+import { type Layout, layoutOf } from '../../viz/laneLayout.ts';
 
 /** The stretch of the axis that is in view. */
 export interface AxisView {
@@ -14,42 +15,33 @@ export interface LaneScene {
   /** Of one cluster, top first. */
   readonly lanes: readonly number[];
   readonly view: AxisView;
-  readonly width: number;
-  readonly height: number;
+  readonly layout: Layout;
+  readonly names: readonly string[];
+  /** Its times without a leader are marked. */
+  readonly answer: LeaderChoice | null;
+  /** Of the selected line; null: unknown. */
+  readonly time: number | null;
   /** The event at the selected line, or the last before it; -1: none. */
   readonly moment: number;
 }
 
-export interface LaneBrush {
-  readonly ctx: CanvasRenderingContext2D;
-  readonly palette: Palette;
-}
-
-/** For the names at the left. */
-export const HEADS = 84;
-const RIGHT = 16;
-const TOP = 22;
-const AXIS = 26;
-
-export function pitchOf({ lanes, height }: Pick<LaneScene, 'lanes' | 'height'>): number {
-  return Math.max(8, Math.min(height > 400 ? 110 : 54, (height - TOP - AXIS) / Math.max(1, lanes.length)));
+/** The timeline's own, with room for longer names. */
+export function logLayout(width: number, height: number, names: readonly string[]): Layout {
+  const longest = names.reduce((most, name) => Math.max(most, name.length), 0);
+  return { ...layoutOf(width, height, Math.max(1, names.length)), left: Math.max(84, Math.min(width / 5, 44 + 7.5 * longest)) };
 }
 
 /** The middle of the lane that stands at place `row`. */
-export function rowY(scene: Pick<LaneScene, 'lanes' | 'height'>, row: number): number {
-  return Math.round(TOP + (row + 0.55) * pitchOf(scene)) + 0.5;
+export function rowY({ layout }: LaneScene, row: number): number {
+  return layout.lanes[row] ?? -100;
 }
 
-export function bottomOf(scene: Pick<LaneScene, 'lanes' | 'height'>): number {
-  return TOP + scene.lanes.length * pitchOf(scene);
+export function xOf({ view, layout: { left, right } }: LaneScene, at: number): number {
+  return left + ((at - view.from) / (view.to - view.from)) * (right - left);
 }
 
-export function xOf({ view, width }: Pick<LaneScene, 'view' | 'width'>, at: number): number {
-  return HEADS + ((at - view.from) / (view.to - view.from)) * (width - HEADS - RIGHT);
-}
-
-export function atOf({ view, width }: Pick<LaneScene, 'view' | 'width'>, x: number): number {
-  return view.from + ((x - HEADS) / (width - HEADS - RIGHT)) * (view.to - view.from);
+export function atOf({ view, layout: { left, right } }: LaneScene, x: number): number {
+  return view.from + ((x - left) / (right - left)) * (view.to - view.from);
 }
 
 /** Where a life ends: at its last line, whoever wrote that. */
@@ -63,8 +55,11 @@ export function endOf(logs: ForeignLogs, { until }: Life): number {
 export function wholeView(logs: ForeignLogs, lanes: readonly number[]): AxisView {
   const { axis, trace } = logs.read;
   const lives = lanes.flatMap((lane) => trace.lanes[lane]?.lives ?? []);
-  const from = Math.min(...lives.map((life) => axis.at[life.from] ?? 0));
-  const to = Math.max(...lives.map((life) => endOf(logs, life)));
+  // What explains a loss can stand before Raft's first line.
+  const report = axis.of === 'time' ? trace.why.find(({ cluster }) => cluster === trace.lanes[lanes[0] ?? 0]?.cluster) : undefined;
+  const causes = report?.changes[0]?.went.filter(({ kind }) => kind !== 'led') ?? report?.closeCalls ?? [];
+  const from = lives.reduce((least, life) => Math.min(least, axis.at[life.from] ?? 0), causes[0]?.at ?? Infinity);
+  const to = lives.reduce((most, life) => Math.max(most, endOf(logs, life)), -Infinity);
   if (!Number.isFinite(from) || !Number.isFinite(to)) return { from: 0, to: 1 };
   const room = Math.max(axis.of === 'time' ? 1 : 2, to - from) * 0.02;
   return { from: from - room, to: to + room };

@@ -1,170 +1,190 @@
-/** Draws the lanes: who was what and when, and what they said to each other, as far as lines tell. */
-import type { Lane, LaneSpan } from '../../../importers/trace.ts';
+/** Puts what lines tell on the timeline's lanes, and marks where the cluster had no leader. */
+import type { ForeignMessage } from '../../../importers/trace.ts';
+import type { ForeignWords } from '../../../words/catalogue.ts';
+import { numberedOf } from '../../state/foreign/leaderChoice.ts';
 import { paintOf } from '../../viz/canvasPalette.ts';
+import {
+  haloText,
+  type LaneBrush,
+  type MessageWay,
+  paintMilestone,
+  paintRole,
+  paintStatusMark,
+  paintTriangle,
+  paintViolation,
+  paintWays,
+  TRIANGLE_UP,
+} from '../../viz/lanePicture.ts';
+import { type AxisPlayhead, paintAxis, paintGrid, paintPlayhead } from '../../viz/timeAxis.ts';
 import { ticksOf, timeText } from './axisTicks.ts';
-import { bottomOf, endOf, HEADS, type LaneBrush, type LaneScene, pitchOf, rowY, xOf } from './laneScene.ts';
-import { paintMessages } from './paintForeignMessages.ts';
+import { endOf, type LaneScene, rowY, xOf } from './laneScene.ts';
+
+interface LogBrush extends LaneBrush {
+  readonly words: ForeignWords;
+}
 
 const TICK_ROOM = 90;
+/** How far a message is drawn whose other end no line tells of. */
+const STUB = 16;
 
-export function paintScene(brush: LaneBrush, scene: LaneScene): void {
-  const { ctx } = brush;
-  ctx.clearRect(0, 0, scene.width, scene.height);
-  paintGround(brush, scene);
+export function paintScene(brush: LogBrush, scene: LaneScene): void {
+  const { ctx, palette } = brush;
+  const { logs, layout, view } = scene;
+  const count = Math.max(2, Math.floor((layout.right - layout.left) / TICK_ROOM));
+  const ticks = ticksOf(logs, view, count).map((tick) => ({ ...tick, px: xOf(scene, tick.at) }));
+  const playhead = playheadOf(scene);
   ctx.save();
   ctx.beginPath();
-  ctx.rect(HEADS - 6, 0, scene.width - HEADS, bottomOf(scene) + 1);
+  ctx.rect(layout.left - 5, 0, layout.right - layout.left + 10, layout.lanesBottom + 1);
   ctx.clip();
-  const { lanes } = scene.logs.read.trace;
-  scene.lanes.forEach((lane, row) => paintLane(brush, scene, lanes[lane], rowY(scene, row)));
-  paintMessages(brush, scene);
-  paintMarks(brush, scene);
-  ctx.restore();
-  paintPlayhead(brush, scene);
-}
-
-function paintGround({ ctx, palette }: LaneBrush, scene: LaneScene): void {
-  const { logs, view, width } = scene;
-  const { axis } = logs.read;
-  const bottom = bottomOf(scene);
-  const cell = xOf(scene, view.from + axis.resolution) - HEADS;
-  if (axis.of === 'time' && axis.resolution >= 1000 && cell > 5) {
-    ctx.fillStyle = palette.sunk;
-    const seconds = new Set(Array.from(axis.at, (at) => Math.floor(at / axis.resolution) * axis.resolution));
-    for (const second of seconds) {
-      const x = Math.max(HEADS, xOf(scene, second));
-      if (x < width) ctx.fillRect(x, 14, Math.max(0, xOf(scene, second + axis.resolution) - x), bottom - 14);
-    }
-  }
-  ctx.textAlign = 'center';
+  ctx.font = `600 11px ${palette.fontUi}`;
+  ctx.textAlign = 'left';
   ctx.textBaseline = 'middle';
-  for (const { at, label, isStrong } of ticksOf(logs, view, Math.max(2, Math.floor((width - HEADS) / TICK_ROOM)))) {
-    const x = Math.round(xOf(scene, at));
-    if (x < HEADS || x > width - 8) continue;
-    ctx.fillStyle = palette.soft;
-    ctx.fillRect(x, 14, 1, bottom - 14);
-    ctx.font = `${isStrong ? 600 : 400} 11px ${palette.fontData}`;
-    ctx.fillStyle = isStrong ? palette.text2 : palette.mute;
-    ctx.fillText(label, Math.min(x, width - 32), bottom + 13);
+  paintWholeSeconds(brush, scene);
+  paintGrid(brush, layout, ticks);
+  paintGaps(brush, scene);
+  paintMessages(brush, scene);
+  scene.lanes.forEach((_, row) => paintLane(brush, scene, row));
+  paintMarks(brush, scene);
+  paintDelays(brush, scene);
+  ctx.restore();
+  if (playhead !== null) paintPlayhead(brush, layout, playhead);
+  paintAxis(brush, layout, ticks, playhead);
+}
+
+function playheadOf(scene: LaneScene): AxisPlayhead | null {
+  const { logs, moment, time } = scene;
+  const { axis } = logs.read;
+  const at = axis.at[moment];
+  if (axis.of === 'order' || time === null) return at === undefined ? null : { px: xOf(scene, at), text: `#${moment + 1}` };
+  return { px: xOf(scene, time === logs.event(moment)?.time ? (at ?? time) : time), text: timeText(logs, time, axis.resolution < 1000) };
+}
+
+/** Inside a shaded second, places are order. */
+function paintWholeSeconds({ ctx, palette }: LaneBrush, scene: LaneScene): void {
+  const { of, at, resolution } = scene.logs.read.axis;
+  const { left, lanesTop, lanesBottom } = scene.layout;
+  const cell = xOf(scene, scene.view.from + resolution) - left;
+  if (of !== 'time' || resolution < 1000 || cell <= 5) return;
+  ctx.fillStyle = palette.sunk;
+  for (const second of new Set(at.map((each) => Math.floor(each / resolution) * resolution)))
+    ctx.fillRect(xOf(scene, second), lanesTop, cell, lanesBottom - lanesTop);
+}
+
+/** Red where the leader was lost, grey where that was wanted. The chosen change has its words. */
+function paintGaps(brush: LogBrush, scene: LaneScene): void {
+  const { ctx, palette, words } = brush;
+  const { left, right, lanesTop, lanesBottom } = scene.layout;
+  for (const change of scene.answer?.report.changes ?? []) {
+    const [least = 0] = change.withoutLeaderMs ?? [];
+    const from = Math.max(left, xOf(scene, Math.min(change.at, change.until - least)));
+    const to = Math.min(right, xOf(scene, change.until));
+    if (to < from) continue;
+    const colour = change.wanted ? palette.text2 : palette.bad;
+    ctx.fillStyle = colour;
+    ctx.fillRect(from, lanesTop - 2, Math.max(2, to - from), 2);
+    ctx.globalAlpha = 0.1;
+    ctx.fillRect(from, lanesTop, Math.max(2, to - from), lanesBottom - lanesTop);
+    ctx.globalAlpha = 1;
+    if (change !== scene.answer?.change) continue;
+    const text = words.lostLeader.band(change);
+    haloText(brush, text, Math.min(from, right - ctx.measureText(text).width), lanesTop - 10, colour);
   }
 }
 
-function paintLane(brush: LaneBrush, scene: LaneScene, lane: Lane | undefined, y: number): void {
-  const { ctx, palette } = brush;
-  if (lane === undefined) return;
-  const { at } = scene.logs.read.axis;
-  const ends = lane.lives.map((life) => ({ from: at[life.from] ?? 0, to: endOf(scene.logs, life), end: life.end }));
-  // Between two lives, before the first and after the last nobody knows.
-  let known = scene.view.from;
-  for (const { from, to } of [...ends, { from: scene.view.to, to: scene.view.to }]) {
-    stroke(brush, xOf(scene, known), xOf(scene, from), y, { colour: palette.dots, width: 1.5, dash: [0.1, 4.5] });
+/** What took long lies under its lane, from when it began. */
+function paintDelays(brush: LogBrush, scene: LaneScene): void {
+  const { ctx, palette, words } = brush;
+  const labelledTo = new Map<number, number>();
+  for (const { kind, who, at, ms, count } of scene.answer === null ? [] : numberedOf(scene.answer)) {
+    const isOne =
+      kind === 'chore' || (kind === 'slowSync' && count === 1) || (kind === 'lateHeartbeat' && count < Math.max(3, scene.lanes.length));
+    if (!isOne || ms === null) continue;
+    const [from, to, y] = [xOf(scene, at), xOf(scene, at + ms), rowY(scene, scene.names.indexOf(who[0] ?? '')) + 11];
+    ctx.fillStyle = palette.ink;
+    ctx.fillRect(from, y - 1.5, Math.max(3, to - from), 3);
+    if (to < (labelledTo.get(y) ?? 0)) continue;
+    const text = words.lostLeader.length(ms);
+    const { width } = ctx.measureText(text);
+    haloText(brush, text, to + 6 + width > scene.layout.right ? from - 6 - width : to + 6, y, palette.ink);
+    labelledTo.set(y, to + 44);
+  }
+}
+
+function paintLane(brush: LogBrush, scene: LaneScene, row: number): void {
+  const { logs, layout, view } = scene;
+  const { spans = [], lives = [] } = logs.read.trace.lanes[scene.lanes[row] ?? -1] ?? {};
+  const { at } = logs.read.axis;
+  const y = rowY(scene, row);
+  const ends = lives.map((life) => ({ from: at[life.from] ?? 0, to: endOf(logs, life) }));
+  // No line tells of the time between two lives, before the first and after the last.
+  let known = view.from;
+  for (const { from, to } of [...ends, { from: view.to, to: view.to }]) {
+    paintRole(brush, layout, { form: null, term: 0, from: xOf(scene, known), to: xOf(scene, from), y });
     known = Math.max(known, to);
   }
-  for (const span of lane.spans) {
-    const from = at[span.from] ?? 0;
-    const to = span.to === null ? (ends.find((life) => life.to >= from)?.to ?? from) : (at[span.to] ?? from);
-    paintSpan(brush, scene, span, lane.label, xOf(scene, from), xOf(scene, to), y);
+  for (const { role, term, from: first, to: last } of spans) {
+    const begin = at[first] ?? 0;
+    const [from, to] = [xOf(scene, begin), xOf(scene, (last === null ? ends.find((life) => life.to >= begin)?.to : at[last]) ?? begin)];
+    if (!paintRole(brush, layout, { form: role, term: term ?? 0, from, to, y }) || role !== 'leader' || term === null || layout.pitch < 20)
+      continue;
+    const [text, x] = [brush.words.term(term), Math.max(layout.left, from) + 8];
+    if (x + brush.ctx.measureText(text).width < to) haloText(brush, text, x, y - TRIANGLE_UP - 3, paintOf(brush.palette, term).ink);
   }
-  ctx.fillStyle = palette.text2;
-  for (const { to, end } of ends) if (end !== 'restart') ctx.fillRect(xOf(scene, to) - 0.75, y - 5, 1.5, 10);
 }
 
-function paintSpan(brush: LaneBrush, scene: LaneScene, { role, term }: LaneSpan, label: string, x0: number, x1: number, y: number): void {
-  const { ctx, palette } = brush;
-  const from = Math.max(HEADS - 8, x0);
-  const to = Math.min(scene.width, x1);
-  if (to < from) return;
-  const { fill, line, ink } = paintOf(palette, term ?? 0);
-  if (role === null) stroke(brush, from, to, y, { colour: line, width: 1.5, dash: [0.1, 4.5] });
-  else if (role === 'leader') stroke(brush, from, to, y, { colour: fill, width: Math.min(7, pitchOf(scene) * 0.3), dash: [] });
-  else if (role === 'candidate' || role === 'preCandidate')
-    stroke(brush, from, to, y, { colour: line, width: role === 'candidate' ? 3.5 : 2, dash: [5, 3] });
-  else stroke(brush, from, to, y, { colour: line, width: 1.5, dash: role === 'learner' ? [1.5, 3] : [] });
-  if (role !== 'leader' || term === null || pitchOf(scene) < 24) return;
-  const text = `term ${term} · ${label}`;
-  ctx.font = `600 11px ${palette.fontUi}`;
-  if (ctx.measureText(text).width > to - from - 8) return;
-  ctx.textAlign = 'left';
-  ctx.textBaseline = 'alphabetic';
-  ctx.fillStyle = ink;
-  ctx.fillText(text, from + 6, y - 8);
-}
-
-interface Stroke {
-  readonly colour: string;
-  readonly width: number;
-  readonly dash: readonly number[];
-}
-
-function stroke({ ctx }: LaneBrush, x0: number, x1: number, y: number, { colour, width, dash }: Stroke): void {
-  if (x1 <= x0) return;
-  ctx.beginPath();
-  ctx.setLineDash([...dash]);
-  ctx.lineCap = dash[0] === 0.1 ? 'round' : 'butt';
-  ctx.strokeStyle = colour;
-  ctx.lineWidth = width;
-  ctx.moveTo(x0, y);
-  ctx.lineTo(x1, y);
-  ctx.stroke();
-  ctx.setLineDash([]);
-  ctx.lineCap = 'butt';
-}
-
-/** Starts, timers that fired, leadership that is handed over, and lines by which a rule is broken. */
-function paintMarks({ ctx, palette }: LaneBrush, scene: LaneScene): void {
-  const { logs, lanes } = scene;
+/** Starts, stops, timers that fired, hand-overs, and lines by which a rule is broken. */
+function paintMarks(brush: LaneBrush, scene: LaneScene): void {
+  const { logs, lanes, layout } = scene;
   logs.read.trace.events.forEach((event, i) => {
-    const row = lanes.indexOf(event.lane);
-    const isBroken = logs.violationAt(event) === 'breaks';
-    if (row < 0 || !(isBroken || event.kind === 'start' || event.kind === 'timeout' || event.kind === 'transfer')) return;
-    const x = xOf(scene, logs.read.axis.at[i] ?? 0);
-    if (x < HEADS - 6 || x > scene.width) return;
-    const y = rowY(scene, row);
-    ctx.beginPath();
-    ctx.lineWidth = 1.5;
-    ctx.fillStyle = palette.ground;
-    ctx.strokeStyle = isBroken ? palette.bad : palette.ink;
-    if (event.kind === 'timeout') {
-      ctx.moveTo(x - 4, y - 13);
-      ctx.lineTo(x + 4, y - 13);
-      ctx.lineTo(x, y - 6);
-      ctx.closePath();
-    } else if (event.kind === 'transfer') {
-      // Below the lane: above it stands the term of who hands over.
-      ctx.moveTo(x + 1.5, y + 5);
-      ctx.lineTo(x - 3, y + 11);
-      ctx.lineTo(x + 3, y + 11);
-      ctx.lineTo(x - 1.5, y + 17);
-    } else ctx.arc(x, y, isBroken ? 5.5 : 3.5, 0, 2 * Math.PI);
-    if (event.kind !== 'transfer') ctx.fill();
-    ctx.stroke();
+    const [x, row] = [xOf(scene, logs.read.axis.at[i] ?? 0), lanes.indexOf(event.lane)];
+    if (row < 0 || x < layout.left - 5 || x > layout.width) return;
+    if (logs.violationAt(event) === 'breaks') paintViolation(brush, layout, x);
+    if (event.kind === 'timeout') paintTriangle(brush, x, rowY(scene, row) - TRIANGLE_UP, brush.palette.ink);
+    else if (event.kind === 'transfer')
+      paintMilestone(brush, { kind: 'handover', term: logs.termAt(i) ?? 0 }, x, rowY(scene, row) - TRIANGLE_UP);
+    else if (event.kind === 'start' || event.kind === 'stop')
+      paintStatusMark(brush, event.kind === 'stop' ? 'stopped' : 'start', x, rowY(scene, row));
   });
 }
 
-function paintPlayhead({ ctx, palette }: LaneBrush, scene: LaneScene): void {
-  const { logs, moment, width } = scene;
-  const event = logs.event(moment);
-  const place = logs.read.axis.at[moment];
-  if (event === null || place === undefined) return;
-  const x = xOf(scene, place);
-  if (x < HEADS - 1 || x > width) return;
-  const bottom = bottomOf(scene);
-  const isTimed = logs.read.axis.of === 'time' && event.time !== null;
-  const text = isTimed ? timeText(logs, event.time ?? 0, logs.read.axis.resolution < 1000) : `#${moment + 1}`;
-  const half = text.length * 3.4 + 7;
-  const middle = Math.min(width - half - 2, Math.max(HEADS, x));
-  ctx.fillStyle = palette.ink;
-  ctx.fillRect(x - 0.875, 10, 1.75, bottom - 6);
-  const row = scene.lanes.indexOf(event.lane);
-  ctx.beginPath();
-  ctx.arc(x, rowY(scene, row), 4, 0, 2 * Math.PI);
-  ctx.fill();
-  ctx.beginPath();
-  ctx.roundRect(middle - half, bottom + 5, 2 * half, 16, 3);
-  ctx.fill();
-  ctx.fillStyle = palette.ground;
-  ctx.font = `600 11px ${palette.fontData}`;
-  ctx.textAlign = 'center';
-  ctx.textBaseline = 'middle';
-  ctx.fillText(text, middle, bottom + 13.5);
+/** A line where both ends are written, a dotted beginning or end where one is. */
+function paintMessages(brush: LaneBrush, scene: LaneScene): void {
+  const { trace } = scene.logs.read;
+  const rows = new Map(scene.lanes.map((lane, row) => [trace.lanes[lane]?.node, row]));
+  for (const isWhole of [false, true]) {
+    const ways = new Map<string, MessageWay>();
+    const selected: MessageWay[] = [];
+    for (const message of trace.messages) {
+      const way = isWhole === (message.sent !== null && message.received !== null) ? wayOf(scene, message, rows) : null;
+      if (way === null) continue;
+      if (message.sent === scene.moment || message.received === scene.moment) selected.push(way);
+      // Of many that look the same, one is enough.
+      else ways.set(`${Math.round(way.x0)} ${Math.round(way.x1)} ${way.y0} ${way.y1}`, way);
+    }
+    brush.ctx.setLineDash(isWhole ? [] : [2, 3]);
+    paintWays(brush, ways.values(), 1.25);
+    paintWays(brush, selected, 2, brush.palette.ink);
+  }
+}
+
+/** null: out of sight, or of another cluster. */
+function wayOf(
+  scene: LaneScene,
+  { from, to, term, sent, received }: ForeignMessage,
+  rows: ReadonlyMap<string | undefined, number>,
+): MessageWay | null {
+  const { trace, axis } = scene.logs.read;
+  const [fromRow, toRow, first] = [rows.get(from), rows.get(to), sent ?? received ?? -1];
+  if (fromRow === undefined || toRow === undefined || !scene.lanes.includes(trace.events[first]?.lane ?? -1)) return null;
+  const [x0, x1, y0, y1] = [
+    xOf(scene, axis.at[first] ?? 0),
+    xOf(scene, axis.at[received ?? first] ?? 0),
+    rowY(scene, fromRow),
+    rowY(scene, toRow),
+  ];
+  if (x1 + STUB < scene.layout.left || x0 > scene.layout.width) return null;
+  const way = { term: term ?? 0, x0, y0, x1, y1 };
+  if (sent === null) return { ...way, x0: x0 - STUB, y0: y1 + (y0 - y1) * 0.7 };
+  return received === null ? { ...way, x1: x1 + STUB, y1: y0 + (y1 - y0) * 0.7 } : way;
 }

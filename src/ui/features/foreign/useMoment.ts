@@ -23,3 +23,12 @@ export function useMoment(): ForeignMoment {
     return { event, known: logs.knownAt(event), lanes: lanes.flatMap((lane, i) => (lane.cluster === cluster ? [i] : [])), cluster };
   }, [logs, event]);
 }
+
+/** The time of the selected line if it's Raft's or stands behind the chosen sentence, else that of the last event before it. */
+export function useSelectedTime(): number | null {
+  const logs = useLogs();
+  return useForeign(({ place, answer }) => {
+    const behind = answer?.sentence?.lines.find(({ file, line }) => file === place.file && line === place.line);
+    return (logs.eventAt(place) === null ? behind?.at : undefined) ?? logs.event(logs.momentAt(place))?.time ?? null;
+  });
+}

@@ -3,77 +3,20 @@ import type { Message } from '../../../raft/messages.ts';
 import type { Entry } from '../../../raft/types.ts';
 import { messageKind } from '../../../session/facts/messageKind.ts';
 import { termColours } from '../../components/term.ts';
-import { bolt, check, chunkPage, chunkStack, cross, diamond, page, spine } from '../../viz/glyphPaths.ts';
+import { MessageShape } from '../../components/StageShapes.tsx';
 import { glyphNumber, stackHeight } from '../../viz/messageGlyphs.ts';
 import styles from './Message.module.css';
 
-/** A message’s glyph around the origin: form is type, colour is the sender’s term (entries have their own). */
+/** A message’s shape with what it carries. Entries have the colours of their own terms. */
 export function MessageGlyph({ message }: { message: Message }): ReactNode {
-  switch (messageKind(message)) {
-    case 'request':
-      return <path d={diamond(7.5)} className={styles.hollow} />;
-    case 'granted':
-      return (
-        <>
-          <path d={diamond(8.5)} className={styles.solid} />
-          <path d={check} className={styles.onSolid} />
-        </>
-      );
-    case 'denied':
-      return (
-        <>
-          <path d={diamond(8)} className={styles.hollow} />
-          <path d={cross(2.2)} className={styles.stroke} />
-        </>
-      );
-    case 'preRequest':
-      return <path d={diamond(7.5)} className={styles.unreal} />;
-    case 'preGranted':
-      return (
-        <>
-          <path d={diamond(8.5)} className={styles.unreal} />
-          <path d={check} className={styles.stroke} />
-        </>
-      );
-    case 'preDenied':
-      return (
-        <>
-          <path d={diamond(8)} className={styles.unreal} />
-          <path d={cross(2.2)} className={styles.stroke} />
-        </>
-      );
-    case 'snapshot':
-      return (
-        <>
-          <path d={page} className={styles.solid} />
-          <path d={spine} className={styles.spine} />
-          <PageNumber message={message} x={3.5} />
-        </>
-      );
-    case 'chunk':
-      return (
-        <>
-          <path d={chunkStack} className={styles.stroke} />
-          <path d={chunkPage} className={styles.solid} />
-          <PageNumber message={message} x={-0.5} />
-        </>
-      );
-    case 'timeoutNow':
-      return <path d={bolt} className={styles.solid} />;
-    case 'entries':
-      return <Entries entries={message.type === 'AppendEntries' ? message.entries : []} />;
-    case 'heartbeat':
-      return <circle r={3.5} className={styles.solid} />;
-    case 'ack':
-      return <circle r={4.5} className={styles.hollow} />;
-    case 'refusal':
-      return (
-        <>
-          <circle r={6.5} className={styles.hollow} />
-          <path d={cross(2.5)} className={styles.stroke} />
-        </>
-      );
-  }
+  const kind = messageKind(message);
+  if (kind === 'entries' && message.type === 'AppendEntries') return <Entries entries={message.entries} />;
+  return (
+    <>
+      <MessageShape kind={kind} />
+      {(kind === 'snapshot' || kind === 'chunk') && <PageNumber message={message} x={kind === 'chunk' ? -0.5 : 3.5} />}
+    </>
+  );
 }
 
 /** Up to which index the snapshot goes. */

@@ -1,46 +1,28 @@
 import type { NodeView } from '../../../session/facts/stageNode.ts';
+import { NodeShape } from '../../components/StageShapes.tsx';
 import { useWords } from '../../state/WordsProvider.tsx';
-import { crashCross, notches, pauseBars, power } from '../../viz/glyphPaths.ts';
+import { pauseBars, power } from '../../viz/glyphPaths.ts';
 import { hatchFill } from './Hatches.tsx';
 import styles from './Node.module.css';
 import { TimerArc } from './TimerArc.tsx';
 import { useCalm } from '../../state/calmPage.ts';
 
-/** Disc, rings and numeral: form is role, colour is term, and the numeral repeats it. */
+/** A node's shape with what only a run knows: its timer, and whether it's paused. */
 export function NodeDisc({ view, radius }: { view: NodeView; radius: number }) {
   const { form, term, paused } = view;
-  const around = 2 * Math.PI * radius;
-  // The design's dashes, stretched so that they close.
-  const dash = around / Math.round(around / 12.57);
   const computer = useCalm() && term === 0 && !paused;
   const hatched = form === 'oldLeader';
   return (
     <>
       {view.timer !== null && <TimerArc radius={radius + 7} timer={view.timer} />}
-      <circle
-        r={radius}
-        className={styles.disc}
-        data-mark="disc"
-        style={hatched ? { fill: hatchFill(term) } : undefined}
-        strokeDasharray={form === 'candidate' || form === 'preCandidate' ? `${dash * 0.59} ${dash * 0.41}` : undefined}
+      <NodeShape
+        form={form}
+        radius={radius}
+        numeral={computer ? null : term}
+        paused={paused}
+        fill={hatched ? hatchFill(term) : undefined}
       />
-      <circle r={radius + 6} className={styles.ring} />
-      <path d={notches(radius + 6.5)} className={styles.notches} />
-      {form === 'learner' && <circle r={radius - 4} className={styles.inner} />}
-      {form === 'crashed' && <path d={crashCross(radius)} className={styles.crash} />}
-      {computer ? (
-        <Computer radius={radius} />
-      ) : (
-        <text
-          data-mark="term"
-          className={styles.numeral}
-          y={paused ? -4 : 0}
-          dy=".355em"
-          style={{ fontSize: numeralSize(term, radius, paused), fill: form === 'leader' ? 'var(--term-on)' : undefined }}
-        >
-          {term}
-        </text>
-      )}
+      {computer && <Computer radius={radius} />}
       {paused && (
         <path d={pauseBars} className={styles.bars} data-on={form === 'leader' || undefined} transform={`translate(0 ${radius * 0.47})`} />
       )}
@@ -70,11 +52,4 @@ export function RestartBadge({ radius }: { radius: number }) {
       <path d={power} transform="translate(0 .8)" />
     </g>
   );
-}
-
-/** Long terms stay inside of the disc. */
-function numeralSize(term: number, radius: number, paused: boolean): number {
-  const full = (paused ? 20 : 25) * Math.min(1, radius / 27);
-  const digits = String(term).length;
-  return digits < 3 ? full : Math.max(10, Math.min(full, (radius * 1.5) / (digits * 0.58)));
 }

@@ -6,7 +6,7 @@ import { useAllWords } from '../../state/WordsProvider.tsx';
 import { useClusterState } from '../../state/useClusterState.ts';
 import { useNodesFrame } from '../../state/useNodesFrame.ts';
 import styles from './Timeline.module.css';
-import type { Layout } from './layout.ts';
+import type { Layout } from '../../viz/laneLayout.ts';
 
 /** The nodes' names and what each of them is at the cursor, at the left end of their lanes. */
 export function LaneHeads({ layout }: { layout: Layout }) {

@@ -6,7 +6,7 @@ import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { useClusterState } from '../../state/useClusterState.ts';
 import { TimelineController } from './controller.ts';
 import { LaneHeads } from './LaneHeads.tsx';
-import { layoutOf } from './layout.ts';
+import { layoutOf } from '../../viz/laneLayout.ts';
 import { Summary } from './Summary.tsx';
 import { timelineOf } from '../../state/timelineModel.ts';
 import { useBox } from '../../state/useBox.ts';

@@ -14,12 +14,13 @@ import { pixelRatio } from '../../state/roomStore.ts';
 import { type MarkKind, showMarks, timelineStore } from '../../state/timelineStore.ts';
 import { type Palette, readPalette } from '../../viz/canvasPalette.ts';
 import { onTheme } from '../../viz/onTheme.ts';
+import { pillSpan } from '../../viz/timeAxis.ts';
 import { attachGestures, type Gestures } from './gestures.ts';
 import { hitTest } from './hit.ts';
 import { commandOf } from './timelineKeys.ts';
-import type { Layout } from './layout.ts';
+import type { Layout } from '../../viz/laneLayout.ts';
 import { paint } from './paint.ts';
-import { pillSpan } from './paintPlayhead.ts';
+import { playheadOf } from './paintGround.ts';
 import type { TimelineScene } from './timelineScene.ts';
 import { SceneMaker } from './sceneMaker.ts';
 import {
@@ -289,7 +290,7 @@ export class TimelineController {
 
   #placeHandle(scene: TimelineScene): void {
     const { handle } = this.#el;
-    const [from, to] = pillSpan(scene);
+    const [from, to] = pillSpan(scene.layout, playheadOf(scene));
     handle.style.transform = `translateX(${(from + to) / 2}px)`;
     if (this.#page.store.getState().playing) return;
     handle.setAttribute('aria-valuenow', String(Math.round(scene.cursor)));

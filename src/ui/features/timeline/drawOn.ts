@@ -6,7 +6,7 @@ import type { Words } from '../../../words/catalogue.ts';
 import { timelineOf } from '../../state/timelineModel.ts';
 import type { Palette } from '../../viz/canvasPalette.ts';
 import type { Pen } from '../../viz/pen.ts';
-import { type Layout, layoutOf } from './layout.ts';
+import { type Layout, layoutOf } from '../../viz/laneLayout.ts';
 import { paint } from './paint.ts';
 import { SceneMaker } from './sceneMaker.ts';
 import { spansInView, type TimelineView, viewAt } from './timelineView.ts';

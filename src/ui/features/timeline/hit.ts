@@ -1,9 +1,10 @@
 /** What lies under the pointer. */
 import type { Pointed } from '../../../session/facts/timeline/timelineTips.ts';
 import type { TimelineMessage } from '../../../session/facts/timeline/timeline.ts';
+import { TRIANGLE_UP } from '../../viz/lanePicture.ts';
 import { LABEL_GAP } from './flagRows.ts';
 import { TOUCH } from './paintFlags.ts';
-import { commitHalf, commitLabel, TRIANGLE_UP } from './paintMarks.ts';
+import { commitHalf, commitLabel } from './paintMarks.ts';
 import { milestoneUp } from './paintMilestones.ts';
 import { isShown, lineOf } from './paintMessages.ts';
 import { laneY, violationAt, type TimelineScene } from './timelineScene.ts';

@@ -1,13 +1,13 @@
 /** One whole drawing of the timeline, back to front. */
+import { paintRole } from '../../viz/lanePicture.ts';
+import { paintAxis, paintGrid, paintPlayhead } from '../../viz/timeAxis.ts';
 import { paintChapters } from './paintChapters.ts';
 import { paintDropLines, paintFlags, paintTouches } from './paintFlags.ts';
-import { axisTicks, paintAxis, paintForgotten, paintGrid, paintSunk } from './paintGround.ts';
+import { axisTicks, paintForgotten, paintSunk, playheadOf } from './paintGround.ts';
 import { paintArmed } from './paintArmed.ts';
-import { paintLanes } from './paintLanes.ts';
 import { paintMarks } from './paintMarks.ts';
 import { paintMessages } from './paintMessages.ts';
 import { paintPath } from './paintPath.ts';
-import { paintPlayhead, pillSpan } from './paintPlayhead.ts';
 import { paintRuled } from './paintRuled.ts';
 import { laneY, type TimelineBrush, type TimelineScene } from './timelineScene.ts';
 
@@ -26,7 +26,7 @@ export function paint(brush: TimelineBrush, scene: TimelineScene): void {
   ctx.rect(layout.left, 0, layout.right - layout.left, layout.lanesBottom + 1);
   ctx.clip();
   paintSunk(brush, scene, 1);
-  paintGrid(brush, scene, places);
+  paintGrid(brush, layout, places);
   paintSelectedLane(brush, scene);
   paintDropLines(brush, scene);
   paintMessages(brush, scene);
@@ -41,7 +41,7 @@ export function paint(brush: TimelineBrush, scene: TimelineScene): void {
   paintChapters(brush, scene);
   paintTouches(brush, scene);
   paintFlags(brush, scene);
-  paintPlayhead(brush, scene);
+  paintPlayhead(brush, layout, playheadOf(scene));
   ctx.save();
   ctx.beginPath();
   ctx.rect(layout.left - 5, 0, layout.width - layout.left + 5, layout.lanesBottom + 1);
@@ -49,7 +49,22 @@ export function paint(brush: TimelineBrush, scene: TimelineScene): void {
   paintPath(brush, scene);
   paintRuled(brush, scene);
   ctx.restore();
-  paintAxis(brush, scene, places, pillSpan(scene));
+  paintAxis(brush, layout, places, playheadOf(scene));
+}
+
+function paintLanes(brush: TimelineBrush, scene: TimelineScene): void {
+  const { layout, view, timeline } = scene;
+  for (const segments of timeline.segments) {
+    for (const { role, old, paused, term, from, to, lane } of segments) {
+      const form = role === 'leader' && old ? 'oldLeader' : role;
+      brush.ctx.globalAlpha = paused ? 0.35 : 1;
+      if (!paintRole(brush, layout, { form, term, from: view.applyX(from), to: view.applyX(to ?? scene.lanesEnd), y: laneY(scene, lane) }))
+        continue;
+      if (paused) brush.seen.add('paused');
+      if (form !== null) brush.seen.add(form);
+    }
+  }
+  brush.ctx.globalAlpha = 1;
 }
 
 function paintSelectedLane({ ctx, palette }: TimelineBrush, scene: TimelineScene): void {

@@ -1,5 +1,5 @@
 /** Before the first event: how far each election timer has to run. These are timers that are set, no predictions. */
-import { haloText, paintTriangle, TRIANGLE_UP } from './paintMarks.ts';
+import { haloText, paintTriangle, TRIANGLE_UP } from '../../viz/lanePicture.ts';
 import { laneY, type TimelineBrush, type TimelineScene } from './timelineScene.ts';
 
 export function paintArmed(brush: TimelineBrush, scene: TimelineScene): void {

@@ -1,20 +1,14 @@
-/** What lies under the lanes: the future's ground, the grid, the axis. */
+/** What lies under the lanes: the future's ground, and what stands on the axis. */
 import { ticks } from 'd3';
 import { seconds } from '../../../base/figures.ts';
+import type { AxisPlayhead, PlacedTick } from '../../viz/timeAxis.ts';
 import type { TimelineBrush, TimelineScene } from './timelineScene.ts';
 
 /** Least px from one label of the axis to the next. */
 const TICK_ROOM = 78;
 
-export interface TimelineTick {
-  readonly at: number;
-  readonly label: string;
-  /** Every fifth step, or so: printed stronger. */
-  readonly strong: boolean;
-}
-
 /** Round places of the axis in view. */
-export function axisTicks(scene: TimelineScene): TimelineTick[] {
+export function axisTicks(scene: TimelineScene): PlacedTick[] {
   const { layout, view, timeline } = scene;
   const from = Math.max(0, view.invertX(layout.left));
   const to = view.invertX(layout.right);
@@ -23,18 +17,10 @@ export function axisTicks(scene: TimelineScene): TimelineTick[] {
   const step = (places[1] ?? 1) - (places[0] ?? 0);
   const strong = (at: number): boolean => Math.abs(at / (step * 5) - Math.round(at / (step * 5))) < 1e-6;
   if (timeline.axis === 'events') {
-    return places.filter(Number.isInteger).map((at) => ({ at, label: String(at), strong: strong(at) }));
+    return places.filter(Number.isInteger).map((at) => ({ px: view.applyX(at), label: String(at), isStrong: strong(at) }));
   }
   const decimals = Math.min(6, Math.max(0, Math.ceil(3 - Math.log10(step) - 1e-9)));
-  return places.map((at) => ({ at, label: seconds(at, decimals), strong: strong(at) }));
-}
-
-export function paintGrid({ ctx, palette }: TimelineBrush, scene: TimelineScene, places: readonly TimelineTick[]): void {
-  const { layout, view } = scene;
-  ctx.fillStyle = palette.soft;
-  for (const { at } of places) {
-    ctx.fillRect(Math.round(view.applyX(at)), layout.lanesTop, 1, layout.lanesBottom - layout.lanesTop);
-  }
+  return places.map((at) => ({ px: view.applyX(at), label: seconds(at, decimals), isStrong: strong(at) }));
 }
 
 /** What is right of the playhead hasn't happened yet at the cursor: its ground is sunk. */
@@ -62,22 +48,6 @@ export function paintForgotten({ ctx, palette, words }: TimelineBrush, scene: Ti
   ctx.fillText(words.earlier, Math.min(edge, layout.right) - 10, middle);
 }
 
-export function paintAxis(
-  { ctx, palette }: TimelineBrush,
-  scene: TimelineScene,
-  places: readonly TimelineTick[],
-  taken: readonly [number, number],
-): void {
-  const { layout, view } = scene;
-  ctx.textAlign = 'center';
-  ctx.textBaseline = 'middle';
-  for (const { at, label, strong } of places) {
-    const px = view.applyX(at);
-    if (px < layout.left - 1 || px > layout.right) continue;
-    const half = label.length * 3 + 5;
-    if (px + half > taken[0] && px - half < taken[1]) continue;
-    ctx.font = `${strong ? 600 : 400} 11px ${palette.fontData}`;
-    ctx.fillStyle = strong ? palette.text2 : palette.mute;
-    ctx.fillText(label, px, layout.axis);
-  }
+export function playheadOf({ timeline, view, cursor }: TimelineScene): AxisPlayhead {
+  return { px: view.applyX(cursor), text: timeline.axis === 'time' ? seconds(cursor) : `#${Math.round(cursor)}` };
 }

@@ -1,13 +1,9 @@
 /** Marks upon the lanes: elections, commits, crashes and restarts, violations. */
-import type { StatusMark } from '../../../session/facts/timeline/timeline.ts';
 import { paintMilestones } from './paintMilestones.ts';
-import { addCross } from './paintMessages.ts';
 import { paintOf } from '../../viz/canvasPalette.ts';
-import type { Pen } from '../../viz/pen.ts';
+import { box, haloText, paintStatusMark, paintTriangle, paintViolation, TRIANGLE_UP } from '../../viz/lanePicture.ts';
 import { inSight, laneY, violationAt, type TimelineBrush, type TimelineScene } from './timelineScene.ts';
 
-/** From a lane up to the middle of its election triangle. */
-export const TRIANGLE_UP = 8;
 const COMMIT_ROOM = 3;
 
 export function paintMarks(brush: TimelineBrush, scene: TimelineScene): void {
@@ -54,54 +50,13 @@ function paintCommits({ ctx, palette, seen }: TimelineBrush, scene: TimelineScen
   }
 }
 
-export function box(ctx: Pen, x: number, y: number, w: number, h: number, r: number): void {
-  ctx.beginPath();
-  ctx.roundRect(x, y, w, h, r);
-  ctx.fill();
-}
-
 function paintStatus({ ctx, palette, seen }: TimelineBrush, scene: TimelineScene): void {
   for (const mark of scene.timeline.status) {
     if (!inSight(scene, mark.at)) continue;
-    paintStatusMark(ctx, palette, mark, scene.view.applyX(mark.at), laneY(scene, mark.lane));
+    paintStatusMark({ ctx, palette }, mark.kind, scene.view.applyX(mark.at), laneY(scene, mark.lane));
     if (mark.kind === 'crash' || mark.kind === 'stopped') seen.add('crash');
     if (mark.kind === 'restart') seen.add('restart');
   }
-}
-
-function paintStatusMark(ctx: Pen, palette: TimelineBrush['palette'], { kind }: StatusMark, x: number, y: number): void {
-  ctx.beginPath();
-  switch (kind) {
-    case 'crash':
-    case 'stopped':
-      ctx.strokeStyle = palette.bad;
-      ctx.lineWidth = 2;
-      addCross(ctx, x, y, 4);
-      break;
-    case 'start':
-    case 'restart':
-      ctx.strokeStyle = palette.ink;
-      ctx.fillStyle = palette.ground;
-      ctx.lineWidth = 1.5;
-      ctx.arc(x, y, 3.75, 0, 2 * Math.PI);
-      ctx.fill();
-      break;
-    case 'pause':
-      ctx.strokeStyle = palette.ink;
-      ctx.lineWidth = 1.75;
-      ctx.moveTo(x - 2, y - 4);
-      ctx.lineTo(x - 2, y + 4);
-      ctx.moveTo(x + 2, y - 4);
-      ctx.lineTo(x + 2, y + 4);
-      break;
-    case 'resume':
-      ctx.strokeStyle = palette.ink;
-      ctx.lineWidth = 1.5;
-      ctx.moveTo(x, y - 4);
-      ctx.lineTo(x, y + 4);
-      break;
-  }
-  ctx.stroke();
 }
 
 function paintElections({ ctx, palette, seen, words }: TimelineBrush, scene: TimelineScene): void {
@@ -137,58 +92,12 @@ function nextTriangle({ timeline: { elections }, view }: TimelineScene, i: numbe
   return false;
 }
 
-/** The mark of an election timeout, with its middle at `y`. */
-export function paintTriangle(
-  { ctx, palette }: Pick<TimelineBrush, 'ctx' | 'palette'>,
-  x: number,
-  y: number,
-  colour: string,
-  width = 1.25,
-): void {
-  ctx.beginPath();
-  ctx.moveTo(x - 4.5, y - 3.5);
-  ctx.lineTo(x + 4.5, y - 3.5);
-  ctx.lineTo(x, y + 3.5);
-  ctx.closePath();
-  ctx.fillStyle = palette.ground;
-  ctx.fill();
-  ctx.strokeStyle = colour;
-  ctx.lineWidth = width;
-  ctx.stroke();
-}
-
-/** Text that stays legible over lines. */
-export function haloText(
-  { ctx, palette }: Pick<TimelineBrush, 'ctx' | 'palette'>,
-  text: string,
-  x: number,
-  y: number,
-  colour: string,
-): void {
-  ctx.lineJoin = 'round';
-  ctx.strokeStyle = palette.ground;
-  ctx.lineWidth = 4;
-  ctx.strokeText(text, x, y);
-  ctx.fillStyle = colour;
-  ctx.fillText(text, x, y);
-  ctx.lineJoin = 'miter';
-}
-
-/** A red line through all lanes at the moment a property broke, with a tooth on top. */
 function paintViolations({ ctx, palette, seen }: TimelineBrush, scene: TimelineScene): void {
-  const { lanesTop, lanesBottom } = scene.layout;
   for (const violation of scene.violations) {
     const at = violationAt(scene, violation);
     if (!inSight(scene, at)) continue;
     seen.add('violation');
-    const px = scene.view.applyX(at);
-    ctx.fillStyle = palette.bad;
-    ctx.fillRect(px - 1, lanesTop, 2, lanesBottom - lanesTop);
-    ctx.beginPath();
-    ctx.moveTo(px - 5, lanesTop);
-    ctx.lineTo(px + 5, lanesTop);
-    ctx.lineTo(px, lanesTop + 7);
-    ctx.fill();
+    paintViolation({ ctx, palette }, scene.layout, scene.view.applyX(at));
   }
   paintViolationsAhead({ ctx, palette }, scene);
 }

@@ -6,8 +6,7 @@
 import { shareOf } from '../../../session/facts/timeline/timelineCauses.ts';
 import type { TimelineMessage } from '../../../session/facts/timeline/timeline.ts';
 import type { ShownMessages } from '../../state/timelineStore.ts';
-import { paintOf } from '../../viz/canvasPalette.ts';
-import type { Pen } from '../../viz/pen.ts';
+import { addCross, type MessageWay, paintWays } from '../../viz/lanePicture.ts';
 import { laneY, type TimelineBrush, type TimelineScene } from './timelineScene.ts';
 
 /** Above this many lines in view, near ones are merged. */
@@ -34,11 +33,7 @@ export function showsCross(message: TimelineMessage, filter: ShownMessages): boo
 }
 
 /** Where a line ends: on its way if lost, at the playhead if its arrival isn't known to have happened. */
-export interface MessageStroke {
-  readonly x0: number;
-  readonly y0: number;
-  readonly x1: number;
-  readonly y1: number;
+export interface MessageStroke extends MessageWay {
   readonly lostHere: boolean;
 }
 
@@ -51,7 +46,7 @@ export function lineOf(scene: TimelineScene, message: TimelineMessage): MessageS
   const y1 = laneY(scene, message.toLane);
   if (message.to === null) {
     // It waits for somebody's hand: a stub.
-    return x0 < layout.left - 20 ? null : { x0, y0, x1: x0 + 12, y1: y0 + (y1 - y0) * 0.3, lostHere: false };
+    return x0 < layout.left - 20 ? null : { term: message.term, x0, y0, x1: x0 + 12, y1: y0 + (y1 - y0) * 0.3, lostHere: false };
   }
   const gone = shareOf(message);
   const now = Math.max(cursor, knownEnd);
@@ -60,7 +55,7 @@ export function lineOf(scene: TimelineScene, message: TimelineMessage): MessageS
   const share = Math.max(0, Math.min(gone, known));
   const x1 = view.applyX(message.from + way * share);
   if (x1 < layout.left) return null;
-  return { x0, y0, x1, y1: y0 + (y1 - y0) * share, lostHere: share === gone && isLoss(message) };
+  return { term: message.term, x0, y0, x1, y1: y0 + (y1 - y0) * share, lostHere: share === gone && isLoss(message) };
 }
 
 export function isLoss({ end }: TimelineMessage): boolean {
@@ -71,24 +66,15 @@ export function paintMessages(brush: TimelineBrush, scene: TimelineScene): void 
   const { ctx, palette, seen } = brush;
   const found = inView(scene);
   const merged = found.length > MANY ? withoutRepeats(scene, found) : found;
-  const groups = new Map<number, MessageStroke[]>();
-  const crosses: MessageStroke[] = [];
+  const [strong, faint, crosses]: [MessageStroke[], MessageStroke[], MessageStroke[]] = [[], [], []];
   for (const { message, line } of merged) {
-    const slot = message.term < 1 ? 0 : ((message.term - 1) % 7) + 1;
-    const key = slot * 2 + (isStrong(message, scene.filter) ? 1 : 0);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [line]);
-    else group.push(line);
+    (isStrong(message, scene.filter) ? strong : faint).push(line);
     if (line.lostHere && showsCross(message, scene.filter)) crosses.push(line);
   }
-  const strongCount = merged.filter(({ message }) => isStrong(message, scene.filter)).length;
-  for (const [key, lines] of [...groups].sort(([a], [b]) => (a % 2) - (b % 2))) {
-    const strong = key % 2 === 1;
-    ctx.globalAlpha = strong ? thinned(0.85, strongCount) : thinned(palette.faint, found.length);
-    ctx.strokeStyle = paintOf(palette, key >> 1).line;
-    ctx.lineWidth = strong ? 1.25 : 1;
-    stroke(ctx, lines);
-  }
+  ctx.globalAlpha = thinned(palette.faint, found.length);
+  paintWays(brush, faint, 1);
+  ctx.globalAlpha = thinned(0.85, strong.length);
+  paintWays(brush, strong, 1.25);
   ctx.globalAlpha = 1;
   if (crosses.length === 0) return;
   seen.add('lost');
@@ -102,22 +88,6 @@ export function paintMessages(brush: TimelineBrush, scene: TimelineScene): void 
 /** Where lines lie close, each is weaker, so that the lanes stay what is seen first. */
 function thinned(strength: number, count: number): number {
   return count <= FEW ? strength : Math.max(0.07, strength * Math.sqrt(FEW / count));
-}
-
-export function addCross(ctx: Pen, x: number, y: number, r: number): void {
-  ctx.moveTo(x - r, y - r);
-  ctx.lineTo(x + r, y + r);
-  ctx.moveTo(x + r, y - r);
-  ctx.lineTo(x - r, y + r);
-}
-
-function stroke(ctx: Pen, lines: readonly MessageStroke[]): void {
-  ctx.beginPath();
-  for (const { x0, y0, x1, y1 } of lines) {
-    ctx.moveTo(x0, y0);
-    ctx.lineTo(x1, y1);
-  }
-  ctx.stroke();
 }
 
 interface MessageInView {

@@ -1,7 +1,6 @@
 /** The selection's causes, in ink over everything else; what lies ahead of the playhead is dotted. */
 import type { CauseEdge, CausePoint } from '../../../session/facts/timeline/timelineCauses.ts';
-import { haloText } from './paintMarks.ts';
-import { addCross } from './paintMessages.ts';
+import { addCross, haloText } from '../../viz/lanePicture.ts';
 import { inSight, laneY, type TimelineBrush, type TimelineScene } from './timelineScene.ts';
 
 const NODE = 3.75;

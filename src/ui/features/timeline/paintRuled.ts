@@ -1,5 +1,5 @@
 /** Where one rule has decided something: the bar that it has in its list, on the lane of each event. */
-import { box } from './paintMarks.ts';
+import { box } from '../../viz/lanePicture.ts';
 import { inSight, laneY, type TimelineBrush, type TimelineScene } from './timelineScene.ts';
 
 const WIDE = 3;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ChapterSpan } from '../../../session/facts/story/chapterSpans.ts';
-import { layoutOf } from './layout.ts';
+import { layoutOf } from '../../viz/laneLayout.ts';
 import { DISC, placeChapters } from './placeChapters.ts';
 import { opened, storyScale } from './timelineView.ts';
 

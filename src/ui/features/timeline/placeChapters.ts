@@ -1,6 +1,6 @@
 /** Places a story's chapters in their row: a disc with the letter where one begins, and as much of its name as fits. */
 import type { ChapterSpan } from '../../../session/facts/story/chapterSpans.ts';
-import type { Layout } from './layout.ts';
+import type { Layout } from '../../viz/laneLayout.ts';
 import type { TimelineView } from './timelineView.ts';
 
 export interface PlacedChapter {

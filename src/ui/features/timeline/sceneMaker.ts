@@ -11,7 +11,7 @@ import type { Words } from '../../../words/catalogue.ts';
 import { timelineOf } from '../../state/timelineModel.ts';
 import { timelineStore } from '../../state/timelineStore.ts';
 import { type PlacedFlag, placeFlags } from './flagRows.ts';
-import type { Layout } from './layout.ts';
+import type { Layout } from '../../viz/laneLayout.ts';
 import { placeChapters } from './placeChapters.ts';
 import type { TimelineScene } from './timelineScene.ts';
 import type { TimelineView } from './timelineView.ts';

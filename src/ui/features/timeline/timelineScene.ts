@@ -5,10 +5,9 @@ import type { Words } from '../../../words/catalogue.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { MarkKind, ShownMessages } from '../../state/timelineStore.ts';
 import type { PlacedFlag } from './flagRows.ts';
-import type { Layout } from './layout.ts';
+import type { Layout } from '../../viz/laneLayout.ts';
 import type { PlacedChapter } from './placeChapters.ts';
-import type { Palette } from '../../viz/canvasPalette.ts';
-import type { Pen } from '../../viz/pen.ts';
+import type { LaneBrush } from '../../viz/lanePicture.ts';
 import type { TimelineView } from './timelineView.ts';
 
 export interface TimelineScene {
@@ -38,9 +37,7 @@ export interface TimelineScene {
   readonly selectedLane: number | null;
 }
 
-export interface TimelineBrush {
-  readonly ctx: Pen;
-  readonly palette: Palette;
+export interface TimelineBrush extends LaneBrush {
   readonly words: Words['timeline'];
   /** Collects which marks are in view. */
   readonly seen: Set<MarkKind>;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { layoutOf } from './layout.ts';
+import { layoutOf } from '../../viz/laneLayout.ts';
 import { bounded, fitted, follow, opened, reveal, scaleLimits, usualScale, viewAt, zoomed } from './timelineView.ts';
 
 const layout = layoutOf(1440, 185, 5);

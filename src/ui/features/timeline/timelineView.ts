@@ -2,7 +2,7 @@
 import { ZoomTransform } from 'd3';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { TimelineAxis } from '../../../session/facts/timeline/timeline.ts';
-import type { Layout } from './layout.ts';
+import type { Layout } from '../../viz/laneLayout.ts';
 
 export type TimelineView = ZoomTransform;
 
