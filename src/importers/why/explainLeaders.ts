@@ -137,7 +137,7 @@ function changeOf(inquiry: plain.LossInquiry): LeaderChange {
 
 /** When the cluster stopped having a leader that works. That is before any member notices. */
 function lostBetween(
-  { chronicle, noticed, old, leader, timeout }: plain.LossInquiry,
+  { chronicle, noticed, old, leader, timeout, missed }: plain.LossInquiry,
   { cause, went, who }: LossDiagnosis,
 ): [number, number] {
   const said = (...kinds: readonly LogStatement['kind'][]): LogStatement | undefined => went.find(({ kind }) => kinds.includes(kind));
@@ -157,7 +157,7 @@ function lostBetween(
   const lastLine = said('logStops', 'silent');
   const alive = Math.max(old?.proof.kind === 'won' ? old.proof.at : -Infinity, isOfLeader ? (lastLine?.at ?? -Infinity) : -Infinity);
   // A leader that was away doesn't know for how long.
-  if (noticed.kind === 'start' || (cause === 'stalled' && isOfLeader && noticed.by === leader && lastLine !== undefined))
+  if (noticed.kind === 'start' || (cause === 'stalled' && isOfLeader && missed.length === 0 && lastLine !== undefined))
     return [Math.min(lastLine?.at ?? Infinity, noticed.at), noticed.latest];
   const { isHashicorp, program } = chronicle.parts;
   if (program === 'other' && !isHashicorp) return [noticed.at, noticed.latest];

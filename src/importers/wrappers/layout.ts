@@ -88,10 +88,7 @@ const LOOKS_WHOLE = /(?:term[ =]\d+|"\}|\]"?)\s?$/;
 
 function breaksIn(head: readonly string[]): LineBreaks | null {
   // A mail program leaves a longer word whole.
-  const width = head.reduce(
-    (most, line) => (line.length > MAIL_MAX && !line.includes(' ') ? most : Math.max(most, line.length)),
-    MAIL_MIN,
-  );
+  const width = head.reduce((most, line) => (line.length > MAIL_MAX && !line.includes(' ') ? most : Math.max(most, line.length)), MAIL_MIN);
   if (width > TERMINAL_MAX) return null;
   const [inside = 0, between = 0] = [false, true].map(
     (isBetweenWords) =>
