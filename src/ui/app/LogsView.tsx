@@ -26,7 +26,9 @@ function useBlank(): boolean {
   const whole = useRoom(({ everything, layout, presenting }) => everything && layout !== 'mobile' && !presenting);
   const alone = usePageState(({ second }) => second === null);
   const empty = useClusterState(({ story, frame }) => story === null && frame.nodes.every((node) => lastLogIndex(node) === 0));
-  return whole && alone && empty;
+  // A reader who goes back in time keeps the logs.
+  const newest = useClusterState(({ frame }) => frame.eventCount === frame.endEvents && frame.branches.length <= 1);
+  return whole && alone && empty && newest;
 }
 
 /** The logs, and under them what they make. */
