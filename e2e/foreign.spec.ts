@@ -76,7 +76,7 @@ test('three logs of etcd are one cluster: they say why the leader was lost; a li
     page,
     [n1, n2, n3 === undefined ? undefined : { name: n3.name, text: twice.join('\r\n') }].filter((file) => file !== undefined),
   );
-  await expect(page.getByRole('banner')).toContainText('One Vote violated');
+  await expect(page.getByRole('banner')).toContainText('2 of 6 violated');
   await expect(lines.getByRole('option', { selected: true })).toContainText('cast MsgVote for n2');
   await expect(page.getByRole('region', { name: 'Verdicts' })).toContainText(/votes for .*n3\.log:120.* and for .*n3\.log:121.* in term 4/);
 
@@ -86,7 +86,7 @@ test('three logs of etcd are one cluster: they say why the leader was lost; a li
   await expect(dialog).toContainText('today the cluster');
   await expect(dialog).toContainText('hashicorp/raft');
   await dialog.getByRole('button', { name: 'Close' }).last().click();
-  await expect(page.getByRole('banner')).toContainText('One Vote violated');
+  await expect(page.getByRole('banner')).toContainText('2 of 6 violated');
   await page.getByRole('button', { name: 'Back to the run' }).click();
   await playground.idle();
   expect(await playground.nodes()).toHaveLength(5);

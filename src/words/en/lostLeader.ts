@@ -362,7 +362,7 @@ export const lostLeader = {
     only: 'Only these',
     around: 'All around',
     more: (count: number) => `${count > 99 ? 'many' : count} more of this kind`,
-    keys: '↑ ↓ choose a change, 1–9 a sentence. Enter or A shows the lines around it.',
+    keys: '↑ ↓ choose a change, 1–9 a sentence. Enter or A shows the lines around it. Times with a zone are shown in UTC.',
   },
   addLogs: 'Add logs…',
   dropHere: 'or drop them here',
