@@ -1,4 +1,5 @@
-import { readFile } from 'node:fs/promises';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { gzipSync } from 'node:zlib';
 import { expect, type Page, test } from './support/test.ts';
 import { complaints } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
@@ -90,6 +91,24 @@ test('three logs of etcd are one cluster: they say why the leader was lost; a li
   await page.getByRole('button', { name: 'Back to the run' }).click();
   await playground.idle();
   expect(await playground.nodes()).toHaveLength(5);
+});
+
+test('a dropped folder is opened, with logs that are packed, wrapped and newest first', async ({ page }, testInfo) => {
+  const folder = testInfo.outputPath('logs');
+  await mkdir(`${folder}/old`, { recursive: true });
+  for (const { name, text } of await samples('etcd-text/', ['n1.log', 'n2.log', 'n3.log'])) {
+    const lines = text.trimEnd().split('\n').toReversed();
+    await writeFile(`${folder}/old/${name}.gz`, gzipSync(lines.map((line) => `[pod/etcd-${name[1]}/etcd] ${line}\n`).join('')));
+  }
+  await Playground.open(page);
+  // No script of a page can make a folder to drop.
+  const browser = await page.context().newCDPSession(page);
+  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+    await browser.send('Input.dispatchDragEvent', { type, x: 400, y: 300, data: { items: [], files: [folder], dragOperationsMask: 1 } });
+  await expect(page.getByRole('heading', { name: 'etcd-1’s process ended.' })).toBeVisible();
+  await page.getByRole('button', { name: 'Stage and lines' }).click();
+  await expect(page.getByRole('option', { selected: true })).toContainText('etcd-1 became leader at term 4');
+  await expect(page.getByRole('region', { name: 'Verdicts' })).toContainText('logs/old/n1.log has its newest line first');
 });
 
 test('a history that isn’t linearizable opens at the answer that no order explains', async ({ page }) => {

@@ -13,7 +13,7 @@ interface Circle {
 }
 
 /**
- * Nodes are of one cluster unless lines say otherwise: by their product, their cluster's id, or by lists of members that
+ * Nodes are of one cluster unless lines say otherwise: by their product, port or cluster's id, or by lists of members that
  * have no node in common. Following two leaders isn't such a sign, since that is how a broken cluster looks.
  *
  * @param events of servers' logs
@@ -26,7 +26,16 @@ export function splitClusters(gathered: Gathered, events: readonly ForeignEventD
     events.filter(({ lane }) => gathered.lanes[lane]?.cluster === only),
   );
   const sole = circles.find(({ product }) => product !== undefined && product !== 'etcd')?.product;
-  const products = groupBy(circles, ({ product }) => product ?? sole ?? 'hashicorp/raft');
+  // Nodes on one machine have a port each, so only a port that several nodes share stands for a cluster.
+  const portOf = (first: ForeignEventDraft | undefined): string => /:\d+$/.exec(gathered.lanes[first?.lane ?? -1]?.node ?? '')?.[0] ?? '';
+  const ports = [
+    ...groupBy(
+      circles.flatMap(({ firsts }) => firsts),
+      portOf,
+    ),
+  ];
+  const isByPort = ports.length > 1 && ports.every(([port, nodes]) => port !== '' && nodes.length > 1);
+  const products = groupBy(circles, ({ product, firsts }) => (product ?? sole ?? 'hashicorp/raft') + (isByPort ? portOf(firsts[0]) : ''));
   const clusters = [...products].flatMap(([product, all]) => {
     const known = all.filter(({ isListed, clusterId }) => isListed || clusterId !== undefined);
     // etcd's members have one name everywhere, so a node that isn't listed is a stranger. Others may go by two names.

@@ -189,6 +189,8 @@ describe('hashicorp/raft', () => {
   it('has two leaders only within one product, and not in a copy', () => {
     const [one, two] = [log(...wins('a:1')), log(...wins('b:1'))];
     expect(answer(one, two)).toContain('twoLeaders');
+    expect(answer(one, log(...wins('a:2')))).toContain('twoLeaders');
+    expect(answer(one, log(stands('b:1')), log(...wins('a:2')), log(stands('b:2')))).toEqual(['a:1 leads 2', 'a:2 leads 2']);
     expect(answer(one, two.replaceAll('agent.server', 'nomad'))).toEqual(['a:1 leads 2', 'b:1 leads 2']);
     expect(answer(log(...wins('[::]:1')), log(...wins('[::]:1')))).toEqual(['n1 leads 2']);
   });

@@ -142,14 +142,16 @@ export class LogFile {
     // Among lines with the program's own time, one without is systemd's or the shell's.
     const hasOwnTimes = format.stampOf(own.text) !== null;
     const reach = LOOKED_AT * Math.min(10, this.#lastOf.size);
-    const back = (from: number): number[] =>
-      Array.from({ length: Math.max(0, Math.min(reach, (from - last.line) * step)) }, (_, i) => from - i * step);
+    const linesUpTo = (line: number): number => Math.min(reach, (line - last.line) * step);
     let end = start === null ? (this.#lastOf.get(own.writer) ?? last.line) : start - step;
-    for (const line of start === null || format.boots === undefined ? [] : back(end)) {
-      const { text, writer } = layout.unwrap(this.#raw(line));
-      if (writer === own.writer && format.boots?.test(text) === true) end = line - step;
+    for (let back = start === null || format.boots === undefined ? 0 : linesUpTo(end); back > 0; back -= 1) {
+      const { text, writer } = layout.unwrap(this.#raw(end - (back - 1) * step));
+      if (writer !== own.writer || format.boots?.test(text) !== true) continue;
+      end -= back * step;
+      break;
     }
-    for (const line of back(end)) {
+    for (let back = 0; back < linesUpTo(end); back += 1) {
+      const line = end - back * step;
       const found = layout.unwrap(this.#raw(line));
       const stamp = found.writer !== own.writer ? null : hasOwnTimes ? format.stampOf(found.text) : layout.stampOf(found);
       if (stamp !== null && stamp.ms + stamp.resolution > (last.time ?? 0)) return { file, line, time: stamp.ms };

@@ -40,8 +40,8 @@ interface AllOrigins {
 const originsOf = new WeakMap<Gathered, AllOrigins>();
 
 const ENTERING = /entering (follower|candidate|leader) state/i;
-/** No election takes longer: if a win comes later, lines are missing in between. */
-const ELECTION_MS = 20_000;
+/** By default the next election can begin after this long, so the line of a later win's term may be missing. */
+const ELECTION_MS = 5000;
 
 class HashicorpReader implements LineReader {
   readonly #record: Recorder;
@@ -242,5 +242,7 @@ function productOf(logger: string, address: string): string | undefined {
     ['Nomad', /nomad\.raft$/, ':4647'],
     ['Vault', /(?:storage|ha)\.raft$/, ':8201'],
   ] as const;
-  return (products.find(([, sign]) => sign.test(logger)) ?? products.find(([, , port]) => address.endsWith(port)))?.[0];
+  const known = (products.find(([, sign]) => sign.test(logger)) ?? products.find(([, , port]) => address.endsWith(port)))?.[0];
+  // A number in a logger's name counts nodes, as in tests.
+  return known ?? (/^\D+\.raft$/.test(logger) ? logger : undefined);
 }

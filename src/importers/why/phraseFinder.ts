@@ -26,7 +26,11 @@ export function phraseFinder(phrases: readonly string[]): (text: string) => stri
       const from = last - width + 1;
       if (shift === 0)
         for (const phrase of byGram.get(gram) ?? [])
-          if (text.charCodeAt(from) === phrase.charCodeAt(0) && text.startsWith(phrase, from)) return phrase;
+          if (
+            text.charCodeAt(Math.min(text.length, from + phrase.length) - 1) === phrase.charCodeAt(phrase.length - 1) &&
+            text.startsWith(phrase, from)
+          )
+            return phrase;
       last += shift || 1;
     }
     return undefined;

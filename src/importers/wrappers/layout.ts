@@ -88,7 +88,13 @@ const LOOKS_WHOLE = /(?:term[ =]\d+|"\}|\]"?)\s?$/;
 
 function breaksIn(head: readonly string[]): LineBreaks | null {
   // A mail program leaves a longer word whole.
-  const width = head.reduce((most, line) => (line.length > MAIL_MAX && !line.includes(' ') ? most : Math.max(most, line.length)), MAIL_MIN);
+  const lengths = head.filter((line) => line.length <= MAIL_MAX || line.includes(' ')).map(({ length }) => length);
+  const [longest = 0, next = 0] = lengths.toSorted((a, b) => b - a);
+  // The longest may be a prompt or a remark that was added later.
+  return breaksAt(Math.max(MAIL_MIN, longest), head) ?? (next === MAIL_MAX ? breaksAt(next, head) : null);
+}
+
+function breaksAt(width: number, head: readonly string[]): LineBreaks | null {
   if (width > TERMINAL_MAX) return null;
   const [inside = 0, between = 0] = [false, true].map(
     (isBetweenWords) =>

@@ -37,6 +37,10 @@ describe.each(Object.entries(programs))('a story in %s', (_, lines) => {
   });
 });
 
+it('joins broken lines below a longer remark', () => {
+  expect(told(`${'look here '.repeat(30)}\n${savedAs['broken at 80 columns']?.(storyAsText)}`)).toEqual(told(storyAsText.join('\n')));
+});
+
 const bare = storyAs((_, message) => message);
 
 it.each(['journal json', 'rsyslog', 'RFC 5424', 'Kibana’s CSV', 'CloudWatch’s CSV', 'CRI'])(

@@ -29,7 +29,10 @@ const TRIED = 100_000;
 /** Finds the answers in `text`, whatever it is. */
 export function findAnswers(text: string): FoundAnswers {
   // Mail programs that look at links first write them so.
-  const plain = text.replace(/^\uFEFF/, '').replaceAll(/%23(?=v\d)/gi, '#');
+  const plain = text
+    .normalize()
+    .replace(/^\uFEFF/, '')
+    .replaceAll(/%23(?=v\d)/gi, '#');
   const tasks = linksIn(plain, 't');
   const rows = rowsOf(plain);
   const column = columnOfLinks(rows);
@@ -39,7 +42,7 @@ export function findAnswers(text: string): FoundAnswers {
   const handed = rows.flatMap((row, i): Handed[] => {
     const whole = row.join('\n');
     const [link = null] = linksIn(row[column] ?? '', 'a').concat(linksIn(whole, 'a'));
-    if (i <= head || whole.trim() === '' || (link === null && linksIn(whole, 't').length > 0)) return [];
+    if (i <= head || /^(?:```\w*)?$/.test(whole.trim()) || (link === null && linksIn(whole, 't').length > 0)) return [];
     return [{ row: i + 1, name: nameIn(row), link, empty: (row[column] ?? '').trim() === '' }];
   });
   return { handed, tasks };

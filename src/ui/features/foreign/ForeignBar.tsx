@@ -43,9 +43,11 @@ function Facts() {
   const term = terms.length === 0 ? null : Math.max(...terms);
   const names = useNames();
   const leading = lanes.find((lane) => known[lane]?.role === 'leader' && known[lane].term === term);
-  // The leader's own log may be missing.
+  // The leader's own log may be missing, or begin later.
   const followed = lanes.flatMap((lane) => (known[lane]?.term === term ? (known[lane].leader ?? []) : []));
-  const leader = trace.lanes[leading ?? -1]?.node ?? followed.find((id) => !trace.lanes.some(({ node }) => node === id));
+  const leader =
+    trace.lanes[leading ?? -1]?.node ??
+    followed.find((id) => !lanes.some((lane) => trace.lanes[lane]?.node === id && known[lane]?.term === term));
   const commits = lanes.flatMap((lane) => known[lane]?.commit ?? []);
   return (
     <dl className={styles.facts}>
