@@ -107,8 +107,8 @@ test('a dropped folder is opened, with logs that are packed, wrapped and newest 
     await browser.send('Input.dispatchDragEvent', { type, x: 400, y: 300, data: { items: [], files: [folder], dragOperationsMask: 1 } });
   await expect(page.getByRole('heading', { name: 'etcd-1’s process ended.' })).toBeVisible();
   await page.getByRole('button', { name: 'Stage and lines' }).click();
-  await expect(page.getByRole('option', { selected: true })).toContainText('etcd-1 became leader at term 4');
-  await expect(page.getByRole('region', { name: 'Verdicts' })).toContainText('logs/old/n1.log has its newest line first');
+  await expect(page.getByRole('option', { selected: true })).toContainText('etcd-3 became leader at term 3');
+  await expect(page.getByRole('region', { name: 'Verdicts' })).toContainText('n1.log has its newest line first');
 });
 
 test('a history that isn’t linearizable opens at the answer that no order explains', async ({ page }) => {

@@ -38,6 +38,7 @@ describe('a text', () => {
 
   it('has its bad lines named: half, no text, another format, a clock that steps back', () => {
     expect(troubles('@raft {"n":"S1","term":1}\n@raft {"n":"S1","te\n')).toEqual([['halfLine', 0, 2, 1]]);
+    expect(troubles(`${etcd}{"log":"a1 became leader at term 9\n`)).toEqual([['halfLine', 0, 221, 1]]);
     expect(troubles(`${etcd}\0\0\0\n`)).toEqual([['notText', 0, 221, 1]]);
     expect(troubles(`${etcd}@raft {"n":"S1","term":1}\n`)).toEqual([['mixed', 0, 221, 1]]);
     expect(troubles('@raft {"n":"S1","t":5}\n@raft {"n":"S1","t":2}\n')).toEqual([['clockBack', 0, 2, 1]]);

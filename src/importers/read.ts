@@ -112,7 +112,8 @@ function compareClocks(
   troubles: Troubles,
 ): void {
   for (const { sent, received } of messages) {
-    const [from, to] = [events[sent ?? -1], events[received ?? -1]];
+    if (sent === null || received === null) continue;
+    const [from, to] = [events[sent], events[received]];
     if (from === undefined || to === undefined || from.time === null || to.time === null || from.file === to.file) continue;
     const apart = Math.max(files[from.file]?.resolution ?? 0, files[to.file]?.resolution ?? 0);
     if (from.time - to.time > apart) troubles.add('clocksDiffer', to, { ms: from.time - to.time });

@@ -189,7 +189,7 @@ class Judge {
   #votesIn({ says, lane, receives }: ForeignEvent, { node, life }: CheckedLane, cluster: number, at: number): void {
     const voter = this.#trace.lanes[lane]?.node ?? '';
     if (typeof says.vote === 'string' && node.term !== null) this.#vote(cluster, voter, node.term, { candidate: says.vote, life, at });
-    const message = this.#trace.messages[receives ?? -1];
+    const message = receives === null ? undefined : this.#trace.messages[receives];
     if (message?.type !== 'RequestVoteReply' || message.granted !== true || message.term === null) return;
     this.#vote(cluster, message.from, message.term, { candidate: message.to, life: null, at });
   }
@@ -231,7 +231,7 @@ class Judge {
 
   /** What arrives was sent. Only asked where the lines of the sender reach far enough back and on. */
   #arrives({ receives, file, time }: ForeignEvent, cluster: number, at: number): void {
-    const message = this.#trace.messages[receives ?? -1];
+    const message = receives === null ? undefined : this.#trace.messages[receives];
     if (receives === null || message === undefined || message.received !== at) return;
     const link = `${cluster} ${message.from} ${message.to}`;
     if (message.sent !== null) {

@@ -5,6 +5,7 @@
  */
 import type { LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
 import type { LineReader, LogFormat } from '../format.ts';
+import { parseFields } from '../jsonFields.ts';
 import type { ForeignEventDraft, Letter, Recorder } from '../recorder.ts';
 import type { ForeignMessageType, LogSaid, ReportedState } from '../trace.ts';
 import { messageIn, stampOf } from './etcdMessages.ts';
@@ -92,6 +93,7 @@ class EtcdReader implements LineReader {
   line(text: string): void {
     const record = this.#record;
     const found = messageIn(text);
+    if (found === null && text.startsWith('{') && text.includes(' at term ') && parseFields(text) === null) return record.half();
     if (found === null) return this.#namesCluster(text);
     const { message, group } = found;
     const shape = SHAPE.exec(message);

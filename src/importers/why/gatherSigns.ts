@@ -199,7 +199,8 @@ function signsOfEvent({ kind, says, sends, receives }: ForeignEvent, { messages 
   if (kind === 'timeout') signs.push({ kind: 'timerFired' });
   if (typeof says.leader === 'string') signs.push({ kind: 'follows', peer: says.leader, term });
   if (typeof says.vote === 'string') signs.push({ kind: 'votes', peer: says.vote, term });
-  const message = messages[sends[0] ?? receives ?? -1];
+  const letter = sends[0] ?? receives;
+  const message = letter === null ? undefined : messages[letter];
   if (message?.granted === false && message.type.endsWith('VoteReply')) signs.push({ kind: 'refuses', peer: message.from });
   if (message !== undefined && receives !== null) signs.push({ kind: 'heard', peer: messages[receives]?.from });
   else if (message !== undefined) signs.push({ kind: 'naming', peer: message.to });

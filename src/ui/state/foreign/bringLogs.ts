@@ -1,7 +1,7 @@
 /** Takes files in that are no scenario: logs of other systems. The run on show stays as it is. */
 import { archiveKind } from '../../../importers/archiveKind.ts';
 import { recognise, SNIFFED_BYTES } from '../../../importers/sniff.ts';
-import { unpack } from '../../../session/foreign/archives.ts';
+import { isLitter, unpack } from '../../../session/foreign/archives.ts';
 import { decodeBytes, textOf } from '../../../session/foreign/decodeBytes.ts';
 import type { LogRange } from '../../../session/foreign/fileRanges.ts';
 import type { ReadingChoice } from '../../../session/foreign/readerProtocol.ts';
@@ -26,11 +26,42 @@ const SHOWN_LINES = 3;
 /** Reads the files if they are logs, and then shows them; false: none is, and nothing was done. */
 export async function bringLogs(brought: readonly File[]): Promise<boolean> {
   const unpacked = await unpack(brought.map((file) => ({ name: file.name, blob: file })));
-  const files = unpacked.map(({ name, blob }) => (blob instanceof File ? blob : new File([blob], name)));
+  const from = commonFolder(unpacked.map(({ name }) => name)).length;
+  const files = unpacked.map(({ name, blob }) => (blob instanceof File && from === 0 ? blob : new File([blob], name.slice(from))));
   const logs = await Promise.all(files.map(isLog));
   if (!logs.includes(true) && files.every((file) => brought.includes(file))) return false;
   void read({ files, choices: files.map(() => ({})), range: null });
   return true;
+}
+
+/** A tab has little room, and what all paths begin with tells no file from another. */
+function commonFolder(paths: readonly string[]): string {
+  let folder = paths[0]?.slice(0, paths[0].lastIndexOf('/') + 1) ?? '';
+  for (const path of paths) while (!path.startsWith(folder)) folder = folder.replace(/[^/]*\/$/, '');
+  return folder;
+}
+
+/** The files that were dropped, and those in the folders that were, named by their paths. */
+export async function filesIn(entries: readonly FileSystemEntry[]): Promise<File[]> {
+  const files: File[] = [];
+  for (const entry of entries.filter(({ name }) => !isLitter(name))) {
+    if (entry.isFile) {
+      const file = await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject));
+      files.push(new File([file], entry.fullPath.slice(1)));
+      continue;
+    }
+    const reader = (entry as FileSystemDirectoryEntry).createReader();
+    // A browser lists a folder a hundred entries at a time.
+    const more = (): Promise<FileSystemEntry[]> => new Promise((resolve, reject) => reader.readEntries(resolve, reject));
+    for (let some = await more(); some.length > 0; some = await more()) files.push(...(await filesIn(some)));
+  }
+  return files.toSorted((a, b) => a.name.localeCompare(b.name));
+}
+
+/** As `addLogs`, with what was dropped. */
+export async function addDropped({ files, items }: DataTransfer): Promise<void> {
+  const entries = Array.from(items).flatMap((item) => item.webkitGetAsEntry() ?? []);
+  addLogs(entries.some(({ isDirectory }) => isDirectory) ? await filesIn(entries) : [...files]);
 }
 
 /** Reads more files together with those that are open. */

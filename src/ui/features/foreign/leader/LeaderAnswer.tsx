@@ -5,7 +5,7 @@ import { Button } from '../../../components/Button.tsx';
 import { IconButton } from '../../../components/IconButton.tsx';
 import { chooseFiles } from '../../../state/chooseFiles.ts';
 import { toClipboard } from '../../../state/clipboard.ts';
-import { addLogs } from '../../../state/foreign/bringLogs.ts';
+import { addDropped, addLogs } from '../../../state/foreign/bringLogs.ts';
 import { chooseInAnswer, useLogs } from '../../../state/foreign/foreignStore.ts';
 import { type LeaderChoice, numberedOf } from '../../../state/foreign/leaderChoice.ts';
 import { useForeignWords } from '../../../state/language.ts';
@@ -119,7 +119,7 @@ function Unsaid({ choice: { report, change } }: { choice: LeaderChoice }) {
           className={styles.absent}
           onDrop={(event) => {
             event.preventDefault();
-            addLogs([...event.dataTransfer.files]);
+            void addDropped(event.dataTransfer);
           }}
         >
           {absent} <Button onClick={() => chooseFiles(addLogs)}>{words.addLogs}</Button> <span>{words.dropHere}</span>
