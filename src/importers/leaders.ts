@@ -8,7 +8,11 @@ import type { ForeignEvent, ForeignTrace } from './trace.ts';
  * The leader that an event proves; null: none. A follower names a leader only once it has heard it, and only a leader sends entries.
  * @param term of the event's node after it
  */
-export function leaderProved(trace: ForeignTrace, event: ForeignEvent, term: Term | null): Pick<LedTerm, 'leader' | 'term'> | null {
+export function leaderProved(
+  trace: ForeignTrace,
+  event: ForeignEvent,
+  term: Term | null,
+): Pick<LoggedLeadership, 'leader' | 'term'> | null {
   const { says, lane, receives, file } = event;
   if (says.role === 'leader') return { leader: trace.lanes[lane]?.node ?? '', term };
   if (trace.files[file]?.isServerLog !== true) return null;
@@ -17,7 +21,7 @@ export function leaderProved(trace: ForeignTrace, event: ForeignEvent, term: Ter
   return message?.type === 'AppendEntries' && message.term !== null ? { leader: message.from, term: message.term } : null;
 }
 
-export interface LedTerm {
+export interface LoggedLeadership {
   readonly cluster: number;
   /** null: no line says it. */
   readonly term: Term | null;
@@ -28,15 +32,15 @@ export interface LedTerm {
   until: LogMs | null;
 }
 
-export function ledTerms(trace: ForeignTrace): readonly LedTerm[] {
-  const nodes = trace.lanes.map(() => ({ known: new KnownNode(), lives: 0, led: undefined as LedTerm | undefined }));
-  const terms = new Map<string, LedTerm>();
-  const open = trace.clusters.map(() => new Map<NodeId, LedTerm>());
+export function ledTerms(trace: ForeignTrace): readonly LoggedLeadership[] {
+  const nodes = trace.lanes.map(() => ({ known: new KnownNode(), lives: 0, led: undefined as LoggedLeadership | undefined }));
+  const terms = new Map<string, LoggedLeadership>();
+  const open = trace.clusters.map(() => new Map<NodeId, LoggedLeadership>());
   trace.events.forEach((event, at) => {
     const [lane, node] = [trace.lanes[event.lane], nodes[event.lane]];
     const leading = open[lane?.cluster ?? -1];
     if (lane === undefined || node === undefined || leading === undefined) return;
-    const end = (led: LedTerm | undefined, time: LogMs | null): void => {
+    const end = (led: LoggedLeadership | undefined, time: LogMs | null): void => {
       if (led !== undefined && leading.delete(led.leader)) led.until = time;
     };
     const wasLeader = node.known.role === 'leader';

@@ -142,7 +142,7 @@ class Judge {
   #promises(event: ForeignEvent, own: CheckedLane, cluster: number, at: number): void {
     // Only with a line of its own in that term: by another node's clock, a message of its next life may seem to be earlier.
     const promise = (lane: CheckedLane | undefined, term: Term | null | undefined): void => {
-      if (lane?.term != null && lane.term.is === term && term > (lane.promised?.is ?? 0)) lane.promised = lane.term;
+      if (typeof term === 'number' && lane?.term?.is === term && term > (lane.promised?.is ?? 0)) lane.promised = lane.term;
     };
     const { says, kind, receives } = event;
     const isLoaded = (kind === 'log' && says.commit !== undefined && this.#trace.files[event.file]?.format === 'etcd') || own.start === at;

@@ -41,7 +41,6 @@ const PREFIXES = [
 ].map((source) => new RegExp(`^(?:${source})`));
 
 /** Also as rsyslog spells them out. */
-// oxlint-disable-next-line no-control-regex
 const COLOURS = /(?:\u001B|#033)\[[\d;]{0,30}[mK]/g;
 /** No prefix is longer, and a pattern may be slow on a megabyte. */
 const PREFIX_MAX = 500;
