@@ -48,7 +48,8 @@ export async function startDriver(home) {
 
 /** @returns {Promise<string>} the name of a display of its own, whose number the server chooses */
 function openDisplay() {
-  const server = spawn('Xvfb', ['-displayfd', '3', '-screen', '0', SCREEN, '-nolisten', 'tcp'], {
+  // Left to itself it starts over when its last window closes, and refuses a browser that comes just then.
+  const server = spawn('Xvfb', ['-displayfd', '3', '-noreset', '-screen', '0', SCREEN, '-nolisten', 'tcp'], {
     stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
   });
   endTogether(server);

@@ -19,7 +19,7 @@ test('keys find their actions', () => {
   expect(id('ArrowLeft')).toBe('stepBack');
   expect(id('ArrowLeft', { shiftKey: true })).toBe('nodeBack');
   expect(id('7')).toBe('selectNode');
-  expect(id('?', { shiftKey: true })).toBe('help');
+  expect(id('?', { shiftKey: true })).toBe('marks');
   expect(id('S', { shiftKey: true })).toBe('share');
   expect(id('k', { metaKey: true })).toBe('palette');
   expect(id('K', { ctrlKey: true })).toBe('palette');
