@@ -3,8 +3,7 @@
  * as the page gives them; each run is exported, opened again and compared.
  */
 import { callOf } from '../caller.ts';
-import { runActs, type ActsResult } from './actsRun.ts';
-import { shrinkActs } from './shrinkActs.ts';
+import { type ActsResult, runActs, runGivenActs } from './actsRun.ts';
 
 const MOST_FAILURES = 5;
 
@@ -41,4 +40,22 @@ async function tell(result: ActsResult, alone: boolean): Promise<void> {
   const { acts, difference } = await shrinkActs(result);
   console.log(`\n${acts.length} of ${result.acts.length} acts are enough: ${difference ?? ''}`);
   for (const act of acts) console.log(`  ${JSON.stringify(act)}`);
+}
+
+// Fewer acts that still make a run that isn't the same when it is opened again.
+
+/** Leaves out ever smaller stretches of the acts, as long as something is wrong without them. */
+async function shrinkActs(result: ActsResult): Promise<ActsResult> {
+  let best = result;
+  for (let size = Math.ceil(best.acts.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
+    for (let from = 0; from < best.acts.length;) {
+      const fewer = await runGivenActs(
+        best.seed,
+        best.acts.filter((_, i) => i < from || i >= from + size),
+      );
+      if (fewer.difference === null) from += size;
+      else best = fewer;
+    }
+  }
+  return best;
 }

@@ -1,13 +1,18 @@
 /** From a run back to a scenario document that makes the same trace again. */
+import { toMicros } from '../../simulation/clock.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import { SCENARIO_VERSION, type ScenarioDocument, type StepDocument } from '../../trace/scenario.ts';
-import { toMicros } from '../../simulation/clock.ts';
-import type { ToldRun } from '../../trace/storyText.ts';
+import {
+  type ChapterDocument,
+  SCENARIO_VERSION,
+  type ScenarioDocument,
+  type StepDocument,
+  type StoryDocument,
+} from '../../trace/scenario.ts';
+import type { Chapter, StoryMoment, ToldRun } from '../../trace/storyText.ts';
 import type { ExportedRun } from './exportedRun.ts';
 import { setupDocument } from './writeSetup.ts';
 import { stepOf } from './writeStep.ts';
-import { type StepEnd, storyDocument } from './writeStory.ts';
 
 /** Where the run stood when a command came (or when it ended: command null). */
 interface ExportedStop {
@@ -97,4 +102,29 @@ export function printScenario({ steps = [], ...head }: ScenarioDocument): string
 function nodeLines(nodes: ScenarioDocument['cluster']['nodes']): string {
   const texts = nodes.map((node) => JSON.stringify(node));
   return nodes.every((node) => typeof node === 'string') ? texts.join(', ') : `\n    ${texts.join(',\n    ')}\n  `;
+}
+
+// What is told of a run, as the document has it.
+
+/** Where a run stands when so many of the document's steps are done. */
+interface StepEnd extends StoryMoment {
+  readonly step: number;
+}
+
+function storyDocument({ cites, level, speed, chapters, ending }: ToldRun, ends: readonly StepEnd[]): StoryDocument {
+  return {
+    ...(cites.length === 0 ? {} : { cites }),
+    ...(level === null ? {} : { level }),
+    ...(speed === null ? {} : { speed }),
+    ...(chapters.length === 0 ? {} : { chapters: chapters.map((chapter) => chapterDocument(chapter, ends)) }),
+    ...(ending === null
+      ? {}
+      : { ending: { ...(ending.saw === null ? {} : { saw: ending.saw }), ...(ending.try.length === 0 ? {} : { try: ending.try }) } }),
+  };
+}
+
+function chapterDocument({ name, until: { event, time }, text, look }: Chapter, ends: readonly StepEnd[]): ChapterDocument {
+  // Several steps may end there; the run stands there from the first on.
+  const end = ends.find((each) => each.event === event && each.time >= time);
+  return { name, until: end === undefined ? { time } : { step: end.step }, text, ...(look.length === 0 ? {} : { look }) };
 }

@@ -4,30 +4,113 @@ import {
   COUNT_MAX,
   type DocumentFields,
   type DocumentValue,
+  onlyKey,
   optional,
   readFields,
+  readFilled,
+  readInteger,
   readList,
   readNumber,
   readWord,
   readWords,
   refuse,
 } from '../decode/reader.ts';
-import { readCited, readLook } from '../decode/readStory.ts';
+import { readKnownId } from '../decode/readIds.ts';
 import { readStep } from '../decode/readStep.ts';
+import { readCited, readLook } from '../decode/readStory.ts';
 import type { Scenario, ScenarioStep } from '../scenario.ts';
-import { ASKING_KEYS, readAsked, readOptions } from './readAsked.ts';
-import { readCondition, readEvent, readReading } from './readCondition.ts';
-import { idsOf, readRun } from './stepRun.ts';
 import {
+  type AskedNumber,
   type ComparedValue,
   type DecidingRule,
   type DoStep,
   type Goal,
+  type LessonQuestion,
   type LessonStep,
-  sidePanels,
+  type Option,
   type SidePanel,
+  sidePanels,
   signs,
+  type Slip,
 } from './lesson.ts';
+import { readCondition, readEvent, readFacts, readReading } from './readCondition.ts';
+
+// The four ways to ask for a prediction.
+
+const ASKING_KEYS = ['options', 'node', 'reasons', 'numbers', 'draw', 'slips', 'right', 'otherwise'] as const;
+
+const OPTION_WORDS = 20;
+const BECAUSE_WORDS = 60;
+const LABEL_MAX = 40;
+const OPTIONS = { least: 2, most: 5 };
+const NUMBER = { low: 0, high: COUNT_MAX };
+
+function readAsked(fields: DocumentFields, runs: ReadonlyMap<string, Scenario>, { run, ids }: StepRun): LessonQuestion {
+  const key = onlyKey(fields, ['options', 'node', 'numbers', 'draw']);
+  switch (key) {
+    case 'options':
+      return { by: 'choice', options: readOptions(fields.at(key), ids) };
+    case 'node':
+      return { by: 'node', facts: readFacts(fields.at(key)), reasons: readReasons(fields.at('reasons'), ids) };
+    case 'numbers':
+      return {
+        by: 'numbers',
+        numbers: readList(fields.at(key), 'a list of numbers', 3).map((each) => readNumberAsked(each, runs, run)),
+        ...readSlips(fields),
+      };
+    case 'draw':
+      return { by: 'drawing', node: readKnownId(fields.at(key), ids), ...readSlips(fields) };
+  }
+}
+
+/** Each with what it hears. Exactly one has to hold; the lessons' test sees to it. */
+function readOptions(place: DocumentValue, ids: readonly NodeId[]): Option[] {
+  const places = readList(place, 'a list of answers', OPTIONS.most);
+  if (places.length < OPTIONS.least) refuse(place, `at least ${OPTIONS.least} answers`, String(places.length));
+  return places.map((each) => {
+    const fields = readFields(each, ['text', 'when', 'because'], 'an answer (an object)');
+    return {
+      text: readWords(fields.at('text'), 'an answer', OPTION_WORDS),
+      when: readCondition(fields.at('when'), ids),
+      because: readWords(fields.at('because'), 'what it hears', BECAUSE_WORDS),
+    };
+  });
+}
+
+function readReasons(place: DocumentValue, ids: readonly NodeId[]): Readonly<Record<string, string>> {
+  const choices = [...ids, 'nobody'];
+  const fields = readFields(place, choices, 'what each choice hears (an object)');
+  return Object.fromEntries(choices.map((choice) => [choice, readWords(fields.at(choice), 'what this choice hears', BECAUSE_WORDS)]));
+}
+
+function readNumberAsked(place: DocumentValue, runs: ReadonlyMap<string, Scenario>, run: Scenario): AskedNumber {
+  const fields = readFields(place, ['label', 'value', 'run', 'at', 'until'], 'a number that is asked for (an object)');
+  const other = fields.has('run') ? readRun(fields.at('run'), runs, run) : null;
+  const time = (key: string): number => readNumber(fields.at(key), 'a virtual time', NUMBER);
+  return {
+    label: readFilled(fields.at('label'), 'a label', LABEL_MAX),
+    value: readReading(fields.at('value'), idsOf(other ?? run)),
+    of: other === null ? null : { run: other, at: time('at'), until: time('until') },
+  };
+}
+
+function readSlips(fields: DocumentFields): { readonly slips: readonly Slip[]; readonly right: string; readonly otherwise: string } {
+  const heard = (key: string): string => readWords(fields.at(key), 'what this answer hears', BECAUSE_WORDS);
+  return {
+    slips: optional(fields.at('slips'), [], (at) => readList(at, 'a list of foreseen answers')).map(readSlip),
+    right: heard('right'),
+    otherwise: heard('otherwise'),
+  };
+}
+
+function readSlip(place: DocumentValue): Slip {
+  const fields = readFields(place, ['said', 'with', 'because'], 'a foreseen answer (an object)');
+  const because = readWords(fields.at('because'), 'what it hears', BECAUSE_WORDS);
+  const integer = (at: DocumentValue): number => readInteger(at, 'a number', NUMBER);
+  return onlyKey(fields, ['said', 'with']) === 'said'
+    ? { because, said: readList(fields.at('said'), 'a list of numbers').map(integer) }
+    : { because, with: integer(fields.at('with')) };
+}
 
 const KINDS = {
   show: ['until', 'speed'],
@@ -153,4 +236,22 @@ function readGoal(place: DocumentValue, ids: readonly NodeId[]): Goal {
     when: readCondition(fields.at('when'), ids),
     figures: as === undefined || left === undefined || right === undefined ? null : { as, of: [left, right] },
   };
+}
+
+// The run that a step of a lesson speaks of.
+
+interface StepRun {
+  readonly run: Scenario;
+  readonly ids: readonly NodeId[];
+}
+
+/** All nodes that the run has in the end. */
+function idsOf({ setup, steps }: Scenario): readonly NodeId[] {
+  const added = steps.flatMap((step) => (step.kind === 'command' && step.command.type === 'addNode' ? [step.command.node] : []));
+  return [...setup.cluster.nodes.map(({ id }) => id), ...added];
+}
+
+function readRun(place: DocumentValue, runs: ReadonlyMap<string, Scenario>, otherwise: Scenario | null): Scenario {
+  if (place.value === undefined && otherwise !== null) return otherwise;
+  return runs.get(readWord(place, [...runs.keys()])) ?? refuse(place, 'the name of a run');
 }

@@ -2,15 +2,22 @@
 import { reportOf } from '../../base/thrown.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import type { CommandResult, EngineLine, EngineUpdate, GivenCommand, KeptRun, UpdateRequest } from '../contract/engineProtocol.ts';
+import type { ClusterState } from '../contract/cluster.ts';
+import type {
+  CommandResult,
+  EngineLine,
+  EngineUpdate,
+  GivenCommand,
+  KeptRun,
+  LostProcess,
+  UpdateRequest,
+} from '../contract/engineProtocol.ts';
 import type { Frame } from '../contract/frame.ts';
 import type { Page } from '../contract/page.ts';
-import type { ClusterState } from '../contract/cluster.ts';
+import { busy } from './busy.ts';
 import { CommandQueue } from './channel/commandQueue.ts';
 import { EngineCare } from './channel/engineCare.ts';
-import { CancelledError, EngineFailure, EngineGone, RefusedError, type EngineClient, type EngineEvents } from './channel/engineClient.ts';
-import { busy } from './busy.ts';
-import { tell } from './tell.ts';
+import { CancelledError, type EngineClient, type EngineEvents, EngineFailure, EngineGone, RefusedError } from './channel/engineClient.ts';
 import { EngineCluster } from './engineCluster.ts';
 
 /** What it needs of its page besides what everybody can ask of it. */
@@ -133,4 +140,45 @@ export class FirstCluster extends EngineCluster {
     this.#care.take(update, this.store.getState().frame.branch);
     tell(this.page, update);
   }
+}
+
+// What an update of the first cluster has to say besides what it shows, as messages to the user.
+
+function tell(page: Page, { remarks = [], refusals = [], lost = [], left }: EngineUpdate): void {
+  for (const { tone, fact } of remarks) page.notify(tone, fact);
+  const kind = page.store.getState().second === null ? 'refused' : 'refusedByA';
+  for (const { reason } of refusals) page.notify('bad', { kind, reason });
+  if (refusals.length > 0) page.pause();
+  for (const process of lost) tellLost(page, process);
+  if (left === undefined) return;
+  page.notify(
+    'info',
+    { kind: 'branched' },
+    {
+      label: { kind: 'undo' },
+      run: () => {
+        page.switchBranch(left.branch);
+        page.first.seekEvent(left.afterEvents, left.at);
+      },
+    },
+  );
+}
+
+function tellLost(page: Page, { node, reason, wasUp }: LostProcess): void {
+  if (!wasUp) {
+    // Going on would only try again.
+    page.pause();
+    page.notify('bad', { kind: 'processNotStarted', node, reason });
+    return;
+  }
+  page.notify(
+    'bad',
+    { kind: 'processLost', node, reason },
+    {
+      label: { kind: 'restart', node },
+      run: () => {
+        void page.first.command({ type: 'restart', node });
+      },
+    },
+  );
 }

@@ -1,18 +1,19 @@
 /** What the page says outside of React's tree: theme, colours of terms, title, and whether it is idle. */
 import { useEffect, useLayoutEffect, useRef } from 'react';
+import type { ThemeChoice } from '../../session/contract/pageState.ts';
 import { colouredForBoth } from '../../session/facts/colouredTerms.ts';
 import { documentTitle } from '../../session/facts/documentTitle.ts';
 import { frameLoop } from '../../session/page/frameLoop.ts';
+import { deviceStorage } from '../../session/page/keeping/deviceStorage.ts';
 import { useTermColours } from '../components/useTermColours.ts';
 import { usePage } from '../state/PageProvider.tsx';
-import { useUi } from '../state/uiStore.ts';
-import { useWords } from '../state/WordsProvider.tsx';
 import { watchWindow } from '../state/roomStore.ts';
+import { useUi } from '../state/uiStore.ts';
 import { useClusterState, useStateOf } from '../state/useClusterState.ts';
 import { useMediaQuery } from '../state/useMediaQuery.ts';
 import { usePageState } from '../state/usePageState.ts';
+import { useWords } from '../state/WordsProvider.tsx';
 import { isIdle } from './idle.ts';
-import { applyTheme, rememberedTheme, rememberTheme } from './themeChoice.ts';
 
 function useTheme(): void {
   const page = usePage();
@@ -82,4 +83,28 @@ function IdleMark(): null {
     return undefined;
   }, [idle]);
   return null;
+}
+
+// The theme choice in the browser's storage, and on the document.
+
+const storage = deviceStorage('theme');
+
+/** The remembered choice; `system` when there is none, or storage is forbidden. */
+function rememberedTheme(): ThemeChoice {
+  const stored = storage.read();
+  return stored === 'light' || stored === 'dark' ? stored : 'system';
+}
+
+function rememberTheme(choice: ThemeChoice): void {
+  storage.write(choice);
+}
+
+/** Puts the choice in force. */
+function applyTheme(choice: ThemeChoice, systemIsDark: boolean): void {
+  const dark = choice === 'dark' || (choice === 'system' && systemIsDark);
+  const page = document.documentElement;
+  page.dataset['theme'] = dark ? 'dark' : 'light';
+  // What the browser draws around the page.
+  const colour = getComputedStyle(page).getPropertyValue('--bg');
+  for (const meta of document.querySelectorAll<HTMLMetaElement>('[name=theme-color]')) meta.content = colour;
 }

@@ -1,11 +1,14 @@
+import { useStore } from 'zustand';
+import { keptSite } from '../../session/offline/keptSite.ts';
 import { Button } from '../components/Button.tsx';
 import { Dialog } from '../components/Dialog.tsx';
 import { Kbd } from '../components/Kbd.tsx';
 import { useAskedWords } from '../state/language.ts';
+import { openNewer } from '../state/newerVersion.ts';
+import { usePage } from '../state/PageProvider.tsx';
 import { invite } from '../state/statusLineStore.ts';
 import { useWords } from '../state/WordsProvider.tsx';
-import { KeptSiteLines } from './KeptSiteLines.tsx';
-import { actions, printedKeys, type ActionGroup } from './actions.ts';
+import { type ActionGroup, actions, printedKeys } from './actions.ts';
 import styles from './HelpDialog.module.css';
 
 const groups: readonly ActionGroup[] = ['time', 'nodes', 'network', 'page'];
@@ -71,5 +74,26 @@ export function HelpDialog({ onClose }: { onClose: () => void }) {
         <KeptSiteLines className={styles.group} />
       </div>
     </Dialog>
+  );
+}
+
+/** That the page works without a connection, where it does; and the way to a newer version, if there is one. */
+function KeptSiteLines({ className }: { className: string | undefined }) {
+  const page = usePage();
+  const { notices } = useWords();
+  const { help } = useAskedWords();
+  const { whole, newer } = useStore(keptSite);
+  if (!whole) return null;
+  return (
+    <section className={className}>
+      <h3>{help.offline}</h3>
+      <p>{help.kept}</p>
+      {newer && (
+        <p>
+          {notices.text({ kind: 'newerVersion' })}{' '}
+          <Button onClick={() => openNewer(page)}>{notices.actionLabel({ kind: 'takeNewer' })}</Button>
+        </p>
+      )}
+    </section>
   );
 }

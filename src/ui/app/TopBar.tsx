@@ -1,20 +1,22 @@
-import { CircleHelp, Download, Search } from 'lucide-react';
+import { ALargeSmall, CircleHelp, Download, Search } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Button } from '../components/Button.tsx';
 import { IconButton } from '../components/IconButton.tsx';
+import { IconMenu } from '../components/IconMenu.tsx';
 import { Kbd } from '../components/Kbd.tsx';
 import { Menu } from '../components/Menu.tsx';
 import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
-import { useWords } from '../state/WordsProvider.tsx';
 import type { OverRun } from '../state/address/historyEntry.ts';
+import { textSizes } from '../state/pageRoom.ts';
+import { setRoom, useRoom } from '../state/roomStore.ts';
 import { openDialog, showOverRun } from '../state/uiStore.ts';
 import { useClusterState } from '../state/useClusterState.ts';
 import { usePageState } from '../state/usePageState.ts';
+import { useWords } from '../state/WordsProvider.tsx';
 import { BugChip } from './BugChip.tsx';
 import { EverythingSwitch } from './EverythingSwitch.tsx';
 import { Facts } from './Facts.tsx';
 import { Logo } from './Logo.tsx';
-import { TextSizeMenu } from './TextSizeMenu.tsx';
 import { ThemeMenu } from './ThemeMenu.tsx';
 import styles from './TopBar.module.css';
 import { useActionMenu } from './useActionMenu.ts';
@@ -104,5 +106,22 @@ export function TopBar({ compact, over = null, children }: { compact: boolean; o
         {alone && <EverythingSwitch />}
       </nav>
     </header>
+  );
+}
+
+/** Larger type, for a projector or for tired eyes. */
+function TextSizeMenu() {
+  const { textSize: words } = useWords().app;
+  const size = useRoom((state) => state.textSize);
+  return (
+    <IconMenu
+      label={words.label}
+      icon={<ALargeSmall size={17} />}
+      entries={textSizes.map((choice) => ({
+        label: words.choices[choice],
+        checked: choice === size,
+        run: () => setRoom({ textSize: choice }),
+      }))}
+    />
   );
 }

@@ -1,9 +1,9 @@
+import type { ReactNode } from 'react';
 import { nodesThatAre } from '../../session/facts/termNow.ts';
 import type { AskedWords } from '../../words/catalogue.ts';
 import { useAskedWords } from '../state/language.ts';
 import { useClusterState } from '../state/useClusterState.ts';
 import styles from './Explained.module.css';
-import { GlossaryPicture } from './GlossaryPicture.tsx';
 import { Said } from './Said.tsx';
 import { SectionTag } from './SectionTag.tsx';
 import { TermPicture } from './TermPicture.tsx';
@@ -27,5 +27,83 @@ export function Meaning({ what, now }: { what: keyof AskedWords['glossary']['ter
         <SectionTag sections={sections} />
       </p>
     </>
+  );
+}
+
+/** A log entry: filled where it is committed. */
+function Cell({ x, term, filled }: { x: number; term: number; filled: boolean }) {
+  return (
+    <rect
+      x={x}
+      y="10"
+      width="34"
+      height="22"
+      rx="3"
+      fill={filled ? `var(--t${term})` : 'var(--n-0)'}
+      stroke={`var(--t${term}-line)`}
+      strokeWidth="1.25"
+    />
+  );
+}
+
+const voters = [20, 60, 100, 140, 180];
+
+/** Five voters in a row; a majority of them under a line. */
+function Three({ from, y, term }: { from: number; y: number; term: number }) {
+  const [first = 0, last = 0] = [voters[from], voters[from + 2]];
+  return <path d={`M${first - 12} ${y}H${last + 12}`} stroke={`var(--t${term}-line)`} strokeWidth="3" strokeLinecap="round" />;
+}
+
+const pictures: Readonly<Record<string, ReactNode>> = {
+  term: (
+    <>
+      {[1, 2, 3].map((term, i) => (
+        <g key={term}>
+          <path d={`M${4 + 68 * i} 22h18`} stroke={`var(--t${term}-line)`} strokeWidth="2.5" strokeDasharray="5 3" />
+          <path d={`M${24 + 68 * i} 22h44`} stroke={`var(--t${term})`} strokeWidth="7" />
+          <text x={28 + 68 * i} y="11" fill={`var(--t${term}-ink)`} fontSize="11" fontWeight="600">
+            {term}
+          </text>
+        </g>
+      ))}
+    </>
+  ),
+  leader: (
+    <>
+      <path d="M42 21H92M42 21 92 8M42 21 92 34" stroke="var(--t1-line)" />
+      <circle cx="28" cy="21" r="13" fill="var(--n-0)" stroke="var(--t1-line)" strokeWidth="2" />
+      <circle cx="28" cy="21" r="9.5" fill="var(--t1)" />
+      {[8, 21, 34].map((y) => (
+        <circle key={y} cx="100" cy={y} r="5" fill="var(--n-0)" stroke="var(--t1-line)" strokeWidth="1.5" />
+      ))}
+    </>
+  ),
+  commitIndex: (
+    <>
+      <Cell x={4} term={1} filled />
+      <Cell x={42} term={1} filled />
+      <Cell x={80} term={2} filled />
+      <Cell x={122} term={2} filled={false} />
+      <path d="M118 3V39" stroke="var(--n-8)" strokeWidth="2" />
+    </>
+  ),
+  majority: (
+    <>
+      <Three from={0} y={6} term={1} />
+      <Three from={2} y={38} term={2} />
+      {voters.map((x) => (
+        <circle key={x} cx={x} cy="22" r="8" fill={x === 100 ? 'var(--n-8)' : 'var(--n-0)'} stroke="var(--n-6)" strokeWidth="1.5" />
+      ))}
+    </>
+  ),
+};
+
+/** What a word means, drawn, where that says more than a sentence. */
+function GlossaryPicture({ of }: { of: string }) {
+  const picture = pictures[of];
+  return picture === undefined ? null : (
+    <svg viewBox="0 0 210 42" width="210" height="42" fill="none" aria-hidden>
+      {picture}
+    </svg>
   );
 }

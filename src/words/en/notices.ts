@@ -1,11 +1,12 @@
 /** Short messages to the user, and what their buttons say. */
 import type { NodeId } from '../../raft/types.ts';
+import type { KeptFact, RunName, RunPlace } from '../../session/contract/keptNotices.ts';
 import type { NoticeFact, NoticeLabel } from '../../session/contract/notice.ts';
-import { describeRunCommand } from './commands.ts';
 import { plain } from '../text.ts';
+import { describeRunCommand } from './commands.ts';
 import { memberActions } from './memberActions.ts';
-import { kept, runName, runPlace } from './kept.ts';
-import { nodes } from './nouns.ts';
+import { capital, listed, nodes } from './nouns.ts';
+import { placeText } from './places.ts';
 import { replyReason } from './reasons.ts';
 import { failed, refused, requestRefused, stepFault } from './refusals.ts';
 import { transport } from './transport.ts';
@@ -125,5 +126,36 @@ function actionLabel(of: NoticeLabel): string {
       return `Restart ${of.node}`;
     case 'makeLearner':
       return `Make ${of.node} a learner`;
+  }
+}
+
+// Runs that this browser keeps.
+
+/** What a kept run is called: `Figure 7`, `Untitled run (2)`. */
+function runName({ name, title, copy }: RunName): string {
+  const called = name ?? title ?? 'Untitled run';
+  return copy === 1 ? called : `${called} (${copy})`;
+}
+
+function runPlace(at: RunPlace): string {
+  return 'time' in at ? placeText('time', at.time) : placeText('events', at.event);
+}
+
+function kept(fact: KeptFact): string {
+  switch (fact.kind) {
+    case 'whereYouWere': {
+      const futures = fact.branches === 1 ? '' : ` ${fact.branches === 2 ? 'Both' : `All ${fact.branches}`} futures are here.`;
+      return `Here’s your last run, paused at ${runPlace(fact.at)}.${futures}`;
+    }
+    case 'backIn':
+      return `Back in ${fact.title === null ? 'the run that was open' : `“${fact.title}”`}, where you left it.`;
+    case 'keptNotOpened':
+      return `Your last run can’t be opened again. It’s saved in the library. ${capital(failed(fact.reason))}`;
+    case 'playsDifferently':
+      return `This run plays differently now than when it was saved. The first difference is between events ${fact.after + 1} and ${fact.by}.`;
+    case 'notKept':
+      return `${fact.why === 'full' ? 'This device is full, so your run isn’t saved.' : 'This browser doesn’t save your run.'} If you reload the page, it’s lost. Share gives you a link to it.`;
+    case 'runsLetGo':
+      return `There was no more room, so this page deleted your oldest ${fact.runs.length === 1 ? 'run' : 'runs'}: ${plain(listed(fact.runs.map((run) => `“${runName(run)}”`)))}.`;
   }
 }

@@ -3,6 +3,7 @@
  * stopped when events were added. It starts anew only when the window was
  * replaced: after a far seek, on another branch, in another run.
  */
+import type { Note } from '../../../raft/notes.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { NodeChange } from '../../contract/foresight.ts';
@@ -25,7 +26,6 @@ import {
 } from './timeline.ts';
 import { flagFacts, isOfClient, isTouch, Sights } from './timelineFlags.ts';
 import { MessageList } from './timelineMessages.ts';
-import { milestoneOf } from './timelineMilestones.ts';
 
 /** Older than the window is forgotten in lumps of at least this many events. */
 const FORGET_EVENTS = 1000;
@@ -230,5 +230,26 @@ class Making implements Timeline {
     this.segments.forEach((segments, lane) => {
       this.segments[lane] = segments.filter(({ to }) => to === null || to >= start);
     });
+  }
+}
+
+// Which reasons are marks of their own on a lane. P6, P7, T3.10, T9.6
+
+/** What `note` puts on its node's lane; null: nothing. */
+function milestoneOf(note: Note): Pick<MilestoneMark, 'kind' | 'index'> | null {
+  switch (note.what) {
+    case 'preVoteStarted':
+      return { kind: 'preVote', index: null };
+    case 'snapshotTaken':
+      return { kind: 'snapshot', index: note.values.to };
+    case 'snapshotInstalled':
+      return { kind: 'installed', index: note.values.lastIncludedIndex };
+    case 'configInForce':
+    case 'configReverted':
+      return { kind: note.values.config.votersOutgoing.length > 0 ? 'joint' : 'config', index: note.values.index };
+    case 'timeoutNowSent':
+      return { kind: 'handover', index: null };
+    default:
+      return null;
   }
 }

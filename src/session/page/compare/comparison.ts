@@ -1,12 +1,12 @@
 /** The second cluster of the page: starts it, ends it, and says whose turn it is when time goes on in both. */
+import { BEAT_MS } from '../../../hosts/worker/pulse.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
+import type { SetupChange } from '../../contract/change.ts';
 import type { EngineLine } from '../../contract/engineProtocol.ts';
 import type { Page } from '../../contract/page.ts';
-import type { SetupChange } from '../../contract/change.ts';
 import type { Failure } from '../../contract/refused.ts';
 import { createEngineClient, type EngineClient, type EngineEvents } from '../channel/engineClient.ts';
 import type { ComparisonHost, SecondCluster } from './secondCluster.ts';
-import { secondEngineEvents } from './secondEngineEvents.ts';
 
 export class Comparison {
   readonly #page: Page;
@@ -71,5 +71,34 @@ export class Comparison {
     if (this.#second === null) return;
     this.#page.notify('bad', { kind: 'twinLost', reason });
     this.end();
+  };
+}
+
+// What becomes of a comparison when its second engine is silent or dead.
+
+/** `crashLost` and `lost` do nothing before the second cluster is up. */
+function secondEngineEvents(
+  page: Page,
+  takesLong: EngineEvents['takesLong'],
+  crashLost: () => void,
+  lost: (reason: string) => void,
+): EngineEvents {
+  return {
+    silent: (beats) => {
+      if (beats === null) return;
+      page.notify(
+        'bad',
+        { kind: 'twinSilent', seconds: (beats * BEAT_MS) / 1000 },
+        {
+          label: { kind: 'endComparison' },
+          run: () => {
+            page.endComparison();
+          },
+        },
+      );
+    },
+    died: lost,
+    lost: crashLost,
+    takesLong,
   };
 }

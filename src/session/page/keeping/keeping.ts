@@ -1,13 +1,25 @@
 /** Keeps the runs of a page in this browser, by itself: the one on show whenever something was done, the others until there is no more room. */
 import { RUN_VERSION } from '../../../trace/run.ts';
-import type { Failure } from '../../contract/refused.ts';
 import type { Page } from '../../contract/page.ts';
+import type { Failure } from '../../contract/refused.ts';
+import { sketchOf, sketchSize } from '../../facts/sketch.ts';
+import { cursorOf, knownEndOf } from '../../facts/timeline/timeline.ts';
+import { TimelineBuilder } from '../../facts/timeline/timelineBuilder.ts';
 import { firstRun } from '../firstRun.ts';
 import { openLeft, viewOf } from '../view.ts';
-import { contentsOf, factsOf, isUntouched, KEPT_VERSION, type KeptChange, type KeptRow, nextCopy, placeOf } from './keptRow.ts';
+import {
+  contentsOf,
+  factsOf,
+  isUntouched,
+  KEPT_VERSION,
+  type KeptChange,
+  type KeptRow,
+  nextCopy,
+  placeOf,
+  type RunPicture,
+} from './keptRow.ts';
 import { KeptRuns, type KeptRunsParts } from './keptRuns.ts';
 import { rememberRun } from './lastRun.ts';
-import { Picturing } from './picturing.ts';
 import { browserStorage } from './runStorage.ts';
 import { type Claim, claimRun, type KeptNews, otherTabs } from './tabs.ts';
 
@@ -210,4 +222,20 @@ export function keepingOf(page: Page): Keeping {
     keepings.set(page, keeping);
   }
   return keeping;
+}
+
+// The run on show as a small picture: its lanes, and where it stands.
+
+class Picturing {
+  /** It goes on from the picture before. */
+  readonly #builder = new TimelineBuilder();
+
+  of({ first, clock }: Page): RunPicture {
+    const shown = first.store.getState();
+    const timeline = this.#builder.update(shown);
+    const end = knownEndOf(shown);
+    const { start } = timeline;
+    const playhead = end === start ? 0 : (cursorOf(shown, clock.now()) - start) / (end - start);
+    return { paths: sketchOf(timeline, end, { top: 0, height: sketchSize.height }), playhead: Math.min(1, Math.max(0, playhead)) };
+  }
 }

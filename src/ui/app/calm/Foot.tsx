@@ -1,8 +1,14 @@
+import { Pause, Play, RotateCcw } from 'lucide-react';
+import { Button } from '../../components/Button.tsx';
+import { useFresh } from '../../components/useFresh.ts';
 import { GrainChoice } from '../../features/transport/GrainControl.tsx';
 import { SpeedControl } from '../../features/transport/SpeedControl.tsx';
 import { StepBackButton, StepOnButton } from '../../features/transport/StepButtons.tsx';
+import { usePlaying } from '../../features/transport/usePlaying.ts';
+import { usePage } from '../../state/PageProvider.tsx';
+import { toggleOrAgain } from '../../state/storyWalk.ts';
+import { useWords } from '../../state/WordsProvider.tsx';
 import styles from './Foot.module.css';
-import { PlayWord } from './PlayWord.tsx';
 
 /** Time in the reader's hand. Before the first click there is only that to do. */
 export function Foot({ first }: { first: boolean }) {
@@ -18,5 +24,40 @@ export function Foot({ first }: { first: boolean }) {
         </div>
       )}
     </div>
+  );
+}
+
+const icons = {
+  play: <Play size={16} fill="currentColor" />,
+  off: <Play size={16} fill="currentColor" />,
+  pause: <Pause size={16} fill="currentColor" strokeWidth={1} />,
+  again: <RotateCcw size={16} />,
+};
+
+/** The one black button: *Start*, then *Pause* and *Play* in the same place. `first`: nothing has happened yet. */
+function PlayWord({ first }: { first: boolean }) {
+  const page = usePage();
+  const { transport, calm } = useWords();
+  const does = usePlaying();
+  const { fresh, guarded } = useFresh(does);
+  const label = { play: first ? calm.start : transport.play, off: transport.play, pause: transport.pause, again: calm.again }[does];
+  const title = {
+    play: first ? calm.startTitle : transport.playTitle(false),
+    off: undefined,
+    pause: transport.playTitle(true),
+    again: transport.again,
+  };
+  return (
+    <Button
+      look="strong"
+      icon={icons[does]}
+      className={styles.play}
+      data-fresh={fresh || undefined}
+      title={title[does]}
+      disabledReason={does === 'off' ? transport.atEnd : null}
+      onClick={guarded(() => toggleOrAgain(page))}
+    >
+      {label}
+    </Button>
   );
 }

@@ -1,17 +1,20 @@
-import { useEffect, useId, useRef, useState, type FormEvent, type KeyboardEvent, type RefObject } from 'react';
-import type { ClientRequest, NodeId } from '../../../raft/types.ts';
+import { UserRound } from 'lucide-react';
+import { type FormEvent, type KeyboardEvent, type RefObject, useEffect, useId, useRef, useState } from 'react';
+import type { ClientId, ClientRequest, NodeId } from '../../../raft/types.ts';
 import { entryAt, newestLeader } from '../../../session/facts/clusterFacts.ts';
 import { showsLesson } from '../../../session/facts/story/moments.ts';
+import { NODE_ID_MAX } from '../../../trace/limits.ts';
 import { Button } from '../../components/Button.tsx';
+import { Popover } from '../../components/Popover.tsx';
+import { SectionTag } from '../../components/SectionTag.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { useClusterState } from '../../state/useClusterState.ts';
 import { usePageState } from '../../state/usePageState.ts';
 import { useWords } from '../../state/WordsProvider.tsx';
 import styles from './ClientBar.module.css';
-import { inSession } from './inSession.ts';
-import { checkDraft, type DraftOperation, emptyDraft, inAnotherRun, keyOf, type RequestDraft } from './requestDraft.ts';
 import { DraftFields } from './DraftFields.tsx';
-import { SessionField } from './SessionField.tsx';
+import { inSession, nextSeq } from './inSession.ts';
+import { checkDraft, type DraftOperation, emptyDraft, inAnotherRun, keyOf, type RequestDraft } from './requestDraft.ts';
 
 const operations: readonly DraftOperation[] = ['set', 'delete', 'cas', 'append', 'read'];
 
@@ -139,4 +142,50 @@ function useClientTool(form: RefObject<HTMLFormElement | null>, onNode: (node: N
     if (chosen && node !== null && node !== before.current) onNode(node);
     before.current = node;
   });
+}
+
+/** Who asks: nobody in particular, or a client whose commands are numbered and take effect once. T6.3 */
+function SessionField({ client, reads, onChange }: { client: ClientId; reads: boolean; onChange: (client: ClientId) => void }) {
+  const words = useWords().client.session;
+  const seq = useClusterState((state) => (client === '' ? 0 : nextSeq(client, state.frame)));
+  const named = client !== '' && !reads;
+  return (
+    <Popover
+      label={words.label}
+      side="top"
+      className={styles.sessionSurface ?? ''}
+      trigger={
+        <button
+          type="button"
+          className={styles.session}
+          data-named={named || undefined}
+          aria-label={words.named(named ? `${client} #${seq}` : words.none)}
+          title={named ? words.sentAs(client, seq) : words.noneTitle}
+        >
+          <UserRound size={14} aria-hidden />
+          {named && (
+            <span>
+              <span className={styles.sessionName}>{client} </span>#{seq}
+            </span>
+          )}
+        </button>
+      }
+    >
+      <label>
+        {words.name}
+        <input
+          className={styles.field}
+          value={client}
+          maxLength={NODE_ID_MAX}
+          placeholder={words.none}
+          autoComplete="off"
+          spellCheck={false}
+          onChange={(event) => onChange(event.target.value.trim())}
+        />
+      </label>
+      <p>
+        {words.explained} <SectionTag sections={['T6.3']} />
+      </p>
+    </Popover>
+  );
 }

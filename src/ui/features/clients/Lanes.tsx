@@ -1,16 +1,18 @@
+import { Square } from 'lucide-react';
 import { type KeyboardEvent, useId, useMemo, useRef } from 'react';
 import { attemptsOf, type RequestAttempt } from '../../../session/facts/requestAttempts.ts';
-import type { ClientOperation } from '../../../trace/client.ts';
-import { useAskedWords } from '../../state/language.ts';
-import { pointIn } from '../../state/pointIn.ts';
+import type { ClientActor, ClientOperation } from '../../../trace/client.ts';
+import { IconButton } from '../../components/IconButton.tsx';
 import { reachedByKeyboard } from '../../state/focus.ts';
+import { useAskedWords } from '../../state/language.ts';
+import { useCluster } from '../../state/PageProvider.tsx';
+import { pointIn } from '../../state/pointIn.ts';
 import { showOperation, useUi } from '../../state/uiStore.ts';
 import { useBox } from '../../state/useBox.ts';
 import { useClusterState } from '../../state/useClusterState.ts';
 import { useMotion } from '../../state/useMotion.ts';
-import { LaneHead } from './LaneHead.tsx';
-import styles from './Lanes.module.css';
 import { axisTicks, type Bar, barAt, barsOf, type Scale, type WindowSpan, xOf } from './clientLanes.ts';
+import styles from './Lanes.module.css';
 
 const HEAD = 76;
 const LANE = 52;
@@ -218,4 +220,29 @@ function Interval({ bar, scale, tries, chosen, tabbable, onPick }: IntervalProps
 function neighbour(interval: SVGGElement, step: number): SVGGElement | null {
   const all = [...(interval.parentElement?.querySelectorAll<SVGGElement>('[data-outcome][role=button]') ?? [])];
   return all[all.indexOf(interval) + step] ?? null;
+}
+
+/** A client's name at the left of its lane, how it works, and the button that stops it. */
+function LaneHead({ client, top, height, width }: { client: ClientActor; top: number; height: number; width: number }) {
+  const words = useAskedWords().clients;
+  const cluster = useCluster();
+  const { id, phase, settings } = client;
+  const stopped = phase === 'stopped';
+  return (
+    <div className={styles.head} style={{ top, height, width }} data-testid={`lane-${id}`}>
+      <span className={styles.name} title={words.laneTitle(id, settings)}>
+        {id}
+      </span>
+      <span className={styles.how}>{stopped ? words.stopped : words.session(settings.session)}</span>
+      {!stopped && (
+        <IconButton
+          label={words.stop(id)}
+          className={styles.stop ?? ''}
+          onClick={() => void cluster.command({ type: 'stopClient', client: id })}
+        >
+          <Square size={11} fill="currentColor" aria-hidden />
+        </IconButton>
+      )}
+    </div>
+  );
 }

@@ -1,14 +1,22 @@
-import { useState } from 'react';
+import { Copy, Download } from 'lucide-react';
+import { memo, useState } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
-import type { FileName } from '../../../session/facts/console/nodeFiles.ts';
+import { isOldLeader } from '../../../session/facts/clusterFacts.ts';
+import type { ConsoleLine } from '../../../session/facts/console/consoleLines.ts';
+import { type Consoles, createConsoleReader } from '../../../session/facts/console/consoleReader.ts';
+import { type FileName, fileOf, fileText, type NodeFile } from '../../../session/facts/console/nodeFiles.ts';
+import type { VirtualMs } from '../../../trace/names.ts';
+import { Button } from '../../components/Button.tsx';
+import { Said } from '../../components/Said.tsx';
 import { Segmented } from '../../components/Segmented.tsx';
-import { useMediaQuery } from '../../state/useMediaQuery.ts';
-import { useClusterState } from '../../state/useClusterState.ts';
+import { toClipboard } from '../../state/clipboard.ts';
 import { useAskedWords } from '../../state/language.ts';
+import { useCluster, usePage } from '../../state/PageProvider.tsx';
+import { useClusterState } from '../../state/useClusterState.ts';
+import { useMediaQuery } from '../../state/useMediaQuery.ts';
+import { useWords } from '../../state/WordsProvider.tsx';
 import styles from './ConsolePanel.module.css';
-import { FileView } from './FileView.tsx';
-import { TailColumn } from './TailColumn.tsx';
-import { useConsoles } from './useConsoles.ts';
+import { VirtualLines } from './VirtualLines.tsx';
 
 type ConsoleView = 'tail' | FileName;
 
@@ -70,3 +78,125 @@ function Tails({ nodes }: { nodes: readonly NodeId[] }) {
 }
 
 const NO_LINES = [] as const;
+
+/** Every node's console at the cursor. The reader remembers what it has read, so a frame costs only its new events. */
+function useConsoles(): Consoles {
+  const [reader] = useState(createConsoleReader);
+  const events = useClusterState((state) => state.events);
+  const frame = useClusterState((state) => state.frame);
+  return reader.read(events, frame);
+}
+
+/** One node’s console, newest line at the bottom. */
+const TailColumn = memo(function TailColumn({ id, lines }: { id: NodeId; lines: readonly ConsoleLine[] }) {
+  const words = useAskedWords().console;
+  const status = useClusterState(({ frame }) => {
+    const node = frame.nodes.find((each) => each.id === id);
+    return node === undefined ? '' : words.status(node, isOldLeader(node, frame));
+  });
+  return (
+    <div className={styles.column}>
+      <h2 className={styles.head}>
+        {id} <span className={styles.role}>{status}</span>
+      </h2>
+      {lines.length === 0 ? (
+        <p className={styles.empty}>{words.nothingYet}</p>
+      ) : (
+        <VirtualLines label={words.consoleOf(id)} count={lines.length} sticky line={(i) => <Line line={lines[i]} />} />
+      )}
+    </div>
+  );
+});
+
+function Line({ line }: { line: ConsoleLine | undefined }) {
+  const cluster = useCluster();
+  const words = useAskedWords().console;
+  if (line === undefined) return null;
+  return (
+    <div className={styles.line} data-tone={line.tone} onDoubleClick={() => cluster.select({ kind: 'event', event: line.event })}>
+      <span className={styles.time}>{consoleTime(line.time)}</span>
+      <Said text={words.line(line.says)} />
+    </div>
+  );
+}
+
+/** Virtual time as a console shows it: `12.480`. */
+function consoleTime(time: VirtualMs): string {
+  return (time / 1000).toFixed(3);
+}
+
+/** One file of one node: what its disk has, and below it what a crash would take. */
+function FileView({ id, name }: { id: NodeId; name: FileName }) {
+  const node = useClusterState(({ frame }) => frame.nodes.find((each) => each.id === id) ?? null);
+  const words = useAskedWords().console;
+  if (node === null) return null;
+  const file = fileOf(node, name);
+  const parted = file.volatile.length > 0 && file.durable.length > 0;
+  const inMemory = name === '.state_machine' ? words.inMemory : words.notOnDisk;
+  const count = file.durable.length + (file.volatile.length > 0 ? 1 : 0) + file.volatile.length;
+  return (
+    <div className={styles.column} style={{ flex: 1 }}>
+      <div className={styles.head}>
+        <h2>{file.fileName}</h2>
+        <span className={styles.role}>{node.status === 'down' ? words.downDisk(id) : ''}</span>
+        <span className={styles.space} />
+        <FileActions file={file} />
+      </div>
+      {file.remark !== null && <p className={styles.empty}>{words.remark(file.remark)}</p>}
+      {count > 0 && (
+        <VirtualLines
+          label={words.fileLabel(file.fileName, parted)}
+          count={count}
+          line={(i) => <FileLine file={file} index={i} divider={inMemory} />}
+        />
+      )}
+      <p className={styles.foot}>{words.durability(file)}</p>
+    </div>
+  );
+}
+
+function FileLine({ file, index, divider }: { file: NodeFile; index: number; divider: string }) {
+  const onDisk = file.durable[index];
+  if (onDisk !== undefined) return <div className={styles.line}>{onDisk}</div>;
+  if (index === file.durable.length) return file.name === '.state_machine' ? null : <div className={styles.divider}>{divider}</div>;
+  const text = file.volatile[index - file.durable.length - 1] ?? '';
+  return (
+    <div className={styles.line} data-tone={file.name === '.state_machine' ? 'data' : 'volatile'}>
+      {text}
+    </div>
+  );
+}
+
+function FileActions({ file }: { file: NodeFile }) {
+  const page = usePage();
+  const { ui } = useWords();
+  const words = useAskedWords().console;
+  const text = fileText(file, words.notOnDisk);
+  const copy = async (): Promise<void> => {
+    try {
+      await toClipboard(text);
+      page.notify('good', words.copied(file.fileName));
+    } catch {
+      page.notify('bad', words.notCopied(file.fileName));
+    }
+  };
+  return (
+    <>
+      <Button look="quiet" icon={<Copy size={13} aria-hidden />} onClick={() => void copy()}>
+        {ui.copy}
+      </Button>
+      <Button look="quiet" icon={<Download size={13} aria-hidden />} onClick={() => download(file.fileName, text)}>
+        {ui.download}
+      </Button>
+    </>
+  );
+}
+
+function download(fileName: string, text: string): void {
+  const url = URL.createObjectURL(new Blob([text], { type: 'text/plain' }));
+  const link = document.createElement('a');
+  link.href = url;
+  link.download = fileName;
+  link.click();
+  URL.revokeObjectURL(url);
+}

@@ -1,13 +1,16 @@
 import { Check } from 'lucide-react';
 import { useState } from 'react';
 import type { Lesson } from '../../../scenarios/lesson/lesson.ts';
+import { talks } from '../../../scenarios/talks.ts';
 import { fewestActions } from '../../../session/lessons/practice.ts';
+import { Button } from '../../components/Button.tsx';
+import { useLessonWords, usePresenterWords } from '../../state/language.ts';
 import { useProgress } from '../../state/lessons/courseProgress.ts';
 import { lessonsOfKind } from '../../state/lessons/walk.ts';
-import { useLessonWords } from '../../state/language.ts';
+import { usePage } from '../../state/PageProvider.tsx';
+import { giveTalk } from '../../state/presenting/talk.ts';
 import styles from './Besides.module.css';
 import { RulesSeen } from './RulesSeen.tsx';
-import { Talks } from './Talks.tsx';
 
 const { challenge: challenges, bug: findTheBug } = lessonsOfKind;
 
@@ -74,4 +77,26 @@ export function Besides({ onOpen }: { onOpen: (id: string) => void }) {
 
 function fewestIn(steps: Lesson['steps']): number {
   return steps.reduce((sum, step) => (step.kind === 'do' ? sum + fewestActions(step) : sum), 0);
+}
+
+/** Lectures that are ready: their lessons follow one another in front of a class. */
+function Talks() {
+  const page = usePage();
+  const words = usePresenterWords().give;
+  return (
+    <section>
+      <header className={styles.head}>
+        <h3>{words.title}</h3>
+      </header>
+      <ul className={styles.talks}>
+        {talks.map((talk) => (
+          <li key={talk.minutes}>
+            <Button title={words.detail(talk.parts.length)} onClick={() => void giveTalk(page, talk)}>
+              {words.talk(talk.minutes)}
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
 }

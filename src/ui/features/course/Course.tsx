@@ -2,16 +2,15 @@ import { Check } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useRef } from 'react';
 import type { CourseLesson } from '../../../scenarios/course.ts';
 import { Button } from '../../components/Button.tsx';
+import { useLessonWords } from '../../state/language.ts';
 import { clearProgress, type CourseProgress, useProgress } from '../../state/lessons/courseProgress.ts';
 import { lessonsOfKind, openLesson } from '../../state/lessons/walk.ts';
-import { useLessonWords } from '../../state/language.ts';
-import { forgetVotes } from '../../state/presenting/hands.ts';
 import { usePage } from '../../state/PageProvider.tsx';
+import { forgetVotes } from '../../state/presenting/hands.ts';
 import { useLayout } from '../../state/roomStore.ts';
 import { showOverRun } from '../../state/uiStore.ts';
 import { Besides } from './Besides.tsx';
 import styles from './Course.module.css';
-import { saveProgress } from './saveProgress.ts';
 
 const course = lessonsOfKind.lesson;
 
@@ -139,4 +138,15 @@ function moveRow(event: KeyboardEvent<HTMLElement>): void {
   if (step === undefined || at === -1) return;
   event.preventDefault();
   rows[at + step]?.focus();
+}
+
+// Hands the kept progress over as a file.
+
+function saveProgress(progress: CourseProgress): void {
+  const url = URL.createObjectURL(new Blob([`${JSON.stringify({ lessons: progress }, null, 2)}\n`], { type: 'application/json' }));
+  const link = document.createElement('a');
+  link.href = url;
+  link.download = 'raft-course.json';
+  link.click();
+  URL.revokeObjectURL(url);
 }

@@ -1,21 +1,20 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
-import { type CSSProperties, type RefObject, useRef } from 'react';
-import type { LogIndex } from '../../../raft/types.ts';
-import { dictSummary, type DictTable } from '../../../session/facts/dictionaries.ts';
+import { type CSSProperties, memo, type RefObject, useRef, useState } from 'react';
+import type { LogIndex, NodeId } from '../../../raft/types.ts';
+import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
+import { dictMark, type DictMark, dictSummary, dictTable, type DictTable, formatDictValue } from '../../../session/facts/dictionaries.ts';
+import { Animated, type StyleChange } from '../../components/Animated.tsx';
 import { NodeName } from '../../components/NodeName.tsx';
 import { Said } from '../../components/Said.tsx';
-import { useAllWords } from '../../state/WordsProvider.tsx';
+import { useCalm } from '../../state/calmPage.ts';
 import type { MotionGate } from '../../state/motionGate.ts';
 import { useLayout } from '../../state/roomStore.ts';
 import { useClusterState } from '../../state/useClusterState.ts';
 import { useMotionGate } from '../../state/useMotionGate.ts';
 import { useNodesFrame } from '../../state/useNodesFrame.ts';
+import { useAllWords } from '../../state/WordsProvider.tsx';
 import styles from './DictPanel.module.css';
-import { dictCells, DictRow } from './DictRow.tsx';
 import { restoredOf } from './restored.ts';
-import { useDictTable } from './useDictTable.ts';
-import { useCalm } from '../../state/calmPage.ts';
-import type { Frame } from '../../../session/contract/frame.ts';
 
 const ROW_PX = 20;
 /** Above this many keys only the rows in view are in the document. */
@@ -143,5 +142,109 @@ function Feet({ table, shared, restored }: { table: DictTable; shared: boolean; 
         );
       })}
     </div>
+  );
+}
+
+/** The table of all dicts; the same object until a dict, a lastApplied or a status changes. */
+function useDictTable(): DictTable {
+  const nodes = useClusterState((state) => state.frame.nodes, 'shallow');
+  const asked = useClusterState((state) => state.frame.asked === true);
+  const last = useRef<{ nodes: readonly NodeFrame[]; table: DictTable } | null>(null);
+  if (last.current?.table.asked !== asked || !sameDicts(last.current.nodes, nodes)) {
+    last.current = { nodes, table: dictTable(nodes, last.current?.table ?? null, asked) };
+  }
+  return last.current.table;
+}
+
+function sameDicts(before: readonly NodeFrame[], now: readonly NodeFrame[]): boolean {
+  return (
+    before.length === now.length &&
+    before.every((node, i) => {
+      const other = now[i];
+      return node.id === other?.id && node.dict === other.dict && node.lastApplied === other.lastApplied && node.status === other.status;
+    })
+  );
+}
+
+// Longer texts can't be seen in a cell and need not be laid out; the title has them whole.
+const SHOWN = 60;
+const FLASH: StyleChange = { styles: { opacity: ['1', '0'] }, seconds: 0.6, linear: true };
+
+interface DictCellValue {
+  readonly node: NodeId;
+  readonly down: boolean;
+  readonly value: string;
+  readonly mark: DictMark;
+}
+
+/** What a row shows of one key, per node. */
+function dictCells(table: DictTable, key: string): DictCellValue[] {
+  return table.columns.map((column) => ({
+    node: column.node,
+    down: column.down,
+    value: column.down ? '' : formatDictValue(column.dict.get(key)),
+    mark: dictMark(table, column, key),
+  }));
+}
+
+interface DictRowProps {
+  name: string;
+  cells: readonly DictCellValue[];
+  /** The key stands once at the left instead of in every cell. */
+  shared: boolean;
+  gate: MotionGate;
+  style?: CSSProperties;
+}
+
+/** One key and what every node has for it. */
+const DictRow = memo(
+  function DictRow({ name, cells, shared, gate, style }: DictRowProps) {
+    return (
+      <div role="row" className={styles.row} style={style}>
+        <span role="rowheader" className={shared ? styles.sharedKey : 'spoken'} title={name}>
+          {name.slice(0, SHOWN)}
+        </span>
+        {cells.map((cell) => (
+          <DictCell key={cell.node} name={name} cell={cell} shared={shared} gate={gate} />
+        ))}
+      </div>
+    );
+  },
+  (before, now) =>
+    before.name === now.name &&
+    before.shared === now.shared &&
+    before.style?.transform === now.style?.transform &&
+    before.cells.length === now.cells.length &&
+    before.cells.every((cell, i) => sameCell(cell, now.cells[i])),
+);
+
+function sameCell(a: DictCellValue, b: DictCellValue | undefined): boolean {
+  return a.node === b?.node && a.down === b.down && a.value === b.value && a.mark === b.mark;
+}
+
+function DictCell({ name, cell, shared, gate }: { name: string; cell: DictCellValue; shared: boolean; gate: MotionGate }) {
+  const [shown, setShown] = useState(cell.value);
+  const [flashing, setFlashing] = useState(false);
+  if (shown !== cell.value) {
+    setShown(cell.value);
+    setFlashing(gate.open && !cell.down);
+  }
+  return (
+    <span
+      role="cell"
+      className={styles.cell}
+      data-testid={`dict-${cell.node}-${name}`}
+      data-mark={cell.mark}
+      data-down={cell.down || undefined}
+      title={cell.down ? undefined : `${cell.node}: ${name} = ${cell.value}`}
+    >
+      {flashing && <Animated className={styles.flash} change={FLASH} onDone={() => setFlashing(false)} />}
+      {!shared && !cell.down && (
+        <span className={styles.key} aria-hidden>
+          {name.slice(0, SHOWN)}
+        </span>
+      )}
+      <span className={styles.value}>{cell.value.slice(0, SHOWN)}</span>
+    </span>
   );
 }

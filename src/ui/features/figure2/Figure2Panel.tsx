@@ -1,7 +1,9 @@
-import { useEffect, useRef } from 'react';
-import type { RuleId } from '../../../raft/ruleBook.ts';
+import { memo, useEffect, useRef } from 'react';
+import { seconds } from '../../../base/figures.ts';
+import { ruleBook, type RuleId } from '../../../raft/ruleBook.ts';
 import { eventAt } from '../../../session/facts/events.ts';
-import { beyondFigure2, figure2, seeable } from '../../../session/facts/figure2.ts';
+import { beyondFigure2, figure2, isOfFigure2, seeable } from '../../../session/facts/figure2.ts';
+import { axisOf } from '../../../session/facts/timeline/timeline.ts';
 import { rulingOf } from '../../../trace/leadingNote.ts';
 import { useAskedWords } from '../../state/language.ts';
 import { markRule, useTimelineState } from '../../state/timelineStore.ts';
@@ -9,7 +11,6 @@ import { useClusterState } from '../../state/useClusterState.ts';
 import { usePageState } from '../../state/usePageState.ts';
 import styles from './Figure2Panel.module.css';
 import { RuleDetail } from './RuleDetail.tsx';
-import { RuleRow } from './RuleRow.tsx';
 
 /** The paper's page of rules: which of them decided the last event, when each last did, and how often. */
 export function Figure2Panel() {
@@ -60,3 +61,42 @@ export function Figure2Panel() {
     </section>
   );
 }
+
+interface RuleRowProps {
+  readonly rule: RuleId;
+  /** It decided what the last event was about. */
+  readonly lit: boolean;
+  readonly chosen: boolean;
+}
+
+/** One rule, and when it last decided something. A click asks more about it. */
+const RuleRow = memo(function RuleRow({ rule, lit, chosen }: RuleRowProps) {
+  const words = useAskedWords().figure2;
+  const times = useClusterState(({ frame }) => frame.firings[rule]?.times ?? 0);
+  const last = useClusterState((state) => {
+    const { firings, eventCount, time } = state.frame;
+    const firing = firings[rule];
+    if (firing === undefined) return null;
+    if (firing.event === eventCount && firing.time === time) return words.now;
+    return axisOf(state) === 'time' ? seconds(firing.time) : `#${firing.event}`;
+  });
+  return (
+    <li>
+      <button
+        type="button"
+        className={styles.row}
+        aria-pressed={chosen}
+        data-lit={lit || undefined}
+        data-never={last === null || undefined}
+        onClick={() => markRule(chosen ? null : rule)}
+      >
+        <span>{isOfFigure2(rule) ? words.rules[rule] : ruleBook[rule].sentence}</span>
+        <span className={styles.last}>{last ?? words.never}</span>
+        <span className={styles.times} aria-hidden>
+          {times > 0 && times}
+        </span>
+        {times > 0 && <span className="spoken">{words.fired(times)}</span>}
+      </button>
+    </li>
+  );
+});

@@ -1,15 +1,19 @@
 import { useRef } from 'react';
 import type { Known } from '../../../importers/known.ts';
-import { NodeShape } from '../../components/StageShapes.tsx';
+import type { ForeignMessage } from '../../../importers/trace.ts';
+import { MessageShape, NodeShape } from '../../components/StageShapes.tsx';
 import { termVars } from '../../components/term.ts';
 import { useForeign, useLogs } from '../../state/foreign/foreignStore.ts';
 import { useForeignWords } from '../../state/language.ts';
 import { useBox } from '../../state/useBox.ts';
+import { chevron } from '../../viz/glyphPaths.ts';
 import { NAME } from '../../viz/labels/nodeLabels.ts';
 import { fitted, fittedName, textWidth } from '../../viz/labels/textWidth.ts';
+import type { Point } from '../../viz/point.ts';
 import { type NodePlace, stageGeometry, type StageGeometry } from '../../viz/ring.ts';
+import { pointOn, trackBetween } from '../../viz/travel.ts';
+import { kindOfMessage } from './EventMark.tsx';
 import { Headline } from './Headline.tsx';
-import { MessageLine } from './MessageLine.tsx';
 import styles from './NodesPicture.module.css';
 import { useMoment } from './useMoment.ts';
 import { useNames } from './useNames.ts';
@@ -112,6 +116,40 @@ function Node({ place, known, geometry, isSpeaking, voteOf }: NodeProps) {
           {fitted(detail, label.room, { size: 11 })}
         </text>
       )}
+    </g>
+  );
+}
+
+/** A message of the selected line: drawn through where lines tell of both ends, dotted where of one. */
+function MessageLine({
+  message,
+  from,
+  to,
+  disc,
+}: {
+  message: ForeignMessage;
+  from: Point | undefined;
+  to: Point | undefined;
+  disc: number;
+}) {
+  if (from === undefined || to === undefined) return null;
+  const track = trackBetween(from, to, disc + 12);
+  const middle = pointOn(track, 0.5);
+  const isWhole = message.sent !== null && message.received !== null;
+  return (
+    <g className={styles.message} style={termVars(message.term ?? 0)}>
+      <line
+        x1={track.a.x}
+        y1={track.a.y}
+        x2={track.b.x}
+        y2={track.b.y}
+        {...(isWhole ? {} : { strokeDasharray: '0.1 4.5', strokeLinecap: 'round' })}
+      />
+      <path d={chevron} transform={`translate(${track.b.x} ${track.b.y}) rotate(${track.angle})`} />
+      <g transform={`translate(${middle.x} ${middle.y})`}>
+        <circle r="12" className={styles.around} />
+        <MessageShape kind={kindOfMessage(message)} />
+      </g>
     </g>
   );
 }

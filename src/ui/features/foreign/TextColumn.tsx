@@ -1,14 +1,16 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
-import { type CSSProperties, useEffect, useRef } from 'react';
+import { Search } from 'lucide-react';
+import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 'react';
+import type { ForeignMessage } from '../../../importers/trace.ts';
+import { findLine } from '../../../session/foreign/find.ts';
 import { readableLine } from '../../../session/foreign/lineGist.ts';
 import type { ForeignLogs } from '../../../session/foreign/logs.ts';
 import { Segmented } from '../../components/Segmented.tsx';
 import { showReading } from '../../state/foreign/bringLogs.ts';
-import { selectLine, showFile, showOnlyTold, useForeign, useLogs } from '../../state/foreign/foreignStore.ts';
+import { foreignStore, selectLine, showFile, showOnlyTold, useForeign, useLogs } from '../../state/foreign/foreignStore.ts';
 import { useForeignWords } from '../../state/language.ts';
-import { Causes } from './Causes.tsx';
 import { EventMark } from './EventMark.tsx';
-import { FindField } from './FindField.tsx';
+import { PlaceLink } from './PlaceLink.tsx';
 import styles from './TextColumn.module.css';
 import { useNames } from './useNames.ts';
 
@@ -121,5 +123,90 @@ function Line({ logs, file, line, isSelected, top }: { logs: ForeignLogs; file: 
           .map((stretch, i) => (stretch.isName ? <strong key={i}>{stretch.text}</strong> : stretch.text))}
       </span>
     </div>
+  );
+}
+
+/** Which lines tell of the other ends of the selected line's messages. */
+function Causes() {
+  const logs = useLogs();
+  const names = useNames();
+  const { text: words } = useForeignWords();
+  const place = useForeign((state) => state.place);
+  const event = logs.event(logs.eventAt(place));
+  const { messages } = logs.read.trace;
+  const end = (message: ForeignMessage | undefined, isArrival: boolean, key: string): ReactNode => {
+    if (message === undefined) return null;
+    const other = logs.event(isArrival ? message.sent : message.received);
+    if (other === null)
+      return (
+        <span key={key}>
+          {isArrival ? words.notSent(message, names.label(message.from)) : words.notArrived(message, names.label(message.to))}{' '}
+        </span>
+      );
+    return (
+      <span key={key}>
+        {isArrival ? words.sentAt(message.type) : words.arrivedAt(message.type)} <PlaceLink to={other} />.{' '}
+      </span>
+    );
+  };
+  return (
+    <p className={styles.causes}>
+      {event === null && !logs.tells(place) && words.nothing}
+      {event !== null && event.receives !== null && end(messages[event.receives], true, 'receives')}
+      {event?.sends.map((sent) => end(messages[sent], false, String(sent)))}
+    </p>
+  );
+}
+
+/** Enter goes to the next line that has the text, Shift Enter to the one before; nodes may be called by either name. */
+function FindField() {
+  const logs = useLogs();
+  const { text: words } = useForeignWords();
+  const [query, setQuery] = useState('');
+  const [result, setResult] = useState('');
+  const search = useRef(0);
+  const lines = logs.read.trace.files.reduce((sum, _, file) => sum + logs.lineCount(file), 0);
+
+  const go = async (step: -1 | 1): Promise<void> => {
+    const number = (search.current += 1);
+    if (query === '') return;
+    const byId = logs.read.trace.lanes.reduce((text, { node, label }) => text.replaceAll(label, node), query);
+    const pieces = findLine(logs, [query, byId], foreignStore.getState().place, step);
+    for (let next = pieces.next(); ; next = pieces.next()) {
+      if (number !== search.current) return;
+      if (next.done === true) {
+        if (next.value !== null) selectLine(next.value);
+        return setResult(next.value === null ? words.notFound : '');
+      }
+      setResult(words.finding);
+      // The page goes on meanwhile.
+      await new Promise((turned) => setTimeout(turned));
+    }
+  };
+
+  return (
+    <label className={styles.find}>
+      <Search size={14} aria-hidden />
+      <input
+        type="text"
+        value={query}
+        placeholder={words.find(lines)}
+        aria-label={words.findLabel}
+        data-find
+        onChange={({ target }) => {
+          search.current += 1;
+          setQuery(target.value);
+          setResult('');
+        }}
+        onKeyDown={(event) => {
+          if (event.key === 'Enter') void go(event.shiftKey ? -1 : 1);
+          else if (event.key === 'Escape') event.currentTarget.blur();
+          else return;
+          event.preventDefault();
+          event.stopPropagation();
+        }}
+      />
+      <span role="status">{result}</span>
+    </label>
   );
 }

@@ -1,14 +1,27 @@
-import { RotateCcw } from 'lucide-react';
-import { useEffect, useRef } from 'react';
+import { Check, RotateCcw } from 'lucide-react';
+import { useEffect, useId, useMemo, useRef, useState } from 'react';
+import type { TaskMark } from '../../../session/contract/runStory.ts';
+import { conditionOf, taskGoalNow } from '../../../session/homework/goals.ts';
+import { judge, type TaskVerdict } from '../../../session/homework/judgeAnswer.ts';
+import { actionKinds, actionsIn, type HomeworkAnswer, NAME_MAX, type Task } from '../../../session/homework/task.ts';
+import { readAnswer, readTask, writeAnswer } from '../../../session/homework/taskLinks.ts';
+import type { GoalNow } from '../../../session/lessons/practice.ts';
+import { seenOn } from '../../../session/lessons/seenMoment.ts';
+import { LinkDefect } from '../../../session/links/linkDefect.ts';
+import { plain } from '../../../words/text.ts';
+import { Button } from '../../components/Button.tsx';
+import { GoalList } from '../../components/GoalList.tsx';
 import { IconButton } from '../../components/IconButton.tsx';
-import { openTask } from '../../state/homework/open.ts';
+import { LinkField } from '../../components/LinkField.tsx';
+import { Said } from '../../components/Said.tsx';
+import { openTask, runNow, withHash } from '../../state/homework/open.ts';
+import { useAnswers } from '../../state/homework/pastedAnswers.ts';
 import { useHomeworkWords } from '../../state/language.ts';
+import { useGhosts } from '../../state/lessons/useMarks.ts';
 import { usePage } from '../../state/PageProvider.tsx';
-import { AnswerView } from './AnswerView.tsx';
-import { Begin } from './Begin.tsx';
-import { Doing } from './Doing.tsx';
+import { showOverRun } from '../../state/uiStore.ts';
+import { useClusterState } from '../../state/useClusterState.ts';
 import styles from './TaskPanel.module.css';
-import { type TaskView, useTask } from './useTask.ts';
 
 /** Homework beside the stage: what there is to do, how far it is, and the way to hand it in. */
 export function TaskPanel() {
@@ -48,4 +61,179 @@ function OpenTask({ view }: { view: TaskView }) {
       </div>
     </div>
   );
+}
+
+/** Asks whose answer it will be: the seed is made from the name. */
+function Begin({ view: { mark } }: { view: TaskView }) {
+  const page = usePage();
+  const { task: words } = useHomeworkWords();
+  const [name, setName] = useState('');
+  const id = useId();
+  const isNamed = name.trim() !== '';
+  return (
+    <form
+      className={styles.begin}
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (isNamed) void openTask(page, mark.link, name.trim());
+      }}
+    >
+      <label htmlFor={id}>{words.yourName}</label>
+      <input
+        id={id}
+        value={name}
+        maxLength={NAME_MAX}
+        autoComplete="name"
+        aria-describedby={`${id}-why`}
+        onChange={({ target }) => setName(target.value)}
+      />
+      <p id={`${id}-why`} className={styles.small}>
+        {words.nameWhy}
+      </p>
+      <Button look="strong" type="submit" disabledReason={isNamed ? null : words.nameFirst}>
+        {words.begin}
+      </Button>
+    </form>
+  );
+}
+
+/** What came of an answer, worked out again here, and when each goal first held: a click goes there. */
+function AnswerView({ answer }: { answer: HomeworkAnswer }) {
+  const page = usePage();
+  const { task: words, said, goal } = useHomeworkWords();
+  const { batch } = useAnswers();
+  const verdict = useMemo(() => judge(answer), [answer]);
+  return (
+    <>
+      <p
+        className={styles.verdict}
+        data-is={verdict.kind === 'passed' ? 'passed' : verdict.kind === 'notYet' ? 'notYet' : 'other'}
+        role="status"
+      >
+        {said(verdict)}
+      </p>
+      {'goals' in verdict && (
+        <ul className={styles.goals} aria-label={words.goals}>
+          {verdict.goals.map(({ goal: asked, holds, first }, i) => (
+            <li key={i}>
+              <span className={styles.tick}>{holds && <Check size={14} aria-hidden />}</span>
+              <span>
+                <Said still text={goal(asked)} />
+              </span>
+              {first !== null && (
+                <button type="button" aria-label={words.goTo(plain(goal(asked)))} onClick={() => page.first.seekEvent(first.event)}>
+                  {words.firstAt(first.ms)}
+                </button>
+              )}
+            </li>
+          ))}
+        </ul>
+      )}
+      {batch !== null && <Button onClick={() => showOverRun('homework')}>{words.all}</Button>}
+    </>
+  );
+}
+
+interface HandedIn {
+  readonly link: string;
+  readonly verdict: TaskVerdict;
+}
+
+/** Goals that tick themselves, what was used, and the answer as a link, with what the teacher will read of it. */
+function Doing({ view, name }: { view: TaskView; name: string }) {
+  const { task } = view;
+  const page = usePage();
+  const { task: words, goal, said } = useHomeworkWords();
+  const [handed, setHanded] = useState<HandedIn | null>(null);
+  // Compared as text: most frames say the same.
+  const goals = JSON.parse(
+    useClusterState((state) => JSON.stringify(task.goals.map((each) => taskGoalNow(each, plain(goal(each)), seenOn(state))))),
+  ) as GoalNow[];
+  const result = useRef<HTMLDivElement>(null);
+  useEffect(() => result.current?.scrollIntoView({ block: 'nearest' }), [handed]);
+  const isDone = goals.every(({ reached }) => reached);
+  useGhosts(
+    useMemo(() => task.goals.map(conditionOf), [task]),
+    isDone,
+  );
+  const handIn = (): void => {
+    const run = runNow(page);
+    if (run === null) return;
+    const link = writeAnswer({ task, name, run });
+    // As the teacher's page will read it.
+    setHanded({ link, verdict: judge(readAnswer(link)) });
+  };
+  return (
+    <>
+      <GoalList label={words.goals} of={words.of} was={words.was} goals={goals} />
+      <Used view={view} />
+      {isDone && handed === null && <p role="status">{words.done}</p>}
+      {handed !== null && (
+        <div ref={result} className={styles.handed} role="status">
+          <p>
+            <strong>{said(handed.verdict)}</strong>
+          </p>
+          <LinkField link={withHash(handed.link)} />
+          <p className={styles.small}>{words.handed}</p>
+        </div>
+      )}
+      <div className={styles.foot}>
+        <Button look={isDone || handed === null ? 'strong' : 'plain'} onClick={handIn}>
+          {handed === null ? words.handIn : words.handInAgain}
+        </Button>
+      </div>
+    </>
+  );
+}
+
+/** How much was done, beside what is allowed. */
+function Used({ view: { task, mark } }: { view: TaskView }) {
+  const page = usePage();
+  const { task: words } = useHomeworkWords();
+  const { allowed, most, start } = task;
+  const { commands, event } = mark.begins;
+  const given = useClusterState(({ frame }) => frame.moment.commands);
+  const ms = useClusterState(({ frame }) => (most.ms === null ? null : Math.max(0, Math.floor(frame.time - start.run.time))));
+  const isBefore = useClusterState(({ frame }) => frame.eventCount < event);
+  const run = page.kept();
+  const actions = actionsIn(run?.branches.find(({ id }) => id === run.branch)?.commands.slice(commands, given) ?? []);
+  const other = actions.find((kind) => !allowed.includes(kind));
+  return (
+    <div className={styles.small}>
+      <p className={styles.counts}>
+        <span>{words.actions(actions.length, most.actions)}</span>
+        {ms !== null && <span>{words.time(ms, most.ms)}</span>}
+      </p>
+      <p>
+        {words.allowed(
+          allowed,
+          actionKinds.filter((kind) => !allowed.includes(kind)),
+        )}
+      </p>
+      {isBefore && <p className={styles.warning}>{words.before}</p>}
+      {other !== undefined && <p className={styles.warning}>{words.notAllowed(other)}</p>}
+    </div>
+  );
+}
+
+interface TaskView {
+  readonly mark: TaskMark;
+  readonly task: Task;
+  /** Null: it is being made. */
+  readonly answer: HomeworkAnswer | null;
+}
+
+/** The task whose run is on show; null: it is no task's. */
+function useTask(): TaskView | null {
+  const mark = useClusterState(({ story }) => story?.task ?? null);
+  return useMemo(() => {
+    if (mark === null) return null;
+    try {
+      return { mark, task: readTask(mark.link), answer: mark.answer === null ? null : readAnswer(mark.answer) };
+    } catch (error) {
+      // A run that was kept by another version.
+      if (error instanceof LinkDefect) return null;
+      throw error;
+    }
+  }, [mark]);
 }

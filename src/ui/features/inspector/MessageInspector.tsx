@@ -1,20 +1,19 @@
 import { useMemo } from 'react';
+import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { fateOf, findEnvelope, type MessageFate } from '../../../session/facts/messageFate.ts';
 import { toForesee, whyMessage } from '../../../session/facts/why/message.ts';
-import type { Frame } from '../../../session/contract/frame.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { MessageId } from '../../../trace/names.ts';
+import { Button } from '../../components/Button.tsx';
 import { useCluster } from '../../state/PageProvider.tsx';
-import { useAllWords } from '../../state/WordsProvider.tsx';
 import { useClusterState } from '../../state/useClusterState.ts';
 import { useForesight } from '../../state/useForesight.ts';
+import { useAllWords } from '../../state/WordsProvider.tsx';
 import { Countdown } from './Countdown.tsx';
-import { FactTable } from './FactTable.tsx';
+import { type FactRow, FactTable, TermValue } from './FactTable.tsx';
 import { Gone } from './Gone.tsx';
-import { InspectorHead } from './InspectorHead.tsx';
 import styles from './Inspector.module.css';
-import { MessageActions } from './MessageActions.tsx';
-import { PairTables } from './PairTables.tsx';
+import { InspectorHead } from './InspectorHead.tsx';
 import { WhyBlock } from './WhyBlock.tsx';
 
 /** One message: where it is, what it says, why, and what it will do. */
@@ -127,4 +126,97 @@ function Where({ envelope, fate }: { envelope: Envelope; fate: MessageFate }) {
     case 'delivered':
       return own.arrived(way, fate.event.time);
   }
+}
+
+/** How much later a delayed message arrives, in virtual ms; each click adds as much again. */
+const DELAY_MS = 50;
+
+/** What a person can do to a message that is under way. */
+function MessageActions({ envelope }: { envelope: Envelope }) {
+  const { message: words } = useAllWords().inspector;
+  const cluster = useCluster();
+  const { id: message, deliverAt } = envelope;
+  const waits = deliverAt === null;
+  return (
+    <>
+      <Button onClick={() => void cluster.command({ type: 'drop', message })}>{words.drop}</Button>
+      <Button
+        onClick={() => void cluster.command({ type: 'delay', message, byMs: DELAY_MS })}
+        disabledReason={waits ? words.noArrival : null}
+        title={words.delayTitle(DELAY_MS)}
+      >
+        {words.delay}
+      </Button>
+      <Button onClick={() => void cluster.command({ type: 'duplicate', message })}>{words.duplicate}</Button>
+      <Button onClick={() => void cluster.command({ type: 'deliver', message })} aria-label={words.deliverNow} title={words.deliverTitle}>
+        {words.deliver}
+      </Button>
+      <Button
+        onClick={() => void cluster.command({ type: 'hold', message })}
+        disabledReason={waits ? words.waitsAlready : null}
+        title={words.holdTitle}
+      >
+        {words.hold}
+      </Button>
+    </>
+  );
+}
+
+/** Two nodes side by side, under the headings of the paper's Figure 2. */
+function PairTables({ frame, left, right }: { frame: Frame; left: NodeFrame; right: NodeFrame }) {
+  const { state: words, node: own } = useAllWords().inspector;
+  const head = (node: NodeFrame) => (
+    <>
+      <strong>{node.id}</strong> {own.role(node, frame)}
+    </>
+  );
+  const both = (label: string, value: (node: NodeFrame) => FactRow['values'][number]): FactRow => ({
+    label,
+    values: [value(left), value(right)],
+  });
+  return (
+    <>
+      <FactTable
+        title={words.persistent}
+        columns={[head(left), head(right)]}
+        rows={[
+          both('currentTerm', (node) => <TermValue term={node.currentTerm} />),
+          both('votedFor', (node) => node.votedFor),
+          both(words.logOnDisk, words.diskLog),
+          both(words.logNotFsynced, (node) => (node.status === 'down' ? null : words.memoryLog(node))),
+        ]}
+      />
+      <FactTable
+        title={words.volatile}
+        columns={['', '']}
+        rows={[
+          both('commitIndex', (node) => (node.status === 'down' ? null : node.commitIndex)),
+          both('lastApplied', (node) => (node.status === 'down' ? null : node.lastApplied)),
+        ]}
+      />
+      <LeaderRows left={left} right={right} />
+    </>
+  );
+}
+
+function LeaderRows({ left, right }: { left: NodeFrame; right: NodeFrame }) {
+  const words = useAllWords().inspector.state;
+  const leader = left.role === 'leader' ? left : right.role === 'leader' ? right : null;
+  if (leader === null) return null;
+  const peer = leader === left ? right : left;
+  const row = (label: string, value: (of: NodeFrame, about: NodeFrame) => string | number | null): FactRow => ({
+    label,
+    values: [value(left, right), value(right, left)],
+  });
+  return (
+    <FactTable
+      title={words.leaderFor(peer.id)}
+      columns={['', '']}
+      rows={[
+        row(`nextIndex[${peer.id}]`, (of, about) => of.progress[about.id]?.nextIndex ?? null),
+        row(`matchIndex[${peer.id}]`, (of, about) => of.progress[about.id]?.matchIndex ?? null),
+        row(words.state, (of, about) => of.progress[about.id]?.state ?? null),
+      ]}
+    />
+  );
 }

@@ -2,16 +2,15 @@ import type { ReactNode } from 'react';
 import { allVoters } from '../../../raft/quorum.ts';
 import type { NodeFrame } from '../../../session/contract/frame.ts';
 import { votesNeeded } from '../../../session/facts/clusterFacts.ts';
+import { configOf, halvesOf, membershipIn } from '../../../session/facts/members/membership.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
+import { useAskedWords } from '../../state/language.ts';
 import { useClusterState } from '../../state/useClusterState.ts';
 import { useAllWords } from '../../state/WordsProvider.tsx';
-import { FactTable, TermValue, type FactRow } from './FactTable.tsx';
-import { ConfigTable } from './ConfigTable.tsx';
 import { Ago } from './Countdown.tsx';
 import { DutiesTable } from './DutiesTable.tsx';
-import { ReadsTable } from './ReadsTable.tsx';
-import { SessionsTable } from './SessionsTable.tsx';
-import { IncomingTable, SnapshotTable } from './SnapshotTables.tsx';
+import styles from './FactTable.module.css';
+import { type FactRow, FactTable, TermValue } from './FactTable.tsx';
 
 /** One node's state under the headings of the paper's Figure 2. */
 export function NodeTables({ node, time }: { node: NodeFrame; time: VirtualMs }) {
@@ -104,6 +103,138 @@ function VotesTable({ node }: { node: NodeFrame }) {
       title={node.role === 'candidate' ? words.candidate : words.preCandidate}
       columns={[words.needs(votesNeeded(node.config))]}
       rows={allVoters(node.config).map((id) => ({ label: words.voteOf(id), values: [words.vote(node.votes[id])] }))}
+    />
+  );
+}
+
+/** Reads that wait until a majority has confirmed their leader, and until enough is applied. T6.4 */
+function ReadsTable({ node }: { node: NodeFrame }) {
+  const words = useAllWords().inspector.reads;
+  if (node.reads.length === 0) return null;
+  return (
+    <FactTable
+      title={words.title}
+      columns={[words.atIndex, words.confirmed]}
+      rows={node.reads.map(({ request, key, mode, readIndex, round }) => ({
+        label: `${key} (${words.mode(mode)})`,
+        hint: words.hint(request, round, readIndex),
+        values: [readIndex ?? words.waitsForTerm, readIndex === null ? '' : words.confirmations(node, round)],
+      }))}
+    />
+  );
+}
+
+/** More than these aren't looked at one by one. */
+const LISTED = 12;
+
+/** The client sessions that the applied entries have made, the one that was used last on top. T6.3 */
+function SessionsTable({ node: { sessions } }: { node: NodeFrame }) {
+  const words = useAllWords().inspector.sessions;
+  if (sessions.size === 0) return null;
+  const newest = [...sessions].sort(([, a], [, b]) => b.usedAt - a.usedAt);
+  const more = newest.length - LISTED;
+  return (
+    <FactTable
+      title={words.title}
+      columns={[words.last, words.returned, words.entry]}
+      rows={[
+        ...newest.slice(0, LISTED).map(([client, { seq, result, usedAt, expired }]) => ({
+          label: client,
+          hint: words.hint(client),
+          values: expired ? [words.expired, '', usedAt] : [`#${seq}`, result === null ? words.ok : String(result), usedAt],
+        })),
+        ...(more > 0 ? [{ label: words.more(more), values: ['', '', ''] }] : []),
+      ]}
+    />
+  );
+}
+
+/** The configuration this node goes by: since which entry, committed or not, and the majority of each half. P6 */
+function ConfigTable({ node }: { node: NodeFrame }) {
+  const { config: words } = useAllWords().inspector;
+  const { members } = useAskedWords();
+  const { config, index, committed } = configOf(node);
+  return (
+    <FactTable
+      title={words.title}
+      columns={[<span key="s">{words.since(index, committed)}</span>]}
+      rows={[
+        ...halvesOf(config).map(({ name, voters, majority }) => ({
+          label: members.halves[name],
+          hint: words.inForceHint,
+          values: [words.half(voters, majority)],
+        })),
+        ...(config.learners.length > 0 ? [{ label: words.learners, hint: words.learnersHint, values: [config.learners.join(' ')] }] : []),
+        { label: words.inIt(node.id), values: [members.memberships[membershipIn(config, node.id)]] },
+      ]}
+    />
+  );
+}
+
+/** What stands for the compacted entries. P7 */
+function SnapshotTable({ node: { snapshot, snapshotDurable, snapshotIndex, snapshotTerm } }: { node: NodeFrame }) {
+  const words = useAllWords().inspector.snapshot;
+  if (snapshotIndex === 0) return null;
+  const rows = [
+    {
+      label: words.lastEntry,
+      hint: words.lastEntryHint,
+      values: [
+        <span key="i">
+          {words.indexAndTerm(snapshotIndex)}
+          <TermValue term={snapshotTerm} />
+        </span>,
+      ],
+    },
+  ];
+  if (snapshot === null) return <FactTable title={words.title} columns={['']} rows={rows} />;
+  const { bytes, keys, sessions, config } = snapshot;
+  const row = (label: string, value: string) => ({ label, values: [<span key="v">{value}</span>] });
+  return (
+    <FactTable
+      title={words.title}
+      columns={['']}
+      rows={[
+        ...rows,
+        row(words.size, words.characters(bytes)),
+        row(words.onDisk, words.durable(snapshotDurable)),
+        row(words.holds, words.contents(keys, sessions)),
+        row(words.configuration, words.members(config)),
+      ]}
+    />
+  );
+}
+
+/** A snapshot that comes in, chunk by chunk; a crash loses what is there so far. P7 */
+function IncomingTable({ node: { incoming } }: { node: NodeFrame }) {
+  const words = useAllWords().inspector.snapshot;
+  if (incoming === null) return null;
+  const { leader, lastIncludedIndex, lastIncludedTerm, bytes, total } = incoming;
+  return (
+    <FactTable
+      title={words.incoming}
+      columns={[words.from(leader)]}
+      rows={[
+        {
+          label: words.lastEntry,
+          values: [
+            <span key="i">
+              {words.indexAndTerm(lastIncludedIndex)}
+              <TermValue term={lastIncludedTerm} />
+            </span>,
+          ],
+        },
+        {
+          label: words.received,
+          hint: words.receivedHint,
+          values: [
+            <span key="b">
+              {words.bytes(bytes, total)}
+              {total !== null && <progress className={styles.bar} max={total} value={bytes} aria-label={words.receivedLabel} />}
+            </span>,
+          ],
+        },
+      ]}
     />
   );
 }

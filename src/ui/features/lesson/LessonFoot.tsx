@@ -1,13 +1,19 @@
 import { RotateCcw } from 'lucide-react';
+import { useMemo } from 'react';
+import { rightOf } from '../../../session/lessons/lessonAnswers.ts';
+import { lessonSegment } from '../../../session/lessons/lessonRun.ts';
+import { isDone } from '../../../session/lessons/practice.ts';
+import { seenOn } from '../../../session/lessons/seenMoment.ts';
 import { Button } from '../../components/Button.tsx';
 import { OnButton } from '../../components/Reading.tsx';
 import { useCalm } from '../../state/calmPage.ts';
-import { usePage } from '../../state/PageProvider.tsx';
-import { findOut, goToStep, nextStep, playAgain } from '../../state/lessons/walk.ts';
+import { useLessonWords } from '../../state/language.ts';
+import { useProgress } from '../../state/lessons/courseProgress.ts';
 import { changeAttempt, useAttempt } from '../../state/lessons/lessonAttempts.ts';
 import { usePhase } from '../../state/lessons/usePhase.ts';
-import { useLessonWords } from '../../state/language.ts';
-import { useDone } from './useDone.ts';
+import { findOut, goToStep, nextStep, playAgain } from '../../state/lessons/walk.ts';
+import { usePage } from '../../state/PageProvider.tsx';
+import { useClusterState } from '../../state/useClusterState.ts';
 import type { LessonView } from './useLesson.ts';
 
 /** Back, what else there is, and the button that goes on. They stay where they are. */
@@ -60,4 +66,18 @@ export function LessonFoot({ view }: { view: LessonView }) {
       </OnButton>
     </>
   );
+}
+
+/** Whether what the step asks for is done, now or earlier: said rightly what was seen, or reached the goal. */
+function useDone({ lesson, at, step }: LessonView): boolean {
+  const { saw } = useAttempt(lesson.id, at);
+  const before = useProgress()[lesson.id]?.done.includes(at) === true;
+  const reached = useClusterState((state) => step.kind === 'do' && isDone(step, seenOn(state)));
+  const seen = useMemo(
+    () => (step.kind === 'reveal' ? rightOf(step.saw, lessonSegment(step.run, step.at, step.until))[0] : undefined),
+    [step],
+  );
+  if (before || reached) return true;
+  if (step.kind === 'reveal') return step.saw.length === 0 || (seen !== undefined && saw.includes(seen));
+  return step.kind !== 'do';
 }

@@ -1,12 +1,14 @@
-import { type ReactNode, useId } from 'react';
+import { type ReactNode, useEffect, useId } from 'react';
+import type { NodeId } from '../../../raft/types.ts';
 import type { PredictStep } from '../../../scenarios/lesson/lesson.ts';
 import type { LessonAnswer } from '../../../session/lessons/lessonAnswers.ts';
 import { Glossed } from '../../components/Glossed.tsx';
+import { useLessonWords } from '../../state/language.ts';
 import { changeAttempt, useAttempt } from '../../state/lessons/lessonAttempts.ts';
 import { usePhase } from '../../state/lessons/usePhase.ts';
-import { useLessonWords } from '../../state/language.ts';
+import { useCluster } from '../../state/PageProvider.tsx';
+import { useClusterState } from '../../state/useClusterState.ts';
 import { Drawing } from './Drawing.tsx';
-import { NodeChoice } from './NodeChoice.tsx';
 import { Numbers } from './Numbers.tsx';
 import { Options } from './Options.tsx';
 import { Outcome } from './Outcome.tsx';
@@ -76,4 +78,42 @@ function Asked({ step: { asks, run }, answer, heading, onAnswer }: AskedProps): 
     case 'drawing':
       return <Drawing node={asks.node} drawn={numbers} onDraw={(given) => onAnswer({ by: 'drawing', numbers: given })} />;
   }
+}
+
+interface NodeChoiceProps {
+  readonly label: string;
+  readonly nodes: readonly NodeId[];
+  /** Null: nobody. Undefined: nothing is chosen yet. */
+  readonly chosen: NodeId | null | undefined;
+  readonly onChoose: (node: NodeId | null) => void;
+}
+
+/** One of the nodes, or nobody. A click on the stage chooses too, and what is chosen has its ring there. */
+function NodeChoice({ label, nodes, chosen, onChoose }: NodeChoiceProps) {
+  const words = useLessonWords();
+  const cluster = useCluster();
+  const selected = useClusterState(({ selection }) => (selection?.kind === 'node' ? selection.node : null));
+  useEffect(() => {
+    if (selected !== null && selected !== chosen) onChoose(selected);
+    // Only a new selection is an answer.
+    // oxlint-disable-next-line react/exhaustive-deps
+  }, [selected]);
+  const all = [...nodes, null];
+  const choose = (option: number): void => {
+    const node = all[option] ?? null;
+    cluster.select(node === null ? null : { kind: 'node', node });
+    onChoose(node);
+  };
+  return (
+    <>
+      <p className={styles.words}>{words.pickNode}</p>
+      <Options
+        label={label}
+        options={all.map((node, i) => ({ mark: String(i + 1), text: node ?? words.nobody }))}
+        chosen={chosen === undefined ? null : all.indexOf(chosen)}
+        onChoose={choose}
+        small
+      />
+    </>
+  );
 }

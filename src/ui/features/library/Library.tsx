@@ -1,24 +1,26 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { searchIn } from '../../../base/search.ts';
+import type { StoryLevel } from '../../../trace/storyText.ts';
 import { Button } from '../../components/Button.tsx';
+import { Segmented } from '../../components/Segmented.tsx';
+import { type Bookmarks, useBookmarks } from '../../state/bookmarks.ts';
 import { useAskedWords } from '../../state/language.ts';
-import { usePage } from '../../state/PageProvider.tsx';
-import { useLibraryWords } from '../../state/WordsProvider.tsx';
-import { useBookmarks } from '../../state/bookmarks.ts';
 import { openOffered } from '../../state/offered.ts';
+import { usePage } from '../../state/PageProvider.tsx';
 import { useLayout } from '../../state/roomStore.ts';
 import { showOverRun } from '../../state/uiStore.ts';
+import { useLibraryWords } from '../../state/WordsProvider.tsx';
 import { Aside } from './Aside.tsx';
-import type { OpenItem } from './LibraryCard.tsx';
-import { Filters, noFilter, passes } from './Filters.tsx';
+import { moveFocus } from './cardKeys.ts';
 import { GoOn } from './GoOn.tsx';
+import { Level } from './Level.tsx';
 import styles from './Library.module.css';
+import type { OpenItem } from './LibraryCard.tsx';
+import { type LibraryItem, type LibraryStep, stepsOf } from './librarySteps.ts';
 import { Nav } from './Nav.tsx';
 import { Recent, useKept } from './Recent.tsx';
 import { Search } from './Search.tsx';
 import { StepSection } from './StepSection.tsx';
-import { moveFocus } from './cardKeys.ts';
-import { type LibraryStep, stepsOf } from './librarySteps.ts';
 
 /** A step counts as shown from this far under the top on, in px. */
 const HEAD = 120;
@@ -129,4 +131,44 @@ function stepInView(list: HTMLElement): string | null {
   const steps = [...list.querySelectorAll<HTMLElement>('[data-step]')];
   if (list.scrollTop + list.clientHeight >= list.scrollHeight - 1) return steps.at(-1)?.dataset.step ?? null;
   return (steps.findLast((step) => step.getBoundingClientRect().top <= top) ?? steps[0])?.dataset.step ?? null;
+}
+
+interface Filter {
+  readonly notSeen: boolean;
+  readonly level: StoryLevel | null;
+}
+
+const noFilter: Filter = { notSeen: false, level: null };
+
+function passes({ notSeen, level }: Filter, item: LibraryItem, marks: Bookmarks): boolean {
+  return (level === null || item.level === level) && !(notSeen && marks[item.key]?.seen === true);
+}
+
+const levels: readonly StoryLevel[] = [1, 2, 3];
+
+/** Which of the runs are shown. */
+function Filters({ filter, onChange }: { filter: Filter; onChange: (filter: Filter) => void }) {
+  const { filter: words, level } = useLibraryWords().library;
+  return (
+    <>
+      <Segmented
+        label={words.label}
+        value={filter.notSeen ? 'notSeen' : 'all'}
+        options={[
+          { value: 'all', label: words.all },
+          { value: 'notSeen', label: words.notSeen },
+        ]}
+        onChange={(which) => onChange({ ...filter, notSeen: which === 'notSeen' })}
+      />
+      <Segmented
+        label={level.label}
+        value={String(filter.level ?? 'any')}
+        options={[
+          { value: 'any', label: level.any },
+          ...levels.map((each) => ({ value: String(each), label: <Level level={each} />, title: level.named[each] })),
+        ]}
+        onChange={(chosen) => onChange({ ...filter, level: levels.find((each) => String(each) === chosen) ?? null })}
+      />
+    </>
+  );
 }

@@ -5,22 +5,22 @@ import { highestTerm } from '../../../session/facts/clusterFacts.ts';
 import type { CopiesView } from '../../../session/facts/copies.ts';
 import { Late } from '../../components/Late.tsx';
 import { lazyPart } from '../../components/lazyPart.ts';
-import { useCluster } from '../../state/PageProvider.tsx';
-import { useWords } from '../../state/WordsProvider.tsx';
 import { useDrawnLog, useLessonMarks } from '../../state/lessonMarks.ts';
+import { useCluster } from '../../state/PageProvider.tsx';
 import { pointIn } from '../../state/pointIn.ts';
+import { roomStore } from '../../state/roomStore.ts';
 import { useClusterState } from '../../state/useClusterState.ts';
 import { useMotionGate } from '../../state/useMotionGate.ts';
+import { useWords } from '../../state/WordsProvider.tsx';
+import { keyItems, keyTerms, rowFates, showsNoOp } from './fates.ts';
+import { axisOf, columnX, indexAt, type LogColumns, type MatrixSizes } from './geometry.ts';
 import { LogKey } from './LogKey.tsx';
 import styles from './LogMatrix.module.css';
 import { MatrixHeads } from './MatrixHeads.tsx';
+import { matrixModel, selectedColumns } from './matrixModel.ts';
 import { MatrixOverlay } from './MatrixOverlay.tsx';
 import { MatrixRow } from './MatrixRow.tsx';
-import { keyItems, keyTerms, rowFates, showsNoOp } from './fates.ts';
-import { axisOf, columnX, indexAt, type LogColumns, type MatrixSizes } from './geometry.ts';
-import { matrixModel, selectedColumns } from './matrixModel.ts';
 import { type CellPosition, moveSelection } from './moveSelection.ts';
-import { useDragPan } from './useDragPan.ts';
 import { useMatrixScroll } from './useMatrixScroll.ts';
 
 const loadLessonParts = async () => (await import('./lessonParts.ts')).lessonParts;
@@ -185,4 +185,52 @@ function useMatrixEvents(frame: Frame, axis: LogColumns, sizes: MatrixSizes, rev
     },
   };
   return { handlers, hoverBand };
+}
+
+// Dragging the matrix sideways with the mouse; a finger scrolls by itself.
+
+const SLOP_PX = 4;
+
+interface DragPan {
+  onPointerDown(event: PointerEvent<HTMLElement>): void;
+  onPointerMove(event: PointerEvent<HTMLElement>): void;
+  onPointerUp(event: PointerEvent<HTMLElement>): void;
+  /** Swallows the click that ends a drag. */
+  onClickCapture(event: MouseEvent<HTMLElement>): void;
+}
+
+function useDragPan(): DragPan {
+  const drag = useRef<{ x: number; scrollLeft: number; moved: boolean } | null>(null);
+  const justDragged = useRef(false);
+  return {
+    onPointerDown(event) {
+      justDragged.current = false;
+      const onScrollbar = event.nativeEvent.offsetY > event.currentTarget.clientHeight;
+      if (event.pointerType !== 'mouse' || event.button !== 0 || onScrollbar) return;
+      drag.current = { x: event.clientX, scrollLeft: event.currentTarget.scrollLeft, moved: false };
+    },
+    onPointerMove(event) {
+      const from = drag.current;
+      if (from === null) return;
+      if (event.buttons === 0) {
+        drag.current = null;
+        return;
+      }
+      const by = event.clientX - from.x;
+      if (!from.moved && Math.abs(by) < SLOP_PX) return;
+      if (!from.moved) event.currentTarget.setPointerCapture(event.pointerId);
+      from.moved = true;
+      event.currentTarget.scrollLeft = from.scrollLeft - by / roomStore.getState().scale;
+    },
+    onPointerUp() {
+      justDragged.current = drag.current?.moved === true;
+      drag.current = null;
+    },
+    onClickCapture(event) {
+      if (!justDragged.current) return;
+      justDragged.current = false;
+      event.stopPropagation();
+      event.preventDefault();
+    },
+  };
 }

@@ -1,22 +1,22 @@
 import { useState } from 'react';
+import type { RaftOptions } from '../../../raft/types.ts';
 import type { RequestRefusal } from '../../../session/contract/refused.ts';
-import { clusterConfig, membershipIn } from '../../../session/facts/members/membership.ts';
-import { difference, planOf, type Seat, type Seats, seatsOf, targetOf } from '../../../session/facts/members/plan.ts';
-import { refusalOf } from '../../../session/facts/members/requestRefusal.ts';
 import { newestLeader } from '../../../session/facts/clusterFacts.ts';
+import { clusterConfig, membershipIn } from '../../../session/facts/members/membership.ts';
+import { difference, type Plan, planOf, type Seat, type Seats, seatsOf, targetOf } from '../../../session/facts/members/plan.ts';
+import { refusalOf } from '../../../session/facts/members/requestRefusal.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { Said } from '../../components/Said.tsx';
 import { Segmented } from '../../components/Segmented.tsx';
-import { useAskedWords } from '../../state/language.ts';
-import { useCluster, usePage } from '../../state/PageProvider.tsx';
-import { useWords } from '../../state/WordsProvider.tsx';
 import { addNode } from '../../state/addNode.ts';
 import { answerTo } from '../../state/askCluster.ts';
+import { useAskedWords } from '../../state/language.ts';
+import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { useUi } from '../../state/uiStore.ts';
 import { useClusterState } from '../../state/useClusterState.ts';
+import { useWords } from '../../state/WordsProvider.tsx';
 import styles from './MembersDialog.module.css';
-import { PlanView } from './PlanView.tsx';
 
 const seats: readonly Seat[] = ['voter', 'learner', 'out'];
 
@@ -103,5 +103,34 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
         </p>
       )}
     </Dialog>
+  );
+}
+
+/** What will happen: a sentence, and each majority that it takes. */
+function PlanView({ plan, option }: { plan: Plan; option: RaftOptions['membership'] }) {
+  const words = useAskedWords().members;
+  const { kind, steps } = plan;
+  return (
+    <section className={styles.plan} aria-label={words.willHappen} aria-live="polite" data-kind={kind}>
+      <h3>{words.plans[kind === 'none' ? option : kind]}</h3>
+      <p>
+        <Said text={words.plan(plan)} still />
+      </p>
+      {steps.length > 0 && (
+        <ol className={styles.steps}>
+          {steps.map((halves, i) => (
+            <li key={i}>
+              {halves.map(({ name, voters, majority }) => (
+                <span key={name} className={styles.half}>
+                  <span className={styles.majority}>{words.majority(majority, voters.length)}</span>
+                  <span className={styles.members}>{voters.join(' ')}</span>
+                  {halves.length > 1 && <span className={styles.role}>{words.halves[name]}</span>}
+                </span>
+              ))}
+            </li>
+          ))}
+        </ol>
+      )}
+    </section>
   );
 }

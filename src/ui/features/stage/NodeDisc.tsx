@@ -1,11 +1,13 @@
-import type { NodeView } from '../../../session/facts/stageNode.ts';
+import { useRef } from 'react';
+import { type NodeView, timerShare } from '../../../session/facts/stageNode.ts';
 import { NodeShape } from '../../components/StageShapes.tsx';
+import { useCalm } from '../../state/calmPage.ts';
+import { useClusterState } from '../../state/useClusterState.ts';
+import { useMotion } from '../../state/useMotion.ts';
 import { useWords } from '../../state/WordsProvider.tsx';
 import { pauseBars, power } from '../../viz/glyphPaths.ts';
 import { hatchFill } from './Hatches.tsx';
 import styles from './Node.module.css';
-import { TimerArc } from './TimerArc.tsx';
-import { useCalm } from '../../state/calmPage.ts';
 
 /** A node's shape with what only a run knows: its timer, and whether it's paused. */
 export function NodeDisc({ view, radius }: { view: NodeView; radius: number }) {
@@ -50,6 +52,24 @@ export function RestartBadge({ radius }: { radius: number }) {
       <circle r={16} className={styles.badgeReach} />
       <circle r={10} className={styles.badgeDisc} />
       <path d={power} transform="translate(0 .8)" />
+    </g>
+  );
+}
+
+/** What is left of the election timer, draining towards 12 o’clock. The longest timeout that anybody may have is a full circle. */
+function TimerArc({ radius, timer }: { radius: number; timer: NonNullable<NodeView['timer']> }) {
+  const circleMs = useClusterState(({ setup, frame }) =>
+    Math.max(setup.cluster.options.electionTimeoutMs[1], ...frame.nodes.map((node) => node.electionTimeoutMs)),
+  );
+  const arc = useRef<SVGCircleElement>(null);
+  const around = 2 * Math.PI * radius;
+  useMotion((now) => {
+    arc.current?.setAttribute('stroke-dasharray', `${(timerShare(timer, now, circleMs) * around).toFixed(1)} 999`);
+  });
+  return (
+    <g className={styles.timer}>
+      <circle r={radius} className={styles.timerTrack} data-mark="timer" />
+      <circle ref={arc} r={radius} className={styles.timerLeft} transform="rotate(-90)" />
     </g>
   );
 }

@@ -1,13 +1,20 @@
-import { memo } from 'react';
+import { memo, useRef } from 'react';
+import type { NodeFrame } from '../../../session/contract/frame.ts';
+import { nodeOf } from '../../../session/facts/clusterFacts.ts';
+import type { Membership } from '../../../session/facts/members/membership.ts';
 import type { NodeView } from '../../../session/facts/stageNode.ts';
 import { termVars } from '../../components/term.ts';
+import { useCalm } from '../../state/calmPage.ts';
+import { useClusterState } from '../../state/useClusterState.ts';
+import { useMotion } from '../../state/useMotion.ts';
 import { useWords } from '../../state/WordsProvider.tsx';
+import { check, cross } from '../../viz/glyphPaths.ts';
+import { type LabelPlace, NAME, type Rows, SHORT_NAME } from '../../viz/labels/nodeLabels.ts';
+import { fitted, fittedName, textWidth } from '../../viz/labels/textWidth.ts';
 import type { NodePlace, StageGeometry } from '../../viz/ring.ts';
-import { MemberBadge } from './MemberBadge.tsx';
-import { NodeDisc, RestartBadge } from './NodeDisc.tsx';
-import { NodeLabel } from './NodeLabel.tsx';
+import { fineHatchFill } from './Hatches.tsx';
 import styles from './Node.module.css';
-import { VotePips } from './VotePips.tsx';
+import { NodeDisc, RestartBadge } from './NodeDisc.tsx';
 
 export interface NodeMarkProps {
   readonly view: NodeView;
@@ -51,3 +58,153 @@ export const NodeMark = memo(function NodeMark({ view, place, geometry, selected
     </g>
   );
 });
+
+const signs = { joining: 'M-3.6 0H3.6M0 -3.6V3.6', leaving: 'M-3.6 0H3.6' };
+
+/** In the middle of a change: a plus for who comes, a minus for who goes. */
+function MemberBadge({ membership, radius }: { membership: Membership; radius: number }) {
+  const words = useWords().stage.node;
+  if (membership !== 'joining' && membership !== 'leaving') return null;
+  return (
+    <g transform={`translate(${-radius * 0.86} ${radius * 0.86})`}>
+      <title>{words.half[membership]}</title>
+      <circle r={8} className={styles.memberDisc} />
+      <path d={signs[membership]} className={styles.memberSign} />
+    </g>
+  );
+}
+
+/** A candidate's answers, each facing the node that gives it; its own vote faces outward. */
+function VotePips({ view, geometry }: { view: NodeView; geometry: StageGeometry }) {
+  const words = useWords().stage.node;
+  const self = geometry.nodes.find((node) => node.id === view.id);
+  if (self === undefined) return null;
+  // A pre-vote is no vote yet: its yes is outlined.
+  const asked = view.form === 'preCandidate';
+  const reach = geometry.disc + 10;
+  return view.pips.map(({ voter, granted }) => {
+    const other = geometry.nodes.find((node) => node.id === voter);
+    if (other === undefined) return null;
+    const own = voter === view.id;
+    const dx = own ? self.x - geometry.centre.x : other.x - self.x;
+    const dy = own ? self.y - geometry.centre.y : other.y - self.y;
+    const length = Math.hypot(dx, dy) || 1;
+    return (
+      <g key={voter} transform={`translate(${(dx / length) * reach} ${(dy / length) * reach})`}>
+        <title>{words.answer(voter, granted, asked)}</title>
+        <circle
+          r={granted === true ? 6 : 5}
+          className={granted === true ? (asked ? styles.pipNo : styles.pipYes) : granted === false ? styles.pipNo : styles.pip}
+        />
+        {granted === true && <path d={check} className={asked ? styles.pipCross : styles.pipCheck} transform="scale(.85)" />}
+        {granted === false && <path d={cross(2)} className={styles.pipCross} />}
+      </g>
+    );
+  });
+}
+
+const GAP = 6;
+const ROLE = { size: 12, strong: true } as const;
+const DETAIL = { size: 11, strong: true } as const;
+
+/** Name and role, what it waits for, and its log, as far as there is room: a role is what its disc shows too. */
+function NodeLabel({ view, label, rows }: { view: NodeView; label: LabelPlace; rows: Rows }) {
+  const words = useWords().stage.node;
+  const type = rows === 1 ? SHORT_NAME : NAME;
+  const name = fittedName(view.id, label.room, type);
+  const role = words.role(view);
+  // Before the first election there is nothing to follow.
+  const roleless = useCalm() && view.term === 0 && view.doing.kind === 'timeout' && view.clockRate === 1;
+  const left = label.room - textWidth(name, type) - GAP;
+  return (
+    <g className={styles.label}>
+      <title>{words.title(view)}</title>
+      <text x={label.x} y={label.nameY} textAnchor={label.anchor}>
+        <tspan className={rows === 1 ? styles.short : styles.name}>{name}</tspan>
+        {rows > 1 && left > 40 && !roleless && (
+          <tspan className={styles.role} data-leads={view.form === 'leader' || undefined} dx={GAP}>
+            {fitted(role, left, ROLE)}
+          </tspan>
+        )}
+      </text>
+      {rows > 1 && <Detail doing={view.doing} label={label} />}
+      {rows === 3 && <MiniLog view={view} label={label} />}
+    </g>
+  );
+}
+
+function Detail({ doing, label }: { doing: NodeView['doing']; label: LabelPlace }) {
+  const words = useWords().stage.node;
+  const line = useRef<SVGTextElement>(null);
+  const calm = useCalm();
+  const written = useRef('');
+  useMotion((now) => {
+    const text = words.doing(doing, now, calm);
+    if (text === written.current || line.current === null) return;
+    written.current = text;
+    line.current.textContent = fitted(text, label.room, DETAIL);
+  });
+  const first = (doing.kind === 'timeout' && doing.first) || undefined;
+  return <text ref={line} x={label.x} y={label.detailY} textAnchor={label.anchor} className={styles.detail} data-first={first} />;
+}
+
+const PITCH = 12;
+const DIGIT = 6.6;
+/** Up to this many squares leave room for a value of `VALUE_MAX` characters. */
+const FEW = 3;
+const VALUE_MAX = 8;
+
+/** `x = 1`, where that is all of a node's data; else null. */
+function onlyValue(dict: NodeFrame['dict'] | undefined): string | null {
+  const [pair] = dict?.size === 1 ? dict : [];
+  const text = pair?.join(' = ') ?? null;
+  return text !== null && text.length <= VALUE_MAX ? text : null;
+}
+
+/** The last six entries by fate, the snapshot before them where they begin with it, and the last index. */
+function MiniLog({ view, label }: { view: NodeView; label: LabelPlace }) {
+  const words = useWords().stage.node;
+  const { squares, compacted, lastIndex } = view;
+  const before = compacted === null ? 0 : 1;
+  const calm = useCalm();
+  const value = useClusterState(({ frame }) => (calm && lastIndex <= FEW ? onlyValue(nodeOf(frame, view.id)?.dict) : null));
+  if (lastIndex === 0) {
+    if (calm) return null;
+    return (
+      <text x={label.x} y={label.stripY + 4} textAnchor={label.anchor} className={styles.detail}>
+        {words.emptyLog}
+      </text>
+    );
+  }
+  // A beginner would take a bare index for a value.
+  const after = value ?? (calm && lastIndex <= FEW ? '' : String(lastIndex));
+  const marks = (squares.length + before) * PITCH;
+  const width = marks + 3 + after.length * DIGIT;
+  const left = label.anchor === 'start' ? label.x : label.x - (label.anchor === 'end' ? width : width / 2);
+  return (
+    <g transform={`translate(${left} ${label.stripY})`} className={styles.strip} data-mark="squares">
+      {compacted !== null && (
+        <g style={termVars(compacted)}>
+          <rect x={0.5} y={-4.5} width={9} height={9} rx={1.5} className={styles.square} data-fate="committed" />
+          <path d="M3 -3V3M5.2 -3V3" className={styles.compacted} />
+        </g>
+      )}
+      {squares.map(({ index, term, fate }, i) => (
+        <rect
+          key={index}
+          x={(i + before) * PITCH + 0.5}
+          y={-4.5}
+          width={9}
+          height={9}
+          rx={1.5}
+          className={styles.square}
+          data-fate={fate}
+          style={fate === 'doomed' ? { ...termVars(term), fill: fineHatchFill(term) } : termVars(term)}
+        />
+      ))}
+      <text x={marks + 3} y={4} className={styles.index}>
+        {after}
+      </text>
+    </g>
+  );
+}

@@ -1,41 +1,43 @@
-import { useMemo, useRef, useState } from 'react';
+import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Message } from '../../../raft/messages.ts';
+import type { NodeId } from '../../../raft/types.ts';
 import type { Selection } from '../../../session/contract/cluster.ts';
-import type { Frame } from '../../../session/contract/frame.ts';
-import type { Envelope } from '../../../trace/event.ts';
+import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
+import { nodeView, type NodeView, pausedSince } from '../../../session/facts/stageNode.ts';
+import { isFreePlay } from '../../../session/facts/story/moments.ts';
+import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { Late } from '../../components/Late.tsx';
 import { lazyPart } from '../../components/lazyPart.ts';
 import { ContextMenu } from '../../components/Menu.tsx';
-import { focusUnseen } from '../../state/focus.ts';
+import { useCalm } from '../../state/calmPage.ts';
+import { useCalmPart } from '../../state/calmParts.ts';
+import { focusUnseen, reachedByKeyboard } from '../../state/focus.ts';
 import { useLessonMarks } from '../../state/lessonMarks.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
+import { useRoom } from '../../state/roomStore.ts';
 import { useUi } from '../../state/uiStore.ts';
 import { useClusterState } from '../../state/useClusterState.ts';
 import { useReducedMotion } from '../../state/useMediaQuery.ts';
 import { useMotionGate } from '../../state/useMotionGate.ts';
 import { usePageState } from '../../state/usePageState.ts';
+import { useWords } from '../../state/WordsProvider.tsx';
+import type { Point } from '../../viz/point.ts';
 import { stageGeometry } from '../../viz/ring.ts';
 import { CutLines } from './CutLines.tsx';
 import { MessageDragOverlay, SliceOverlay } from './DragOverlay.tsx';
 import { Hatches } from './Hatches.tsx';
 import { Links } from './Links.tsx';
-import styles from './Stage.module.css';
-import { ClientsLayer, LegendLayer, LostLayer, MessagesLayer, NodesLayer } from './StageLayers.tsx';
-import { StartingMark } from './StartingMark.tsx';
 import { lostHoldMs, lostMessages } from './lostMessages.ts';
 import type { StageMenu } from './menus.ts';
-import { stageKeys } from './stageKeys.ts';
+import styles from './Stage.module.css';
+import { type GesturePort, type MessageDrag, middleOf, type SliceDrag, StageGestures } from './stageGestures.ts';
+import { ClientsLayer, LegendLayer, LostLayer, MessagesLayer, NodesLayer } from './StageLayers.tsx';
+import { type StageTarget, targetOf } from './stageTarget.ts';
+import { StartingMark } from './StartingMark.tsx';
 import { linkTrackOf, linkTracksOf, standingMessages } from './tracks.ts';
 import { useCuts } from './useCuts.ts';
-import { useNodeViews } from './useNodeViews.ts';
 import { useRelayout } from './useRelayout.ts';
 import { useStageActions } from './useStageActions.ts';
-import { useStageGestures } from './useStageGestures.ts';
 import { useWordPlaces } from './useWordPlaces.ts';
-import { useCalm } from '../../state/calmPage.ts';
-import { useCalmPart } from '../../state/calmParts.ts';
-import { useRoom } from '../../state/roomStore.ts';
-import { isFreePlay } from '../../../session/facts/story/moments.ts';
 
 /** Loaded with the first client. */
 const ActorsLayer = lazyPart(async () => (await import('./ActorsLayer.tsx')).ActorsLayer);
@@ -197,4 +199,99 @@ function useStarting(frame: Frame): string | null {
 /** A link is keyed in the order of the cluster. */
 function selectedLink(a: string, b: string, ids: readonly string[]): string {
   return ids.indexOf(a) < ids.indexOf(b) ? `${a}-${b}` : `${b}-${a}`;
+}
+
+// Keys on the marks of the stage: arrows go among nodes or messages, Enter and Space press.
+
+const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
+
+/** Marks are focused by keyboard only (see useStageGestures), so a click leaves the arrows to time and Space to play. */
+function stageKeys(press: (target: StageTarget, client: Point, alt: boolean) => void) {
+  return (event: KeyboardEvent<SVGSVGElement>) => {
+    const mark = event.target;
+    if (!(mark instanceof SVGElement) || !mark.matches('[data-focus]') || !reachedByKeyboard(mark)) return;
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    if (event.key === 'Enter' || event.key === ' ') {
+      press(targetOf(mark), middleOf(mark), event.altKey);
+      event.preventDefault();
+      return;
+    }
+    const step = STEPS[event.key];
+    if (step === undefined || event.altKey) return;
+    event.preventDefault();
+    const all = [...event.currentTarget.querySelectorAll<SVGElement>(`[data-focus="${mark.dataset['focus']}"]`)];
+    all[(all.indexOf(mark) + step + all.length) % all.length]?.focus();
+  };
+}
+
+interface InHand {
+  readonly slice: SliceDrag | null;
+  readonly drag: MessageDrag | null;
+}
+
+/** What is in hand on the stage, and the listeners for its SVG. */
+function useStageGestures(port: GesturePort) {
+  const newest = useRef(port);
+  useLayoutEffect(() => {
+    newest.current = port;
+  });
+  const [inHand, setInHand] = useState<InHand>({ slice: null, drag: null });
+  const gestures = useMemo(
+    () =>
+      new StageGestures(
+        () => newest.current,
+        (slice, drag) => setInHand({ slice, drag }),
+      ),
+    [],
+  );
+  const busy = inHand.slice !== null || inHand.drag !== null;
+  useEffect(() => {
+    if (!busy) return;
+    const letGo = (event: globalThis.KeyboardEvent) => {
+      if (event.key !== 'Escape') return;
+      event.preventDefault();
+      gestures.cancel();
+    };
+    window.addEventListener('keydown', letGo, { capture: true });
+    return () => window.removeEventListener('keydown', letGo, { capture: true });
+  }, [busy, gestures]);
+  const handlers = {
+    onMouseDown: gestures.mouseDown,
+    onPointerDown: gestures.down,
+    onPointerMove: gestures.move,
+    onPointerUp: gestures.up,
+    onPointerCancel: gestures.cancel,
+    onContextMenu: gestures.contextMenu,
+    onClick: gestures.click,
+  };
+  return { ...inHand, handlers };
+}
+
+/** The nodes as drawn; one that looks as before is the same object, so that it isn’t rendered again. */
+function useNodeViews(frame: Frame, events: readonly TraceEvent[]): readonly NodeView[] {
+  const known = useRef(new Map<NodeId, { text: string; view: NodeView }>());
+  const pauses = useRef(new Map<NodeId, { node: NodeFrame; at: number }>());
+  return frame.nodes.map((node) => {
+    const view = nodeView(frame, node, pauseOf(node, frame, events, pauses.current));
+    const text = JSON.stringify(view);
+    const before = known.current.get(node.id);
+    if (before?.text === text) return before.view;
+    known.current.set(node.id, { text, view });
+    return view;
+  });
+}
+
+/** Looked up only when a paused node has changed. */
+function pauseOf(
+  node: NodeFrame,
+  frame: Frame,
+  events: readonly TraceEvent[],
+  known: Map<NodeId, { node: NodeFrame; at: number }>,
+): number | null {
+  if (node.status !== 'paused') return null;
+  const before = known.get(node.id);
+  if (before?.node === node) return before.at;
+  const at = pausedSince(node.id, events, frame.eventCount) ?? frame.time;
+  known.set(node.id, { node, at });
+  return at;
 }

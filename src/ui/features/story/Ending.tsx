@@ -1,9 +1,12 @@
 import { useEffect, useRef } from 'react';
-import type { StoryText } from '../../../trace/storyText.ts';
+import type { Page } from '../../../session/contract/page.ts';
+import type { NextRun, StoryText } from '../../../trace/storyText.ts';
+import type { FirstWords } from '../../../words/catalogue.ts';
+import { withoutBugs } from '../../state/byThePaper.ts';
+import { openOffered } from '../../state/offered.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { useAllWords } from '../../state/WordsProvider.tsx';
 import styles from './Ending.module.css';
-import { openTry } from './openTry.ts';
 
 /** What was seen, and where to go on from here. */
 export function Ending({ ending }: { ending: NonNullable<StoryText['ending']> }) {
@@ -37,4 +40,11 @@ export function Ending({ ending }: { ending: NonNullable<StoryText['ending']> })
       )}
     </div>
   );
+}
+
+// Opens what an ending offers.
+
+async function openTry(page: Page, words: FirstWords, chosen: NextRun): Promise<void> {
+  if ('withoutBug' in chosen) await withoutBugs(page, page.first, words.zoo);
+  else await openOffered(page, words, chosen);
 }

@@ -3,16 +3,16 @@
  * an entry of the browser's history. Its address names the run where a short one can, and is plain for others, until they are shared.
  */
 import type { KeptRun } from '../../../session/contract/engineProtocol.ts';
-import { whileBusy } from '../../../session/page/busy.ts';
 import type { Page } from '../../../session/contract/page.ts';
+import { whileBusy } from '../../../session/page/busy.ts';
 import { type LeftRun, openLeft, runOnShow } from '../../../session/page/view.ts';
 import { loadWords } from '../language.ts';
-import { openDialog, uiStore } from '../uiStore.ts';
+import { present, roomStore } from '../roomStore.ts';
+import { openDialog, showOverRun, uiStore } from '../uiStore.ts';
 import { addressBar } from './bar.ts';
 import { entryOf, type HistoryEntry, type Showing } from './historyEntry.ts';
 import { openAddress } from './openAddress.ts';
 import { addressOnShow } from './shareable.ts';
-import { show, showing, watchShowing } from './showing.ts';
 
 /** So many runs are as near as one key; others are in Recent. */
 const LEFT_MOST = 20;
@@ -171,4 +171,21 @@ function hashAtFirst(): string {
 function isSameRun(a: KeptRun | null, b: KeptRun | null): boolean {
   const decisive = (run: KeptRun | null): string => JSON.stringify([run?.setup, run?.branches.map(({ commands }) => commands)]);
   return decisive(a) === decisive(b);
+}
+
+// What is on show of the run, as one word for each.
+
+function showing(): Showing {
+  return uiStore.getState().over ?? (roomStore.getState().presenting ? 'room' : 'run');
+}
+
+function show(shows: Showing): void {
+  if (shows === showing()) return;
+  present(shows === 'room');
+  showOverRun(shows === 'room' || shows === 'run' ? null : shows);
+}
+
+function watchShowing(listener: () => void): void {
+  uiStore.subscribe((now, before) => now.over !== before.over && listener());
+  roomStore.subscribe((now, before) => now.presenting !== before.presenting && listener());
 }

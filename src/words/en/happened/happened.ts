@@ -6,21 +6,99 @@
 import { unreachable } from '../../../base/assert.ts';
 import type { Note, NoteValues } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleBook.ts';
+import type { LogIndex } from '../../../raft/types.ts';
+import type { ClientStep } from '../../../trace/client.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { firedBy } from '../../../trace/firedRules.ts';
 import { isRequest, noteOnTop, rulingOf } from '../../../trace/leadingNote.ts';
-import { say, type Text } from '../../text.ts';
+import { type Piece, say, type Text } from '../../text.ts';
+import { asks } from '../clientAsks.ts';
 import { messageNoun, messageOnItsWay, messageWithSender } from '../messages.ts';
-import { index, node, nodes, term } from '../nouns.ts';
+import { agree, clip, configClause, configLabel, counted, entry, index, milliseconds, node, nodes, term } from '../nouns.ts';
+import { replyReason } from '../reasons.ts';
 import { act } from './acts.ts';
-import { clientStep } from './clientSteps.ts';
 import { elections } from './elections.ts';
-import { handover } from './handover.ts';
+import { because, compared, type EventSentence, type NoteSite, sentBy, tell, type Tellers, whoOf } from './eventSentences.ts';
 import { log } from './log.ts';
-import { members } from './members.ts';
 import { requests } from './requests.ts';
 import { snapshots } from './snapshots.ts';
-import { because, tell, whoOf, type NoteSite, type Tellers, type EventSentence } from './eventSentences.ts';
+
+// Leadership transfer. T3.10
+
+const handover = {
+  transferStarted: ({ target, matchIndex, lastLogIndex }, { who }) =>
+    because(
+      say`${who} begins to hand over to ${node(target)}`,
+      matchIndex < lastLogIndex
+        ? say`it takes no more commands, and ${node(target)} has confirmed only ${index(matchIndex)} of its ${lastLogIndex} entries`
+        : say`it takes no more commands, and ${node(target)} has its whole log, up to ${index(lastLogIndex)}`,
+      compared(matchIndex, lastLogIndex),
+    ),
+  timeoutNowSent: ({ target }, { who }) =>
+    because(say`${who} tells ${node(target)} to start an election at once`, say`${node(target)} has all of ${who}’s log`),
+  timeoutNowTaken: ({ leader, term: of }, { who }) =>
+    because(say`${who} doesn’t wait for its election timer`, say`${node(leader)}, the leader of ${term(of)}, hands over to it`),
+  timeoutNowIgnored: ({ leader, messageTerm, currentTerm, role }, place) => {
+    const done = say`${place.who} ignores ${sentBy(leader, 'TimeoutNow', place)}`;
+    if (messageTerm < currentTerm) {
+      return because(
+        done,
+        say`the message is from ${term(messageTerm)}, and ${place.who} is in ${term(currentTerm)}`,
+        compared(messageTerm, currentTerm),
+      );
+    }
+    if (role === 'leader') return because(done, 'it already leads');
+    return because(done, role === 'learner' ? 'it is a learner, and can’t lead' : 'it isn’t a voter in its own configuration');
+  },
+  transferDone: ({ target, term: of }, { who }) => because(say`${who} has handed over`, say`${node(target)} leads ${term(of)}`),
+  transferGivenUp: ({ target, timeoutMs }, { who }) =>
+    because(
+      say`${who} gives up handing over to ${node(target)}`,
+      say`as far as ${who} knows, ${node(target)} doesn’t lead after ${milliseconds(timeoutMs)}`,
+    ),
+  transferTargetLeft: ({ target }, { who }) => tell(say`${who} gives up handing over to ${node(target)}`, ', which is no longer a voter'),
+  changeRests: ({ target }, { who }) =>
+    because(say`${who} puts the change of members on hold until it has handed over`, say`${node(target)} needs the whole log`),
+} satisfies Partial<Tellers<keyof NoteValues>>;
+
+// Configurations and their changes. P6, T4
+
+const members = {
+  configInForce: ({ index, config, before }, { event, who }) => {
+    const isMember = event.node === null || [...config.voters, ...config.votersOutgoing, ...config.learners].includes(event.node);
+    return because(
+      say`${who} now uses the ${config.votersOutgoing.length > 0 ? 'joint configuration' : 'configuration'} ${source(index)}`,
+      say`${configClause(config)}${isMember ? '' : say`. ${who} itself is not in it`}`,
+      `${configLabel(before)} → ${configLabel(config)}`,
+    );
+  },
+  configReverted: ({ index, config, before }, { who }) =>
+    because(
+      say`${who} goes back to the configuration ${source(index)}`,
+      say`the entry with the newer one was deleted, and ${configClause(config)}`,
+      `${configLabel(before)} → ${configLabel(config)}`,
+    ),
+  catchUpStarted: ({ peers, round, target }, { who }) =>
+    because(
+      say`${who} lets ${nodes(peers)} catch up before ${agree(peers.length, 'it', 'they')} may vote`,
+      say`round ${round} goes up to ${entry(target)}`,
+    ),
+  caughtUp: ({ peers, rounds }, { who }) =>
+    because(say`${who} sees that ${nodes(peers)} ${agree(peers.length, 'has', 'have')} caught up`, `it took ${counted(rounds, 'round')}`),
+  catchUpGivenUp: ({ peer, matchIndex, target }, { who }) =>
+    because(
+      say`${who} gives up waiting for ${node(peer)}`,
+      say`${node(peer)} is at ${entry(matchIndex)} of ${target} and doesn’t answer`,
+      compared(matchIndex, target),
+    ),
+  changeDone: ({ index, config }, { who }) =>
+    because(say`${who} has changed the members`, say`${entry(index)} is committed, and ${configClause(config)}`),
+} satisfies Partial<Tellers<keyof NoteValues>>;
+
+/** Where a configuration came from. */
+function source(index: LogIndex): Piece {
+  return index === 0 ? 'it started with' : say`from ${entry(index)}`;
+}
 
 /** What else came of an event, with the rule that decided it and the numbers compared. */
 export interface SideEffect {
@@ -161,4 +239,34 @@ function outgoing(sent: readonly Envelope[]): Text {
   }
   const requests = sent.every(({ message }) => message.type === 'RequestVote');
   return say`its ${requests ? 'vote requests' : 'messages'} to ${nodes([...new Set(sent.map(({ message }) => message.to))])}`;
+}
+
+// What a client did by itself. P8, T6.3
+
+function clientStep({ client, did, node: id, attempt, reply, asks: asked, known }: ClientStep): EventSentence {
+  const what = clip(asks(asked));
+  switch (did) {
+    case 'sends':
+      return attempt === 1
+        ? because(say`${client} asks ${node(id)}`, what)
+        : because(say`${client} asks again, now ${node(id)}`, `${what} (try ${attempt})`);
+    case 'loses':
+      return because(say`${client} asks ${node(id)}`, `${what}, but the request is lost`);
+    case 'timesOut':
+      return tell(say`${client} has no answer to “${what}” from ${node(id)} and will try another node`);
+    case 'hears': {
+      const heard = say`${client} hears from ${node(id)}`;
+      if (reply?.status === 'ok') return because(heard, `“${what}” is done`);
+      const leader = reply?.status === 'refused' && reply.leader !== id ? reply.leader : null;
+      const next =
+        leader === null
+          ? 'It will ask another node'
+          : known
+            ? say`It was sent to ${node(leader)} before, and will ask another node`
+            : say`It asks ${node(leader)} next`;
+      return because(heard, say`${reply === null || reply.reason === null ? 'no' : replyReason(reply.reason)}. ${next}`);
+    }
+    default:
+      return unreachable(did);
+  }
 }

@@ -1,18 +1,139 @@
 /** Answers to "why?" in sentences. */
-import { ruleBook } from '../../../raft/ruleBook.ts';
-import type { WhyQuestion, WhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
+import type { NoteKind } from '../../../raft/notes.ts';
+import { ruleBook, type RuleEntry } from '../../../raft/ruleBook.ts';
+import type { Foresight } from '../../../session/contract/foresight.ts';
+import type { Check, FactCheck, FactName, RuleCheck, Value } from '../../../session/facts/why/check.ts';
 import type { CauseLink, Remark, Unsure, Why } from '../../../session/facts/why/why.ts';
-import { messageNoun } from '../messages.ts';
+import type { MemberQuestions, WhyQuestion, WhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import { joined, say, type Text } from '../../text.ts';
-import { agree, capital, entry, node, nodes, term } from '../nouns.ts';
-import { checkSaid, type CheckSaid } from './checks.ts';
+import { briefly, decided, followed, happened, type SideEffect } from '../happened/happened.ts';
+import { messageNoun } from '../messages.ts';
+import { agree, capital, configClause, counted, entry, listed, node, nodes, term } from '../nouns.ts';
+import { tallyClause } from '../tally.ts';
 import { commandLabel, ofEntries } from './entries.ts';
-import { besides } from './besides.ts';
 import { ofEvents, sendersMessage } from './events.ts';
-import { briefly, decided, followed, type SideEffect } from '../happened/happened.ts';
-import { ofMembers } from './members.ts';
 import { ofNodes } from './nodes.ts';
 import type { AnswerSentences, Sayings } from './sentences.ts';
+import { valueText } from './values.ts';
+
+// Why a node has no vote, and why two majorities are needed. P6, T4
+
+const ofMembers: Sayings<MemberQuestions> = {
+  joint: ({ node: id, index, config, tally }) => ({
+    question: say`Why does ${node(id)} need two majorities?`,
+    answer: say`The members are changing. Since ${entry(index)} is in the log, ${configClause(config)}. ${
+      tally === null
+        ? say`That entry is committed, so ${node(id)} moves on to the new members alone.`
+        : say`That entry has ${tallyClause(tally, 'copies')}.`
+    }`,
+    promise: say`Neither half decides without the other, so the old and the new members can’t elect a leader each.`,
+  }),
+  catchesUp: ({ joining, round, target }) => {
+    const behind = joining.filter(({ match }) => match < target);
+    const matches = (behind.length > 0 ? behind : joining).map((each) => say`${node(each.node)} has ${each.match}`);
+    return {
+      question: say`Why ${agree(joining.length, 'doesn’t', 'don’t')} ${nodes(joining.map((each) => each.node))} vote yet?`,
+      answer: say`${agree(joining.length, 'It has', 'They have')} to catch up first. Round ${round} goes up to ${entry(target)}, and as far as the leader knows, ${listed(matches)}.`,
+      remark: say`A voter with an empty log would hold up every commit that needs it.`,
+    };
+  },
+  new: ({ node: id }) => ({
+    question: say`Why does ${node(id)} do nothing?`,
+    answer: say`${node(id)} isn’t a member yet, so no leader sends it anything, and it starts no election. Ask the leader to add it.`,
+  }),
+  removed: ({ node: id, index, campaigns }) => ({
+    question: say`Why does ${node(id)} take no part?`,
+    answer: say`${removed(id, index)}, and knows it. ${
+      campaigns
+        ? 'But it doesn’t know yet that this is committed, so it still starts an election if it hears from no leader.'
+        : 'It starts no election and counts in no majority.'
+    }`,
+  }),
+  mistaken: ({ node: id, index, leader }) => ({
+    question: say`Why isn’t ${node(id)} a member?`,
+    answer: say`Only its own log says that it is: ${entry(index)} there adds it, but that entry was never committed. ${leader === null ? 'The others use' : say`${node(leader)}, the leader, uses`} another list of members.`,
+  }),
+  notTold: ({ node: id, index, sends, campaigns }) => ({
+    question: say`Why is ${node(id)} no longer a member?`,
+    answer: say`${removed(id, index)}, but that hasn’t reached it yet. ${
+      sends === null
+        ? say`No leader sends it anything any more${campaigns ? ', so it starts an election when its timer fires' : ''}.`
+        : say`${node(sends)} still sends to it until the change is committed.`
+    }`,
+    ...(sends === null ? { remark: say`With CheckQuorum the others ignore its vote requests while they hear a leader.` } : {}),
+  }),
+};
+
+function removed(id: string, index: number | null): Text {
+  return say`${node(id)} was removed${index === null ? '' : say` with ${entry(index)}`}`;
+}
+
+// Rules that were looked at, and facts beside them, by name.
+
+interface CheckSaid {
+  readonly text: Text;
+  /** In the rule book's notation; null: a fact. */
+  readonly section: string | null;
+  /** The numbers compared, or the fact's value; empty: none. */
+  readonly value: Text;
+  readonly state: RuleCheck['state'] | 'fact';
+  /** What the paper's rule says instead; empty: the same. */
+  readonly paper: Text;
+}
+
+function checkSaid(check: Check): CheckSaid {
+  if ('fact' in check) return { text: nameOf(check), section: null, value: valueText(check.value), state: 'fact', paper: [] };
+  const { state, value, paper } = check;
+  const { sentence, section } = check.rule === 'commits' ? commits : ruleBook[check.rule];
+  return {
+    text: [sentence],
+    section,
+    value: value === null ? [] : valueText(value, state === 'moot'),
+    state,
+    paper: paper === undefined ? [] : paperSays(paper.says),
+  };
+}
+
+/** Both halves of Figure 2's last rule for leaders; the book has them apart. */
+const commits: RuleEntry = {
+  section: 'P5.3, P5.4.2',
+  sentence: 'An entry commits once a majority has it on disk and it’s from the leader’s own term.',
+};
+
+function paperSays(says: boolean | Value | null): Text {
+  if (typeof says === 'boolean') return [`The paper says ${says ? 'yes' : 'no'}.`];
+  return says === null ? ['The paper changes nothing here.'] : say`By the paper: ${valueText(says)}.`;
+}
+
+function nameOf({ fact, of }: FactCheck): Text {
+  const name = names[fact];
+  return [typeof name === 'string' ? name : name(of ?? '')];
+}
+
+/** Names of the paper's variables are no words. What is counted is compared with what is needed. */
+const names: Record<FactName, string | ((of: number | string) => string)> = {
+  role: 'role',
+  currentTerm: 'currentTerm',
+  votedFor: 'votedFor',
+  logEnd: 'its log ends at',
+  commitIndex: 'commitIndex',
+  reached: (node) => `voters that ${node} reaches, itself included`,
+  notBeyond: 'voters that aren’t in a later term',
+  wouldVote: (node) => `votes that ${node} would get`,
+  commitIndexes: 'commitIndex here, at the leader',
+  nextIndex: (node) => `nextIndex[${node}]`,
+  matchIndex: (node) => `matchIndex[${node}]`,
+  copies: (index) => `copies of index ${index}`,
+  copiesThen: 'copies when it was committed',
+  entryTerm: (index) => `log[${index}].term, currentTerm`,
+  members: 'members',
+  goesBy: 'it still uses',
+  inForceOn: 'used by',
+  unsent: 'messages that wait for its disk, never sent',
+  unknown: 'requests that would end with “outcome unknown”',
+  unread: 'reads never answered',
+  leadsThen: 'would lead then',
+};
 
 /** An answer as the inspector lays it out. */
 export interface WhySaid {
@@ -112,5 +233,43 @@ function link(of: CauseLink): Text {
       return of.unlessHeard
         ? say`Unless it hears a leader, ${node(of.node)} starts an election`
         : say`${node(of.node)} becomes a candidate`;
+  }
+}
+
+// What follows from something foreseen, besides its own sentence.
+
+function besides({ foresight, spared }: Extract<Remark, { kind: 'foreseen' }>): Text {
+  const { event, paper, waits, before } = foresight;
+  const byTerm = event.notes.some(({ what, rule }) => what === 'appendRefused' && rule === 'isStale');
+  return joined([
+    waits ? say`${node(before.node)} is paused: the message waits in its inbox until it resumes.` : [],
+    spared === 0
+      ? ofMessage(foresight)
+      : say`${byTerm ? 'The term alone' : 'This check'} keeps ${counted(spared, 'committed entry', 'committed entries')} safe here.`,
+    paper === null ? [] : say`By the paper’s rules: ${happened(paper)}`,
+  ]);
+}
+
+/** What the kind of message means, whatever becomes of this one. */
+function ofMessage({ event, after }: Foresight): Text {
+  const message = event.kind === 'deliver' ? event.message?.message : undefined;
+  const has = (what: NoteKind): boolean => event.notes.some((note) => note.what === what);
+  switch (message?.type) {
+    case 'RequestVote':
+      return message.transfer ? say`The leader itself asked for this election, so no node ignores the request.` : [];
+    case 'PreVote':
+      return say`A pre-vote is only a question, so terms and votes stay as they are.`;
+    case 'PreVoteReply':
+      return has('preVoteCounted') && !has('electionStarted')
+        ? say`Until then its term stays ${after.term}, so it disturbs no leader.`
+        : [];
+    case 'TimeoutNow':
+      return has('timeoutNowTaken') ? say`It skips the pre-vote, and its requests say that the leader wants this election.` : [];
+    case 'InstallSnapshot':
+      return has('snapshotInstalled') ? say`It takes its dictionary, its client sessions and its configuration from the snapshot.` : [];
+    case 'InstallSnapshotReply':
+      return message.installed && after.role === 'leader' ? say`From now on ${node(message.from)} gets entries again.` : [];
+    default:
+      return [];
   }
 }

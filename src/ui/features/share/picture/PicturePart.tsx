@@ -1,18 +1,22 @@
 import { Copy, Download } from 'lucide-react';
 import { useCallback, useMemo, useState } from 'react';
+import { axisOf, cursorOf } from '../../../../session/facts/timeline/timeline.ts';
+import { withRun } from '../../../../session/links/runInPicture.ts';
 import { Button } from '../../../components/Button.tsx';
-import type { LinkParts } from '../../../state/address/shareable.ts';
-import { useAskedWords } from '../../../state/language.ts';
+import { linkOfRun, type LinkParts } from '../../../state/address/shareable.ts';
 import { toClipboard } from '../../../state/clipboard.ts';
-import { saveFile } from '../../../state/scenarioFile.ts';
-import { type PictureChoice, type PictureFormat, usualChoice, widthOf } from './pictureChoice.ts';
+import { useAskedWords } from '../../../state/language.ts';
+import { usePage } from '../../../state/PageProvider.tsx';
+import { runFileName, saveFile } from '../../../state/scenarioFile.ts';
+import { useAllWords } from '../../../state/WordsProvider.tsx';
 import { Choices } from './Choices.tsx';
 import { codeFor } from './codeFor.ts';
-import { addressOfSvg, pictureOf, pngFile, svgFile, type TracedPicture } from './pictureFiles.ts';
-import { type PictureParts, SHEET } from './pictureParts.ts';
+import { type PictureChoice, type PictureFormat, usualChoice, widthOf } from './pictureChoice.ts';
 import styles from './PicturePart.module.css';
+import { type PictureParts, SHEET } from './pictureParts.ts';
 import { Sheet } from './Sheet.tsx';
-import { useTold } from './useTold.ts';
+import { svgElement } from './svgElement.ts';
+import { traced } from './traceBoxes.ts';
 
 /** Characters of an address that can be read from a slide. */
 const READABLE = 72;
@@ -106,4 +110,71 @@ export function PicturePart({ link, held, parts }: PicturePartProps) {
 function placeIn(link: string, opensAt: (address: string) => string): string {
   const address = link.replace(/^\w+:\/\//, '');
   return address.length <= READABLE ? address : opensAt(address.replace(/#.*$/, '').replace(/\/$/, ''));
+}
+
+// What is said of the moment on show, on its picture and beside it, and the run as it rides inside.
+
+/** `held`: what of it the link has; the moment is always there, since the picture shows it. */
+function useTold(held: LinkParts) {
+  const page = usePage();
+  const all = useAllWords();
+  const words = useAskedWords().pictures;
+  return useMemo(() => {
+    const state = page.first.store.getState();
+    const { title, setup } = state;
+    const name = title ?? words.untitled;
+    const time = all.ui.place(axisOf(state), cursorOf(state, page.clock.now()));
+    return {
+      name,
+      time,
+      run: linkOfRun(page, { ...held, moment: true }),
+      describe: (headline: string) => words.alt(headline, name, time),
+      fileOf: (format: string) => runFileName(title, setup.seed, format),
+    };
+  }, [page, all, words, held]);
+}
+
+// A traced picture as a file of either format, with its run in it.
+
+interface TracedPicture {
+  readonly svg: string;
+  readonly width: number;
+  readonly height: number;
+  /** An address from its `#` on. */
+  readonly run: string;
+  /** For those who don’t see it. */
+  readonly description: string;
+}
+
+/** `sheet` as it is now, so many px wide. */
+function pictureOf(sheet: HTMLElement, { width, run, description }: Pick<TracedPicture, 'width' | 'run' | 'description'>): TracedPicture {
+  const picture = traced(sheet);
+  // Whole px are a little more or less than the sheet's shape; no edge may stay empty for that.
+  const height = Math.round((width * sheet.offsetHeight) / sheet.offsetWidth);
+  for (const [name, value] of Object.entries({ width, height, role: 'img', preserveAspectRatio: 'none' }))
+    picture.setAttribute(name, String(value));
+  picture.prepend(svgElement('title', {}, description), svgElement('metadata', {}, run));
+  return { svg: new XMLSerializer().serializeToString(picture), width, height, run, description };
+}
+
+function addressOfSvg(svg: string): string {
+  return `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
+}
+
+function svgFile({ svg }: TracedPicture): Blob {
+  return new Blob([svg], { type: 'image/svg+xml' });
+}
+
+/** Fails where the browser has no room for so many px. */
+async function pngFile({ svg, width, height, run, description }: TracedPicture): Promise<Blob> {
+  const image = new Image();
+  image.src = addressOfSvg(svg);
+  await image.decode();
+  const canvas = document.createElement('canvas');
+  canvas.width = width;
+  canvas.height = height;
+  canvas.getContext('2d')?.drawImage(image, 0, 0, width, height);
+  const drawn = await new Promise<Blob | null>((done) => canvas.toBlob(done, 'image/png'));
+  if (drawn === null) throw new Error(`no room for ${width} × ${height} px`);
+  return new Blob([withRun(new Uint8Array(await drawn.arrayBuffer()), run, description)], { type: 'image/png' });
 }
