@@ -4,7 +4,7 @@
 //   thread   starts the network worker while the rest is still on its way, and needs nothing else
 //   index    all that the entry needs: the calm page, and what plays it
 //   firstWords, laterWords   what the page's language says at first, and what it says of events
-//   layouts  the page with everything, and a phone's
+//   layouts  the page with everything, a phone's, and what the calm page adds after its first screen
 //   picture  the panels that stand beside the stage in the first picture
 //   panels   those that are fetched behind it, before anybody wants them
 //
@@ -20,7 +20,7 @@ const groups = [
   { name: 'index', tags: /** @type {['$initial']} */ (['$initial']) },
   { name: 'firstWords', test: /src\/words\/en\/first\.ts$/ },
   { name: 'laterWords', test: /src\/words\/en\/later\.ts$/ },
-  { name: 'layouts', test: /src\/ui\/app\/(WideLayout|MobileLayout|panelParts)\.tsx$/ },
+  { name: 'layouts', test: /src\/ui\/app\/(WideLayout|MobileLayout|OverRunPage|panelParts|calm\/(LogsSide|TimeSide))\.tsx$/ },
   {
     name: 'picture',
     test: /src\/ui\/(app\/(LogsView|calm\/(Questions|YourTurn))|features\/(timeline\/Timeline|statusLine\/(Happened|ViolationBar)))\.tsx$/,

@@ -8,7 +8,7 @@ import { gzipSync } from 'node:zlib';
 import { builtSite } from './site.mjs';
 
 /** Both may only fall. */
-const limitsKb = { needed: 254, whole: 367 };
+const limitsKb = { needed: 225, whole: 352 };
 
 // Names of chunks: tools/chunks.mjs says what each is for.
 const page = ['thread', 'index', 'firstWords'];

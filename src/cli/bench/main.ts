@@ -170,9 +170,19 @@ async function browserRows(sections: ReadonlySet<string>): Promise<BenchRow[]> {
     });
   }
   if (sections.has('page')) {
-    const { frameMs, frames, phaseMs, answersMs, crowdedMs, moments } = await benchPage(browser);
+    const { frameMs, frames, phaseMs, answersMs, crowdedMs, calm, moments } = await benchPage(browser);
     const { move, dom, paint } = phaseMs;
     rows.push(
+      {
+        what: 'calm page: from the start of loading to five nodes up, drawn, and Start answering',
+        figure: `${(calm.answersMs / 1000).toFixed(2)} s`,
+        against: 'wanted: 0.5 s',
+      },
+      {
+        what: 'calm page, five nodes at 1/20×: main-thread work per frame',
+        figure: `${calm.frameMs.median.toFixed(1)} ms median, ${calm.frameMs.p95.toFixed(1)} ms at the 95th percentile`,
+        against: 'wanted: under 5 ms at the 95th percentile',
+      },
       {
         what: `page, five nodes at 1/20×, ${frames} frames: main-thread work per frame`,
         figure: `${frameMs.median.toFixed(1)} ms median, ${frameMs.p95.toFixed(1)} ms at the 95th percentile`,

@@ -1,5 +1,5 @@
 /** What the page costs: main-thread work per frame, and time until it answers. */
-import { chromium, type Browser } from 'playwright';
+import { chromium, type Browser, type Page } from 'playwright';
 import { browserArguments, ensureBrowser } from '../../../tools/browser.mjs';
 import { serveHarness } from '../../../tools/harness.mjs';
 import { serveSite } from '../../../tools/serve.mjs';
@@ -27,6 +27,8 @@ export interface PageFigures {
   readonly answersMs: number;
   /** Main-thread milliseconds per frame, nine nodes at 1/20× with some 200 messages under way. */
   readonly crowdedMs: Spread;
+  /** The same two figures for a newcomer's page. */
+  readonly calm: { readonly answersMs: number; readonly frameMs: Spread };
   readonly moments: MomentFigures;
 }
 
@@ -63,11 +65,20 @@ export async function benchPage(browser: Browser): Promise<PageFigures> {
   const port = await serveSite({ port: 0, host: '127.0.0.1' });
   const url = `http://127.0.0.1:${port}/`;
   const answers: number[] = [];
+  const calmAnswers: number[] = [];
   for (let i = 0; i < 5; i += 1) {
-    answers.push(await since(browser, url, answersPlay));
+    answers.push(await since(await newPage(browser, 'everything'), url, answersPlay));
+    calmAnswers.push(await since(await newPage(browser, 'calm'), url, answersPlay));
   }
-  const { frameMs: crowdedMs } = await frameWork(browser, url + (await crowded()));
-  return { ...(await frameWork(browser, url)), answersMs: median(answers), crowdedMs, moments: await benchMoments(browser, url) };
+  const { frameMs: crowdedMs } = await frameWork(browser, 'everything', url + (await crowded()));
+  const calm = { answersMs: median(calmAnswers), frameMs: (await frameWork(browser, 'calm', url)).frameMs };
+  return {
+    ...(await frameWork(browser, 'everything', url)),
+    calm,
+    answersMs: median(answers),
+    crowdedMs,
+    moments: await benchMoments(browser, url),
+  };
 }
 
 /** The address of nine nodes with slow links, so that some 200 messages are under way, once somebody leads. */
@@ -85,16 +96,23 @@ async function crowded(): Promise<string> {
 
 /** In the page, every frame: clicks ▶ once five nodes are there, and gives the time when the button has changed. */
 function answersPlay(): number | false {
-  const button = (name: string): HTMLElement | null => document.querySelector(`button[aria-label="${name}"]`);
-  if (button('Pause') !== null) return performance.now();
-  if (document.querySelectorAll('[data-testid^="node-"][data-status="up"]').length === 5) button('Play')?.click();
+  const button = (name: string): HTMLElement | undefined =>
+    [...document.querySelectorAll('button')].find((each) => (each.ariaLabel ?? each.textContent) === name);
+  if (button('Pause') !== undefined) return performance.now();
+  if (document.querySelectorAll('[data-testid^="node-"][data-status="up"]').length === 5) (button('Play') ?? button('Start'))?.click();
   return false;
 }
 
-/** Milliseconds from the start of the navigation, as `happened` tells them in a page of its own. */
-async function since(browser: Browser, url: string, happened: () => number | false): Promise<number> {
+type BenchedPage = 'calm' | 'everything';
+
+async function newPage(browser: Browser, shows: BenchedPage): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
-  await showEverything(page);
+  if (shows === 'everything') await showEverything(page);
+  return page;
+}
+
+/** Milliseconds from the start of the navigation, as `happened` tells them in a page of its own. */
+async function since(page: Page, url: string, happened: () => number | false): Promise<number> {
   await page.goto(url, { waitUntil: 'commit' });
   const said = await page.waitForFunction(happened, undefined, { polling: 'raf' });
   const ms = Number(await said.jsonValue());
@@ -113,11 +131,10 @@ interface TraceRecord {
 }
 
 /** Sums the renderer's main-thread tasks between one frame and the next, from a browser trace. */
-async function frameWork(browser: Browser, url: string): Promise<Pick<PageFigures, 'frameMs' | 'frames' | 'phaseMs'>> {
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
-  await showEverything(page);
+async function frameWork(browser: Browser, shows: BenchedPage, url: string): Promise<Pick<PageFigures, 'frameMs' | 'frames' | 'phaseMs'>> {
+  const page = await newPage(browser, shows);
   await page.goto(url);
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await page.getByRole('button', { name: /^(Play|Start)$/ }).click();
   await page.waitForFunction(() => /^S\d+ leads term/.test(document.title));
   await page.waitForTimeout(2000);
   const categories = ['toplevel', 'devtools.timeline', 'disabled-by-default-devtools.timeline', '__metadata'];

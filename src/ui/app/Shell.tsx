@@ -1,7 +1,6 @@
 import { Activity, Suspense, useEffect } from 'react';
 import { Fetching } from '../components/Fetching.tsx';
 import { Late } from '../components/Late.tsx';
-import { Clock } from '../features/transport/Clock.tsx';
 import { keepBookmarks } from '../state/bookmarks.ts';
 import { usePage } from '../state/PageProvider.tsx';
 import { useLayout, useRoom } from '../state/roomStore.ts';
@@ -13,15 +12,13 @@ import { Dialogs } from './Dialogs.tsx';
 import { DropZone } from './DropZone.tsx';
 import { EngineTrouble } from './EngineTrouble.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
-import { Facts } from './Facts.tsx';
 import { followRuns, followVersions, Handout, Notices, preloadParts, Presenter, WorkStrip } from './lazyParts.ts';
-import { MobileLayout, WideLayout } from './layouts.ts';
-import { OverRunPage } from './OverRunPage.tsx';
+import { MobileLayout, OverRunPage, WideLayout } from './layouts.ts';
 import { panels } from './panels.ts';
 import { useKeyboard } from './useKeyboard.ts';
 import { useUncaughtErrors } from './useUncaughtErrors.ts';
 
-/** The page once the cluster runs: one of two layouts or the library, and what floats above each. */
+/** The page once the cluster runs: one of its layouts or the library, and what floats above each. */
 export function Shell() {
   const page = usePage();
   const layout = useLayout();
@@ -39,19 +36,11 @@ export function Shell() {
   useEffect(() => followVersions(page), [page]);
   return (
     <DropZone>
-      {over !== null && <OverRunPage shows={over} panels={panels} />}
+      <Suspense fallback={<Fetching />}>{over !== null && <OverRunPage shows={over} panels={panels} />}</Suspense>
       {presenting && (
         <ErrorBoundary part={words.app.parts.presentation}>
           <Late>
-            <Presenter
-              panels={panels}
-              facts={
-                <>
-                  <Facts short />
-                  <Clock />
-                </>
-              }
-            />
+            <Presenter panels={panels} />
           </Late>
         </ErrorBoundary>
       )}

@@ -1,6 +1,7 @@
 import { PanelRight } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { Button } from '../../components/Button.tsx';
+import { Late } from '../../components/Late.tsx';
 import { StageField } from '../../features/stage/StagePanel.tsx';
 import { CalmPage } from '../../state/calmPage.ts';
 import { choosePart, followParts, useCalmPart } from '../../state/calmParts.ts';
@@ -16,9 +17,8 @@ import { CalmBar } from './CalmBar.tsx';
 import { CalmFrame } from './CalmFrame.tsx';
 import styles from './CalmLayout.module.css';
 import { Foot } from './Foot.tsx';
-import { LogsSide } from './LogsSide.tsx';
+import { LogsSide, preloadCalmParts, TimeLanes, TimeStrip } from './laterParts.ts';
 import { NowColumn } from './NowColumn.tsx';
-import { TimeLanes, TimeStrip } from './TimeSide.tsx';
 
 interface CalmProps {
   readonly layout: Exclude<LayoutName, 'mobile'>;
@@ -29,6 +29,7 @@ interface CalmProps {
 export function CalmLayout(props: CalmProps) {
   const page = usePage();
   const told = usePresent(docked(props.panels, 'left')).length > 0;
+  useEffect(preloadCalmParts, []);
   // What is told opens the parts that it needs.
   useEffect(() => (told ? undefined : followParts(page)), [page, told]);
   return <CalmPage value>{told ? <ToldLayout {...props} /> : <FreePlay {...props} />}</CalmPage>;
@@ -57,8 +58,14 @@ function FreePlay({ layout, panels }: CalmProps) {
           {!logs && !first && <LogsButton />}
         </>
       }
-      logs={logs ? <LogsSide panels={panels} /> : null}
-      time={lanes ? <TimeLanes panels={panels} /> : first ? null : <TimeStrip />}
+      logs={
+        logs ? (
+          <Late>
+            <LogsSide panels={panels} />
+          </Late>
+        ) : null
+      }
+      time={<Late>{lanes ? <TimeLanes panels={panels} /> : !first && <TimeStrip />}</Late>}
     />
   );
 }

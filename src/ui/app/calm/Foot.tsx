@@ -1,28 +1,20 @@
 import { Pause, Play, RotateCcw } from 'lucide-react';
 import { Button } from '../../components/Button.tsx';
+import { Late } from '../../components/Late.tsx';
 import { useFresh } from '../../components/useFresh.ts';
-import { GrainChoice } from '../../features/transport/GrainControl.tsx';
-import { SpeedControl } from '../../features/transport/SpeedControl.tsx';
-import { StepBackButton, StepOnButton } from '../../features/transport/StepButtons.tsx';
 import { usePlaying } from '../../features/transport/usePlaying.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { toggleOrAgain } from '../../state/storyWalk.ts';
 import { useWords } from '../../state/WordsProvider.tsx';
 import styles from './Foot.module.css';
+import { StepsAndSpeed } from './laterParts.ts';
 
 /** Time in the reader's hand. Before the first click there is only that to do. */
 export function Foot({ first }: { first: boolean }) {
   return (
     <div className={styles.foot}>
       <PlayWord first={first} />
-      {!first && (
-        <div className={styles.rest}>
-          <StepBackButton />
-          <StepOnButton />
-          <span className={styles.space} />
-          <SpeedControl inWords more={<GrainChoice />} />
-        </div>
-      )}
+      <Late>{!first && <StepsAndSpeed />}</Late>
     </div>
   );
 }

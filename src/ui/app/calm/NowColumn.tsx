@@ -1,8 +1,6 @@
-import { useEffect } from 'react';
 import { plain } from '../../../words/text.ts';
 import { Glossed } from '../../components/Glossed.tsx';
 import { Late } from '../../components/Late.tsx';
-import { lazyPart } from '../../components/lazyPart.ts';
 import { Said } from '../../components/Said.tsx';
 import { Spoken } from '../../components/Spoken.tsx';
 import { HeadlineTitle } from '../../features/stage/HeadlineTitle.tsx';
@@ -10,12 +8,8 @@ import { useHeadline } from '../../features/stage/useHeadline.ts';
 import { useClusterState } from '../../state/useClusterState.ts';
 import { useWords } from '../../state/WordsProvider.tsx';
 import type { Panel } from '../panel.ts';
+import { Answer, Questions, YourTurn } from './laterParts.ts';
 import styles from './NowColumn.module.css';
-
-// The first screen needs none of them.
-const Questions = lazyPart(async () => (await import('./Questions.tsx')).Questions);
-const Answer = lazyPart(async () => (await import('./Questions.tsx')).Answer);
-const YourTurn = lazyPart(async () => (await import('./YourTurn.tsx')).YourTurn);
 
 const QUIET_MS = 1000;
 
@@ -24,7 +18,6 @@ export function NowColumn({ first, answer }: { first: boolean; answer: Panel | n
   const { title, detail } = useHeadline();
   const { now, first: words } = useWords().calm;
   const computers = useClusterState((state) => state.frame.nodes.length);
-  useEffect(() => void Promise.allSettled([Questions.preload(), Answer.preload()]), []);
   const sentences = title.map(({ text }) => plain(text));
   const spoken = first ? `${words.sentence(computers)} ${words.then}` : [...sentences, plain(detail)].join(' ');
   return (

@@ -4,6 +4,9 @@ import { grains } from '../../../trace/grain.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/IconButton.tsx';
 import { BranchMenu } from '../../features/transport/BranchMenu.tsx';
+import { GrainChoice } from '../../features/transport/GrainControl.tsx';
+import { SpeedControl } from '../../features/transport/SpeedControl.tsx';
+import { StepBackButton, StepOnButton } from '../../features/transport/StepButtons.tsx';
 import { Strip } from '../../features/transport/Strip.tsx';
 import { bringPart, choosePart } from '../../state/calmParts.ts';
 import { useWords } from '../../state/WordsProvider.tsx';
@@ -75,4 +78,16 @@ function useKinds(): MenuEntry[] {
     'separator',
     ...grains.map((each) => ({ label: transport.grain.by(each), checked: each === grain, run: () => setGrain(each) })),
   ];
+}
+
+/** Beside the play button. */
+export function StepsAndSpeed() {
+  return (
+    <div className={styles.steps}>
+      <StepBackButton />
+      <StepOnButton />
+      <span className={styles.space} />
+      <SpeedControl inWords more={<GrainChoice />} />
+    </div>
+  );
 }

@@ -7,6 +7,7 @@ import { IconButton } from '../../components/IconButton.tsx';
 import { Late } from '../../components/Late.tsx';
 import { useLesson } from '../../features/lesson/useLesson.ts';
 import { useStory } from '../../features/story/useStory.ts';
+import { Clock } from '../../features/transport/Clock.tsx';
 import { focusUnseen } from '../../state/focus.ts';
 import { useLessonWords, usePresenterWords } from '../../state/language.ts';
 import { useCard } from '../../state/lessons/lessonAttempts.ts';
@@ -19,6 +20,7 @@ import { uiStore } from '../../state/uiStore.ts';
 import { useClusterState } from '../../state/useClusterState.ts';
 import { usePageState } from '../../state/usePageState.ts';
 import { useAllWords } from '../../state/WordsProvider.tsx';
+import { Facts } from '../Facts.tsx';
 import type { Panel } from '../panel.ts';
 import { PresentedPanel, PresentedSides, PresentedStage } from './PresentedPanel.tsx';
 import styles from './Presenter.module.css';
@@ -29,12 +31,10 @@ import { lessonNotes, type StepNotes, storyNotes } from './teacherNotes.ts';
 
 interface PresenterProps {
   readonly panels: readonly Panel[];
-  /** The same as in the page’s own bar. */
-  readonly facts: ReactNode;
 }
 
 /** The page in front of a class: stage, logs and one caption, large, and gone through by a clicker. */
-export function Presenter({ panels, facts }: PresenterProps) {
+export function Presenter({ panels }: PresenterProps) {
   const page = usePage();
   const words = usePresenterWords();
   const root = useRef<HTMLDivElement>(null);
@@ -63,7 +63,10 @@ export function Presenter({ panels, facts }: PresenterProps) {
       <header className={styles.top}>
         <h1 className="clip">{told.name}</h1>
         {told.moments.length > 0 && <span>{words.place(Math.max(0, told.at) + 1, told.moments.length)}</span>}
-        <div className={styles.facts}>{facts}</div>
+        <div className={styles.facts}>
+          <Facts short />
+          <Clock />
+        </div>
         <IconButton label={words.previous} shortcut="PgUp" onClick={() => perform(page, 'previous')}>
           <ChevronLeft size={16} />
         </IconButton>
