@@ -77,7 +77,7 @@ describe('what the next entry needs', () => {
   it('counts copies of the first entry of the own term behind old ones', () => {
     const leader = leaderS1({ entries: entriesOf([1, 1, 2]), progress: { S2: match(2), S3: match(2) } });
     const frame = frameOf([leader, nodeFrame('S2'), nodeFrame('S3')]);
-    expect(commitNeed(frame, 'leader')).toEqual({ kind: 'copies', missing: 1 });
+    expect(commitNeed(frame, 'leader')).toEqual({ kind: 'copies', missing: 1, of: 3 });
   });
 
   it('is a leader when there is none, and nothing when all is committed', () => {

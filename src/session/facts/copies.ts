@@ -35,8 +35,8 @@ export type CommitNeed =
   | { readonly kind: 'asked' }
   /** Nobody leads, so nothing can commit. */
   | { readonly kind: 'leader' }
-  /** So many more copies; none on disks: the leader has yet to hear of them. */
-  | { readonly kind: 'copies'; readonly missing: number }
+  /** So many more copies; none on disks: the leader has yet to hear of them. `of`: a later entry, for which older ones wait. */
+  | { readonly kind: 'copies'; readonly missing: number; readonly of?: LogIndex }
   /** Old terms are never committed by counting: first an entry of this term must be. P5.4.2 */
   | { readonly kind: 'ownTerm'; readonly term: Term };
 
@@ -58,7 +58,7 @@ export function commitNeed(frame: Frame, view: CopiesView): CommitNeed {
   const missing = halvesOf(leader.config, frame).map(
     ({ voters, majority }) => majority - holders.filter(({ id }) => voters.includes(id)).length,
   );
-  return { kind: 'copies', missing: Math.max(0, ...missing) };
+  return { kind: 'copies', missing: Math.max(0, ...missing), ...(next > commit + 1 ? { of: next } : {}) };
 }
 
 /** The first index above `commit` with an entry of the leader's own term; terms never fall along a log, so the last tells whether there is one. */

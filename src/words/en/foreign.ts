@@ -52,10 +52,10 @@ function pill(asked: number, violated: readonly CheckId[], undecided: number, sh
   if (violated.length === 1 && first !== undefined)
     return first === 'linearizability' ? 'Not linearizable' : `${importers.checks[first]} violated`;
   if (violated.length > 1) return `${violated.length} of ${asked} violated`;
-  if (asked === 0) return 'Nothing can be asked';
+  if (asked === 0) return 'No rule to check';
   return undecided > 0
     ? `${asked - undecided} of ${asked} hold, ${undecided} undecided`
-    : `${asked} of ${asked}${short ? '' : ' that can be asked'} hold`;
+    : `${asked} of ${asked}${short ? '' : ' checked rules'} hold`;
 }
 
 export const foreign = {

@@ -8,6 +8,7 @@ describe('around the log matrix', () => {
     expect(logs.need({ kind: 'leader' })).toBe('needs a leader');
     expect(logs.need({ kind: 'ownTerm', term: 4 })).toBe('needs an entry from term 4');
     expect(logs.need({ kind: 'copies', missing: 1 })).toBe('needs 1 more');
+    expect(logs.need({ kind: 'copies', missing: 2, of: 3 })).toBe('entry 3 needs 2 more');
     expect(logs.need({ kind: 'copies', missing: 0 })).toBe('has enough copies');
   });
 

@@ -115,7 +115,7 @@ function need(fact: CommitNeed): string {
     case 'ownTerm':
       return `needs an entry from term ${fact.term}`;
     case 'copies':
-      return fact.missing === 0 ? 'has enough copies' : `needs ${fact.missing} more`;
+      return (fact.of === undefined ? '' : `entry ${fact.of} `) + (fact.missing === 0 ? 'has enough copies' : `needs ${fact.missing} more`);
   }
 }
 

@@ -68,7 +68,7 @@ describe('a node', () => {
       'listens, has no vote',
       'a voter, not told yet',
     ]);
-    expect(stage.node.doing(view(1, { role: 'candidate', votes: { S2: true, S3: true } }).doing, 0)).toBe('1 of 2 and 0 of 2 votes');
+    expect(stage.node.doing(view(1, { role: 'candidate', votes: { S2: true, S3: true } }).doing, 0)).toBe('still needs 1 old, 2 new');
   });
 
   it('says what it is busy with', () => {

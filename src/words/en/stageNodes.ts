@@ -91,12 +91,12 @@ function countdown(what: string, left: VirtualMs): string {
 
 type VotesDoing = Extract<NodeDoing, { kind: 'votes' | 'preVotes' }>;
 
-/** `1 vote, needs 3`; of both halves of a joint configuration, the old one first: `1 of 2 and 2 of 2 votes`. P6 */
+/** `1 vote, needs 3`; in a joint configuration, how many of each list of members: `still needs 1 old, 2 new`. P6 */
 function votes({ given, tally }: VotesDoing): string {
   if (tally === null) return `${given} ${agree(given, 'vote', 'votes')}`;
   const { halves } = tally;
   const [only] = halves;
-  if (only === undefined || halves.length > 1) return `${shares(halves)} votes`;
+  if (only === undefined || halves.length > 1) return shares(halves);
   return `${only.have} ${agree(only.have, 'vote', 'votes')}, needs ${only.majority}`;
 }
 
@@ -104,12 +104,13 @@ function preVotes({ given, tally }: VotesDoing): string {
   if (tally === null) return `${given} would vote`;
   const { halves } = tally;
   const [only] = halves;
-  if (only === undefined || halves.length > 1) return `${shares(halves)} would vote`;
+  if (only === undefined || halves.length > 1) return shares(halves);
   return `${only.have} would vote, needs ${only.majority}`;
 }
 
 function shares(halves: VoteCount['halves']): string {
-  return halves.map(({ have, majority }) => `${have} of ${majority}`).join(' and ');
+  const missing = halves.flatMap(({ have, majority }, i) => (have < majority ? [`${majority - have} ${i === 0 ? 'old' : 'new'}`] : []));
+  return missing.length === 0 ? 'has both majorities' : `still needs ${missing.join(', ')}`;
 }
 
 /** What a voter has answered a candidate, or one that asks first (`ahead`). */

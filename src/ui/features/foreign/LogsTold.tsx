@@ -6,7 +6,7 @@ import { RoleGlyph } from './EventMark.tsx';
 import styles from './LogsTold.module.css';
 import { useMoment } from './useMoment.ts';
 
-/** The newest entries that have room. */
+/** The newest entries that have room, while no number has more than three digits. */
 const COLUMNS = 12;
 
 /** The nodes' logs: an entry's term where a line names it, dotted where it is only known to be there. */
@@ -15,7 +15,8 @@ export function LogsTold() {
   const { trace } = useLogs().read;
   const { known, lanes } = useMoment();
   const last = Math.max(0, ...lanes.map((lane) => known[lane]?.log.last ?? 0));
-  const first = Math.max(1, last - COLUMNS + 1);
+  const digits = String(Math.max(last, ...lanes.map((lane) => known[lane]?.term ?? 0))).length;
+  const first = Math.max(1, last - Math.floor((COLUMNS * 3) / Math.max(3, digits)) + 1);
   const columns = Array.from({ length: last === 0 ? 0 : last - first + 1 }, (_, i) => first + i);
   return (
     <section className={styles.logs} aria-label={words.title}>

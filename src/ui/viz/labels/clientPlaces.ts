@@ -73,7 +73,7 @@ function spotsOf(asker: Asker, geometry: StageGeometry, taken: readonly Box[]): 
         0,
       );
       const dislike = distance(terminal, wish) * 0.5 + away * 0.2 + ARROW_OVER * over;
-      for (const side of ['below', 'right', 'left'] as const) spots.push(withText(terminal, arrow, side, asker, width, dislike));
+      for (const side of ['below', 'right', 'left', 'above'] as const) spots.push(withText(terminal, arrow, side, asker, width, dislike));
     }
   }
   return spots;
@@ -90,20 +90,20 @@ function likedTerminal({ x, y, angle }: NodePlace, disc: number): Point {
 function withText(
   terminal: Point,
   arrow: Segment,
-  side: 'below' | 'right' | 'left',
+  side: 'below' | 'right' | 'left' | 'above',
   { width: wide, requests }: Asker,
   width: number,
   dislike: number,
 ): ClientPlace {
   const high = requests * REQUEST_HIGH;
-  if (side === 'below') {
+  if (side === 'below' || side === 'above') {
     const left = Math.min(Math.max(terminal.x - wide / 2, 6), width - 6 - wide);
-    const y = terminal.y + TERMINAL.high + 14;
+    const y = side === 'below' ? terminal.y + TERMINAL.high + 14 : terminal.y - TERMINAL.high + 8 - high;
     const box = {
       left: Math.min(left, terminal.x - TERMINAL.wide),
-      top: terminal.y - TERMINAL.high,
+      top: Math.min(terminal.y - TERMINAL.high, y - 11),
       right: Math.max(left + wide, terminal.x + TERMINAL.wide),
-      bottom: y - 11 + high,
+      bottom: Math.max(terminal.y + TERMINAL.high, y - 11 + high),
     };
     const shifted = left - (terminal.x - wide / 2);
     const text =
@@ -112,7 +112,7 @@ function withText(
         : shifted > 0
           ? { x: left, anchor: 'start' as const }
           : { x: left + wide, anchor: 'end' as const };
-    return { terminal, arrow, text: { ...text, y }, box, dislike, worded: true };
+    return { terminal, arrow, text: { ...text, y }, box, dislike: dislike + (side === 'above' ? 24 : 0), worded: true };
   }
   const right = side === 'right';
   const x = terminal.x + (right ? 1 : -1) * (TERMINAL.wide + 6);
