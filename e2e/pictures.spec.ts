@@ -19,11 +19,12 @@ const moments = {
   question: '#lesson=figure-8&at=2',
 };
 
+/** A newcomer gets the calm page; the others show everything. */
 const looks = {
-  light: { viewport: { width: 1440, height: 900 } },
+  light: { viewport: { width: 1440, height: 900 }, newcomer: true },
   dark: { viewport: { width: 1440, height: 900 }, colorScheme: 'dark' },
   projector: { viewport: { width: 1280, height: 720 } },
-  phone: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true },
+  phone: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, newcomer: true },
 } as const;
 
 for (const [look, options] of Object.entries(looks)) {
@@ -35,7 +36,6 @@ for (const [look, options] of Object.entries(looks)) {
       test.slow();
       const playground = new Playground(page);
       for (const [name, address] of Object.entries(moments)) {
-        // Each as a newcomer gets it.
         await page.goto('about:blank');
         await page.goto(`./${address}`);
         await expect(page.getByTestId(/^node-S1$/).first()).toBeVisible();
