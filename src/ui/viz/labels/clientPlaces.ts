@@ -36,7 +36,9 @@ export function clientPlaces(askers: readonly Asker[], geometry: StageGeometry, 
   return askers.map((asker) => {
     const spots = spotsOf(asker, geometry, taken);
     const free = spots.filter((spot) => outside(spot.box, ground.stage) < 1 && taken.every((box) => !overlap(box, spot.box)));
-    const place = best(free.length > 0 ? free : spots.map(withoutWords), { ...ground, taken });
+    // The request makes messages fly along its node's links.
+    const lines = [...ground.lines, ...geometry.nodes.filter((b) => b !== asker.node).map((b) => ({ a: asker.node, b }))];
+    const place = best(free.length > 0 ? free : spots.map(withoutWords), { ...ground, taken, lines });
     taken.push(place.box);
     return place;
   });
