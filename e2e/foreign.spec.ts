@@ -36,7 +36,7 @@ test('three logs of etcd are one cluster: they say why the leader was lost; a li
   const answer = page.getByRole('region', { name: 'Why the leader changed' });
   await expect(answer).toContainText('The log of bdae… may say more.');
   await drop(page, logs.slice(0, 1), answer.getByText('or drop them here'));
-  await expect(answer.getByRole('heading', { level: 2 })).toHaveText('n1’s process ended. Nobody led for 1.1 to 1.4 s.');
+  await expect(answer.getByRole('heading', { level: 2 })).toHaveText('n1’s process ended. No node led for 1.1 to 1.4 s.');
   const behind = page.getByRole('region', { name: 'The lines behind it' });
   await behind.getByRole('button', { name: 'n2.log:76' }).first().click();
   await expect(answer.getByRole('button', { name: 'refused new connections', pressed: true })).toBeVisible();

@@ -13,13 +13,13 @@ it.each([
   [
     'etcd-slow-disk/m1.log',
     'disk',
-    'm1 stepped down, as it no longer heard a majority. Nobody led for 5.3 to 7 s. Probably the disks were slow.',
+    'm1 stepped down, as it no longer heard a majority. No node led for 5.3 to 7 s. Probably the disks were slow.',
   ],
-  ['etcd-upgrade/node1.log', 'stopped', 'node1 was told to stop and handed over to 4c90… first. Nobody led for 3 ms. Nothing was lost.'],
+  ['etcd-upgrade/node1.log', 'stopped', 'node1 was told to stop and handed over to 4c90… first. No node led for 3 ms. Nothing was lost.'],
   [
     'consul-two-servers/srv-42.log',
     'ended',
-    'srv-43’s process ended, so srv-42 lost its majority. Nobody leads when the logs end, 38 s later.',
+    'srv-43’s process ended, so srv-42 lost its majority. No node leads when the logs end, 38 s later.',
   ],
   ['consul-removed-server/compose.log', 'disturbed', 'consul-node0-1 came back with a later term, so consul-node2-1 stepped down.'],
   ['etcd-filled/n1.log', 'none', 'The leader never changes in these logs. Space ran out'],

@@ -19,8 +19,8 @@ it('says what the logs tell, and what was guessed or made up', () => {
     'Term 2: n1 wins. n1 stands in term 2 and wins. 5 entries follow, 3 of them here; what they hold is made up.',
     'Term 3: n3 wins. n1 is down. n3 stands in term 3 and wins. 2 entries follow; what they hold is made up. n1 starts again.',
     'Term 4: n1 wins. n1 is handed the leadership, and wins term 4.',
-    'Term 5: nobody wins. No more lines of n2 and n3: taken to be down. n1 no longer leads by then: here by a restart. n1 stands in term 5, and nobody wins.',
-    'Term 6: nobody wins. n1 stands in term 6, and nobody wins.',
+    'Term 5: no node wins. No more lines of n2 and n3: taken to be down. n1 no longer leads by then: here by a restart. n1 stands in term 5, and nobody wins.',
+    'Term 6: no node wins. n1 stands in term 6, and nobody wins.',
   ]);
   const lines = ['100 A leader 1', '110 B follower 1', '110 C follower 1', '2000 B leader 4', '2010 C follower 4', '9000 A follower 4'];
   const late = lines

@@ -15,7 +15,7 @@ function namesOf({ nodes }: Pick<ToldStory, 'nodes'>, some: readonly NodeNumber[
 
 /** `Term 3: n3 wins` */
 function chapter(story: ToldStory, { term, candidates, hasWinner }: ToldElection): string {
-  return `Term ${term}: ${hasWinner ? `${printable(story.nodes[candidates[0] ?? -1] ?? '', NAME_MAX)} wins` : 'nobody wins'}`.slice(
+  return `Term ${term}: ${hasWinner ? `${printable(story.nodes[candidates[0] ?? -1] ?? '', NAME_MAX)} wins` : 'no node wins'}`.slice(
     0,
     TITLE_MAX,
   );
@@ -62,7 +62,7 @@ function election(story: ToldStory, { term, candidates, hasWinner, isHandedOver,
   if (hasWinner)
     return candidates.length === 1 ? `${winner} stands in term ${term} and wins.` : `${all} stand in term ${term}, and ${winner} wins.`;
   const isAlone = down.length + unheard.length + candidates.length === story.nodes.length;
-  return `${all} ${agree(candidates.length, 'stands', 'stand')} in term ${term}, and nobody wins.${isAlone ? '' : ' Here the answers are lost on their way, whatever the reason was there.'}`;
+  return `${all} ${agree(candidates.length, 'stands', 'stand')} in term ${term}, and no node wins.${isAlone ? '' : ' Here the answers are lost on their way, whatever the reason was there.'}`;
 }
 
 function after(story: ToldStory, { written, down, unheard, hasWinner }: ToldElection, writes: number): string[] {

@@ -186,8 +186,8 @@ const sentence = (clause: string): string => `${/^(?:the|a|no|probably) /.test(c
 
 function withoutLeader({ to, withoutLeaderMs, isOneSided, until, at }: LeaderChange): string {
   if (isOneSided) return 'These logs show no leader after that.';
-  if (to !== null) return withoutLeaderMs === null ? '' : `Nobody led for ${range(withoutLeaderMs)}.`;
-  return `Nobody leads when the logs end${withoutLeaderMs === null || until - at < 1 ? '' : `, ${length(until - at)} later`}.`;
+  if (to !== null) return withoutLeaderMs === null ? '' : `No node led for ${range(withoutLeaderMs)}.`;
+  return `No node leads when the logs end${withoutLeaderMs === null || until - at < 1 ? '' : `, ${length(until - at)} later`}.`;
 }
 
 function headline(report: LeaderReport, change = report.changes[report.main]): string {
@@ -331,7 +331,7 @@ export const lostLeader = {
   length,
   gap: ({ to, withoutLeaderMs }: LeaderChange) =>
     to === null ? 'until the end' : withoutLeaderMs === null ? 'unknown' : range(withoutLeaderMs),
-  fromTo: ({ from, to }: LeaderChange) => `${printable(from ?? '?', 40)} → ${printable(to ?? 'nobody', 40)}`,
+  fromTo: ({ from, to }: LeaderChange) => `${printable(from ?? '?', 40)} → ${printable(to ?? 'none', 40)}`,
   group,
   band: (change: LeaderChange) =>
     change.to === null || change.withoutLeaderMs === null ? 'no leader' : `no leader for ${range(change.withoutLeaderMs)}`,
@@ -351,7 +351,7 @@ export const lostLeader = {
     when: 'when',
     leader: 'leader',
     why: 'why',
-    gap: 'nobody led for',
+    gap: 'no leader for',
     all: (count: number) => `Show all ${grouped(count)}`,
     byCause: 'Group by cause',
   },
