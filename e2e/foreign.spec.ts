@@ -185,7 +185,7 @@ test('our nodes follow three logs of etcd beside them, each side with its own ti
   await expect(elections).toHaveText(['2 n1', '3 n3', '4 n1', '5 –', '6 –', '7 –']);
   // A line is the logs' own matter, and so is time that of the run.
   await expect(line).toContainText('n1 became leader at term 4');
-  await expect(run).toContainText('n1 stands in term 2 and wins.');
+  await expect(run).toContainText('n1 campaigns in term 2 and wins.');
   await run.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(run).toContainText('n1 leads term 2');
   await expect(line).toContainText('n1 became leader at term 4');

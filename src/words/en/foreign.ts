@@ -74,11 +74,11 @@ export const foreign = {
   /** Of a node on the picture, for who can’t see it. */
   node: (label: string, { role, term }: Pick<Known, 'role' | 'term'>) =>
     `${label}, ${role === null ? 'role unknown' : roles[role]}, ${term === null ? 'term unknown' : `term ${term}`}`,
-  noEvent: 'Nothing is told yet.',
+  noEvent: 'Nothing has happened yet.',
   votedFor: (label: string) => `voted for ${label}`,
   votes: (granted: number, refused: number) => `${counted(granted, 'vote')}${refused === 0 ? '' : `, ${refused} refused`}`,
   picture: 'The nodes at the selected line',
-  dotted: 'Dotted: no line says it. Timers aren’t in such logs.',
+  dotted: 'Dotted means that no line says it. These logs don’t show timers.',
   facts: {
     term: 'term',
     leader: 'leader',
@@ -100,16 +100,16 @@ export const foreign = {
     all: 'All lines',
     told: 'Raft only',
     toldOf: (told: number, lines: number) => `${grouped(told)} of ${grouped(lines)} lines are Raft’s`,
-    nothing: 'This line tells nothing of the cluster.',
+    nothing: 'This line says nothing about Raft.',
     sentAt: (type: ForeignMessageType) => `The ${types[type]} was sent at`,
     arrivedAt: (type: ForeignMessageType) => `The ${types[type]} arrived at`,
     notArrived: ({ type }: ForeignMessage, to: string) => `No line says that ${to} got the ${types[type]}.`,
     notSent: ({ type }: ForeignMessage, from: string) => `No line says when ${from} sent the ${types[type]}.`,
   },
   asked: {
-    title: 'Asked of these logs',
+    title: 'Rules checked in these logs',
     detail: 'after every line',
-    unasked: 'Can’t be asked',
+    unasked: 'Can’t be checked',
     unaskedDetail: 'no verdict',
     violated: 'violated',
     holds: 'holds',
@@ -117,13 +117,13 @@ export const foreign = {
     more: (count: number) => `and ${grouped(count)} more`,
   },
   logs: {
-    title: 'Logs, as far as lines tell',
+    title: 'Raft logs, from what the lines say',
     none: 'No line says how long a log is.',
     node: 'Node',
     there: 'there, its term unknown',
     entry: (index: number, term: number | null) =>
       term === null ? `Entry ${index} is there; no line names its term` : `Entry ${index}, term ${term}`,
-    key: 'Numbers are terms that a line names; dotted entries are there. A bar: committed at least up to here.',
+    key: 'Numbers are terms. A dotted entry exists, but no line gives its term. Entries up to the bar are committed.',
   },
   steps: {
     back: 'Previous event',
@@ -141,8 +141,8 @@ export const foreign = {
   showLine: 'Show the line',
   lanes: {
     label: 'The nodes over time',
-    order: 'Not all lines have times that can be compared: places are order.',
-    seconds: 'Raft’s lines carry whole seconds: inside a shaded second places are order, not time.',
+    order: 'Some times can’t be compared, so the axis shows only the order.',
+    seconds: 'These lines give only whole seconds. Inside a shaded second, the axis shows only their order.',
     keys: 'Drag to move, turn the wheel or press + and − to zoom, 0 shows all.',
     cluster: 'Which cluster',
   },

@@ -15,7 +15,7 @@ export interface SpokenEvent {
 const becomes: Readonly<Record<Role, string>> = {
   follower: 'follows',
   preCandidate: 'asks whether it could win',
-  candidate: 'stands for election',
+  candidate: 'becomes a candidate',
   leader: 'leads',
   learner: 'learns',
 };
@@ -38,18 +38,18 @@ export function told({ event, message, node, known, label }: SpokenEvent): strin
         ? `${node} votes for ${label(says.vote) === node ? 'itself' : label(says.vote)}${inTerm}.`
         : `${node} says yes${inTerm}.`;
     case 'log':
-      return says.log === undefined ? `${node} tells of its log.` : `The log of ${node} ends at ${says.log.last}.`;
+      return says.log === undefined ? `${node} mentions its log.` : `The log of ${node} ends at ${says.log.last}.`;
     case 'commit':
       return says.commit === undefined ? `${node} commits.` : `${node} has committed up to ${says.commit}.`;
     case 'snapshot':
-      return `${node} tells of a snapshot.`;
+      return `${node} mentions a snapshot.`;
     case 'members':
       return says.voters === undefined || says.voters.length === 0
-        ? `${node} tells of its configuration.`
-        : `By the configuration of ${node}, ${new Intl.ListFormat('en-GB').format(says.voters.map(label))} vote.`;
+        ? `${node} mentions its configuration.`
+        : `In ${node}’s configuration, ${new Intl.ListFormat('en-GB').format(says.voters.map(label))} vote.`;
     case 'leader':
       return typeof says.leader === 'string'
-        ? `${node} takes ${label(says.leader) === node ? 'itself' : label(says.leader)} for the leader${inTerm}.`
+        ? `${node} thinks ${label(says.leader) === node ? 'it' : label(says.leader)} is the leader${inTerm}.`
         : `${node} knows of no leader${inTerm}.`;
     case 'transfer':
       return message === null ? `${node} hands leadership over.` : letter(message, event.receives !== null, label);
@@ -78,7 +78,7 @@ function letter({ type, from, to, term, granted }: ForeignMessage, hasCome: bool
     case 'PreVoteReply':
       return `${a} ${granted === false ? 'wouldn’t' : 'would'} vote for ${b}.`;
     case 'TimeoutNow':
-      return hasCome ? `${b} is told by ${a} to stand at once.` : `${a} tells ${b} to stand at once.`;
+      return hasCome ? `${b} is told by ${a} to start an election now.` : `${a} tells ${b} to start an election now.`;
     case 'AppendEntries':
       return hasCome ? `${b} hears from its leader ${a}${inTerm}.` : `${a} sends ${b} entries or a heartbeat${inTerm}.`;
     case 'AppendEntriesReply':

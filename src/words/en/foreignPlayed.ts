@@ -42,16 +42,16 @@ function before(story: ToldStory, at: number, resigned: readonly NodeNumber[]): 
   return [
     ...(back.length > 0 ? [`${said(back)} ${agree(back.length, 'is', 'are')} up again.`] : []),
     ...(sure.length > 0 ? [`${said(sure)} ${agree(sure.length, 'is', 'are')} down.`] : []),
-    ...(ended.length > 0 ? [`No more lines of ${said(ended)}: taken to be down.`] : []),
+    ...(ended.length > 0 ? [`The lines from ${said(ended)} stop, so this run assumes a crash.`] : []),
     ...(cut.length > 0
       ? [
-          `${namesOf(story, cut)} ${isLate ? '' : 'never '}${agree(cut.length, 'hears', 'hear')} of this term${isLate ? (isNever ? ' late or never' : ' late') : ''}: taken to be cut off.`,
+          `${namesOf(story, cut)} ${isLate ? '' : 'never '}${agree(cut.length, 'hears', 'hear')} of this term${isLate ? (isNever ? ' late or never' : ' late') : ''}, so this run assumes a cut.`,
         ]
       : []),
     ...(resigned.length > 0
-      ? [`${namesOf(story, resigned)} no longer ${agree(resigned.length, 'leads', 'lead')} by then: here by a restart.`]
+      ? [`${namesOf(story, resigned)} no longer ${agree(resigned.length, 'leads', 'lead')} by then. This run uses a restart for that.`]
       : []),
-    ...(gap > 0 ? [`No line says who stood in the ${gap === 1 ? 'term' : `${gap} terms`} before.`] : []),
+    ...(gap > 0 ? [`No line names a candidate in the ${gap === 1 ? 'term' : `${gap} terms`} before.`] : []),
   ];
 }
 
@@ -60,9 +60,11 @@ function election(story: ToldStory, { term, candidates, hasWinner, isHandedOver,
   const winner = namesOf(story, candidates.slice(0, 1));
   if (isHandedOver) return `${winner} is handed the leadership, and wins term ${term}.`;
   if (hasWinner)
-    return candidates.length === 1 ? `${winner} stands in term ${term} and wins.` : `${all} stand in term ${term}, and ${winner} wins.`;
+    return candidates.length === 1
+      ? `${winner} campaigns in term ${term} and wins.`
+      : `${all} campaign in term ${term}, and ${winner} wins.`;
   const isAlone = down.length + unheard.length + candidates.length === story.nodes.length;
-  return `${all} ${agree(candidates.length, 'stands', 'stand')} in term ${term}, and no node wins.${isAlone ? '' : ' Here the answers are lost on their way, whatever the reason was there.'}`;
+  return `${all} ${agree(candidates.length, 'campaigns', 'campaign')} in term ${term}, and no node wins.${isAlone ? '' : ' This run drops the answers. The real reason may be another.'}`;
 }
 
 function after(story: ToldStory, { written, down, unheard, hasWinner }: ToldElection, writes: number): string[] {
@@ -80,11 +82,11 @@ function after(story: ToldStory, { written, down, unheard, hasWinner }: ToldElec
 }
 
 const because: Readonly<Record<Deviation, (who: string) => string>> = {
-  noMajority: (who) => `by what the lines say too few nodes are up and in reach for ${who} to win. Changes of members aren’t followed.`,
-  refused: (who) => `by what the lines say the log of ${who} is behind, so it isn’t elected here.`,
+  noMajority: (who) => `according to the lines, too few nodes can be reached for ${who} to win. Changes of members aren’t followed.`,
+  refused: (who) => `according to the lines, the log of ${who} is behind, so it isn’t elected here.`,
   laterTerm: (who) => `${who} is in a later term here already.`,
-  gap: () => 'no line tells of the many terms before it.',
-  wins: () => 'here somebody wins who didn’t there.',
+  gap: () => 'no line mentions the many terms before it.',
+  wins: () => 'a node wins here that didn’t win in the logs.',
 };
 
 export const played = {
@@ -102,8 +104,8 @@ export const played = {
   },
   name: (logs: string) => `Following ${logs}`,
   description:
-    'Made from other systems’ logs: the same nodes stand, win, fail and come back in the same order. Times, delays and what entries hold are not theirs.',
-  ending: 'So far the logs were followed. What comes now is this cluster’s own.',
+    'Made from other systems’ logs: the same nodes campaign, win, fail and come back in the same order. Times, delays and the entries’ contents are made up.',
+  ending: 'The run followed the logs up to here. From now on the nodes act on their own.',
   /** From `where` on the run here isn't that of the logs. */
   stopped: (story: ToldStory, told: ToldElection, why: Deviation, where: string) =>
     `Not followed from ${where} on: ${because[why](namesOf(story, told.candidates.slice(0, 1)))}`,
@@ -111,9 +113,9 @@ export const played = {
   leftOut: (before: number, after: number) =>
     `${[before > 0 ? `${counted(before, 'election')} before` : '', after > 0 ? `${counted(after, 'election')} after` : ''].filter((part) => part !== '').join(' and ')} ${before + after === 1 ? 'is' : 'are'} left out.`,
   play: 'Play this here',
-  playTitle: 'Has this page’s nodes follow the elections, crashes and cuts that the logs tell of',
+  playTitle: 'Replay the logs’ elections, crashes and cuts with this page’s nodes',
   again: 'Play it again',
-  noElection: 'No line says who stood for election.',
+  noElection: 'No line names a candidate.',
   failed: (why: string) => `The logs could not be played: ${why}`,
   beside: 'Show the run beside',
   besideTitle: 'Shows the playground’s run beside the logs, each with its own time',
