@@ -4,7 +4,7 @@ import { neighbours, placeIn, rowsOf, type StoryPlace } from '../../session/fact
 import { canPlay } from '../../session/facts/canPlay.ts';
 import type { ClusterState } from '../../session/contract/cluster.ts';
 import type { Page } from '../../session/contract/page.ts';
-import { isTold, nextStop, playsOutcome, showsTask } from '../../session/facts/story/moments.ts';
+import { isTold, nextStop, showsTask } from '../../session/facts/story/moments.ts';
 import type { RunStory } from '../../session/contract/runStory.ts';
 import type { StoryMoment } from '../../trace/storyText.ts';
 
@@ -47,7 +47,10 @@ export function toggleOrAgain(page: Page): void {
 
 /** While the picture shows what came of a lesson's question: it is at the end at once. Gives whether it was so. */
 export function hurry(page: Page): boolean {
-  const hurries = page.store.getState().playing && playsOutcome(page.first.store.getState());
+  const { story, frame } = page.first.store.getState();
+  // Its end counts, too: right after *Again* the picture is still there.
+  const inOutcome = story?.lesson?.outcome === true && isTold(story, frame) && frame.eventCount <= story.end.event;
+  const hurries = page.store.getState().playing && inOutcome;
   if (hurries) page.seekEnd();
   return hurries;
 }
