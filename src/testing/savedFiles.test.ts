@@ -118,6 +118,12 @@ it('opens the manual’s scenario as it is copied, also from Windows-1252', () =
   );
 });
 
+it.each(['utf8', 'utf16le'] as const)('reads lines that end with CR alone, in %s', async (encoding) => {
+  const text = textOf(log(1));
+  const files = await unpack([{ name: 'n1.log', blob: new Blob([Buffer.from(text.replaceAll('\n', '\r'), encoding)]) }]);
+  expect(await files[0]?.blob.text()).toBe(text);
+});
+
 /** `READER_RUNS=200000` looks for longer. */
 const RUNS = Number(process.env['READER_RUNS'] ?? 2000) / 10;
 

@@ -1,6 +1,7 @@
 /** Opens what logs come packed in: gzip, zip, tar, one inside another, and exports that are one JSON document. */
 import { Gunzip, unzipSync } from 'fflate';
 import { archiveKind } from '../../importers/archiveKind.ts';
+import { encodingOf } from '../../importers/lines.ts';
 import { SNIFFED_BYTES } from '../../importers/sniff.ts';
 import { mayHoldRecords, recordLines } from '../../importers/wrappers/records.ts';
 import { textOf } from './decodeBytes.ts';
@@ -28,8 +29,8 @@ export function isLitter(path: string): boolean {
 }
 
 /**
- * The files inside the archives, named by their paths, and all other files as they are. An archive that couldn't be
- * opened in full stays in the list behind what came out of it, so that the reader names it.
+ * The files inside the archives, named by their paths, and all other files as they are, but for lines that end with CR alone.
+ * An archive that couldn't be opened in full stays in the list behind what came out of it, so that the reader names it.
  */
 export function unpack<Content extends Sliced>(
   files: readonly NamedFile<Content>[],
@@ -49,7 +50,8 @@ async function unpackWithin<Content extends Sliced>(
     const kind = archiveKind(head);
     const open = kind === 'gzip' ? gunzip : kind === 'zip' ? unzip : kind === 'tar' ? untar : null;
     if (open === null || depth === DEPTH_MAX) {
-      all.push((await asRecords(file, head)) ?? file);
+      const lined = kind === null && file.blob.size <= room.bytes && endsLinesWithCr(head) ? await withLineFeeds(file, head) : file;
+      all.push((await asRecords(lined, head)) ?? lined);
       continue;
     }
     const inside: NamedFile<Blob>[] = [];
@@ -61,6 +63,25 @@ async function unpackWithin<Content extends Sliced>(
     if (!isWhole) all.push(file);
   }
   return all;
+}
+
+/** An editor may have added an LF at the very end. */
+function endsLinesWithCr(head: Uint8Array): boolean {
+  const text = textOf(head).trimEnd();
+  return text.includes('\r') && !text.includes('\n');
+}
+
+const CONVERTED_PIECE = 1 << 22;
+
+/** The same lines in UTF-8, each with an LF at its end. */
+async function withLineFeeds({ name, blob }: NamedFile, head: Uint8Array): Promise<NamedFile<Blob>> {
+  const decoder = new TextDecoder(encodingOf(head));
+  const parts: Blob[] = [];
+  for (let at = 0; at < blob.size; at += CONVERTED_PIECE) {
+    const text = decoder.decode(await bytesOf(blob, at, at + CONVERTED_PIECE), { stream: true });
+    parts.push(new Blob([text.replaceAll(/\r\n?/g, '\n')]));
+  }
+  return { name, blob: new Blob(parts) };
 }
 
 async function asRecords({ name, blob }: NamedFile, head: Uint8Array): Promise<NamedFile<Blob> | null> {
