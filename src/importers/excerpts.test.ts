@@ -243,3 +243,9 @@ describe.each(
     expect(answer(log(...writes, ...reads(3)))).toEqual(['notLinearizable']);
   });
 });
+
+it('reads a line of TiKV whose source file an editor has made a link', () => {
+  const source = '[[raft.rs:12](http://raft.rs:12/)]';
+  const line = `[2024/05/02 09:00:00.000 +00:00] [INFO] ${source} ["became leader at term 7"] [term=7] [raft_id=5] [region_id=2]\n`;
+  expect(answerOf(readTexts(line))).toEqual(['5 leads 7']);
+});

@@ -50,7 +50,8 @@ function ofJson(line: string): EtcdMessage | null {
 
 /** `[2021/06/01 10:40:13.123 +08:00] [INFO] [raft.rs:923] ["…"] [key=value] ["two words"="…"]` */
 function ofTikv(line: string): EtcdMessage | null {
-  const found = /\.(?:rs|go):\d+\] \[(?:"([^"]*)"|(\w+))\]/.exec(line);
+  // Editors take `raft.rs:923` for a host, and paste it as a Markdown link.
+  const found = /\.(?:rs|go):\d+(?:\/?\))?\] \[(?:"([^"]*)"|(\w+))\]/.exec(line);
   if (found === null) return null;
   const pairs = line.slice(found.index + found[0].length).matchAll(/\["?([\w ]+)"?=(?:"([^"]*)"|([^\]]*))\]/g);
   const values = new Map(Array.from(pairs, ([, key, quoted, plain]) => [key, quoted ?? plain]));
