@@ -55,6 +55,16 @@ export class Gathered {
   readonly #laneOf: Map<NodeId, number>[] = [];
   readonly #origins = new Map<NodeId, NodeOrigin>();
   readonly #clusterOf = new Map<string, number>();
+  readonly #names = new Map<string, string>();
+
+  /** One copy of each name. A name that is cut out of a line keeps the whole block of text in memory, and is slow to compare. */
+  shared(name: string): string {
+    const known = this.#names.get(name);
+    if (known !== undefined) return known;
+    const copy = name.split('').join('');
+    this.#names.set(copy, copy);
+    return copy;
+  }
 
   about(node: NodeId): NodeOrigin {
     const known = this.#origins.get(node) ?? {};
@@ -115,7 +125,7 @@ export class Recorder {
   constructor(file: number, path: string, gathered: Gathered, troubles: Troubles) {
     this.file = file;
     this.path = path;
-    this.witness = new Witness(file);
+    this.witness = new Witness(file, (name) => gathered.shared(name));
     this.gathered = gathered;
     this.#troubles = troubles;
   }
@@ -209,8 +219,10 @@ export class Recorder {
   }
 
   #keep(letter: Letter, cluster: number): number {
-    const { type, from, to, term, granted = null, isVague = false, hasSend = false } = letter;
-    const key = `${cluster} ${letter.key ?? `${type} ${from} ${to} ${term} ${granted}`}`;
+    const [from, to] = [this.gathered.shared(letter.from), this.gathered.shared(letter.to)];
+    const { type, term, granted = null, isVague = false, hasSend = false } = letter;
+    // A joined text is one piece in memory, a template's is a tree of its parts.
+    const key = [cluster, letter.key ?? `${type} ${from} ${to} ${term} ${granted}`].join(' ');
     return this.gathered.letters.push({ type, from, to, term, granted, isVague, hasSend, key }) - 1;
   }
 }

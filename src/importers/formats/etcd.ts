@@ -100,8 +100,9 @@ class EtcdReader implements LineReader {
     // The one message that doesn't name its node.
     const isConflict = message.startsWith('found conflict at index');
     const before = this.#nodeOf.get(record.writer);
-    const node = shape?.[1] ?? (isConflict ? before : /^(?:newRaft|raft\.node:) (\w+)/.exec(message)?.[1]);
-    if (typeof node !== 'string' || node === 'added') return this.#namesCluster(text);
+    const named = shape?.[1] ?? (isConflict ? before : /^(?:newRaft|raft\.node:) (\w+)/.exec(message)?.[1]);
+    if (typeof named !== 'string' || named === 'added') return this.#namesCluster(text);
+    const node = record.gathered.shared(named);
     if (before !== node) {
       this.#nodeOf.set(record.writer, before === undefined ? node : null);
       record.gathered.about(node).product = 'etcd';
@@ -123,8 +124,8 @@ class EtcdReader implements LineReader {
   #whole(message: string): void {
     const belief = BELIEF.exec(message);
     if (belief !== null) {
-      const [, node = '', elected, changed, term] = belief;
-      this.#record.tell(node, 'leader', { term: Number(term), leader: elected ?? changed ?? null });
+      const [, node = '', elected, leader = elected, term] = belief;
+      this.#record.tell(node, 'leader', { term: Number(term), leader: leader === undefined ? null : this.#record.gathered.shared(leader) });
       return;
     }
     const [, node, state = ''] = NEW.exec(message) ?? [];
@@ -204,7 +205,7 @@ class EtcdReader implements LineReader {
     const isKnown = isVote && came?.type === asked.type && came.from === from && came.term === asked.term;
     const sends = how === 'ignored' ? [] : [letterOf(isVote ? 'MsgVoteResp' : 'MsgPreVoteResp', node, from, term, {}, granted)];
     this.#deciding.delete(node);
-    const decided = Object.assign(isVote && granted ? { term, vote: from } : { term }, says);
+    const decided = Object.assign(isVote && granted ? { term, vote: this.#record.gathered.shared(from) } : { term }, says);
     this.#record.tell(node, granted ? 'vote' : 'refusal', decided, isKnown ? { sends } : { sends, receives: asked });
   }
 

@@ -30,6 +30,12 @@ export interface ChronicleParts {
   readonly written: ReadonlyMap<string, readonly WrittenLines[]>;
 }
 
+/** Signs of one kind. A search through `times` alone is several times quicker than one through the signs. */
+interface TimedSigns {
+  readonly signs: MemberSign[];
+  times: readonly LogMs[] | undefined;
+}
+
 /** A flood of one kind of line says no more than its two ends. */
 const FLOOD = 400;
 const LINES_SHOWN = 3;
@@ -40,7 +46,7 @@ export class Chronicle {
   readonly from: LogMs;
   readonly until: LogMs;
   /** By writer, and under undefined those of all. */
-  readonly #lists = new Map<string | undefined, Map<SignKind, MemberSign[]>>();
+  readonly #lists = new Map<string | undefined, Map<SignKind, TimedSigns>>();
 
   constructor(parts: ChronicleParts) {
     this.parts = parts;
@@ -56,9 +62,9 @@ export class Chronicle {
   }
 
   #list(sign: MemberSign, by: string | undefined): void {
-    const lists = this.#lists.get(by);
-    if (lists === undefined) this.#lists.set(by, new Map([[sign.kind, [sign]]]));
-    else if (lists.get(sign.kind)?.push(sign) === undefined) lists.set(sign.kind, [sign]);
+    let lists = this.#lists.get(by);
+    if (lists === undefined) this.#lists.set(by, (lists = new Map<SignKind, TimedSigns>()));
+    if (lists.get(sign.kind)?.signs.push(sign) === undefined) lists.set(sign.kind, { signs: [sign], times: undefined });
   }
 
   /** hashicorp's leader complains when its lease is over, and that is half the timeout. */
@@ -71,42 +77,64 @@ export class Chronicle {
   }
 
   all(kind: SignKind, by?: string): readonly MemberSign[] {
-    return this.#lists.get(by)?.get(kind) ?? [];
+    return this.#lists.get(by)?.get(kind)?.signs ?? [];
   }
 
   /** Signs that may have been written between two times, by one member or by any. */
   find(kinds: SignKind | readonly SignKind[], from: LogMs, to: LogMs, by?: string): MemberSign[] {
-    if (typeof kinds !== 'string') return kinds.flatMap((kind) => this.find(kind, from, to, by)).toSorted((a, b) => a.at - b.at);
-    const list = this.all(kinds, by);
-    if (list.length === 0) return [];
-    const [low, high] = [countWhile(list, ({ at }) => at < from - 1000), countWhile(list, ({ at }) => at <= to)];
-    const near = high - low > FLOOD ? [...list.slice(low, low + FLOOD / 2), ...list.slice(high - FLOOD / 2, high)] : list.slice(low, high);
-    return near.filter(({ latest }) => latest >= from);
+    const found: MemberSign[] = [];
+    for (const kind of typeof kinds === 'string' ? [kinds] : kinds) {
+      const list = this.#lists.get(by)?.get(kind);
+      if (list === undefined) continue;
+      const times = timesOf(list);
+      const low = countBefore(times, from - 1000);
+      if ((times[low] ?? Infinity) > to) continue;
+      const high = countWhile(times, (at) => at <= to);
+      for (let i = low; i < high; i += 1) {
+        if (i === low + FLOOD / 2) i = Math.max(i, high - FLOOD / 2);
+        const sign = list.signs[i] as MemberSign;
+        if (sign.latest >= from) found.push(sign);
+      }
+    }
+    return typeof kinds === 'string' || found.length < 2 ? found : found.sort((a, b) => a.at - b.at);
+  }
+
+  /** The first sign that may have been written at that time or later. */
+  firstFrom(kind: SignKind, from: LogMs, by?: string): MemberSign | undefined {
+    const list = this.#lists.get(by)?.get(kind);
+    if (list === undefined) return undefined;
+    return this.find(kind, from, from, by)[0] ?? list.signs[countBefore(timesOf(list), from)];
   }
 
   /** A member's last line of any kind before a time. */
   lineBefore(by: string, time: LogMs): MemberLine | undefined {
-    return this.#lines(by, (times) => countWhile(times, (at) => at < time) - 1).at(-1);
+    return this.#lines(by, time, -1).at(-1);
   }
 
   /** Its first line at that time or later. */
   lineFrom(by: string, time: LogMs): MemberLine | undefined {
-    return this.#lines(by, (times) => countWhile(times, (at) => at < time))[0];
+    return this.#lines(by, time, 0)[0];
   }
 
-  #lines(by: string, placeIn: (times: readonly LogMs[]) => number): MemberLine[] {
-    const found = (this.parts.written.get(by) ?? []).flatMap(({ file, lines, times, slacks }) => {
-      const i = placeIn(times);
+  #lines(by: string, time: LogMs, step: 0 | -1): MemberLine[] {
+    const found: MemberLine[] = [];
+    for (const { file, lines, times, slacks } of this.parts.written.get(by) ?? []) {
+      const i = countBefore(times, time) + step;
       const at = times[i];
-      return at === undefined ? [] : [{ file, line: lines[i] ?? 0, at, latest: at + (slacks[i] ?? 0), by }];
-    });
-    return found.toSorted((a, b) => a.at - b.at);
+      if (at !== undefined) found.push({ file, line: lines[i] ?? 0, at, latest: at + (slacks[i] ?? 0), by });
+    }
+    return found.length < 2 ? found : found.sort((a, b) => a.at - b.at);
   }
 }
 
+const timesOf = (list: TimedSigns): readonly LogMs[] => (list.times ??= list.signs.map(({ at }) => at));
+
+const countBefore = (times: readonly LogMs[], time: LogMs): number => countWhile(times, (at) => at < time);
+
 /** How many at the beginning of a sorted list pass. */
 export function countWhile<T>(list: readonly T[], passes: (each: T) => boolean): number {
-  let [low, high] = [0, list.length];
+  let low = 0;
+  let high = list.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (passes(list[middle] as T)) low = middle + 1;
@@ -129,11 +157,34 @@ export function stated(
   const all = given.filter((line) => line !== undefined);
   const [first] = all;
   if (first === undefined) return [];
-  const who = writersOf(all);
+  const who: string[] = [];
+  const whom: string[] = [];
   const longest = all.reduce((best, line) => ((line.ms ?? 0) > (best.ms ?? 0) ? line : best));
-  const firsts = who.slice(0, LINES_SHOWN).flatMap((writer) => all.find(({ by }) => by === writer) ?? []);
-  const shown = [...new Set([longest, ...firsts, ...all.slice(0, who.length > 1 ? 0 : LINES_SHOWN)])].slice(0, LINES_SHOWN);
-  const lines = shown.toSorted((a, b) => all.indexOf(a) - all.indexOf(b)).map(({ file, line, at }) => ({ file, line, at }));
-  const whom = [...new Set(all.map(({ peer }) => peer))].filter((peer) => peer !== undefined);
-  return [{ kind, who, whom, at: beginOf(first), ms: longest.ms ?? null, term: first.term ?? null, lines, count: all.length, ...instead }];
+  const shown = [longest];
+  const show = (line: typeof first): void => {
+    if (shown.length < LINES_SHOWN && !shown.includes(line)) shown.push(line);
+  };
+  for (const line of all) {
+    if (line.peer !== undefined && !whom.includes(line.peer)) whom.push(line.peer);
+    if (who.includes(line.by)) continue;
+    who.push(line.by);
+    show(line);
+  }
+  if (who.length === 1) all.slice(0, LINES_SHOWN).forEach(show);
+  if (shown.length > 1) shown.sort((a, b) => all.indexOf(a) - all.indexOf(b));
+  const lines = shown.map(({ file, line, at }) => ({ file, line, at }));
+  // A list that has grown keeps spare room, and its copy doesn't.
+  return [
+    {
+      kind,
+      who: [...who],
+      whom: [...whom],
+      at: beginOf(first),
+      ms: longest.ms ?? null,
+      term: first.term ?? null,
+      lines,
+      count: all.length,
+      ...instead,
+    },
+  ];
 }

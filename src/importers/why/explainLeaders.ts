@@ -121,7 +121,10 @@ function changeOf(inquiry: plain.LossInquiry): LeaderChange {
   const least = isOneSided || isAlone ? 0 : Math.max(0, leaderlessUntil(inquiry) - latest);
   const exact = (ms: number): number => Math.round(ms * 10) / 10;
   return {
-    ...diagnosis,
+    cause,
+    certain: diagnosis.certain,
+    rival: diagnosis.rival,
+    who,
     at: earliest === latest ? latest : cause === 'disturbed' ? earliest : noticed.at,
     from: leader ?? null,
     to: next?.leader ?? null,

@@ -46,9 +46,9 @@ export function gatherSigns(trace: ReadTrace, records: readonly WitnessedFile[])
   }));
   const eventsOf = eventsByLog(
     records,
-    records.flatMap((record) => record.events),
+    records.map((record) => record.events),
   );
-  const countedOf = eventsByLog(records, events);
+  const countedOf = eventsByLog(records, [events]);
   const called = new Map<number, string>();
   for (const [log, own] of eventsOf) {
     const [name, lane] = [nameOf(log, trace), own[0]?.lane ?? -1];
@@ -75,12 +75,12 @@ export function gatherSigns(trace: ReadTrace, records: readonly WitnessedFile[])
   const isHashicorp = files.some(({ format }) => format === 'hashicorp');
   return clusters.map(({ roster, signs, written, mentioned, program }) => {
     for (const id of mentioned) roster.peer(id);
-    const named = eachOnce(withMembers(signs, roster).toSorted((a, b) => a.at - b.at));
+    const named = eachOnce(withMembers(signs, roster).sort((a, b) => a.at - b.at));
     return new Chronicle({ program, isHashicorp, isTimed, members: roster.members, signs: named, written });
   });
 }
 
-function eventsByLog(records: readonly WitnessedFile[], events: readonly ForeignEvent[]): Map<WriterLog, ForeignEvent[]> {
+function eventsByLog(records: readonly WitnessedFile[], lists: readonly (readonly ForeignEvent[])[]): Map<WriterLog, ForeignEvent[]> {
   const byLog = new Map<WriterLog, ForeignEvent[]>();
   const listAt = new Map<number, (line: number) => ForeignEvent[] | undefined>();
   for (const { logs } of records.map(({ witness }) => witness)) {
@@ -92,7 +92,7 @@ function eventsByLog(records: readonly WitnessedFile[], events: readonly Foreign
       listAt.set(log.file, logs.size > 1 ? (line) => byLine.get(line) : () => list);
     }
   }
-  for (const event of events) listAt.get(event.file)?.(event.line)?.push(event);
+  for (const events of lists) for (const event of events) listAt.get(event.file)?.(event.line)?.push(event);
   return byLog;
 }
 
@@ -105,7 +105,9 @@ function authorWithoutEvents(log: WriterLog, trace: ReadTrace, clusters: readonl
   const name = nameOf(log, trace);
   const id = log.self ?? name;
   const cluster = clusters.length === 1 ? clusters[0] : clusters.find(({ roster }) => roster.known(id) !== undefined);
-  return cluster === undefined || log.signs.size === 0 ? [] : [{ cluster, name: cluster.roster.writer(id, name, name) }];
+  return cluster === undefined || log.signs.every((sign) => sign === undefined)
+    ? []
+    : [{ cluster, name: cluster.roster.writer(id, name, name) }];
 }
 
 /** @param all the members that wrote this log @param authors by lane */
@@ -132,7 +134,7 @@ function takeLog(
   lines.forEach((line, i) => {
     const from = next;
     while (next < ordered.length && step * ((ordered[next]?.line ?? 0) - line) <= 0) next += 1;
-    const sign = log.signs.get(i);
+    const sign = log.signs[i];
     if (sign === undefined && from === next) return;
     const at = timeAt(log, i, sign?.kind === 'start') ?? ordered[from]?.time ?? times[i] ?? NaN;
     const author = authors[ordered[Math.max(0, next - 1)]?.lane ?? -1];
@@ -142,7 +144,8 @@ function takeLog(
       const owners = isOwn ? [author] : all.length <= GROUPS_MAX || OF_PROCESS.has(sign.kind) ? all : [];
       for (const owner of owners) keep(owner, sign, file, line, at, slacks[i] || 0);
     }
-    for (const event of ordered.slice(from, next)) {
+    for (let place = from; place < next; place += 1) {
+      const event = ordered[place] as ForeignEvent;
       for (const each of signsOfEvent(event, trace)) keep(authors[event.lane] as SignAuthor, each, file, line, at, slacks[i] || 0);
     }
   });
@@ -163,14 +166,17 @@ function keep(
 /** A banner without a stamp belongs to the lines below it, a panic to those above. */
 function timeAt({ times, slacks }: WriterLog, i: number, isBanner: boolean): number | undefined {
   if (!isBanner && !Number.isNaN(times[i])) return times[i];
-  const stamped = slacks.slice(i, i + 60).findIndex((slack) => !Number.isNaN(slack));
-  return stamped < 0 ? undefined : times[i + stamped];
+  for (let below = i; below < i + 60; below += 1) if (!Number.isNaN(slacks[below])) return times[below];
+  return undefined;
 }
 
 /** etcd 3.4 stamps Raft's lines with whole seconds, and the lines around them finely. Those narrow the second down. */
 function narrowSeconds({ times, slacks }: WriterLog): void {
   for (let i = 1; i < times.length; i += 1) {
-    const [time = 0, slack = 0, before = 0] = [times[i], slacks[i], times[i - 1]];
+    if (slacks[i] === 0) continue;
+    const time = times[i] ?? 0;
+    const slack = slacks[i] ?? 0;
+    const before = times[i - 1] ?? 0;
     if (before > time && before < time + slack) [times[i], slacks[i]] = [before, time + slack - before];
   }
   for (let i = times.length - 2; i >= 0; i -= 1) {
@@ -182,29 +188,35 @@ function narrowSeconds({ times, slacks }: WriterLog): void {
 function writtenLines(log: WriterLog): WrittenLines {
   const { file, lines, times, slacks } = log;
   if (times.every((time, i) => time >= (times[i - 1] ?? time) && !Number.isNaN(slacks[i]))) return log;
-  const order = lines.map((_, i) => i).filter((i) => !Number.isNaN(slacks[i]));
+  const order: number[] = [];
+  for (let i = 0; i < lines.length; i += 1) if (!Number.isNaN(slacks[i])) order.push(i);
   order.sort((a, b) => (times[a] ?? 0) - (times[b] ?? 0));
   const sorted = (list: readonly number[]): number[] => order.map((i) => list[i] ?? 0);
   return { file, lines: sorted(lines), times: sorted(times), slacks: sorted(slacks) };
 }
 
+/** In the shape of a witness's signs. */
+function eventSign(kind: SignKind, peer?: string, term?: number): LineSign {
+  return { kind, peer, term, ms: undefined, error: undefined, detail: undefined };
+}
+
 function signsOfEvent({ kind, says, sends, receives }: ForeignEvent, { messages }: ReadTrace): LineSign[] {
   const signs: LineSign[] = [];
   const term = says.term ?? undefined;
-  if (kind === 'start') signs.push({ kind: 'start' });
-  else if (says.role === 'leader') signs.push({ kind: 'won', term });
-  else if (says.role === 'follower' || kind === 'stop') signs.push({ kind: 'follower', term });
-  else if (says.role === 'candidate') signs.push({ kind: 'stands', term });
-  else if (says.role === 'preCandidate') signs.push({ kind: 'stands', detail: 'preVote' });
-  if (kind === 'timeout') signs.push({ kind: 'timerFired' });
-  if (typeof says.leader === 'string') signs.push({ kind: 'follows', peer: says.leader, term });
-  if (typeof says.vote === 'string') signs.push({ kind: 'votes', peer: says.vote, term });
+  if (kind === 'start') signs.push(eventSign('start'));
+  else if (says.role === 'leader') signs.push(eventSign('won', undefined, term));
+  else if (says.role === 'follower' || kind === 'stop') signs.push(eventSign('follower', undefined, term));
+  else if (says.role === 'candidate') signs.push(eventSign('stands', undefined, term));
+  else if (says.role === 'preCandidate') signs.push({ ...eventSign('stands'), detail: 'preVote' });
+  if (kind === 'timeout') signs.push(eventSign('timerFired'));
+  if (typeof says.leader === 'string') signs.push(eventSign('follows', says.leader, term));
+  if (typeof says.vote === 'string') signs.push(eventSign('votes', says.vote, term));
   const letter = sends[0] ?? receives;
   const message = letter === null ? undefined : messages[letter];
-  if (message?.granted === false && message.type.endsWith('VoteReply')) signs.push({ kind: 'refuses', peer: message.from });
-  if (message !== undefined && receives !== null) signs.push({ kind: 'heard', peer: messages[receives]?.from });
-  else if (message !== undefined) signs.push({ kind: 'naming', peer: message.to });
-  for (const peer of says.voters ?? []) signs.push({ kind: 'naming', peer });
+  if (message?.granted === false && message.type.endsWith('VoteReply')) signs.push(eventSign('refuses', message.from));
+  if (message !== undefined && receives !== null) signs.push(eventSign('heard', messages[receives]?.from));
+  else if (message !== undefined) signs.push(eventSign('naming', message.to));
+  for (const peer of says.voters ?? []) signs.push(eventSign('naming', peer));
   return signs;
 }
 

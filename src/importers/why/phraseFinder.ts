@@ -7,8 +7,20 @@ const GRAM = 3;
 const gramAt = (text: string, last: number): number =>
   ((text.charCodeAt(last - 2) << 10) ^ (text.charCodeAt(last - 1) << 5) ^ text.charCodeAt(last)) & 0x7fff;
 
-/** @param phrases of three characters or more; the longer the shortest is, the quicker the search */
-export function phraseFinder(phrases: readonly string[]): (text: string) => string | undefined {
+type PhraseSearch = (text: string) => string | undefined;
+
+/** The window is as wide as the shortest phrase. So the few that are shorter than this narrow it only for texts that have one. */
+const WIDE = 13;
+
+/** @param phrases of three characters or more */
+export function phraseFinder(phrases: readonly string[]): PhraseSearch {
+  const short = phrases.filter(({ length }) => length < WIDE);
+  const hasShort = new RegExp(short.map((phrase) => phrase.replaceAll(/[^\w ]/g, String.raw`\$&`)).join('|'));
+  const [narrow, wide] = [windowSearch(phrases), windowSearch(phrases.filter(({ length }) => length >= WIDE))];
+  return (text) => (hasShort.test(text) ? narrow(text) : wide(text));
+}
+
+function windowSearch(phrases: readonly string[]): PhraseSearch {
   const width = Math.min(...phrases.map(({ length }) => length));
   const shifts = new Uint8Array(0x8000).fill(width - GRAM + 1);
   const byGram = new Map<number, string[]>();

@@ -129,7 +129,7 @@ export function stoppedInstead({ chronicle, old }: LossInquiry, found: LossDiagn
 function ended(inquiry: LossInquiry, member: string): LossDiagnosis | undefined {
   const { chronicle, noticed, from, timeout } = inquiry;
   const crash = chronicle.find('crash', from, noticed.latest, member)[0];
-  const start = chronicle.find('start', crash?.at ?? Math.max(from + 1000, noticed.at - 2 * timeout), Infinity, member)[0];
+  const start = chronicle.firstFrom('start', crash?.at ?? Math.max(from + 1000, noticed.at - 2 * timeout), member);
   const running = chronicle.find(OF_RUNNING, noticed.at, start?.at ?? Infinity, member).filter(({ at }) => at < (start?.at ?? Infinity));
   if (running.some(({ at }) => at > (crash?.at ?? noticed.at - timeout / 2))) return undefined;
   const refused = linksTo(inquiry, member, 'refused');

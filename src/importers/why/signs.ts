@@ -70,16 +70,13 @@ export interface LineSign {
 
 type SignReader = (text: string) => LineSign | null;
 
-const first = (pattern: RegExp, text: string): string | undefined =>
-  pattern
-    .exec(text)
-    ?.slice(1)
-    .find((group) => group !== undefined);
+const first = (pattern: RegExp, text: string): string | undefined => pattern.exec(text)?.find((group, i) => i > 0 && group !== undefined);
 
 /** The value of one of these keys, in JSON, logfmt or TiKV's brackets. */
 const field = (keys: string): string => String.raw`[ "[](?:${keys})(?:": ?"?|="?)((?:\[[\da-f:]+\])?[^\s",\]{}[]+)`;
 const either = (...patterns: readonly string[]): RegExp => new RegExp(patterns.join('|'));
 
+const COUNTED_UNIT = /(\d+(?:\.\d+)?)(ms|µs|us|ns|h|m|s)/g;
 const UNIT_MS: Readonly<Record<string, number>> = { h: 3_600_000, m: 60_000, s: 1000, ms: 1, µs: 1e-3, us: 1e-3, ns: 1e-6 };
 
 /** Go's `1m2.5s`, or the nanoseconds that hclog's JSON has. Half a number, at the end of a paste, has no unit and is nothing. */
@@ -88,7 +85,8 @@ function duration(pattern: RegExp, text: string): number | undefined {
   if (/^\d+$/.test(written)) return text.includes('"@message"') && text.endsWith('}') ? Number(written) / 1e6 : undefined;
   if (!/s\W*$/.test(written)) return undefined;
   let ms = 0;
-  for (const [, count, unit = ''] of written.matchAll(/(\d+(?:\.\d+)?)(ms|µs|us|ns|h|m|s)/g)) ms += Number(count) * (UNIT_MS[unit] ?? 0);
+  for (let found = COUNTED_UNIT.exec(written); found !== null; found = COUNTED_UNIT.exec(written))
+    ms += Number(found[1]) * (UNIT_MS[found[2] ?? ''] ?? 0);
   return ms;
 }
 
@@ -169,7 +167,7 @@ const withPeer =
   (read: SignReader): SignReader =>
   (text) => {
     const sign = read(text);
-    return sign && { ...sign, peer: first(PEER, text) };
+    return sign && { kind: sign.kind, ms: sign.ms, peer: first(PEER, text) };
   };
 
 /** How long the leader was silent: what was expected, two intervals, and what came on top. */

@@ -52,8 +52,7 @@ export const leaderBlocked: CauseRule = (inquiry) => {
   if (leader === undefined) return undefined;
   const last = chronicle.find(['choreBegins', 'choreEnds'], noticed.at - 60_000, noticed.latest - timeout / 2, leader).at(-1);
   const begins = last?.kind === 'choreBegins' ? last : undefined;
-  const ends =
-    begins === undefined ? covering(inquiry, 'choreEnds', leader)[0] : chronicle.find('choreEnds', begins.at, Infinity, leader)[0];
+  const ends = begins === undefined ? covering(inquiry, 'choreEnds', leader)[0] : chronicle.firstFrom('choreEnds', begins.at, leader);
   if (ends === undefined || ends.latest < noticed.at - MARGIN_MS) return undefined;
   const at = begins?.at ?? beginOf(ends);
   // Raft usually goes on meanwhile. It didn't if heartbeats stopped when the work began, and went out when it ended.
@@ -128,7 +127,9 @@ export const cutOff: CauseRule = (inquiry) => {
   if (leader === undefined || quorumLost === undefined || other === undefined) return undefined;
   const isSlow = slow(inquiry, 'slowSync').length + covering(inquiry, 'lateHeartbeat', leader).length > 0;
   const [outward, inward] = [links.filter(({ by }) => by === leader), links.filter(({ peer }) => peer === leader)];
-  const rejoined = chronicle.find(['follows', 'won', 'heard'], quorumLost.latest + 1, Infinity, leader)[0]?.at ?? Infinity;
+  const rejoined = Math.min(
+    ...(['follows', 'won', 'heard'] as const).map((kind) => chronicle.firstFrom(kind, quorumLost.latest + 1, leader)?.at ?? Infinity),
+  );
   const stands = chronicle.find(
     'stands',
     Math.max(other.latest, quorumLost.at),

@@ -4,7 +4,7 @@ import type { Stamp } from '../stamps.ts';
 import type { LoggedProgram } from './leaderReport.ts';
 import { type LineSign, SIGN_LENGTH_MAX, signIn } from './signs.ts';
 
-/** The lines of one writer in one file, in the order of reading. The three lists run side by side. */
+/** The lines of one writer in one file, in the order of reading. The four lists run side by side. */
 export interface WriterLog {
   readonly file: number;
   /** What stands before its lines; null: nothing does. */
@@ -14,8 +14,7 @@ export interface WriterLog {
   readonly times: LogMs[];
   /** How much later the line may have been written: up to a second where stamps are whole seconds. NaN: it has no stamp. */
   readonly slacks: number[];
-  /** By place in the lists. */
-  readonly signs: Map<number, LineSign>;
+  readonly signs: (LineSign | undefined)[];
   /** What the writer calls itself. */
   self: string | undefined;
   program: LoggedProgram | undefined;
@@ -49,8 +48,11 @@ export class Witness {
   readonly addresses = new Map<string, string>();
   readonly #file: number;
   readonly #started = new Set<WriterLog>();
+  readonly #shared: (name: string) => string;
 
-  constructor(file: number) {
+  /** @param shared gives the one copy of a name that is kept */
+  constructor(file: number, shared: (name: string) => string) {
+    this.#shared = shared;
     this.#file = file;
   }
 
@@ -58,14 +60,17 @@ export class Witness {
   line(text: string, line: number, writer: string | null, stamp: Stamp | null): void {
     const sign = signIn(text);
     const log = this.logs.get(writer) ?? this.#begin(writer);
-    if (sign !== null) {
-      if (sign.kind !== 'naming') log.signs.set(log.lines.length, sign);
-      this.#readNames(text.slice(0, SIGN_LENGTH_MAX), sign, log);
-    }
+    if (sign !== null) this.#readNames(text.slice(0, SIGN_LENGTH_MAX), sign, log);
+    log.signs.push(sign === null || sign.kind === 'naming' ? undefined : this.#kept(sign));
     if (log.lines.length < FIRST_LINES) log.program ??= PROGRAMS.find(([pattern]) => pattern.test(text))?.[1];
     log.lines.push(line);
     log.times.push(stamp?.ms ?? log.times.at(-1) ?? NaN);
     log.slacks.push(stamp === null ? NaN : stamp.resolution > 1 ? stamp.resolution : 0);
+  }
+
+  /** All in one shape, which is quicker to read. */
+  #kept({ kind, peer, term, ms, error, detail }: LineSign): LineSign {
+    return { kind, peer: peer === undefined ? peer : this.#shared(peer), term, ms, error, detail };
   }
 
   #begin(writer: string | null): WriterLog {
@@ -75,7 +80,7 @@ export class Witness {
       lines: [],
       times: [],
       slacks: [],
-      signs: new Map(),
+      signs: [],
       self: undefined,
       program: undefined,
     };
@@ -91,9 +96,11 @@ export class Witness {
     const host = kind === 'added' ? PEER_HOST.exec(text)?.[1] : undefined;
     if (host !== undefined && peer !== undefined) this.addresses.set(peer, host);
     if (!HAS_ALIAS.test(text) || (kind === 'link' && this.addresses.has(peer ?? ''))) return;
-    for (const { groups } of ALIASES.flatMap((pattern) => [...text.matchAll(pattern)])) {
-      const { name = '', address = '' } = groups ?? {};
-      if (address.includes(':') || !this.addresses.has(name)) this.addresses.set(name, address);
+    for (const pattern of ALIASES) {
+      for (let found = pattern.exec(text); found !== null; found = pattern.exec(text)) {
+        const { name = '', address = '' } = found.groups ?? {};
+        if (address.includes(':') || !this.addresses.has(name)) this.addresses.set(name, address);
+      }
     }
   }
 }
