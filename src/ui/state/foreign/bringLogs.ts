@@ -29,7 +29,7 @@ export async function bringLogs(brought: readonly File[]): Promise<boolean> {
   const from = commonFolder(unpacked.map(({ name }) => name)).length;
   const files = unpacked.map(({ name, blob }) => (blob instanceof File && from === 0 ? blob : new File([blob], name.slice(from))));
   const logs = await Promise.all(files.map(isLog));
-  if (!logs.includes(true) && files.every((file) => brought.includes(file))) return false;
+  if (!logs.includes(true) && files.every(({ name }, i) => name === brought[i]?.name)) return false;
   void read({ files, choices: files.map(() => ({})), range: null });
   return true;
 }
