@@ -21,7 +21,7 @@ import { plain } from '../words/text.ts';
 import { callersFile, callOf } from './caller.ts';
 
 const [file] = process.argv.slice(2);
-if (file === undefined) refuse(`usage: ${callOf('lesson')} FILE`);
+if (file === undefined || file.startsWith('--')) refuse(`usage: ${callOf('lesson')} FILE`);
 else {
   const text = readText(file);
   if (text !== null) tell(text);
