@@ -1,5 +1,5 @@
 import { ChevronLeft, ChevronRight, NotebookText, X } from 'lucide-react';
-import { type ReactNode, useCallback, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
+import { useCallback, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import { showsLesson, tellsStory } from '../../../session/facts/story/moments.ts';
 import { visitStorage } from '../../../session/page/keeping/deviceStorage.ts';
 import type { PresenterWords } from '../../../words/catalogue.ts';
