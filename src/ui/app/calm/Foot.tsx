@@ -44,10 +44,11 @@ function PlayWord({ first }: { first: boolean }) {
       look="strong"
       icon={icons[does]}
       className={styles.play}
-      data-fresh={fresh || undefined}
+      data-fresh={(fresh && !first) || undefined}
       title={title[does]}
       disabledReason={does === 'off' ? transport.atEnd : null}
-      onClick={guarded(() => toggleOrAgain(page))}
+      // Nothing was here before Start, so no click can be meant for something else.
+      onClick={first ? () => page.play() : guarded(() => toggleOrAgain(page))}
     >
       {label}
     </Button>
