@@ -28,10 +28,11 @@ export class NodeChangeWatch {
   }
 
   /** What `event`, which has just happened, changed of how nodes stand. */
-  after({ id, node, kind, notes }: TraceEvent): readonly NodeChange[] {
+  after({ id, node, kind, command, notes }: TraceEvent): readonly NodeChange[] {
     const { observed } = this.#simulation;
     // Most events change nothing of it, so nothing is made for them.
-    const mayChange = kind === 'command' || notes.some(({ what }) => what === 'configInForce' || what === 'configReverted');
+    const touched = kind === 'command' && command?.type !== 'propose';
+    const mayChange = touched || notes.some(({ what }) => what === 'configInForce' || what === 'configReverted');
     if (!mayChange && !this.#hasChanged(observed, node)) return NONE;
     const old = oldLeaders(this.#simulation);
     const changes: NodeChange[] = [];
