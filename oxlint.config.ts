@@ -1,9 +1,22 @@
 import { defineConfig } from 'oxlint';
 
-// Ranks 0 to 4 take time and randomness as arguments; each entry says what to use instead.
-const pureCore = ['base', 'raft', 'bugs', 'model', 'trace', 'checking', 'simulation', 'hosts', 'scenarios', 'importers'].map(
-  (folder) => `src/${folder}/**/*.ts`,
-);
+// The ranks below session take time and randomness as arguments; each entry says what to use instead.
+const pureCore = [
+  'base',
+  'raft',
+  'bugs',
+  'model',
+  'trace',
+  'checking',
+  'simulation',
+  'hosts',
+  'scenarios',
+  'importers',
+  'ask',
+  'hunt',
+  'own',
+  'judging',
+].map((folder) => `src/${folder}/**/*.ts`);
 const takeTime = 'Time is an argument below session/: take a VirtualMs.';
 const useTimer = 'Below session/ a node names its next deadline and the simulation owns the queue.';
 const impureGlobals = [

@@ -4,7 +4,7 @@ import type { NodeInput, Outcome } from '../raft/contract.ts';
 import { createNode, step, type NodeStart } from '../raft/node.ts';
 import type { Rules } from '../raft/rules.ts';
 import type { RaftNode } from '../raft/state.ts';
-import type { ClusterSetup } from '../trace/run.ts';
+import type { ClusterCode, ClusterSetup } from '../trace/run.ts';
 
 /** It keeps nothing outside the node, and gives the same outcome each time. */
 export interface NodeProgram {
@@ -31,7 +31,21 @@ export class CoreProgram implements NodeProgram {
   }
 }
 
+/** The part of a cluster that says what its nodes run. */
+export type ProgramChoice = Pick<ClusterSetup, 'bugs' | 'code'>;
+
+type CodeRunner = (code: ClusterCode, rules: Rules) => NodeProgram;
+let codeRunner: CodeRunner | null = null;
+
+/** Lets this thread run people's code. The page's own threads never call it: only those of the sandbox, and the command line. */
+export function allowCode(runner: CodeRunner): void {
+  codeRunner = runner;
+}
+
 /** What this cluster's nodes run, on this thread and in workers alike. */
-export function programOf({ bugs }: Pick<ClusterSetup, 'bugs'>): NodeProgram {
-  return new CoreProgram(rulesWith(bugs));
+export function programOf({ bugs, code }: ProgramChoice): NodeProgram {
+  const rules = rulesWith(bugs);
+  if (code === undefined) return new CoreProgram(rules);
+  if (codeRunner === null) throw new Error('This run has code of its own, and this thread may not run it.');
+  return codeRunner(code, rules);
 }

@@ -24,9 +24,13 @@ const ranks: Readonly<Record<string, number>> = {
   hosts: 4,
   importers: 4,
   scenarios: 4,
-  session: 5,
-  words: 6,
-  ui: 7,
+  ask: 5,
+  hunt: 5,
+  own: 5,
+  judging: 6,
+  session: 7,
+  words: 8,
+  ui: 9,
 };
 
 /** The doors and the cross-layer tests stand beside the ranks: nobody imports them, and each says what it may not use. */
@@ -59,7 +63,21 @@ const threadAllowances: readonly { folder: string; words: readonly string[]; why
  * The page shows what the workers work out, and doesn't hold the code that does: what `main` loads at once may
  * name the types of these folders only.
  */
-const behindWall = ['raft', 'bugs', 'model', 'checking', 'simulation', 'hosts', 'importers', 'scenarios', 'session/engine'];
+const behindWall = [
+  'raft',
+  'bugs',
+  'model',
+  'checking',
+  'simulation',
+  'hosts',
+  'importers',
+  'scenarios',
+  'ask',
+  'hunt',
+  'own',
+  'judging',
+  'session/engine',
+];
 const throughWall: readonly { path: string; why: string }[] = [
   { path: 'src/raft/ruleBook.ts', why: 'sentences of the paper, which the page quotes' },
   { path: 'src/raft/quorum.ts', why: 'lists the voters of a configuration' },
@@ -70,6 +88,7 @@ const throughWall: readonly { path: string; why: string }[] = [
 const screenPackages = ['react', 'react-dom', 'framer-motion', 'radix-ui', 'lucide-react', 'cmdk', '@tanstack/react-virtual'];
 const testPackages = ['vitest', 'fast-check'];
 const highestRankWithoutPackages = 3;
+const lowestRankOfPage = 7;
 /** Text of others is read by our own code alone. */
 const placesWithoutPackages = ['importers'];
 
@@ -164,10 +183,10 @@ function complaintAboutPackage(path: string, { specifier, kind }: Edge): Complai
       message: `imports ${specifier}; ranks 0 to ${highestRankWithoutPackages} and ${placesWithoutPackages.join()} have no packages`,
     };
   }
-  if (rank < 5 && (name === 'zustand' || name === 'd3')) {
+  if (rank < lowestRankOfPage && (name === 'zustand' || name === 'd3')) {
     return { rule: 'package', message: `imports ${specifier}, which begins at session` };
   }
-  if (screenPackages.includes(name) && (rank < 5 || place === 'cli')) {
+  if (screenPackages.includes(name) && (rank < lowestRankOfPage || place === 'cli')) {
     return { rule: 'package', message: `imports ${specifier}, which belongs to the screen` };
   }
   if (screenPackages.includes(name) && isUnder(path, 'src/ui/viz')) {

@@ -15,6 +15,16 @@ export interface PreparedNode {
   readonly up: boolean;
 }
 
+/** Somebody's own Raft, or one rule of it. */
+export interface ClusterCode {
+  /** JavaScript or TypeScript, as it was written. */
+  readonly text: string;
+  /** The nodes that run it, while the others run the core. Left out: all of them. */
+  readonly nodes?: readonly NodeId[];
+  /** The text is only this function of raft/rules.ts, and the core does the rest. */
+  readonly rule?: string;
+}
+
 export interface ClusterSetup {
   readonly nodes: readonly PreparedNode[];
   readonly voters: readonly NodeId[];
@@ -22,6 +32,7 @@ export interface ClusterSetup {
   readonly options: RaftOptions;
   /** Names from the bug zoo that are switched on. */
   readonly bugs: readonly string[];
+  readonly code?: ClusterCode;
 }
 
 export interface RunSetup {

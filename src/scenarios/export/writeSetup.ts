@@ -18,7 +18,7 @@ export function setupDocument({ seed, cluster, ...rest }: RunSetup): Pick<Scenar
 
 function clusterDocument({ nodes, ...rest }: ClusterSetup): ScenarioDocument['cluster'] {
   const options = changes(rest.options, options1);
-  const meant = { voters: nodes.map(({ id }) => id), learners: [], options: {}, bugs: [] };
+  const meant = { voters: nodes.map(({ id }) => id), learners: [], options: {}, bugs: [], code: undefined };
   return { nodes: nodes.map(nodeDocument), ...changes({ ...rest, options }, meant) };
 }
 
