@@ -10,6 +10,8 @@ export const NODE_ID_MAX = 32;
 export const NODES_MAX = 64;
 /** Most characters of a client's name. */
 export const CLIENT_ID_MAX = 64;
+/** Most characters of somebody's own code. */
+export const CODE_MAX = 100_000;
 /** Most characters of why a process died. */
 export const CRASH_REASON_MAX = 200;
 

@@ -117,12 +117,23 @@ export interface ScenarioDocument extends StoryDocument {
     readonly options?: OptionsDocument;
     /** By name or number. */
     readonly bugs?: readonly (string | number)[];
+    readonly code?: CodeDocument;
   };
   readonly network?: LinkSettings & { readonly mode?: 'timed' | 'manual' };
   readonly disk?: DiskDocument;
   /** Nothing happens between two steps unless a step says so; exported runs need it. */
   readonly exact?: boolean;
   readonly steps?: readonly StepDocument[];
+}
+
+/** A Raft of your own, which the nodes run in place of ours. */
+export interface CodeDocument {
+  /** JavaScript or TypeScript: one text, or a list of its lines. */
+  readonly text: string | readonly string[];
+  /** The nodes that run it; all, unless given. */
+  readonly nodes?: readonly NodeId[];
+  /** The text is only this one rule, such as "logIsUpToDate". */
+  readonly rule?: string;
 }
 
 /** Which messages in flight a step means; `{}` means all. */

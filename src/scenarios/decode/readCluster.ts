@@ -2,9 +2,10 @@
 import { didYouMean } from '../../base/nearest.ts';
 import { allOf } from '../../base/union.ts';
 import { bugNames, findBug } from '../../bugs/registry.ts';
+import { paperRules } from '../../raft/rules.ts';
 import type { Entry, NodeId, RaftOptions, Term } from '../../raft/types.ts';
-import { NODES_MAX } from '../../trace/limits.ts';
-import type { ClusterSetup, PreparedNode } from '../../trace/run.ts';
+import { CODE_MAX, NODES_MAX } from '../../trace/limits.ts';
+import type { ClusterCode, ClusterSetup, PreparedNode } from '../../trace/run.ts';
 import { options1 } from '../defaults1.ts';
 import { LOG_COMMAND_KEYS, readLogCommand } from './readCommand.ts';
 import { readKnownId, readKnownIds, readNewId } from './readIds.ts';
@@ -20,6 +21,7 @@ import {
   readList,
   readNumber,
   readMsRange,
+  readText,
   readWord,
   refuse,
 } from './reader.ts';
@@ -30,7 +32,7 @@ const MEMBERSHIPS = allOf<RaftOptions['membership']>({ joint: true, single: true
 const TIMER_MS = { low: 1, high: COUNT_MAX };
 
 export function readCluster(place: DocumentValue): ClusterSetup {
-  const fields = readFields(place, ['nodes', 'voters', 'learners', 'options', 'bugs']);
+  const fields = readFields(place, ['nodes', 'voters', 'learners', 'options', 'bugs', 'code']);
   const places = readList(fields.at('nodes'), 'a list of nodes', NODES_MAX);
   if (places.length === 0) refuse(fields.at('nodes'), 'at least one node');
   const ids = readIds(places);
@@ -50,7 +52,24 @@ export function readCluster(place: DocumentValue): ClusterSetup {
     learners,
     options: readOptions(fields.at('options')),
     bugs: readBugs(fields.at('bugs')),
+    ...(fields.has('code') ? { code: readCode(fields.at('code'), ids) } : {}),
   };
+}
+
+function readCode(place: DocumentValue, ids: readonly NodeId[]): ClusterCode {
+  const { at, has } = readFields(place, ['text', 'nodes', 'rule']);
+  return {
+    text: readCodeText(at('text')),
+    ...(has('nodes') ? { nodes: readKnownIds(at('nodes'), ids) } : {}),
+    ...(has('rule') ? { rule: readWord(at('rule'), Object.keys(paperRules)) } : {}),
+  };
+}
+
+/** One text, or a list of its lines: JSON has no text of several lines that people can read. */
+export function readCodeText(place: DocumentValue): string {
+  if (!Array.isArray(place.value)) return readText(place, 'code', CODE_MAX);
+  const lines = readList(place, 'a list of lines', CODE_MAX + 1).map((line) => readText(line, 'a line of code', CODE_MAX));
+  return readText({ path: place.path, value: lines.join('\n') }, 'code', CODE_MAX);
 }
 
 function readIds(places: readonly DocumentValue[]): NodeId[] {

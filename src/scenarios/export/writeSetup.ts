@@ -1,7 +1,7 @@
 /** How a run began, as the head of a scenario document. What the format means anyway is left out. */
 import type { Entry } from '../../raft/types.ts';
-import type { ClusterSetup, PreparedNode, RunSetup } from '../../trace/run.ts';
-import type { LogDocument, NodeDocument, ScenarioDocument } from '../../trace/scenario.ts';
+import type { ClusterCode, ClusterSetup, PreparedNode, RunSetup } from '../../trace/run.ts';
+import type { CodeDocument, LogDocument, NodeDocument, ScenarioDocument } from '../../trace/scenario.ts';
 import { disk1, network1, options1 } from '../defaults1.ts';
 
 export function setupDocument({ seed, cluster, ...rest }: RunSetup): Pick<ScenarioDocument, 'seed' | 'cluster' | 'network' | 'disk'> {
@@ -16,10 +16,14 @@ export function setupDocument({ seed, cluster, ...rest }: RunSetup): Pick<Scenar
   };
 }
 
-function clusterDocument({ nodes, ...rest }: ClusterSetup): ScenarioDocument['cluster'] {
+function clusterDocument({ nodes, code, ...rest }: ClusterSetup): ScenarioDocument['cluster'] {
   const options = changes(rest.options, options1);
-  const meant = { voters: nodes.map(({ id }) => id), learners: [], options: {}, bugs: [], code: undefined };
-  return { nodes: nodes.map(nodeDocument), ...changes({ ...rest, options }, meant) };
+  const meant = { voters: nodes.map(({ id }) => id), learners: [], options: {}, bugs: [] };
+  return { nodes: nodes.map(nodeDocument), ...changes({ ...rest, options }, meant), ...(code && { code: codeDocument(code) }) };
+}
+
+function codeDocument({ text, ...rest }: ClusterCode): CodeDocument {
+  return { ...changes(rest, { nodes: undefined, rule: undefined }), text: text.split('\n') };
 }
 
 function nodeDocument({ id, ...stands }: PreparedNode): string | NodeDocument {
