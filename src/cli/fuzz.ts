@@ -6,12 +6,13 @@ import { rulesWith } from '../bugs/registry.ts';
 import { callOf } from './caller.ts';
 import { fuzzActs } from './acts/program.ts';
 import { defaultEvents, parseArgs, type FuzzArgs } from './fuzz/args.ts';
-import { fuzz, type FuzzResult } from './fuzz/fuzzRun.ts';
+import { fuzz, type FuzzResult } from '../hunt/fuzzRun.ts';
+import { shrink } from '../hunt/shrink.ts';
 import { huntZoo } from './fuzz/huntFailure.ts';
-import { fuzzSchedules } from './fuzz/schedules.ts';
-import { shrink } from './fuzz/shrink.ts';
+import { fuzzSchedules, type ToldFuzzResult } from './fuzz/schedules.ts';
 import { eventsOfRun } from './fuzz/eventsOfRun.ts';
 import { en } from '../words/en/en.ts';
+import { harmText } from '../words/en/huntWords.ts';
 import { plain } from '../words/text.ts';
 
 const MOST_FAILURES = 5;
@@ -53,12 +54,13 @@ function fuzzSeeds(args: FuzzArgs): number {
   return failures > 0 ? 1 : 0;
 }
 
-function tell(result: FuzzResult, args: FuzzArgs): void {
+function tell(result: FuzzResult | ToldFuzzResult, args: FuzzArgs): void {
   const { seed, finding, run } = result;
   if (finding === null) return;
-  console.log(`\nseed ${seed} (${result.arm}): ${finding.property}, event ${finding.event} at ${finding.time} ms\n  ${finding.detail}`);
+  const detail = 'harm' in finding ? plain(harmText(finding.harm)) : finding.detail;
+  console.log(`\nseed ${seed} (${result.arm}): ${finding.property}, event ${finding.event} at ${finding.time} ms\n  ${detail}`);
   console.log(`  ${callOf('fuzz')} --seed ${seed}${optionsOf(args)}`);
-  if (args.first !== args.last || args.cones !== null) return;
+  if (args.first !== args.last || !('harm' in finding)) return;
   const rules = rulesWith(args.bugs);
   console.error(`leaving out commands of ${run.commands.length} …`);
   const shrunk = shrink(run, finding, rules);
@@ -69,7 +71,7 @@ function tell(result: FuzzResult, args: FuzzArgs): void {
   console.log(
     `\n${shrunk.run.commands.length} of ${run.commands.length} commands are enough (${shrunk.tries} tries), event ${shrunk.finding.event}:`,
   );
-  console.log(`  ${shrunk.finding.detail}\n`);
+  console.log(`  ${plain(harmText(shrunk.finding.harm))}\n`);
   for (const event of eventsOfRun(shrunk.run, shrunk.finding.event, rules)) {
     console.log(`${String(event.id).padStart(6)} ${event.time.toFixed(3).padStart(10)} ms  ${plain(en.happened(event))}`);
   }

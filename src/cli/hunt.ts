@@ -8,9 +8,11 @@ import { findBug, rulesWith } from '../bugs/registry.ts';
 import { printScenario } from '../scenarios/export/export.ts';
 import { coneScheduleOf, scheduleOf } from '../scenarios/schedule/schedule.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
+import { harmText } from '../words/en/huntWords.ts';
+import { plain } from '../words/text.ts';
 import { callOf } from './caller.ts';
 import { hunt, huntZoo } from './fuzz/huntFailure.ts';
-import { shrink } from './fuzz/shrink.ts';
+import { shrink } from '../hunt/shrink.ts';
 import { printWhole } from './printWhole.ts';
 
 const FIRST_SEED = 1;
@@ -27,7 +29,7 @@ function huntOne(bug: string): number {
     return 1;
   }
   const { finding, run } = found;
-  console.error(`${finding.property}: ${finding.detail}\nSeen in run ${seeds}, event ${finding.event}. Making it small …`);
+  console.error(`${finding.property}: ${plain(harmText(finding.harm))}\nSeen in run ${seeds}, event ${finding.event}. Making it small …`);
   const shrunk = shrink(run, finding, rules);
   const [small, at] = shrunk === null ? [run, finding.event] : [shrunk.run, shrunk.finding.event];
   const played = { run: small, title: `Shows the bug ${findBug(bug)?.name ?? bug}`, endEvents: at };

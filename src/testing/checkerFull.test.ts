@@ -4,7 +4,7 @@
  * everything after every event finds no more than looking at what changed.
  */
 import { describe, expect, it } from 'vitest';
-import { trouble } from '../cli/fuzz/fuzzRun.ts';
+import { trouble } from '../hunt/fuzzRun.ts';
 import { createChecker, type Checker } from '../checking/checker.ts';
 
 const SEEDS_PER_TEST = 20;

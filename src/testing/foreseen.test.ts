@@ -7,7 +7,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { rulesWith } from '../bugs/registry.ts';
-import { trouble } from '../cli/fuzz/fuzzRun.ts';
+import { trouble } from '../hunt/fuzzRun.ts';
 import { beginInline } from '../hosts/inline/drive.ts';
 import { foretell } from '../hosts/inline/foretell.ts';
 import type { InlineHost } from '../hosts/inline/inlineHost.ts';

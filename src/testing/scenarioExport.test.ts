@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createPrng, nextBelow } from '../base/prng.ts';
-import { trouble } from '../cli/fuzz/fuzzRun.ts';
+import { trouble } from '../hunt/fuzzRun.ts';
 import { compareSchedule } from '../cli/fuzz/schedules.ts';
 import { runUntil } from '../hosts/inline/drive.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';

@@ -1,9 +1,9 @@
 /** How fast short runs go, as a hunt makes them: few nodes, commands and faults, every invariant after every event. */
 import { createPrng } from '../../base/prng.ts';
 import { rulesWith } from '../../bugs/registry.ts';
-import { randomSetup } from '../fuzz/randomSetup.ts';
-import { FEW_NODES, randomMixture, someOf, swarm } from '../fuzz/swarm.ts';
-import { WatchedRun } from '../fuzz/watchedRun.ts';
+import { randomSetup } from '../../hunt/randomSetup.ts';
+import { FEW_NODES, randomMixture, someOf, swarm } from '../../hunt/swarm.ts';
+import { WatchedRun } from '../../hunt/watchedRun.ts';
 
 export interface ShortRunFigures {
   readonly runs: number;
@@ -19,7 +19,7 @@ export function benchShortRuns(firstSeed: number, runs: number): ShortRunFigures
     const prng = createPrng(seed, 2);
     const run = new WatchedRun(randomSetup(prng, seed, FEW_NODES), rulesWith([]));
     swarm(run, prng, randomMixture(prng), someOf(prng, 150, 300));
-    if (run.finding !== null) throw new Error(`seed ${seed}, while measuring: ${run.finding.detail}`);
+    if (run.finding !== null) throw new Error(`seed ${seed}, while measuring: ${run.finding.property}`);
     events += run.simulation.eventCount;
   }
   return { runs, events, eventsPerSecond: events / ((performance.now() - began) / 1000) };

@@ -1,6 +1,6 @@
 /** The words after `npm run fuzz --`. */
 import { callOf } from '../caller.ts';
-import { ARMS, type Arm } from './fuzzRun.ts';
+import { ARMS, type Arm } from '../../hunt/fuzzRun.ts';
 
 export interface FuzzArgs {
   readonly first: number;

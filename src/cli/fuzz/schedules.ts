@@ -12,10 +12,16 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { ObservedNode } from '../../trace/observed.ts';
 import type { Run } from '../../trace/run.ts';
+import type { FuzzFinding } from '../../hunt/watchedRun.ts';
 import { wording } from '../../words/en/steps.ts';
-import { byHand, type FuzzOptions, type FuzzResult, trouble } from './fuzzRun.ts';
+import { byHand, type FuzzOptions, type FuzzResult, trouble } from '../../hunt/fuzzRun.ts';
 
 const makeWorld: MakeWorld = (setup, commands) => createInlineWorld(setup, { commands });
+
+/** A result whose finding is a sentence already. */
+export interface ToldFuzzResult extends Omit<FuzzResult, 'finding'> {
+  readonly finding: (Omit<FuzzFinding, 'harm'> & { readonly detail: string }) | null;
+}
 
 /** A schedule that was made and carried out. */
 export interface ScheduleComparison {
@@ -27,7 +33,7 @@ export interface ScheduleComparison {
 }
 
 /** The trouble of `seed`, broad or by hand, held against its schedule and against the cones of so many events: that of what was found, else any. */
-export function fuzzSchedules(seed: number, options: FuzzOptions, cones: number): FuzzResult {
+export function fuzzSchedules(seed: number, options: FuzzOptions, cones: number): ToldFuzzResult {
   const arm = options.arm ?? (seed % 2 === 0 ? 'hands' : 'broad');
   const { simulation, finding } = (arm === 'hands' ? byHand : trouble)(seed, options);
   const { eventCount } = simulation;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createPrng } from '../../base/prng.ts';
-import { chooseCore } from '../../cli/fuzz/liveness.ts';
+import { chooseCore } from '../../hunt/liveness.ts';
 import { nodeOf } from '../../raft/testNode.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Configuration } from '../../raft/types.ts';

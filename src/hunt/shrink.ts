@@ -1,7 +1,7 @@
 /** Makes a failing run small: leaves out what it fails without. */
-import type { Rules } from '../../raft/rules.ts';
-import type { RecordedCommand } from '../../trace/command.ts';
-import type { Run } from '../../trace/run.ts';
+import type { Rules } from '../raft/rules.ts';
+import type { RecordedCommand } from '../trace/command.ts';
+import type { Run } from '../trace/run.ts';
 import { WatchedRun, type FuzzFinding } from './watchedRun.ts';
 
 export interface Shrunk {

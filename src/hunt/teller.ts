@@ -1,12 +1,12 @@
 /** The words in which stories are told: each gives commands to a run and lets virtual time pass. */
-import { nextMs, type Prng } from '../../base/prng.ts';
-import type { Message } from '../../raft/messages.ts';
-import type { NodeId } from '../../raft/types.ts';
-import type { RunCommand } from '../../trace/command.ts';
-import type { Envelope } from '../../trace/event.ts';
-import type { ObservedNode } from '../../trace/observed.ts';
+import { nextMs, type Prng } from '../base/prng.ts';
+import type { Message } from '../raft/messages.ts';
+import type { NodeId } from '../raft/types.ts';
+import type { RunCommand } from '../trace/command.ts';
+import type { Envelope } from '../trace/event.ts';
+import type { ObservedNode } from '../trace/observed.ts';
 import { chance, pick, shuffled } from './randomSetup.ts';
-import { believers, readFrom, write } from './staleLeaders.ts';
+import { believers, readFrom, write } from './swarm.ts';
 import type { WatchedRun } from './watchedRun.ts';
 
 /** How long one waits for something to come about, in election timeouts. */

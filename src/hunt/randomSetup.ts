@@ -1,7 +1,7 @@
 /** A random cluster: sizes, options, network and disk, drawn so that extremes and plain ones both come up. */
-import { nextBelow, nextUnit, type Prng } from '../../base/prng.ts';
-import type { NodeId } from '../../raft/types.ts';
-import { freshCluster, type ClusterSetup, type RunSetup } from '../../trace/run.ts';
+import { nextBelow, nextUnit, type Prng } from '../base/prng.ts';
+import type { NodeId } from '../raft/types.ts';
+import { freshCluster, type ClusterSetup, type RunSetup } from '../trace/run.ts';
 
 /** One of `from`. */
 export function pick<T>(prng: Prng, from: readonly T[]): T {

@@ -1,9 +1,10 @@
 /** What mistakes have needed, told with chance in every detail: a dozen short sequences that random commands hardly come to. */
-import { lastIndex } from '../../raft/log.ts';
-import type { Message } from '../../raft/messages.ts';
-import type { NodeId } from '../../raft/types.ts';
-import type { Envelope } from '../../trace/event.ts';
+import { lastIndex } from '../raft/log.ts';
+import type { Message } from '../raft/messages.ts';
+import type { NodeId } from '../raft/types.ts';
+import type { Envelope } from '../trace/event.ts';
 import { chance, pick, trustsClocks } from './randomSetup.ts';
+import { believers } from './swarm.ts';
 import type { Teller } from './teller.ts';
 
 /** One story, for a cluster that `leader` leads now. */
@@ -272,6 +273,25 @@ function powerCut(t: Teller, leader: NodeId): void {
   for (const node of struck) t.give({ type: 'crash', node });
   t.wait(0, t.low);
   for (const node of struck) t.give({ type: 'restart', node });
+}
+
+/**
+ * Others than `leader` are told to campaign while it still reads by what they promised it; one of them may have heard
+ * nothing of it for as long as a promise holds (T6.4.1).
+ */
+export function earlyCampaign(t: Teller, leader: NodeId): void {
+  t.give({ type: 'network', link: null, settings: { latencyMs: [0, t.low / 50], loss: 0 } });
+  t.write(leader);
+  t.give({ type: 'cut', links: [{ from: leader, to: t.any(leader) }] });
+  t.wait(0, 1.2 * t.low);
+  t.apart(leader);
+  for (let left = 3; left > 0; left -= 1) {
+    t.campaign(t.any(leader));
+    t.wait(0, t.low / 10);
+    const [next] = believers(t.run.simulation);
+    if (next !== undefined && next !== leader && t.write(next)) t.read(leader);
+  }
+  if (chance(t.prng, 0.5)) t.heal();
 }
 
 export const stories: readonly FuzzStory[] = [

@@ -1,20 +1,18 @@
 /** A simulation on this thread with every invariant checked after every event. */
-import { createChecker } from '../../checking/checker.ts';
-import { beginInline, commandNow, runOne } from '../../hosts/inline/drive.ts';
-import type { InlineHost } from '../../hosts/inline/inlineHost.ts';
-import type { Rules } from '../../raft/rules.ts';
-import type { Simulation } from '../../simulation/simulation.ts';
-import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
-import type { RunSetup } from '../../trace/run.ts';
-import { comparedRules } from './infection.ts';
-import { violation as violationText } from '../../words/en/violations.ts';
-import { plain } from '../../words/text.ts';
+import { createChecker } from '../checking/checker.ts';
+import { beginInline, commandNow, runOne } from '../hosts/inline/drive.ts';
+import type { InlineHost } from '../hosts/inline/inlineHost.ts';
+import { type Rules, paperRules } from '../raft/rules.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import type { RecordedCommand, RunCommand } from '../trace/command.ts';
+import type { EventId, VirtualMs } from '../trace/names.ts';
+import type { RunSetup } from '../trace/run.ts';
+import { type Harm, propertyOf } from './huntFind.ts';
 
-/** Something that must not be, in one sentence; `property` tells failures of one kind. */
+/** Something that must not be, and when; `property` tells failures of one kind. */
 export interface FuzzFinding {
   readonly property: string;
-  readonly detail: string;
+  readonly harm: Harm;
   readonly event: number;
   readonly time: VirtualMs;
 }
@@ -49,21 +47,21 @@ export class WatchedRun {
       if (differed) this.infected.push(event.id);
       differed = false;
       const [violation] = checker.afterEvent(event, observed, this.simulation.requests);
-      if (violation !== undefined) this.report(violation.property, plain(violationText(violation.detail)));
-      if (event.error !== null) this.report('No node stops by itself', `${event.node}: ${event.error}`);
+      if (violation !== undefined) this.report({ kind: 'violated', violation });
+      if (event.error !== null) this.report({ kind: 'stopped', node: event.node ?? '', error: event.error });
     });
   }
 
   /** Keeps the first finding. */
-  report(property: string, detail: string): void {
+  report(harm: Harm): void {
     const { eventCount: event, now: time } = this.simulation;
-    this.finding ??= { property, detail, event, time };
+    this.finding ??= { property: propertyOf(harm), harm, event, time };
   }
 
   /** The next event, if one is due by `until`. */
   one(until: VirtualMs): boolean {
     if (this.simulation.eventCount >= this.#mostEvents) {
-      this.report('A run ends', `${this.#mostEvents} events, and at ${this.simulation.now} ms it still goes on`);
+      this.report({ kind: 'endless', events: this.#mostEvents });
       return false;
     }
     return runOne(this.simulation, this.#host, until);
@@ -80,4 +78,27 @@ export class WatchedRun {
     commandNow(this.simulation, this.#host, command);
     return true;
   }
+}
+
+// Where a wrong rule has mattered. It is asked side by side with the paper's: a run in which both have always answered
+// alike is a run of the paper's rules, however long. From the event where they first differ a mistake can show.
+
+type AnyRule = (...facts: readonly unknown[]) => unknown;
+
+/** `rules`, which call `differed` whenever one of them answers otherwise than the paper's; the paper's own as they are. */
+function comparedRules(rules: Rules, differed: () => void): Rules {
+  const compared: Record<string, AnyRule> = {};
+  for (const name of Object.keys(paperRules) as (keyof Rules)[]) {
+    if (rules[name] !== paperRules[name]) compared[name] = comparedRule(rules[name] as AnyRule, paperRules[name] as AnyRule, differed);
+  }
+  return { ...rules, ...compared };
+}
+
+function comparedRule(wrong: AnyRule, right: AnyRule, differed: () => void): AnyRule {
+  return (...facts) => {
+    const answer = wrong(...facts);
+    // Some answers are lists of small records.
+    if (JSON.stringify(answer) !== JSON.stringify(right(...facts))) differed();
+    return answer;
+  };
 }

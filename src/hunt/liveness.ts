@@ -2,16 +2,16 @@
  * A majority that could elect a leader has to. Of the nodes whose quorums are among them, newest log included, the links
  * are made whole and all others crash or are cut off for good (TigerBeetle's liveness mode). P5.2, P5.4.1
  */
-import type { SeenNode } from '../../checking/logView.ts';
-import { type Prng } from '../../base/prng.ts';
-import { restoreInline, runOne } from '../../hosts/inline/drive.ts';
-import { InlineHost } from '../../hosts/inline/inlineHost.ts';
-import { lastIndex, lastTerm } from '../../raft/log.ts';
-import { paperRules } from '../../raft/rules.ts';
-import type { NodeId } from '../../raft/types.ts';
-import type { Simulation } from '../../simulation/simulation.ts';
-import type { SimulationState } from '../../simulation/state.ts';
-import type { ObservedNode } from '../../trace/observed.ts';
+import type { Prng } from '../base/prng.ts';
+import type { SeenNode } from '../checking/logView.ts';
+import { restoreInline, runOne } from '../hosts/inline/drive.ts';
+import { InlineHost } from '../hosts/inline/inlineHost.ts';
+import { lastIndex, lastTerm } from '../raft/log.ts';
+import { paperRules } from '../raft/rules.ts';
+import type { NodeId } from '../raft/types.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import type { SimulationState } from '../simulation/state.ts';
+import type { ObservedNode } from '../trace/observed.ts';
 import { quicken } from './converge.ts';
 import { chance, pick, shuffled } from './randomSetup.ts';
 import type { WatchedRun } from './watchedRun.ts';
@@ -48,8 +48,7 @@ export function requireLeader(run: WatchedRun, prng: Prng): void {
   const until = simulation.now + TIMEOUTS * high;
   while (run.finding === null && run.one(until)) if (isLed(simulation, core)) return;
   if (run.finding === null && (start === null || paperElects(start, core))) {
-    const paper = start === null ? '' : `; by the paper's rules a node leads within ${PAPER_TIMEOUTS}`;
-    run.report('Liveness', `${core.join(', ')} hear each other, and have no leader for ${TIMEOUTS} election timeouts${paper}`);
+    run.report({ kind: 'noLeader', core, timeouts: TIMEOUTS });
   }
 }
 

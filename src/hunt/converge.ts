@@ -1,10 +1,11 @@
 /** The good end of a run: everything is repaired, and then a leader emerges and all become equal. */
-import type { SeenNode } from '../../checking/logView.ts';
-import { applyEntry } from '../../raft/applyEntry.ts';
-import { lastIndex, lastTerm } from '../../raft/log.ts';
-import { paperRules } from '../../raft/rules.ts';
-import type { Command, LogIndex, NodeId } from '../../raft/types.ts';
-import type { ObservedNode } from '../../trace/observed.ts';
+import type { SeenNode } from '../checking/logView.ts';
+import { applyEntry } from '../raft/applyEntry.ts';
+import { lastIndex, lastTerm } from '../raft/log.ts';
+import { paperRules } from '../raft/rules.ts';
+import type { Command, LogIndex, NodeId } from '../raft/types.ts';
+import type { ObservedNode } from '../trace/observed.ts';
+import type { ClusterLag, NodePart } from './huntFind.ts';
 import type { WatchedRun } from './watchedRun.ts';
 
 /** A leader has to emerge within this many times the longest election timeout. One campaign in a few is split. */
@@ -70,7 +71,7 @@ export function converge(run: WatchedRun): void {
   // Writes that were under way take the old disk's time; only then does the bound count.
   run.to(simulation.now + 400);
   if (!until(run, TIMEOUTS_TO_LEAD, () => newestLeader(run) !== null)) {
-    return run.report('A leader emerges', `no node leads ${TIMEOUTS_TO_LEAD} election timeouts after all was repaired`);
+    return run.report({ kind: 'noLeader', core: null, timeouts: TIMEOUTS_TO_LEAD });
   }
   // An old leader may still have to hear of its end.
   run.to(simulation.now + 4 * high);
@@ -82,7 +83,7 @@ export function converge(run: WatchedRun): void {
     return difference(run) === null;
   });
   const left = difference(run);
-  if (left !== null) run.report('All become equal', left);
+  if (left !== null) run.report({ kind: 'unequal', lag: left });
   if (run.finding === null) checkRequests(run);
 }
 
@@ -116,30 +117,31 @@ function newestLeader(run: WatchedRun): ObservedNode | null {
 }
 
 /** The first thing that keeps the members from being equal, committed and durable; null when nothing does. */
-function difference(run: WatchedRun): string | null {
+function difference(run: WatchedRun): ClusterLag | null {
   const { observed } = run.simulation;
   const first = newestLeader(run)?.node ?? null;
-  if (first === null) return 'nobody leads the latest term';
+  if (first === null) return { kind: 'leaderless' };
   const { voters, votersOutgoing, learners } = first.config;
-  if (votersOutgoing.length > 0) return `${first.id} is still in a joint configuration`;
+  if (votersOutgoing.length > 0) return { kind: 'joint', node: first.id };
   for (const { id, node, disk } of observed) {
     if (!voters.includes(id) && !learners.includes(id)) continue;
-    if (node === null) return `${id} is down after the repair`;
+    if (node === null) return { kind: 'down', node: id };
     const last = node.log.snapshotIndex + node.log.entries.length;
-    if (node.commitIndex !== last) return `${id} has committed ${node.commitIndex} of ${last} entries`;
-    if (node.lastApplied !== last) return `${id} has applied ${node.lastApplied} of ${last} entries`;
+    if (node.commitIndex !== last) return { kind: 'uncommitted', node: id, index: node.commitIndex, last };
+    if (node.lastApplied !== last) return { kind: 'unapplied', node: id, index: node.lastApplied, last };
     if (node.currentTerm !== first.currentTerm || node.leaderId !== first.leaderId) {
-      return `${id} follows ${node.leaderId} in term ${node.currentTerm}, others ${first.leaderId} in ${first.currentTerm}`;
+      return { kind: 'astray', node: id, leader: first.id };
     }
     if (disk.currentTerm !== node.currentTerm || JSON.stringify(disk.log) !== JSON.stringify(node.log)) {
-      return `the disk of ${id} differs from its memory`;
+      return { kind: 'unsaved', node: id };
     }
     if (node === first) continue;
+    const differs = (part: NodePart): ClusterLag => ({ kind: 'differs', node: id, leader: first.id, part });
     const from = Math.max(node.log.snapshotIndex, first.log.snapshotIndex);
-    if (tail(node, from) !== tail(first, from)) return `the log of ${id} differs`;
-    if (JSON.stringify(node.config) !== JSON.stringify(first.config)) return `the configuration of ${id} differs`;
-    if (JSON.stringify([...node.sessions]) !== JSON.stringify([...first.sessions])) return `the sessions of ${id} differ`;
-    if (JSON.stringify([...node.dict].sort()) !== JSON.stringify([...first.dict].sort())) return `the dict of ${id} differs`;
+    if (tail(node, from) !== tail(first, from)) return differs('log');
+    if (JSON.stringify(node.config) !== JSON.stringify(first.config)) return differs('members');
+    if (JSON.stringify([...node.sessions]) !== JSON.stringify([...first.sessions])) return differs('sessions');
+    if (JSON.stringify([...node.dict].sort()) !== JSON.stringify([...first.dict].sort())) return differs('data');
   }
   return null;
 }
@@ -150,8 +152,6 @@ function tail({ log }: NonNullable<ObservedNode['node']>, from: LogIndex): strin
 }
 
 // What clients were told, against the log that all nodes agree on in the end. P8
-
-const OUTCOME = 'Clients are told the truth';
 
 /** The value that makes a command unique in its run; null for one that has none. */
 function markOf(command: Command): string | null {
@@ -182,19 +182,19 @@ function checkRequests(run: WatchedRun): void {
   }
   for (const request of requests) {
     const { id, status, result } = request;
-    if (status === 'pending') return run.report(OUTCOME, `request ${id} is pending though all is quiet`);
+    if (status === 'pending') return run.report({ kind: 'unanswered', request: id });
     if (request.op !== 'propose' || request.command?.client !== undefined || !whole) continue;
     const mark = markOf(request.command);
     if (mark === null) continue;
     const applied = results.get(mark);
     if (status === 'ok' && applied?.times !== 1) {
-      return run.report(OUTCOME, `request ${id} was ok and is in the log ${applied?.times ?? 0} times`);
+      return run.report({ kind: 'misled', request: id, told: 'ok', times: applied?.times ?? 0 });
     }
     if (status === 'ok' && applied?.result !== result) {
-      return run.report(OUTCOME, `request ${id} was told ${String(result)}, the log gives ${String(applied?.result)}`);
+      return run.report({ kind: 'wrongResult', request: id, told: String(result), right: String(applied?.result) });
     }
     if (status === 'refused' && applied !== undefined) {
-      return run.report(OUTCOME, `request ${id} was refused and is in the log`);
+      return run.report({ kind: 'misled', request: id, told: 'refused', times: applied.times });
     }
   }
 }

@@ -1,0 +1,119 @@
+/** What a hunt is asked for and what it comes back with. All of it is plain data, so it can cross to another thread. */
+import type { LogIndex, NodeId, RequestId } from '../raft/types.ts';
+import type { EventId, VirtualMs } from '../trace/names.ts';
+import type { ClusterCode, Run, RunSetup } from '../trace/run.ts';
+import type { ScenarioDocument } from '../trace/scenario.ts';
+import type { Violation } from '../trace/verdict.ts';
+
+/** What is hunted. With nothing said it's the plain core, in clusters of every kind. */
+export interface HuntTarget {
+  /** Somebody's Raft or one rule of it. The thread has to `allowCode`. */
+  readonly code?: ClusterCode;
+  /** Names from the bug zoo. */
+  readonly bugs?: readonly string[];
+  /** Every run begins with this cluster, network and disk, in place of random ones. Its bugs and code count too. */
+  readonly setup?: Omit<RunSetup, 'seed'>;
+  /** Only these kinds of trouble. Left out: all that the nodes can deal with. */
+  readonly faults?: readonly HuntFault[];
+  /** Only what breaks a property or stops a node counts: for code that isn't meant to make progress yet. */
+  readonly safetyOnly?: boolean;
+}
+
+export const HUNT_FAULTS = ['crashes', 'pauses', 'partitions', 'messages', 'clocks', 'disks', 'snapshots', 'members'] as const;
+export type HuntFault = (typeof HUNT_FAULTS)[number];
+
+/** How long a hunt goes on, in work done: the same on every machine. */
+export interface HuntBudget {
+  /** It gives up after this many runs, or this many events, whichever comes first. */
+  readonly runs?: number;
+  readonly events?: number;
+  /** After the first find it spends this many events more on a worse or a shorter one. 0: the first one will do. */
+  readonly polish?: number;
+}
+
+/** How far a hunt is, and in the end its result. */
+export interface HuntProgress {
+  readonly runs: number;
+  readonly events: number;
+  /** The best so far, already made small; null: nothing is broken. */
+  readonly find: HuntFind | null;
+}
+
+/** A short run that shows something wrong. */
+export interface HuntFind {
+  /** An invariant's name, or one of those of `propertyOf`. */
+  readonly property: string;
+  readonly harm: Harm;
+  /** It has the target's code and bugs, and plays by itself. */
+  readonly run: Run;
+  /** The event that shows the harm. */
+  readonly event: EventId;
+  readonly time: VirtualMs;
+  /** The same run as steps, without the code: what is kept as a scenario or a test. */
+  readonly scenario: ScenarioDocument;
+  /** At most three, oldest first. The last one is the harm. */
+  readonly moments: readonly FindMoment[];
+  /** Of code; null: there is none, or no line can be named. */
+  readonly blame: FindBlame | null;
+}
+
+export interface FindMoment {
+  readonly event: EventId;
+  readonly time: VirtualMs;
+  readonly node: NodeId | null;
+  /** `mistake`: a node does what the paper's wouldn't. `before`, `effect`: what made that matter, earlier or later. */
+  readonly part: 'before' | 'mistake' | 'effect' | 'harm';
+  /** The line of code that decided here, from 1. */
+  readonly line: number | null;
+}
+
+export interface FindBlame {
+  /** The line that did it. */
+  readonly line: number;
+  /** Where it took effect, if that is another line. */
+  readonly effectLine: number | null;
+}
+
+export type Harm =
+  | { readonly kind: 'violated'; readonly violation: Violation }
+  /** A node threw: for code, a slip of the pen. */
+  | { readonly kind: 'stopped'; readonly node: NodeId; readonly error: string }
+  /** Nodes answer each other without end. */
+  | { readonly kind: 'endless'; readonly events: number }
+  /** `core`: the majority that was left alone; null: everything was repaired. */
+  | { readonly kind: 'noLeader'; readonly core: readonly NodeId[] | null; readonly timeouts: number }
+  | { readonly kind: 'unequal'; readonly lag: ClusterLag }
+  | { readonly kind: 'unanswered'; readonly request: RequestId }
+  /** `times`: how often its command is in the log in the end. */
+  | { readonly kind: 'misled'; readonly request: RequestId; readonly told: 'ok' | 'refused'; readonly times: number }
+  | { readonly kind: 'wrongResult'; readonly request: RequestId; readonly told: string; readonly right: string };
+
+/** What keeps a repaired cluster from being equal, long after the repair. */
+export type ClusterLag =
+  | { readonly kind: 'leaderless' }
+  | { readonly kind: 'joint' | 'down' | 'unsaved'; readonly node: NodeId }
+  | { readonly kind: 'uncommitted' | 'unapplied'; readonly node: NodeId; readonly index: LogIndex; readonly last: LogIndex }
+  | { readonly kind: 'astray'; readonly node: NodeId; readonly leader: NodeId }
+  | { readonly kind: 'differs'; readonly node: NodeId; readonly leader: NodeId; readonly part: NodePart };
+
+export type NodePart = 'log' | 'members' | 'sessions' | 'data';
+
+/** The name of what should have held: it tells harms of one kind. */
+export function propertyOf(harm: Harm): string {
+  switch (harm.kind) {
+    case 'violated':
+      return harm.violation.property;
+    case 'stopped':
+      return 'No node stops by itself';
+    case 'endless':
+      return 'A run ends';
+    case 'noLeader':
+      return harm.core === null ? 'A leader emerges' : 'Liveness';
+    case 'unequal':
+      return 'All become equal';
+    case 'unanswered':
+    case 'misled':
+    case 'wrongResult':
+      return 'Clients are told the truth';
+  }
+}

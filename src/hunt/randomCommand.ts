@@ -1,0 +1,251 @@
+/** What chance does to a run, one command at a time. */
+import { nextBelow, type Prng } from '../base/prng.ts';
+import type { NodeId, DictCommand, SessionStamp } from '../raft/types.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import type { ClientSettings } from '../trace/client.ts';
+import type { LinkEnd, RunCommand, RequestCommand } from '../trace/command.ts';
+import type { MessageId } from '../trace/names.ts';
+import { chance, pick, trustsClocks } from './randomSetup.ts';
+
+/** A fault, a repair, or a hand on a message. Not all can be carried out at any time. */
+export function randomFault(prng: Prng, simulation: Simulation): RunCommand {
+  const makers = [processFault, processFault, linkFault, messageFault, messageFault, otherFault];
+  return pick(prng, makers)(prng, simulation);
+}
+
+function processFault(prng: Prng, simulation: Simulation): RunCommand {
+  const node = randomNode(prng, simulation);
+  const down = simulation.observed.filter(({ status }) => status === 'down');
+  const paused = simulation.observed.filter(({ status }) => status === 'paused');
+  // Repairs are as likely as faults, so that something goes on.
+  const repairs: RunCommand[] = [
+    ...down.map(({ id }): RunCommand => ({ type: 'restart', node: id })),
+    ...paused.map(({ id }): RunCommand => ({ type: 'resume', node: id })),
+  ];
+  if (repairs.length > 0 && chance(prng, 0.5)) return pick(prng, repairs);
+  // Where leases are read from, leaders have to last for it: there the arm of hands and the stories campaign by hand.
+  const early: RunCommand[] = trustsClocks(simulation.setup)
+    ? []
+    : [
+        { type: 'campaign', node },
+        { type: 'campaign', node },
+      ];
+  return pick<RunCommand>(prng, [
+    { type: 'crash', node },
+    { type: 'crash', node },
+    { type: 'pause', node },
+    { type: 'heartbeat', node },
+    ...early,
+  ]);
+}
+
+function linkFault(prng: Prng, simulation: Simulation): RunCommand {
+  const links: LinkEnd[] = Array.from({ length: 1 + nextBelow(prng, 3) }, () => randomLink(prng, simulation));
+  const groups: NodeId[][] = [[], [], []];
+  for (const { id } of simulation.observed) groups[nextBelow(prng, 3)]?.push(id);
+  return pick<RunCommand>(prng, [
+    { type: 'partition', groups: groups.filter((group) => group.length > 0) },
+    { type: 'cut', links },
+    { type: 'heal', links },
+    { type: 'heal', links: null },
+  ]);
+}
+
+function messageFault(prng: Prng, simulation: Simulation): RunCommand {
+  const flying = simulation.inFlight();
+  const message: MessageId = flying.length === 0 ? 0 : pick(prng, flying).id;
+  return pick<RunCommand>(prng, [
+    { type: 'drop', message },
+    { type: 'duplicate', message },
+    { type: 'delay', message, byMs: nextBelow(prng, 100) },
+    { type: 'delay', message, byMs: nextBelow(prng, 3000) },
+    { type: 'hold', message },
+    { type: 'deliver', message },
+    { type: 'deliver', message },
+  ]);
+}
+
+function otherFault(prng: Prng, simulation: Simulation): RunCommand {
+  const node = randomNode(prng, simulation);
+  const link = chance(prng, 0.5) ? randomLink(prng, simulation) : null;
+  const { clockDriftBound } = simulation.setup.cluster.options;
+  const clocks: RunCommand[] = trustsClocks(simulation.setup)
+    ? [{ type: 'clockRate', node, rate: pick(prng, [1, 1, 1 + clockDriftBound]) }]
+    : [
+        { type: 'clockRate', node, rate: pick(prng, [0.3, 0.5, 1, 1, 2, 5]) },
+        { type: 'advance', node, byMs: nextBelow(prng, 400) },
+      ];
+  return pick<RunCommand>(prng, [
+    ...clocks,
+    { type: 'compact', node, upTo: chance(prng, 0.5) ? null : nextBelow(prng, 30) },
+    {
+      type: 'disk',
+      settings: {
+        fsyncMs: pick(prng, [
+          [0, 0],
+          [0, 20],
+          [10, 150],
+        ] as const),
+      },
+    },
+    { type: 'network', link, settings: { loss: pick(prng, [0, 0, 0.1, 0.5]) } },
+    { type: 'network', link, settings: { reorder: chance(prng, 0.5), duplicate: pick(prng, [0, 0, 0.2]) } },
+    {
+      type: 'network',
+      link,
+      settings: {
+        latencyMs: pick(prng, [
+          [0, 0],
+          [5, 10],
+          [1, 100],
+        ] as const),
+      },
+    },
+  ]);
+}
+
+export function randomNode(prng: Prng, simulation: Simulation): NodeId {
+  return pick(prng, simulation.observed).id;
+}
+
+function randomLink(prng: Prng, simulation: Simulation): LinkEnd {
+  return { from: randomNode(prng, simulation), to: randomNode(prng, simulation) };
+}
+
+// What somebody asks of a run: commands, some of them in sessions and retried; reads; changes of members; transfers.
+
+const KEYS = ['x', 'y', 'z'];
+const MOST_NODES = 9;
+
+/** A request, for the leader as a rule. */
+export function randomRequest(prng: Prng, simulation: Simulation): RunCommand {
+  const to = asked(prng, simulation);
+  const draw = nextBelow(prng, 100);
+  if (draw < 45) return { type: 'propose', to, command: randomDictCommand(prng, simulation, to) };
+  if (draw < 57) return inSession(prng, simulation, to);
+  if (draw < 75) return randomRead(prng, simulation, to);
+  if (draw < 82) return { type: 'transfer', from: to, to: randomNode(prng, simulation) };
+  if (draw < 85 && simulation.observed.length < MOST_NODES) {
+    return { type: 'addNode', node: `S${simulation.observed.length + 1}` };
+  }
+  if (draw < 88) return randomClient(prng, simulation);
+  return randomChange(prng, simulation, to);
+}
+
+/** A client that acts by itself comes, changes its ways, or goes. */
+function randomClient(prng: Prng, simulation: Simulation): RunCommand {
+  const client = pick(prng, ['k1', 'k2', 'k3']);
+  if (chance(prng, 0.3)) return { type: 'stopClient', client };
+  const modes = trustsClocks(simulation.setup) ? (['lease', null] as const) : (['readIndex', 'log', null] as const);
+  const settings: ClientSettings = {
+    does: pick(prng, ['append', 'set', 'mixed']),
+    key: pick(prng, ['k', 'l']),
+    reads: pick(prng, modes),
+    session: chance(prng, 0.8),
+    thinkMs: pick(prng, [
+      [5, 20],
+      [50, 100],
+      [0, 300],
+    ] as const),
+    latencyMs: pick(prng, [
+      [1, 2],
+      [5, 50],
+    ] as const),
+    loss: pick(prng, [0, 0.1, 0.4]),
+    timeoutMs: pick(prng, [30, 200, 1000]),
+  };
+  return { type: 'startClient', client, settings };
+}
+
+/** A leader most of the time. */
+function asked(prng: Prng, simulation: Simulation): NodeId {
+  const leaders = simulation.observed.filter(({ node }) => node?.role === 'leader');
+  return leaders.length > 0 && chance(prng, 0.9) ? pick(prng, leaders).id : randomNode(prng, simulation);
+}
+
+/** Values are never repeated, so each can be found again. */
+function randomDictCommand(prng: Prng, simulation: Simulation, to: NodeId, stamp: SessionStamp = {}): DictCommand {
+  const value = `v${simulation.requests.length + 1}`;
+  const key = pick(prng, KEYS);
+  const held = simulation.observed.find(({ id }) => id === to)?.node?.dict.get(key);
+  return pick<DictCommand>(prng, [
+    { set: [key, value], ...stamp },
+    { append: ['list', value], ...stamp },
+    { delete: key, ...stamp },
+    { cas: [key, typeof held === 'string' ? held : null, value], ...stamp },
+  ]);
+}
+
+/** A client's next command; or its last one again, if that wasn't answered, or just so. */
+function inSession(prng: Prng, simulation: Simulation, to: NodeId): RequestCommand {
+  const client = pick(prng, ['c1', 'c2', 'c3']);
+  const last = simulation.requests.findLast((request) => request.op === 'propose' && request.command?.client === client);
+  const before = last?.op === 'propose' ? last.command : null;
+  if (before !== null && (!answeredFor(simulation, before) || chance(prng, 0.2))) {
+    return { type: 'propose', to, command: before };
+  }
+  const seq = (before?.seq ?? 0) + 1;
+  return { type: 'propose', to, command: randomDictCommand(prng, simulation, to, { client, seq }) };
+}
+
+/** Has any try of this command been answered? */
+function answeredFor(simulation: Simulation, { client, seq }: DictCommand): boolean {
+  return simulation.requests.some(
+    (request) => request.op === 'propose' && request.command?.client === client && request.command?.seq === seq && request.status === 'ok',
+  );
+}
+
+function randomRead(prng: Prng, simulation: Simulation, to: NodeId): RunCommand {
+  const modes = trustsClocks(simulation.setup)
+    ? (['lease', 'lease', 'readIndex', 'log', 'local'] as const)
+    : (['readIndex', 'readIndex', 'log', 'local'] as const);
+  return { type: 'read', to, key: pick(prng, [...KEYS, 'list']), mode: pick(prng, modes) };
+}
+
+/** Mostly one step from the configuration in force, sometimes anything. */
+function randomChange(prng: Prng, simulation: Simulation, via: NodeId): RunCommand {
+  const all = simulation.observed.map(({ id }) => id);
+  const config = simulation.observed.find(({ id }) => id === via)?.node?.config ?? { voters: all, learners: [] };
+  if (chance(prng, 0.3)) {
+    const roles = all.map((id) => ({ id, as: nextBelow(prng, 3) }));
+    const having = (as: number): NodeId[] => roles.filter((one) => one.as === as).map(({ id }) => id);
+    return { type: 'change', via, voters: having(0), learners: having(1) };
+  }
+  const moved = pick(prng, all);
+  const voters = config.voters.filter((id) => id !== moved);
+  const learners = config.learners.filter((id) => id !== moved);
+  const draw = nextBelow(prng, 3);
+  if (draw === 0) return { type: 'change', via, voters: [...voters, moved], learners };
+  if (draw === 1) return { type: 'change', via, voters, learners: [...learners, moved] };
+  return { type: 'change', via, voters, learners };
+}
+
+/** What a person does by hand: campaigns and timers before their time, writes that wait, inboxes in any order. Not all can be carried out at any time. */
+export function randomHand(prng: Prng, simulation: Simulation): RunCommand {
+  const { observed } = simulation;
+  const paused = observed.filter(({ status }) => status === 'paused');
+  const writing = observed.filter(({ id }) => simulation.waitingAt(id).writes.length > 0);
+  const oneOf = (nodes: readonly { readonly id: NodeId }[]): NodeId =>
+    nodes.length === 0 ? randomNode(prng, simulation) : pick(prng, nodes).id;
+  const node = randomNode(prng, simulation);
+  const fsyncMs = pick(prng, [
+    [0, 0],
+    [0, 20],
+    [10, 150],
+    [100, 100],
+  ] as const);
+  return pick<RunCommand>(prng, [
+    { type: 'campaign', node },
+    { type: 'timer', node, which: 'election' },
+    { type: 'timer', node, which: pick(prng, ['due', 'heartbeat', 'clock'] as const) },
+    { type: 'disk', settings: { fsyncMs, mode: 'manual' } },
+    { type: 'disk', settings: { fsyncMs } },
+    { type: 'write', node: oneOf(writing) },
+    { type: 'write', node: oneOf(writing) },
+    { type: 'write', node: oneOf(writing) },
+    { type: 'pause', node },
+    { type: 'resume', node: oneOf(paused), keepInbox: true },
+    { type: 'take', node, nth: 1 + nextBelow(prng, 3) },
+    { type: 'take', node, nth: 1 },
+  ]);
+}
