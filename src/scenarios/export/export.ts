@@ -92,11 +92,18 @@ export function printScenario({ steps = [], ...head }: ScenarioDocument): string
   const { nodes, ...cluster } = head.cluster;
   const lines = Object.entries({ ...head, cluster: { nodes: null, ...cluster } }).map(([key, value]) =>
     key === 'cluster'
-      ? `  "cluster": ${JSON.stringify(value).replace('"nodes":null', () => `"nodes": [${nodeLines(nodes)}]`)}`
+      ? `  "cluster": ${withCodeLines(value).replace('"nodes":null', () => `"nodes": [${nodeLines(nodes)}]`)}`
       : `  ${JSON.stringify(key)}: ${JSON.stringify(value)}`,
   );
-  const list = steps.map((step) => `\n    ${JSON.stringify(step)}`).join(',');
+  const list = steps.map((step) => `\n    ${withCodeLines(step)}`).join(',');
   return `{\n${[...lines, `  "steps": [${list}${list === '' ? '' : '\n  '}]`].join(',\n')}\n}\n`;
+}
+
+/** JSON in one line, but for code, which keeps its lines. Inside a text every quote has its backslash, so only a key can match. */
+function withCodeLines(value: unknown): string {
+  const quoted = /"(?:[^"\\]|\\.)*"/g;
+  const code = new RegExp(`(?<=[{,]"text":\\[)(?:${quoted.source},?)+`, 'g');
+  return JSON.stringify(value).replace(code, (lines) => `${lines.replace(quoted, '\n      $&')}\n    `);
 }
 
 function nodeLines(nodes: ScenarioDocument['cluster']['nodes']): string {
