@@ -7,6 +7,7 @@ import type { RunSetup } from '../../trace/run.ts';
 import type { KeptRun } from './engineProtocol.ts';
 import type { Cluster } from './cluster.ts';
 import type { SetupChange } from './change.ts';
+import type { PageCode } from './pageCode.ts';
 import type { Failure } from './refused.ts';
 import type { AutopilotPace, Notice, NoticeAction, PageState, StageTool, ThemeChoice } from './pageState.ts';
 
@@ -75,6 +76,8 @@ export interface Page {
    * `change` made: the same seed and the same commands at the same moments.
    */
   rerun(change: SetupChange, title: string | null): Promise<boolean>;
+  /** Fetched when it is first asked for. */
+  code(): Promise<PageCode>;
   /** Calls off what takes long (PageState.work): what was there before stays. */
   cancelWork(): void;
 

@@ -3,6 +3,7 @@ import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { EngineRequest } from './engineProtocol.ts';
 import type { Cluster } from './cluster.ts';
 import type { NoticeFact, NoticeLabel } from './notice.ts';
+import type { HeldCode } from './pageCode.ts';
 
 /** What a pointer does on the stage. */
 export type StageTool = 'select' | 'slice' | 'client';
@@ -64,6 +65,8 @@ export interface PageState {
   readonly work: WorkUnderWay | null;
   /** Requests to an engine that it hasn't answered yet (seek, step, command, new run). The page's idle mark waits for it. */
   readonly pending: number;
+  /** Code that waits for the reader's click, in phase `boot` too. */
+  readonly heldCode: HeldCode | null;
 }
 
 const FIRST_SPEED = 1 / 20;
@@ -83,6 +86,7 @@ export const bootPage: PageState = {
   notices: [],
   work: null,
   pending: 0,
+  heldCode: null,
 };
 
 export const SPEED_MIN = 1 / 1000;

@@ -6,6 +6,7 @@ import type { Grain } from '../../trace/grain.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { EngineLine, KeptRun, UpdateRequest } from '../contract/engineProtocol.ts';
 import type { SetupChange } from '../contract/change.ts';
+import type { PageCode } from '../contract/pageCode.ts';
 import type { Failure } from '../contract/refused.ts';
 import type { Moment } from '../contract/moment.ts';
 import { canPlay } from '../facts/canPlay.ts';
@@ -267,6 +268,10 @@ class PlaygroundPage implements Page {
     this.first.store.setState({ selection: null, story: story === null ? null : { ...story, changed: true } });
     this.#tellOpened();
     return true;
+  }
+
+  code(): Promise<PageCode> {
+    return Promise.resolve({ remake: () => Promise.resolve('failed') });
   }
 
   cancelWork(): void {
