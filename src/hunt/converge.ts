@@ -35,6 +35,7 @@ export function quicken(run: WatchedRun): void {
   const [low] = simulation.setup.cluster.options.electionTimeoutMs;
   run.try({ type: 'network', link: null, settings: { loss: 0, duplicate: 0, latencyMs: [0, low / 20] } });
   run.try({ type: 'disk', settings: { fsyncMs: [0, low / 20] } });
+  for (const { id, slow } of simulation.observed) if (slow) run.try({ type: 'slow', node: id, settings: {} });
 }
 
 /**

@@ -6,7 +6,7 @@ import type { Simulation } from '../simulation/simulation.ts';
 import type { Run, RunSetup } from '../trace/run.ts';
 import { converge, healAll } from './converge.ts';
 import { requireLeader } from './liveness.ts';
-import { randomFault, randomRequest } from './randomCommand.ts';
+import { randomFault, randomRequest, randomSlowness } from './randomCommand.ts';
 import { chance, pick, randomSetup } from './randomSetup.ts';
 import { earlyCampaign, stories } from './stories.ts';
 import { FEW_NODES, randomMixture, someOf, swarm } from './swarm.ts';
@@ -17,8 +17,9 @@ import { MOST_EVENTS, WatchedRun, type FuzzFinding } from './watchedRun.ts';
  * `broad`: everything at once, long, up to seven nodes. `swarm`: short, few nodes, whole kinds of commands left out.
  * `liveness`: the same, shorter, and then a majority has to elect a leader. `stories`: what known mistakes have needed.
  * `hands`: like `swarm`, with somebody who campaigns, completes writes and empties inboxes by hand, whatever the clocks say.
+ * `slow`: like `swarm`, on nodes with slow disks, pauses and busy machines.
  */
-export const ARMS = ['broad', 'swarm', 'liveness', 'stories', 'hands'] as const;
+export const ARMS = ['broad', 'swarm', 'liveness', 'stories', 'hands', 'slow'] as const;
 export type Arm = (typeof ARMS)[number];
 
 export interface FuzzOptions {
@@ -46,7 +47,7 @@ export interface FuzzResult {
 }
 
 /** Keeps the generators of one seed apart. */
-const STREAM = { broad: 0x66757a7a, arm: 1, swarm: 2, stories: 3, hands: 4, handsEnd: 5, again: 100 };
+const STREAM = { broad: 0x66757a7a, arm: 1, swarm: 2, stories: 3, hands: 4, handsEnd: 5, slow: 6, isSlow: 7, again: 100 };
 /** Each arm as often as it stands here. */
 const DRAWN: readonly Arm[] = [
   'broad',
@@ -61,12 +62,14 @@ const DRAWN: readonly Arm[] = [
   'stories',
   'hands',
 ];
+/** Drawn apart from the others, so that the other seeds make the runs that they are known by. */
+const SLOW_SHARE = 0.06;
 /** A run that a wrong rule has infected is gone on with so many times, from a moment when it mattered. */
 const MOST_AGAIN = 3;
 
 /** What `seed` makes: one run, and where a wrong rule mattered and nothing was seen, others from there. Until the first thing that is wrong. */
 export function fuzz(seed: number, options: FuzzOptions = {}): FuzzResult {
-  const arm = options.arm ?? pick(createPrng(seed, STREAM.arm), DRAWN);
+  const arm = options.arm ?? (chance(createPrng(seed, STREAM.isSlow), SLOW_SHARE) ? 'slow' : pick(createPrng(seed, STREAM.arm), DRAWN));
   let run = beginning(seed, arm, options);
   let events = run.simulation.eventCount;
   const first = run;
@@ -83,8 +86,8 @@ function beginning(seed: number, arm: Arm, options: FuzzOptions): WatchedRun {
     if (run.finding === null) repair(run);
     return run;
   }
-  if (arm === 'hands') {
-    const run = byHand(seed, options);
+  if (arm === 'hands' || arm === 'slow') {
+    const run = (arm === 'slow' ? slowly : byHand)(seed, options);
     end(run, createPrng(seed, STREAM.handsEnd), 0.4);
     return run;
   }
@@ -106,6 +109,18 @@ export function byHand(seed: number, options: FuzzOptions): WatchedRun {
     const leader = chance(prng, 0.5) ? teller.leader() : null;
     if (leader !== null) earlyCampaign(teller, leader);
     swarm(run, prng, mixture, someOf(prng, 50, 300));
+  }
+  return run;
+}
+
+/** The run of `seed` in the slow arm with all its trouble, not yet repaired. */
+export function slowly(seed: number, options: FuzzOptions): WatchedRun {
+  const prng = createPrng(seed, STREAM.slow);
+  const run = started(storySetup(prng, seed), options);
+  const mixture = randomMixture(prng);
+  for (let left = 6; left > 0 && run.finding === null; left -= 1) {
+    run.try(randomSlowness(prng, run.simulation));
+    swarm(run, prng, mixture, someOf(prng, 10, 200));
   }
   return run;
 }

@@ -249,3 +249,16 @@ export function randomHand(prng: Prng, simulation: Simulation): RunCommand {
     { type: 'take', node, nth: 1 },
   ]);
 }
+
+/** One node becomes slow in any of the ways, by up to twice the least election timeout. */
+export function randomSlowness(prng: Prng, simulation: Simulation): RunCommand {
+  const [low] = simulation.setup.cluster.options.electionTimeoutMs;
+  const upTo = (): number => low * pick(prng, [0.1, 0.5, 2]);
+  const settings = {
+    ...(chance(prng, 0.5) && { fsyncMs: [0, upTo()] as const }),
+    ...(chance(prng, 0.6) && { waitsForDisk: true }),
+    ...(chance(prng, 0.4) && { pauses: { everyMs: [1, 1 + 2 * upTo()] as const, forMs: [0, upTo()] as const } }),
+    ...(chance(prng, 0.2) && { busy: pick(prng, [0.3, 0.9]) }),
+  };
+  return { type: 'slow', node: randomNode(prng, simulation), settings };
+}

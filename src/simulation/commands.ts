@@ -20,6 +20,7 @@ import { stopProcess, wake } from './process.ts';
 import { findInFlight, nextSeq, placeInFlight, queueWrite, takeInFlight } from './queue.ts';
 import { openRequest, requestInput, resolveRequests } from './requests.ts';
 import { addedSlot, type InboxItem, nodeStart, type Slot } from './slots.ts';
+import { makeSlow } from './slowness.ts';
 import { type SimulationState, slotOf } from './state.ts';
 import { NO_WORK, type NodeWork } from './work.ts';
 
@@ -74,6 +75,11 @@ export function carryOut(state: SimulationState, draft: EventDraft, command: Run
       state.disk = command.settings;
       if (command.settings.mode === undefined) state.slots.forEach((slot) => completeByThemselves(state, slot));
       return NO_WORK;
+    case 'slow':
+      draft.slot = slotOf(state, command.node);
+      makeSlow(state, draft.slot, command.settings);
+      wake(state, draft.slot);
+      return NO_WORK;
     case 'clockRate':
     case 'advance':
       return changeClocks(state, draft, command);
@@ -116,7 +122,9 @@ function pause(state: SimulationState, draft: EventDraft, id: NodeId): NodeWork 
   const slot = slotOf(state, id);
   draft.slot = slot;
   slot.status = 'paused';
-  slot.wakeAt = Infinity;
+  // A pause by hand takes over from a stall, and lasts until somebody ends it.
+  if (slot.slow !== null) slot.slow.stall = draft.event.stall ?? null;
+  wake(state, slot);
   return NO_WORK;
 }
 
@@ -125,6 +133,7 @@ function resume(state: SimulationState, draft: EventDraft, id: NodeId, keepInbox
   const slot = slotOf(state, id);
   draft.slot = slot;
   slot.status = 'up';
+  if (slot.slow !== null) slot.slow.stall = null;
   if (!keepInbox) slot.inbox.splice(0).forEach((item) => handle(state, slot, item));
   wake(state, slot);
   return NO_WORK;

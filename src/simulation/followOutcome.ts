@@ -24,7 +24,7 @@ export function followOutcome(state: SimulationState, draft: EventDraft, slot: S
   for (const message of outcome.sendNow) send(state, draft, message);
   for (const write of outcome.persist) {
     const { now, disk, diskPrng } = state;
-    const [low, high] = state.setup.network.mode === 'manual' ? [0, 0] : disk.fsyncMs;
+    const [low, high] = state.setup.network.mode === 'manual' ? [0, 0] : (slot.slow?.settings.fsyncMs ?? disk.fsyncMs);
     const earliest = slot.writes.at(-1)?.doneAt ?? now;
     const byHand = disk.mode === 'manual';
     const doneAt = byHand ? Infinity : Math.max(earliest, toMicros(now + nextMs(diskPrng, low, high)));

@@ -2,20 +2,23 @@
 import { heapRemove } from '../base/heap.ts';
 import type { ClientReply } from '../raft/contract.ts';
 import type { LostReason } from '../raft/reasons.ts';
+import type { VirtualMs } from '../trace/names.ts';
 import { virtualTime } from './clock.ts';
 import { abandonRequests } from './requests.ts';
 import type { Slot } from './slots.ts';
+import { stallDue } from './slowness.ts';
 import type { SimulationState } from './state.ts';
 
-/** Sets when the slot's timer fires, after its deadline, its clock or its status changed. */
+/** Sets when the slot's timer fires, or its slowness stops it, after its deadline, clock, writes or status changed. */
 export function wake(state: SimulationState, slot: Slot): void {
-  const { deadline } = slot;
-  if (deadline === null || slot.status !== 'up' || state.setup.network.mode === 'manual') {
-    slot.wakeAt = Infinity;
-    return;
-  }
-  const at = virtualTime(slot.clock, deadline);
+  const timer = timerDue(state, slot);
+  const at = slot.slow === null ? timer : Math.min(timer, stallDue(slot, slot.slow));
   slot.wakeAt = at > state.now ? at : state.now;
+}
+
+/** When the slot's timer runs out; Infinity: it doesn't. May be in the past. */
+export function timerDue(state: SimulationState, { deadline, status, clock }: Slot): VirtualMs {
+  return deadline === null || status !== 'up' || state.setup.network.mode === 'manual' ? Infinity : virtualTime(clock, deadline);
 }
 
 /**
@@ -31,6 +34,7 @@ export function stopProcess(state: SimulationState, slot: Slot, reason: LostReas
   slot.deadlineCause = null;
   slot.wakeAt = Infinity;
   slot.life += 1;
+  if (slot.slow !== null) slot.slow.stall = null;
   heapRemove(state.queue, (item) => item.position === slot.position && (item.kind !== 'message' || item.arrived));
   return abandonRequests(state, slot.id, reason);
 }

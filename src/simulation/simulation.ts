@@ -30,10 +30,11 @@ import { followOutcome, setDeadline } from './followOutcome.ts';
 import { LimitReached, limitReached, unlessRoomInFlight } from './limits.ts';
 import { lookahead, type AheadSteps } from './lookahead.ts';
 import { cutLinks } from './network.ts';
-import { stopProcess } from './process.ts';
+import { stopProcess, timerDue, wake } from './process.ts';
 import { earliest, findInFlight, inFlight } from './queue.ts';
 import { requestInput, resolveRequests } from './requests.ts';
 import { nodeStart, type Slot } from './slots.ts';
+import { takeStall } from './slowness.ts';
 import { cloneState, createState, type QueueItem, type SimulationState } from './state.ts';
 import { suppose, type Supposition } from './suppose.ts';
 import { waitingAt, type PendingWork } from './waiting.ts';
@@ -357,6 +358,12 @@ export class Simulation {
   }
 
   #fire(slot: Slot): NodeWork {
+    // A process does all that is due before it stalls again, so even the slowest gets on.
+    if (slot.slow !== null && timerDue(this.#state, slot) > this.#state.now) {
+      const draft = this.#begin('command', slot, null);
+      draft.event.command = takeStall(this.#state, draft, slot);
+      return carryOut(this.#state, draft, draft.event.command);
+    }
     const { deadline } = slot;
     this.#begin('timer', slot, slot.deadlineCause);
     slot.wakeAt = Infinity;
@@ -407,6 +414,7 @@ export class Simulation {
     }
     if (slot.status === 'paused') {
       slot.inbox.push({ kind: 'disk', done });
+      wake(this.#state, slot);
       return NO_WORK;
     }
     draft.gated = done.gated;

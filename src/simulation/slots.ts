@@ -10,6 +10,7 @@ import type { Disk, ObservedNode } from '../trace/observed.ts';
 import { freshNode, type PreparedNode, type RunSetup } from '../trace/run.ts';
 import { localTime, trueClock, type NodeClock } from './clock.ts';
 import { cloneDisk, preparedDisk, type WriteUnderWay } from './disks.ts';
+import type { SlowState } from './slowness.ts';
 import { processPrng } from './streams.ts';
 
 /** What a paused process finds when it goes on. */
@@ -29,12 +30,13 @@ export interface Slot extends ObservedNode {
   disk: Disk;
   clockRate: number;
   clock: NodeClock;
+  slow: SlowState | null;
   writes: WriteUnderWay[];
   inbox: InboxItem[];
   /** The node's own deadline, and the event that set it. */
   deadline: LocalMs | null;
   deadlineCause: EventId | null;
-  /** The deadline in virtual time: when the timer fires; Infinity: never (no deadline, paused, down, manual mode). */
+  /** When the timer fires, or a stall begins or ends, in virtual time; Infinity: never (no deadline, paused, down, manual mode). */
   wakeAt: VirtualMs;
   /** Counts the process's lives, so that each draws other random numbers. */
   life: number;
@@ -60,6 +62,7 @@ function createSlot(prepared: PreparedNode, position: number): Slot {
     disk: preparedDisk(prepared),
     clockRate: 1,
     clock: trueClock(),
+    slow: null,
     writes: [],
     inbox: [],
     deadline: null,
@@ -76,6 +79,7 @@ export function cloneSlot(slot: Slot): Slot {
     node: slot.node === null ? null : cloneNode(slot.node),
     disk: cloneDisk(slot.disk),
     clock: { ...slot.clock },
+    slow: slot.slow && { ...slot.slow, prng: { ...slot.slow.prng } },
     writes: slot.writes.map((write) => ({ ...write, gated: write.gated.slice() })),
     inbox: slot.inbox.slice(),
   };

@@ -14,6 +14,11 @@ export function processPrng(seed: number, position: number, life: number): Prng 
   return createPrng(seed, 1 + position + 64 * life);
 }
 
+/** Of the pauses of the slow node at `position`. */
+export function slownessPrng(seed: number, position: number): Prng {
+  return createPrng(seed, 0x736c_0000 + position);
+}
+
 /** Of the client that was the `nth` to begin, from 0. */
 export function clientPrng(seed: number, nth: number): Prng {
   return createPrng(seed, 0x636c_0000 + nth);

@@ -2,7 +2,7 @@
 import { unreachable } from '../base/assert.ts';
 import type { ClientId, LogIndex, NodeId } from '../raft/types.ts';
 import type { ClientSettings } from '../trace/client.ts';
-import type { LinkEnd, LinkSettings, RunCommand } from '../trace/command.ts';
+import type { LinkEnd, LinkSettings, RunCommand, Slowness } from '../trace/command.ts';
 import type { MessageId } from '../trace/names.ts';
 import { CLIENTS_MAX, NODE_ID_MAX, NODES_MAX } from '../trace/limits.ts';
 import type { CommandRefusal, Setting } from '../trace/refusal.ts';
@@ -18,8 +18,9 @@ export function whyNot(state: SimulationState, command: RunCommand): CommandRefu
     case 'campaign':
     case 'heartbeat':
     case 'timer':
-    case 'pause':
       return unlessUp(state, command.node);
+    case 'pause':
+      return state.slots.some(({ id, slow }) => id === command.node && slow?.stall) ? null : unlessUp(state, command.node);
     case 'crash':
       return unlessKnown(state, command.node) ?? unlessStatus(state, command.node, 'down', false);
     case 'restart':
@@ -68,6 +69,8 @@ export function whyNot(state: SimulationState, command: RunCommand): CommandRefu
       return (command.link === null ? null : unlessLinks(state, [command.link])) ?? unlessSettings(command.settings);
     case 'disk':
       return unlessRange('fsync', command.settings.fsyncMs);
+    case 'slow':
+      return unlessTimed(state) ?? unlessKnown(state, command.node) ?? unlessSlowness(command.settings);
     case 'clockRate':
       return unlessKnown(state, command.node) ?? unlessAtLeast('clockRate', command.rate, 0.01);
     case 'advance':
@@ -195,5 +198,16 @@ function unlessSettings(settings: LinkSettings): CommandRefusal | null {
     (latencyMs === undefined ? null : unlessRange('latency', latencyMs)) ??
     (loss === undefined ? null : unlessProbability('loss', loss)) ??
     (duplicate === undefined ? null : unlessProbability('duplicate', duplicate))
+  );
+}
+
+function unlessSlowness({ fsyncMs = [0, 0], pauses, busy = 0 }: Slowness): CommandRefusal | null {
+  const { everyMs, forMs } = pauses ?? { everyMs: [1, 1], forMs: [0, 0] };
+  return (
+    unlessRange('fsync', fsyncMs) ??
+    unlessRange('pauses', everyMs) ??
+    unlessRange('pauses', forMs) ??
+    unlessAtLeast('pauses', everyMs[0], 1) ??
+    unlessProbability('busy', busy)
   );
 }

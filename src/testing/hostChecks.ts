@@ -191,6 +191,7 @@ async function busyTrace(simulation: Simulation, to: (until: VirtualMs) => unkno
     for (let i = 0; i < 3; i += 1) await give({ type: 'propose', to: leader, command: { append: ['list', `${round}.${i}`] } });
     if (round % 30 === 0) await give({ type: 'crash', node: leader });
     if (round % 37 === 0) for (const { id } of simulation.observed) await give({ type: 'restart', node: id });
+    if (round === 50) await give({ type: 'slow', node: 'S3', settings: { fsyncMs: [1, 20], waitsForDisk: true, busy: 0.3 } });
     if (round % 20 === 0) await give({ type: 'pause', node: 'S2' });
     if (round % 20 === 5) await give({ type: 'resume', node: 'S2' });
     await to(simulation.now + 1 + nextBelow(prng, 30));

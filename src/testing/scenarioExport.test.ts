@@ -73,6 +73,11 @@ describe('an exported run', () => {
       { type: 'network', link: null, settings: { reorder: false } },
       { type: 'network', link: { from: 'S1', to: 'S2' }, settings: { latencyMs: [1, 2], reorder: false } },
       { type: 'disk', settings: { fsyncMs: [1, 2] } },
+      {
+        type: 'slow',
+        node: 'S2',
+        settings: { fsyncMs: [1, 9], waitsForDisk: true, pauses: { everyMs: [5, 9], forMs: [1, 3] }, busy: 0.5 },
+      },
       { type: 'clockRate', node: 'S1', rate: 1.5 },
       { type: 'heal', links: [{ from: 'S1', to: 'S2' }] },
       {

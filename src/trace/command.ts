@@ -28,6 +28,24 @@ export interface DiskSettings {
   readonly mode?: 'manual';
 }
 
+/** How one node is slower than the rest. What is left out is as on any node, so `{}` ends all of it. */
+export interface Slowness {
+  /** Its own disk, in place of the cluster's. */
+  readonly fsyncMs?: readonly [low: number, high: number];
+  /** Its process does nothing else while it writes, so a slow write holds up heartbeats, too. */
+  readonly waitsForDisk?: boolean;
+  /** Its process runs for `everyMs`, then stands still for `forMs`, over and over. */
+  readonly pauses?: { readonly everyMs: readonly [low: number, high: number]; readonly forMs: readonly [low: number, high: number] };
+  /** The share of the time in which other programs have the processor, in turns of less than 100 ms. */
+  readonly busy?: number;
+}
+
+/** Why a slow node's process stands still, and until when; null: until its disk is done. */
+export interface Stall {
+  readonly by: 'disk' | 'pause' | 'busy';
+  readonly until: VirtualMs | null;
+}
+
 /** Which of a node's timers run out: one, whatever its deadline says, or `due`, every one whose time has come. `clock`: quorum, transfer, catch-up. */
 export type TimerKind = 'due' | 'election' | 'heartbeat' | 'clock';
 
@@ -77,6 +95,7 @@ export type RunCommand =
   /** Changes every link (null) or one direction of one. */
   | { readonly type: 'network'; readonly link: LinkEnd | null; readonly settings: LinkSettings }
   | { readonly type: 'disk'; readonly settings: DiskSettings }
+  | { readonly type: 'slow'; readonly node: NodeId; readonly settings: Slowness }
   /** The node's clock runs `rate` times as fast as virtual time. */
   | { readonly type: 'clockRate'; readonly node: NodeId; readonly rate: number }
   /** Moves the clock of one node, or of all (null). In manual mode the node looks at it, unless `look` is false. */

@@ -4,7 +4,7 @@ import type { ClientReply, DiskWrite } from '../raft/contract.ts';
 import type { Message } from '../raft/messages.ts';
 import type { ClientRequest, NodeId, RequestId } from '../raft/types.ts';
 import type { ClientStep } from './client.ts';
-import type { RunCommand } from './command.ts';
+import type { RunCommand, Stall } from './command.ts';
 import type { EventId, MessageId, VirtualMs } from './names.ts';
 import type { CommandRefusal } from './refusal.ts';
 
@@ -62,6 +62,8 @@ export interface TraceEvent {
   readonly notes: readonly Note[];
   /** Of a client's own event. */
   readonly client?: ClientStep;
+  /** Of a `pause` or `resume` that nobody asked for: the node is slow. */
+  readonly stall?: Stall;
   /** The node threw: it is crashed now, and this is why. */
   readonly error: string | null;
   /** Why a recorded `command` could not be carried out; absent: it was. */

@@ -11,6 +11,7 @@ export type Interest = 'heartbeat' | 'step' | 'decision';
 
 /** How much `event` tells. */
 export function interestOf(event: TraceEvent): Interest {
+  if (event.stall !== undefined) return 'step';
   if (event.kind === 'command' || event.error !== null) return 'decision';
   if (event.notes.some(decides)) return 'decision';
   return isHeartbeat(event) ? 'heartbeat' : 'step';

@@ -1,6 +1,7 @@
 /** What can be seen of a node from outside: the checkers and the screen look at nothing else. */
 import type { RaftNode } from '../raft/state.ts';
 import type { Log, NodeId, Snapshot, Term } from '../raft/types.ts';
+import type { Slowness, Stall } from './command.ts';
 
 /** What is durable on one node's disk. */
 export interface Disk {
@@ -31,4 +32,6 @@ export interface ObservedNode {
   readonly disk: DeepReadonly<Disk>;
   /** The node's own clock runs this many times as fast as virtual time. */
   readonly clockRate: number;
+  /** How it is slow, and why it stands still if that is the reason; null or absent: it was never made slow. */
+  readonly slow?: { readonly settings: Slowness; readonly stall: Stall | null } | null;
 }

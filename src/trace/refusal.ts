@@ -47,6 +47,8 @@ export type SettingRefusal =
 
 export type Setting =
   | 'delay'
+  | 'pauses'
+  | 'busy'
   | 'clockRate'
   | 'advance'
   | 'fsync'

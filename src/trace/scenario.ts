@@ -18,7 +18,7 @@ import type {
   Term,
 } from '../raft/types.ts';
 import type { ClientSettings } from './client.ts';
-import type { LinkEnd, LinkSettings, TimerKind } from './command.ts';
+import type { LinkEnd, LinkSettings, Slowness, TimerKind } from './command.ts';
 import type { EventId, MessageId, VirtualMs } from './names.ts';
 import type { NextRun, StoryLevel, StoryPointer, Until } from './storyText.ts';
 
@@ -192,6 +192,7 @@ export type StepDocument = { readonly note?: string; readonly at?: VirtualMs } &
   | { readonly network: LinkSettings }
   | { readonly link: LinkEnd & LinkSettings }
   | { readonly disk: DiskDocument }
+  | { readonly slow: { readonly node: NodeId } & Slowness }
   | { readonly clockRate: { readonly node: NodeId; readonly rate: number } }
   | { readonly expect: Json }
 );

@@ -148,6 +148,7 @@ function oddCommand(prng: Prng, frame: Frame): RunCommand {
   return pick<RunCommand>(prng, [
     { type: 'addNode', node: text },
     { type: 'clockRate', node: id, rate: number },
+    { type: 'slow', node: id, settings: { fsyncMs: [0, number], busy: number } },
     { type: 'advance', node: id, byMs: number },
     { type: 'delay', message, byMs: number },
     { type: 'deliver', message: number },

@@ -131,6 +131,7 @@ export function hostileStep(prng: Prng): MutableJson {
     () => ({ partition: [[node]] }),
     () => ({ heal: true }),
     () => ({ advance: ms, ...(nextBelow(prng, 2) === 0 ? {} : { node }) }),
+    () => ({ slow: { node, fsyncMs: range, waitsForDisk: true, pauses: { everyMs: [1, 1], forMs: range }, busy: pick(prng, [0, 1]) } }),
     () => ({ clockRate: { node, rate: pick(prng, [0.01, 1, 100]) } }),
     () => ({ network: { latencyMs: range, duplicate: pick(prng, [0, 1]), loss: pick(prng, [0, 0.5, 1]) } }),
     () => ({ link: { from: node, to: node === 'S1' ? 'S2' : 'S1', latencyMs: range } }),

@@ -14,7 +14,7 @@ import type { ObservedNode } from '../../trace/observed.ts';
 import type { Run } from '../../trace/run.ts';
 import type { FuzzFinding } from '../../hunt/watchedRun.ts';
 import { wording } from '../../words/en/steps.ts';
-import { byHand, type FuzzOptions, type FuzzResult, trouble } from '../../hunt/fuzzRun.ts';
+import { byHand, slowly, type FuzzOptions, type FuzzResult, trouble } from '../../hunt/fuzzRun.ts';
 
 const makeWorld: MakeWorld = (setup, commands) => createInlineWorld(setup, { commands });
 
@@ -32,10 +32,10 @@ export interface ScheduleComparison {
   readonly differences: readonly string[];
 }
 
-/** The trouble of `seed`, broad or by hand, held against its schedule and against the cones of so many events: that of what was found, else any. */
+/** The trouble of `seed`, broad, slow or by hand, held against its schedule and against the cones of so many events: that of what was found, else any. */
 export function fuzzSchedules(seed: number, options: FuzzOptions, cones: number): ToldFuzzResult {
-  const arm = options.arm ?? (seed % 2 === 0 ? 'hands' : 'broad');
-  const { simulation, finding } = (arm === 'hands' ? byHand : trouble)(seed, options);
+  const arm = options.arm ?? (seed % 5 === 0 ? 'slow' : seed % 2 === 0 ? 'hands' : 'broad');
+  const { simulation, finding } = (arm === 'hands' ? byHand : arm === 'slow' ? slowly : trouble)(seed, options);
   const { eventCount } = simulation;
   const run = simulation.run();
   const prng = createPrng(seed, 0x636f_6e65);

@@ -1,11 +1,22 @@
 /** Steps about the world around the nodes: links, groups, clocks. */
 import type { NodeId } from '../../raft/types.ts';
-import type { LinkEnd, RunCommand } from '../../trace/command.ts';
+import type { LinkEnd, RunCommand, Slowness } from '../../trace/command.ts';
 import { CRASH_REASON_MAX } from '../../trace/limits.ts';
 import { readKnownId, readKnownIds } from './readIds.ts';
-import { LINK_KEYS, readLinkSettings } from './readSettings.ts';
+import { LINK_KEYS, MS, PROBABILITY, readLinkSettings } from './readSettings.ts';
 import { quoteList } from '../../base/quote.ts';
-import { type DocumentFields, type DocumentValue, readFields, readList, readNumber, readOneOrMore, readText, refuse } from './reader.ts';
+import {
+  type DocumentFields,
+  type DocumentValue,
+  readBoolean,
+  readFields,
+  readList,
+  readMsRange,
+  readNumber,
+  readOneOrMore,
+  readText,
+  refuse,
+} from './reader.ts';
 
 const RATE = { low: 0.01, high: 100 };
 
@@ -57,4 +68,21 @@ export function readClockRate(place: DocumentValue, ids: readonly NodeId[]): Run
   const fields = readFields(place, ['node', 'rate']);
   const node = readKnownId(fields.at('node'), ids);
   return { type: 'clockRate', node, rate: readNumber(fields.at('rate'), 'a rate', RATE) };
+}
+
+const SLOWNESS: { readonly [K in keyof Required<Slowness>]: (place: DocumentValue) => Required<Slowness>[K] } = {
+  fsyncMs: (place) => readMsRange(place, MS),
+  waitsForDisk: readBoolean,
+  pauses: (place) => {
+    const fields = readFields(place, ['everyMs', 'forMs'], 'pauses as {everyMs, forMs}');
+    return { everyMs: readMsRange(fields.at('everyMs'), { ...MS, low: 1 }), forMs: readMsRange(fields.at('forMs'), MS) };
+  },
+  busy: (place) => readNumber(place, 'a share of the time', PROBABILITY),
+};
+
+export function readSlow(place: DocumentValue, ids: readonly NodeId[]): RunCommand {
+  const fields = readFields(place, ['node', ...Object.keys(SLOWNESS)]);
+  const given = fields.keys.filter((key): key is keyof Slowness => key !== 'node');
+  const settings: Slowness = Object.fromEntries(given.map((key) => [key, SLOWNESS[key](fields.at(key))]));
+  return { type: 'slow', node: readKnownId(fields.at('node'), ids), settings };
 }

@@ -9,7 +9,7 @@ import type { ActionName, Companion } from '../../trace/scenario.ts';
 import { readClientName, readStartClient } from './readClient.ts';
 import { checkExpectation } from './checkExpectation.ts';
 import { FILTER_KEYS, readFilter } from './readFilter.ts';
-import { readClockRate, readCrash, readGroups, readHealed, readLink, readLinks, readNetworkChange } from './readFaults.ts';
+import { readClockRate, readCrash, readGroups, readHealed, readLink, readLinks, readNetworkChange, readSlow } from './readFaults.ts';
 import { readKnownId } from './readIds.ts';
 import { readAddNode, readChange, readCompact, readPropose, readRead, readTransfer } from './readRequest.ts';
 import { readDisk } from './readSettings.ts';
@@ -95,6 +95,7 @@ const ACTIONS: Readonly<Record<ActionName, Decoder>> = {
   network: (place) => command(readNetworkChange(place)),
   link: (place, { ids }) => command(readLink(place, ids)),
   disk: (place) => command({ type: 'disk', settings: readDisk(place) }),
+  slow: timedOnly((place, { ids }) => command(readSlow(place, ids))),
   clockRate: (place, { ids }) => command(readClockRate(place, ids)),
   expect: (place, { ids }) => ({ kind: 'expect', partial: checkExpectation(place, ids) }),
 };

@@ -47,6 +47,8 @@ export function stepOf(command: RunCommand): StepDocument {
       return { stopClient: command.client };
     case 'advance':
       return advanceStep(command);
+    case 'slow':
+      return { slow: { node: command.node, ...command.settings } };
     case 'clockRate':
       return { clockRate: { node: command.node, rate: command.rate } };
     case 'network':

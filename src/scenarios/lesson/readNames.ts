@@ -101,6 +101,7 @@ export const commandTypes = allOf<CommandType>({
   hold: true,
   network: true,
   disk: true,
+  slow: true,
   clockRate: true,
   advance: true,
 });

@@ -30,6 +30,7 @@ export function isCarriedOver({ event, before, stops }: Happening, { timed, led 
     // How messages, writes and clients go by themselves: here nothing does.
     case 'network':
     case 'disk':
+    case 'slow':
     case 'startClient':
     case 'stopClient':
     case 'delay':
@@ -47,9 +48,11 @@ export function isCarriedOver({ event, before, stops }: Happening, { timed, led 
       return before?.leads === true || asked;
     case 'campaign':
       return asked || notes.every(({ what }) => what !== 'campaignIgnored');
+    case 'pause':
+      // By hand, of a process that had stalled already.
+      return before?.status !== 'paused' || event.refused !== undefined;
     case 'crash':
     case 'restart':
-    case 'pause':
     case 'resume':
     case 'timer':
     case 'compact':

@@ -6,6 +6,7 @@ import type { ClientActor } from '../../trace/client.ts';
 import type { LinkEnd, NetworkSettings, RunCommand } from '../../trace/command.ts';
 import type { Envelope, RequestRecord } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { ObservedNode } from '../../trace/observed.ts';
 import type { Firings } from '../../trace/firedRules.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import type { OperationsFrame } from './operations.ts';
@@ -78,6 +79,8 @@ export interface NodeFrame {
   /** When a leader's next heartbeat is due; null: no leader. */
   readonly heartbeatAt: VirtualMs | null;
   readonly clockRate: number;
+  /** How it is slow, and why it stands still if that is the reason; absent: it was never made slow. */
+  readonly slow?: NonNullable<ObservedNode['slow']>;
 }
 
 /** Where a run was left for another one: acting in the past starts a branch and keeps the old future. */

@@ -10,7 +10,7 @@ import { changeFrame, incomingFrame, leaseOf, snapshotFrame, transferFrame } fro
 
 /** The node as the screen shows it, sharing what it can with `before`. A node that is down shows its disk. */
 export function nodeFrame(simulation: Simulation, observed: ObservedNode, before: NodeFrame | null): NodeFrame {
-  const { id, status, error, node, clockRate } = observed;
+  const { id, status, error, node, clockRate, slow } = observed;
   const timers = simulation.timersOf(id);
   const heardAt = node?.leaderHeardAt ?? null;
   return {
@@ -36,6 +36,7 @@ export function nodeFrame(simulation: Simulation, observed: ObservedNode, before
     electionTimeoutMs: node === null ? 0 : node.electionTimeoutMs / clockRate,
     heartbeatAt: timers.heartbeatAt,
     clockRate,
+    ...(slow && { slow: { settings: slow.settings, stall: slow.stall } }),
   };
 }
 

@@ -1,6 +1,7 @@
 /** One node as the stage draws it: everything its glyph and label need, and nothing else. */
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { TraceEvent } from '../../trace/event.ts';
+import type { Stall } from '../../trace/command.ts';
 import type { VirtualMs } from '../../trace/names.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
 import { clusterConfig, type Membership, membershipIn } from './members/membership.ts';
@@ -24,6 +25,8 @@ export interface VotePip {
 /** What a node is about. `at`: when its timer fires, in virtual time; null: it is off. */
 export type NodeDoing =
   | { readonly kind: 'crashed' | 'stopped' | 'paused' }
+  /** Paused by its own slowness. */
+  | ({ readonly kind: 'stalled' } & Stall)
   /** It gets one `through` that index; `share` of it is there, null: unknown of how much. */
   | { readonly kind: 'snapshot'; readonly through: LogIndex; readonly share: number | null }
   | { readonly kind: 'transfer'; readonly target: NodeId }
@@ -51,6 +54,7 @@ export interface NodeView {
   /** Down by an error of its own. */
   readonly stopped: boolean;
   readonly clockRate: number;
+  readonly slow: boolean;
   readonly doing: NodeDoing;
   /** The election timer's arc. `frozenAt`: the node was paused then, and its arc stands still. */
   readonly timer: { readonly at: VirtualMs; readonly frozenAt: VirtualMs | null } | null;
@@ -76,6 +80,7 @@ export function nodeView(frame: Frame, node: NodeFrame, pausedAt: VirtualMs | nu
     term: node.currentTerm,
     stopped: form === 'crashed' && node.error !== null,
     clockRate: node.clockRate,
+    slow: Object.keys(node.slow?.settings ?? {}).length > 0,
     doing: doingOf(frame, node, form, membership),
     timer: timerOf(node, form, pausedAt),
     pips: form === 'candidate' || form === 'preCandidate' ? pipsOf(node) : [],
@@ -92,7 +97,7 @@ function formOf(frame: Frame, node: NodeFrame): NodeForm {
 
 function doingOf(frame: Frame, node: NodeFrame, form: NodeForm, membership: Membership): NodeDoing {
   if (form === 'crashed') return { kind: node.error === null ? 'crashed' : 'stopped' };
-  if (node.status === 'paused') return { kind: 'paused' };
+  if (node.status === 'paused') return node.slow?.stall ? { kind: 'stalled', ...node.slow.stall } : { kind: 'paused' };
   const busy = workOf(node);
   if (busy !== null) return busy;
   switch (form) {

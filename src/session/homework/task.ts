@@ -77,6 +77,7 @@ const kindsOfCommands: Readonly<Record<CommandType, ActionKind>> = {
   network: 'conditions',
   disk: 'conditions',
   write: 'conditions',
+  slow: 'conditions',
   clockRate: 'conditions',
   advance: 'conditions',
 };

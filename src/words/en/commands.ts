@@ -134,6 +134,8 @@ export function describeRunCommand(command: RunCommand): string {
       return `${command.link === null ? 'network' : `link ${formatLinks([command.link])}`}: ${formatLinkSettings(command.settings)}`;
     case 'disk':
       return command.settings.mode === 'manual' ? 'disks: writes wait' : `disks: fsync ${formatMsRange(command.settings.fsyncMs)}`;
+    case 'slow':
+      return `${command.node} ${Object.keys(command.settings).length > 0 ? 'is slow' : 'at normal speed'}`;
     case 'clockRate':
       return `${command.node}’s clock at ${command.rate}×`;
     case 'advance':

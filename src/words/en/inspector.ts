@@ -1,4 +1,6 @@
 /** The panel about what is selected: its heads, its tables and what can be done. The answers to Why stand elsewhere. */
+import type { Slowness } from '../../trace/command.ts';
+import { slownessText } from './happened/acts.ts';
 import type { Progress } from '../../raft/state.ts';
 import type { ClientId, LogIndex, NodeId, RequestId, Term } from '../../raft/types.ts';
 import type { MessageId } from '../../trace/names.ts';
@@ -121,6 +123,12 @@ export const inspector = {
     noTimer: 'no timer runs',
     nextHeartbeat: (left: string) => `next heartbeat ${left}`,
     electionTimeout: (left: string) => `election timeout ${left}`,
+    stalled: {
+      disk: 'paused: it waits for its disk',
+      pause: 'paused: it will resume on its own',
+      busy: 'paused: it waits for the processor',
+    },
+    slowAs: (settings: Slowness) => (slownessText(settings) === '' ? '' : ` · slow: ${slownessText(settings)}`),
     clockAt: (rate: number) => ` · clock at ${rate}×`,
     restart: 'Restart',
     crash: 'Crash',

@@ -11,6 +11,8 @@ import { replyReason } from './reasons.ts';
 
 const settings: Record<Setting, string> = {
   delay: 'a delay',
+  pauses: 'the time of pauses',
+  busy: 'the share of other programs',
   clockRate: 'a clock rate',
   advance: 'an advance',
   fsync: 'the fsync delay',
@@ -56,7 +58,7 @@ const sentences: Sentences<Refused> = {
   clusterFull: (of) => say`A cluster has at most ${of.most} nodes, and all of them are there.`,
   nameLength: (of) => say`A ${of.of}’s name has 1 to ${of.most} characters, not ${of.length}.`,
 
-  manualMode: () => say`In manual mode nothing happens on its own, so there are no automatic clients.`,
+  manualMode: () => say`In manual mode nothing happens on its own, so there are no automatic clients or slow nodes.`,
   clientsFull: (of) => say`${of.most} automatic clients is the most that a run can have.`,
   unknownClient: (of) => say`There is no client ${of.client} here.`,
   clientStopped: (of) => say`${of.client} has stopped already.`,

@@ -30,13 +30,13 @@ const forms: Record<Exclude<NodeForm, 'crashed'>, string> = {
 };
 
 /** A voter is the usual case; what isn't one is told, in place of the follower's word where that says nothing more. */
-function role({ form, membership, paused, stopped, clockRate }: NodeView): string {
+function role({ form, membership, paused, stopped, clockRate, slow }: NodeView): string {
   if (form === 'crashed') return stopped ? 'stopped' : 'crashed';
   const told = form === 'follower' || form === 'learner';
   const plain = membership === 'voter' || membership === form;
   const is = plain ? forms[form] : told ? membership : `${forms[form]}, ${membership}`;
   const rate = clockRate === 1 ? '' : `, clock ${rateText(clockRate)}`;
-  return `${paused ? 'paused ' : ''}${is}${rate}`;
+  return `${paused ? 'paused ' : slow ? 'slow ' : ''}${is}${rate}`;
 }
 
 /** `½×`, `2×`. */
@@ -53,6 +53,9 @@ function doing(what: NodeDoing, now: VirtualMs, plain = false): string {
       return 'it stopped on its own';
     case 'paused':
       return 'frozen until resumed';
+    case 'stalled':
+      if (what.by === 'pause' && what.until !== null) return countdown('resumes', what.until - now);
+      return what.by === 'disk' ? 'waits for its disk' : 'machine is busy';
     case 'snapshot':
       return what.share === null ? `gets snapshot ≤${what.through}` : `gets snapshot, ${Math.floor(100 * what.share)} %`;
     case 'transfer':

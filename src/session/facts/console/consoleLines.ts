@@ -93,7 +93,8 @@ function believes(note: Note, node: NodeId, before: Belief): Belief {
 /** What happened to the process itself. */
 function processLine(event: TraceEvent): ToneAndFact | null {
   if (event.error !== null) return ['bad', { kind: 'failed', error: event.error }];
-  if (event.refused !== undefined) return null;
+  // A process doesn't notice that it stalls, and would write two lines for every write if it did.
+  if (event.refused !== undefined || event.stall !== undefined) return null;
   switch (event.command?.type) {
     case 'crash':
       return [

@@ -24,7 +24,7 @@ import {
   type TimelineEvents,
   wasRefused,
 } from './timeline.ts';
-import { flagFacts, isOfClient, isTouch, Sights } from './timelineFlags.ts';
+import { flagFacts, isAutomatic, isTouch, Sights } from './timelineFlags.ts';
 import { MessageList } from './timelineMessages.ts';
 
 /** Older than the window is forgotten in lumps of at least this many events. */
@@ -171,7 +171,7 @@ class Making implements Timeline {
 
   #flag(event: TraceEvent, at: number): void {
     const { command } = event;
-    if (command === null || isOfClient(event)) return;
+    if (command === null || isAutomatic(event)) return;
     const marks = this.axis === 'events' && isTouch(command.type) ? this.touches : this.flags;
     marks.push({ at, command, ...flagFacts(event, this.#leader()), refused: wasRefused(event), event: event.id });
   }

@@ -5,10 +5,10 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import type { NodeSummary } from '../../contract/foresight.ts';
 import type { FlagMark } from './timeline.ts';
 
-/** Whether `event` is a request of a client that acts by itself: nobody did it, so no flag. */
-export function isOfClient({ command, cause }: TraceEvent): boolean {
+/** Whether `event` is a request of an automatic client, or a slow node's stall: nobody did it, so no flag. */
+export function isAutomatic({ command, cause, stall }: TraceEvent): boolean {
   // What a person does has no cause among the events.
-  return cause !== null && (command?.type === 'propose' || command?.type === 'read');
+  return stall !== undefined || (cause !== null && (command?.type === 'propose' || command?.type === 'read'));
 }
 
 /** What is done to one message, write or timer. */

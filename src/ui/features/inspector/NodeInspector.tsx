@@ -83,13 +83,18 @@ function NextTimer({ node }: { node: NodeFrame }) {
   return (
     <>
       {node.status === 'paused' ? (
-        own.paused
+        node.slow?.stall ? (
+          own.stalled[node.slow.stall.by]
+        ) : (
+          own.paused
+        )
       ) : at === null ? (
         own.noTimer
       ) : (
         <Countdown at={at} say={leads ? own.nextHeartbeat : own.electionTimeout} />
       )}
       {node.clockRate !== 1 && own.clockAt(node.clockRate)}
+      {node.slow && own.slowAs(node.slow.settings)}
     </>
   );
 }

@@ -5,7 +5,7 @@ import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { memberActionsOf, successorsOf } from '../../../session/facts/members/memberActions.ts';
 import type { Words } from '../../../words/catalogue.ts';
-import type { LinkEnd, RunCommand } from '../../../trace/command.ts';
+import type { LinkEnd, RunCommand, Slowness } from '../../../trace/command.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { MenuEntry } from '../../components/menuEntry.ts';
 import { commandAndTell } from '../../state/askCluster.ts';
@@ -65,12 +65,29 @@ export function nodeMenu(page: Page, cluster: Cluster, node: NodeFrame, tools: M
     'separator',
     ...memberEntries(page, cluster, node, tools),
     'separator',
+    { label: menu.slow, run: () => tools.openNext(menu.slowOf(id), slownessEntries(cluster, node, menu.slowKinds)) },
     ...RATES.map((rate) => ({
       label: menu.clock(rate),
       checked: node.clockRate === rate,
       run: () => void cluster.command({ type: 'clockRate', node: id, rate }),
     })),
   ];
+}
+
+/** Measured by the cluster's election timeout, so that each is slow enough to lose the lead now and then. */
+function slownessEntries(cluster: Cluster, { id, slow }: NodeFrame, labels: Words['stage']['menu']['slowKinds']): MenuEntry[] {
+  const [low, high] = cluster.store.getState().setup.cluster.options.electionTimeoutMs;
+  const kinds: [string, Slowness][] = [
+    [labels.none, {}],
+    [labels.disk, { fsyncMs: [low / 2, high], waitsForDisk: true }],
+    [labels.pauses, { pauses: { everyMs: [2 * high, 6 * high], forMs: [low / 2, high] } }],
+    [labels.busy, { busy: 0.9 }],
+  ];
+  return kinds.map(([label, settings]) => ({
+    label,
+    checked: JSON.stringify(slow?.settings ?? {}) === JSON.stringify(settings),
+    run: () => void cluster.command({ type: 'slow', node: id, settings }),
+  }));
 }
 
 /** Membership, leadership and snapshot; what can't be done now says why. */

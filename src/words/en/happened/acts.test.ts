@@ -130,6 +130,14 @@ const commands: Record<CommandType, readonly (readonly [RunCommand, flag: string
     ],
   ],
   disk: [[{ type: 'disk', settings: { fsyncMs: [2, 5] } }, 'disks: fsync 2–5 ms', 'Disks change: a write takes 2–5 ms.']],
+  slow: [
+    [{ type: 'slow', node: 'S1', settings: {} }, 'S1 at normal speed', 'S1 runs at normal speed.'],
+    [
+      { type: 'slow', node: 'S1', settings: { fsyncMs: [5, 95], waitsForDisk: true } },
+      'S1 is slow',
+      'S1 is slow from now on: a write takes 5–95 ms, it does nothing else while it writes.',
+    ],
+  ],
   clockRate: [[{ type: 'clockRate', node: 'S1', rate: 1.5 }, 'S1’s clock at 1.5×', 'S1’s clock runs 1.5 times as fast as virtual time.']],
   advance: [
     [{ type: 'advance', node: null, byMs: 10 }, 'advance all clocks by 10 ms', 'Every clock moves on by 10 ms.'],

@@ -1,6 +1,8 @@
 /** What a person did to the run, as it looks from the run's side. */
 import { unreachable } from '../../../base/assert.ts';
-import type { RunCommand } from '../../../trace/command.ts';
+import type { NodeId } from '../../../raft/types.ts';
+import type { RunCommand, Slowness, Stall } from '../../../trace/command.ts';
+import type { VirtualMs } from '../../../trace/names.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { type Text, plain, say } from '../../text.ts';
 import { describeRunCommand, formatCommand, formatLinkSettings, formatMsRange, linksNamed } from '../commands.ts';
@@ -50,9 +52,17 @@ function done(event: TraceEvent, command: RunCommand): EventSentence {
         : because(say`${node(command.node)} stops`, `${clause(command.reason)}. It keeps what is on its disk`);
     case 'restart':
       return tell(say`${node(command.node)} starts again from its disk, as a follower`);
+    case 'slow': {
+      const how = slownessText(command.settings);
+      return how === ''
+        ? tell(say`${node(command.node)} runs at normal speed`)
+        : because(say`${node(command.node)} is slow from now on`, how);
+    }
     case 'pause':
+      if (event.stall !== undefined) return stalls(command.node, event.stall, event.time);
       return because(say`${node(command.node)} is paused`, 'it does nothing, but time goes on and messages wait');
     case 'resume':
+      if (event.stall !== undefined) return because(say`${node(command.node)} runs again`, STALL_ENDS[event.stall.by]);
       return tell(
         say`${node(command.node)} continues where it was paused`,
         command.keepInbox === true ? '; what came in the meantime keeps waiting' : '',
@@ -90,6 +100,33 @@ function done(event: TraceEvent, command: RunCommand): EventSentence {
       return aroundNodes(command);
   }
 }
+
+/** How a node is slow, as a clause; empty if it isn't. */
+export function slownessText({ fsyncMs, waitsForDisk, pauses, busy = 0 }: Slowness): string {
+  return [
+    fsyncMs && `a write takes ${formatMsRange(fsyncMs)}`,
+    waitsForDisk && 'it does nothing else while it writes',
+    pauses && `it pauses for ${formatMsRange(pauses.forMs)} every ${formatMsRange(pauses.everyMs)}`,
+    busy > 0 && `other programs have its processor ${Math.round(100 * busy)} % of the time`,
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+function stalls(id: NodeId, { by, until }: Stall, now: VirtualMs): EventSentence {
+  const waits = 'its timers and messages wait';
+  if (until === null) return because(say`${node(id)} waits for its disk`, `${waits} until the write is done`);
+  const length = milliseconds(until - now);
+  return by === 'busy'
+    ? because(say`${node(id)} waits ${length} for the processor`, `its machine is busy, so ${waits}`)
+    : because(say`${node(id)}’s process pauses for ${length}`, waits);
+}
+
+const STALL_ENDS: Record<Stall['by'], string> = {
+  disk: 'it no longer waits for its disk',
+  pause: 'its pause is over',
+  busy: 'it has the processor back',
+};
 
 /** Links, disks and clocks. */
 function aroundNodes(
