@@ -5,6 +5,7 @@ import { keepBookmarks } from '../state/bookmarks.ts';
 import { usePage } from '../state/PageProvider.tsx';
 import { useLayout, useRoom } from '../state/roomStore.ts';
 import { useUi } from '../state/uiStore.ts';
+import { useClusterState } from '../state/useClusterState.ts';
 import { usePageState } from '../state/usePageState.ts';
 import { useWords } from '../state/WordsProvider.tsx';
 import { CalmLayout } from './calm/CalmLayout.tsx';
@@ -12,7 +13,7 @@ import { Dialogs } from './Dialogs.tsx';
 import { DropZone } from './DropZone.tsx';
 import { EngineTrouble } from './EngineTrouble.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
-import { followRuns, followVersions, Handout, Notices, preloadParts, Presenter, WorkStrip } from './lazyParts.ts';
+import { followRuns, followVersions, Handout, Notices, preloadParts, Presenter, WorkStrip, WriteFrame } from './lazyParts.ts';
 import { MobileLayout, OverRunPage, WideLayout } from './layouts.ts';
 import { panels } from './panels.ts';
 import { useKeyboard } from './useKeyboard.ts';
@@ -27,6 +28,7 @@ export function Shell() {
   // Two clusters need the whole page.
   const compared = usePageState((state) => state.second !== null);
   const calm = useRoom((state) => !state.everything) && !compared;
+  const hasCode = useClusterState(({ setup }) => setup.cluster.code !== undefined);
   const words = useWords();
   useKeyboard();
   useUncaughtErrors();
@@ -47,7 +49,15 @@ export function Shell() {
       {/* What was typed, opened and scrolled is there again afterwards. */}
       <Activity mode={over !== null || presenting ? 'hidden' : 'visible'}>
         <Suspense fallback={<Fetching />}>
-          {layout === 'mobile' ? <MobileLayout /> : calm ? <CalmLayout layout={layout} panels={panels} /> : <WideLayout layout={layout} />}
+          {hasCode && !compared ? (
+            <WriteFrame layout={layout} />
+          ) : layout === 'mobile' ? (
+            <MobileLayout />
+          ) : calm ? (
+            <CalmLayout layout={layout} panels={panels} />
+          ) : (
+            <WideLayout layout={layout} />
+          )}
         </Suspense>
       </Activity>
       <Suspense>

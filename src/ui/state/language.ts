@@ -42,4 +42,5 @@ export const useLessonWords = () => use(loadWords('lesson'));
 export const usePresenterWords = () => use(loadWords('presenter'));
 export const useHomeworkWords = () => use(loadWords('homework'));
 export const useForeignWords = () => use(loadWords('foreign'));
+export const useEditorWords = () => use(loadWords('editor'));
 export const useEmbedWords = () => use(loadWords('embed'));

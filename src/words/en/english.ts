@@ -18,6 +18,8 @@ export const english = {
   homework: async () => (await import('./homework.ts')).homework,
   /** Of other systems' logs. */
   foreign: async () => (await import('./foreign.ts')).foreign,
+  /** Around somebody's own code. */
+  editor: async () => (await import('./editor.ts')).editor,
   /** Of runs inside other pages. */
   embed: async () => (await import('./embed.ts')).embed,
 };

@@ -1,0 +1,18 @@
+/** What other features put into the frame of "Write Raft". Each comes in a file of its own, by `lazyPart`. */
+import type { ComponentType } from 'react';
+import type { WordsOf } from '../../../words/catalogue.ts';
+
+interface RailEntry {
+  /** What its region, and its tab on a phone, is called. */
+  readonly called: keyof WordsOf<'editor'>['rails'];
+  /** Fills its place, 304 px beside the stage or a phone's whole view, and scrolls itself. */
+  readonly Rail: ComponentType;
+  /** Stands in the tab *Code* in place of the usual editor. */
+  readonly Code?: ComponentType;
+}
+
+/** By the id that `showRail` takes. */
+export const rails: Readonly<Record<string, RailEntry>> = {};
+
+/** Short lines under the code, in this order. They're mounted for as long as the frame is, whichever tab is open. */
+export const statuses: readonly ComponentType[] = [];

@@ -1,0 +1,147 @@
+/** A text to write in, with marks on its lines. It knows nothing of runs. */
+import { isolateHistory } from '@codemirror/commands';
+import { EditorState, StateEffect } from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
+import { type Ref, useEffectEvent, useImperativeHandle, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { createPortal } from 'react-dom';
+import type { LineMark } from '../../state/code/desk.ts';
+import { useEditorWords } from '../../state/language.ts';
+import styles from './CodeEditor.module.css';
+import { type PlacedMark, setMarks } from './editorMarks.ts';
+import { difference, editorSetup, foldsAround, fromOutside, unfoldsAt } from './editorSetup.ts';
+
+export interface EditorHandle {
+  /** Puts the cursor at the first letter of a line. */
+  goTo(line: number): void;
+  /** Scrolls as little as it takes to show the lines from … to, or at least `line`. The cursor stays. */
+  show(line: number, around?: readonly [from: number, to: number]): void;
+  /** Types at the cursor. */
+  insert(text: string): void;
+  hasFocus(): boolean;
+  cursorLine(): number;
+}
+
+export interface CodeEditorProps {
+  /** Another editor with the same name goes on where the last one was left: cursor, scroll position and undo. Use it as `key`, too. */
+  readonly name: string;
+  readonly label: string;
+  readonly text: string;
+  readonly onChange: (text: string) => void;
+  /** One for a line at most. They're drawn again when this is another array, and until then they move with their lines. */
+  readonly marks?: readonly LineMark[];
+  /** `rule`: a few lines in larger type, as high as they are, without numbers. */
+  readonly look?: 'file' | 'rule';
+  /** This many lines at the beginning and at the end are given, and can't be changed. */
+  readonly fixed?: readonly [head: number, tail: number];
+  /** Functions without any of these lines are folded. Looked at when it's another array. */
+  readonly unfolded?: readonly (readonly [from: number, to: number])[] | undefined;
+  readonly ref?: Ref<EditorHandle>;
+}
+
+const left = new Map<string, { readonly state: EditorState; readonly scroll: StateEffect<unknown> }>();
+const NO_MARKS: readonly LineMark[] = [];
+
+export function CodeEditor({ name, label, text, onChange, marks = NO_MARKS, look = 'file', fixed, unfolded, ref }: CodeEditorProps) {
+  const words = useEditorWords();
+  const place = useRef<HTMLDivElement>(null);
+  const [view, setView] = useState<EditorView | null>(null);
+  const changed = useEffectEvent(onChange);
+  const make = useEffectEvent((parent: HTMLElement): EditorView => {
+    const extensions = [
+      editorSetup({ words, label, numbered: look === 'file', fixed }),
+      EditorView.updateListener.of(({ docChanged, transactions, state }) => {
+        if (docChanged && !transactions.some((each) => each.annotation(fromOutside))) changed(state.doc.toString());
+      }),
+    ];
+    const before = left.get(name);
+    if (before === undefined) return new EditorView({ parent, state: EditorState.create({ doc: text, extensions }) });
+    const { state } = before.state.update({ effects: [StateEffect.reconfigure.of(extensions), setMarks.of([])] });
+    return new EditorView({ parent, state, scrollTo: before.scroll });
+  });
+  useLayoutEffect(() => {
+    if (place.current === null) return undefined;
+    const made = make(place.current);
+    setView(made);
+    return () => {
+      left.set(name, { state: made.state, scroll: made.scrollSnapshot() });
+      made.destroy();
+    };
+  }, [name]);
+  useLayoutEffect(() => {
+    const now = view?.state.doc.toString() ?? text;
+    if (now !== text) view?.dispatch({ changes: difference(now, text), annotations: [fromOutside.of(true), isolateHistory.of('full')] });
+  }, [view, text]);
+  useLayoutEffect(() => {
+    if (unfolded !== undefined) view?.dispatch({ effects: foldsAround(view.state, unfolded) });
+  }, [view, unfolded]);
+  useImperativeHandle(ref, () => (view === null ? (null as never) : handleOf(view)), [view]);
+
+  const placed = usePlaces(marks);
+  useLayoutEffect(() => view?.dispatch({ effects: setMarks.of(placed) }), [view, placed]);
+  return (
+    <div
+      ref={place}
+      className={styles.editor}
+      data-editor={look}
+      data-traced={marks.some(({ tone }) => tone === 'ran') || undefined}
+      tabIndex={-1}
+      onKeyDown={(event) => {
+        // After Esc, Tab would lead straight back into the text.
+        if (event.key !== 'Tab' || event.target !== event.currentTarget || view === null) return;
+        view.contentDOM.tabIndex = -1;
+        setTimeout(() => (view.contentDOM.tabIndex = 0));
+      }}
+    >
+      {marks.map(({ line, lane, note }, i) => [
+        placed[i]?.lane && createPortal(<span className={styles.values}>{lane}</span>, placed[i].lane, `lane ${line}`),
+        placed[i]?.note && createPortal(note, placed[i].note, `note ${line}`),
+      ])}
+    </div>
+  );
+}
+
+/** A line keeps its elements from one set of marks to the next, so that a note's button keeps the focus. */
+function usePlaces(marks: readonly LineMark[]): readonly PlacedMark[] {
+  const [elements] = useState(() => new Map<string, HTMLElement>());
+  return useMemo(() => {
+    const element = (part: 'lane' | 'note', { line, tone }: LineMark): HTMLElement => {
+      const made = elements.get(`${part} ${line}`) ?? document.createElement(part === 'lane' ? 'span' : 'div');
+      elements.set(`${part} ${line}`, made);
+      made.className = `cm-${part} cm-tone-${tone}`;
+      return made;
+    };
+    return marks.map((mark) => ({
+      ...mark,
+      lane: mark.lane === undefined ? null : element('lane', mark),
+      note: mark.note === undefined ? null : element('note', mark),
+    }));
+  }, [marks, elements]);
+}
+
+function handleOf(view: EditorView): EditorHandle {
+  const lineOf = (number: number) => view.state.doc.line(Math.max(1, Math.min(number, view.state.doc.lines)));
+  return {
+    goTo: (number) => {
+      const line = lineOf(number);
+      const anchor = line.from + Math.max(0, line.text.search(/\S/));
+      view.dispatch({
+        selection: { anchor },
+        effects: [...unfoldsAt(view.state, anchor), EditorView.scrollIntoView(anchor, { y: 'center' })],
+      });
+      view.focus();
+    },
+    show: (number, [from, to] = [number, number]) => {
+      const line = lineOf(number);
+      view.dispatch({ effects: unfoldsAt(view.state, line.from) });
+      const { scrollTop, clientHeight } = view.scrollDOM;
+      const top = (of: number): number => view.lineBlockAt(lineOf(of).from).top / view.scaleY;
+      const bottom = (of: number): number => view.lineBlockAt(lineOf(of).from).bottom / view.scaleY;
+      const [first, last] = bottom(to) - top(from) < clientHeight - 16 ? [from, to] : [number, number];
+      if (top(first) >= scrollTop && bottom(last) + 8 <= scrollTop + clientHeight) return;
+      view.dispatch({ effects: EditorView.scrollIntoView(lineOf(Math.round((first + last) / 2)).from, { y: 'center' }) });
+    },
+    insert: (text) => view.dispatch(view.state.replaceSelection(text), { scrollIntoView: true, userEvent: 'input.type' }),
+    hasFocus: () => view.hasFocus,
+    cursorLine: () => view.state.doc.lineAt(view.state.selection.main.head).number,
+  };
+}

@@ -1,0 +1,115 @@
+/** What the editor draws beside the text: bars before the lines that ran, values in a lane, notes under lines, and hanging indents. */
+import { type EditorState, type Extension, type Range, RangeSet, StateEffect, StateField } from '@codemirror/state';
+import {
+  Decoration,
+  type DecorationSet,
+  EditorView,
+  GutterMarker,
+  gutterLineClass,
+  gutterWidgetClass,
+  ViewPlugin,
+  WidgetType,
+} from '@codemirror/view';
+import type { LineMark } from '../../state/code/desk.ts';
+
+/** A mark, with the elements into which React draws its lane and its note. */
+export interface PlacedMark extends Pick<LineMark, 'line' | 'tone' | 'columns'> {
+  readonly lane: HTMLElement | null;
+  readonly note: HTMLElement | null;
+}
+
+class Slot extends WidgetType {
+  readonly element: HTMLElement;
+  readonly tone: LineMark['tone'];
+
+  constructor(element: HTMLElement, tone: LineMark['tone']) {
+    super();
+    this.element = element;
+    this.tone = tone;
+  }
+
+  override eq(other: Slot): boolean {
+    return other.element === this.element && other.tone === this.tone;
+  }
+
+  toDOM(): HTMLElement {
+    return this.element;
+  }
+}
+
+class Bar extends GutterMarker {
+  constructor(tone: LineMark['tone']) {
+    super();
+    this.elementClass = `cm-tone-${tone}`;
+  }
+
+  override eq(other: GutterMarker): boolean {
+    return other.elementClass === this.elementClass;
+  }
+}
+
+interface Drawn {
+  readonly decorations: DecorationSet;
+  readonly bars: RangeSet<GutterMarker>;
+}
+
+export const setMarks = StateEffect.define<readonly PlacedMark[]>();
+
+/** While somebody types, marks move with their lines until new ones come. */
+const drawn = StateField.define<Drawn>({
+  create: () => ({ decorations: Decoration.none, bars: RangeSet.empty }),
+  update: (before, { effects, changes, state }) => {
+    const marks = effects.findLast((effect) => effect.is(setMarks));
+    if (marks !== undefined) return draw(state, marks.value);
+    return changes.empty ? before : { decorations: before.decorations.map(changes), bars: before.bars.map(changes) };
+  },
+  provide: (field) => [
+    EditorView.decorations.from(field, ({ decorations }) => decorations),
+    gutterLineClass.from(field, ({ bars }) => bars),
+  ],
+});
+
+function draw({ doc }: EditorState, marks: readonly PlacedMark[]): Drawn {
+  const decorations: Range<Decoration>[] = [];
+  const bars: Range<GutterMarker>[] = [];
+  for (const { line: number, tone, columns, lane, note } of marks) {
+    const line = doc.line(Math.max(1, Math.min(number, doc.lines)));
+    decorations.push(Decoration.line({ class: `cm-tone-${tone}` }).range(line.from));
+    bars.push(new Bar(tone).range(line.from));
+    const [from, to] = (columns ?? [0, 0]).map((column) => Math.min(line.to, line.from + Math.max(0, column))) as [number, number];
+    if (from < to) decorations.push(Decoration.mark({ class: 'cm-slip' }).range(from, to));
+    if (lane !== null) decorations.push(Decoration.widget({ widget: new Slot(lane, tone), side: 2 }).range(line.to));
+    if (note !== null) decorations.push(Decoration.widget({ widget: new Slot(note, tone), side: 3, block: true }).range(line.to));
+  }
+  return { decorations: Decoration.set(decorations, true), bars: RangeSet.of(bars, true) };
+}
+
+/** Wrapped lines go on two columns further in than they began, and the lane knows how much room its line leaves. */
+const measures = ViewPlugin.define(
+  (view) => ({
+    decorations: measured(view),
+    update({ docChanged, viewportChanged }) {
+      if (docChanged || viewportChanged) this.decorations = measured(view);
+    },
+  }),
+  { decorations: ({ decorations }) => decorations },
+);
+
+/** A deeper indent would leave a phone no room for the text. */
+const INDENT_MOST = 16;
+
+function measured({ state: { doc }, viewport }: EditorView): DecorationSet {
+  const lines: Range<Decoration>[] = [];
+  for (let number = doc.lineAt(viewport.from).number; number <= doc.lineAt(viewport.to).number; number += 1) {
+    const { text, from } = doc.line(number);
+    const indent = Math.min(INDENT_MOST, Math.max(0, text.search(/[^ ]/)));
+    lines.push(Decoration.line({ attributes: { style: `--indent:${indent + 2}ch;--length:${text.length}ch` } }).range(from));
+  }
+  return Decoration.set(lines);
+}
+
+export const lineMarks: Extension = [
+  drawn,
+  measures,
+  gutterWidgetClass.of((_view, widget) => (widget instanceof Slot ? new Bar(widget.tone) : null)),
+];
