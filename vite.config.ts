@@ -6,13 +6,14 @@ import { chunksPlugin } from './tools/chunks.mjs';
 import { contentPolicyPlugin } from './tools/contentPolicy.mjs';
 import { examplePlugin } from './tools/example.mjs';
 import { offlinePlugin } from './tools/offline.mjs';
+import { sandboxPlugin } from './tools/sandbox.mjs';
 import { sketchesPlugin } from './tools/sketches.mjs';
 
 export default defineConfig({
   define: { 'import.meta.env.PLAYGROUND_VERSION': JSON.stringify(packageFile.version) },
   // Relative addresses, so that the built site works under any path, as project pages need.
   base: './',
-  plugins: [react(), contentPolicyPlugin(), sketchesPlugin(), chunksPlugin(), examplePlugin(), offlinePlugin()],
+  plugins: [react(), contentPolicyPlugin(), sketchesPlugin(), sandboxPlugin(), chunksPlugin(), examplePlugin(), offlinePlugin()],
   // A class is named once in its file, so what tells files apart is enough: the usual name has the line as well.
   css: { modules: { generateScopedName: (name, _file, css) => `${name}_${createHash('md5').update(css).digest('hex').slice(0, 5)}` } },
   // Nested module workers: the network worker starts one worker per node.

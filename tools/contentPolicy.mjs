@@ -13,7 +13,8 @@ const usual = {
   'font-src': "'self'",
   'manifest-src': "'self'",
   'connect-src': "'none'",
-  'frame-src': "'none'",
+  // For sandbox.html.
+  'frame-src': "'self'",
   'base-uri': "'none'",
   'form-action': "'none'",
   // src/session/page/channel/ownScripts.ts has the one policy.
@@ -24,9 +25,19 @@ const usual = {
 /** @type {Readonly<Record<string, Partial<typeof usual>>>} */
 const exceptions = {
   // A page of somebody's, with runs in frames.
-  'embed.html': { 'frame-src': "'self'", 'base-uri': "'self'" },
+  'embed.html': { 'base-uri': "'self'" },
   // It fetches what the browser keeps.
   'serviceWorker.js': { 'connect-src': "'self'" },
+};
+
+/** Where people's code runs: it may be made of text, and reach nothing at all. Frame and workers inherit this from sandbox.html. */
+const sandboxed = {
+  'default-src': "'none'",
+  'script-src': "'unsafe-eval'",
+  'worker-src': 'blob:',
+  'frame-src': "'none'",
+  'base-uri': "'none'",
+  'form-action': "'none'",
 };
 
 /**
@@ -35,7 +46,7 @@ const exceptions = {
  * @returns {string} its content security policy
  */
 export function contentPolicy(path, text) {
-  const rules = { ...usual, ...exceptions[path] };
+  const rules = path === 'sandbox.html' ? sandboxed : { ...usual, ...exceptions[path] };
   const scripts = path.endsWith('.html') ? [rules['script-src'], ...inlineHashes(text)].join(' ') : rules['script-src'];
   return Object.entries({ ...rules, 'script-src': scripts })
     .map((rule) => rule.join(' '))

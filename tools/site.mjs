@@ -21,6 +21,7 @@ const siteSources = [
   'tools/entries.mjs',
   'tools/example.mjs',
   'tools/offline.mjs',
+  'tools/sandbox.mjs',
   'tools/sketches.mjs',
 ];
 

@@ -54,6 +54,8 @@ const threadWords = new Set(['Worker', 'SharedWorker', 'MessagePort', 'MessageCh
 const threadAllowances: readonly { folder: string; words: readonly string[]; why: string }[] = [
   { folder: 'src/hosts/worker', words: [...threadWords], why: 'a node lives in a worker and talks over ports' },
   { folder: 'src/session/page/channel', words: ['Worker'], why: 'the page starts the one network worker' },
+  { folder: 'src/session/sandbox', words: ['MessagePort', 'MessageChannel'], why: 'the page talks to the sandbox over ports' },
+  { folder: 'src/sandboxWorker.ts', words: [...threadWords], why: 'one script is every worker of the sandbox' },
   { folder: 'src/session/foreign', words: ['Worker'], why: 'other systems’ logs are read in a worker of their own' },
   { folder: 'src/cli/bench', words: [...threadWords], why: 'the bench holds node workers against bare ports' },
   { folder: 'src/testing', words: [...threadWords], why: 'cross-layer tests hold the hosts against each other' },
@@ -120,7 +122,7 @@ function violationsOf(file: Facts): BrokenRule[] {
     if (complaint !== null) add(complaint.rule, edge.line, complaint.message);
   }
   for (const { word, line } of file.mentions) {
-    const allowed = threadAllowances.some(({ folder, words }) => isUnder(path, folder) && words.includes(word));
+    const allowed = threadAllowances.some(({ folder, words }) => (path === folder || isUnder(path, folder)) && words.includes(word));
     if (!allowed) add('thread', line, `says ${word}, which only src/hosts/worker may`);
   }
   for (const line of file.globs) add('glob', line, 'import.meta.glob hides what is imported; name the files');
@@ -297,7 +299,7 @@ export function typeCircles(files: ReadonlyMap<string, string>): string[][] {
 
 /** The folder under src/, `main` for the composition roots of the page and of the network worker, null for anything that has no rank. */
 function placeOf(path: string): string | null {
-  if (/^src\/(main\.tsx|(engine|service)Worker\.ts)$/.test(path) || /^src\/[\w-]+\.(d\.ts|css)$/.test(path)) return 'main';
+  if (/^src\/(main\.tsx|(engine|sandbox|service)Worker\.ts)$/.test(path) || /^src\/[\w-]+\.(d\.ts|css)$/.test(path)) return 'main';
   const folder = /^src\/([^/]+)\//.exec(path)?.[1];
   return folder !== undefined && (folder in ranks || folder in barredFrom) ? folder : null;
 }

@@ -33,23 +33,46 @@ interface Process {
   pending: Stepped[];
   /** It has answered once, so its code is loaded. */
   loaded: boolean;
+  /** How many beats it has for the call under way. */
+  most: number;
   /** Beats since it was asked. */
   quiet: number;
   /** Why it is gone; null: it isn't, as far as anybody knows. */
   lost: string | null;
 }
 
+/** Where the nodes' workers come from. */
+export interface NodeThreads {
+  readonly start: (name: string) => Worker;
+  /** How many beats a step may take. */
+  readonly stepBeats: number;
+}
+
+const usualThreads: NodeThreads = {
+  start: (name) => new Worker(new URL('./nodeWorker.ts', import.meta.url), { type: 'module', name }),
+  stepBeats: ANSWER_BEATS,
+};
+
 export class WorkerHost implements NodeHost {
   readonly #processes = new Map<NodeId, Process>();
-  readonly #bugs: readonly string[];
+  #bugs: readonly string[];
+  readonly #threads: NodeThreads;
   readonly #onIdleLoss: () => void;
   readonly #pulse = new Pulse();
   #watch: ReturnType<typeof setInterval> | null = null;
 
   /** `onIdleLoss` hears when `idleLoss` has something to say. */
-  constructor(bugs: readonly string[] = [], onIdleLoss: () => void = () => undefined) {
+  constructor(bugs: readonly string[] = [], onIdleLoss: () => void = () => undefined, threads = usualThreads) {
     this.#bugs = bugs;
+    this.#threads = threads;
     this.#onIdleLoss = onIdleLoss;
+  }
+
+  /** This host for another run. Its workers stay, until each adopts a node of that run. */
+  reusedFor(bugs: readonly string[]): this {
+    this.#bugs = bugs;
+    for (const [id, { lost }] of this.#processes) if (lost !== null) this.stop(id);
+    return this;
   }
 
   start(start: NodeStart): Promise<RaftNode> {
@@ -116,10 +139,7 @@ export class WorkerHost implements NodeHost {
   }
 
   #spawn(id: NodeId): Process {
-    const worker = new Worker(new URL('./nodeWorker.ts', import.meta.url), {
-      type: 'module',
-      name: `node ${id}`,
-    });
+    const worker = this.#threads.start(`node ${id}`);
     const { port1: port, port2 } = new MessageChannel();
     const process: Process = {
       worker,
@@ -129,6 +149,7 @@ export class WorkerHost implements NodeHost {
       mirror: null,
       pending: [],
       loaded: false,
+      most: LOAD_BEATS,
       quiet: 0,
       lost: null,
     };
@@ -158,6 +179,7 @@ export class WorkerHost implements NodeHost {
     assert(process.waiting === null, `${id} is busy`);
     if (process.lost !== null) throw new ProcessLost(id, process.lost);
     process.quiet = 0;
+    if (process.loaded) process.most = typeof request === 'string' ? this.#threads.stepBeats : ANSWER_BEATS;
     const answer = await new Promise<FromNode>((resolve, reject) => {
       process.waiting = { resolve, reject };
       process.port.postMessage(request);
@@ -172,7 +194,7 @@ export class WorkerHost implements NodeHost {
     for (const [id, process] of this.#processes) {
       if (process.waiting === null) continue;
       process.quiet = inTime ? process.quiet + 1 : 0;
-      const most = process.loaded ? ANSWER_BEATS : LOAD_BEATS;
+      const { most } = process;
       if (process.quiet >= most) this.#lose(id, process, `its worker gave no answer for ${(most * BEAT_MS) / 1000} seconds`);
     }
   };

@@ -10,6 +10,7 @@ import type { CommandResult } from './engineProtocol.ts';
 import type { RefusedCommand, SetupChange } from './change.ts';
 import type { Foresight, NodeChange } from './foresight.ts';
 import type { Frame } from './frame.ts';
+import type { HandlerQuestion, HandlerRun } from './pageCode.ts';
 import type { RunStory } from './runStory.ts';
 
 /** What is selected, in every view of the cluster at once. */
@@ -58,6 +59,8 @@ export interface Cluster {
   foresee(what: readonly Supposition[]): Promise<readonly (Foresight | null)[]>;
   /** What event `event` of the run would have been with this bug of the zoo; null: just what it was. */
   eventWith(event: EventId, bug: string): Promise<TraceEvent | null>;
+  /** The lines of somebody's code that ran in an event, or that made a message; null: none did. Rejects if the engine can't say. */
+  handlerRun(of: HandlerQuestion): Promise<HandlerRun | null>;
   /** What was done so far, as a scenario document. Rejects with a sentence when that can't be, or was called off. */
   exportScenario(): Promise<string>;
   /**

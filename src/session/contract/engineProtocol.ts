@@ -18,6 +18,7 @@ import type { BranchInfo, Frame } from './frame.ts';
 import type { Moment } from './moment.ts';
 import type { NodeDelta } from './nodeDelta.ts';
 import type { OperationsDelta } from './operations.ts';
+import type { BranchPlan, HandlerQuestion, HandlerRun } from './pageCode.ts';
 import type { EventsDelta } from './runSegment.ts';
 import type { RunStory } from './runStory.ts';
 
@@ -47,6 +48,15 @@ export type EngineRequest =
   | { readonly op: 'follow'; readonly moment: Moment }
   /** Opens a run that the page has kept, such as that of an engine that is no more. */
   | { readonly op: 'reopen'; readonly run: KeptRun }
+  /** The same run with the code of `setup`, at `moment`. `plans`: of its branches, if they are known; `endInInstant`: as in PlayedRun. */
+  | {
+      readonly op: 'remake';
+      readonly run: KeptRun;
+      readonly setup: RunSetup;
+      readonly plans: readonly BranchPlan[] | null;
+      readonly moment: Moment;
+      readonly endInInstant: number | null;
+    }
   /** After `lost` was said: what was lost becomes part of the run. */
   | { readonly op: 'tend' }
   /** The branch at hand, whole. */
@@ -57,11 +67,13 @@ export type EngineRequest =
   | { readonly op: 'schedule'; readonly event: EventId | null }
   /** What each of these would do at virtual time `time` of the moment that is shown. */
   | { readonly op: 'foresee'; readonly what: readonly Supposition[]; readonly time: VirtualMs }
+  /** What somebody's code did in an event, or in the one that made a message. */
+  | { readonly op: 'handlerRun'; readonly of: HandlerQuestion }
   /** What this event would have been with a bug of the zoo. */
   | { readonly op: 'eventWith'; readonly event: EventId; readonly bug: string };
 
 /** Those that are answered with what has changed on the screen. */
-export type UpdateRequest = Exclude<EngineRequest, { op: 'export' | 'schedule' | 'played' | 'foresee' | 'eventWith' }>;
+export type UpdateRequest = Exclude<EngineRequest, { op: 'export' | 'schedule' | 'played' | 'foresee' | 'eventWith' | 'handlerRun' }>;
 
 export interface GivenCommand {
   readonly command: RunCommand;
@@ -108,6 +120,10 @@ export interface KeptBranch extends BranchInfo {
   readonly marks?: TraceMarks;
 }
 
+export interface KeptCommandsOfRun {
+  readonly branches: readonly Pick<KeptBranch, 'id' | 'commands' | 'marks'>[];
+}
+
 /** What has changed on the screen since the answer before. Fields that are missing are as they were. */
 export interface EngineUpdate {
   readonly frame: Partial<Omit<Frame, 'nodes' | 'operations'>>;
@@ -135,6 +151,8 @@ export interface EngineUpdate {
   readonly marks?: TraceMarks;
   /** Nodes' processes that died of something that no run decides. */
   readonly lost?: readonly LostProcess[];
+  /** Of a run that was made again: what became of each branch. */
+  readonly remade?: { readonly plans: readonly BranchPlan[] } & KeptCommandsOfRun;
   /** A command in the past began a branch; this is the one it left, and where. */
   readonly left?: { readonly branch: number; readonly afterEvents: EventId; readonly at: VirtualMs };
 }
@@ -191,6 +209,8 @@ export type EngineAnswer =
   | { readonly call: number; readonly foreseen: readonly (Foresight | null)[] }
   /** null: the same. */
   | { readonly call: number; readonly other: TraceEvent | null }
+  /** null: no code of anybody's ran. */
+  | { readonly call: number; readonly ran: HandlerRun | null }
   /** Nothing has changed. */
   | { readonly call: number; readonly refused: Refused }
   /** The engine itself is broken. */

@@ -20,6 +20,8 @@ export type NoticeFact =
   /** `refusedByA`: of two clusters, by the first. */
   | { readonly kind: 'refused' | 'refusedByA'; readonly reason: Refused }
   | { readonly kind: 'onlyInA'; readonly command: RunCommand; readonly reason: Refused }
+  /** A run that was made again with other code has no use for `count` commands; this is the first. */
+  | { readonly kind: 'leftOut'; readonly command: RunCommand; readonly reason: Refused; readonly count: number }
   | { readonly kind: 'noLeaderToCrash'; readonly inB: boolean }
   /** Of two clusters, each has another leader; `leader`: of the second. */
   | { readonly kind: 'crashesFollowerInB'; readonly crashed: NodeId; readonly leader: NodeId | null }

@@ -1,6 +1,10 @@
 /** What can be asked of the page about runs with somebody's own code. They play in the sandbox (session/sandbox). */
-import type { EventId } from '../../trace/names.ts';
+import type { RunCommand } from '../../trace/command.ts';
+import type { Envelope } from '../../trace/event.ts';
+import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { ClusterCode } from '../../trace/run.ts';
+import type { Moment } from './moment.ts';
+import type { Refused } from './refused.ts';
 
 /** A run that waits to be opened, or a command that waits to be given, until the reader lets its code run. */
 export interface HeldCode {
@@ -20,10 +24,13 @@ export interface HeldCode {
  */
 export type RemakeEnd = 'done' | 'overtaken' | 'stopped' | 'failed';
 
+/** An event, or a message with the event that put it on the network. */
+export type HandlerQuestion = { readonly event: EventId } | { readonly message: Pick<Envelope, 'id' | 'sentBy' | 'copyOf'> };
+
 /** One run of a handler of somebody's code. */
-export interface HandlerRun<Trace> {
+export interface HandlerRun {
   readonly event: EventId;
-  readonly trace: Trace;
+  readonly trace: unknown;
   /** The events in which the same handler ran at the same node before and after; null: there is none. */
   readonly earlier: EventId | null;
   readonly later: EventId | null;
@@ -36,4 +43,24 @@ export interface PageCode {
    * was playing. It stays the same run for undo, history and kept runs.
    */
   remake(code: ClusterCode | null): Promise<RemakeEnd>;
+}
+
+/** What a recorded command meant, told so that a run with other code can be given the same. */
+export interface PlannedCommand {
+  readonly time: VirtualMs;
+  /** As in a Moment. */
+  readonly events: number | null;
+  readonly command: RunCommand;
+  /** It names the node that led then. */
+  readonly isForLeader: boolean;
+  /** Of a command about a message: those of its type that were on its link. */
+  readonly among: readonly Envelope[];
+  /** Why the run that was made last doesn't have it; null: it does. */
+  readonly leftOut: Refused | { readonly kind: 'ofOldCode' } | null;
+}
+
+export interface BranchPlan {
+  readonly commands: readonly PlannedCommand[];
+  /** Where the branch begins. */
+  readonly parts: Moment;
 }

@@ -15,6 +15,10 @@ export type Refused =
   | { readonly kind: 'notMade'; readonly error: string }
   /** A newer version of this page has kept the run, in a way that this one doesn't know. */
   | { readonly kind: 'keptByNewer' }
+  /** Somebody's code didn't come back and was ended; or the reader didn't let it run. */
+  | { readonly kind: 'codeStuck' }
+  | { readonly kind: 'codeNotRun' }
+  | { readonly kind: 'sandboxFailed'; readonly error: string }
   /** Nothing will happen by itself any more. */
   | { readonly kind: 'atRest' }
   /** Nothing of this grain happens up to `until`; null: until the run comes to rest. */

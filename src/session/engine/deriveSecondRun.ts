@@ -44,7 +44,7 @@ export async function deriveSecondRun(run: PlayedRun, setup: RunSetup, work: Lon
   return { commands: second.simulation.run().commands, results, refused, endEvents: second.simulation.eventCount };
 }
 
-function inlineWalker(setup: RunSetup, work: LongWork): Walker {
+export function inlineWalker(setup: RunSetup, work: LongWork): Walker {
   const { simulation, host } = beginInline(setup);
   const tally = new FigureCounter();
   simulation.onEvent((event) => tally.add(event, simulation));

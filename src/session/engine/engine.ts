@@ -77,11 +77,15 @@ export class Engine {
   async reopen(run: KeptRun): Promise<EngineUpdate> {
     const { prepareKept } = await import('./prepareKept.ts');
     const { histories, shown, parting } = await prepareKept(run, this.work);
-    const { setup, title, story, events, time } = run;
+    const remarks: EngineRemark[] = parting === null ? [] : [{ tone: 'info', fact: { kind: 'playsDifferently', ...parting } }];
+    return { ...this.showBranches(run, histories, shown), remarks };
+  }
+
+  /** Shows a run whose branches are ready, at the moment that `run` names. */
+  showBranches({ setup, title, story, events, time }: KeptRun, histories: readonly History[], shown: History): EngineUpdate {
     this.#begin(setup, title, histories, shown);
     this.#run.standAt(events, time);
-    const remarks: EngineRemark[] = parting === null ? [] : [{ tone: 'info', fact: { kind: 'playsDifferently', ...parting } }];
-    return { ...this.#update(), setup, title, remarks, ...(story === null ? null : { story }) };
+    return { ...this.#update(), setup, title, ...(story === null ? null : { story }) };
   }
 
   /** Plays on to `until`, for at most `budgetMs` of real time. */

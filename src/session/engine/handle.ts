@@ -1,5 +1,5 @@
 /** One request of the page, answered by the engine. The worker around it is src/engineWorker.ts. */
-import { unreachable } from '../../base/assert.ts';
+import { assert, unreachable } from '../../base/assert.ts';
 import { reportOf } from '../../base/thrown.ts';
 import type { Wording } from '../../scenarios/wording.ts';
 import { LimitReached } from '../../simulation/limits.ts';
@@ -14,17 +14,21 @@ import { Refusal } from './engineRefusal.ts';
 /** What scenarios' reasons read as is fetched when a document is opened. */
 export type FetchWording = () => Promise<Wording>;
 
+/** What only an engine in the sandbox is asked. The usual one does without that code. */
+export type AnswerAboutCode = (call: EngineCall) => Promise<HeardAnswer> | null;
+
 /** Answers calls one after the other, in the order they come; `tell` is how the page hears, before the answer, how far a long one is. */
 export function createHandler(
   engine: Engine,
   tell: (answer: EngineAnswer) => void,
   words: FetchWording,
+  aboutCode?: AnswerAboutCode,
 ): (call: EngineCall) => Promise<EngineAnswer> {
   let before: Promise<unknown> = Promise.resolve();
   const known = new KnownRun();
   return (call) => {
     const answer = before.then(async (): Promise<EngineAnswer> => {
-      const whole = await answerOne(engine, call, tell, words);
+      const whole = await answerOne(engine, call, tell, () => aboutCode?.(call) ?? answerTo(engine, call, words));
       return 'update' in whole ? { ...whole, update: known.tell(whole.update) } : whole;
     });
     before = answer;
@@ -34,25 +38,15 @@ export function createHandler(
 
 async function answerOne(
   engine: Engine,
-  { call, request }: EngineCall,
+  { call }: EngineCall,
   tell: (answer: EngineAnswer) => void,
-  words: FetchWording,
+  work: () => Promise<HeardAnswer>,
 ): Promise<HeardAnswer> {
   const say = (progress: WorkProgress): void => {
     tell({ call, progress });
   };
   try {
-    return await engine.work.of(call, say, async () => {
-      if (request.op === 'export') return { call, exported: (await documents()).scenarioText(engine, request.told) };
-      if (request.op === 'schedule') return { call, exported: await (await documents()).scheduleText(engine, request.event) };
-      if (request.op === 'played') return { call, played: engine.played() };
-      if (request.op === 'foresee') {
-        const { foresee } = await foreseeing();
-        return { call, foreseen: request.what.map((each) => foresee(engine.simulation, each, request.time)) };
-      }
-      if (request.op === 'eventWith') return { call, other: (await foreseeing()).eventWith(engine.history, request.event, request.bug) };
-      return { call, update: await update(engine, request, words) };
-    });
+    return await engine.work.of(call, say, work);
   } catch (error) {
     if (error instanceof Cancelled) return { call, cancelled: true };
     if (error instanceof Refusal) return { call, refused: error.reason };
@@ -61,7 +55,21 @@ async function answerOne(
   }
 }
 
-async function update(engine: Engine, request: UpdateRequest, words: FetchWording): Promise<EngineUpdate> {
+async function answerTo(engine: Engine, { call, request }: EngineCall, words: FetchWording): Promise<HeardAnswer> {
+  if (request.op === 'export') return { call, exported: (await documents()).scenarioText(engine, request.told) };
+  if (request.op === 'schedule') return { call, exported: await (await documents()).scheduleText(engine, request.event) };
+  if (request.op === 'played') return { call, played: engine.played() };
+  if (request.op === 'foresee') {
+    const { foresee } = await foreseeing();
+    return { call, foreseen: request.what.map((each) => foresee(engine.simulation, each, request.time)) };
+  }
+  if (request.op === 'eventWith') return { call, other: (await foreseeing()).eventWith(engine.history, request.event, request.bug) };
+  if (request.op === 'handlerRun') return { call, ran: null };
+  assert(request.op !== 'remake', 'only the sandbox runs code');
+  return { call, update: await update(engine, request, words) };
+}
+
+async function update(engine: Engine, request: Exclude<UpdateRequest, { op: 'remake' }>, words: FetchWording): Promise<EngineUpdate> {
   switch (request.op) {
     case 'open':
       return engine.open(request);

@@ -39,7 +39,7 @@ export interface Checkpoint {
 export class History {
   readonly id: number;
   readonly partedAt: VirtualMs;
-  readonly partedAfter: EventId;
+  partedAfter: EventId;
   readonly begunBy: RunCommand | null;
   commands: readonly RecordedCommand[] = [];
   endTime: VirtualMs = 0;

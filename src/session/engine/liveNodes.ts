@@ -31,10 +31,11 @@ export class LiveNodes {
     return present(this.#host, 'a host');
   }
 
-  /** A fresh host for another run, whose nodes go by these bugs. */
+  /** A host for another run, whose nodes go by these bugs. It may be the one before. */
   begin(bugs: readonly string[]): void {
-    this.#host?.dispose();
+    const before = this.#host;
     this.#host = this.#makeHost(bugs);
+    if (before !== this.#host) before?.dispose();
     this.lost = [];
   }
 

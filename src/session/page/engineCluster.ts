@@ -8,6 +8,7 @@ import type { StoryMoment } from '../../trace/storyText.ts';
 import type { CommandResult, EngineUpdate } from '../contract/engineProtocol.ts';
 import type { Foresight } from '../contract/foresight.ts';
 import type { Page } from '../contract/page.ts';
+import type { HandlerQuestion, HandlerRun } from '../contract/pageCode.ts';
 import { stoppedAt, toldSoFar } from '../facts/story/moments.ts';
 import type { Cluster, ClusterState, Selection } from '../contract/cluster.ts';
 import type { EngineClient } from './channel/engineClient.ts';
@@ -36,6 +37,10 @@ export abstract class EngineCluster implements Cluster {
 
   eventWith(event: EventId, bug: string): Promise<TraceEvent | null> {
     return whileBusy(this.page.store, () => this.engine.eventWith(event, bug));
+  }
+
+  handlerRun(of: HandlerQuestion): Promise<HandlerRun | null> {
+    return whileBusy(this.page.store, () => this.engine.handlerRun(of));
   }
 
   exportScenario(): Promise<string> {

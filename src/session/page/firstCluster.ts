@@ -18,12 +18,14 @@ import { busy } from './busy.ts';
 import { CommandQueue } from './channel/commandQueue.ts';
 import { EngineCare } from './channel/engineCare.ts';
 import { CancelledError, type EngineClient, type EngineEvents, EngineFailure, EngineGone, RefusedError } from './channel/engineClient.ts';
+import type { CodePort, CodeRuns } from './code/codeRuns.ts';
 import { EngineCluster } from './engineCluster.ts';
 
 /** What it needs of its page besides what everybody can ask of it. */
 export interface FirstPort {
   /** Starts an engine. */
   readonly start: () => EngineLine;
+  readonly thread: CodePort['thread'];
   readonly takesLong: EngineEvents['takesLong'];
   /** Has the engine do this, and shows it; says why, if it is refused. */
   show(request: UpdateRequest): void;
@@ -43,6 +45,8 @@ export class FirstCluster extends EngineCluster {
   readonly #port: FirstPort;
   readonly #care: EngineCare;
   readonly #commands: CommandQueue;
+  /** From the first run with code on; until it is fetched, requests wait for it. */
+  #code: CodeRuns | Promise<CodeRuns> | null = null;
 
   constructor(page: Page, state: ClusterState, port: FirstPort) {
     super(page, state);
@@ -76,7 +80,7 @@ export class FirstCluster extends EngineCluster {
   /** Shows what the engine has done. `alone`: a second cluster doesn't follow. @throws RefusedError, CancelledError, EngineFailure, EngineGone */
   async ask(request: UpdateRequest, alone = false): Promise<EngineUpdate> {
     try {
-      const update = await this.engine.update(request);
+      const update = await this.#update(request);
       const before = this.store.getState().frame;
       if (update.setup !== undefined) this.#port.replaced();
       this.#take(update);
@@ -89,6 +93,41 @@ export class FirstCluster extends EngineCluster {
       }
       throw error;
     }
+  }
+
+  #update(request: UpdateRequest): Promise<EngineUpdate> {
+    const { engine } = this;
+    const code = this.#code;
+    if (code === null && !mayHaveCode(request)) return engine.update(request);
+    return code === null || code instanceof Promise ? this.code().then((runs) => runs.update(request)) : code.update(request);
+  }
+
+  async code(): Promise<CodeRuns> {
+    this.#code ??= import('./code/codeRuns.ts').then(
+      ({ CodeRuns }) =>
+        (this.#code = new CodeRuns({
+          page: this.page,
+          care: this.#care,
+          plain: this.#port.start,
+          thread: this.#port.thread,
+          flush: () => this.#commands.flush(),
+          show: (update, request) => {
+            const before = this.store.getState().frame;
+            this.#take(update);
+            return this.#port.followed(request, before, update);
+          },
+        })),
+      (error: unknown) => {
+        this.#code = null;
+        throw new RefusedError({ kind: 'sandboxFailed', error: String(error) });
+      },
+    );
+    return this.#code;
+  }
+
+  /** Starts an engine that can play this run, too. */
+  startBeside(): EngineLine {
+    return this.#code === null || this.#code instanceof Promise ? this.#port.start() : this.#code.startBeside();
   }
 
   /** Opens a kept run. @throws as `ask` does; nothing has changed then */
@@ -140,6 +179,11 @@ export class FirstCluster extends EngineCluster {
     this.#care.take(update, this.store.getState().frame.branch);
     tell(this.page, update);
   }
+}
+
+/** A wrong yes costs a fetch. After a wrong no the usual engine refuses the run, since it can run no code. */
+function mayHaveCode(request: UpdateRequest): boolean {
+  return /"code\\?"|\\u006/.test(JSON.stringify(request));
 }
 
 // What an update of the first cluster has to say besides what it shows, as messages to the user.

@@ -13,7 +13,9 @@ export type Source = (page: Page) => Promise<boolean>;
 export async function openFirst(page: Page, sources: readonly Source[]): Promise<void> {
   for (const source of sources) {
     // Whatever goes wrong there, a page has a run.
-    if (await source(page).catch(() => false)) return;
+    const isOpen = await source(page).catch(() => false);
+    // While a link's code waited for a click, the reader may have opened something else.
+    if (isOpen || page.store.getState().phase === 'ready') return;
   }
   await page.newRun(firstRun);
 }

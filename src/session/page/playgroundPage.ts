@@ -25,7 +25,7 @@ import {
 import { CancelledError, failureOf, RefusedError } from './channel/engineClient.ts';
 import { Latest } from './channel/latest.ts';
 import { LongCalls } from './channel/longCalls.ts';
-import { FirstCluster } from './firstCluster.ts';
+import { FirstCluster, type FirstPort } from './firstCluster.ts';
 import { Comparison } from './compare/comparison.ts';
 import { Reruns } from './compare/reruns.ts';
 import { bootCluster } from './firstRun.ts';
@@ -43,6 +43,8 @@ const PIECE_MS = 200;
 export interface PageParts {
   /** Starts an engine. */
   readonly engine: () => EngineLine;
+  /** Starts a worker in the sandbox. Left out: in the browser's. */
+  readonly thread?: FirstPort['thread'];
   readonly frames: FrameLoop;
   /** Calls back at every beat; `inTime`: it came when it should, on a page that is looked at. */
   readonly beats: (beat: (inTime: boolean) => void) => void;
@@ -69,7 +71,7 @@ class PlaygroundPage implements Page {
   /** The newest stretch that the engine was asked to play. */
   #advancing: Promise<unknown> = Promise.resolve();
 
-  constructor({ engine, frames, beats }: PageParts) {
+  constructor({ engine, thread, frames, beats }: PageParts) {
     this.clock = new Playback(
       {
         state: () => {
@@ -98,6 +100,7 @@ class PlaygroundPage implements Page {
     );
     this.first = new FirstCluster(this, bootCluster, {
       start: engine,
+      thread,
       takesLong: this.#long.hear,
       show: (request) => void this.#show(request),
       seek: (request) => this.#seek(request),
@@ -113,7 +116,7 @@ class PlaygroundPage implements Page {
       },
       followed: async (request, before, update) => this.#comparison.second?.after(request, before, update),
     });
-    this.#comparison = new Comparison(this, engine, this.#long.hear);
+    this.#comparison = new Comparison(this, () => this.first.startBeside(), this.#long.hear);
     this.#pilot = new Pilot(this);
     beats((inTime) => {
       this.first.beat(inTime);
@@ -271,7 +274,7 @@ class PlaygroundPage implements Page {
   }
 
   code(): Promise<PageCode> {
-    return Promise.resolve({ remake: () => Promise.resolve('failed') });
+    return this.first.code();
   }
 
   cancelWork(): void {

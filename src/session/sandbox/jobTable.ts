@@ -22,13 +22,12 @@ export type JobOrder = { readonly job: string; readonly input: unknown } | { rea
 
 /** The last three end a job. */
 export type JobReport =
-  | { readonly is: 'alive' }
   | { readonly is: 'progress'; readonly progress: unknown }
   | { readonly is: 'done'; readonly result: unknown }
   | { readonly is: 'cancelled' }
   | { readonly is: 'failed'; readonly error: string };
 
-/** What a worker needs of its thread. `breathe` lets the event loop turn, so that a cancel is heard. */
+/** What a worker needs of its thread. `breathe` lets the event loop turn, so that a cancel is heard, and is a sign of life. */
 export interface JobThread {
   readonly say: (report: JobReport) => void;
   readonly now: () => number;
@@ -37,21 +36,16 @@ export interface JobThread {
 
 /** A newer text waits this long at most for the older one's job to give way. */
 const PIECE_MS = 10;
-const ALIVE_MS = 200;
 
 /** Gives what hears the page's orders. */
 export function serveJobs(table: Readonly<Record<string, SandboxJob>>, { say, now, breathe }: JobThread): (order: JobOrder) => void {
   let current = { cancelled: false };
   async function work(pieces: Pieces<unknown, unknown>, job: typeof current): Promise<JobReport> {
-    for (let pausedAt = now(), saidAt = pausedAt; !job.cancelled;) {
+    for (let pausedAt = now(); !job.cancelled;) {
       const { done, value } = pieces.next();
       if (done === true) return { is: 'done', result: value };
       if (value !== undefined && value !== null) say({ is: 'progress', progress: value });
       if (now() - pausedAt < PIECE_MS) continue;
-      if (now() - saidAt >= ALIVE_MS) {
-        say({ is: 'alive' });
-        saidAt = now();
-      }
       await breathe();
       pausedAt = now();
     }

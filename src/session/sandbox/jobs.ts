@@ -1,12 +1,9 @@
 /** The page's end of the sandbox's jobs (jobTable.ts). Each kind has a worker of its own, so a hunt never holds up a verdict. */
-import type { JobInput, JobName, JobProgress, JobResult } from './jobTable.ts';
+import type { JobInput, JobName, JobOrder, JobProgress, JobReport, JobResult } from './jobTable.ts';
+import { type SandboxThread, sandboxThread, type StartThread, type ThreadDeath } from './sandboxThread.ts';
 
 /** How a job ended. `stuck`: it was silent for too long, and its worker was ended. `failed`: it threw, or its worker died. */
-export type JobEnd<Result> =
-  | { readonly is: 'done'; readonly result: Result }
-  | { readonly is: 'cancelled' }
-  | { readonly is: 'stuck' }
-  | { readonly is: 'failed'; readonly error: string };
+export type JobEnd<Result> = { readonly is: 'done'; readonly result: Result } | { readonly is: 'cancelled' } | ThreadDeath;
 
 export interface JobOptions<Progress> {
   /** Not called any more once `signal` has aborted. */
@@ -16,11 +13,83 @@ export interface JobOptions<Progress> {
   readonly lane?: string;
 }
 
+interface QueuedJob extends JobOptions<never> {
+  readonly order: JobOrder;
+  readonly end: (end: JobEnd<unknown>) => void;
+}
+
+/** One worker, which stays warm between its jobs. After its death the next job gets a fresh one, and no job is tried twice. */
+export class JobLane {
+  readonly #start: StartThread;
+  #thread: SandboxThread | null = null;
+  #waiting: QueuedJob[] = [];
+  /** A job that was cancelled stays here until the worker has let go of it. */
+  #running: QueuedJob | null = null;
+
+  constructor(start: StartThread) {
+    this.#start = start;
+  }
+
+  run(order: JobOrder, options: JobOptions<never>): Promise<JobEnd<unknown>> {
+    const { signal } = options;
+    if (signal?.aborted === true) return Promise.resolve({ is: 'cancelled' });
+    return new Promise((resolve) => {
+      const cancel = (): void => {
+        this.#waiting = this.#waiting.filter((other) => other !== job);
+        if (this.#running === job) this.#thread?.send({ cancel: true } satisfies JobOrder);
+        resolve({ is: 'cancelled' });
+      };
+      const end = (how: JobEnd<unknown>): void => {
+        signal?.removeEventListener('abort', cancel);
+        resolve(how);
+      };
+      const job: QueuedJob = { ...options, order, end };
+      signal?.addEventListener('abort', cancel, { once: true });
+      this.#waiting.push(job);
+      if (this.#running === null) this.#next();
+    });
+  }
+
+  #next(): void {
+    this.#running = this.#waiting.shift() ?? null;
+    if (this.#running === null) return;
+    this.#thread ??= this.#start('jobs', {
+      hear: (report) => this.#hear(report as JobReport),
+      died: (death) => {
+        this.#thread = null;
+        this.#end(death);
+      },
+      owes: () => this.#running !== null,
+    });
+    try {
+      this.#thread.send(this.#running.order);
+    } catch (error) {
+      this.#end({ is: 'failed', error: String(error) });
+    }
+  }
+
+  #hear(report: JobReport): void {
+    if (report.is === 'done' || report.is === 'cancelled') this.#end(report);
+    else if (report.is === 'failed') this.#end({ is: 'failed', error: `${report.error}` });
+    else if (this.#running?.signal?.aborted !== true) this.#running?.onProgress?.(report.progress as never);
+  }
+
+  #end(how: JobEnd<unknown>): void {
+    this.#running?.end(how);
+    this.#next();
+  }
+}
+
+const lanes = new Map<string, JobLane>();
+
 /** Never rejects. Code in `input` runs at once: hand in only what page/code/consent.ts trusts. */
 export function startJob<Name extends JobName>(
-  _name: Name,
-  _input: JobInput<Name>,
-  _options: JobOptions<JobProgress<Name>> = {},
+  job: Name,
+  input: JobInput<Name>,
+  options: JobOptions<JobProgress<Name>> = {},
 ): Promise<JobEnd<JobResult<Name>>> {
-  return Promise.resolve({ is: 'failed', error: 'The sandbox isn’t there.' });
+  const name = options.lane ?? job;
+  const lane = lanes.get(name) ?? new JobLane(sandboxThread);
+  lanes.set(name, lane);
+  return lane.run({ job, input }, options) as Promise<JobEnd<JobResult<Name>>>;
 }

@@ -39,6 +39,8 @@ function text(fact: NoticeFact): string {
       return `Commands go to both clusters, and A can’t do this one. ${plain(refused(fact.reason))}`;
     case 'onlyInA':
       return `Only A did it: ${describeRunCommand(fact.command)}. In B: ${plain(refused(fact.reason))}`;
+    case 'leftOut':
+      return `With this code ${fact.count === 1 ? 'one step doesn’t fit' : `${fact.count} steps don’t fit. The first is`}: ${describeRunCommand(fact.command)}. ${plain(refused(fact.reason))}`;
     case 'noLeaderToCrash':
       return `No node leads ${fact.inB ? 'in B ' : ''}right now, so there is no leader to crash.`;
     case 'crashesFollowerInB': {

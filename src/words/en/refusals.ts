@@ -84,6 +84,10 @@ const sentences: Sentences<Refused> = {
   document: (of) => [of.defect],
   keptByNewer: () => say`A newer version of this page saved this run. Reload the page to open it.`,
   notMade: (of) => say`This run can’t be replayed: ${of.error}.`,
+  codeStuck: () =>
+    say`The code didn’t come back for a second, so the page ended it. Look for a regular expression or a list that grows without end.`,
+  codeNotRun: () => say`It has code of its own, and you chose not to run that.`,
+  sandboxFailed: (of) => say`The sandbox that runs the code has stopped: ${of.error}.`,
   atRest: () => say`Nothing more will happen on its own. Restart a node or send a command.`,
   noneAhead: (of) =>
     say`${noneAhead[of.grain]} ${of.until === null ? 'before the run comes to rest' : `before ${placeText('time', of.until)}, where the search stopped`}. You haven’t moved.`,

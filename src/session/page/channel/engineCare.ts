@@ -3,14 +3,14 @@ import type { StoreApi } from 'zustand/vanilla';
 import { BEAT_MS } from '../../../hosts/worker/pulse.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import type { ClusterState } from '../../contract/cluster.ts';
-import type { EngineLine, EngineUpdate, KeptRun } from '../../contract/engineProtocol.ts';
+import type { EngineLine, EngineUpdate, KeptCommandsOfRun, KeptRun } from '../../contract/engineProtocol.ts';
 import type { PageState } from '../../contract/pageState.ts';
 import { createEngineClient, type EngineClient, type EngineEvents } from './engineClient.ts';
 import { RunKeeper } from './keptRun.ts';
 
 export class EngineCare {
   readonly #store: StoreApi<PageState>;
-  readonly #start: () => EngineLine;
+  #start: () => EngineLine;
   readonly #takesLong: EngineEvents['takesLong'];
   readonly #idleLoss: () => void;
   readonly #keeper = new RunKeeper();
@@ -22,7 +22,7 @@ export class EngineCare {
     this.#start = start;
     this.#takesLong = takesLong;
     this.#idleLoss = idleLoss;
-    this.#engine = this.#fresh();
+    this.#engine = this.beside(start());
   }
 
   get engine(): EngineClient {
@@ -40,7 +40,7 @@ export class EngineCare {
   }
 
   /** The engine has opened this kept run. */
-  opened(run: KeptRun): void {
+  opened(run: KeptCommandsOfRun): void {
     this.#keeper.opened(run);
   }
 
@@ -57,13 +57,20 @@ export class EngineCare {
 
   /** Ends the engine, whatever it is doing, and starts another, which has no run yet. */
   replace(): void {
+    this.use(this.beside(this.#start()), this.#start);
+  }
+
+  /** Ends the engine, and goes on with this one. `start` starts another of its kind. */
+  use(engine: EngineClient, start: () => EngineLine): void {
     this.#engine.close();
-    this.#engine = this.#fresh();
+    this.#engine = engine;
+    this.#start = start;
     this.#store.setState({ trouble: null });
   }
 
-  #fresh(): EngineClient {
-    return createEngineClient(this.#start(), {
+  /** Another engine, which may come to be used. */
+  beside(line: EngineLine): EngineClient {
+    return createEngineClient(line, {
       silent: (beats) => {
         this.#store.setState({ trouble: beats === null ? null : { is: 'silent', seconds: (beats * BEAT_MS) / 1000 } });
       },

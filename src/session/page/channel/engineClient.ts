@@ -7,6 +7,7 @@ import type { ToldRun } from '../../../trace/storyText.ts';
 import type { PlayedRun } from '../../contract/change.ts';
 import type { Failure, Refused } from '../../contract/refused.ts';
 import type { Foresight } from '../../contract/foresight.ts';
+import type { HandlerQuestion, HandlerRun } from '../../contract/pageCode.ts';
 import { KnownRun } from '../../contract/knownRun.ts';
 import type { EngineLine, EngineRequest, EngineUpdate, HeardAnswer, UpdateRequest } from '../../contract/engineProtocol.ts';
 
@@ -82,6 +83,7 @@ export interface EngineClient {
   foreseen(what: readonly Supposition[], time: VirtualMs): Promise<readonly (Foresight | null)[]>;
   /** What event `event` would have been with this bug of the zoo; null: just what it was. */
   eventWith(event: EventId, bug: string): Promise<TraceEvent | null>;
+  handlerRun(of: HandlerQuestion): Promise<HandlerRun | null>;
   /** One beat of the page's timer (BEAT_MS); `inTime`: it came when it should, on a page that is looked at. */
   beat(inTime: boolean): void;
   /** Waits on, twice as long as before. */
@@ -120,10 +122,10 @@ export function createEngineClient(line: EngineLine, events: EngineEvents): Engi
       events.takesLong({ op: caller.op, progress: answer.progress, cancel });
       return;
     }
-    waiting.delete(answer.call);
-    if (long === answer.call) over();
     const heard: HeardAnswer = 'update' in answer ? { ...answer, update: known.hear(answer.update) } : answer;
     const failure = failureIn(heard);
+    waiting.delete(answer.call);
+    if (long === answer.call) over();
     if (failure === null) caller?.resolve(heard);
     else caller?.reject(failure);
   });
@@ -172,12 +174,13 @@ function questions(ask: (request: EngineRequest) => Promise<HeardAnswer>): Omit<
     played: () => pick({ op: 'played' }, 'played'),
     foreseen: (what, time) => pick({ op: 'foresee', what, time }, 'foreseen'),
     eventWith: (event, bug) => pick({ op: 'eventWith', event, bug }, 'other'),
+    handlerRun: (of) => pick({ op: 'handlerRun', of }, 'ran'),
   };
 }
 
 /** Asks, and takes the one part of the answer that belongs to the request. */
 function picker(ask: (request: EngineRequest) => Promise<HeardAnswer>) {
-  return async <K extends 'update' | 'exported' | 'played' | 'foreseen' | 'other'>(
+  return async <K extends 'update' | 'exported' | 'played' | 'foreseen' | 'other' | 'ran'>(
     request: EngineRequest,
     key: K,
   ): Promise<Extract<HeardAnswer, Record<K, unknown>>[K]> => {

@@ -2,7 +2,7 @@
 import type { RecordedCommand } from '../../../trace/command.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import type { RunSetup } from '../../../trace/run.ts';
-import type { EngineUpdate, KeptBranch, KeptRun } from '../../contract/engineProtocol.ts';
+import type { EngineUpdate, KeptBranch, KeptCommandsOfRun, KeptRun } from '../../contract/engineProtocol.ts';
 import type { ClusterState } from '../../contract/cluster.ts';
 
 type KeptCommands = Pick<KeptBranch, 'commands' | 'marks'>;
@@ -28,7 +28,7 @@ export class RunKeeper {
   }
 
   /** `run` was opened: of the branches that aren't shown, no update tells this. */
-  opened({ branches }: KeptRun): void {
+  opened({ branches }: KeptCommandsOfRun): void {
     for (const { id, commands, marks } of branches)
       this.#branches.set(id, { commands, ...(marks && { marks }), ...this.#branches.get(id) });
   }

@@ -1,11 +1,94 @@
-/** Which texts may run without a click: the reader's own, those that come with the page, and those that the reader has let run. */
-const trusted = new Set<string>();
+/**
+ * Which texts may run without a click: the reader's own, those that come with the page, and those that the reader has let run. The sandbox
+ * is what keeps code harmless. Consent only keeps a stranger's link from using the reader's machine unasked.
+ */
+import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
+import { deviceStorage, type TextStorage, visitStorage } from '../keeping/deviceStorage.ts';
+
+/** An evening of typing makes some hundreds. An older text only asks again. */
+const REMEMBERED = 2000;
+/** Code that takes the whole tab down, by filling its memory, does so within this time. */
+const TRIAL_MS = 10_000;
+
+export class Consent {
+  readonly #device: TextStorage;
+  readonly #visit: TextStorage;
+  /** For pages that can keep nothing, such as embedded ones. */
+  readonly #trusted = new Set<string>();
+  /** Texts that were on trial when this tab last ended without a goodbye. */
+  readonly #stopped: Set<string>;
+  readonly #onTrial = new Set<string>();
+
+  constructor(device: TextStorage, visit: TextStorage) {
+    this.#device = device;
+    this.#visit = visit;
+    this.#stopped = new Set(listIn(visit));
+  }
+
+  trust(text: string): void {
+    const mark = markOf(text);
+    if (!this.#trusted.has(mark)) {
+      this.#trusted.add(mark);
+      this.#device.write([...listIn(this.#device).filter((other) => other !== mark), mark].slice(-REMEMBERED).join(' '));
+    }
+    this.runs(text);
+  }
+
+  /** The reader's click, which holds for a text that was stopped, too. */
+  allow(text: string): void {
+    this.#stopped.delete(markOf(text));
+    this.trust(text);
+  }
+
+  /** Why the text has to wait for a click; null: it may run. */
+  whyHeld(text: string): 'foreign' | 'stopped' | null {
+    const mark = markOf(text);
+    if (this.#stopped.has(mark)) return 'stopped';
+    return this.#trusted.has(mark) || listIn(this.#device).includes(mark) ? null : 'foreign';
+  }
+
+  /** The text is about to run. If the tab dies of it, a reload mustn't run it again unasked. */
+  runs(text: string): void {
+    const mark = markOf(text);
+    if (this.#onTrial.has(mark)) return;
+    this.#onTrial.add(mark);
+    this.#write();
+    setTimeout(() => {
+      this.#onTrial.delete(mark);
+      this.#write();
+    }, TRIAL_MS);
+  }
+
+  /** The page goes in good order. */
+  leaves(): void {
+    this.#onTrial.clear();
+    this.#write();
+  }
+
+  #write(): void {
+    this.#visit.write([...new Set([...this.#stopped, ...this.#onTrial])].join(' '));
+  }
+}
+
+function listIn(storage: TextStorage): string[] {
+  return storage.read()?.match(/\S+/g) ?? [];
+}
+
+function markOf(text: string): string {
+  const hash = createHash();
+  hashText(hash, text);
+  return hashDigest(hash);
+}
+
+export const consent = new Consent(deviceStorage('trustedCode'), visitStorage('codeOnTrial'));
+if (typeof window !== 'undefined') window.addEventListener('pagehide', () => consent.leaves());
 
 /** Only for what the reader wrote or clicked for, and for texts of the page. Remembered on this device. */
 export function trustCode(text: string): void {
-  trusted.add(text);
+  consent.trust(text);
 }
 
+/** False also for a trusted text that took the tab down, until the reader lets it run again. */
 export function isTrusted(text: string): boolean {
-  return trusted.has(text);
+  return consent.whyHeld(text) === null;
 }

@@ -62,7 +62,7 @@ export class SecondCluster extends EngineCluster {
   after(request: UpdateRequest, before: Frame, { results = [], left, lost }: EngineUpdate): Promise<void> {
     const { commands } = this.page.first.store.getState().frame.moment;
     const follow = (): Promise<void> => {
-      if (request.op === 'branch' || request.op === 'part' || left !== undefined || lost !== undefined) return this.#derive(results);
+      if (['branch', 'part', 'remake'].includes(request.op) || left !== undefined || lost !== undefined) return this.#derive(results);
       return request.op === 'commands' ? this.#carryOut(request.given, results, commands, before) : this.#catchUp();
     };
     return this.#guarded(() => this.#inTurn(follow));

@@ -1,0 +1,92 @@
+/** The page's line to an engine in the sandbox. It speaks like the usual one, but it is believed less, and not waited for. */
+import type { EngineAnswer, EngineLine, EngineRequest, ToldUpdate } from '../contract/engineProtocol.ts';
+import type { NoticeFact } from '../contract/notice.ts';
+import type { Refused } from '../contract/refused.ts';
+import type { RunStory } from '../contract/runStory.ts';
+import type { StartThread, ThreadDeath } from './sandboxThread.ts';
+
+export interface SandboxLine extends EngineLine {
+  /** Calls off whatever of this kind isn't answered yet. */
+  cancel(op: EngineRequest['op']): void;
+}
+
+/**
+ * Once the worker is dead every call is refused, and says why. `died` hears of that first, with what the engine was doing; null: nothing.
+ * `barred`: requests that are refused at once, since the code got stuck in one like them.
+ */
+export function sandboxLine(
+  start: StartThread,
+  died: (death: ThreadDeath, op: EngineRequest['op'] | null) => void,
+  barred: ReadonlySet<EngineRequest['op']> = new Set(),
+): SandboxLine {
+  const owed = new Map<number, EngineRequest>();
+  let listener: (answer: EngineAnswer) => void = () => undefined;
+  let refused: Refused | null = null;
+  const die = (death: ThreadDeath): void => {
+    const reason: Refused = death.is === 'stuck' ? { kind: 'codeStuck' } : { kind: 'sandboxFailed', error: firstLine(death.error) };
+    refused = reason;
+    thread.end();
+    const [doing] = owed.values();
+    died(death, doing?.op ?? null);
+    for (const call of owed.keys()) listener({ call, refused: reason });
+    owed.clear();
+  };
+  const hear = (answer: EngineAnswer): void => {
+    if (!('call' in answer)) return listener(answer);
+    const request = owed.get(answer.call);
+    if (request === undefined) return undefined;
+    if ('failed' in answer) return die({ is: 'failed', error: `${answer.failed}` });
+    listener('update' in answer ? { call: answer.call, update: believed(answer.update, request) } : answer);
+    if (!('progress' in answer)) owed.delete(answer.call);
+    return undefined;
+  };
+  const thread = start('engine', { hear: (said) => hear(said as EngineAnswer), died: die, owes: () => owed.size > 0 });
+  return {
+    send: (message) => {
+      if ('call' in message) {
+        const reason = refused ?? (barred.has(message.request.op) ? { kind: 'codeStuck' } : null);
+        if (reason !== null) return listener({ call: message.call, refused: reason });
+        owed.set(message.call, message.request);
+      }
+      // The thread is watched already, and only a dead one is silent.
+      return 'ping' in message ? listener({ alive: true }) : thread.send(message);
+    },
+    cancel: (op) => {
+      for (const [call, request] of owed) if (request.op === op) thread.send({ cancel: call });
+    },
+    onAnswer: (hears) => {
+      listener = hears;
+    },
+    onDeath: () => undefined,
+    close: () => thread.end(),
+  };
+}
+
+function firstLine(text: string): string {
+  return text.split('\n', 1)[0] ?? '';
+}
+
+/** What an engine has to remark. Other notices are the page's own word. */
+const remarkKinds: readonly NoticeFact['kind'][] = ['opened', 'mismatch', 'stepFailed', 'stepBroke', 'playsDifferently'];
+
+/**
+ * An update may say what happens in the run. It may not make it another run, which would be an entry of the browser's history, nor a
+ * lesson or homework, of which the page keeps marks.
+ */
+function believed({ setup, story, title, remarks, ...update }: ToldUpdate, request: EngineRequest): ToldUpdate {
+  const rest = { ...update, ...(remarks && { remarks: remarks.filter(({ fact }) => remarkKinds.includes(fact.kind)) }) };
+  const opened = (run: { setup?: ToldUpdate['setup']; title?: string | null | undefined; story?: RunStory | null }): ToldUpdate => ({
+    ...rest,
+    ...(run.setup && { setup: run.setup }),
+    ...(run.story && { story: run.story }),
+    title: typeof run.title === 'string' ? run.title : null,
+  });
+  if (request.op === 'open') return opened(request);
+  if (request.op === 'twin') return opened({ setup: request.setup, title: request.run.title });
+  if (request.op === 'reopen') return opened(request.run);
+  if (request.op === 'remake') return opened({ ...request.run, setup: request.setup });
+  if (request.op !== 'scenario') return rest;
+  if (story === undefined) return opened({ setup, title });
+  const { lesson: _lesson, task: _task, ...told } = story;
+  return opened({ setup, title, story: { ...told, document: request.text } });
+}
