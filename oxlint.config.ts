@@ -81,7 +81,7 @@ export default defineConfig({
         'no-restricted-properties': [
           'error',
           ...asProperties(frames),
-          { object: 'navigator', property: 'clipboard', message: 'ui/state/clipboard.ts copies in every browser.' },
+          { object: 'navigator', property: 'clipboard', message: 'ui/state/files.ts copies in every browser.' },
         ],
       },
     },

@@ -4,10 +4,8 @@ import { defineConfig } from 'vitest/config';
 import packageFile from './package.json' with { type: 'json' };
 import { chunksPlugin } from './tools/chunks.mjs';
 import { contentPolicyPlugin } from './tools/contentPolicy.mjs';
-import { examplePlugin } from './tools/example.mjs';
-import { offlinePlugin } from './tools/offline.mjs';
+import { examplePlugin, offlinePlugin, sketchesPlugin } from './tools/sitePlugins.mjs';
 import { sandboxPlugin } from './tools/sandbox.mjs';
-import { sketchesPlugin } from './tools/sketches.mjs';
 
 export default defineConfig({
   define: { 'import.meta.env.PLAYGROUND_VERSION': JSON.stringify(packageFile.version) },

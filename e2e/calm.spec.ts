@@ -1,5 +1,5 @@
 /** The page of a reader who has never been here: little on it, nothing that moves on its own, and everything within reach. */
-import { actions } from '../src/words/en/actions.ts';
+import { actions } from '../src/words/en/actionWords.ts';
 import { complaints, complaintsInBothThemes } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';

@@ -1,7 +1,6 @@
 /** Lessons ask before they show. One is played by right answers, others by what people believe, and tasks by hand. */
 import { expect, type Page, showEverything, test } from './support/test.ts';
-import { challenges } from '../src/scenarios/challenges.ts';
-import { course } from '../src/scenarios/course.ts';
+import { challenges, course } from '../src/scenarios/course.ts';
 import { complaints } from './support/axe.ts';
 import { keys, readOn } from './support/lessons.ts';
 import { Playground } from './support/playground.ts';

@@ -4,7 +4,7 @@
  */
 import { expect, type Page, test } from './support/test.ts';
 import { library } from '../src/scenarios/library.ts';
-import { zooScenarios } from '../src/scenarios/zoo.ts';
+import { zooScenarios } from '../src/scenarios/scenarioZoo.ts';
 import { Playground } from './support/playground.ts';
 import { type Moment, momentsOf, type NodeTruth } from './support/truth.ts';
 

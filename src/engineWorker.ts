@@ -5,10 +5,9 @@
 import './session/page/channel/ownScripts.ts';
 import type { EngineAnswer, EngineCall, EngineCancel, EnginePing } from './session/contract/engineProtocol.ts';
 import { WorkerHost } from './hosts/worker/workerHost.ts';
-import type { Wording } from './scenarios/wording.ts';
+import type { Wording } from './scenarios/decodedScenario.ts';
 import { Engine } from './session/engine/engine.ts';
-import { createHandler } from './session/engine/handle.ts';
-import { fetchLateCode } from './session/engine/lateCode.ts';
+import { createHandler, fetchLateCode } from './session/engine/handle.ts';
 
 const say = (answer: EngineAnswer): void => {
   self.postMessage(answer);

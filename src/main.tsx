@@ -1,17 +1,15 @@
 /** Composition root: makes the page, fetches the words, draws it. */
 import { createRoot } from 'react-dom/client';
-import type { PlaygroundDriver } from './session/driving/contract.ts';
-import { isEmbedded } from './session/page/keeping/embedded.ts';
-import { lastRun } from './session/page/keeping/lastRun.ts';
+import type { PlaygroundDriver } from './session/driving/drivingContract.ts';
+import { isEmbedded, lastRun } from './session/page/keeping/deviceStorage.ts';
 import { createPage } from './session/page/browserPage.ts';
 import type { Page } from './session/contract/page.ts';
 import { frameLoop } from './session/page/frameLoop.ts';
 import { App } from './ui/app/App.tsx';
-import { Failure } from './ui/app/Failure.tsx';
+import { Failure } from './ui/app/ErrorBoundary.tsx';
 import { preloadFirstLayout } from './ui/app/layouts.ts';
-import { address, newAddress } from './ui/state/address/addressSource.ts';
-import { nameMissingParts } from './ui/state/missingPart.ts';
-import { loadTranslation, loadWords, pageLanguage } from './ui/state/language.ts';
+import { address, newAddress } from './ui/state/address/historyEntry.ts';
+import { loadTranslation, loadWords, nameMissingParts, pageLanguage } from './ui/state/language.tsx';
 import { failure } from './words/en/failure.ts';
 import './ui/styles/tokens.css';
 import './ui/styles/base.css';
@@ -36,9 +34,9 @@ async function start(at: HTMLElement): Promise<void> {
   const root = createRoot(at);
   try {
     await loadTranslation();
-    if (isEmbedded) return await (await import('./ui/app/embed/startEmbed.tsx')).startEmbed(root);
+    if (isEmbedded) return await (await import('./ui/app/embed/Embed.tsx')).startEmbed(root);
     const notes = new URLSearchParams(location.search).get('notes');
-    if (notes !== null) return await (await import('./ui/features/notes/startNotes.tsx')).startNotes(root, notes);
+    if (notes !== null) return await (await import('./ui/features/notes/NotesPage.tsx')).startNotes(root, notes);
     // The workers start while the words are on their way.
     const page = createPage([newAddress, lastRun, address]);
     letProgramsDrive(page);

@@ -4,8 +4,7 @@
  * project that is served there: this one takes the place of what an earlier version has left, and goes.
  */
 import { isLocalName } from './base/localName.ts';
-import { TAKE_OVER } from './session/offline/siteProtocol.ts';
-import { type Site, SiteCopy } from './session/offline/siteCopy.ts';
+import { type Site, SiteCopy, TAKE_OVER } from './session/offline/siteCopy.ts';
 
 declare const self: ServiceWorkerGlobalScope;
 /** The build writes it in. */

@@ -4,9 +4,8 @@ import { basename, dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { bugZoo } from '../src/bugs/zoo.ts';
 import { invariants } from '../src/checking/invariants.ts';
-import { challenges } from '../src/scenarios/challenges.ts';
+import { challenges, course } from '../src/scenarios/course.ts';
 import { comparisons } from '../src/scenarios/comparisons.ts';
-import { course } from '../src/scenarios/course.ts';
 import { library } from '../src/scenarios/library.ts';
 import { root } from './bootstrap.mjs';
 

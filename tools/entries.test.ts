@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build } from 'vite';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { entriesPlugin, isNoEntry } from './entries.mjs';
+import { entriesPlugin, isNoEntry } from './chunks.mjs';
 
 let folder = '';
 beforeEach(() => {

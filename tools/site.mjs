@@ -18,11 +18,11 @@ const siteSources = [
   'docs/embed.html',
   'tools/chunks.mjs',
   'tools/contentPolicy.mjs',
-  'tools/entries.mjs',
-  'tools/example.mjs',
-  'tools/offline.mjs',
+  'tools/chunks.mjs',
+  'tools/sitePlugins.mjs',
+  'tools/sitePlugins.mjs',
   'tools/sandbox.mjs',
-  'tools/sketches.mjs',
+  'tools/sitePlugins.mjs',
 ];
 
 /**

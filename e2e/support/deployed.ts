@@ -8,7 +8,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
 import { contentPolicy } from '../../tools/contentPolicy.mjs';
-import { addServiceWorker } from '../../tools/offline.mjs';
+import { addServiceWorker } from '../../tools/sitePlugins.mjs';
 import { builtSite } from '../../tools/site.mjs';
 
 const types: Record<string, string> = {

@@ -4,7 +4,7 @@
  */
 import { expect, type Locator, type Page } from 'playwright/test';
 import { course, type CourseLesson } from '../../src/scenarios/course.ts';
-import type { DoStep, PredictStep, RevealStep } from '../../src/scenarios/lesson/lesson.ts';
+import type { DoStep, PredictStep, RevealStep } from '../../src/scenarios/lesson/lessonDocument.ts';
 import { answerOf, heardBy, type LessonAnswer, rightOf, sameAnswer } from '../../src/session/lessons/lessonAnswers.ts';
 import { lessonSegment } from '../../src/session/lessons/lessonRun.ts';
 import { CONCLUSION } from '../../src/testing/conclusions.ts';

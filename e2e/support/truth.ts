@@ -3,9 +3,9 @@ import { finish } from '../../src/base/pieces.ts';
 import { decodeScenario } from '../../src/scenarios/decode/decode.ts';
 import { scenarioPieces } from '../../src/scenarios/runner.ts';
 import { createInlineWorld } from '../../src/session/engine/inlineWorld.ts';
-import { ledNow } from '../../src/session/engine/ledNow.ts';
-import { leadershipOf } from '../../src/session/facts/leadership.ts';
-import type { ObservedNode } from '../../src/trace/observed.ts';
+import { ledNow } from '../../src/session/engine/figureCounter.ts';
+import { leadershipOf } from '../../src/session/facts/whoLeads.ts';
+import type { ObservedNode } from '../../src/trace/event.ts';
 import { wording } from '../../src/words/en/steps.ts';
 
 export interface NodeTruth {

@@ -1,3 +1,5 @@
+// What must hold, and what was thrown where it didn't.
+
 /** Thrown when something that must hold does not. It is a bug of ours, never of the user. */
 export class AssertionError extends Error {
   override readonly name = 'AssertionError';
@@ -34,4 +36,12 @@ export function present<T>(value: T | null | undefined, what: string): T {
 /** Closes an exhaustive switch: the compiler shows a case that was forgotten. */
 export function unreachable(value: never): never {
   throw new AssertionError(`unexpected value: ${JSON.stringify(value)}`);
+}
+
+/** What was thrown, as text: what it says, and from the next line on where it came from. In Chromium alone a stack begins with the message. */
+export function reportOf(thrown: unknown): string {
+  const said = String(thrown);
+  if (!(thrown instanceof Error) || thrown.stack === undefined) return said;
+  const places = thrown.stack.slice(Math.max(0, thrown.stack.search(/^\s+at /m)));
+  return places === '' || said.startsWith(places) ? said : `${said}\n${places}`;
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { reportOf } from './thrown.ts';
+import { reportOf } from './assert.ts';
 
 /** An error with the stack that a browser gives it. */
 function thrown(message: string, stack: string | undefined): Error {

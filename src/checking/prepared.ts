@@ -3,7 +3,7 @@ import type { ClusterSetup } from '../trace/run.ts';
 import { noteConfigurations } from './invariants/configurations.ts';
 import { checkLogMatching } from './invariants/logMatching.ts';
 import { sameEntry } from './logView.ts';
-import type { Scene } from './scene.ts';
+import type { Scene } from './shadow.ts';
 
 /**
  * Takes in the prepared logs and what they have committed. The term in which

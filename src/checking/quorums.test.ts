@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { SeenConfig } from './logView.ts';
-import { hasQuorum, overlap } from './quorums.ts';
+import { hasQuorum, overlap, type SeenConfig } from './logView.ts';
 
 const names = (text: string): string[] => [...text];
 const config = (voters: string, outgoing = ''): SeenConfig => ({

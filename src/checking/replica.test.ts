@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { applyEntry } from '../raft/applyEntry.ts';
+import { applyEntry } from '../raft/replicatedState.ts';
 import { paperRules } from '../raft/rules.ts';
 import { encodeState } from '../raft/snapshotState.ts';
 import { nodeOf } from '../raft/testNode.ts';

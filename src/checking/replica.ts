@@ -4,7 +4,7 @@
  * P5.3, T6.3
  */
 import type { ClientId, Configuration, DictCommand, DictValue, LogIndex } from '../raft/types.ts';
-import type { ValueMark } from '../trace/breach.ts';
+import type { ValueMark } from '../trace/verdict.ts';
 import { CowMap } from './cow.ts';
 import type { SeenCommand, SeenConfig, SeenEntry } from './logView.ts';
 

@@ -1,6 +1,13 @@
-/** What a node looked like after its last event: the other half of every check of a step. */
+// What every checker gets to see: a node after its step, and how it looked before.
+
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
+import type { ObservedNode } from '../trace/event.ts';
+import type { Breach } from '../trace/verdict.ts';
+import type { Ghost } from './ghost.ts';
+import type { Property } from './invariants.ts';
 import { lastEntryOf, lastIndexOf, type SeenConfig, type SeenDisk, type SeenEntry, type SeenLog, type SeenNode } from './logView.ts';
+
+// What a node looked like after its last event: the other half of every check of a step.
 
 const NOBODY: readonly NodeId[] = [];
 
@@ -145,4 +152,18 @@ export function noteStart(s: Shadow): void {
   s.lastTerm = s.diskLastTerm;
   s.lastEntry = s.diskLastEntry;
   s.log = s.diskLog;
+}
+
+// What every checker gets to see.
+
+/** `observed` is the state after the event, `shadows` what the event's node was before. Positions are places in the cluster. */
+export interface Scene {
+  readonly ids: readonly NodeId[];
+  readonly ghost: Ghost;
+  readonly shadows: readonly Shadow[];
+  readonly observed: readonly ObservedNode[];
+  /** Compare whole logs instead of what changed: for tests of the incremental way. */
+  readonly thorough: boolean;
+  /** Says that `property` does not hold. */
+  report(property: Property, detail: Breach, nodes: readonly NodeId[], index: LogIndex | null): void;
 }

@@ -1,6 +1,6 @@
 /** A cluster made by hand, and a quick and a thorough checker that watch it. For tests. */
 import { createPrng } from '../base/prng.ts';
-import { applyEntry } from '../raft/applyEntry.ts';
+import { applyEntry } from '../raft/replicatedState.ts';
 import { configAt } from '../raft/configAt.ts';
 import { createNode } from '../raft/node.ts';
 import { paperRules } from '../raft/rules.ts';
@@ -8,8 +8,7 @@ import { encodeState } from '../raft/snapshotState.ts';
 import type { Message } from '../raft/messages.ts';
 import type { Progress, RaftNode } from '../raft/state.ts';
 import type { Configuration, Entry, Log, NodeId, RaftOptions, Snapshot, Term } from '../raft/types.ts';
-import type { RequestRecord, TraceEvent } from '../trace/event.ts';
-import type { Disk, ObservedNode } from '../trace/observed.ts';
+import type { Disk, ObservedNode, RequestRecord, TraceEvent } from '../trace/event.ts';
 import { type ClusterSetup, freshCluster, type PreparedNode } from '../trace/run.ts';
 import { envelopeOf, traceEvent } from '../trace/testEvent.ts';
 import type { Violation } from '../trace/verdict.ts';

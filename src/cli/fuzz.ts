@@ -3,8 +3,8 @@
  * A failure is told with the one command that shows it again.
  */
 import { rulesWith } from '../bugs/registry.ts';
-import { callOf } from './caller.ts';
-import { fuzzActs } from './acts/program.ts';
+import { callOf } from './terminal.ts';
+import { fuzzActs } from './acts/actsProgram.ts';
 import { defaultEvents, parseArgs, type FuzzArgs } from './fuzz/args.ts';
 import { fuzz, type FuzzResult } from '../hunt/fuzzRun.ts';
 import { shrink } from '../hunt/shrink.ts';

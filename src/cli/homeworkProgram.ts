@@ -3,13 +3,12 @@ import { readFileSync } from 'node:fs';
 import { finish } from '../base/pieces.ts';
 import { printable } from '../base/quote.ts';
 import { textOf } from '../session/foreign/decodeBytes.ts';
-import { type Batch, judgeAll } from '../session/homework/batch.ts';
-import { tableText } from '../session/homework/answerTable.ts';
-import { LinkDefect } from '../session/links/linkDefect.ts';
+import { type Batch, judgeAll, tableText } from '../session/homework/batch.ts';
+import { LinkDefect } from '../session/links/linkContents.ts';
 import { readTask } from '../session/homework/taskLinks.ts';
-import { homework as words } from '../words/en/homework.ts';
+import { homework as words } from '../words/en/homeworkWords.ts';
 import { linkTrouble } from '../words/en/linkTrouble.ts';
-import { callersFile, callOf, Misuse } from './caller.ts';
+import { callersFile, callOf, Misuse } from './terminal.ts';
 import type { Terminal } from './scenarioProgram.ts';
 
 const USAGE = `usage: ${callOf('homework')} FILE [--task LINK] [--csv | --json]

@@ -10,10 +10,9 @@ import { coneScheduleOf, scheduleOf } from '../scenarios/schedule/schedule.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import { harmText } from '../words/en/huntWords.ts';
 import { plain } from '../words/text.ts';
-import { callOf } from './caller.ts';
+import { callOf, printWhole } from './terminal.ts';
 import { hunt, huntZoo } from './fuzz/huntFailure.ts';
 import { shrink } from '../hunt/shrink.ts';
-import { printWhole } from './printWhole.ts';
 
 const FIRST_SEED = 1;
 const MOST_SEEDS = 3000;

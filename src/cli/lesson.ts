@@ -5,9 +5,9 @@
  */
 import { readFileSync } from 'node:fs';
 import { printable } from '../base/quote.ts';
-import { ScenarioDefect } from '../scenarios/decode/defect.ts';
+import { ScenarioDefect } from '../scenarios/decode/reader.ts';
 import { parseJson } from '../scenarios/decode/json.ts';
-import type { DoStep, Lesson, LessonStep, Option, PredictStep, RevealStep } from '../scenarios/lesson/lesson.ts';
+import type { DoStep, Lesson, LessonStep, Option, PredictStep, RevealStep } from '../scenarios/lesson/lessonDocument.ts';
 import { readLesson } from '../scenarios/lesson/readLesson.ts';
 import { textOf } from '../session/foreign/decodeBytes.ts';
 import type { SeenMoment } from '../session/lessons/holds.ts';
@@ -15,10 +15,10 @@ import { answerOf, decidedRules, heardBy, rightOf } from '../session/lessons/les
 import { acted, lessonSegment } from '../session/lessons/lessonRun.ts';
 import { fewestActions, goalNow, isDone } from '../session/lessons/practice.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { interestOf } from '../trace/interest.ts';
+import { interestOf } from '../trace/grain.ts';
 import { happened } from '../words/en/happened/happened.ts';
 import { plain } from '../words/text.ts';
-import { callersFile, callOf } from './caller.ts';
+import { callersFile, callOf } from './terminal.ts';
 
 const [file] = process.argv.slice(2);
 if (file === undefined || file.startsWith('--')) refuse(`usage: ${callOf('lesson')} FILE`);

@@ -4,12 +4,9 @@ import { basename, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { didYouMean } from '../base/nearest.ts';
 import { printable } from '../base/quote.ts';
-import { callersFile, Misuse } from './caller.ts';
-import { addressesOf, freePort, portIsFree } from './site/addresses.ts';
+import { callersFile, Misuse } from './terminal.ts';
+import { addressesOf, freePort, type HandedFile, openBrowser, portIsFree, serveSite } from './site/siteServer.ts';
 import { filesBelow } from './fileSlices.ts';
-import type { HandedFile } from './site/handedFiles.ts';
-import { openBrowser } from './site/openBrowser.ts';
-import { serveSite } from './site/siteServer.ts';
 
 /** Programs that need no page, each in a file of its own that runs when it is imported. */
 const programs: Readonly<Record<string, { readonly what: string; run(): Promise<unknown> }>> = {

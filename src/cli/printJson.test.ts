@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { printJson } from './printJson.ts';
+import { printJson } from './traceFile.ts';
 
 const ids = ['10', '2', 'b', '1'];
 

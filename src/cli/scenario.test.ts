@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import type { Pace } from './pace.ts';
+import type { Pace } from './terminal.ts';
 import { scenarioProgram } from './scenarioProgram.ts';
 
 const root = join(import.meta.dirname, '..', '..');

@@ -5,8 +5,7 @@
  * output; everything else goes to standard error, how far it is if it takes long as
  * well. The exit code says how it went.
  */
-import type { Pace } from './pace.ts';
-import { printWhole } from './printWhole.ts';
+import { type Pace, printWhole } from './terminal.ts';
 import { scenarioProgram } from './scenarioProgram.ts';
 
 // The pace of a process: its clock, its signals, its standard error.

@@ -1,21 +1,49 @@
-/** The command line of scenarios, without the process around it. */
+// The command line of scenarios, without the process around it.
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { didYouMean } from '../base/nearest.ts';
 import { printable, quote } from '../base/quote.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
-import { ScenarioDefect } from '../scenarios/decode/defect.ts';
+import { ScenarioDefect } from '../scenarios/decode/reader.ts';
+import type { Scenario } from '../scenarios/decodedScenario.ts';
 import { printScenario } from '../scenarios/export/export.ts';
-import { type ScenarioOutcome, scenarioPieces } from '../scenarios/runner.ts';
+import { type ScenarioOutcome, scenarioPieces, type StepReport } from '../scenarios/runner.ts';
 import { coneScheduleOf, type MakeWorld, type SchedulableRun, scheduleOf } from '../scenarios/schedule/schedule.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import { textOf } from '../session/foreign/decodeBytes.ts';
 import type { EventId } from '../trace/names.ts';
+import { stepFault } from '../words/en/refusals.ts';
 import { wording } from '../words/en/steps.ts';
-import { callersFile, callOf, Misuse } from './caller.ts';
-import { allPieces, CalledOff, type Pace } from './pace.ts';
-import { printJson } from './printJson.ts';
-import { reportLines } from './scenarioReport.ts';
-import { openTrace, type TraceFile } from './traceFile.ts';
+import { plain } from '../words/text.ts';
+import { allPieces, CalledOff, callersFile, callOf, Misuse, type Pace } from './terminal.ts';
+import { openTrace, printJson, type TraceFile } from './traceFile.ts';
+
+// What a scenario's outcome comes to, in lines for standard error.
+
+/** Most characters of a line. What is violated is told in full, but for keys and values of thousands of characters. */
+const LINE_MAX = 1500;
+
+export function reportLines({ steps }: Scenario, { reports, state }: ScenarioOutcome): string[] {
+  const lines = reports.flatMap((report) => stepLines(report, steps.length));
+  for (const { property, time, event, detail } of state.violations) {
+    lines.push(`violated: ${property}, at ${time} ms in event ${event}: ${detail}`);
+  }
+  return lines.map((line) => printable(line, LINE_MAX));
+}
+
+function stepLines(report: StepReport, steps: number): string[] {
+  const place = `step ${report.step} of ${steps} (steps[${report.step - 1}])`;
+  switch (report.kind) {
+    case 'mismatch':
+      return report.differences.map(({ path, expected, got }) => `${place}: ${path}: expected ${expected}, got ${got}`);
+    case 'failed':
+      return [`${place} ${plain(stepFault(report.reason))}`];
+    case 'broken':
+      return [`${report.node} stopped by itself: ${report.reason}`];
+    case 'idle':
+      return [`note: ${place} had nothing to do: ${wording.idle(report.reason)}`];
+  }
+}
 
 const USAGE = `usage: ${callOf('scenario')} FILE [--trace OUT.ndjson] [--full] [--schedule OUT.json] [--event N]
 

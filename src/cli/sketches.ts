@@ -1,6 +1,6 @@
 /**
  * Runs all that the page's library offers, and prints what it shows of each run beside its name: how long it takes and
- * its picture. The build asks (tools/sketches.mjs), so that no visitor has to wait for a hundred runs.
+ * its picture. The build asks (tools/sitePlugins.mjs), so that no visitor has to wait for a hundred runs.
  */
 import { finish } from '../base/pieces.ts';
 import type { RaftOptions } from '../raft/types.ts';
@@ -9,14 +9,14 @@ import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { library } from '../scenarios/library.ts';
 import { scenarioPieces } from '../scenarios/runner.ts';
 import type { ScenarioWorld } from '../scenarios/world.ts';
-import { zooScenarios } from '../scenarios/zoo.ts';
-import { ChapterEnds } from '../session/engine/chapterEnds.ts';
+import { zooScenarios } from '../scenarios/scenarioZoo.ts';
+import { ChapterEnds } from '../session/engine/scenarioRun.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import { NodeChangeWatch, nodesNow } from '../session/engine/nodeChanges.ts';
 import type { NodeChange } from '../session/contract/foresight.ts';
 import { type SketchedRun, type SketchPath, type SketchPlace, sketchOf, sketchSize } from '../session/facts/sketch.ts';
 import { TimelineBuilder } from '../session/facts/timeline/timelineBuilder.ts';
-import { minutesOf } from '../session/facts/story/length.ts';
+import { minutesOf } from '../session/facts/story/storyFacts.ts';
 import type { RecordedCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { RunSetup } from '../trace/run.ts';

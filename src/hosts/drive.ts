@@ -2,7 +2,7 @@
 import type { Outcome } from '../raft/contract.ts';
 import type { AheadSteps } from '../simulation/lookahead.ts';
 import { Simulation } from '../simulation/simulation.ts';
-import type { SimulationState } from '../simulation/state.ts';
+import type { SimulationState } from '../simulation/simulationState.ts';
 import type { RecordedCommand } from '../trace/command.ts';
 import type { EventId, MessageId, VirtualMs } from '../trace/names.ts';
 import { NodeFailure, ProcessLost, type NodeHost } from './host.ts';

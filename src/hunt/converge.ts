@@ -1,10 +1,10 @@
 /** The good end of a run: everything is repaired, and then a leader emerges and all become equal. */
 import type { SeenNode } from '../checking/logView.ts';
-import { applyEntry } from '../raft/applyEntry.ts';
+import { applyEntry } from '../raft/replicatedState.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import { paperRules } from '../raft/rules.ts';
 import type { Command, LogIndex, NodeId } from '../raft/types.ts';
-import type { ObservedNode } from '../trace/observed.ts';
+import type { ObservedNode } from '../trace/event.ts';
 import type { ClusterLag, NodePart } from './huntFind.ts';
 import type { WatchedRun } from './watchedRun.ts';
 

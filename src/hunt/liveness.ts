@@ -4,14 +4,13 @@
  */
 import type { Prng } from '../base/prng.ts';
 import type { SeenNode } from '../checking/logView.ts';
-import { restoreInline, runOne } from '../hosts/inline/drive.ts';
-import { InlineHost } from '../hosts/inline/inlineHost.ts';
+import { InlineHost, restoreInline, runOne } from '../hosts/inline/inlineHost.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import { paperRules } from '../raft/rules.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import type { SimulationState } from '../simulation/state.ts';
-import type { ObservedNode } from '../trace/observed.ts';
+import type { SimulationState } from '../simulation/simulationState.ts';
+import type { ObservedNode } from '../trace/event.ts';
 import { quicken } from './converge.ts';
 import { chance, pick, shuffled } from './randomSetup.ts';
 import type { WatchedRun } from './watchedRun.ts';

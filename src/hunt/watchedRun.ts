@@ -1,7 +1,6 @@
 /** A simulation on this thread with every invariant checked after every event. */
 import { createChecker } from '../checking/checker.ts';
-import { beginInline, commandNow, runOne } from '../hosts/inline/drive.ts';
-import type { InlineHost } from '../hosts/inline/inlineHost.ts';
+import { beginInline, commandNow, type InlineHost, runOne } from '../hosts/inline/inlineHost.ts';
 import { type Rules, paperRules } from '../raft/rules.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { RecordedCommand, RunCommand } from '../trace/command.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { knownAfter } from './known.ts';
 import { answerOf, decode, excerpts, judged, messagesOf, readNamed, readTexts, sample, spansOf } from './testRead.ts';
-import type { ForeignTrace } from './trace.ts';
+import type { ForeignTrace } from './foreignTrace.ts';
 
 const cases = excerpts();
 const read = (name: string): ForeignTrace => readNamed(cases.get(name) ?? []);

@@ -3,7 +3,7 @@ import { finish } from '../base/pieces.ts';
 import { faultIn, LineExpression } from './formats/expression.ts';
 import { readForeign } from './read.ts';
 import { decode, judged, messagesOf, spansOf } from './testRead.ts';
-import type { ForeignTrace } from './trace.ts';
+import type { ForeignTrace } from './foreignTrace.ts';
 
 /** Each text is a file, called a.log, b.log and so on. */
 function readWith(source: string, ...texts: readonly string[]): ForeignTrace {

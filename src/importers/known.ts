@@ -1,6 +1,7 @@
-/** What lines have said of a node up to one of them. */
+// What lines have said of a node up to one of them.
+
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
-import type { ForeignTrace, LogSaid, ReportedState } from './trace.ts';
+import type { ForeignTrace, LogSaid, ReportedState } from './foreignTrace.ts';
 
 /** null: unknown. */
 export interface Known {
@@ -83,4 +84,27 @@ export function knownAfter({ lanes, events }: Pick<ForeignTrace, 'lanes' | 'even
     if (event !== undefined) nodes[event.lane]?.add(event);
   }
   return nodes;
+}
+
+// Logs that are written whole, line after line: of each only what has changed is kept.
+
+interface WrittenLog {
+  readonly first: LogIndex;
+  readonly terms: readonly (Term | null)[];
+}
+
+export class WholeLogs {
+  readonly #written = new Map<NodeId, WrittenLog>();
+
+  /** What a line adds that has the log of `node` from index `first` to its end. */
+  changed(node: NodeId, terms: readonly (Term | null)[], first: LogIndex = 1): LogSaid {
+    const before = this.#written.get(node);
+    const last = first + terms.length - 1;
+    this.#written.set(node, { first, terms });
+    if (before === undefined || before.first > first) return { last, from: first, terms };
+    const skipped = first - before.first;
+    let same = 0;
+    while (same < terms.length && skipped + same < before.terms.length && before.terms[skipped + same] === terms[same]) same += 1;
+    return { last, from: first + same, terms: terms.slice(same) };
+  }
 }

@@ -1,6 +1,6 @@
 /** Lines of a text that is given as bytes, in blocks, so that a long one can be put down in between. */
 import type { Pieces } from '../base/pieces.ts';
-import type { Encoding, ForeignFile } from './trace.ts';
+import type { Encoding, ForeignFile } from './foreignTrace.ts';
 
 /**
  * Bytes as text; what is none becomes U+FFFD, and a mark of the byte order stays away. Plain ECMAScript has no

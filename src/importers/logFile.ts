@@ -1,17 +1,14 @@
 /** One file while it is read: its lines go to their format's reader unwrapped, whole, and the oldest first. */
 import type { Pieces } from '../base/pieces.ts';
 import { archiveKind } from './archiveKind.ts';
-import type { LineFormat, LineReader } from './format.ts';
+import type { LineFormat, LineReader, Recorder } from './recorder.ts';
 import type { LineExpression } from './formats/expression.ts';
-import { formats } from './formats.ts';
-import type { FormatId } from './lineRef.ts';
+import { formats, headOf, recognise } from './sniff.ts';
+import { clockOf, type FormatId } from './stamps.ts';
 import { type Decode, eatLines, encodingOf, lastLineOf, textOf } from './lines.ts';
-import type { Recorder } from './recorder.ts';
-import { headOf, recognise } from './sniff.ts';
-import { clockOf } from './stamps.ts';
-import type { ForeignEvent, ForeignFile, Life } from './trace.ts';
+import type { ForeignEvent, ForeignFile, Life } from './foreignTrace.ts';
 import type { Troubles } from './trouble.ts';
-import { LogLayout } from './wrappers/layout.ts';
+import { LogLayout } from './wrappers/unwrap.ts';
 
 export interface ForeignSource {
   readonly name: string;

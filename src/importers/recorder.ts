@@ -1,9 +1,8 @@
-/** Takes down what the lines of one file tell, in the file's order. */
+// Takes down what the lines of one file tell, in the file's order.
+
 import type { NodeId, Term } from '../raft/types.ts';
-import type { ForeignOperation } from './foreignHistory.ts';
-import type { Stamp } from './stamps.ts';
-import type { ForeignCluster, ForeignEventKind, ForeignFile, ForeignMessageType, ReportedState } from './trace.ts';
-import type { LogMs } from './lineRef.ts';
+import type { ForeignCluster, ForeignEventKind, ForeignFile, ForeignMessageType, ForeignOperation, ReportedState } from './foreignTrace.ts';
+import type { FormatId, LogMs, Stamp } from './stamps.ts';
 import type { Troubles } from './trouble.ts';
 import { Witness } from './why/witness.ts';
 
@@ -225,4 +224,30 @@ export class Recorder {
     const key = [cluster, letter.key ?? `${type} ${from} ${to} ${term} ${granted}`].join(' ');
     return this.gathered.letters.push({ type, from, to, term, granted, isVague, hasSend, key }) - 1;
   }
+}
+
+// What a format has to know: its own lines, and what each tells.
+
+export interface LineFormat {
+  readonly id: FormatId;
+  readonly reader: (record: Recorder) => LineReader;
+  /** The time of any of its lines, also of those that tell nothing. */
+  readonly stampOf: (line: string) => Stamp | null;
+  /** What a new process writes before Raft's first line, where that is known: its life before ended above. */
+  readonly boots?: RegExp;
+  /** Its lines go through journals, stores and pastes, which keep the order neither between nodes nor between equal times. */
+  readonly isServerLog?: boolean;
+}
+
+/** One that is told by what stands in a text. */
+export interface LogFormat extends LineFormat {
+  /** Whether a line gives the format away: a pattern that no other format's lines have. */
+  readonly sign: RegExp;
+}
+
+export interface LineReader {
+  /** Without its wrapper. */
+  line(text: string): void;
+  /** Once all files are read. */
+  end?(): void;
 }

@@ -1,11 +1,21 @@
-/** What a file is, told by what stands in it and never by its name. */
+// What a file is, told by what stands in it and never by its name.
+
 import { archiveKind } from './archiveKind.ts';
-import type { LogFormat } from './format.ts';
-import { formats } from './formats.ts';
+import { etcd } from './formats/etcd.ts';
+import { etcdTla } from './formats/etcdTla.ts';
+import { hashicorp } from './formats/hashicorp.ts';
+import { jepsen } from './formats/jepsen.ts';
+import { lab } from './formats/lab.ts';
+import { playground } from './formats/ownTrace.ts';
+import { raftLine } from './formats/raftLine.ts';
 import { type Decode, eatLines, encodingOf } from './lines.ts';
-import type { FormatId } from './lineRef.ts';
-import { columnsOf } from './wrappers/layout.ts';
-import { unwrap } from './wrappers/unwrap.ts';
+import type { LogFormat } from './recorder.ts';
+import type { FormatId } from './stamps.ts';
+import { columnsOf, unwrap } from './wrappers/unwrap.ts';
+
+// Every format that can be read, the most particular first: a line belongs to the first whose sign it has.
+
+export const formats: readonly LogFormat[] = [raftLine, playground, etcdTla, jepsen, hashicorp, lab, etcd];
 
 export interface Recognised {
   readonly format: FormatId;

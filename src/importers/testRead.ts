@@ -3,11 +3,9 @@ import { readFileSync } from 'node:fs';
 import { finish } from '../base/pieces.ts';
 import { judgeForeign } from './checks/checkForeign.ts';
 import type { CheckVerdict } from './checks/checkVerdict.ts';
-import { groupBy } from './clusters.ts';
-import { ledTerms } from './leaders.ts';
+import { groupBy, ledTerms, readForeign } from './read.ts';
 import type { Decode } from './lines.ts';
-import { readForeign } from './read.ts';
-import type { ForeignTrace } from './trace.ts';
+import type { ForeignTrace } from './foreignTrace.ts';
 
 const decoders = new Map(['utf-8', 'utf-16le', 'utf-16be', 'windows-1252'].map((encoding) => [encoding, new TextDecoder(encoding)]));
 export const decode: Decode = (bytes, encoding) => decoders.get(encoding)?.decode(bytes) ?? '';

@@ -1,6 +1,6 @@
 /** What was wrong with the texts: each kind once a file, with the first line that had it and how many did. */
 import type { ArchiveKind } from './archiveKind.ts';
-import type { FormatId, LineRef } from './lineRef.ts';
+import type { FormatId, LineRef } from './stamps.ts';
 
 export type TroubleKind =
   /** No line is of a format that is known: left out. */

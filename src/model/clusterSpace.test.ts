@@ -1,12 +1,12 @@
-// The reductions are argued in clusterSpace.ts, inboxes.ts, symmetry.ts and isSpent; here they are held against a
+// The reductions are argued in clusterSpace.ts, symmetry.ts, symmetry.ts and isSpent; here they are held against a
 // search without them, where one is small enough to come to an end.
 import { describe, expect, it } from 'vitest';
 import { ClusterSpace } from './clusterSpace.ts';
 import { coreMachine } from './coreMachine.ts';
-import { testedBounds } from './explore.ts';
+import { testedBounds } from './exploration.ts';
 import type { NodeMachine } from './machine.ts';
 import { modelMachine } from './modelMachine.ts';
-import { search, type SearchResult } from './search.ts';
+import { search, type SearchResult } from './stateSearch.ts';
 
 interface Explored {
   readonly result: SearchResult;

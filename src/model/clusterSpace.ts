@@ -5,8 +5,8 @@
  * and one message, so each such step is taken once, by the machine, and looked
  * up afterwards.
  */
-import { Inboxes } from './inboxes.ts';
-import { Interner } from './interner.ts';
+import { bindVote, Inboxes, Symmetry, type Voter } from './symmetry.ts';
+import { Interner, PairMemo } from './numbering.ts';
 import {
   checkCompleteness,
   checkNode,
@@ -14,14 +14,15 @@ import {
   checkSent,
   checkStep,
   commit,
-  heldOf,
   type CommittedModelEntry,
-} from './modelInvariants.ts';
-import { nameOf, type NodeAction, type NodeMachine, type ModelNodeView, type Spent } from './machine.ts';
-import type { StateSpace, Visit } from './search.ts';
-import { PairMemo } from './pairMap.ts';
-import { Symmetry } from './symmetry.ts';
-import { bindVote, type Voter } from './boundVotes.ts';
+  heldOf,
+  type ModelNodeView,
+  nameOf,
+  type NodeAction,
+  type NodeMachine,
+  type Spent,
+} from './machine.ts';
+import type { StateSpace, Visit } from './stateSearch.ts';
 
 /** What no node knows: the bounds used up, and what was committed. */
 interface ModelGhost extends Spent {

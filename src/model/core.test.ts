@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { paperRules, type Rules } from '../raft/rules.ts';
-import { exploreCore, testedBounds } from './explore.ts';
+import { exploreCore, testedBounds, unmatchedStep } from './exploration.ts';
 import { coreMachine } from './coreMachine.ts';
-import { unmatchedStep } from './refinement.ts';
 
 // The counts are exact: a search is deterministic. They change when the core does something else than before in some
 // state, or when the bounds or the reductions change; then look at why before writing the new ones.

@@ -6,7 +6,7 @@ import type { Message } from '../raft/messages.ts';
 import { cloneNode } from '../raft/clone.ts';
 import { coreMessageKey, coreNodeKey, decisive, ignored, messageFields } from './coreKeys.ts';
 import { coreMachine } from './coreMachine.ts';
-import { testedBounds } from './explore.ts';
+import { testedBounds } from './exploration.ts';
 
 const machine = coreMachine(testedBounds);
 const fresh = machine.initial(0);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { exploreModel } from './explore.ts';
-import { modelRules, type ModelRules } from './model.ts';
+import { exploreModel } from './exploration.ts';
+import { modelRules, type ModelRules } from './modelMachine.ts';
 
 const bounds = { nodes: 3, terms: 2, entries: 2, crashes: 1 };
 

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { RowTable } from './rowTable.ts';
-import { search, type StateSpace } from './search.ts';
+import { RowTable, search, type StateSpace } from './stateSearch.ts';
 
 /** Two jugs of 5 and 3 litres; `wrong` is said of the state that a puzzle asks for. */
 function jugs(wrong: (big: number, small: number) => boolean): StateSpace {

@@ -1,7 +1,7 @@
 /** The follower's side of replication: checking, cutting, taking, acknowledging. P5.3 */
 import { commitAsTold } from './commit.ts';
 import { adoptAppended, revertConfig } from './config.ts';
-import { followLeader } from './followLeader.ts';
+import { followLeader } from './roles.ts';
 import { firstIndexOfTerm, lastIndex, putEntry, termAt } from './log.ts';
 import { note, type Note, type NoteOf } from './notes.ts';
 import { addNote, cutLog, sendAfterPersist, type Step } from './step.ts';

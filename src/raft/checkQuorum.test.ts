@@ -8,12 +8,13 @@ import {
   nodeOf,
   noteOf,
   persistAll,
+  preVote,
   requestVote,
   requestVoteReply,
-  whats,
   type TestNode,
+  timeoutNow,
+  whats,
 } from './testNode.ts';
-import { preVote, timeoutNow } from './testMessages.ts';
 import { paperRules, type Rules } from './rules.ts';
 import type { RaftNode } from './state.ts';
 

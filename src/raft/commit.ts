@@ -1,12 +1,36 @@
-/** Committing: by counting as the leader, as told as a follower. P5.3, P5.4.2 */
-import { applyCommitted } from './apply.ts';
-import { termAt } from './log.ts';
+// Committing, and applying what is committed. P5.3, P5.4.2
+
+import { missing } from '../base/assert.ts';
+import { entryAt, termAt } from './log.ts';
 import { note } from './notes.ts';
 import { quorumIndex } from './quorum.ts';
-import { addNote, type Step } from './step.ts';
+import { applyEntry } from './replicatedState.ts';
 import type { RaftNode } from './state.ts';
+import { addNote, answer, type Step } from './step.ts';
 import type { LogIndex, NodeId } from './types.ts';
-import { missing } from '../base/assert.ts';
+
+// Applying what is committed, in log order, and answering who waits for it. P5.3
+
+/** Applies everything that is committed and not yet applied. */
+export function applyCommitted(step: Step): void {
+  const { node } = step;
+  const from = node.lastApplied + 1;
+  while (node.lastApplied < node.commitIndex) {
+    const index = node.lastApplied + 1;
+    const entry = entryAt(node.log, index) ?? missing(`committed entry ${index}`);
+    const { result, refused } = applyEntry(step, entry);
+    node.lastApplied = index;
+    const waiting = node.proposals[0];
+    if (waiting?.index !== index) continue;
+    node.proposals.shift();
+    const { request } = waiting;
+    const leader = node.leaderId;
+    answer(step, { request, status: refused === null ? 'ok' : 'refused', result, reason: refused, leader });
+  }
+  addNote(step, note('applied', 'appliesInOrder', { from, to: node.lastApplied }));
+}
+
+// Committing: by counting as the leader, as told as a follower. P5.3, P5.4.2
 
 /** The leader commits what a majority holds, if it is of its own term; what lies before commits with it. P5.4.2 */
 export function commitByCounting(step: Step): void {

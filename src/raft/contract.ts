@@ -1,7 +1,6 @@
 /** What a node is asked, and what it asks of the world in return. */
 import type { Message } from './messages.ts';
-import type { Note } from './notes.ts';
-import type { ReplyReason } from './reasons.ts';
+import type { Note, ReplyReason } from './notes.ts';
 import type { DictCommand, Entry, LocalMs, LogIndex, NodeId, ReadMode, RequestId, RequestResult, Snapshot, Term } from './types.ts';
 
 /** What a node wants on disk. Applied whole or not at all, in the order of `id`. */

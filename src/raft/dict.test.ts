@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { applyCommand } from './dict.ts';
+import { applyCommand } from './replicatedState.ts';
 import type { DictCommand, DictValue } from './types.ts';
 
 /** The dict after `commands`, and what the last one returned. */

@@ -6,7 +6,7 @@ import { note, type VoteValues } from './notes.ts';
 import { isUpToDate, onPreVoteReply, saysNothingNew, startPreVote } from './preVote.ts';
 import { allVoters, hasQuorum } from './quorum.ts';
 import { broadcastHeartbeat, beginLeading } from './replication.ts';
-import { ignoreVote } from './replies.ts';
+import { ignoreVote } from './turnDown.ts';
 import { becomeCandidate, becomeLeader, startElectionTimer, touchElectionTimer } from './roles.ts';
 import type { RuleId } from './ruleBook.ts';
 import type { VoteReplyFacts } from './rules.ts';

@@ -1,7 +1,22 @@
 /** The follower's side of snapshots. P7, Figure 13 */
 import { describe, expect, it } from 'vitest';
-import { chunksOf, installSnapshot, snapshotOf, snapshotReply } from './testMessages.ts';
-import { appendEntries, deliver, elect, entriesOf, feed, nodeOf, noteOf, persistAll, requestVote, termsOf, whats } from './testNode.ts';
+import {
+  appendEntries,
+  chunksOf,
+  deliver,
+  elect,
+  entriesOf,
+  feed,
+  installSnapshot,
+  nodeOf,
+  noteOf,
+  persistAll,
+  requestVote,
+  snapshotOf,
+  snapshotReply,
+  termsOf,
+  whats,
+} from './testNode.ts';
 import type { Outcome } from './contract.ts';
 import type { InstallSnapshotReply } from './messages.ts';
 import type { Configuration } from './types.ts';

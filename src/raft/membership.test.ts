@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { TestCluster } from './testCluster.ts';
 import {
   appendEntries,
   appendReply,
@@ -11,11 +10,12 @@ import {
   persistAll,
   requestVoteReply,
   setX,
-  whats,
+  TestCluster,
   type TestNode,
+  whats,
 } from './testNode.ts';
 import type { Outcome } from './contract.ts';
-import type { ReplyReason } from './reasons.ts';
+import type { ReplyReason } from './notes.ts';
 import type { RaftNode } from './state.ts';
 import type { Configuration, LocalMs, NodeId } from './types.ts';
 

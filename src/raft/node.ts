@@ -5,9 +5,8 @@
 import { unreachable } from '../base/assert.ts';
 import type { Prng } from '../base/prng.ts';
 import { onAppendEntries } from './append.ts';
-import { applyCommitted } from './apply.ts';
+import { applyCommitted, commitByCounting } from './commit.ts';
 import { ignoresVoteRequest, lookForQuorum } from './checkQuorum.ts';
-import { commitByCounting } from './commit.ts';
 import { configAt } from './configAt.ts';
 import {
   countVote,
@@ -19,7 +18,7 @@ import {
   onRequestVoteReply,
   onTimeoutNow,
 } from './election.ts';
-import { onInstallSnapshot } from './install.ts';
+import { compact, compactByThreshold, onInstallSnapshot, onInstallSnapshotReply } from './snapshot.ts';
 import { cloneLog, lastIndex } from './log.ts';
 import { continueChange, followCommittedConfig, requestChange } from './membership.ts';
 import { note } from './notes.ts';
@@ -28,8 +27,6 @@ import { advanceReads, requestRead } from './reads.ts';
 import { broadcastHeartbeat, onAppendEntriesReply, propose } from './replication.ts';
 import { becomeFollower, refreshRole, restingRole, startElectionTimer } from './roles.ts';
 import type { Rules } from './rules.ts';
-import { compact, compactByThreshold } from './snapshot.ts';
-import { onInstallSnapshotReply } from './snapshotReply.ts';
 import { decodeState } from './snapshotState.ts';
 import { addNote, beginStep, finishStep, type Step } from './step.ts';
 import { advanceTransfer, expireTransfer, requestTransfer } from './transfer.ts';

@@ -1,6 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { appendEntries, deliver, elect, feed, nodeOf, noteOf, persistAll, whats, type TestNode } from './testNode.ts';
-import { preVote, preVoteReply } from './testMessages.ts';
+import {
+  appendEntries,
+  deliver,
+  elect,
+  feed,
+  nodeOf,
+  noteOf,
+  persistAll,
+  preVote,
+  preVoteReply,
+  type TestNode,
+  whats,
+} from './testNode.ts';
 import { paperRules, type Rules, type VoteReplyFacts } from './rules.ts';
 import type { Outcome } from './contract.ts';
 import type { PreVoteReply } from './messages.ts';

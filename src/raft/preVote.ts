@@ -3,7 +3,7 @@ import { stickiness } from './checkQuorum.ts';
 import { lastIndex, lastTerm } from './log.ts';
 import { note, type PreVoteValues } from './notes.ts';
 import { allVoters, hasQuorum } from './quorum.ts';
-import { ignoreVote } from './replies.ts';
+import { ignoreVote } from './turnDown.ts';
 import { becomePreCandidate, startElectionTimer } from './roles.ts';
 import type { RuleId } from './ruleBook.ts';
 import type { Rules, VoteReplyFacts } from './rules.ts';

@@ -4,10 +4,10 @@ import { termAt } from './log.ts';
 import { note, type NoteValues } from './notes.ts';
 import { allVoters } from './quorum.ts';
 import { broadcastHeartbeat, propose } from './replication.ts';
-import { refuseUnlessLeader } from './requests.ts';
+import { refuseUnlessLeader } from './turnDown.ts';
 import type { RuleId } from './ruleBook.ts';
 import { addNote, answer, type Step } from './step.ts';
-import type { PendingRead } from './pending.ts';
+import type { PendingRead } from './state.ts';
 import type { LogIndex, ReadMode, RequestId, Term } from './types.ts';
 
 /** Reads `key` in the way that `mode` says. Only a local read is answered by anybody but the leader. */

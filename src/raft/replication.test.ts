@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { TestCluster } from './testCluster.ts';
 import {
   appendEntries,
   appendReply,
@@ -14,6 +13,7 @@ import {
   requestVoteReply,
   setX,
   termsOf,
+  TestCluster,
   whats,
 } from './testNode.ts';
 import type { Outcome } from './contract.ts';

@@ -1,16 +1,64 @@
-/** The leader's side of replication: sending entries, hearing answers, backing up. P5.3, T10.2 */
-import { broken } from '../base/assert.ts';
+// The leader's side of replication: sending entries, hearing answers, backing up. P5.3, T10.2
+
+import { broken, present } from '../base/assert.ts';
 import { commitByCounting } from './commit.ts';
 import { beginRound, hearFollower } from './leadership.ts';
 import { entriesFrom, lastIndex, lastIndexOfTerm, putEntry, termAt } from './log.ts';
-import { note } from './notes.ts';
-import { ignoreAnswer } from './replies.ts';
-import { refuse, refuseUnlessLeader } from './requests.ts';
-import { sendSnapshotChunk } from './sendSnapshot.ts';
-import { addNote, sendNow, type Step } from './step.ts';
 import type { AppendEntriesReply } from './messages.ts';
+import { note } from './notes.ts';
 import type { Progress } from './state.ts';
+import { addNote, sendNow, type Step } from './step.ts';
+import { ignoreAnswer, refuse, refuseUnlessLeader } from './turnDown.ts';
 import type { Command, DictCommand, Entry, NodeId, RequestId } from './types.ts';
+
+// The leader's side of snapshots: a follower that needs what is compacted away gets the snapshot, chunk by chunk. P7, Figure 13
+
+/** Sends the chunk that `peer` waits for, the first one if it doesn't get this snapshot yet. Serves as the heartbeat, too. */
+export function sendSnapshotChunk(step: Step, peer: NodeId, progress: Progress): void {
+  const { node } = step;
+  const { lastIncludedIndex, lastIncludedTerm, data: whole } = present(node.snapshot, `${node.id}'s snapshot`);
+  if (progress.state !== 'snapshot' || progress.snapshotIndex !== lastIncludedIndex) {
+    progress.state = 'snapshot';
+    progress.snapshotIndex = lastIncludedIndex;
+    progress.snapshotOffset = 0;
+    progress.inflight = [];
+  }
+  const offset = progress.snapshotOffset;
+  const data = whole.slice(offset, offset + (node.options.snapshotChunkBytes ?? whole.length));
+  sendNow(step, {
+    type: 'InstallSnapshot',
+    from: node.id,
+    to: peer,
+    term: node.currentTerm,
+    lastIncludedIndex,
+    lastIncludedTerm,
+    offset,
+    data,
+    done: offset + data.length >= whole.length,
+    round: node.round,
+  });
+  addNote(
+    step,
+    note('snapshotSent', 'sendsSnapshot', {
+      peer,
+      lastIncludedIndex,
+      nextIndex: progress.nextIndex,
+      offset,
+      bytes: data.length,
+      total: whole.length,
+    }),
+  );
+}
+
+/** Is somebody being sent a snapshot, and answering? Another one now would make it begin anew. */
+export function isSendingSnapshot({ node, now }: Step): boolean {
+  const [leastTimeoutMs] = node.options.electionTimeoutMs;
+  for (const peer in node.progress) {
+    const progress = node.progress[peer];
+    if (progress?.state === 'snapshot' && progress.heardAt + leastTimeoutMs > now) return true;
+  }
+  return false;
+}
 
 const NO_ENTRIES: readonly Entry[] = [];
 

@@ -1,13 +1,15 @@
-/** The only ways a node changes its role. P5.1, P5.2, Figure 4; T9.6 */
-import { assert } from '../base/assert.ts';
+// The only ways a node changes its role. P5.1, P5.2, Figure 4; T9.6
+
+import { assert, broken } from '../base/assert.ts';
 import { nextMs } from '../base/prng.ts';
 import { audienceOf, watchesElections } from './configAt.ts';
 import { entryAt, lastIndex } from './log.ts';
 import { note } from './notes.ts';
 import { allVoters } from './quorum.ts';
 import type { TimerOccasion } from './rules.ts';
-import { addNote, answer, type Step } from './step.ts';
 import type { Progress, RaftNode } from './state.ts';
+import { addNote, answer, type Step } from './step.ts';
+import { concludeTransfer } from './transfer.ts';
 import type { LogIndex, NodeId, RequestId, Role, Term } from './types.ts';
 
 /** The role of a node that neither leads nor campaigns. T4.2.1 */
@@ -172,4 +174,31 @@ function loseRead(step: Step, request: RequestId): void {
   addNote(step, note('requestLost', 'leaderLost', { request, op: 'read' }));
   const reason = { kind: 'leadLostBeforeRead', node: id } as const;
   answer(step, { request, status: 'refused', result: null, reason, leader });
+}
+
+// Recognising the one leader of the term, and following it. P5.2
+
+/** `leader` leads this node's term: follows it and restarts the election timer. */
+export function followLeader(step: Step, leader: NodeId, term: Term): void {
+  const { node } = step;
+  const { role } = node;
+  if (role === 'leader') broken(`${node.id} leads term ${node.currentTerm} and hears ${leader} lead it too`);
+  if (role === 'candidate' || role === 'preCandidate') {
+    addNote(
+      step,
+      note('steppedDown', 'recognisesLeader', {
+        from: role,
+        currentTerm: node.currentTerm,
+        messageTerm: term,
+      }),
+    );
+    becomeFollower(step, term);
+  }
+  node.leaderHeardAt = step.now;
+  if (node.leaderId !== leader) {
+    node.leaderId = leader;
+    addNote(step, note('leaderKnown', 'recognisesLeader', { leader, term }));
+    if (node.transfer !== null) concludeTransfer(step, node.transfer, leader);
+  }
+  touchElectionTimer(step, 'leaderHeard');
 }

@@ -1,8 +1,20 @@
 /** The leader's side of snapshots. P7, Figure 13 */
 import { describe, expect, it } from 'vitest';
-import { TestCluster } from './testCluster.ts';
-import { snapshotReply } from './testMessages.ts';
-import { appendReply, deliver, elect, feed, nodeOf, noteOf, persistAll, requestVoteReply, setX, termsOf, whats } from './testNode.ts';
+import {
+  appendReply,
+  deliver,
+  elect,
+  feed,
+  nodeOf,
+  noteOf,
+  persistAll,
+  requestVoteReply,
+  setX,
+  snapshotReply,
+  termsOf,
+  TestCluster,
+  whats,
+} from './testNode.ts';
 import type { Outcome } from './contract.ts';
 import type { InstallSnapshot } from './messages.ts';
 import type { RaftNode } from './state.ts';

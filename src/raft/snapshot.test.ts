@@ -4,7 +4,6 @@ import { createPrng } from '../base/prng.ts';
 import { createNode, type NodeStart } from './node.ts';
 import { paperRules } from './rules.ts';
 import { decodeState } from './snapshotState.ts';
-import { snapshotOf } from './testMessages.ts';
 import {
   appendReply,
   deliver,
@@ -16,6 +15,7 @@ import {
   persistAll,
   requestVote,
   setX,
+  snapshotOf,
   termsOf,
   testOptions,
   whats,

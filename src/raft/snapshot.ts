@@ -1,13 +1,23 @@
-/** Taking snapshots: the state stands for the entries that made it, and the log forgets them. P7, T5 */
+// Snapshots: taking one, taking one over from the leader, and what the leader learns from the answer. P7
+
 import { present } from '../base/assert.ts';
-import { configAt } from './configAt.ts';
-import { compactLog, termAt } from './log.ts';
+import { commitByCounting } from './commit.ts';
+import { adoptConfig } from './config.ts';
+import { configAt, isSameConfig } from './configAt.ts';
+import { hearFollower } from './leadership.ts';
+import { compactLog, lastIndex, termAt } from './log.ts';
+import type { InstallSnapshot, InstallSnapshotReply } from './messages.ts';
 import { note } from './notes.ts';
-import { replayState } from './replayState.ts';
-import { isSendingSnapshot } from './sendSnapshot.ts';
-import { encodeState, type ReplicatedState } from './snapshotState.ts';
-import { addNote, type Step } from './step.ts';
-import type { LogIndex } from './types.ts';
+import { replayState } from './replicatedState.ts';
+import { isSendingSnapshot, sendEntriesTo, sendSnapshotChunk } from './replication.ts';
+import { followLeader } from './roles.ts';
+import { decodeState, encodeState, type ReplicatedState } from './snapshotState.ts';
+import type { Progress } from './state.ts';
+import { addNote, cutLog, sendAfterPersist, type Step } from './step.ts';
+import { ignoreAnswer } from './turnDown.ts';
+import type { LogIndex, Snapshot } from './types.ts';
+
+// Taking snapshots: the state stands for the entries that made it, and the log forgets them. P7, T5
 
 /** Takes a snapshot through `upTo` and discards the log up to it, if so much is applied. */
 export function compact(step: Step, upTo: LogIndex): void {
@@ -41,4 +51,145 @@ function stateAt(step: Step, upTo: LogIndex): ReplicatedState {
   const { config, index: configIndex } = configAt(node.log, node.snapshot, node.bootConfig, upTo);
   const { dict, sessions } = upTo === node.lastApplied ? node : replayState(step, upTo);
   return { dict, sessions, config, configIndex };
+}
+
+// The follower's side of snapshots: gathering the chunks, and taking the snapshot over. P7, Figure 13
+
+/** Takes a chunk of a term that is not above this node's own any more; installs the snapshot with the last one. */
+export function onInstallSnapshot(step: Step, message: InstallSnapshot): void {
+  const { node, rules } = step;
+  if (rules.isStale(message.term, node.currentTerm)) {
+    refuseChunk(step, message, 0, 'isStale');
+    return;
+  }
+  followLeader(step, message.from, message.term);
+  const { lastIncludedIndex, lastIncludedTerm, offset, done } = message;
+  if (!rules.installsSnapshot(lastIncludedIndex, node.commitIndex)) {
+    const { commitIndex } = node;
+    addNote(step, note('snapshotStale', 'installsSnapshot', { lastIncludedIndex, commitIndex }));
+    node.incoming = null;
+    reply(step, message, true, 0);
+    return;
+  }
+  const there = incomingOf(step, message);
+  if (offset !== there.length) {
+    refuseChunk(step, message, there.length, 'sendsSnapshot');
+    return;
+  }
+  const data = there + message.data;
+  const bytes = message.data.length;
+  addNote(step, note('chunkTaken', 'sendsSnapshot', { leader: message.from, lastIncludedIndex, offset, bytes, done }));
+  if (!done) {
+    const { from: leader, term } = message;
+    node.incoming = { leader, term, lastIncludedIndex, lastIncludedTerm, data };
+    reply(step, message, false, data.length);
+    return;
+  }
+  node.incoming = null;
+  install(step, { lastIncludedIndex, lastIncludedTerm, data });
+  reply(step, message, true, 0);
+}
+
+/** What is there of the snapshot that this chunk belongs to. Figure 13, rules 2 and 3 */
+function incomingOf({ node }: Step, message: InstallSnapshot): string {
+  const { incoming } = node;
+  const same =
+    incoming !== null &&
+    incoming.leader === message.from &&
+    incoming.term === message.term &&
+    incoming.lastIncludedIndex === message.lastIncludedIndex &&
+    incoming.lastIncludedTerm === message.lastIncludedTerm;
+  return same ? incoming.data : '';
+}
+
+/** Rules 5 to 8 of Figure 13: what matches after the snapshot stays, a log that conflicts goes, the state is the snapshot's. */
+function install(step: Step, snapshot: Snapshot): void {
+  const { node, rules } = step;
+  const { lastIncludedIndex, lastIncludedTerm } = snapshot;
+  const last = lastIndex(node.log);
+  const after = Math.max(0, last - lastIncludedIndex);
+  const haveTerm = termAt(node.log, lastIncludedIndex);
+  const keep = rules.keepsTail(haveTerm, lastIncludedTerm);
+  if (!keep && after > 0) cutLog(step, lastIncludedIndex + 1);
+  compactLog(node.log, lastIncludedIndex, lastIncludedTerm);
+  const kept = keep ? after : 0;
+  addNote(
+    step,
+    note('snapshotInstalled', 'keepsTail', {
+      lastIncludedIndex,
+      lastIncludedTerm,
+      haveTerm,
+      kept,
+      dropped: after - kept,
+    }),
+  );
+  const { dict, sessions } = decodeState(snapshot);
+  node.dict = dict;
+  node.sessions = sessions;
+  node.snapshot = snapshot;
+  step.snapshot = snapshot;
+  node.commitIndex = lastIncludedIndex;
+  node.lastApplied = lastIncludedIndex;
+  const inForce = configAt(node.log, snapshot, node.bootConfig, lastIndex(node.log));
+  // An entry that is gone now may have brought another configuration at the same index.
+  if (inForce.index !== node.configIndex || !isSameConfig(inForce.config, node.config)) adoptConfig(step, inForce);
+}
+
+function refuseChunk(step: Step, message: InstallSnapshot, expected: number, rule: 'isStale' | 'sendsSnapshot'): void {
+  const { from: leader, term: messageTerm, lastIncludedIndex, offset } = message;
+  const { currentTerm } = step.node;
+  addNote(step, note('chunkRefused', rule, { leader, messageTerm, currentTerm, lastIncludedIndex, offset, expected }));
+  reply(step, message, false, expected);
+}
+
+function reply(step: Step, message: InstallSnapshot, installed: boolean, nextOffset: number): void {
+  const { node } = step;
+  sendAfterPersist(step, {
+    type: 'InstallSnapshotReply',
+    from: node.id,
+    to: message.from,
+    term: node.currentTerm,
+    forTerm: message.term,
+    lastIncludedIndex: message.lastIncludedIndex,
+    installed,
+    nextOffset,
+    round: message.round,
+  });
+}
+
+// What a leader learns from the answer to a snapshot chunk. P7
+
+/** The next chunk goes out, or the entries after the snapshot do. */
+export function onInstallSnapshotReply(step: Step, message: InstallSnapshotReply): void {
+  const { node, rules } = step;
+  const progress = node.progress[message.from];
+  if (node.role !== 'leader' || !rules.countsAck(message.forTerm, node.currentTerm) || progress === undefined) {
+    ignoreAnswer(step, message);
+    return;
+  }
+  hearFollower(step, progress, message.round);
+  if (message.installed) onInstalled(step, message, progress);
+  else if (
+    progress.state === 'snapshot' &&
+    progress.snapshotIndex === message.lastIncludedIndex &&
+    progress.snapshotOffset !== message.nextOffset
+  ) {
+    progress.snapshotOffset = message.nextOffset;
+    sendSnapshotChunk(step, message.from, progress);
+  }
+}
+
+/** The follower has everything up to the snapshot's end: that is what it is known to match. */
+function onInstalled(step: Step, { from: peer, lastIncludedIndex }: InstallSnapshotReply, progress: Progress): void {
+  const { node, rules } = step;
+  const before = progress.matchIndex;
+  const match = rules.matchAfterAck(before, lastIncludedIndex);
+  progress.matchIndex = match;
+  if (progress.state === 'snapshot' && match >= progress.snapshotIndex) progress.state = 'stream';
+  if (progress.nextIndex <= match) progress.nextIndex = match + 1;
+  if (match !== before) {
+    addNote(step, note('matchAdvanced', 'matchAfterAck', { peer, from: before, to: match }));
+    if (match > node.commitIndex) commitByCounting(step);
+  }
+  sendEntriesTo(step, peer);
 }

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { TestCluster } from './testCluster.ts';
 import {
   appendEntries,
   appendReply,
@@ -12,11 +11,12 @@ import {
   requestVote,
   requestVoteReply,
   setX,
-  whats,
+  TestCluster,
   type TestNode,
+  timeoutNow,
+  whats,
 } from './testNode.ts';
 import { paperRules } from './rules.ts';
-import { timeoutNow } from './testMessages.ts';
 import type { Outcome } from './contract.ts';
 import type { RaftNode } from './state.ts';
 

@@ -1,13 +1,12 @@
 /** Leadership transfer: bring the successor up to date, tell it to campaign, give up in time. T3.10 */
 import { isJoint } from './configAt.ts';
 import { lastIndex } from './log.ts';
-import { note } from './notes.ts';
+import { note, type TransferReason } from './notes.ts';
 import { sendEntriesTo } from './replication.ts';
-import { refuse, refuseUnlessLeader } from './requests.ts';
+import { refuse, refuseUnlessLeader } from './turnDown.ts';
 import { addNote, answer, sendNow, type Step } from './step.ts';
-import type { PendingTransfer } from './pending.ts';
+import type { PendingTransfer } from './state.ts';
 import type { ClientReply } from './contract.ts';
-import type { TransferReason } from './reasons.ts';
 import type { NodeId, RequestId } from './types.ts';
 
 /** Hands leadership to `target`, if this node leads and the target votes. */

@@ -8,7 +8,7 @@
  * Everything here is plain data that survives structured cloning: a node can be
  * posted to a worker, saved in a checkpoint and compared with another.
  */
-import type { Flavor } from '../base/brand.ts';
+import type { Flavor } from '../base/typeLevel.ts';
 
 /** A node's name, such as `S1`. */
 export type NodeId = Flavor<string, 'NodeId'>;

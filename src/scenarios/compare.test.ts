@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { differences } from './compare.ts';
+import { differences } from './runner.ts';
 
 const entries = [
   { index: 1, term: 1, command: null },

@@ -1,6 +1,18 @@
-/** The course: all lessons in their order. A new one is a file and two lines here; `lessons/README.md` tells how to write it. */
+// The lessons in their order, the challenges beside them, and the lectures that are made of them.
+
 import type { Json } from '../trace/scenario.ts';
-import { type NamedLesson, readLessons } from './lesson/readLesson.ts';
+import commitWithoutWriting from './challenges/commit-without-writing.json' with { type: 'json' };
+import deafLeader from './challenges/deaf-leader.json' with { type: 'json' };
+import electS4 from './challenges/elect-s4.json' with { type: 'json' };
+import loseAWrite from './challenges/lose-a-write.json' with { type: 'json' };
+import majorityLost from './challenges/majority-lost.json' with { type: 'json' };
+import nineNodes from './challenges/nine-nodes.json' with { type: 'json' };
+import nobodyAsks from './challenges/nobody-asks.json' with { type: 'json' };
+import nobodyLasts from './challenges/nobody-lasts.json' with { type: 'json' };
+import staleLease from './challenges/stale-lease.json' with { type: 'json' };
+import threeLeaders from './challenges/three-leaders.json' with { type: 'json' };
+import document from './find-the-bug.json' with { type: 'json' };
+import { type BugHunt, type NamedLesson, readBugHunts, readLessons } from './lesson/readLesson.ts';
 import whyAgree from './lessons/01-why-agree-at-all.json' with { type: 'json' };
 import firstElection from './lessons/02-first-election.json' with { type: 'json' };
 import randomTimeouts from './lessons/03-random-timeouts.json' with { type: 'json' };
@@ -22,8 +34,10 @@ import farApart from './lessons/18-far-apart.json' with { type: 'json' };
 import handingOver from './lessons/19-handing-over.json' with { type: 'json' };
 import theLimits from './lessons/20-the-limits.json' with { type: 'json' };
 
+// The course: all lessons in their order. A new one is a file and two lines here; `lessons/README.md` tells how to write it.
+
 /** By the names that links and the kept progress use. */
-const documents = {
+const lessonDocuments = {
   'why-agree-at-all': whyAgree,
   'first-election': firstElection,
   'random-timeouts': randomTimeouts,
@@ -48,4 +62,70 @@ const documents = {
 
 export type CourseLesson = NamedLesson;
 
-export const course: readonly CourseLesson[] = readLessons(documents);
+export const course: readonly CourseLesson[] = readLessons(lessonDocuments);
+
+// Challenges: something to reach by hand, with a question or two at most. Each is a lesson's document, a file in `challenges/` and two lines here.
+
+const challengeDocuments = {
+  'elect-s4': electS4,
+  'three-leaders': threeLeaders,
+  'deaf-leader': deafLeader,
+  'nine-nodes': nineNodes,
+  'lose-a-write': loseAWrite,
+  'stale-lease': staleLease,
+  'commit-without-writing': commitWithoutWriting,
+  'nobody-asks': nobodyAsks,
+  'nobody-lasts': nobodyLasts,
+  'majority-lost': majorityLost,
+} satisfies Readonly<Record<string, Json>>;
+
+/** In the order of their numbers, which are their own. */
+export const challenges: readonly NamedLesson[] = readLessons(challengeDocuments);
+
+// Lessons in an order that fits a lecture, with the minutes that each takes in front of a class. `docs/teaching.md` has the rest of the hour.
+
+export interface TalkPart {
+  /** A lesson of the course, by its name in links. */
+  readonly lesson: string;
+  readonly minutes: number;
+}
+
+export interface Talk {
+  /** Of the whole lecture, with what is said before and after. */
+  readonly minutes: number;
+  /** Minutes before the first lesson. */
+  readonly before: number;
+  readonly parts: readonly TalkPart[];
+}
+
+export const talks: readonly Talk[] = [
+  {
+    minutes: 50,
+    before: 3,
+    parts: [
+      { lesson: 'first-election', minutes: 9 },
+      { lesson: 'a-write', minutes: 7 },
+      { lesson: 'cut-in-two', minutes: 9 },
+      { lesson: 'who-may-win', minutes: 8 },
+      { lesson: 'figure-8', minutes: 10 },
+    ],
+  },
+  {
+    minutes: 90,
+    before: 10,
+    parts: [
+      { lesson: 'why-agree-at-all', minutes: 8 },
+      { lesson: 'first-election', minutes: 9 },
+      { lesson: 'a-write', minutes: 7 },
+      { lesson: 'cut-in-two', minutes: 9 },
+      { lesson: 'old-leader-returns', minutes: 9 },
+      { lesson: 'who-may-win', minutes: 8 },
+      { lesson: 'figure-8', minutes: 10 },
+      { lesson: 'the-disk', minutes: 9 },
+    ],
+  },
+];
+
+// Find the bug: one of each kind in the zoo, in its order. `lessons/README.md` tells how they are written.
+
+export const findTheBug: readonly BugHunt[] = readBugHunts(document);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../raft/messages.ts';
 import type { Envelope } from '../trace/event.ts';
-import { matching } from './filter.ts';
-import type { MessageFilter } from './scenario.ts';
+import { matching } from './world.ts';
+import type { MessageFilter } from './decodedScenario.ts';
 
 const all: MessageFilter = {
   id: null,

@@ -3,8 +3,8 @@ import type { NodeId } from '../raft/types.ts';
 import type { NetworkSettings, RunCommand } from '../trace/command.ts';
 import type { Json } from '../trace/scenario.ts';
 import { readStep } from './decode/readStep.ts';
-import { ScenarioDefect } from './decode/defect.ts';
-import { stepOf } from './export/writeStep.ts';
+import { ScenarioDefect } from './decode/reader.ts';
+import { stepOf } from './export/writeRun.ts';
 
 /** Why no document could say `command`, which would keep its run from being opened again; null: one can. */
 export function whyUntellable(command: RunCommand, ids: readonly NodeId[], mode: NetworkSettings['mode']): string | null {

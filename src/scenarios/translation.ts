@@ -1,6 +1,6 @@
 /** Lessons and stories in another language: the same runs, with each text looked up by its English. */
 import type { ScenarioDocument } from '../trace/scenario.ts';
-import type { Lesson, LessonQuestion, LessonStep, Option } from './lesson/lesson.ts';
+import type { Lesson, LessonQuestion, LessonStep, Option } from './lesson/lessonDocument.ts';
 
 /** Gives undefined for a text that it doesn't have, which then stays English. */
 export type Translation = (english: string) => string | undefined;

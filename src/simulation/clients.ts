@@ -11,8 +11,8 @@ import type { ClientOperation, ClientSettings, ClientStep } from '../trace/clien
 import type { RequestCommand } from '../trace/command.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
 import { toMicros } from './clock.ts';
-import type { Client } from './client.ts';
-import type { SimulationState } from './state.ts';
+import type { Client } from './clientActor.ts';
+import type { SimulationState } from './simulationState.ts';
 import { clientPrng } from './streams.ts';
 
 const MICROSECOND = 0.001;

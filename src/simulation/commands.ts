@@ -7,22 +7,20 @@ import { cloneLog } from '../raft/log.ts';
 import { clockDeadline } from '../raft/step.ts';
 import type { LocalMs, NodeId } from '../raft/types.ts';
 import type { RequestCommand, RunCommand, TimerKind } from '../trace/command.ts';
-import type { Envelope } from '../trace/event.ts';
+import type { Disk, Envelope } from '../trace/event.ts';
 import type { MessageId, VirtualMs } from '../trace/names.ts';
-import type { Disk } from '../trace/observed.ts';
 import { askedNode } from '../trace/request.ts';
 import { startClient, stopClient } from './clients.ts';
-import { advanceClock, localTime, setRate, toMicros } from './clock.ts';
-import type { WriteUnderWay } from './disks.ts';
+import { advanceClock, localTime, setRate, toMicros, type WriteUnderWay } from './clock.ts';
 import type { EventDraft } from './eventDraft.ts';
 import { addMember, duplicate, partition, setCut, setLink } from './network.ts';
-import { stopProcess, wake } from './process.ts';
+import { stopProcess, wake } from './followOutcome.ts';
 import { findInFlight, nextSeq, placeInFlight, queueWrite, takeInFlight } from './queue.ts';
 import { openRequest, requestInput, resolveRequests } from './requests.ts';
 import { addedSlot, type InboxItem, nodeStart, type Slot } from './slots.ts';
 import { makeSlow } from './slowness.ts';
-import { type SimulationState, slotOf } from './state.ts';
-import { NO_WORK, type NodeWork } from './work.ts';
+import { type SimulationState, slotOf } from './simulationState.ts';
+import { NO_WORK, type NodeWork } from './limits.ts';
 
 /** Carries `command` out; what a node has to do for it is the answer. */
 export function carryOut(state: SimulationState, draft: EventDraft, command: RunCommand): NodeWork {

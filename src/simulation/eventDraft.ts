@@ -1,10 +1,10 @@
 /** An event that is being made, between `next` and `complete`. */
-import type { Mutable } from '../base/mutable.ts';
+import type { Mutable } from '../base/typeLevel.ts';
 import type { Message } from '../raft/messages.ts';
 import type { Envelope, EventKind, TraceEvent } from '../trace/event.ts';
 import type { EventId } from '../trace/names.ts';
 import type { Slot } from './slots.ts';
-import type { SimulationState } from './state.ts';
+import type { SimulationState } from './simulationState.ts';
 
 /** Shared by every event that sends, removes or answers nothing. */
 export const NOTHING: never[] = [];

@@ -1,18 +1,56 @@
-/** What follows from a node's step: messages on their way, writes to the disk, the next deadline. */
+// What follows from a node's step and from a message's arrival: sends, writes, deadlines, and the end of a process.
+
+import { heapRemove } from '../base/heap.ts';
 import { nextMs } from '../base/prng.ts';
-import type { Outcome } from '../raft/contract.ts';
+import type { ClientReply, Outcome } from '../raft/contract.ts';
 import type { Message } from '../raft/messages.ts';
+import type { LostReason } from '../raft/notes.ts';
 import type { LocalMs } from '../raft/types.ts';
 import type { Envelope } from '../trace/event.ts';
-import type { EventId } from '../trace/names.ts';
-import { toMicros } from './clock.ts';
-import type { WriteUnderWay } from './disks.ts';
-import { NOTHING, type EventDraft } from './eventDraft.ts';
-import { post, strayCopy } from './network.ts';
-import { wake } from './process.ts';
+import type { EventId, VirtualMs } from '../trace/names.ts';
+import { localTime, toMicros, virtualTime, type WriteUnderWay } from './clock.ts';
+import { type EventDraft, NOTHING } from './eventDraft.ts';
+import { NO_WORK, type NodeWork } from './limits.ts';
+import { isCut, post, strayCopy } from './network.ts';
 import { placeInFlight, queueWrite } from './queue.ts';
+import { abandonRequests } from './requests.ts';
+import type { SimulationState } from './simulationState.ts';
 import type { Slot } from './slots.ts';
-import type { SimulationState } from './state.ts';
+import { stallDue } from './slowness.ts';
+
+// The life of a node's process: when its timer wakes it, and what goes with it when it dies.
+
+/** Sets when the slot's timer fires, or its slowness stops it, after its deadline, clock, writes or status changed. */
+export function wake(state: SimulationState, slot: Slot): void {
+  const timer = timerDue(state, slot);
+  const at = slot.slow === null ? timer : Math.min(timer, stallDue(slot, slot.slow));
+  slot.wakeAt = at > state.now ? at : state.now;
+}
+
+/** When the slot's timer runs out; Infinity: it doesn't. May be in the past. */
+export function timerDue(state: SimulationState, { deadline, status, clock }: Slot): VirtualMs {
+  return deadline === null || status !== 'up' || state.setup.network.mode === 'manual' ? Infinity : virtualTime(clock, deadline);
+}
+
+/**
+ * The process of `slot` is gone, and with it its memory, its inbox and the
+ * writes that were not durable. Gives the answers for the requests it had.
+ */
+export function stopProcess(state: SimulationState, slot: Slot, reason: LostReason): ClientReply[] {
+  slot.status = 'down';
+  slot.node = null;
+  slot.writes = [];
+  slot.inbox = [];
+  slot.deadline = null;
+  slot.deadlineCause = null;
+  slot.wakeAt = Infinity;
+  slot.life += 1;
+  if (slot.slow !== null) slot.slow.stall = null;
+  heapRemove(state.queue, (item) => item.position === slot.position && (item.kind !== 'message' || item.arrived));
+  return abandonRequests(state, slot.id, reason);
+}
+
+// What follows from a node's step: messages on their way, writes to the disk, the next deadline.
 
 /**
  * Carries out `outcome`. What waits for the disk leaves at once if nothing is
@@ -62,4 +100,19 @@ function placeSent(state: SimulationState, event: EventDraft['event'], envelope:
   if (event.sent === NOTHING) event.sent = [envelope];
   else event.sent.push(envelope);
   if (envelope.lost === null) placeInFlight(state, envelope);
+}
+
+// A message comes to its receiver: handled, left in the inbox of a paused process, or lost.
+
+/** `arrived`: it waited in the inbox, so the network has no say in it any more. */
+export function arrive(state: SimulationState, { event }: EventDraft, slot: Slot, envelope: Envelope, arrived: boolean): NodeWork {
+  const { message } = envelope;
+  const cut = !arrived && isCut(state.network, message.from, message.to);
+  event.kind = slot.status === 'down' || cut ? 'lost' : slot.status === 'paused' ? 'inbox' : 'deliver';
+  event.message = cut ? { ...envelope, lost: 'cut' } : envelope;
+  if (event.kind === 'inbox') slot.inbox.push({ kind: 'message', envelope });
+  if (event.kind !== 'deliver') return NO_WORK;
+  const now = localTime(slot.clock, state.now);
+  const input = { kind: 'message', now, message } as const;
+  return { op: 'step', id: slot.id, input, message: envelope.id };
 }

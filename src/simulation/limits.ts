@@ -1,8 +1,13 @@
-/** How much of a run anybody can wait for or look at. Beyond it a run stops, and says at which limit. */
-import { EVENTS_OF_INSTANT_MAX, IN_FLIGHT_MAX, REQUESTS_MAX } from '../trace/limits.ts';
-import type { InFlightLimit, RunLimit } from '../trace/refusal.ts';
+// How much of a run anybody can wait for or look at. Beyond it a run stops, and says at which limit.
+
+import type { NodeInput } from '../raft/contract.ts';
+import type { NodeStart } from '../raft/node.ts';
+import type { NodeId } from '../raft/types.ts';
+import type { InFlightLimit, RunLimit } from '../trace/command.ts';
+import { EVENTS_OF_INSTANT_MAX, IN_FLIGHT_MAX, REQUESTS_MAX } from '../trace/inputLimits.ts';
+import type { MessageId } from '../trace/names.ts';
 import { countInFlight } from './queue.ts';
-import type { SimulationState } from './state.ts';
+import type { SimulationState } from './simulationState.ts';
 
 /** Thrown instead of one more event. The run is whole, can be looked at, and takes commands. */
 export class LimitReached extends Error {
@@ -52,3 +57,22 @@ export function isFarFromLimits(state: SimulationState): boolean {
     requests.length < REQUESTS_MAX / 2
   );
 }
+
+// What a node has to do for an event that the simulation named.
+
+export type NodeWork =
+  /** Nothing: no node is concerned. */
+  | { readonly op: 'none' }
+  | {
+      readonly op: 'step';
+      readonly id: NodeId;
+      readonly input: NodeInput;
+      /** The message whose arrival this is; null: it is something else. */
+      readonly message: MessageId | null;
+    }
+  /** A process starts from its disk. */
+  | { readonly op: 'start'; readonly id: NodeId; readonly start: NodeStart }
+  /** A process is killed. */
+  | { readonly op: 'stop'; readonly id: NodeId };
+
+export const NO_WORK: NodeWork = { op: 'none' };

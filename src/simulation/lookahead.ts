@@ -12,7 +12,7 @@ import { localTime } from './clock.ts';
 import { isFarFromLimits } from './limits.ts';
 import { isCut } from './network.ts';
 import type { Slot } from './slots.ts';
-import type { QueueItem, SimulationState } from './state.ts';
+import type { QueueItem, SimulationState } from './simulationState.ts';
 
 /** Steps of one node that may begin now, in order; `messages` are the envelopes whose arrival they handle. */
 export interface AheadSteps {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defaultClient } from '../trace/client.ts';
-import { IN_FLIGHT_MAX } from '../trace/limits.ts';
+import { IN_FLIGHT_MAX } from '../trace/inputLimits.ts';
 import { LimitReached } from './limits.ts';
 import { Simulation } from './simulation.ts';
 import { Driver, setupOf } from './testDriver.ts';

@@ -3,8 +3,8 @@ import { missing } from '../base/assert.ts';
 import { heapPush, heapTake } from '../base/heap.ts';
 import type { Envelope } from '../trace/event.ts';
 import type { MessageId, VirtualMs } from '../trace/names.ts';
-import type { WriteUnderWay } from './disks.ts';
-import type { QueueItem, SimulationState } from './state.ts';
+import type { WriteUnderWay } from './clock.ts';
+import type { QueueItem, SimulationState } from './simulationState.ts';
 
 /** The next place in the order of queueing. */
 export function nextSeq(state: SimulationState): number {

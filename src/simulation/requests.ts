@@ -1,11 +1,11 @@
 /** Requests from the hand-over to the answer. P8 */
 import { unreachable } from '../base/assert.ts';
 import type { ClientReply, NodeInput } from '../raft/contract.ts';
-import type { LostReason } from '../raft/reasons.ts';
+import type { LostReason } from '../raft/notes.ts';
 import type { LocalMs, NodeId, RequestId } from '../raft/types.ts';
 import type { RequestCommand } from '../trace/command.ts';
 import { askedNode, requestOf } from '../trace/request.ts';
-import type { SimulationState } from './state.ts';
+import type { SimulationState } from './simulationState.ts';
 
 /** How the node hears of it. */
 export function requestInput(command: RequestCommand, request: RequestId, now: LocalMs): NodeInput {

@@ -4,12 +4,10 @@ import type { NodeStart } from '../raft/node.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { LocalMs, LogIndex, NodeId, RequestId } from '../raft/types.ts';
 import type { RequestCommand } from '../trace/command.ts';
-import type { Envelope } from '../trace/event.ts';
+import type { Disk, Envelope, ObservedNode } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
-import type { Disk, ObservedNode } from '../trace/observed.ts';
 import { freshNode, type PreparedNode, type RunSetup } from '../trace/run.ts';
-import { localTime, trueClock, type NodeClock } from './clock.ts';
-import { cloneDisk, preparedDisk, type WriteUnderWay } from './disks.ts';
+import { cloneDisk, localTime, type NodeClock, preparedDisk, trueClock, type WriteUnderWay } from './clock.ts';
 import type { SlowState } from './slowness.ts';
 import { processPrng } from './streams.ts';
 

@@ -11,7 +11,7 @@ import type { EventId, VirtualMs } from '../trace/names.ts';
 import { toMicros } from './clock.ts';
 import type { EventDraft } from './eventDraft.ts';
 import type { Slot } from './slots.ts';
-import type { SimulationState } from './state.ts';
+import type { SimulationState } from './simulationState.ts';
 import { slownessPrng } from './streams.ts';
 
 /** How a slow node stands. */

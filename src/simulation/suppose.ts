@@ -1,12 +1,12 @@
 /** What somebody supposes to happen now, begun with the simulation's own code. */
 import type { RunCommand } from '../trace/command.ts';
 import type { Envelope } from '../trace/event.ts';
-import { arrive } from './arrive.ts';
+import { arrive } from './followOutcome.ts';
 import { carryOut } from './commands.ts';
 import { draftOf, type EventDraft } from './eventDraft.ts';
-import { slotOf, type SimulationState } from './state.ts';
+import { slotOf, type SimulationState } from './simulationState.ts';
 import { whyNot } from './whyNot.ts';
-import type { NodeWork } from './work.ts';
+import type { NodeWork } from './limits.ts';
 
 export type Supposition =
   /**

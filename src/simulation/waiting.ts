@@ -2,7 +2,7 @@
 import type { DiskWrite } from '../raft/contract.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { MessageId } from '../trace/names.ts';
-import { slotOf, type SimulationState } from './state.ts';
+import { slotOf, type SimulationState } from './simulationState.ts';
 
 export interface PendingWork {
   /** Handed to the disk and not durable yet, oldest first. */

@@ -2,15 +2,14 @@
 import { unreachable } from '../base/assert.ts';
 import type { ClientId, LogIndex, NodeId } from '../raft/types.ts';
 import type { ClientSettings } from '../trace/client.ts';
-import type { LinkEnd, LinkSettings, RunCommand, Slowness } from '../trace/command.ts';
+import type { CommandRefusal, LinkEnd, LinkSettings, RunCommand, Setting, Slowness } from '../trace/command.ts';
 import type { MessageId } from '../trace/names.ts';
-import { CLIENTS_MAX, NODE_ID_MAX, NODES_MAX } from '../trace/limits.ts';
-import type { CommandRefusal, Setting } from '../trace/refusal.ts';
-import { validateCommand } from '../trace/validateCommand.ts';
+import { CLIENTS_MAX, NODE_ID_MAX, NODES_MAX } from '../trace/inputLimits.ts';
+import { validateCommand } from '../trace/request.ts';
 import { timePasses } from './clients.ts';
 import { unlessRoomInFlight } from './limits.ts';
 import { findInFlight } from './queue.ts';
-import { slotOf, type SimulationState } from './state.ts';
+import { slotOf, type SimulationState } from './simulationState.ts';
 
 /** Null when the command can be carried out. */
 export function whyNot(state: SimulationState, command: RunCommand): CommandRefusal | null {

@@ -1,6 +1,6 @@
 /** What a person does at the page, at the worst times: the run that comes of it is exported, opened again, and is the same. */
 import { describe, expect, it } from 'vitest';
-import { runActs } from '../cli/acts/actsRun.ts';
+import { runActs } from '../cli/acts/actsProgram.ts';
 
 const SLICES = 10;
 const SEQUENCES = 25;

@@ -3,27 +3,23 @@
  * question. Held here for every question, over all that is worked out from a moment; on the page itself by e2e/support/lessons.ts.
  */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { challenges } from '../scenarios/challenges.ts';
-import { course } from '../scenarios/course.ts';
-import { answerAhead } from '../session/facts/clientAnswer.ts';
-import { documentTitle } from '../session/facts/documentTitle.ts';
-import { headlineFacts } from '../session/facts/headline/headline.ts';
-import { nodeView } from '../session/facts/stageNode.ts';
-import { keptStep } from '../session/lessons/keptStep.ts';
-import { lessonSegment } from '../session/lessons/lessonRun.ts';
+import { challenges, course } from '../scenarios/course.ts';
+import { answerAhead } from '../session/facts/requestAttempts.ts';
+import { believersOf, documentTitle } from '../session/facts/clusterFacts.ts';
+import { headlineFacts } from '../session/facts/headline/headlineFacts.ts';
+import { nodeView } from '../session/facts/stageFacts.ts';
+import { keptStep, lessonSegment } from '../session/lessons/lessonRun.ts';
 import { createPageWith } from '../session/page/playgroundPage.ts';
 import { Bench } from '../session/page/testBench.ts';
 import type { Page } from '../session/contract/page.ts';
-import { believersOf } from '../session/facts/clusterFacts.ts';
-import { commitNeed } from '../session/facts/copies.ts';
-import { dictSummary, dictTable } from '../session/facts/dictionaries.ts';
-import { doomedRuns } from '../session/facts/doomedRuns.ts';
-import { latestViolation } from '../session/facts/violations.ts';
-import { app } from '../words/en/app.ts';
-import { dict } from '../words/en/dict.ts';
+import { commitNeed } from '../session/facts/entryCopies.ts';
+import { dictSummary, dictTable, doomedRuns } from '../session/facts/logFacts.ts';
+import { latestViolation } from '../session/facts/brokenInvariants.ts';
+import { app } from '../words/en/appWords.ts';
+import { dict } from '../words/en/sideWords.ts';
 import { headline } from '../words/en/headline.ts';
-import { logs } from '../words/en/logs.ts';
-import { stageNodes } from '../words/en/stageNodes.ts';
+import { logs } from '../words/en/logWords.ts';
+import { stageNodes } from '../words/en/stageWords.ts';
 import { plain } from '../words/text.ts';
 import { CONCLUSION } from './conclusions.ts';
 

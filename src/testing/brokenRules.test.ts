@@ -4,7 +4,6 @@
  */
 import { describe, expect, it } from 'vitest';
 import { paperRules, type Rules } from '../raft/rules.ts';
-import { TestCluster } from '../raft/testCluster.ts';
 import {
   appendEntries,
   appendReply,
@@ -13,14 +12,15 @@ import {
   feed,
   nodeOf,
   persistAll,
+  preVoteReply,
   requestVote,
   requestVoteReply,
   setX,
   termsOf,
-  whats,
+  TestCluster,
   type TestNode,
+  whats,
 } from '../raft/testNode.ts';
-import { preVoteReply } from '../raft/testMessages.ts';
 import type { Outcome } from '../raft/contract.ts';
 import type { Message } from '../raft/messages.ts';
 import type { RaftNode } from '../raft/state.ts';

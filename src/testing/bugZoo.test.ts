@@ -9,9 +9,9 @@ import { bugZoo } from '../bugs/zoo.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { runScenario } from '../scenarios/runner.ts';
-import { zooScenarios } from '../scenarios/zoo.ts';
+import { zooScenarios } from '../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
-import type { ObservedNode } from '../trace/observed.ts';
+import type { ObservedNode } from '../trace/event.ts';
 import { wording } from '../words/en/steps.ts';
 
 /** A run in which nobody leads for so many of the longest election timeouts, though a majority could, isn't live. */

@@ -1,8 +1,7 @@
 // A simulated cluster in manual mode that a test moves message by message, watched by the checkers.
 
 import { createChecker, type Checker } from '../checking/checker.ts';
-import { beginInline, commandNow, runUntil } from '../hosts/inline/drive.ts';
-import type { InlineHost } from '../hosts/inline/inlineHost.ts';
+import { beginInline, commandNow, type InlineHost, runUntil } from '../hosts/inline/inlineHost.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { MessageType } from '../raft/messages.ts';
 import type { Simulation } from '../simulation/simulation.ts';

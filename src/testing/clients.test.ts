@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { createPrng, nextBelow, type Prng } from '../base/prng.ts';
 import { createChecker } from '../checking/checker.ts';
-import { beginInline, commandNow, restoreInline, runOne } from '../hosts/inline/drive.ts';
-import { InlineHost } from '../hosts/inline/inlineHost.ts';
+import { beginInline, commandNow, InlineHost, restoreInline, runOne } from '../hosts/inline/inlineHost.ts';
 import type { NodeId } from '../raft/types.ts';
-import { ledNow } from '../session/engine/ledNow.ts';
-import { leadershipOf } from '../session/facts/leadership.ts';
+import { ledNow } from '../session/engine/figureCounter.ts';
+import { leadershipOf } from '../session/facts/whoLeads.ts';
 import { defaultClient, type ClientSettings, type ClientStep } from '../trace/client.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';

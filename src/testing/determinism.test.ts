@@ -2,8 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { createPrng, nextBelow, nextMs } from '../base/prng.ts';
 import { trouble } from '../hunt/fuzzRun.ts';
-import { beginInline, commandNow, restoreInline, runEvents, runOne, runUntil } from '../hosts/inline/drive.ts';
-import { InlineHost } from '../hosts/inline/inlineHost.ts';
+import { beginInline, commandNow, InlineHost, restoreInline, runEvents, runOne, runUntil } from '../hosts/inline/inlineHost.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { freshCluster, defaultNetwork, type Run, type RunSetup } from '../trace/run.ts';

@@ -2,7 +2,6 @@
 import { createPrng } from '../base/prng.ts';
 import { createNode } from '../raft/node.ts';
 import type { Rules } from '../raft/rules.ts';
-import { installSnapshot, preVote, snapshotOf } from '../raft/testMessages.ts';
 import {
   appendEntries,
   appendReply,
@@ -10,9 +9,12 @@ import {
   elect,
   entriesOf,
   feed,
+  installSnapshot,
   nodeOf,
   persistAll,
+  preVote,
   requestVote,
+  snapshotOf,
   termsOf,
   testOptions,
   whats,

@@ -10,7 +10,7 @@ import { judgeForeign } from '../importers/checks/checkForeign.ts';
 import type { CheckVerdict } from '../importers/checks/checkVerdict.ts';
 import { knownAfter } from '../importers/known.ts';
 import { readForeign } from '../importers/read.ts';
-import type { ForeignTrace } from '../importers/trace.ts';
+import type { ForeignTrace } from '../importers/foreignTrace.ts';
 import { etcdHistories } from './linearizability/etcdHistories.ts';
 import { randomTrace, scenarioTrace } from './traceCheck/testTraces.ts';
 

@@ -8,9 +8,8 @@
 import { describe, expect, it } from 'vitest';
 import { rulesWith } from '../bugs/registry.ts';
 import { trouble } from '../hunt/fuzzRun.ts';
-import { beginInline } from '../hosts/inline/drive.ts';
+import { beginInline, type InlineHost } from '../hosts/inline/inlineHost.ts';
 import { foretell } from '../hosts/inline/foretell.ts';
-import type { InlineHost } from '../hosts/inline/inlineHost.ts';
 import { foresee, type Foreseen } from '../raft/foresee.ts';
 import type { NodeInput } from '../raft/contract.ts';
 import type { MessageType } from '../raft/messages.ts';

@@ -12,7 +12,7 @@ import { library } from '../scenarios/library.ts';
 import { runScenario } from '../scenarios/runner.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { rulingOf } from '../trace/leadingNote.ts';
+import { rulingOf } from '../trace/reasonRanks.ts';
 import { en } from '../words/en/en.ts';
 import { wording } from '../words/en/steps.ts';
 import { plain } from '../words/text.ts';

@@ -6,7 +6,7 @@ import { createPrng, nextBelow } from '../base/prng.ts';
 import { fuzz } from '../hunt/fuzzRun.ts';
 import { boot, drive } from '../hosts/drive.ts';
 import { NodeFailure, type NodeHost, type ProcessLost } from '../hosts/host.ts';
-import { beginInline, runEvents, runOne } from '../hosts/inline/drive.ts';
+import { beginInline, runEvents, runOne } from '../hosts/inline/inlineHost.ts';
 import { cloneNode } from '../raft/clone.ts';
 import { createNode, step, type NodeStart } from '../raft/node.ts';
 import { paperRules } from '../raft/rules.ts';

@@ -5,11 +5,9 @@
  */
 import { describe, expect, it } from 'vitest';
 import { bugNames } from '../bugs/registry.ts';
-import { challenges } from '../scenarios/challenges.ts';
-import { course } from '../scenarios/course.ts';
-import { findTheBug } from '../scenarios/findTheBug.ts';
-import type { Scenario } from '../scenarios/scenario.ts';
-import type { DoStep, Option, PredictStep, RevealStep } from '../scenarios/lesson/lesson.ts';
+import { challenges, course, findTheBug } from '../scenarios/course.ts';
+import type { Scenario } from '../scenarios/decodedScenario.ts';
+import type { DoStep, Option, PredictStep, RevealStep } from '../scenarios/lesson/lessonDocument.ts';
 import { answerOf, decidedRules, heardBy, rightOf } from '../session/lessons/lessonAnswers.ts';
 import { holds, type SeenMoment } from '../session/lessons/holds.ts';
 import { acted, type LessonSegment, lessonSegment } from '../session/lessons/lessonRun.ts';

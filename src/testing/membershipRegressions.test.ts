@@ -2,8 +2,7 @@
 import { describe, expect, it, test } from 'vitest';
 import { createNode } from '../raft/node.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
-import { installSnapshot, snapshotOf } from '../raft/testMessages.ts';
-import { appendReply, deliver, elect, entriesOf, nodeOf } from '../raft/testNode.ts';
+import { appendReply, deliver, elect, entriesOf, installSnapshot, nodeOf, snapshotOf } from '../raft/testNode.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { Configuration, Entry } from '../raft/types.ts';
 import { Driver, setupOf } from '../simulation/testDriver.ts';

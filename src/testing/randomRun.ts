@@ -4,8 +4,7 @@
  * seed that fails names the failure.
  */
 import { createPrng, nextBelow, nextUnit, type Prng } from '../base/prng.ts';
-import { beginInline, commandNow, runOne } from '../hosts/inline/drive.ts';
-import type { InlineHost } from '../hosts/inline/inlineHost.ts';
+import { beginInline, commandNow, type InlineHost, runOne } from '../hosts/inline/inlineHost.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { DictCommand, NodeId } from '../raft/types.ts';
 import type { EventListener, Simulation } from '../simulation/simulation.ts';

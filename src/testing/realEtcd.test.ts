@@ -3,7 +3,7 @@ import { describe, it } from 'vitest';
 import { finish } from '../base/pieces.ts';
 import { judgeForeign } from '../importers/checks/checkForeign.ts';
 import { readTexts } from '../importers/testRead.ts';
-import type { ForeignTrace } from '../importers/trace.ts';
+import type { ForeignTrace } from '../importers/foreignTrace.ts';
 import { EtcdCluster, type EtcdMember, hasEtcd } from './etcdCluster.ts';
 
 interface EtcdScene {

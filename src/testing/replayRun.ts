@@ -1,5 +1,5 @@
 /** Runs a recorded run again on this thread. */
-import { beginInline, runEvents } from '../hosts/inline/drive.ts';
+import { beginInline, runEvents } from '../hosts/inline/inlineHost.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { EventListener, Simulation } from '../simulation/simulation.ts';
 import type { EventId } from '../trace/names.ts';

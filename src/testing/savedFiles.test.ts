@@ -13,8 +13,7 @@ import { judgeProgram } from '../cli/judgeProgram.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { unpack } from '../session/foreign/archives.ts';
 import { textOf } from '../session/foreign/decodeBytes.ts';
-import { findAnswers } from '../session/homework/answerTable.ts';
-import { judgeAll } from '../session/homework/batch.ts';
+import { findAnswers, judgeAll } from '../session/homework/batch.ts';
 import { answerOf, linkTo, makeTask } from '../session/homework/testClass.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'saved-'));

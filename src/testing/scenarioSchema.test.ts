@@ -7,7 +7,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { createGenerator } from 'ts-json-schema-generator';
 import { expect, it } from 'vitest';
 import { hostileDocument } from '../cli/documents/mutate.ts';
-import { ScenarioDefect } from '../scenarios/decode/defect.ts';
+import { ScenarioDefect } from '../scenarios/decode/reader.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 
 const file = 'docs/scenario.schema.json';

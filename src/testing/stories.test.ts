@@ -8,12 +8,12 @@ import { comparisons } from '../scenarios/comparisons.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { library } from '../scenarios/library.ts';
 import { scenarioPieces } from '../scenarios/runner.ts';
-import type { Scenario } from '../scenarios/scenario.ts';
-import { nodeStates } from '../scenarios/state.ts';
-import { zooScenarios } from '../scenarios/zoo.ts';
-import { ChapterEnds } from '../session/engine/chapterEnds.ts';
+import type { Scenario } from '../scenarios/decodedScenario.ts';
+import { nodeStates } from '../scenarios/world.ts';
+import { zooScenarios } from '../scenarios/scenarioZoo.ts';
+import { ChapterEnds } from '../session/engine/scenarioRun.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
-import type { Chapter, StoryPointer } from '../trace/storyText.ts';
+import type { Chapter, StoryPointer } from '../trace/scenario.ts';
 import { wording } from '../words/en/steps.ts';
 
 type Nodes = ReturnType<typeof nodeStates>;

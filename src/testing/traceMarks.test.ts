@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { beginInline, commandNow, runOne } from '../hosts/inline/drive.ts';
+import { beginInline, commandNow, runOne } from '../hosts/inline/inlineHost.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../trace/run.ts';
 import { partingOf, TraceMarker, type TraceMarks } from '../trace/traceMarks.ts';
 

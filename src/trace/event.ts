@@ -1,12 +1,13 @@
-/** What happened, as data: the one contract between the simulation, the checkers and the screen. */
-import type { Note } from '../raft/notes.ts';
+// What happened, as data: the one contract between the simulation, the checkers and the screen.
+
 import type { ClientReply, DiskWrite } from '../raft/contract.ts';
 import type { Message } from '../raft/messages.ts';
-import type { ClientRequest, NodeId, RequestId } from '../raft/types.ts';
+import type { Note } from '../raft/notes.ts';
+import type { RaftNode } from '../raft/state.ts';
+import type { ClientRequest, Log, NodeId, RequestId, Snapshot, Term } from '../raft/types.ts';
 import type { ClientStep } from './client.ts';
-import type { RunCommand, Stall } from './command.ts';
+import type { CommandRefusal, RunCommand, Slowness, Stall } from './command.ts';
 import type { EventId, MessageId, VirtualMs } from './names.ts';
-import type { CommandRefusal } from './refusal.ts';
 
 /** A message under way. Never changed: a delay or a copy makes another envelope. */
 export interface Envelope {
@@ -84,4 +85,39 @@ export interface RequestFate {
   /** Whom the refusing node named. */
   readonly leader: NodeId | null;
   readonly resolvedAt: VirtualMs | null;
+}
+
+// What can be seen of a node from outside: the checkers and the screen look at nothing else.
+
+/** What is durable on one node's disk. */
+export interface Disk {
+  currentTerm: Term;
+  votedFor: NodeId | null;
+  log: Log;
+  snapshot: Snapshot | null;
+}
+
+// A flavored number counts as an object to the compiler, so primitives are let through first.
+type DeepReadonly<T> = T extends string | number | boolean | null | undefined
+  ? T
+  : T extends Map<infer K, infer V>
+    ? ReadonlyMap<K, V>
+    : { readonly [K in keyof T]: DeepReadonly<T[K]> };
+
+/**
+ * A node's place in the cluster. `node` is the process's memory: null when it
+ * is down. With the inline host it is the node itself, with the worker host a
+ * mirror of it, equal after every event.
+ */
+export interface ObservedNode {
+  readonly id: NodeId;
+  readonly status: 'up' | 'paused' | 'down';
+  /** Why it went down by itself; null if it didn't. */
+  readonly error: string | null;
+  readonly node: DeepReadonly<RaftNode> | null;
+  readonly disk: DeepReadonly<Disk>;
+  /** The node's own clock runs this many times as fast as virtual time. */
+  readonly clockRate: number;
+  /** How it is slow, and why it stands still if that is the reason; null or absent: it was never made slow. */
+  readonly slow?: { readonly settings: Slowness; readonly stall: Stall | null } | null;
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../raft/notes.ts';
-import { interestOf } from './interest.ts';
+import { interestOf } from './grain.ts';
 import { appendEntries, appendEntriesReply, envelopeOf, noOps, traceEvent } from './testEvent.ts';
 
 const beat = note('heartbeatSent', 'sendsHeartbeats', { term: 4, peers: 1 });

@@ -1,5 +1,5 @@
 /** By what events, messages and moments of a run are known. */
-import type { Flavor } from '../base/brand.ts';
+import type { Flavor } from '../base/typeLevel.ts';
 
 /** Milliseconds of virtual time since the run began, to the microsecond. */
 export type VirtualMs = Flavor<number, 'VirtualMs'>;

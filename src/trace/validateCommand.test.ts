@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { KEY_MAX, VALUE_MAX } from './limits.ts';
-import { validateCommand } from './validateCommand.ts';
+import { KEY_MAX, VALUE_MAX } from './inputLimits.ts';
+import { validateCommand } from './request.ts';
 
 const longestKey = 'k'.repeat(KEY_MAX);
 const longestValue = 'v'.repeat(VALUE_MAX);

@@ -1,12 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { challenges } from '../scenarios/challenges.ts';
+import { challenges, course, findTheBug } from '../scenarios/course.ts';
 import { comparisons } from '../scenarios/comparisons.ts';
-import { course } from '../scenarios/course.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
-import { findTheBug } from '../scenarios/findTheBug.ts';
 import { library } from '../scenarios/library.ts';
 import { translatedLesson, translatedStory } from '../scenarios/translation.ts';
-import { zooScenarios } from '../scenarios/zoo.ts';
+import { zooScenarios } from '../scenarios/scenarioZoo.ts';
 import { languages } from './languages.ts';
 import { pseudo } from './pseudo/pseudo.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { snapshotOf } from '../../raft/testMessages.ts';
+import { snapshotOf } from '../../raft/testNode.ts';
 import type { NodeId } from '../../raft/types.ts';
 import {
   append,

@@ -1,13 +1,14 @@
-/**
- * Invariant 5: Leader Completeness. P5.4.3, Figure 3
- *
- * By Log Matching a log that holds a committed entry holds all before it, so
- * of several only the last is looked for (all of them in thorough mode).
- */
+// The invariants about what is committed: 5 and 9.
+
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { CommittedEntry, Ghost, LedTerm } from '../ghost.ts';
-import { termAt, type SeenLog, type SeenNode } from '../logView.ts';
-import type { Scene } from '../scene.ts';
+import { hasQuorum, type SeenLog, type SeenNode, termAt } from '../logView.ts';
+import type { Scene, Shadow } from '../shadow.ts';
+
+// * Invariant 5: Leader Completeness. P5.4.3, Figure 3
+//
+// By Log Matching a log that holds a committed entry holds all before it, so
+// of several only the last is looked for (all of them in thorough mode).
 
 /** `n` has just been elected: does it hold what was committed in the terms below its own? */
 export function checkElected(scene: Scene, n: SeenNode): void {
@@ -81,4 +82,41 @@ function reportMissing(scene: Scene, leader: NodeId, term: Term, missing: Commit
     [...new Set([missing.node, leader])],
     index,
   );
+}
+
+// * Invariant 9: the commit rule. P5.4.2
+//
+// Majorities are counted from what the disks hold, and not by the rules under
+// test. A leader that is not in its configuration isn't among its voters. What a prepared start or a follower commits is another matter.
+
+/** `n` led when it advanced its commitIndex from `s.commitIndex`. */
+export function checkCommitRule(scene: Scene, s: Shadow, n: SeenNode): void {
+  const leads = n.role === 'leader' || (s.role === 'leader' && s.currentTerm === n.currentTerm);
+  if (!leads) return;
+  const index = n.commitIndex;
+  // Compacted in the same step, it is the snapshot's last.
+  const term = termAt(n.log, index);
+  if (term === null) return;
+  if (term !== n.currentTerm) {
+    scene.report(
+      'Commit Rule',
+      { kind: 'commitsOfOldTerm', node: n.id, currentTerm: n.currentTerm, from: s.commitIndex, index, term },
+      [n.id],
+      index,
+    );
+  }
+  const holders = holdersOf(scene, index, term);
+  // A step that commits may also put the next configuration in force: the one before it has decided.
+  const config = s.config ?? n.config;
+  const { voters, votersOutgoing } = config;
+  if (hasQuorum(config, (id) => holders.includes(id))) return;
+  scene.report('Commit Rule', { kind: 'commitsWithoutQuorum', node: n.id, index, term, voters, votersOutgoing, holders }, [n.id], index);
+}
+
+function holdersOf(scene: Scene, index: number, term: Term): NodeId[] {
+  const holders: NodeId[] = [];
+  for (const { id, disk } of scene.observed) {
+    if (index < disk.log.snapshotIndex || termAt(disk.log, index) === term) holders.push(id);
+  }
+  return holders;
 }

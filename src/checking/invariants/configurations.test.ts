@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { installSnapshot, snapshotOf } from '../../raft/testMessages.ts';
+import { installSnapshot, snapshotOf } from '../../raft/testNode.ts';
 import type { NodeId } from '../../raft/types.ts';
 import {
   append,

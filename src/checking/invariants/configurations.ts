@@ -6,10 +6,8 @@
  * counted here and not by the rules under test.
  */
 import type { LogIndex, NodeId } from '../../raft/types.ts';
-import { lastEntryOf, lastIndexOf, termAt, type SeenConfig, type SeenEntry, type SeenNode } from '../logView.ts';
-import { overlap } from '../quorums.ts';
-import type { Scene } from '../scene.ts';
-import type { Shadow } from '../shadow.ts';
+import { lastEntryOf, lastIndexOf, overlap, type SeenConfig, type SeenEntry, type SeenNode, termAt } from '../logView.ts';
+import type { Scene, Shadow } from '../shadow.ts';
 
 interface InForce {
   readonly config: SeenConfig;

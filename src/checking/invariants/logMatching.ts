@@ -1,15 +1,16 @@
-/**
- * Invariant 4: Log Matching, over all time. P5.3, Figure 3
- *
- * Every (index, term) that ever stood in a log has one command and one term
- * before it. If that holds for all entries, two logs that agree in one entry
- * agree in every entry before it, by induction on the index. So only entries
- * that are new in a log have to be compared, each with one remembered entry.
- */
+// The invariants about what logs hold and may lose: 3, 4 and 14.
+
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { Ghost, KnownEntry, PastLog } from '../ghost.ts';
-import { entryAt, lastIndexOf, sameEntry, termAt, type SeenEntry, type SeenLog } from '../logView.ts';
-import type { Scene } from '../scene.ts';
+import { entryAt, lastIndexOf, sameEntry, type SeenEntry, type SeenLog, type SeenNode, termAt } from '../logView.ts';
+import type { Scene, Shadow } from '../shadow.ts';
+
+// * Invariant 4: Log Matching, over all time. P5.3, Figure 3
+//
+// Every (index, term) that ever stood in a log has one command and one term
+// before it. If that holds for all entries, two logs that agree in one entry
+// agree in every entry before it, by induction on the index. So only entries
+// that are new in a log have to be compared, each with one remembered entry.
 
 /**
  * The first index at which `log` no longer holds what `old` held; the one after
@@ -89,5 +90,54 @@ function checkPlace(scene: Scene, id: NodeId, entry: SeenEntry, index: LogIndex,
   }
   if (entry.term < prevTerm) {
     scene.report('State Order', { kind: 'termFallsInLog', node: id, index, term: entry.term, prevTerm }, [id], index);
+  }
+}
+
+// Invariants 3 and 14: Leader Append-Only, and Truncation Safety. P5.3, Figure 3
+
+/** A log before the step, and what its node took for committed. */
+export interface OldLog extends PastLog {
+  readonly snapshotIndex: LogIndex;
+  readonly commitIndex: LogIndex;
+}
+
+/** Entries from `cut` on were removed or overwritten in the log of `s`'s node while it led this term. */
+export function checkAppendOnly(scene: Scene, s: Shadow, n: SeenNode, cut: LogIndex): void {
+  if (s.role !== 'leader' || n.role !== 'leader' || s.currentTerm !== n.currentTerm) return;
+  scene.report(
+    'Leader Append-Only',
+    { kind: 'leaderOverwrites', node: n.id, term: n.currentTerm, index: cut, lastIndex: s.lastIndex },
+    [n.id],
+    cut,
+  );
+}
+
+/**
+ * Entries from `cut` on were removed or overwritten in a log of node `id`. An
+ * entry that conflicts with the committed one may go, so the terms decide.
+ * It is enough to look at `cut` itself: by Log Matching, a log that holds a
+ * later committed entry holds the committed one at `cut` too.
+ *
+ * `term` is the one in which the cut was made. What is committed in a later
+ * term only is no promise to a leader before it: a node that was not in the
+ * quorum may still hear that old leader and give its copy away (P5.4.2).
+ */
+export function checkTruncation(scene: Scene, id: NodeId, old: OldLog, cut: LogIndex, term: Term, where: 'log' | 'disk'): void {
+  const made = { node: id, where, index: cut, lastIndex: old.lastIndex };
+  if (cut <= old.snapshotIndex) {
+    scene.report('Truncation Safety', { kind: 'cutIntoSnapshot', ...made, snapshotIndex: old.snapshotIndex }, [id], cut);
+    return;
+  }
+  const committed = scene.ghost.committed.get(cut);
+  const oldTerm = scene.ghost.termInLog(old, cut);
+  if (committed !== undefined && committed.entry.term === oldTerm && committed.commitTerm <= term) {
+    scene.report(
+      'Truncation Safety',
+      { kind: 'cutCommitted', ...made, term: oldTerm, other: committed.node, commitTerm: committed.commitTerm },
+      [id],
+      cut,
+    );
+  } else if (cut <= old.commitIndex) {
+    scene.report('Truncation Safety', { kind: 'cutBelowCommitIndex', ...made, commitIndex: old.commitIndex }, [id], cut);
   }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { snapshotOf } from '../../raft/testMessages.ts';
+import { snapshotOf } from '../../raft/testNode.ts';
 import type { RaftNode } from '../../raft/state.ts';
-import type { Disk } from '../../trace/observed.ts';
+import type { Disk } from '../../trace/event.ts';
 import { commit, committed, compact, elected, entry, progress, properties, restore, type TestWatch } from '../testWatch.ts';
 
 /** What the change, as one event of S1, is found to break. */

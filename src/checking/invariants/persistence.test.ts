@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { AppendEntriesReply } from '../../raft/messages.ts';
-import { installSnapshot, snapshotOf, snapshotReply } from '../../raft/testMessages.ts';
+import { installSnapshot, snapshotOf, snapshotReply } from '../../raft/testNode.ts';
 import { appendEntriesReply, requestVote, requestVoteReply } from '../../trace/testEvent.ts';
 import {
   append,

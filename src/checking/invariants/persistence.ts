@@ -1,13 +1,11 @@
 /** Invariant 11: a promise leaves only when the disk keeps it. P5.1, P Figure 2 */
 import type { AppendEntriesReply, InstallSnapshotReply } from '../../raft/messages.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
-import type { DiskLack } from '../../trace/breach.ts';
-import type { TraceEvent } from '../../trace/event.ts';
-import type { ObservedNode } from '../../trace/observed.ts';
+import type { DiskLack } from '../../trace/verdict.ts';
+import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import { entryAt, lastIndexOf, termAt } from '../logView.ts';
-import { notePreVoteRound } from './preVotes.ts';
-import type { Scene } from '../scene.ts';
-import { bindVote } from './votes.ts';
+import { bindVote, notePreVoteRound } from './electionSafety.ts';
+import type { Scene } from '../shadow.ts';
 
 /** Looks at every message the event put on the network; runs for every event that sends. */
 export function checkSent(scene: Scene, at: number, o: ObservedNode, event: TraceEvent): void {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { preVote, preVoteReply, timeoutNow } from '../../raft/testMessages.ts';
+import { preVote, preVoteReply, timeoutNow } from '../../raft/testNode.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import { arrival, campaign, follow, properties, TestWatch } from '../testWatch.ts';
 

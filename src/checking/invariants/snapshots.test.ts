@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { installSnapshot, snapshotOf } from '../../raft/testMessages.ts';
+import { installSnapshot, snapshotOf } from '../../raft/testNode.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Snapshot } from '../../raft/types.ts';
 import { append, arrival, commit, committed, compact, entry, logOf, properties, restore, sync, TestWatch } from '../testWatch.ts';

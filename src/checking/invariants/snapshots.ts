@@ -9,7 +9,7 @@ import type { DictValue, LogIndex, NodeId } from '../../raft/types.ts';
 import type { KnownSnapshot } from '../ghost.ts';
 import { entryAt, type SeenEntry, type SeenLog, type SeenNode, type SeenSnapshot } from '../logView.ts';
 import { Replica } from '../replica.ts';
-import type { Scene } from '../scene.ts';
+import type { Scene } from '../shadow.ts';
 
 /** The log of node `id` begins elsewhere than before: looks at where, and at what stands for the entries before. */
 export function checkSnapshot(scene: Scene, id: NodeId, log: SeenLog, snapshot: SeenSnapshot | null): void {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Note } from '../../raft/notes.ts';
-import { installSnapshot, snapshotOf } from '../../raft/testMessages.ts';
+import { installSnapshot, snapshotOf } from '../../raft/testNode.ts';
 import { append, arrival, commit, committed, compact, elected, entry, logOf, properties, restore, TestWatch } from '../testWatch.ts';
 
 const applied = (from: number, to: number): { readonly notes: readonly Note[] } => ({

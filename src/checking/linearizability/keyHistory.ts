@@ -6,12 +6,9 @@
  * of everything before it, so that the cost of an operation doesn't grow.
  */
 import { present } from '../../base/assert.ts';
-import { answerOf, type SearchConfiguration, elementOf, type KeyOperation, translate } from './configuration.ts';
-import type { HistoryLimits } from './historyLimits.ts';
-import type { CallAnswer, Model } from './model.ts';
-import { advance, WayOut } from './searchOrder.ts';
-import { Space } from './space.ts';
-import { activeAt } from './searchSteps.ts';
+import { answerOf, elementOf, type KeyOperation, type SearchConfiguration, Space, translate } from './searchSpace.ts';
+import type { CallAnswer, HistoryLimits, Model } from './objectModel.ts';
+import { activeAt, advance, WayOut } from './searchOrder.ts';
 
 /** What was found when no order fitted. */
 export interface Misfit<Call> {

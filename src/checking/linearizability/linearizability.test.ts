@@ -1,8 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type DictCall, dictModel, stateOfValue } from './dictModel.ts';
+import { type CallAnswer, type DictCall, dictModel, type RegisterCall, registerModel, stateOfValue } from './objectModel.ts';
 import { createLinearizability, type Linearizability, type LinearizabilityOptions, type UnexplainedAnswer } from './linearizability.ts';
-import type { CallAnswer } from './model.ts';
-import { type RegisterCall, registerModel } from './register.ts';
 
 /** `[1, call]` begins operation 1 on x, `[1, '=', answer]` ends it, `'?'` leaves it unknown, `'-'` refuses it. */
 type Line<Call> = readonly [number, Call] | readonly [number, '=', CallAnswer] | readonly [number, '?' | '-'];

@@ -1,10 +1,15 @@
-/** The core alone: three nodes in one thread, disks and network in memory, as the etcd peer is measured. */
+// The core alone: three nodes in one thread, disks and network in memory, as the etcd peer is measured.
+
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { createPrng } from '../../base/prng.ts';
+import type { NodeInput } from '../../raft/contract.ts';
 import { emptyLog } from '../../raft/log.ts';
+import type { Message } from '../../raft/messages.ts';
 import { createNode, step } from '../../raft/node.ts';
 import { paperRules } from '../../raft/rules.ts';
-import type { NodeInput } from '../../raft/contract.ts';
-import type { Message } from '../../raft/messages.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { defaultOptions } from '../../trace/run.ts';
@@ -102,4 +107,27 @@ export function benchCore(window: number, entries: number): CoreFigures {
     entriesPerSecond: entries / seconds,
     messagesPerEntry: (trio.messages - before) / entries,
   };
+}
+
+// etcd's Raft on the same machine, where Go and Debian's package of it are installed.
+
+/** Entries per second by window; null when the peer can't be built here. `source`: its main.go. */
+export function benchEtcd(source: string, windows: readonly number[]): Map<number, number> | null {
+  const program = join(mkdtempSync(join(tmpdir(), 'etcd-raft-')), 'etcd-raft-bench');
+  try {
+    execFileSync('go', ['build', '-o', program, source], {
+      env: { ...process.env, GO111MODULE: 'off', GOPATH: '/usr/share/gocode' },
+      stdio: 'ignore',
+    });
+    return new Map(windows.map((window) => [window, run(program, window)]));
+  } catch {
+    return null;
+  }
+}
+
+function run(program: string, window: number): number {
+  const said = execFileSync(program, ['-window', String(window)], { encoding: 'utf8' });
+  const found = /(\d+) committed\+applied entries\/s/.exec(said);
+  if (found?.[1] === undefined) throw new Error(`the peer says nothing of its speed: ${said}`);
+  return Number(found[1]);
 }

@@ -5,17 +5,11 @@
  */
 import { execFileSync } from 'node:child_process';
 import { cpus } from 'node:os';
-import { benchCore } from './coreBench.ts';
-import { benchEtcd } from './etcdPeer.ts';
-import { benchExplore } from './exploreBench.ts';
-import { benchFuzz } from './fuzzBench.ts';
+import { benchCore, benchEtcd } from './coreBench.ts';
+import { benchExplore, benchFuzz, benchLinearizability, benchShortRuns, type ShortRunFigures } from './searchBench.ts';
 import { benchImport } from './importBench.ts';
-import { benchLinearizability } from './linearizabilityBench.ts';
-import { peakMemoryMb } from './memory.ts';
-import { benchSeek, type SeekFigures } from './seekBench.ts';
-import { benchShortRuns, type ShortRunFigures } from './shortRunBench.ts';
-import { benchRecording, benchSimulation } from './simulationBench.ts';
-import { type BenchRow, count, formatTable, median, ratio } from './table.ts';
+import { benchRecording, benchSeek, benchSimulation, peakMemoryMb, type SeekFigures } from './simulationBench.ts';
+import { type BenchRow, count, formatTable, median, ratio } from './benchTable.ts';
 
 const WINDOWS = [1, 64, 1024];
 const CORE_ENTRIES = 200_000;

@@ -1,11 +1,17 @@
-/** How fast virtual time runs with recording and every invariant on. */
+// How fast a run is made, and how fast any moment of it is shown again.
+
+import { readFileSync } from 'node:fs';
+import { createPrng, nextBelow } from '../../base/prng.ts';
 import { createChecker } from '../../checking/checker.ts';
-import { beginInline, commandNow, runUntil } from '../../hosts/inline/drive.ts';
+import { beginInline, commandNow, runUntil } from '../../hosts/inline/inlineHost.ts';
 import { History } from '../../session/engine/history.ts';
-import { keepCheckpoint, watch } from '../../session/engine/world.ts';
+import { keepCheckpoint, watch } from '../../session/engine/replay.ts';
+import { TestPage } from '../../session/engine/testPage.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
-import { median } from './table.ts';
+import { median } from './benchTable.ts';
+
+// How fast virtual time runs with recording and every invariant on.
 
 export interface SimulationFigures {
   readonly virtualSeconds: number;
@@ -71,4 +77,53 @@ export function benchRecording(): number {
   const pair = (seed: number): number => benchSimulation(seed, 'run').busySeconds / benchSimulation(seed, 'nothing').busySeconds;
   for (let seed = 1; seed <= 5; seed += 1) pair(seed);
   return median(Array.from({ length: 15 }, (_, i) => pair(i + 1)));
+}
+
+// How much memory this process has needed.
+
+/** Megabytes of resident memory this process has had at most, from the kernel's count where there is one. */
+export function peakMemoryMb(): number {
+  try {
+    const found = /VmHWM:\s+(\d+) kB/.exec(readFileSync('/proc/self/status', 'utf8'));
+    if (found?.[1] !== undefined) return Number(found[1]) / 1000;
+  } catch {
+    // Not Linux: what it has now will do.
+  }
+  return process.memoryUsage().rss / 1e6;
+}
+
+// How long it takes to show a random moment of a very long run.
+
+export interface SeekFigures {
+  readonly events: number;
+  readonly p95Ms: number;
+  readonly medianMs: number;
+  readonly memoryMb: number;
+}
+
+const EVENTS = 1_000_000;
+const SEEKS = 400;
+
+/** Five nodes with a write a virtual second, played to a million events; then moments of it, in the page's own engine. */
+export async function benchSeek(): Promise<SeekFigures> {
+  const page = new TestPage();
+  await page.open({ seed: 1, cluster: freshCluster(5), network: defaultNetwork, disk: defaultDisk });
+  while (page.state.frame.endEvents < EVENTS) {
+    const time = page.state.frame.time + 1000;
+    await page.play(time);
+    const leader = page.state.frame.nodes.find(({ role }) => role === 'leader');
+    if (leader !== undefined)
+      await page.command({ type: 'propose', to: leader.id, command: { set: [`key${time % 100_000}`, 'value'] } }, time);
+  }
+  const events = page.state.frame.endEvents;
+  const prng = createPrng(1, 0);
+  const took: number[] = [];
+  for (let i = 0; i < SEEKS; i += 1) {
+    const began = performance.now();
+    await page.engine.seekEvent(1 + nextBelow(prng, events));
+    took.push(performance.now() - began);
+  }
+  took.sort((a, b) => a - b);
+  const at = (share: number): number => took[Math.floor(took.length * share)] ?? NaN;
+  return { events, medianMs: at(0.5), p95Ms: at(0.95), memoryMb: peakMemoryMb() };
 }

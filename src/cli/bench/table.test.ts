@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { count, formatTable, median, ratio } from './table.ts';
+import { count, formatTable, median, ratio } from './benchTable.ts';
 
 test('columns line up under a head', () => {
   const table = formatTable([{ what: 'speed', figure: '1,000 a second', against: '2×' }]);

@@ -1,5 +1,5 @@
 /** The words after `npm run fuzz --`. */
-import { callOf } from '../caller.ts';
+import { callOf } from '../terminal.ts';
 import { ARMS, type Arm } from '../../hunt/fuzzRun.ts';
 
 export interface FuzzArgs {

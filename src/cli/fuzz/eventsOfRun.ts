@@ -1,5 +1,5 @@
 /** The events of a run, to be read. */
-import { beginInline, runEvents } from '../../hosts/inline/drive.ts';
+import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
 import type { Rules } from '../../raft/rules.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';

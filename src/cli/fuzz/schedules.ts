@@ -8,9 +8,8 @@ import { coneScheduleOf, type MakeWorld, type Schedule, scheduleOf } from '../..
 import type { ScenarioWorld } from '../../scenarios/world.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
-import type { ObservedNode } from '../../trace/observed.ts';
 import type { Run } from '../../trace/run.ts';
 import type { FuzzFinding } from '../../hunt/watchedRun.ts';
 import { wording } from '../../words/en/steps.ts';

@@ -10,7 +10,7 @@ import { RaftCluster } from './raftCluster.ts';
 import { showEverything } from './showEverything.ts';
 
 export type { Answer, Condition } from './raftCluster.ts';
-export type { ClusterNow, NewCluster, RunSource } from '../../session/driving/contract.ts';
+export type { ClusterNow, NewCluster, RunSource } from '../../session/driving/drivingContract.ts';
 export type { RaftCluster };
 
 export interface PlaygroundFixtures {

@@ -1,6 +1,6 @@
 /** A cluster on the page, in the words of somebody who tests one. Time is virtual: nothing here waits for a clock. */
 import type { Page } from '@playwright/test';
-import type { ClusterNow, PlaygroundDriver, RunSource } from '../../session/driving/contract.ts';
+import type { ClusterNow, PlaygroundDriver, RunSource } from '../../session/driving/drivingContract.ts';
 import type { StepDocument } from '../../trace/scenario.ts';
 
 declare global {

@@ -1,6 +1,6 @@
 import { createServer } from 'node:net';
 import { expect, it } from 'vitest';
-import { addressesOf, portIsFree } from './addresses.ts';
+import { addressesOf, portIsFree } from './siteServer.ts';
 
 it.each([
   ['127.0.0.1', 'http://localhost:4173/'],

@@ -3,8 +3,7 @@ import { get } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { HandedFile } from './handedFiles.ts';
-import { serveSite, type SiteServer } from './siteServer.ts';
+import { type HandedFile, serveSite, type SiteServer } from './siteServer.ts';
 
 const policy = '<meta http-equiv="Content-Security-Policy" content="default-src &#39;none&#39;; connect-src &#39;none&#39;">';
 const script = 'export const words = "many, many, many words";\n'.repeat(100);

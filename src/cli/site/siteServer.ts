@@ -1,10 +1,70 @@
-/** A small web server for the built site, on Node's own `http`: no page of another kind comes from it. */
-import compression from '@polka/compression';
-import { readdirSync, readFileSync } from 'node:fs';
+// A small web server for the built site, on Node's own `http`: no page of another kind comes from it.
+
+import { spawn } from 'node:child_process';
+import { createReadStream, readdirSync, readFileSync, statSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import { createServer as createProbe } from 'node:net';
+import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
+import compression from '@polka/compression';
 import sirv from 'sirv';
-import { type HandedFile, serveHanded } from './handedFiles.ts';
+import { isLocalName } from '../../base/localName.ts';
+
+// Files that were named on the command line, as the page fetches them: it has no other way to a disk.
+
+export interface HandedFile {
+  readonly name: string;
+  /** Where it lies, or what another program has sent. It is read when the page asks, so a reload has the newest. */
+  readonly source: { readonly path: string } | { readonly bytes: Uint8Array };
+}
+
+/** Answers if the path is one of these; false: it is something else. */
+function serveHanded(
+  path: string,
+  request: IncomingMessage,
+  response: ServerResponse,
+  files: readonly HandedFile[],
+  host: string,
+): boolean {
+  const match = /^\/handed\/(\d*)$/.exec(path);
+  if (match === null || files.length === 0) return false;
+  response.setHeader('Cache-Control', 'no-store');
+  // A stranger's page may have its own name lead here, and would read these files as if they were its own.
+  if (isLocalName(host) && !isLocalName((request.headers.host ?? '').replace(/:\d+$/, ''))) {
+    response.writeHead(403).end();
+    return true;
+  }
+  if (match[1] === '') {
+    response.writeHead(200, { 'Content-Type': 'application/json' }).end(JSON.stringify(files.map(({ name }) => name)));
+    return true;
+  }
+  const file = files[Number(match[1])];
+  if (file === undefined) response.writeHead(404).end();
+  else send(response, file);
+  return true;
+}
+
+function send(response: ServerResponse, { source }: HandedFile): void {
+  const head = { 'Content-Type': 'application/octet-stream' };
+  if ('bytes' in source) {
+    response.writeHead(200, head).end(source.bytes);
+    return;
+  }
+  const size = statSync(source.path, { throwIfNoEntry: false })?.size;
+  if (size === undefined) {
+    response.writeHead(404).end();
+    return;
+  }
+  // A log that grows while it is read ends where it ended when it was asked for.
+  const stream = size === 0 ? null : createReadStream(source.path, { end: size - 1 });
+  if (stream === null) {
+    response.writeHead(200, head).end();
+    return;
+  }
+  stream.once('open', () => response.writeHead(200, { ...head, 'Content-Length': size }));
+  stream.once('error', () => (response.headersSent ? response.destroy() : response.writeHead(404).end()));
+  stream.pipe(response);
+}
 
 export interface SiteServer {
   readonly port: number;
@@ -90,4 +150,61 @@ export function answer(response: ServerResponse, status: number, text: string, t
 /** Without what is asked for, and as sent: names of ours need no decoding. */
 function pathOf({ url = '/' }: IncomingMessage): string {
   return url.replace(/[?#].*$/s, '');
+}
+
+// Where a server can be reached, as somebody would type it.
+
+const FIRST_PORT = 4173;
+const PORTS_TRIED = 100;
+
+/** The addresses for this machine's own browser, and for those of others. */
+export function addressesOf(host: string, port: number): { readonly here: string; readonly others: readonly string[] } {
+  const address = (name: string): string => `http://${name.includes(':') ? `[${name}]` : name}:${port}/`;
+  if (host === '0.0.0.0' || host === '::') {
+    const reached = Object.values(networkInterfaces()).flatMap((all) => all ?? []);
+    const others = reached.filter(({ internal, family }) => !internal && family === 'IPv4').map((each) => address(each.address));
+    return { here: address('localhost'), others };
+  }
+  return { here: address(host === '127.0.0.1' ? 'localhost' : host), others: [] };
+}
+
+/** The usual port, or the next one that is free; null: none of a hundred is. */
+export async function freePort(host: string): Promise<number | null> {
+  for (let port = FIRST_PORT; port < FIRST_PORT + PORTS_TRIED; port += 1) {
+    if (await portIsFree(port, host)) return port;
+  }
+  return null;
+}
+
+/** `localhost` may mean either family of addresses, so a stranger must listen on neither. */
+export async function portIsFree(port: number, host: string): Promise<boolean> {
+  return (await nobodyListens(port, host)) && (await nobodyListens(port, '::1'));
+}
+
+function nobodyListens(port: number, host: string): Promise<boolean> {
+  return new Promise((resolve) => {
+    const probe = createProbe();
+    // A machine without that kind of address can't have it taken.
+    probe.once('error', (error) => resolve('code' in error && error.code !== 'EADDRINUSE' && error.code !== 'EACCES'));
+    probe.listen({ port, host, exclusive: true }, () => probe.close(() => resolve(true)));
+  });
+}
+
+// Opening the user's own browser.
+
+const openers: Partial<Record<NodeJS.Platform, readonly [string, ...string[]]>> = {
+  darwin: ['open'],
+  // An empty title, since `start` takes what stands first in quotes for one.
+  win32: ['cmd', '/c', 'start', '""'],
+};
+
+/** Does what it can: where there is no browser, the address stands on the terminal. */
+export function openBrowser(address: string): void {
+  const onLinux =
+    process.env.DISPLAY !== undefined || process.env.WAYLAND_DISPLAY !== undefined || process.env.WSL_DISTRO_NAME !== undefined;
+  const [command, ...args] = openers[process.platform] ?? ['xdg-open'];
+  if (openers[process.platform] === undefined && !onLinux) return;
+  const child = spawn(command, [...args, address], { stdio: 'ignore', detached: true });
+  child.on('error', () => undefined);
+  child.unref();
 }

@@ -7,7 +7,7 @@ import type { Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { Supposition } from '../../simulation/suppose.ts';
-import type { NodeWork } from '../../simulation/work.ts';
+import type { NodeWork } from '../../simulation/limits.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/names.ts';
 

@@ -6,9 +6,8 @@
 import { clonePrng, type Prng } from '../../base/prng.ts';
 import { compactLog, entryAt, putEntry, truncateFrom } from '../../raft/log.ts';
 import { decodeState } from '../../raft/snapshotState.ts';
-import type { IncomingSnapshot } from '../../raft/pending.ts';
+import type { IncomingSnapshot, Progress, RaftNode, Session } from '../../raft/state.ts';
 import type { Outcome } from '../../raft/contract.ts';
-import type { Progress, RaftNode, Session } from '../../raft/state.ts';
 import type { ClientId, DictCommand, DictValue, NodeId } from '../../raft/types.ts';
 
 /** What never changes, or travels in a way of its own. */

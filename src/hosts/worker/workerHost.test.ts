@@ -4,7 +4,7 @@ import { createPrng } from '../../base/prng.ts';
 import { cloneNode } from '../../raft/clone.ts';
 import type { NodeStart } from '../../raft/node.ts';
 import { defaultOptions } from '../../trace/run.ts';
-import { CRASH_REASON_MAX } from '../../trace/limits.ts';
+import { CRASH_REASON_MAX } from '../../trace/inputLimits.ts';
 import { ProcessLost } from '../host.ts';
 import { createNodeProcess } from './nodeProcess.ts';
 import type { PortHandover, ToNode } from './protocol.ts';

@@ -10,7 +10,7 @@ import type { NodeInput, Outcome } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { KnownEntries } from '../../trace/knownEntries.ts';
-import { CRASH_REASON_MAX } from '../../trace/limits.ts';
+import { CRASH_REASON_MAX } from '../../trace/inputLimits.ts';
 import { NodeFailure, ProcessLost, type NodeHost } from '../host.ts';
 import { applyPatch } from './memoryPatch.ts';
 import { decodeStepped, encodeInputs, type FromNode, type PortHandover, type Stepped, type ToNode } from './protocol.ts';

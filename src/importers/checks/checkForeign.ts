@@ -1,13 +1,88 @@
-/** Asks a foreign trace everything that its lines can tell. */
+// Asks a foreign trace everything that its lines can tell.
+
 import type { Pieces } from '../../base/pieces.ts';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
+import type { ForeignEvent, ForeignMessage, ForeignTrace } from '../foreignTrace.ts';
 import { KnownNode } from '../known.ts';
-import { leaderProved } from '../leaders.ts';
-import type { ForeignEvent, ForeignMessage, ForeignTrace } from '../trace.ts';
+import { lastLineOf } from '../lines.ts';
+import { leaderProved } from '../read.ts';
+import type { CheckId, CheckVerdict, LogViolation } from './checkVerdict.ts';
 import { judgeHistories } from './histories.ts';
-import { CheckFindings } from './checkFindings.ts';
-import { type ReportedVote, ReportedVotes } from './reportedVotes.ts';
-import type { CheckVerdict } from './checkVerdict.ts';
+
+// Counts what a check was asked, and keeps the first of what it found.
+
+const KEPT = 20;
+
+class CheckFindings {
+  asked = 0;
+  #count = 0;
+  readonly #about = new Set<string>();
+  readonly #found: LogViolation[] = [];
+  readonly #check: CheckId;
+  readonly #trace: ForeignTrace;
+
+  constructor(check: CheckId, trace: ForeignTrace) {
+    this.#check = check;
+    this.#trace = trace;
+  }
+
+  /**
+   * Counts a violation, once for each `about`: two leaders say on every line that they lead.
+   * Nothing is counted that rests on a line that may be half: a number that is cut off is another number.
+   */
+  add(about: string, violation: Exclude<LogViolation, { readonly kind: 'notLinearizable' }>): void {
+    if (this.#about.has(about)) return;
+    if (violation.events.some((event) => this.#isHalf(event))) return;
+    this.#about.add(about);
+    this.#count += 1;
+    if (this.#found.length < KEPT) this.#found.push(violation);
+  }
+
+  get verdict(): CheckVerdict {
+    const { asked } = this;
+    const check = this.#check;
+    if (this.#count > 0) return { check, result: 'violated', asked, count: this.#count, found: this.#found };
+    return asked === 0 ? { check, result: 'unasked', why: 'notSaid' } : { check, result: 'holds', asked };
+  }
+
+  #isHalf(event: number): boolean {
+    const { file = 0, line = 0 } = this.#trace.events[event] ?? {};
+    const read = this.#trace.files[file];
+    return read?.isOpen === true && line === lastLineOf(read);
+  }
+}
+
+// Who voted for whom, as voters and candidates tell it.
+
+export interface ReportedVote {
+  readonly candidate: NodeId;
+  /** The voter's life in which it said so; null: the candidate has heard it. */
+  readonly life: number | null;
+  /** The event. */
+  readonly at: number;
+}
+
+/**
+ * A vote is written to disk before it leaves, but logs tell of it when it is
+ * decided. So a crash in between may take it back, and only what a candidate
+ * has heard is sure to outlast the life in which it was given.
+ */
+class ReportedVotes {
+  readonly #votes = new Map<string, ReportedVote[]>();
+
+  isNew(key: string): boolean {
+    return !this.#votes.has(key);
+  }
+
+  /** `key`: cluster, term and voter. An earlier vote that can't stand beside this one; null: there is none. */
+  add(key: string, vote: ReportedVote): ReportedVote | null {
+    const known = this.#votes.get(key) ?? [];
+    this.#votes.set(key, known);
+    const isKnown = known.some(({ candidate, life }) => candidate === vote.candidate && life === vote.life);
+    if (!isKnown) known.push(vote);
+    return known.find(({ candidate, life }) => candidate !== vote.candidate && life === vote.life) ?? null;
+  }
+}
 
 /** Events between two pieces. */
 const PIECE = 20_000;

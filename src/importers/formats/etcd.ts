@@ -4,10 +4,9 @@
  * only its end is known, at elections and starts.
  */
 import type { LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
-import type { LineReader, LogFormat } from '../format.ts';
+import type { ForeignEventDraft, Letter, LineReader, LogFormat, Recorder } from '../recorder.ts';
 import { parseFields } from '../jsonFields.ts';
-import type { ForeignEventDraft, Letter, Recorder } from '../recorder.ts';
-import type { ForeignMessageType, LogSaid, ReportedState } from '../trace.ts';
+import type { ForeignMessageType, LogSaid, ReportedState } from '../foreignTrace.ts';
 import { messageIn, stampOf } from './etcdMessages.ts';
 
 export const etcd: LogFormat = {

@@ -1,9 +1,8 @@
 /** The trace that etcd's Raft writes for its TLA+ specification: one JSON object a line, in the order of the events. */
 import type { LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
-import type { LineReader, LogFormat } from '../format.ts';
+import type { Letter, LineReader, LogFormat, Recorder } from '../recorder.ts';
 import { countOf, fieldsOf, type JsonFields, known, listOf, nameOf, parseFields } from '../jsonFields.ts';
-import type { Letter, Recorder } from '../recorder.ts';
-import type { ForeignEventKind, ForeignMessageType, LogSaid, ReportedState } from '../trace.ts';
+import type { ForeignEventKind, ForeignMessageType, LogSaid, ReportedState } from '../foreignTrace.ts';
 import { stampOf } from './etcdMessages.ts';
 
 export const etcdTla: LogFormat = {

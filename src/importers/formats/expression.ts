@@ -5,11 +5,10 @@
  * each group the first find counts. docs/foreign-traces.md
  */
 import { nearest } from '../../base/nearest.ts';
-import type { LineFormat, LineReader } from '../format.ts';
+import type { Letter, LineFormat, LineReader, Recorder } from '../recorder.ts';
 import { countOf, known } from '../jsonFields.ts';
-import type { Letter, Recorder } from '../recorder.ts';
 import { timeIn } from '../stamps.ts';
-import type { ReportedState } from '../trace.ts';
+import type { ReportedState } from '../foreignTrace.ts';
 import { kindOf, roleOf, typeOf } from './raftLine.ts';
 
 export const expressionGroups = ['time', 'node', 'role', 'term', 'vote', 'commit', 'to', 'from', 'message'] as const;

@@ -5,10 +5,9 @@
  * else is a note. Each test of the lab is a cluster of its own.
  */
 import type { NodeId, Term } from '../../raft/types.ts';
-import type { LineReader, LogFormat } from '../format.ts';
-import type { Letter, Recorder } from '../recorder.ts';
+import type { Letter, LineReader, LogFormat, Recorder } from '../recorder.ts';
 import type { Stamp } from '../stamps.ts';
-import type { ForeignEventKind, ReportedState } from '../trace.ts';
+import type { ForeignEventKind, ReportedState } from '../foreignTrace.ts';
 
 export const lab: LogFormat = {
   id: 'lab',

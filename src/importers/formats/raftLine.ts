@@ -1,10 +1,9 @@
 /** Our own line for anybody's program: `@raft {…}` with whatever stands before it. docs/foreign-traces.md */
 import type { NodeId, Role } from '../../raft/types.ts';
-import type { LineReader, LogFormat } from '../format.ts';
+import type { Letter, LineReader, LogFormat, Recorder } from '../recorder.ts';
 import { countOf, fieldsOf, type JsonFields, known, listOf, nameOf, numberOf, parseFields } from '../jsonFields.ts';
-import type { Letter, Recorder } from '../recorder.ts';
-import type { ForeignEventKind, ForeignMessageType, ReportedState } from '../trace.ts';
-import { WholeLogs } from '../wholeLog.ts';
+import type { ForeignEventKind, ForeignMessageType, ReportedState } from '../foreignTrace.ts';
+import { WholeLogs } from '../known.ts';
 
 const SIGN = '@raft {';
 

@@ -1,5 +1,5 @@
 /** The signs of one cluster in the order of time, and when each member wrote anything at all. */
-import type { LogMs } from '../lineRef.ts';
+import type { LogMs } from '../stamps.ts';
 import type { EvidenceLine, LeaderReport, LoggedProgram, LogStatement, ReportedMember, StatementKind } from './leaderReport.ts';
 import type { LineSign, SignKind } from './signs.ts';
 

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { readSamples, readTexts, sample } from '../testRead.ts';
-import type { ForeignTrace } from '../trace.ts';
+import type { ForeignTrace } from '../foreignTrace.ts';
 import { changesByCause, mainReport } from './leaderReport.ts';
 
 const filesOf = (name: string): string[] =>

@@ -1,5 +1,5 @@
 /** The answer to "Why did we lose our leader?" as plain data. Members are called by `ReportedMember.name`. docs/lost-leader.md */
-import type { LineRef, LogMs } from '../lineRef.ts';
+import type { LineRef, LogMs } from '../stamps.ts';
 
 export type LossCause =
   | 'disk'

@@ -1,5 +1,5 @@
 /** Who led when, by the leader's own lines or by what the others say of it, and where one leadership ended. */
-import type { LogMs } from '../lineRef.ts';
+import type { LogMs } from '../stamps.ts';
 import { type Chronicle, type MemberLine, type MemberSign, writersOf } from './chronicle.ts';
 import type { SignKind } from './signs.ts';
 

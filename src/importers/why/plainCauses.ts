@@ -1,5 +1,5 @@
 /** Causes that lines name outright: a signal, a hand-over, a process that is gone, a wrong address or certificate, a change of members. */
-import type { LogMs } from '../lineRef.ts';
+import type { LogMs } from '../stamps.ts';
 import { type Chronicle, type MemberSign, stated } from './chronicle.ts';
 import type { LossDiagnosis } from './leaderReport.ts';
 import type { LeaderLoss } from './losses.ts';

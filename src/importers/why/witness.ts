@@ -1,6 +1,5 @@
 /** Sees every line of a file, Raft's or not, and keeps what may explain a lost leader: who wrote when, and the signs. */
-import type { LogMs } from '../lineRef.ts';
-import type { Stamp } from '../stamps.ts';
+import type { LogMs, Stamp } from '../stamps.ts';
 import type { LoggedProgram } from './leaderReport.ts';
 import { type LineSign, SIGN_LENGTH_MAX, signIn } from './signs.ts';
 

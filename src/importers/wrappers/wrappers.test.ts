@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { readTexts } from '../testRead.ts';
-import { mayHoldRecords, recordLines } from './records.ts';
+import { mayHoldRecords, recordLines } from './envelopes.ts';
 import { savedAs, storyAs, storyAsText } from './testWrappers.ts';
 
 const ofVault = [

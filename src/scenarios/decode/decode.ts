@@ -1,12 +1,178 @@
-/** From the text of a document to a scenario, or to one sentence that says what is wrong with it and where. */
-import { SCENARIO_VERSION } from '../../trace/scenario.ts';
+// From the text of a document to a scenario, or to one sentence that says what is wrong with it and where.
+
+import { allOf, type KeyOf } from '../../base/typeLevel.ts';
+import { bugNames } from '../../bugs/registry.ts';
+import type { NodeId } from '../../raft/types.ts';
+import {
+  type ChapterText,
+  type NextRun,
+  SCENARIO_VERSION,
+  type StoryDocument,
+  type StoryLevel,
+  type StoryPointer,
+  type StoryText,
+  type Until,
+} from '../../trace/scenario.ts';
+import type { Scenario } from '../decodedScenario.ts';
+import { parseJson } from './json.ts';
+import {
+  COUNT_MAX,
+  describe,
+  type DocumentFields,
+  type DocumentValue,
+  onlyKey,
+  optional,
+  readBoolean,
+  readFields,
+  readFilled,
+  readInteger,
+  readKnownId,
+  readList,
+  readNumber,
+  readOneOrMore,
+  readText,
+  readTrue,
+  readWord,
+  readWords,
+  refuse,
+  ROOT,
+  ScenarioDefect,
+} from './reader.ts';
 import { readSetup, SETUP_KEYS } from './readSetup.ts';
 import { readStep } from './readStep.ts';
-import { readStory, STORY_KEYS } from './readStory.ts';
-import { ScenarioDefect } from './defect.ts';
-import { parseJson } from './json.ts';
-import { type DocumentValue, optional, readBoolean, readFields, readList, readText, refuse, ROOT } from './reader.ts';
-import type { Scenario } from '../scenario.ts';
+
+// `cites`, `level`, `speed`, `chapters` and `ending`: what is told beside the run.
+
+const STORY_KEYS = allOf<keyof StoryDocument>({ cites: true, level: true, speed: true, chapters: true, ending: true });
+const LOOKS = allOf<Exclude<KeyOf<StoryPointer>, 'text'>>({ node: true, entry: true, link: true });
+const TRIES = allOf<Exclude<KeyOf<NextRun>, 'text'>>({ scenario: true, bug: true, comparison: true, withoutBug: true });
+
+/** What a story may speak of. */
+interface StoryContext {
+  readonly ids: readonly NodeId[];
+  /** How many the run has. */
+  readonly steps: number;
+  /** The run has a bug of the zoo. */
+  readonly bugs: boolean;
+}
+
+const CHAPTER_NAME_MAX = 40;
+const PARAGRAPHS_MAX = 2;
+const PARAGRAPH_WORDS_MAX = 60;
+const SENTENCE_MAX = 600;
+const LINK_TEXT_MAX = 60;
+const LINKS_MAX = 3;
+/** One letter each. */
+const CHAPTERS_MAX = 26;
+/** As on the page. */
+const SPEED = { low: 0.001, high: 100 };
+
+function readStory(fields: DocumentFields, context: StoryContext): StoryText {
+  const chapters = optional(fields.at('chapters'), [], (at) => readList(at, 'a list of chapters', CHAPTERS_MAX));
+  return {
+    cites: optional(fields.at('cites'), [], (at) => readList(at, 'a list of sections')).map(readCited),
+    level: optional<StoryLevel | null>(fields.at('level'), null, readLevel),
+    speed: optional<number | null>(fields.at('speed'), null, (at) => readNumber(at, 'virtual seconds a second', SPEED)),
+    chapters: readChapters(chapters, context),
+    ending: optional<StoryText['ending']>(fields.at('ending'), null, (at) => readEnding(at, context)),
+  };
+}
+
+/** A place in the paper or the dissertation, the dissertation's correction (`raft-dev 2015`), or an issue (`etcd #8243`). */
+export function readCited(place: DocumentValue): string {
+  const text = readText(place, 'a section', LINK_TEXT_MAX);
+  return /^([PT]\d+(\.\d+)*|Figure \d+|raft-dev \d{4}|\w+ #\d+)$/.test(text)
+    ? text
+    : refuse(place, 'a section such as "P5.4.2" or "T6.4", or "Figure 8"');
+}
+
+function readLevel(place: DocumentValue): StoryLevel {
+  return readInteger(place, 'a level', { low: 1, high: 3 }) as StoryLevel;
+}
+
+function readChapters(places: readonly DocumentValue[], context: StoryContext): ChapterText[] {
+  const chapters: ChapterText[] = [];
+  for (const [i, place] of places.entries()) {
+    const fields = readFields(place, ['name', 'until', 'text', 'look'], 'a chapter (an object)');
+    const until = readUntil(fields.at('until'), context, i === places.length - 1);
+    checkOrder(fields.at('until'), until, chapters);
+    chapters.push({
+      name: readFilled(fields.at('name'), 'a name', CHAPTER_NAME_MAX),
+      until,
+      text: readParagraphs(fields.at('text')),
+      look: readLinks(fields.at('look'), (at) => readLook(at, context)),
+    });
+  }
+  return chapters;
+}
+
+function readUntil(place: DocumentValue, { steps }: StoryContext, last: boolean): Until | null {
+  if (place.value === undefined) return last ? null : refuse(place, 'where the chapter ends (only the last may leave it out)');
+  const fields = readFields(place, ['step', 'time'], 'a step or a time, such as {"step": 3}');
+  const key = onlyKey(fields, ['step', 'time']);
+  if (key === 'time') return { time: readNumber(fields.at('time'), 'a virtual time', { low: 0, high: COUNT_MAX }) };
+  const step = readInteger(fields.at('step'), 'the number of a step', { low: 1, high: COUNT_MAX });
+  return step <= steps ? { step } : refuse(fields.at('step'), `one of the ${steps} steps, which count from 1`);
+}
+
+/** Each ends later than the one before it, as far as the document can say. */
+function checkOrder(place: DocumentValue, until: Until | null, before: readonly ChapterText[]): void {
+  for (const { until: earlier } of before) {
+    if (until === null || earlier === null) continue;
+    if ('step' in until && 'step' in earlier && until.step <= earlier.step)
+      refuse(place, `a step after ${earlier.step}, where an earlier chapter ends`);
+    if ('time' in until && 'time' in earlier && until.time <= earlier.time)
+      refuse(place, `a time after ${earlier.time}, where an earlier chapter ends`);
+  }
+}
+
+function readParagraphs(place: DocumentValue): string[] {
+  if (Array.isArray(place.value) && place.value.length === 0) refuse(place, 'one paragraph or two');
+  if (Array.isArray(place.value) && place.value.length > PARAGRAPHS_MAX)
+    refuse(place, `at most ${PARAGRAPHS_MAX} paragraphs`, String(place.value.length));
+  return readOneOrMore(place, (at) => readWords(at, 'a paragraph', PARAGRAPH_WORDS_MAX));
+}
+
+export function readLook(place: DocumentValue, { ids }: Pick<StoryContext, 'ids'>): StoryPointer {
+  const fields = readFields(place, ['text', ...LOOKS], 'something to look at (an object)');
+  const text = readFilled(fields.at('text'), 'the words of the link', LINK_TEXT_MAX);
+  const key = onlyKey(fields, LOOKS);
+  const at = fields.at(key);
+  if (key === 'node') return { text, node: readKnownId(at, ids) };
+  if (key === 'entry') {
+    const entry = readFields(at, ['node', 'index'], 'an entry, such as {"node": "S1", "index": 2}');
+    const index = readInteger(entry.at('index'), 'an index', { low: 1, high: COUNT_MAX });
+    return { text, entry: { node: readKnownId(entry.at('node'), ids), index } };
+  }
+  const [from, to, ...more] = readList(at, 'two nodes, such as ["S1", "S2"]');
+  if (from === undefined || to === undefined || more.length > 0) return refuse(at, 'two nodes, such as ["S1", "S2"]');
+  const link = [readKnownId(from, ids), readKnownId(to, ids)] as const;
+  return link[0] === link[1] ? refuse(to, 'another node than the first') : { text, link };
+}
+
+function readEnding(place: DocumentValue, { bugs }: StoryContext): StoryText['ending'] {
+  const fields = readFields(place, ['saw', 'try'], 'an ending (an object)');
+  return {
+    saw: optional<string | null>(fields.at('saw'), null, (at) => readFilled(at, 'a sentence', SENTENCE_MAX)),
+    try: readLinks(fields.at('try'), (at) => readTry(at, bugs)),
+  };
+}
+
+/** Whether the library has a scenario or comparison of that name is for the library to say: a document may come from elsewhere. */
+function readTry(place: DocumentValue, hasBug: boolean): NextRun {
+  const fields = readFields(place, ['text', ...TRIES], 'something to try (an object)');
+  const text = readFilled(fields.at('text'), 'the words of the link', LINK_TEXT_MAX);
+  const key = onlyKey(fields, TRIES);
+  const at = fields.at(key);
+  if (key === 'bug') return { text, bug: readWord(at, bugNames) };
+  if (key === 'scenario') return { text, scenario: readFilled(at, 'the name of a scenario', LINK_TEXT_MAX) };
+  if (key === 'comparison') return { text, comparison: readFilled(at, 'the name of a comparison', LINK_TEXT_MAX) };
+  return hasBug ? { text, withoutBug: readTrue(at) } : refuse(place, 'a run with a bug, as this says to take it out', describe(at.value));
+}
+
+function readLinks<T>(place: DocumentValue, read: (place: DocumentValue) => T): T[] {
+  return optional(place, [], (at) => readList(at, 'a list', LINKS_MAX)).map(read);
+}
 
 /** Most characters of a document. */
 export const DOCUMENT_MAX = 5_000_000;

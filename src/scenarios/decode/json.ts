@@ -5,7 +5,7 @@
  */
 import { printable, quote } from '../../base/quote.ts';
 import type { Json } from '../../trace/scenario.ts';
-import { describe, ScenarioDefect } from './defect.ts';
+import { describe, ScenarioDefect } from './reader.ts';
 
 const DEPTH_MAX = 64;
 const NUMBER_SHOWN = 40;

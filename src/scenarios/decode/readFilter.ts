@@ -1,9 +1,8 @@
 /** FILTER: which messages in flight a step means. */
-import { allOf } from '../../base/union.ts';
+import { allOf } from '../../base/typeLevel.ts';
 import type { MessageType } from '../../raft/messages.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { FilterDocument } from '../../trace/scenario.ts';
-import { readKnownId } from './readIds.ts';
 import {
   COUNT_MAX,
   type DocumentFields,
@@ -11,10 +10,11 @@ import {
   optional,
   readBoolean,
   readInteger,
+  readKnownId,
   readOneOrMore,
   readWord,
 } from './reader.ts';
-import type { MessageFilter } from '../scenario.ts';
+import type { MessageFilter } from '../decodedScenario.ts';
 
 export const MESSAGE_TYPES = allOf<MessageType>({
   RequestVote: true,

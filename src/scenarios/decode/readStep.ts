@@ -1,33 +1,273 @@
-/** `steps`: one action each. What a step doesn't know, it refuses: a typo must not pass for nothing. */
+// `steps`: one action each. What a step doesn't know, it refuses: a typo must not pass for nothing.
+
 import { didYouMean } from '../../base/nearest.ts';
 import { quoteList } from '../../base/quote.ts';
-import { allOf } from '../../base/union.ts';
-import type { NodeId } from '../../raft/types.ts';
-import type { NetworkSettings, RunCommand, TimerKind } from '../../trace/command.ts';
+import { allOf } from '../../base/typeLevel.ts';
+import type { Configuration, NodeId, ReadMode } from '../../raft/types.ts';
+import { timePasses } from '../../simulation/clients.ts';
+import type { ClientSettings } from '../../trace/client.ts';
+import type { LinkEnd, NetworkSettings, RunCommand, Slowness, TimerKind } from '../../trace/command.ts';
+import { CRASH_REASON_MAX, NODE_ID_MAX, NODES_MAX } from '../../trace/inputLimits.ts';
 import type { VirtualMs } from '../../trace/names.ts';
-import type { ActionName, Companion } from '../../trace/scenario.ts';
-import { readClientName, readStartClient } from './readClient.ts';
-import { checkExpectation } from './checkExpectation.ts';
-import { FILTER_KEYS, readFilter } from './readFilter.ts';
-import { readClockRate, readCrash, readGroups, readHealed, readLink, readLinks, readNetworkChange, readSlow } from './readFaults.ts';
-import { readKnownId } from './readIds.ts';
-import { readAddNode, readChange, readCompact, readPropose, readRead, readTransfer } from './readRequest.ts';
-import { readDisk } from './readSettings.ts';
+import type { ActionName, Companion, Json, NodeState, ScenarioState } from '../../trace/scenario.ts';
+import type { MessageAction, ScenarioAction, ScenarioStep } from '../decodedScenario.ts';
+import { client1 } from '../defaults1.ts';
 import {
   COUNT_MAX,
+  describe,
   type DocumentFields,
-  optional,
   type DocumentValue,
+  inDocumentOrder,
+  nullable,
+  optional,
   readBoolean,
   readFields,
   readInteger,
+  readKnownId,
+  readKnownIds,
+  readList,
+  readMsRange,
+  readNewId,
   readNumber,
+  readOneOrMore,
   readText,
   readTrue,
   readWord,
   refuse,
 } from './reader.ts';
-import type { MessageAction, ScenarioAction, ScenarioStep } from '../scenario.ts';
+import { FILTER_KEYS, readFilter } from './readFilter.ts';
+import {
+  COMMAND_KEYS,
+  LINK_KEYS,
+  MS,
+  PROBABILITY,
+  READ_MODES,
+  readCommand,
+  readDisk,
+  readKey,
+  readLinkSettings,
+  SESSION_KEYS,
+} from './readSetup.ts';
+
+// Steps about the world around the nodes: links, groups, clocks.
+
+const RATE = { low: 0.01, high: 100 };
+
+/** `{from, to}` or a list of them. */
+function readLinks(place: DocumentValue, ids: readonly NodeId[]): LinkEnd[] {
+  return readOneOrMore(place, (at) => readLinkEnd(readFields(at, ['from', 'to'], 'a link as {from, to}'), ids));
+}
+
+/** A node's name; `{node, reason}` where the process died without anybody asking for it. */
+function readCrash(place: DocumentValue, ids: readonly NodeId[]): RunCommand {
+  if (typeof place.value !== 'object' || place.value === null) return { type: 'crash', node: readKnownId(place, ids) };
+  const fields = readFields(place, ['node', 'reason'], 'a node, or {node, reason}');
+  const node = readKnownId(fields.at('node'), ids);
+  return { type: 'crash', node, reason: readText(fields.at('reason'), 'a reason', CRASH_REASON_MAX) };
+}
+
+/** null for `true`: every link. */
+function readHealed(place: DocumentValue, ids: readonly NodeId[]): LinkEnd[] | null {
+  if (place.value === true) return null;
+  return typeof place.value === 'object' ? readLinks(place, ids) : refuse(place, 'true, or a link as {from, to}');
+}
+
+function readLinkEnd(fields: DocumentFields, ids: readonly NodeId[]): LinkEnd {
+  const from = readKnownId(fields.at('from'), ids);
+  const to = readKnownId(fields.at('to'), ids);
+  return from === to ? refuse(fields.at('to'), 'another node than "from"') : { from, to };
+}
+
+/** Groups of nodes, none in two of them. */
+function readGroups(place: DocumentValue, ids: readonly NodeId[]): NodeId[][] {
+  const seen: NodeId[] = [];
+  return readList(place, 'a list of groups of nodes').map((at) => readKnownIds(at, ids, seen));
+}
+
+function readNetworkChange(place: DocumentValue): RunCommand {
+  const fields = readFields(place, LINK_KEYS);
+  if (fields.keys.length === 0) refuse(place, `one of ${quoteList(LINK_KEYS, 'or')}`);
+  return { type: 'network', link: null, settings: readLinkSettings(fields) };
+}
+
+function readLink(place: DocumentValue, ids: readonly NodeId[]): RunCommand {
+  const fields = readFields(place, ['from', 'to', ...LINK_KEYS]);
+  const link = readLinkEnd(fields, ids);
+  if (!LINK_KEYS.some((key) => fields.has(key))) refuse(place, `one of ${quoteList(LINK_KEYS, 'or')}`);
+  return { type: 'network', link, settings: readLinkSettings(fields) };
+}
+
+function readClockRate(place: DocumentValue, ids: readonly NodeId[]): RunCommand {
+  const fields = readFields(place, ['node', 'rate']);
+  const node = readKnownId(fields.at('node'), ids);
+  return { type: 'clockRate', node, rate: readNumber(fields.at('rate'), 'a rate', RATE) };
+}
+
+const SLOWNESS: { readonly [K in keyof Required<Slowness>]: (place: DocumentValue) => Required<Slowness>[K] } = {
+  fsyncMs: (place) => readMsRange(place, MS),
+  waitsForDisk: readBoolean,
+  pauses: (place) => {
+    const fields = readFields(place, ['everyMs', 'forMs'], 'pauses as {everyMs, forMs}');
+    return { everyMs: readMsRange(fields.at('everyMs'), { ...MS, low: 1 }), forMs: readMsRange(fields.at('forMs'), MS) };
+  },
+  busy: (place) => readNumber(place, 'a share of the time', PROBABILITY),
+};
+
+function readSlow(place: DocumentValue, ids: readonly NodeId[]): RunCommand {
+  const fields = readFields(place, ['node', ...Object.keys(SLOWNESS)]);
+  const given = fields.keys.filter((key): key is keyof Slowness => key !== 'node');
+  const settings: Slowness = Object.fromEntries(given.map((key) => [key, SLOWNESS[key](fields.at(key))]));
+  return { type: 'slow', node: readKnownId(fields.at('node'), ids), settings };
+}
+
+// `expect`: its keys are looked over here, so that a typo is a broken document and not a failed run.
+
+const STATE_KEYS = allOf<keyof ScenarioState>({
+  time: true,
+  nodes: true,
+  inFlight: true,
+  requests: true,
+  refusals: true,
+  violations: true,
+  linearizable: true,
+  core: true,
+  traceHash: true,
+});
+const NODE_KEYS = allOf<keyof NodeState>({
+  up: true,
+  role: true,
+  term: true,
+  votedFor: true,
+  leader: true,
+  log: true,
+  logTerms: true,
+  firstIndex: true,
+  snapshotIndex: true,
+  snapshotTerm: true,
+  commitIndex: true,
+  lastApplied: true,
+  durableIndex: true,
+  config: true,
+  state: true,
+  sessions: true,
+  votesGranted: true,
+  nextIndex: true,
+  matchIndex: true,
+});
+const CONFIG_KEYS = allOf<keyof Configuration>({ voters: true, votersOutgoing: true, learners: true });
+
+/** `place` as it is, once its keys are known ones. */
+function checkExpectation(place: DocumentValue, ids: readonly NodeId[]): Json {
+  const state = readFields(place, STATE_KEYS, 'a part of the state (an object)');
+  if (state.has('nodes')) {
+    const nodes = readFields(state.at('nodes'), null);
+    for (const id of nodes.keys) {
+      readKnownId({ path: nodes.at(id).path, value: id }, ids);
+      checkNode(nodes.at(id), ids);
+    }
+  }
+  return place.value as Json;
+}
+
+function checkNode(place: DocumentValue, ids: readonly NodeId[]): void {
+  const node = readFields(place, NODE_KEYS);
+  if (node.has('config')) readFields(node.at('config'), CONFIG_KEYS);
+  for (const key of ['state', 'sessions']) {
+    if (node.has(key)) readFields(node.at(key), null);
+  }
+  for (const key of ['nextIndex', 'matchIndex']) {
+    if (node.has(key)) readFields(node.at(key), ids);
+  }
+}
+
+// Steps that ask a node for something: proposals, reads, changes of the configuration, transfers, snapshots; and new nodes.
+
+function readPropose(place: DocumentValue, ids: readonly NodeId[]): RunCommand {
+  const fields = readFields(place, ['to', ...COMMAND_KEYS, 'noop', ...SESSION_KEYS], 'a proposal (an object)');
+  const to = readKnownId(fields.at('to'), ids);
+  const command = readCommand(fields);
+  const noop = optional(fields.at('noop'), false, readTrue);
+  if ((command === null) !== noop) {
+    const commands = [...COMMAND_KEYS, 'noop'];
+    refuse(place, `one of ${quoteList(commands, 'or')}`, quoteList(commands.filter((key) => fields.has(key))));
+  }
+  return { type: 'propose', to, command };
+}
+
+function readRead(place: DocumentValue, ids: readonly NodeId[]): RunCommand {
+  const fields = readFields(place, ['to', 'key', 'mode'], 'a read (an object)');
+  return {
+    type: 'read',
+    to: readKnownId(fields.at('to'), ids),
+    key: readKey(fields.at('key')),
+    mode: optional<ReadMode>(fields.at('mode'), 'readIndex', (at) => readWord(at, READ_MODES)),
+  };
+}
+
+/** A list that makes no configuration (nobody in it, somebody twice) is read: refusing it is the leader's part. */
+function readChange(place: DocumentValue, ids: readonly NodeId[]): RunCommand {
+  const fields = readFields(place, ['via', 'voters', 'learners'], 'a change (an object)');
+  const members = (at: DocumentValue): NodeId[] => readList(at, 'a list of node ids').map((each) => readKnownId(each, ids));
+  return {
+    type: 'change',
+    via: readKnownId(fields.at('via'), ids),
+    voters: members(fields.at('voters')),
+    learners: optional(fields.at('learners'), [], members),
+  };
+}
+
+function readTransfer(place: DocumentValue, ids: readonly NodeId[]): RunCommand {
+  const fields = readFields(place, ['from', 'to'], 'a transfer (an object)');
+  return { type: 'transfer', from: readKnownId(fields.at('from'), ids), to: readKnownId(fields.at('to'), ids) };
+}
+
+function readCompact(place: DocumentValue, ids: readonly NodeId[]): RunCommand {
+  const fields = readFields(place, ['node', 'upTo'], 'a compaction (an object)');
+  return {
+    type: 'compact',
+    node: readKnownId(fields.at('node'), ids),
+    upTo: optional<number | null>(fields.at('upTo'), null, (at) => readInteger(at, 'an index', { low: 0, high: COUNT_MAX })),
+  };
+}
+
+/** `ids` are the nodes that are there before. */
+function readAddNode(place: DocumentValue, ids: readonly NodeId[]): NodeId {
+  const id = readNewId(place);
+  if (ids.includes(id)) refuse(place, 'a node that is not there yet', `${describe(id)}, which is`);
+  if (ids.length >= NODES_MAX) refuse(place, `at most ${NODES_MAX} nodes`, `${describe(id)}, which would be one more`);
+  return id;
+}
+
+// `startClient`: a client that asks by itself. What isn't said is as in `client1`.
+
+const DOES = allOf<ClientSettings['does']>({ append: true, set: true, mixed: true });
+
+function readStartClient(place: DocumentValue): RunCommand {
+  const fields = readFields(place, ['client', ...Object.keys(client1), 'remembers'], 'a client (an object)');
+  const client = readClientName(fields.at('client'));
+  const read = <K extends keyof ClientSettings>(key: K, by: (at: DocumentValue) => ClientSettings[K]): ClientSettings[K] =>
+    optional(fields.at(key), client1[key], by);
+  const settings = inDocumentOrder<ClientSettings>(fields, {
+    does: read('does', (at) => readWord(at, DOES)),
+    key: read('key', readKey),
+    reads: read('reads', (at) => nullable(at, (mode) => readWord(mode, READ_MODES))),
+    session: read('session', readBoolean),
+    thinkMs: read('thinkMs', (at) => readMsRange(at, MS)),
+    latencyMs: read('latencyMs', (at) => readMsRange(at, MS)),
+    loss: read('loss', (at) => readNumber(at, 'a probability', PROBABILITY)),
+    timeoutMs: read('timeoutMs', (at) => readNumber(at, 'a number of milliseconds', { low: 1, high: COUNT_MAX })),
+    ...(optional(fields.at('remembers'), false, readBoolean) && { remembers: true }),
+  });
+  if (!timePasses(settings)) {
+    refuse(place, 'a client that rests, or whose messages take time, for 0.001 ms at least', 'one for whom no time would pass');
+  }
+  return { type: 'startClient', client, settings };
+}
+
+function readClientName(place: DocumentValue): string {
+  const name = readText(place, "a client's name", NODE_ID_MAX);
+  return name === '' ? refuse(place, "a client's name that is not empty") : name;
+}
 
 /** What a step may refer to. */
 export interface StepContext {
@@ -40,7 +280,7 @@ export interface StepContext {
 
 type Decoder = (place: DocumentValue, context: StepContext, step: DocumentFields) => ScenarioAction;
 
-const MS = { low: 0, high: COUNT_MAX };
+const RUN_MS = { low: 0, high: COUNT_MAX };
 const NOTE_MAX = 2000;
 const TIMERS = allOf<TimerKind>({ due: true, election: true, heartbeat: true, clock: true });
 
@@ -87,7 +327,7 @@ const ACTIONS: Readonly<Record<ActionName, Decoder>> = {
   delay: timedOnly(readDelay),
   settle: (place) => (readTrue(place), { kind: 'settle' }),
   quiesce: (place) => (readTrue(place), { kind: 'quiesce' }),
-  run: timedOnly((place) => ({ kind: 'run', byMs: readNumber(place, 'a number of milliseconds', MS) })),
+  run: timedOnly((place) => ({ kind: 'run', byMs: readNumber(place, 'a number of milliseconds', RUN_MS) })),
   runEvents: readRunEvents,
   partition: (place, { ids }) => command({ type: 'partition', groups: readGroups(place, ids) }),
   cut: (place, { ids }) => command({ type: 'cut', links: readLinks(place, ids) }),
@@ -131,7 +371,7 @@ export function readStep(place: DocumentValue, context: StepContext): ScenarioSt
 /** In manual mode nothing but this moves virtual time, so whether it would go back shows before anything runs. */
 function readAt(place: DocumentValue, context: StepContext): VirtualMs {
   if (context.mode !== 'manual') refuse(place, 'network.mode "manual" for a step with a time', '"timed"');
-  const at = readNumber(place, 'a virtual time', MS);
+  const at = readNumber(place, 'a virtual time', RUN_MS);
   if (at < context.time) refuse(place, `at least ${context.time} (time never goes back)`);
   context.time = at;
   return at;
@@ -151,7 +391,7 @@ function timedOnly(decode: Decoder): Decoder {
 }
 
 function readAdvance(place: DocumentValue, { ids }: StepContext, step: DocumentFields): ScenarioAction {
-  const byMs = readNumber(place, 'a number of milliseconds', MS);
+  const byMs = readNumber(place, 'a number of milliseconds', RUN_MS);
   const node = optional<NodeId | null>(step.at('node'), null, (at) => readKnownId(at, ids));
   if (!step.has('look') || readBoolean(step.at('look'))) return command({ type: 'advance', node, byMs });
   return command({ type: 'advance', node, byMs, look: false });
@@ -178,12 +418,12 @@ function readTake(place: DocumentValue, { ids }: StepContext, step: DocumentFiel
 
 function readDelay(place: DocumentValue, { ids }: StepContext): ScenarioAction {
   const fields = readFields(place, [...FILTER_KEYS, 'byMs'], 'a filter (an object)');
-  const byMs = readNumber(fields.at('byMs'), 'a number of milliseconds', MS);
+  const byMs = readNumber(fields.at('byMs'), 'a number of milliseconds', RUN_MS);
   return { kind: 'messages', action: 'delay', filter: readFilter(fields, ids), byMs };
 }
 
 function readRunEvents(place: DocumentValue, _context: StepContext, step: DocumentFields): ScenarioAction {
   const count = readInteger(place, 'a number of events', { low: 0, high: COUNT_MAX });
-  const until = optional<number | null>(step.at('until'), null, (at) => readNumber(at, 'a virtual time', MS));
+  const until = optional<number | null>(step.at('until'), null, (at) => readNumber(at, 'a virtual time', RUN_MS));
   return { kind: 'runEvents', count, until };
 }

@@ -1,15 +1,61 @@
-/**
- * Readers for one place of a document each. They take nothing on trust and
- * refuse with the path, so the decoders above them read like the format.
- *
- * By hand rather than with a schema library: half of the format is about
- * relations (falling terms, known ids, one action a step), and the message is
- * the product here.
- */
-import type { Json } from '../../trace/scenario.ts';
+// * Readers for one place of a document each. They take nothing on trust and
+// refuse with the path, so the decoders above them read like the format.
+//
+// By hand rather than with a schema library: half of the format is about
+// relations (falling terms, known ids, one action a step), and the message is
+// the product here.
+
 import { didYouMean } from '../../base/nearest.ts';
-import { quote, quoteList } from '../../base/quote.ts';
-import { describe, ScenarioDefect } from './defect.ts';
+import { printable, quote, quoteList } from '../../base/quote.ts';
+import type { NodeId } from '../../raft/types.ts';
+import { NODE_ID_MAX } from '../../trace/inputLimits.ts';
+import type { Json } from '../../trace/scenario.ts';
+
+/** Most characters of each part of the sentence, so that all of it can be read at a glance. */
+const PATH_MAX = 60;
+const EXPECTED_MAX = 140;
+const FOUND_MAX = 100;
+
+/** Thrown for a document that is no valid scenario. One sentence: where, what was expected, what was found. */
+export class ScenarioDefect extends Error {
+  override readonly name = 'ScenarioDefect';
+
+  constructor(
+    /** Where in the document, such as `cluster.nodes[1].log[3]`, or `line 3, column 7` when it isn't JSON. */
+    readonly path: string,
+    readonly expected: string,
+    readonly found: string,
+  ) {
+    super(`${shortPath(path)}: expected ${printable(expected, EXPECTED_MAX)}, found ${printable(found, FOUND_MAX)}`);
+  }
+}
+
+/** Of a deep place, its beginning and its end. */
+function shortPath(path: string): string {
+  if (path.length <= PATH_MAX) return printable(path, PATH_MAX);
+  const half = PATH_MAX / 2;
+  return `${printable(path.slice(0, half), half)}…${printable(path.slice(-half), half)}`;
+}
+
+const TEXT_SHOWN = 60;
+
+/** A value as a message quotes it: short, on one line. */
+export function describe(value: unknown): string {
+  if (value === undefined) return 'nothing';
+  if (typeof value === 'string') {
+    return quote(value, TEXT_SHOWN);
+  }
+  if (Array.isArray(value)) {
+    // A list of more than this many elements is too long to be shown, whatever they are.
+    const text = value.length > TEXT_SHOWN / 2 ? null : JSON.stringify(value);
+    return text === null || text.length > TEXT_SHOWN ? `a list of ${value.length}` : printable(text, 2 * TEXT_SHOWN);
+  }
+  if (typeof value === 'object' && value !== null) {
+    const keys = Object.keys(value);
+    return keys.length === 0 ? '{}' : `an object with ${quoteList(keys)}`;
+  }
+  return String(value);
+}
 
 /** A value and where it stands. `value` is undefined where an object lacks a key. */
 export interface DocumentValue {
@@ -167,4 +213,33 @@ export function onlyKey<K extends string>(fields: DocumentFields, keys: readonly
   const [key] = given;
   if (given.length === 1 && key !== undefined) return key;
   return refuse({ path: fields.path, value: null }, `one of ${quoteList(keys, 'or')}`, given.length === 0 ? 'none' : quoteList(given));
+}
+
+// Node ids: what one may look like, and who is known.
+
+/** A new id. Names that every JavaScript object has are refused: nodes keep tables by id. */
+export function readNewId(place: DocumentValue): NodeId {
+  const id = readText(place, 'a node id', NODE_ID_MAX);
+  if (id.trim() === '' || id !== id.trim()) refuse(place, 'a node id without spaces at its ends');
+  if (/\p{C}/u.test(id)) refuse(place, 'a node id of printable characters');
+  if (id in {}) refuse(place, 'a node id that is no reserved word');
+  return id;
+}
+
+/** An id that `cluster.nodes` has. */
+export function readKnownId(place: DocumentValue, known: readonly NodeId[]): NodeId {
+  const { value } = place;
+  if (typeof value === 'string' && known.includes(value)) return value;
+  const guess = typeof value === 'string' ? didYouMean(value, known) : '';
+  return refuse(place, `one of the nodes ${quoteList(known, 'or')}`, describe(value) + guess);
+}
+
+/** Known ids, none of them twice. `seen` carries what other lists have named already. */
+export function readKnownIds(place: DocumentValue, known: readonly NodeId[], seen: NodeId[] = []): NodeId[] {
+  return readList(place, 'a list of node ids').map((each) => {
+    const id = readKnownId(each, known);
+    if (seen.includes(id)) refuse(each, 'each node once', `${describe(id)} a second time`);
+    seen.push(id);
+    return id;
+  });
 }

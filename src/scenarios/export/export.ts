@@ -3,16 +3,17 @@ import { toMicros } from '../../simulation/clock.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import {
+  type Chapter,
   type ChapterDocument,
   SCENARIO_VERSION,
   type ScenarioDocument,
   type StepDocument,
   type StoryDocument,
+  type StoryMoment,
+  type ToldRun,
 } from '../../trace/scenario.ts';
-import type { Chapter, StoryMoment, ToldRun } from '../../trace/storyText.ts';
 import type { ExportedRun } from './exportedRun.ts';
-import { setupDocument } from './writeSetup.ts';
-import { stepOf } from './writeStep.ts';
+import { setupDocument, stepOf } from './writeRun.ts';
 
 /** Where the run stood when a command came (or when it ended: command null). */
 interface ExportedStop {

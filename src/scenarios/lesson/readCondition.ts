@@ -1,11 +1,154 @@
-/** Conditions and readings, as a lesson's document has them. */
+// Conditions and readings, as a lesson's document has them.
+
+import { allOf } from '../../base/typeLevel.ts';
 import { invariants } from '../../checking/invariants.ts';
+import type { NoteKind } from '../../raft/notes.ts';
 import type { NodeId } from '../../raft/types.ts';
+import type { CommandType } from '../../trace/command.ts';
+import {
+  type DocumentValue,
+  optional,
+  readFields,
+  readKnownId,
+  readList,
+  readOneOrMore,
+  readText,
+  readWord,
+  refuse,
+} from '../decode/reader.ts';
 import { MESSAGE_TYPES } from '../decode/readFilter.ts';
-import { readKnownId } from '../decode/readIds.ts';
-import { type DocumentValue, optional, readFields, readList, readOneOrMore, readText, readWord, refuse } from '../decode/reader.ts';
-import type { ConditionClause, EventPattern, ExpectedValue, LessonCondition, MeasuredNumber } from './condition.ts';
-import { commandTypes, factNames, noteKinds, requestFacts } from './readNames.ts';
+import type { ConditionClause, EventPattern, ExpectedValue, LessonCondition, MeasuredNumber, NodeSight } from './lessonDocument.ts';
+
+// The names that a condition may use. A typo must not pass for something that never happened.
+
+const noteKinds = allOf<NoteKind>({
+  electionStarted: true,
+  campaignIgnored: true,
+  becameLeader: true,
+  steppedDown: true,
+  voteVoid: true,
+  leaderKnown: true,
+  voteGranted: true,
+  voteRefused: true,
+  voteCounted: true,
+  replyIgnored: true,
+  heartbeatSent: true,
+  heartbeatAccepted: true,
+  appendRefused: true,
+  truncated: true,
+  appended: true,
+  ackedLess: true,
+  proposed: true,
+  proposalRefused: true,
+  proposalLost: true,
+  durable: true,
+  matchAdvanced: true,
+  ackStale: true,
+  rolledBack: true,
+  sentAgain: true,
+  commitAdvanced: true,
+  commitHeld: true,
+  applied: true,
+  requestRefused: true,
+  requestLost: true,
+  preVoteStarted: true,
+  preVoteGranted: true,
+  preVoteRefused: true,
+  preVoteDropped: true,
+  preVoteCounted: true,
+  voteIgnored: true,
+  ownVoteWaits: true,
+  quorumLost: true,
+  transferStarted: true,
+  timeoutNowSent: true,
+  timeoutNowTaken: true,
+  timeoutNowIgnored: true,
+  transferDone: true,
+  transferGivenUp: true,
+  transferTargetLeft: true,
+  changeRests: true,
+  snapshotTaken: true,
+  compactRefused: true,
+  snapshotSent: true,
+  chunkTaken: true,
+  chunkRefused: true,
+  snapshotInstalled: true,
+  snapshotStale: true,
+  configInForce: true,
+  configReverted: true,
+  catchUpStarted: true,
+  caughtUp: true,
+  catchUpGivenUp: true,
+  changeDone: true,
+  readStarted: true,
+  readWaits: true,
+  leaseMissing: true,
+  readServed: true,
+  sessionOpened: true,
+  sessionExpired: true,
+  commandRepeated: true,
+  sessionRefused: true,
+});
+
+export const commandTypes = allOf<CommandType>({
+  campaign: true,
+  heartbeat: true,
+  crash: true,
+  restart: true,
+  pause: true,
+  resume: true,
+  timer: true,
+  write: true,
+  take: true,
+  partition: true,
+  cut: true,
+  heal: true,
+  propose: true,
+  read: true,
+  change: true,
+  transfer: true,
+  compact: true,
+  addNode: true,
+  startClient: true,
+  stopClient: true,
+  deliver: true,
+  drop: true,
+  duplicate: true,
+  delay: true,
+  hold: true,
+  network: true,
+  disk: true,
+  slow: true,
+  clockRate: true,
+  advance: true,
+});
+
+const factNames = allOf<keyof NodeSight>({
+  up: true,
+  paused: true,
+  role: true,
+  term: true,
+  votedFor: true,
+  leader: true,
+  votes: true,
+  log: true,
+  entries: true,
+  lastIndex: true,
+  lastTerm: true,
+  commitIndex: true,
+  lastApplied: true,
+  durableIndex: true,
+  snapshotIndex: true,
+  state: true,
+  voters: true,
+  votersOutgoing: true,
+  learners: true,
+  nextIndex: true,
+  matchIndex: true,
+});
+
+/** Of a client's request. */
+const requestFacts = ['op', 'to', 'status', 'result', 'leader', 'key', 'mode', 'command', 'submittedAt', 'resolvedAt'] as const;
 
 const WORDS = ['some', 'every', 'none', 'count', 'did', 'never', 'request', 'broken', 'any', 'not'] as const;
 const FACT_MAX = 60;

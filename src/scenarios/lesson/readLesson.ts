@@ -1,7 +1,11 @@
-/** From a lesson's document to a lesson, or to one sentence that says what is wrong with it and where. */
-import { bugNames } from '../../bugs/registry.ts';
+// From the document of a lesson, or of a bug to find, to a lesson, or to one sentence that says what is wrong with it.
+
+import { bugNames, findBug } from '../../bugs/registry.ts';
+import type { Bug } from '../../bugs/zoo.ts';
+import { ruleBook } from '../../raft/ruleBook.ts';
+import { paperRules } from '../../raft/rules.ts';
 import { type Json, SCENARIO_VERSION } from '../../trace/scenario.ts';
-import { readScenario } from '../decode/decode.ts';
+import { decodeScenario, readCited, readScenario } from '../decode/decode.ts';
 import {
   type DocumentFields,
   type DocumentValue,
@@ -15,12 +19,14 @@ import {
   refuse,
   ROOT,
 } from '../decode/reader.ts';
-import { readCited } from '../decode/readStory.ts';
-import type { Scenario } from '../scenario.ts';
-import type { Lesson, LessonCard, LessonStep } from './lesson.ts';
-import { readLessonStep } from './readLessonStep.ts';
+import type { Scenario, ScenarioStep } from '../decodedScenario.ts';
+import { zooScenarios } from '../scenarioZoo.ts';
+import type { Lesson, LessonCard, LessonCondition, LessonStep, Option, PredictStep, ShowStep } from './lessonDocument.ts';
+import { readLessonStep, WORDS_MAX } from './readLessonStep.ts';
 
-export const NAME_MAX = 40;
+// From a lesson's document to a lesson, or to one sentence that says what is wrong with it and where.
+
+const NAME_MAX = 40;
 const QUESTION_MAX = 60;
 const CARD_WORDS = 30;
 const NUMBER = { low: 1, high: 99 };
@@ -74,7 +80,7 @@ function readRuns(place: DocumentValue): ReadonlyMap<string, Scenario> {
   );
 }
 
-export function readCardSentence(place: DocumentValue): string {
+function readCardSentence(place: DocumentValue): string {
   return readWords(place, 'a sentence', CARD_WORDS);
 }
 
@@ -91,4 +97,95 @@ function readCard(place: DocumentValue): LessonCard {
       return { text: readFilled(bug.at('text'), 'what it does', QUESTION_MAX), bug: readWord(bug.at('bug'), bugNames) };
     }),
   };
+}
+
+// Find the bug: a run of the zoo that breaks, and rules of which one is the bug. Its document is `../find-the-bug.json`.
+
+/** A lesson of two steps: the run breaks, then somebody asks which rule is the wrong one. Its names don't tell. */
+export interface BugHunt extends NamedLesson {
+  readonly bug: Bug;
+  readonly steps: readonly [ShowStep, PredictStep];
+}
+
+const RULES = 4;
+const RULE_WORDS = 20;
+const BECAUSE_WORDS = 60;
+const QUESTION_WORDS = 22;
+const BUG_MINUTES = 2;
+/** Between two steps of a run by hand, which would all come at once. */
+const PACE_MS = 20;
+/** What nobody touches needs no hand: so long it takes, at this latency, to settle. */
+const SETTLE_MS = 150;
+const LATENCY_MS = 10;
+
+const ALWAYS: LessonCondition = [];
+const NEVER: LessonCondition = [{ is: 'any', of: [] }];
+
+/** @throws ScenarioDefect */
+export function readBugHunts(document: Json): BugHunt[] {
+  const fields = readFields({ path: ROOT, value: document }, ['question', 'bugs'], 'a question, and the bugs (an object)');
+  const question = readWords(fields.at('question'), 'a question', QUESTION_WORDS);
+  return readList(fields.at('bugs'), 'a list of bugs').map((place) => readBugHunt(place, question));
+}
+
+function readBugHunt(place: DocumentValue, question: string): BugHunt {
+  const fields = readFields(place, ['bug', 'name', 'words', 'rules', 'card'], 'a bug to find (an object)');
+  const bug = findBug(readWord(fields.at('bug'), bugNames)) ?? refuse(fields.at('bug'), 'a bug of the zoo');
+  const { run, until } = nameless(bug);
+  const options = readList(fields.at('rules'), 'a list of rules', RULES).map((each) => readRule(each, bug));
+  if (options.length < RULES) refuse(fields.at('rules'), `${RULES} rules`, String(options.length));
+  const words = readWords(fields.at('words'), 'what is to be seen', WORDS_MAX);
+  const name = readFilled(fields.at('name'), 'a name that doesn’t tell which bug it is', NAME_MAX);
+  const card = readFields(fields.at('card'), ['end', 'rule', 'cites'], 'a card (an object)');
+  return {
+    bug,
+    id: `find-${bug.number}`,
+    number: bug.number,
+    name,
+    question,
+    minutes: BUG_MINUTES,
+    card: {
+      title: name,
+      start: options.find(({ when }) => when === ALWAYS)?.text ?? refuse(fields.at('rules'), `the rule ${bug.rule}`),
+      end: readCardSentence(card.at('end')),
+      rule: readCardSentence(card.at('rule')),
+      cites: readList(card.at('cites'), 'a list of sections').map(readCited),
+      without: [{ text: bug.seenIn, bug: bug.name }],
+    },
+    steps: [
+      { kind: 'show', run, at: 0, until, words, panel: 'logs', speed: null },
+      { kind: 'predict', run, at: until, until, words: '', panel: 'logs', question, asks: { by: 'choice', options }, after: null },
+    ],
+  };
+}
+
+/** The one that the bug overrides is the answer; nothing in the document says so. */
+function readRule(place: DocumentValue, bug: Bug): Option {
+  const fields = readFields(place, ['rule', 'text', 'because'], 'a rule as the code has it (an object)');
+  const rule = readWord(fields.at('rule'), Object.keys({ ...ruleBook, ...paperRules }));
+  return {
+    text: readWords(fields.at('text'), 'a rule', RULE_WORDS),
+    when: rule === bug.rule ? ALWAYS : NEVER,
+    because: readWords(fields.at('because'), 'what it hears', BECAUSE_WORDS),
+  };
+}
+
+/** The bug's own run, without what it tells of the bug, and so that it can be played. */
+function nameless({ name }: Bug): { readonly run: Scenario; readonly until: number } {
+  const { setup, exact, steps } = decodeScenario(zooScenarios.find(({ id }) => id === name)?.text ?? '');
+  const run = { name: null, description: null, exact, story: { cites: [], level: null, speed: null, chapters: [], ending: null } };
+  if (setup.network.mode === 'timed') return { run: { ...run, setup, steps }, until: lengthOf(steps) };
+  if (steps.every(({ kind }) => kind === 'command' || kind === 'settle')) {
+    const network = { ...setup.network, mode: 'timed', latencyMs: [LATENCY_MS, LATENCY_MS] } as const;
+    const timed = steps.map((step): ScenarioStep => (step.kind === 'settle' ? { kind: 'run', byMs: SETTLE_MS } : step));
+    return { run: { ...run, setup: { ...setup, network }, steps: timed }, until: lengthOf(timed) };
+  }
+  return {
+    run: { ...run, setup, steps: steps.map((step, i) => ({ ...step, at: (i + 1) * PACE_MS })) },
+    until: (steps.length + 1) * PACE_MS,
+  };
+}
+
+function lengthOf(steps: readonly ScenarioStep[]): number {
+  return steps.reduce((time, step) => time + (step.kind === 'run' ? step.byMs : 0), 0);
 }

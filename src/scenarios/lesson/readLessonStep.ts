@@ -9,16 +9,16 @@ import {
   readFields,
   readFilled,
   readInteger,
+  readKnownId,
   readList,
   readNumber,
   readWord,
   readWords,
   refuse,
 } from '../decode/reader.ts';
-import { readKnownId } from '../decode/readIds.ts';
 import { readStep } from '../decode/readStep.ts';
-import { readCited, readLook } from '../decode/readStory.ts';
-import type { Scenario, ScenarioStep } from '../scenario.ts';
+import { readCited, readLook } from '../decode/decode.ts';
+import type { Scenario, ScenarioStep } from '../decodedScenario.ts';
 import {
   type AskedNumber,
   type ComparedValue,
@@ -32,7 +32,7 @@ import {
   sidePanels,
   signs,
   type Slip,
-} from './lesson.ts';
+} from './lessonDocument.ts';
 import { readCondition, readEvent, readFacts, readReading } from './readCondition.ts';
 
 // The four ways to ask for a prediction.

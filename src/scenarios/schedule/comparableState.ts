@@ -6,7 +6,7 @@
  */
 import type { NodeId, RequestId } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import type { ObservedNode } from '../../trace/observed.ts';
+import type { ObservedNode } from '../../trace/event.ts';
 
 /** By name, as text that can be compared: each node, the requests, what is in flight, which links are cut. */
 export type ComparableState = ReadonlyMap<string, string>;

@@ -7,11 +7,10 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../../trace/names.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { CommandResult } from './engineProtocol.ts';
-import type { RefusedCommand, SetupChange } from './change.ts';
+import type { RefusedCommand, SetupChange } from './comparing.ts';
 import type { Foresight, NodeChange } from './foresight.ts';
-import type { Frame } from './frame.ts';
+import type { Frame, RunStory } from './frame.ts';
 import type { HandlerQuestion, HandlerRun } from './pageCode.ts';
-import type { RunStory } from './runStory.ts';
 
 /** What is selected, in every view of the cluster at once. */
 export type Selection =

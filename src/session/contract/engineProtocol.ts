@@ -8,19 +8,16 @@ import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { Grain } from '../../trace/grain.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { RunSetup } from '../../trace/run.ts';
-import type { ToldRun } from '../../trace/storyText.ts';
+import type { ToldRun } from '../../trace/scenario.ts';
 import type { TraceMarks } from '../../trace/traceMarks.ts';
-import type { PlayedRun, RefusedCommand } from './change.ts';
+import type { Moment, PlayedRun, RefusedCommand } from './comparing.ts';
 import type { NoticeFact } from './notice.ts';
 import type { Refused } from './refused.ts';
 import type { Foresight } from './foresight.ts';
-import type { BranchInfo, Frame } from './frame.ts';
-import type { Moment } from './moment.ts';
-import type { NodeDelta } from './nodeDelta.ts';
+import type { BranchInfo, Frame, RunStory } from './frame.ts';
+import type { EventsDelta, NodeDelta } from './runUpdates.ts';
 import type { OperationsDelta } from './operations.ts';
 import type { BranchPlan, HandlerQuestion, HandlerRun } from './pageCode.ts';
-import type { EventsDelta } from './runSegment.ts';
-import type { RunStory } from './runStory.ts';
 
 /** One request; each is answered once, in order. */
 export type EngineRequest =

@@ -2,9 +2,8 @@
 import type { RuleCall } from '../../raft/foresee.ts';
 import type { Note } from '../../raft/notes.ts';
 import type { LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
-import type { ObservedNode } from '../../trace/observed.ts';
 
 /** How a node stands, in short. One that is down has the term of its disk. */
 export interface NodeSummary {
@@ -16,7 +15,7 @@ export interface NodeSummary {
 
 /** From this event on a node stands so. */
 export interface NodeChange extends NodeSummary {
-  /** It leads, and can’t commit any more: facts/leadership.ts. */
+  /** It leads, and can’t commit any more: facts/whoLeads.ts. */
   readonly old: boolean;
   readonly event: EventId;
 }

@@ -1,18 +1,50 @@
-/** What the engine tells the screen: plain data, small, at most once per animation frame. */
-import type { PendingRead } from '../../raft/pending.ts';
-import type { Progress, Session } from '../../raft/state.ts';
+// What the engine tells the screen: plain data, small, at most once per animation frame.
+
+import type { PendingChange, PendingRead, PendingTransfer, Progress, Session } from '../../raft/state.ts';
 import type { ClientId, Configuration, DictValue, Entry, LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
 import type { ClientActor } from '../../trace/client.ts';
 import type { LinkEnd, NetworkSettings, RunCommand } from '../../trace/command.ts';
-import type { Envelope, RequestRecord } from '../../trace/event.ts';
+import type { Envelope, ObservedNode, RequestRecord } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import type { ObservedNode } from '../../trace/observed.ts';
-import type { Firings } from '../../trace/firedRules.ts';
+import type { Firings } from '../../trace/reasonRanks.ts';
+import type { StoryMoment, ToldRun } from '../../trace/scenario.ts';
 import type { Violation } from '../../trace/verdict.ts';
+import type { Figures, Moment } from './comparing.ts';
 import type { OperationsFrame } from './operations.ts';
-import type { Figures } from './figures.ts';
-import type { Moment } from './moment.ts';
-import type { ChangeFrame, IncomingFrame, SnapshotFrame, TransferFrame } from './nodeParts.ts';
+
+// Parts of a node as the screen shows it. Times are virtual.
+
+/** What a snapshot holds, counted. `bytes`: characters of its text. P7, T5 */
+export interface SnapshotFrame {
+  readonly bytes: number;
+  readonly keys: number;
+  readonly sessions: number;
+  readonly config: Configuration;
+}
+
+/** A snapshot as far as it is there. `total`: how long it is, where some node of the cluster holds it whole; else null. */
+export interface IncomingFrame {
+  readonly leader: NodeId;
+  readonly lastIncludedIndex: LogIndex;
+  readonly lastIncludedTerm: Term;
+  readonly bytes: number;
+  readonly total: number | null;
+}
+
+/** A leadership transfer; `until` is when it is given up, null in manual mode. */
+export interface TransferFrame extends Pick<PendingTransfer, 'request' | 'target' | 'told'> {
+  readonly until: VirtualMs | null;
+}
+
+/** A change under way; `catchUp` null: its entry is in the log. */
+export interface ChangeFrame extends Pick<PendingChange, 'request' | 'voters' | 'learners'> {
+  readonly catchUp: {
+    readonly round: number;
+    readonly target: LogIndex;
+    readonly beganAt: VirtualMs;
+    readonly until: VirtualMs | null;
+  } | null;
+}
 
 /**
  * One node as the screen shows it. Immutable: an unchanged node is the same
@@ -164,4 +196,49 @@ export interface Frame {
   readonly moment: Moment;
   readonly branches: readonly BranchInfo[];
   readonly branch: number;
+}
+
+// The story of the run on show: what its document tells, and when in this run each of its moments comes.
+
+export interface RunStory extends ToldRun {
+  readonly name: string | null;
+  /** The first of each property that the run violates. */
+  readonly violations: readonly Violation[];
+  /** Where the run ends as it was told; playing stops here too. */
+  readonly end: StoryMoment;
+  /** The scenario document, to begin again from. */
+  readonly document: string;
+  /** The run was made again with something changed, so that its moments are others. */
+  readonly changed: boolean;
+  /** The run is a step of a lesson. */
+  readonly lesson?: LessonMark;
+  /** The run is homework, or an answer to it. */
+  readonly task?: TaskMark;
+}
+
+/** Of which task a run is, and who does it. */
+export interface TaskMark {
+  /** From its `#` on. */
+  readonly link: string;
+  /** Null: nobody has said yet. */
+  readonly name: string | null;
+  /** The answer that is looked at, from its `#` on; null: it is being made. */
+  readonly answer: string | null;
+  /** Where the task begins. */
+  readonly begins: LessonMark['begins'];
+}
+
+/** Which step of which lesson a run shows. */
+export interface LessonMark {
+  readonly id: string;
+  /** From 0. */
+  readonly step: number;
+  /** It asks what will come: until the run goes on, the page tells facts and draws no conclusion. */
+  readonly asks: boolean;
+  /** It shows what came of a question: playing goes on to its end, whatever breaks on the way, and what there is to say comes there. */
+  readonly outcome?: boolean;
+  /** The picture has been at its end, so what came is told. */
+  readonly told?: boolean;
+  /** Where the step begins: so many events have happened by then, and so many commands were given. `time` absent: that of the last event. */
+  readonly begins: { readonly event: EventId; readonly commands: number; readonly time?: VirtualMs };
 }

@@ -5,7 +5,7 @@
 import type { LogIndex } from '../../raft/types.ts';
 import { KnownEntries } from '../../trace/knownEntries.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
-import type { NodeDelta } from './nodeDelta.ts';
+import type { NodeDelta } from './runUpdates.ts';
 import type { EngineUpdate, ToldEnvelope, ToldEvent, ToldNode, ToldUpdate } from './engineProtocol.ts';
 
 /** What one end knows of the other. Both go through an update in the same order. */

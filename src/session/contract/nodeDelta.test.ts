@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Session } from '../../raft/state.ts';
 import { entriesOf, nodeFrame } from '../facts/testFrame.ts';
 import type { NodeFrame } from './frame.ts';
-import { applyNodeDelta, nodeDelta } from './nodeDelta.ts';
+import { applyNodeDelta, nodeDelta } from './runUpdates.ts';
 
 const session = (seq: number): Session => ({ seq, result: null, usedAt: seq, expired: false });
 

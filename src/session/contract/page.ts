@@ -6,7 +6,7 @@ import type { Grain } from '../../trace/grain.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { KeptRun } from './engineProtocol.ts';
 import type { Cluster } from './cluster.ts';
-import type { SetupChange } from './change.ts';
+import type { SetupChange } from './comparing.ts';
 import type { PageCode } from './pageCode.ts';
 import type { Failure } from './refused.ts';
 import type { AutopilotPace, Notice, NoticeAction, PageState, StageTool, ThemeChoice } from './pageState.ts';

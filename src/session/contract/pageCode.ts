@@ -3,7 +3,7 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { Envelope } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { ClusterCode } from '../../trace/run.ts';
-import type { Moment } from './moment.ts';
+import type { Moment } from './comparing.ts';
 import type { Refused } from './refused.ts';
 
 /** A run that waits to be opened, or a command that waits to be given, until the reader lets its code run. */

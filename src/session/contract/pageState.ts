@@ -1,8 +1,13 @@
-/** What the page holds besides its clusters. */
+// What the page holds besides its clusters.
+
+import { defaultNetwork } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { EngineRequest } from './engineProtocol.ts';
 import type { Cluster } from './cluster.ts';
+import { noFigures, startMoment } from './comparing.ts';
+import type { EngineRequest } from './engineProtocol.ts';
+import type { Frame } from './frame.ts';
 import type { NoticeFact, NoticeLabel } from './notice.ts';
+import { noOperations } from './operations.ts';
 import type { HeldCode } from './pageCode.ts';
 
 /** What a pointer does on the stage. */
@@ -91,3 +96,29 @@ export const bootPage: PageState = {
 
 export const SPEED_MIN = 1 / 1000;
 export const SPEED_MAX = 100;
+
+/** The frame of a run that has not been heard of yet. */
+export const emptyFrame: Frame = {
+  time: 0,
+  eventCount: 0,
+  nextEventAt: null,
+  endTime: 0,
+  endEvents: 0,
+  nodes: [],
+  inFlight: [],
+  inFlightCount: 0,
+  cuts: [],
+  network: defaultNetwork,
+  fsyncMs: [0, 0],
+  requests: [],
+  clients: [],
+  operations: noOperations,
+  invariants: [],
+  awaited: [],
+  figures: noFigures,
+  firings: {},
+  moment: startMoment,
+  branches: [],
+  branch: 0,
+  committedEver: null,
+};

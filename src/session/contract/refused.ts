@@ -1,10 +1,10 @@
 /** Why something that was asked for isn't done. Nothing has changed then. */
 import type { Message } from '../../raft/messages.ts';
-import type { ReplyReason } from '../../raft/reasons.ts';
+import type { ReplyReason } from '../../raft/notes.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { EventId, MessageId, VirtualMs } from '../../trace/names.ts';
 import type { Grain } from '../../trace/grain.ts';
-import type { CommandRefusal, RunLimit } from '../../trace/refusal.ts';
+import type { CommandRefusal, RunLimit } from '../../trace/command.ts';
 
 export type Refused =
   | CommandRefusal

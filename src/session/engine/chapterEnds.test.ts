@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { library } from '../../scenarios/library.ts';
-import { zooScenarios } from '../../scenarios/zoo.ts';
-import { kindsOnly } from '../../scenarios/wording.ts';
+import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
+import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import { openScenario } from './scenarioRun.ts';
 import { TestPage } from './testPage.ts';
 

@@ -1,15 +1,14 @@
 /** The second run of a comparison: a pure function of the first run and of what is different. */
-import { beginInline, runOne } from '../../hosts/inline/drive.ts';
+import { beginInline, runOne } from '../../hosts/inline/inlineHost.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { CommandResult } from '../contract/engineProtocol.ts';
-import type { PlayedRun, RefusedCommand } from '../contract/change.ts';
+import type { PlayedRun, RefusedCommand } from '../contract/comparing.ts';
 import { carryOver } from '../contract/likeMessage.ts';
 import type { LongWork } from './longWork.ts';
-import { momentOf, walkTo, type Walker } from './walkToMoment.ts';
-import { resultOf } from './resultOf.ts';
-import { progressOf } from './replayPieces.ts';
+import { momentOf, resultOf, type Walker, walkTo } from './prepare.ts';
+import { progressOf } from './replay.ts';
 import { FigureCounter } from './figureCounter.ts';
 
 export interface DerivedRun {

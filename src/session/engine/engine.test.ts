@@ -1,11 +1,11 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { present } from '../../base/assert.ts';
-import { kindsOnly } from '../../scenarios/wording.ts';
+import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { GivenCommand } from '../contract/engineProtocol.ts';
 import type { Refused } from '../contract/refused.ts';
-import { Refusal } from './engineRefusal.ts';
+import { Refusal } from './longWork.ts';
 import { openScenario, scenarioText } from './scenarioRun.ts';
 import { TestPage, trio } from './testPage.ts';
 import { differenceWhenReopened } from './testReopened.ts';

@@ -1,35 +1,50 @@
-/**
- * The network worker's inside: everything that can be asked of a run, each answered with what changed on the screen. Which
- * moment is shown, and of which branch, is in shownRun.ts; the nodes on which it goes on are in liveNodes.ts.
- */
+// * The network worker's inside: everything that can be asked of a run, each answered with what changed on the screen. Which
+// moment is shown, and of which branch, is in shownRun.ts; the nodes on which it goes on are in shownRun.ts.
+
 import { present } from '../../base/assert.ts';
+import { finish } from '../../base/pieces.ts';
 import { driveOne, EventLost } from '../../hosts/drive.ts';
 import type { NodeHost } from '../../hosts/host.ts';
-import { runOne } from '../../hosts/inline/drive.ts';
+import { InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { exportedRun, type ExportedRun } from '../../scenarios/export/exportedRun.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import type { RunCommand } from '../../trace/command.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { Grain } from '../../trace/grain.ts';
-import type { WorkProgress } from '../../trace/workProgress.ts';
+import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { RunSetup } from '../../trace/run.ts';
+import type { WorkProgress } from '../../trace/workProgress.ts';
+import type { Moment, PlayedRun } from '../contract/comparing.ts';
 import type { CommandResult, EngineRemark, EngineUpdate, GivenCommand, KeptRun, RefusedGiven } from '../contract/engineProtocol.ts';
-import type { PlayedRun } from '../contract/change.ts';
 import type { Refused } from '../contract/refused.ts';
-import type { Moment } from '../contract/moment.ts';
-import { ahead, whyImpossible } from './ahead.ts';
-import type { History } from './history.ts';
-import { LiveNodes } from './liveNodes.ts';
-import { LongWork } from './longWork.ts';
-import { isAhead, walkTo } from './walkToMoment.ts';
-import { playKnown, prepare, type PreparedRun, type RunToOpen } from './prepare.ts';
-import { Refusal } from './engineRefusal.ts';
-import { progressOf } from './replayPieces.ts';
-import { resultOf } from './resultOf.ts';
 import { firstAfter, lastBefore } from './eventSearch.ts';
-import { ShownRun } from './shownRun.ts';
-import type { World } from './world.ts';
+import type { History } from './history.ts';
+import { LongWork, Refusal } from './longWork.ts';
+import { isAhead, playKnown, prepare, type PreparedRun, resultOf, type RunToOpen, walkTo } from './prepare.ts';
+import { progressOf, replayPieces, type World } from './replay.ts';
+import { LiveNodes, ShownRun } from './shownRun.ts';
+
+// Whether a command can be carried out at a moment of a run, tried on a copy where that moment lies ahead.
+
+/** The run as it will be at virtual time `time`: a copy on this thread, when anything happens until then. */
+function ahead(simulation: Simulation, time: VirtualMs, commands: readonly RecordedCommand[]): Simulation {
+  if ((simulation.nextEventAt() ?? Infinity) > time) return simulation;
+  const host = InlineHost.of(simulation.setup.cluster);
+  const copy = restoreInline(simulation.checkpoint(), host, commands);
+  finish(replayPieces(copy, host, { events: Infinity, time }));
+  return copy;
+}
+
+/** Why `command` can't be carried out at the simulation's moment, or no document could hold it; null: it can. */
+async function whyImpossible(simulation: Simulation, command: RunCommand): Promise<Refused | null> {
+  const refused = simulation.whyNot(command);
+  if (refused !== null) return refused;
+  const { whyUntellable } = await import('../../scenarios/tellable.ts');
+  const { setup, observed } = simulation;
+  const ids = observed.map(({ id }) => id);
+  const defect = whyUntellable(command, ids, setup.network.mode);
+  return defect === null ? null : { kind: 'document', defect };
+}
 
 /** How many events a request to find one looks on. */
 const STEP_LIMIT = 20_000;

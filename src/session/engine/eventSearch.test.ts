@@ -1,9 +1,8 @@
 import { beforeEach, expect, it } from 'vitest';
-import { kindsOnly } from '../../scenarios/wording.ts';
-import { zooScenarios } from '../../scenarios/zoo.ts';
-import type { Grain } from '../../trace/grain.ts';
-import { interestOf } from '../../trace/interest.ts';
-import { Refusal } from './engineRefusal.ts';
+import { kindsOnly } from '../../scenarios/decodedScenario.ts';
+import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
+import { type Grain, interestOf } from '../../trace/grain.ts';
+import { Refusal } from './longWork.ts';
 import { openScenario } from './scenarioRun.ts';
 import { TestPage } from './testPage.ts';
 

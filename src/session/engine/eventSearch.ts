@@ -1,19 +1,17 @@
 /** Finds events of a grain on a copy of the run, on this thread: what is shown stays as it is, and nothing is played. */
 import type { Pieces } from '../../base/pieces.ts';
 import type { Checker } from '../../checking/checker.ts';
-import { restoreInline, runOne } from '../../hosts/inline/drive.ts';
-import { InlineHost } from '../../hosts/inline/inlineHost.ts';
+import { InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import type { SimulationState } from '../../simulation/state.ts';
+import type { SimulationState } from '../../simulation/simulationState.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { interestOf } from '../../trace/interest.ts';
+import { autoStop, type Grain, interestOf, NEAR_HEARTBEATS, stopsAt, termBegun } from '../../trace/grain.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import { autoStop, type Grain, NEAR_HEARTBEATS, stopsAt, termBegun } from '../../trace/grain.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { History } from './history.ts';
-import { progressOf } from './replayPieces.ts';
+import { progressOf } from './replay.ts';
 
 /** Between two looks at the clock. */
 const EVENTS_OF_PIECE = 64;

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { library } from '../../scenarios/library.ts';
-import { fires } from '../../trace/firedRules.ts';
-import { eventWith } from './eventWith.ts';
+import { fires } from '../../trace/reasonRanks.ts';
+import { eventWith } from './foreseeing.ts';
 import { openScenario } from './scenarioRun.ts';
 import { TestPage } from './testPage.ts';
-import { kindsOnly } from '../../scenarios/wording.ts';
+import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 
 describe('the same moment with a rule off', () => {
   it('commits what the rule holds back, and changes nothing of the run', async () => {

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { ruleBook, type RuleId } from '../../raft/ruleBook.ts';
-import { fires } from '../../trace/firedRules.ts';
+import { fires } from '../../trace/reasonRanks.ts';
 import { TestPage, trio } from './testPage.ts';
 
 let page: TestPage;

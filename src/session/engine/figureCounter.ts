@@ -1,16 +1,46 @@
-/** Counts a run's figures event by event, so that no trace has to be gone through again. */
-import type { Mutable } from '../../base/mutable.ts';
+// Counts a run's figures event by event, so that no trace has to be gone through again.
+
+import type { Mutable } from '../../base/typeLevel.ts';
+import { rulesWith } from '../../bugs/registry.ts';
 import type { RuleId } from '../../raft/ruleBook.ts';
-import type { Term } from '../../raft/types.ts';
+import { paperRules } from '../../raft/rules.ts';
+import type { Configuration, Term } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
+import { NODES_MAX } from '../../trace/inputLimits.ts';
 import type { VirtualMs } from '../../trace/names.ts';
-import { firedBy, type Firing, type Firings } from '../../trace/firedRules.ts';
-import type { Figures } from '../contract/figures.ts';
+import { firedBy, type Firing, type Firings } from '../../trace/reasonRanks.ts';
+import type { Figures } from '../contract/comparing.ts';
 import { colouredAtStart, type ColouredTerms, withLeader } from '../facts/colouredTerms.ts';
-import { leadershipOf } from '../facts/leadership.ts';
-import { isMajority } from '../facts/reach.ts';
-import { ledNow } from './ledNow.ts';
+import { isMajority, leadershipOf, type LedCluster, type Ranked } from '../facts/whoLeads.ts';
+
+// A running simulation as facts/whoLeads.ts looks at it, so that engine and screen give one answer to who leads.
+
+/** Nobody asks a node that is down whom it would follow. */
+const NO_CONFIG: Configuration = { voters: [], votersOutgoing: [], learners: [] };
+
+/** A moment of a simulation, to be asked who leads and who is a majority. */
+export function ledNow({ observed, conditions, setup }: Pick<Simulation, 'observed' | 'conditions' | 'setup'>): LedCluster {
+  const enough = enoughFor(setup.cluster.bugs);
+  return { nodes: observed.map(ranked), cuts: conditions.cuts, ...(enough === null ? null : { enough }) };
+}
+
+function ranked({ id, status, node, disk }: ObservedNode): Ranked {
+  return {
+    id,
+    status,
+    role: node?.role ?? 'follower',
+    currentTerm: node?.currentTerm ?? disk.currentTerm,
+    config: node?.config ?? NO_CONFIG,
+  };
+}
+
+/** How many of so many voters nodes with these bugs take for a majority; null: as many as the paper. */
+export function enoughFor(bugs: readonly string[]): number[] | null {
+  const { quorumSize } = rulesWith(bugs);
+  if (quorumSize === paperRules.quorumSize) return null;
+  return Array.from({ length: NODES_MAX + 1 }, (_, voters) => quorumSize(voters));
+}
 
 export class FigureCounter {
   readonly #firings = new Map<RuleId, Mutable<Firing>>();

@@ -1,7 +1,6 @@
 /** What somebody's code did in an event of the run, found by playing up to that event again. The run stays as it is. */
 import type { Pieces } from '../../base/pieces.ts';
-import { restoreInline, runOne } from '../../hosts/inline/drive.ts';
-import { InlineHost } from '../../hosts/inline/inlineHost.ts';
+import { InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost.ts';
 import { programOf } from '../../hosts/nodeProgram.ts';
 import { cloneNode } from '../../raft/clone.ts';
 import type { NodeInput } from '../../raft/contract.ts';
@@ -16,7 +15,7 @@ import type { Engine } from './engine.ts';
 import type { AnswerAboutCode } from './handle.ts';
 import type { History } from './history.ts';
 import { remake } from './remake.ts';
-import { progressOf } from './replayPieces.ts';
+import { progressOf } from './replay.ts';
 
 /** What an engine in the sandbox answers, and the usual one doesn't. */
 export function answerAboutCode(engine: Engine): AnswerAboutCode {

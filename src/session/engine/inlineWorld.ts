@@ -1,6 +1,6 @@
 /** A scenario's world with its nodes on this thread: for the command line, for tests, and to find out what a scenario's commands are. */
 import { createChecker } from '../../checking/checker.ts';
-import { beginInline, runOne } from '../../hosts/inline/drive.ts';
+import { beginInline, runOne } from '../../hosts/inline/inlineHost.ts';
 import type { ScenarioWorld } from '../../scenarios/world.ts';
 import { type EventListener } from '../../simulation/simulation.ts';
 import type { RecordedCommand } from '../../trace/command.ts';

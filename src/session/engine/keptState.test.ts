@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { beginInline, commandNow, runUntil } from '../../hosts/inline/drive.ts';
+import { beginInline, commandNow, runUntil } from '../../hosts/inline/inlineHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import { defaultNetwork, freshCluster } from '../../trace/run.ts';
-import { keepState, SharedPieces } from './keptState.ts';
+import { keepState, SharedPieces } from './history.ts';
 
 /** A cluster of three with 300 entries in every log, and writes and messages under way. */
 function busy(): Simulation {

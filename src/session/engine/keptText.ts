@@ -1,11 +1,11 @@
 /** A kept run as a document, without an engine: made again on this thread up to the moment that it stands at. */
 import { finish } from '../../base/pieces.ts';
 import { present } from '../../base/assert.ts';
-import { beginInline } from '../../hosts/inline/drive.ts';
+import { beginInline } from '../../hosts/inline/inlineHost.ts';
 import { exportScenario, printScenario } from '../../scenarios/export/export.ts';
 import { exportedRun } from '../../scenarios/export/exportedRun.ts';
 import type { KeptRun } from '../contract/engineProtocol.ts';
-import { replayPieces } from './replayPieces.ts';
+import { replayPieces } from './replay.ts';
 
 export function keptText({ setup, title, branches, branch, time, events }: KeptRun): string {
   const { commands } = present(

@@ -1,13 +1,11 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { finish } from '../../base/pieces.ts';
-import { kindsOnly } from '../../scenarios/wording.ts';
+import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { EngineAnswer, EngineRequest } from '../contract/engineProtocol.ts';
 import { Engine } from './engine.ts';
 import { createHandler } from './handle.ts';
-import { MirrorHost } from './mirrorHost.ts';
-import { trio } from './testPage.ts';
-import { compareTraces } from './testTraces.ts';
+import { compareTraces, MirrorHost, trio } from './testPage.ts';
 
 const endless = JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, steps: [{ run: 1000 }, { run: 1e9 }] });
 

@@ -1,9 +1,9 @@
-/**
- * Long work of the engine, done in pieces: in between the worker's event loop
- * turns, which is where a cancel comes in, and the page hears how far it is.
- */
+// * Long work of the engine, done in pieces: in between the worker's event loop
+// turns, which is where a cancel comes in, and the page hears how far it is.
+
 import type { Pieces } from '../../base/pieces.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
+import type { Refused } from '../contract/refused.ts';
 
 /** How long a piece may take before the event loop has its turn. */
 const PIECE_MS = 50;
@@ -93,5 +93,17 @@ export class LongWork {
 
   #stopIfCalledOff(): void {
     if (this.#call !== null && this.#calledOff.has(this.#call)) throw new Cancelled('called off');
+  }
+}
+
+// What was asked for can't be done, and nothing has changed.
+
+export class Refusal extends Error {
+  override readonly name = 'Refusal';
+  readonly reason: Refused;
+
+  constructor(reason: Refused) {
+    super(reason.kind);
+    this.reason = reason;
   }
 }

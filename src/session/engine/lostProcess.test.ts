@@ -2,8 +2,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { present } from '../../base/assert.ts';
 import { createPrng, nextBelow } from '../../base/prng.ts';
-import { kindsOnly } from '../../scenarios/wording.ts';
-import { RunKeeper } from '../page/channel/keptRun.ts';
+import { kindsOnly } from '../../scenarios/decodedScenario.ts';
+import { RunKeeper } from '../page/channel/engineClient.ts';
 import { keptText } from './keptText.ts';
 import { openScenario, scenarioText } from './scenarioRun.ts';
 import { TestPage } from './testPage.ts';

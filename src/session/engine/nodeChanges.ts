@@ -1,12 +1,11 @@
 /** Sees from event to event how the nodes stand. */
 import type { NodeId } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
-import type { ObservedNode } from '../../trace/observed.ts';
 import { type NodeChange, nodeSummary } from '../contract/foresight.ts';
-import { leadershipOf } from '../facts/leadership.ts';
-import { ledNow } from './ledNow.ts';
+import { leadershipOf } from '../facts/whoLeads.ts';
+import { ledNow } from './figureCounter.ts';
 
 const NONE: readonly NodeChange[] = [];
 

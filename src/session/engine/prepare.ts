@@ -1,15 +1,21 @@
-/** A run that is made on this thread before anything of it is shown: until it is there, the run before stays. */
+// Runs that are made on this thread before anything of them is shown, and brought to the moment that is wanted.
+
 import type { Pieces } from '../../base/pieces.ts';
-import { beginInline } from '../../hosts/inline/drive.ts';
-import type { InlineHost } from '../../hosts/inline/inlineHost.ts';
-import type { RecordedCommand } from '../../trace/command.ts';
+import { beginInline, type InlineHost } from '../../hosts/inline/inlineHost.ts';
+import type { Simulation } from '../../simulation/simulation.ts';
+import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import type { WorkProgress } from '../../trace/workProgress.ts';
+import { isRequest } from '../../trace/request.ts';
 import type { RunSetup } from '../../trace/run.ts';
+import type { WorkProgress } from '../../trace/workProgress.ts';
+import type { Moment } from '../contract/comparing.ts';
+import type { CommandResult } from '../contract/engineProtocol.ts';
+import type { FigureCounter } from './figureCounter.ts';
 import { History } from './history.ts';
-import { replayPieces } from './replayPieces.ts';
 import { nodesNow } from './nodeChanges.ts';
-import { keepCheckpoint, watch, type World } from './world.ts';
+import { keepCheckpoint, replayPieces, watch, type World } from './replay.ts';
+
+// A run that is made on this thread before anything of it is shown: until it is there, the run before stays.
 
 export interface RunToOpen {
   readonly setup: RunSetup;
@@ -54,4 +60,54 @@ export function* playKnown(
   if (simulation.commandsDone < carriedOut.length)
     yield* replayPieces(simulation, host, { events: Infinity, time: carriedOut.at(-1)?.time ?? 0 });
   history.endTime = Math.max(history.endTime, until.time);
+}
+
+// Bringing a run to a moment of another run that has had the same commands.
+
+/** A run that can be carried on by single events. */
+export interface Walker {
+  readonly simulation: Simulation;
+  readonly tally: FigureCounter;
+  /** Carries out one event that is due by `until`; false when there is none. */
+  readonly runOne: (until: VirtualMs) => boolean | Promise<boolean>;
+}
+
+/** Where a run stands. */
+export function momentOf({ simulation, tally }: Omit<Walker, 'runOne'>): Moment {
+  const { now, commandsDone } = simulation;
+  const more = simulation.nextEventAt() === now;
+  return { time: now, commands: commandsDone, events: more ? tally.inInstant(now) : null };
+}
+
+/** Can `moment` be reached by going on from here? */
+export function isAhead({ simulation, tally }: Omit<Walker, 'runOne'>, moment: Moment): boolean {
+  const { now, commandsDone } = simulation;
+  if (now !== moment.time) return now < moment.time;
+  if (commandsDone !== moment.commands) return commandsDone < moment.commands;
+  return moment.events === null || tally.inInstant(now) <= moment.events;
+}
+
+/**
+ * Goes on to `moment`: everything before its instant, then its commands, then
+ * so many events more. Where this run has fewer events in that instant, it has
+ * them all. `commands`: those recorded for this run.
+ */
+export async function walkTo(walker: Walker, moment: Moment, commands: readonly RecordedCommand[]): Promise<void> {
+  const { simulation, tally, runOne } = walker;
+  const dueAt = (): VirtualMs => simulation.nextEventAt() ?? Infinity;
+  const commandIsNext = (): boolean => {
+    const next = commands[simulation.commandsDone];
+    return next !== undefined && next.afterEvents <= simulation.eventCount;
+  };
+  while (dueAt() < moment.time && (await runOne(moment.time)));
+  while (simulation.commandsDone < moment.commands && dueAt() <= moment.time && (await runOne(moment.time)));
+  const wanted = moment.events ?? Infinity;
+  while (dueAt() === moment.time && !commandIsNext() && tally.inInstant(moment.time) < wanted && (await runOne(moment.time)));
+  // Nothing else is due: only time moves.
+  if (dueAt() > moment.time) await runOne(moment.time);
+}
+
+/** What a command becomes that is given now: nothing comes between it and its event. */
+export function resultOf(simulation: Simulation, command: RunCommand): CommandResult {
+  return { event: simulation.eventCount + 1, request: isRequest(command) ? simulation.requests.length + 1 : null };
 }

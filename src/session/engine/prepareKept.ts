@@ -3,9 +3,8 @@ import { present } from '../../base/assert.ts';
 import { partingOf, type Parting } from '../../trace/traceMarks.ts';
 import type { KeptRun } from '../contract/engineProtocol.ts';
 import { History } from './history.ts';
-import { Cancelled, type LongWork } from './longWork.ts';
+import { Cancelled, type LongWork, Refusal } from './longWork.ts';
 import { playKnown, prepare } from './prepare.ts';
-import { Refusal } from './engineRefusal.ts';
 
 export interface PreparedBranches {
   readonly histories: History[];

@@ -3,7 +3,7 @@
  * its moment, that it was for the leader, what kind of message it was about.
  */
 import { present } from '../../base/assert.ts';
-import { runOne } from '../../hosts/inline/drive.ts';
+import { runOne } from '../../hosts/inline/inlineHost.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { unlessAtLimit } from '../../simulation/limits.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
@@ -11,19 +11,17 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { EngineRequest, EngineUpdate, KeptBranch } from '../contract/engineProtocol.ts';
 import { carryOver } from '../contract/likeMessage.ts';
-import type { Moment } from '../contract/moment.ts';
+import type { Moment } from '../contract/comparing.ts';
 import type { BranchPlan, PlannedCommand } from '../contract/pageCode.ts';
 import type { Refused } from '../contract/refused.ts';
-import { claimedBy } from '../facts/leadership.ts';
+import { claimedBy } from '../facts/whoLeads.ts';
 import { inlineWalker } from './deriveSecondRun.ts';
 import type { Engine } from './engine.ts';
-import { Refusal } from './engineRefusal.ts';
+import { Cancelled, type LongWork, Refusal } from './longWork.ts';
 import { History } from './history.ts';
-import { ledNow } from './ledNow.ts';
-import { Cancelled, type LongWork } from './longWork.ts';
-import { prepare } from './prepare.ts';
-import { progressOf } from './replayPieces.ts';
-import { momentOf, type Walker, walkTo } from './walkToMoment.ts';
+import { ledNow } from './figureCounter.ts';
+import { momentOf, prepare, type Walker, walkTo } from './prepare.ts';
+import { progressOf } from './replay.ts';
 
 type RemakeRequest = Extract<EngineRequest, { op: 'remake' }>;
 

@@ -4,7 +4,7 @@ import { Simulation } from '../../simulation/simulation.ts';
 import { freshCluster } from '../../trace/run.ts';
 import { traceEvent } from '../../trace/testEvent.ts';
 import { type NodeChange, nodeSummary } from '../contract/foresight.ts';
-import { applyEvents, changesFrom, weightOf, WINDOW_LIMIT, type RunSegment } from '../contract/runSegment.ts';
+import { applyEvents, changesFrom, weightOf, WINDOW_LIMIT, type RunSegment } from '../contract/runUpdates.ts';
 import { TestPage, trio } from './testPage.ts';
 
 /** How each node stands after event `event`, by the page's changes. */

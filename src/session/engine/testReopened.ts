@@ -1,13 +1,13 @@
 /** Is an exported run, opened again, the run that it was? */
-import { beginInline, runEvents } from '../../hosts/inline/drive.ts';
-import { kindsOnly } from '../../scenarios/wording.ts';
+import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
+import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { Run } from '../../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 import type { Frame } from '../contract/frame.ts';
 import { deriveSecondRun } from './deriveSecondRun.ts';
-import { Refusal } from './engineRefusal.ts';
+import { Refusal } from './longWork.ts';
 import { openScenario, scenarioText } from './scenarioRun.ts';
 import { TestPage } from './testPage.ts';
 

@@ -1,10 +1,9 @@
 import { expect, it } from 'vitest';
-import { beginInline, commandNow, runOne } from '../../hosts/inline/drive.ts';
-import type { InlineHost } from '../../hosts/inline/inlineHost.ts';
+import { beginInline, commandNow, type InlineHost, runOne } from '../../hosts/inline/inlineHost.ts';
 import { defaultClient } from '../../trace/client.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
-import { momentOf, walkTo, type Walker } from './walkToMoment.ts';
+import { momentOf, walkTo, type Walker } from './prepare.ts';
 import { FigureCounter } from './figureCounter.ts';
 
 const cluster = freshCluster(3);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { TestPage } from '../engine/testPage.ts';
-import { answerAhead, askersOf } from './clientAnswer.ts';
+import { answerAhead, askersOf } from './requestAttempts.ts';
 
 it('a client that waits hears what the run has for it; where that is open, what it hangs on', async () => {
   const page = new TestPage();

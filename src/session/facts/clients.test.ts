@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { ReplyReason } from '../../raft/reasons.ts';
+import type { ReplyReason } from '../../raft/notes.ts';
 import { type ClientActor, type ClientOperation, type ClientStep, defaultClient } from '../../trace/client.ts';
 import type { RequestFate, RequestRecord, TraceEvent } from '../../trace/event.ts';
 import { requestsOfClients } from '../contract/operations.ts';
-import { clientViews } from './clients.ts';
+import { clientViews } from './clientFacts.ts';
 import { frameOf } from './testFrame.ts';
 
 const asks = { op: 'propose', command: { append: ['list', 'c1.3'], client: 'c1', seq: 3 } } as const;

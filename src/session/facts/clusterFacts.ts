@@ -1,12 +1,12 @@
-/**
- * What the cluster as a whole knows, read off one frame: who leads, how far
- * the log is committed, and what will become of every entry. Facts are worked
- * out once per frame and kept with it, so that asking per cell is cheap.
- */
+// * What the cluster as a whole knows, read off one frame: who leads, how far
+// the log is committed, and what will become of every entry. Facts are worked
+// out once per frame and kept with it, so that asking per cell is cheap.
+
 import type { Configuration, Entry, LogIndex, NodeId, Term } from '../../raft/types.ts';
+import type { ClusterState } from '../contract/cluster.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
-import { claimedBy, type Leadership, leadershipOf } from './leadership.ts';
-import { type Counting, majorityOf } from './reach.ts';
+import type { PageState } from '../contract/pageState.ts';
+import { claimedBy, type Counting, type Leadership, leadershipOf, majorityOf } from './whoLeads.ts';
 
 /**
  * What is true of one entry on one node.
@@ -47,7 +47,7 @@ export function termAt(node: NodeFrame, index: LogIndex): Term | null {
   return entryAt(node, index)?.term ?? null;
 }
 
-/** Who leads, what keeps it from committing, and who only thinks it leads: leadership.ts says how that is decided. */
+/** Who leads, what keeps it from committing, and who only thinks it leads: whoLeads.ts says how that is decided. */
 export function leadership(frame: Frame): Leadership<NodeFrame> {
   return factsOf(frame).leadership;
 }
@@ -271,4 +271,34 @@ function findConflict(a: readonly Entry[], b: readonly Entry[]): LogIndex {
     if (a[index - startA]?.term !== b[index - startB]?.term) return index;
   }
   return Infinity;
+}
+
+/**
+ * Whether there is anything to play: virtual time that runs by itself, or, in
+ * manual mode, what was recorded after the cursor or is due without anybody's hand.
+ */
+export function canPlay({ frame }: Pick<ClusterState, 'frame'>): boolean {
+  return frame.network.mode === 'timed' || frame.nextEventAt !== null || frame.eventCount < frame.endEvents;
+}
+
+/** What the browser's tab says of the page. */
+export type DocumentTitle =
+  | { readonly is: 'starting' | 'stopped' }
+  | { readonly is: 'violated'; readonly property: string }
+  /** `hindered`: it can’t commit. */
+  | { readonly is: 'leads'; readonly leaders: readonly NodeId[]; readonly term: Term; readonly hindered: boolean }
+  | { readonly is: 'leaderless'; readonly term: Term };
+
+export function documentTitle({
+  phase,
+  trouble,
+  frame,
+}: Pick<PageState, 'phase' | 'trouble'> & Pick<ClusterState, 'frame'>): DocumentTitle {
+  if (phase === 'boot') return { is: 'starting' };
+  if (phase === 'failed' || trouble?.is === 'died') return { is: 'stopped' };
+  const violated = frame.invariants.find((invariant) => invariant.violation !== null);
+  if (violated !== undefined) return { is: 'violated', property: violated.property };
+  const leaders = leadersOf(frame).map(({ id }) => id);
+  const term = termOnShow(frame);
+  return leaders.length === 0 ? { is: 'leaderless', term } : { is: 'leads', leaders, term, hindered: isHindered(frame) };
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { noFigures } from '../contract/figures.ts';
-import { emptyFrame } from '../contract/emptyFrame.ts';
+import { noFigures } from '../contract/comparing.ts';
+import { emptyFrame } from '../contract/pageState.ts';
 import type { Frame } from '../contract/frame.ts';
 import { frameOf, nodeFrame, votersOf } from './testFrame.ts';
 import { comparedFigures } from './comparedFigures.ts';

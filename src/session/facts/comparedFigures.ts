@@ -1,7 +1,10 @@
-/** Two clusters side by side in figures, row by row. */
+// Two clusters side by side in figures, row by row.
+
 import type { NodeId, Term } from '../../raft/types.ts';
+import type { RunSetup } from '../../trace/run.ts';
 import type { Frame } from '../contract/frame.ts';
 import { committedIndex, highestTerm, isHindered, leadersOf, termOnShow } from './clusterFacts.ts';
+import { differingOptions, type OptionEntry } from './optionBook.ts';
 
 /** What is counted, in the order of the table. */
 export type FigureId = 'term' | 'leader' | 'elections' | 'leaders' | 'leaderless' | 'messages' | 'refusals' | 'rollbacks' | 'committed';
@@ -68,4 +71,19 @@ function measure(value: FigureValue): number | string | null {
     case 'nobody':
       return null;
   }
+}
+
+// In what the two sides of a comparison differ.
+
+export interface Differences {
+  readonly options: readonly OptionEntry[];
+  /** They don't have the same bugs. */
+  readonly bugs: boolean;
+}
+
+export function differencesOf(a: RunSetup, b: RunSetup): Differences {
+  return {
+    options: differingOptions(a.cluster.options, b.cluster.options),
+    bugs: a.cluster.bugs.join() !== b.cluster.bugs.join(),
+  };
 }

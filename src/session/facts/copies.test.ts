@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeFrame } from '../contract/frame.ts';
-import { progressOf } from './why/testCluster.ts';
-import { commitNeed, copiesAt, type CopiesView, votersOf } from './copies.ts';
+import { progressOf } from './why/testStage.ts';
+import { commitNeed, copiesAt, type CopiesView, votersOf } from './entryCopies.ts';
 import { entriesOf, frameOf, nodeFrame, votersOf as voters } from './testFrame.ts';
 
 const match = (matchIndex: number) => progressOf(matchIndex + 1, matchIndex);

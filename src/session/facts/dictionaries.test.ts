@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { DictValue } from '../../raft/types.ts';
-import { dictMark, dictSummary, dictTable, formatDictValue } from './dictionaries.ts';
+import { dictMark, dictSummary, dictTable, formatDictValue } from './logFacts.ts';
 import { nodeFrame } from './testFrame.ts';
 
 function node(id: string, lastApplied: number, values: Record<string, DictValue>, is = {}) {

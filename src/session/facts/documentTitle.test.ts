@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { frameOf, nodeFrame, votersOf } from './testFrame.ts';
-import { documentTitle } from './documentTitle.ts';
+import { documentTitle } from './clusterFacts.ts';
 
 const config = votersOf(3);
 const leads = nodeFrame('S2', { role: 'leader', currentTerm: 4, config });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { believersOf, entryFate } from './clusterFacts.ts';
-import { doomedRuns } from './doomedRuns.ts';
+import { doomedRuns } from './logFacts.ts';
 import { entriesOf, frameOf, nodeFrame, votersOf } from './testFrame.ts';
 
 const config = votersOf(5);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { TraceEvent } from '../../trace/event.ts';
 import { traceEvent } from '../../trace/testEvent.ts';
-import { eventAt, findAhead, findBack } from './events.ts';
+import { eventAt, findAhead, findBack } from './eventWindow.ts';
 
 describe('finding an event', () => {
   // The window need not begin with the first event of the run.

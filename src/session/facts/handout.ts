@@ -1,10 +1,10 @@
 /** The logs as they were at any moment that the page has the events of, for a sheet of paper. */
 import type { Entry, LogIndex, NodeId, Term } from '../../raft/types.ts';
-import { applyWrite, preparedDisk } from '../../simulation/disks.ts';
+import { applyWrite, preparedDisk } from '../../simulation/clock.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { NodeChange } from '../contract/foresight.ts';
 import { colouredAtStart, withLeader } from './colouredTerms.ts';
-import type { TimelineSource } from './timeline/timeline.ts';
+import type { TimelineSource } from './timeline/timelineData.ts';
 
 /** What a node has on its disk. */
 export interface PrintedLog extends Omit<NodeChange, 'event'> {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Configuration } from '../../raft/types.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
-import { leadershipOf } from './leadership.ts';
+import { leadershipOf } from './whoLeads.ts';
 import { frameOf, nodeFrame, votersOf } from './testFrame.ts';
 
 const five = votersOf(5);

@@ -3,8 +3,8 @@ import { note } from '../../raft/notes.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
 import { appendEntries, envelopeOf, noOps, traceEvent } from '../../trace/testEvent.ts';
 import type { Frame } from '../contract/frame.ts';
-import { fateOf, findEnvelope } from './messageFate.ts';
-import { pictured } from './why/testCluster.ts';
+import { fateOf, findEnvelope } from './requestAttempts.ts';
+import { pictured } from './why/testStage.ts';
 
 const request = envelopeOf(
   appendEntries({ from: 'S3', to: 'S2', term: 2, prevLogIndex: 15, prevLogTerm: 2, entries: noOps(16, 18, 2), leaderCommit: 15 }),

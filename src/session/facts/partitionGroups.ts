@@ -1,7 +1,7 @@
 /** Who reaches whom, as groups: read off the cuts, and made for the usual experiments. */
 import type { NodeId } from '../../raft/types.ts';
 import type { LinkEnd } from '../../trace/command.ts';
-import { type Counting, majorityOf } from './reach.ts';
+import { type Counting, majorityOf } from './whoLeads.ts';
 
 /** A group's number for every node, from 0 on. */
 export type Assignment = Readonly<Record<NodeId, number>>;

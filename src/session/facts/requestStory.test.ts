@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { note } from '../../raft/notes.ts';
 import type { ClientRequest } from '../../raft/types.ts';
 import type { RequestFate, RequestRecord, TraceEvent } from '../../trace/event.ts';
-import { requestIndex, requestStory } from './requestStory.ts';
+import { requestIndex, requestStory } from './eventWindow.ts';
 
 function request(is: Partial<RequestFate> = {}, asks: ClientRequest = { op: 'propose', command: { set: ['x', '7'] } }): RequestRecord {
   return {

@@ -1,7 +1,7 @@
 /** A whole run as a small picture: its timeline as a few paths, which take their colours from the page's theme. */
 import type { Term } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
-import type { LaneSegment, Timeline, TimelineMessage } from './timeline/timeline.ts';
+import type { LaneSegment, Timeline, TimelineMessage } from './timeline/timelineData.ts';
 
 /** What is drawn, the lowest first. Form is role, and each has one width and one opacity. */
 export const sketchMarks = [

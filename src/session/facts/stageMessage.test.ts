@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Message } from '../../raft/messages.ts';
 import { appendEntries, envelopeOf, timeoutNow } from '../../trace/testEvent.ts';
 import { frameOf, nodeFrame } from './testFrame.ts';
-import { isCalm, messageLabel } from './stageMessage.ts';
+import { isCalm, messageLabel } from './stageFacts.ts';
 
 const frame = frameOf([nodeFrame('S2', { currentTerm: 4 }), nodeFrame('S3', { currentTerm: 2 })]);
 const refusal: Message = {

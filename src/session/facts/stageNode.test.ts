@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { traceEvent } from '../../trace/testEvent.ts';
 import type { NodeFrame } from '../contract/frame.ts';
 import { entriesOf, frameOf, nodeFrame, votersOf } from './testFrame.ts';
-import { nodeView, pausedSince, timerShare } from './stageNode.ts';
+import { nodeView, pausedSince, timerShare } from './stageFacts.ts';
 
 const config = votersOf(5);
 

@@ -2,10 +2,10 @@
 import type { NodeId, RaftOptions } from '../../raft/types.ts';
 import { isUpToDate } from '../../raft/upToDate.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
-import { clusterConfig } from './members/membership.ts';
+import { clusterConfig } from './members/memberFacts.ts';
 import { lastLogIndex, termAt } from './clusterFacts.ts';
-import { canReach, isUp } from './reach.ts';
-import { countVotes } from './voteCount.ts';
+import { canReach, isUp } from './whoLeads.ts';
+import { countVotes } from './entryCopies.ts';
 
 /** Split votes cost a healthy cluster an election timeout each; as many as this in a row it doesn't lose. */
 const TIMEOUTS_LEAST = 8;

@@ -1,7 +1,7 @@
 /** Frames for tests: say only what the test is about. */
 import type { Command, Configuration, Entry, NodeId, Term } from '../../raft/types.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
-import { emptyFrame } from '../contract/emptyFrame.ts';
+import { emptyFrame } from '../contract/pageState.ts';
 
 /** Entries from `after + 1` on, one per term given, with commands where given (no-ops elsewhere). */
 export function entriesOf(terms: readonly Term[], after = 0, commands: readonly Command[] = []): Entry[] {

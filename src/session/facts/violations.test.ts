@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Frame } from '../contract/frame.ts';
 import { frameOf } from './testFrame.ts';
-import { latestViolation, stopsForViolation } from './violations.ts';
+import { latestViolation, stopsForViolation } from './brokenInvariants.ts';
 
 /** The events at which these were broken; null: they hold. */
 function found(events: { vote: number | null; commit: number | null }, is: Partial<Frame> = {}): Frame {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { votersOf } from './testFrame.ts';
-import { countVotes } from './voteCount.ts';
+import { countVotes } from './entryCopies.ts';
 
 const joint = { voters: ['S3', 'S4', 'S5'], votersOutgoing: ['S1', 'S2', 'S3'], learners: [] };
 const among =

@@ -5,8 +5,8 @@ import type { Selection } from '../contract/cluster.ts';
 import type { Frame } from '../contract/frame.ts';
 import { requestsOfClients } from '../contract/operations.ts';
 import { leadership, newestLeader } from './clusterFacts.ts';
-import { plainLog } from './headline/plainLog.ts';
-import { candidatesAfter, canWin } from './headline/vote.ts';
+import { plainLog } from './headline/leaderFacts.ts';
+import { candidatesAfter, canWin } from './headline/electionFacts.ts';
 import { shapedCut } from './partitionShapes.ts';
 
 /** `command` null: it needs a leader, and there is none. */

@@ -3,7 +3,7 @@ import { Gunzip, unzipSync } from 'fflate';
 import { archiveKind } from '../../importers/archiveKind.ts';
 import { encodingOf } from '../../importers/lines.ts';
 import { SNIFFED_BYTES } from '../../importers/sniff.ts';
-import { mayHoldRecords, recordLines } from '../../importers/wrappers/records.ts';
+import { mayHoldRecords, recordLines } from '../../importers/wrappers/envelopes.ts';
 import { textOf } from './decodeBytes.ts';
 import { bytesOf, readable, type Sliced } from './fileRanges.ts';
 

@@ -1,5 +1,5 @@
 /** Where the events of a foreign trace stand on an axis. */
-import type { ForeignTrace } from '../../importers/trace.ts';
+import type { ForeignTrace } from '../../importers/foreignTrace.ts';
 
 export interface TimeAxis {
   /** `order`: not every event has a time, or the files' times can't be compared, so the axis counts events. */

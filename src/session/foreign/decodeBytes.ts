@@ -1,6 +1,6 @@
 /** Bytes of a file as text. */
 import { type Decode, encodingOf } from '../../importers/lines.ts';
-import type { Encoding } from '../../importers/trace.ts';
+import type { Encoding } from '../../importers/foreignTrace.ts';
 
 const decoders: Partial<Record<Encoding, TextDecoder>> = {};
 

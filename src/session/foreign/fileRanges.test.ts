@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { stampAt, timeIn } from '../../importers/stamps.ts';
-import type { Encoding } from '../../importers/trace.ts';
+import type { Encoding } from '../../importers/foreignTrace.ts';
 import { type LargeFile, type LogRange, partsOf, rangeIn, textOfTime, wholeOf } from './fileRanges.ts';
 
 /** Counts what is read at once, as a file of gigabytes must never be held. */

@@ -1,8 +1,7 @@
 /** Parts of files that are too large to be read whole. Looks into them where it has to, and holds no more than a piece at a time. */
 import { LINES_MAX, widthOf } from '../../importers/lines.ts';
-import type { LogMs } from '../../importers/lineRef.ts';
-import { clockOf, type Stamp, timeIn } from '../../importers/stamps.ts';
-import type { Encoding } from '../../importers/trace.ts';
+import { clockOf, type LogMs, type Stamp, timeIn } from '../../importers/stamps.ts';
+import type { Encoding } from '../../importers/foreignTrace.ts';
 import { decodeBytes } from './decodeBytes.ts';
 
 /** More of all files together isn't read. */

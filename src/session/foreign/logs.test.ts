@@ -1,11 +1,10 @@
 import { expect, it } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { judgeForeign } from '../../importers/checks/checkForeign.ts';
-import type { LineRef } from '../../importers/lineRef.ts';
+import type { LineRef } from '../../importers/stamps.ts';
 import { readSamples, readTexts, sample } from '../../importers/testRead.ts';
 import { axisOf } from './axis.ts';
-import { findLine } from './find.ts';
-import { ForeignLogs } from './logs.ts';
+import { findLine, ForeignLogs } from './logs.ts';
 
 const names = ['etcd-text/n1.log', 'etcd-text/n2.log', 'etcd-text/n3.log'];
 const trace = readSamples(...names);

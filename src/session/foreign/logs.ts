@@ -1,11 +1,15 @@
-/** Other systems' logs, once they are read: lines, what each tells, and what was known by then. */
-import { type Known, KnownNode } from '../../importers/known.ts';
+// Other systems' logs, once they are read: lines, what each tells, and what was known by then.
+
+import type { Pieces } from '../../base/pieces.ts';
 import type { LogViolation } from '../../importers/checks/checkVerdict.ts';
+import type { ForeignEvent, ForeignMessage, ForeignTrace } from '../../importers/foreignTrace.ts';
+import { nameOf, parseFields } from '../../importers/jsonFields.ts';
+import { type Known, KnownNode } from '../../importers/known.ts';
 import { textOf } from '../../importers/lines.ts';
-import type { ForeignEvent, ForeignMessage, ForeignTrace } from '../../importers/trace.ts';
-import type { LineRef } from '../../importers/lineRef.ts';
+import type { LineRef } from '../../importers/stamps.ts';
+import { unwrap } from '../../importers/wrappers/unwrap.ts';
 import { decodeBytes } from './decodeBytes.ts';
-import type { ReadLogs } from './readerProtocol.ts';
+import type { ReadLogs } from './logReader.ts';
 
 export class ForeignLogs {
   readonly read: ReadLogs;
@@ -186,4 +190,75 @@ export function linesOf({ events, operations }: ForeignTrace, found: LogViolatio
   return found.history.part
     .flatMap((id) => operations[id] ?? [])
     .flatMap(({ asked, answered }) => (answered === null ? [asked] : [asked, answered]));
+}
+
+/** For each event the term of its node after it; -1: unknown. */
+export function termsOf({ lanes, events }: ForeignTrace): Int32Array {
+  const nodes = lanes.map(() => new KnownNode());
+  return Int32Array.from(events, (event) => {
+    const node = nodes[event.lane];
+    node?.add(event);
+    return node?.term ?? -1;
+  });
+}
+
+/** The terms that are known to have had a leader, each with the first event that shows it. `terms`: from termsOf. */
+export function ledTermsOf({ events }: ForeignTrace, terms: Int32Array): { term: number; event: number }[] {
+  const first = new Map<number, number>();
+  events.forEach(({ says }, event) => {
+    const term = terms[event] ?? -1;
+    if (term > 0 && !first.has(term) && (says.role === 'leader' || (says.leader ?? null) !== null)) first.set(term, event);
+  });
+  return [...first].map(([term, event]) => ({ term, event }));
+}
+
+// Finds text in logs, line by line from a place on, through all files and round to where it began.
+
+/** Lines between two pieces. */
+const PIECE = 5000;
+
+/** `wanted`: any of these, in any case. null: it stands nowhere. */
+export function* findLine(logs: ForeignLogs, wanted: readonly string[], from: LineRef, step: -1 | 1): Pieces<null, LineRef | null> {
+  const needles = wanted.map((text) => text.toLowerCase());
+  const count = logs.read.trace.files.length;
+  let all = 0;
+  for (let i = 0; i < count; i += 1) all += logs.lineCount(i);
+  let { file, line } = from;
+  for (let looked = 1; looked <= all; looked += 1) {
+    line += step;
+    while (line < logs.firstLine(file) || line > logs.lastLine(file)) {
+      file = (file + step + count) % count;
+      line = step > 0 ? logs.firstLine(file) : logs.lastLine(file);
+    }
+    const text = logs.text({ file, line }).toLowerCase();
+    if (needles.some((needle) => text.includes(needle))) return { file, line };
+    if (looked % PIECE === 0) yield null;
+  }
+  return null;
+}
+
+// What a line says, without its wrapper, time, level and source, for where those are shown beside it.
+
+const PREAMBLE =
+  /^\s*(?:raft|\[)?\d{4}[-/]\d\d[-/]\d\d[ T][\d:.]+(?:Z| ?[+-]\d\d:?\d\d)?\]?\s+(?:[A-Z] \| |[A-Z]+: |\[[A-Z]+\] +)?(?:[a-z][\w./]*: )?/;
+const SAYS_NOTHING = /^@|^(?:level|ts|caller|logger|msg|local-member-id|cluster-id|stream-\w+-type|round-tripper-name|rtt|stacktrace)$/;
+const GIST_MAX = 260;
+
+export function lineGist(line: string): string {
+  const { text } = unwrap(line);
+  const fields = text.startsWith('{') ? parseFields(text) : null;
+  const message = fields?.['msg'] ?? fields?.['@message'];
+  const rest = Object.entries(fields ?? {}).flatMap(([key, value]) =>
+    SAYS_NOTHING.test(key) ? [] : `${key}=${nameOf(value) ?? JSON.stringify(value)}`,
+  );
+  const gist = typeof message === 'string' ? [message, ...rest].join(' ') : text.replace(PREAMBLE, '');
+  // The error comes last, so the middle is left out.
+  return gist.length <= GIST_MAX ? gist : `${gist.slice(0, GIST_MAX / 2)} … ${gist.slice(-GIST_MAX / 2)}`;
+}
+
+/** A line of JSON has its message far to the right, so it's shown as time and gist. Other lines stay as they are. */
+export function readableLine(line: string): string {
+  if (!line.includes('{"')) return line;
+  const time = /\d\d:\d\d:\d\d(?:\.\d{3})?/.exec(line)?.[0];
+  return time === undefined ? line : [time, unwrap(line).writer, lineGist(line)].filter((part) => part !== '').join(' ');
 }

@@ -1,8 +1,8 @@
 /** What clients asked and heard, one history for each thing that they asked about. */
 import type { FalseHistory } from '../../importers/checks/checkVerdict.ts';
-import type { ForeignOperation } from '../../importers/foreignHistory.ts';
-import type { LineRef } from '../../importers/lineRef.ts';
-import type { ReadLogs } from './readerProtocol.ts';
+import type { ForeignOperation } from '../../importers/foreignTrace.ts';
+import type { LineRef } from '../../importers/stamps.ts';
+import type { ReadLogs } from './logReader.ts';
 
 export interface ReportedOperation extends ForeignOperation {
   /** Its place in the trace. */

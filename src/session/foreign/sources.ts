@@ -1,13 +1,14 @@
-/** Files on their way into one trace: what each is taken for, and which part of it is read. The page and the command line do it alike. */
-import { formats } from '../../importers/formats.ts';
+// Files on their way into one trace: what each is taken for, and which part of it is read. The page and the command line do it alike.
+
+import { finish } from '../../base/pieces.ts';
 import { LineExpression } from '../../importers/formats/expression.ts';
-import { encodingOf } from '../../importers/lines.ts';
+import { eatLines, encodingOf } from '../../importers/lines.ts';
 import type { ForeignSource } from '../../importers/logFile.ts';
-import { headOf, type Recognised, recognise } from '../../importers/sniff.ts';
-import { LogLayout } from '../../importers/wrappers/layout.ts';
+import { formats, headOf, recognise, type Recognised } from '../../importers/sniff.ts';
+import { LogLayout } from '../../importers/wrappers/unwrap.ts';
 import { decodeBytes } from './decodeBytes.ts';
 import { bytesOf, type FileRange, type LargeFile, type LogRange, partsOf, readable, type Sliced, type TooMuch } from './fileRanges.ts';
-import type { ReadingChoice } from './readerProtocol.ts';
+import type { ExpressionTrial, ReadingChoice } from './logReader.ts';
 
 /** A file whose beginning was looked at. */
 export interface LookedAt extends LargeFile {
@@ -64,4 +65,26 @@ export async function take(files: readonly LookedAt[], range: LogRange | null): 
     firstLine: parts?.[i]?.firstLine,
   }));
   return { sources: await Promise.all(sources), parts };
+}
+
+// What an expression finds in the first lines of a text, before all of it is read.
+
+const SHOWN_LINES = 40;
+const SHOWN_LENGTH = 400;
+
+/** @param begin hears of every line before it is read: the expression may never come back from it */
+export function tryLines(bytes: Uint8Array, source: string, begin: (line: number) => void): ExpressionTrial {
+  const expression = new LineExpression(source);
+  const shown: ExpressionTrial['shown'][number][] = [];
+  let [lines, told] = [0, 0];
+  const line = (text: string, number: number): void => {
+    begin(number);
+    const finds = expression.finds(text);
+    lines = number;
+    if (finds.length > 0) told += 1;
+    if (text !== '' && shown.length < SHOWN_LINES)
+      shown.push({ text: text.slice(0, SHOWN_LENGTH), finds: finds.filter(({ to }) => to <= SHOWN_LENGTH) });
+  };
+  finish(eatLines(bytes, encodingOf(bytes), decodeBytes, { line, complain: () => undefined }));
+  return { lines, told, shown };
 }

@@ -1,12 +1,148 @@
-/** Many answers judged at once: to one task, and beside each other. */
+// Many answers at once: read as teachers collect them, and judged beside each other.
+
+import { dsvFormat } from 'd3';
 import { present } from '../../base/assert.ts';
 import type { Pieces } from '../../base/pieces.ts';
-import { LinkDefect, type LinkTrouble } from '../links/linkDefect.ts';
+import { LinkDefect, type LinkTrouble } from '../links/linkContents.ts';
 import { beginningWith, isSeedOf, nameKey } from './beginning.ts';
 import { judge, type TaskVerdict, textOf } from './judgeAnswer.ts';
-import { findAnswers, type Handed } from './answerTable.ts';
 import type { HomeworkAnswer, Task } from './task.ts';
 import { readAnswer, readTask } from './taskLinks.ts';
+
+// Answers as teachers collect them: links in lines, or a table with a column of them, as a course's own system saves it.
+
+/** One that was handed in, or should have been. */
+export interface Handed {
+  /** Of the text, from 1. */
+  readonly row: number;
+  /** As the table has it; null: it has no names. */
+  readonly name: string | null;
+  /** From its `#` on; null: what stands there is no answer. */
+  readonly link: string | null;
+  /** Nothing stands there. */
+  readonly empty: boolean;
+}
+
+export interface FoundAnswers {
+  readonly handed: readonly Handed[];
+  /** Links of tasks, which may stand anywhere. */
+  readonly tasks: readonly string[];
+}
+
+const LINK = /#v\d{1,6}\.([a-z]+)\.[\w-]*/g;
+const WHOLE_NAME = /^(full |student |display |your )?name( of student)?$|^student$|^who$/i;
+const FIRST_NAME = /^(first|given) ?name$/i;
+const LAST_NAME = /^(last|sur|family) ?name$/i;
+/** Characters in which the separator shows. */
+const TRIED = 100_000;
+
+/** Finds the answers in `text`, whatever it is. */
+export function findAnswers(text: string): FoundAnswers {
+  // Mail programs that look at links first write them so.
+  const plain = text
+    .normalize()
+    .replace(/^\uFEFF/, '')
+    .replaceAll(/%23(?=v\d)/gi, '#');
+  const tasks = linksIn(plain, 't');
+  const rows = rowsOf(plain);
+  const column = columnOfLinks(rows);
+  if (column === null) return { handed: lines(plain), tasks };
+  const head = rowOfHeads(rows, column);
+  const nameIn = nameReader(rows[head] ?? null, rows, column);
+  const handed = rows.flatMap((row, i): Handed[] => {
+    const whole = row.join('\n');
+    const [link = null] = linksIn(row[column] ?? '', 'a').concat(linksIn(whole, 'a'));
+    if (i <= head || /^(?:```\w*)?$/.test(whole.trim()) || (link === null && linksIn(whole, 't').length > 0)) return [];
+    return [{ row: i + 1, name: nameIn(row), link, empty: (row[column] ?? '').trim() === '' }];
+  });
+  return { handed, tasks };
+}
+
+/** `rows` as a table for other programs. What a spreadsheet would take for a formula is text there. */
+export function tableText(rows: readonly (readonly (string | number | null)[])[]): string {
+  return `${dsvFormat(',').formatRows(rows.map((row) => row.map((cell) => (typeof cell === 'number' ? String(cell) : harmless(cell ?? '')))))}\n`;
+}
+
+function harmless(text: string): string {
+  return /^\s*[=+\-@\t\r]/.test(text) ? `'${text}` : text;
+}
+
+function linksIn(text: string, kind: 'a' | 't'): string[] {
+  return [...text.matchAll(LINK)].flatMap(([link, of]) => (of === kind ? [link] : []));
+}
+
+/** By the separator that Excel's first line names, else by the one that most rows have. */
+function rowsOf(text: string): string[][] {
+  const named = /^"?sep=([,;\t|])/i.exec(text)?.[1];
+  const tried = ['\t', ';', ',', '|'].map((separator) => {
+    const split = dsvFormat(separator)
+      .parseRows(text.slice(0, TRIED))
+      .filter(({ length }) => length > 1);
+    return { separator, rows: split.length, cells: split.flat().length };
+  });
+  const [best] = tried.sort((a, b) => b.rows - a.rows || b.cells - a.cells);
+  return dsvFormat(named ?? best?.separator ?? ',').parseRows(text);
+}
+
+function widthOf(rows: readonly (readonly string[])[]): number {
+  return rows.reduce((most, { length }) => Math.max(most, length), 0);
+}
+
+/** A title may stand above the heads, and students without an answer below them. -1: the table begins with an answer. */
+function rowOfHeads(rows: readonly (readonly string[])[], links: number): number {
+  const above = rows.slice(
+    0,
+    rows.findIndex((row) => linksIn(row.join('\n'), 'a').length > 0),
+  );
+  const isFilled = (row: readonly string[]): boolean =>
+    (row[links] ?? '').trim() !== '' && row.filter((cell) => cell.trim() !== '').length > 1;
+  const hasNames = (row: readonly string[]): boolean =>
+    row.some((cell) => [WHOLE_NAME, FIRST_NAME, LAST_NAME].some((head) => head.test(cell.trim())));
+  return [above.findIndex(hasNames), above.findIndex(isFilled)].find((at) => at >= 0) ?? Math.min(0, above.length - 1);
+}
+
+/** The column with most answers; null: it is no table. */
+function columnOfLinks(rows: readonly (readonly string[])[]): number | null {
+  const counts = Array.from({ length: widthOf(rows) }, () => 0);
+  if (counts.length < 2) return null;
+  for (const row of rows)
+    for (const [column, cell] of row.entries()) if (linksIn(cell, 'a').length > 0) counts[column] = (counts[column] ?? 0) + 1;
+  const most = counts.reduce((a, b) => Math.max(a, b));
+  return most === 0 ? null : counts.lastIndexOf(most);
+}
+
+/** A table without heads has names where it has one other column. */
+function nameReader(
+  head: readonly string[] | null,
+  rows: readonly (readonly string[])[],
+  links: number,
+): (row: readonly string[]) => string | null {
+  const named = (pattern: RegExp): number => head?.findIndex((cell) => pattern.test(cell.trim())) ?? -1;
+  const whole = named(WHOLE_NAME);
+  const width = widthOf(rows);
+  const columns = whole >= 0 ? [whole] : [named(FIRST_NAME), named(LAST_NAME)].filter((column) => column >= 0);
+  const [only] = columns.length === 0 && width === 2 ? [1 - links] : [];
+  const from = only === undefined ? columns : [only];
+  // A row may have nothing but its link.
+  return (row) =>
+    from
+      .map((column) => row[column] ?? '')
+      .filter((cell) => linksIn(cell, 'a').length === 0)
+      .join(' ')
+      .trim() || null;
+}
+
+/** Every line with a link is an answer; one that has the look of a link and is none is told, all others are talk. */
+function lines(text: string): Handed[] {
+  return text.split(/\r?\n/).flatMap((line, i): Handed[] => {
+    const links = linksIn(line, 'a');
+    if (links.length > 0) return links.map((link) => ({ row: i + 1, name: null, link, empty: false }));
+    const isOther = /https?:\/\/|#v\d/.test(line) && linksIn(line, 't').length === 0;
+    return isOther ? [{ row: i + 1, name: null, link: null, empty: false }] : [];
+  });
+}
+
+// Many answers judged at once: to one task, and beside each other.
 
 export interface Judged {
   readonly row: number;

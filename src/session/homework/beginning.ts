@@ -1,15 +1,18 @@
-/**
- * Where a task begins for whom. With seeds of their own, the run is made again up to its moment with a seed from the
- * name, until one is found with which the cluster stands as the teacher saw it: the same roles, terms and logs. From
- * there on timers and messages take other times, so that nobody can repeat another's answer.
- */
+// * Where a task begins for whom. With seeds of their own, the run is made again up to its moment with a seed from the
+// name, until one is found with which the cluster stands as the teacher saw it: the same roles, terms and logs. From
+// there on timers and messages take other times, so that nobody can repeat another's answer.
+
+import { present } from '../../base/assert.ts';
 import { createHash, hashDigest, hashText } from '../../base/hash.ts';
-import { beginInline, commandNow, runOne } from '../../hosts/inline/drive.ts';
+import { beginInline, commandNow, runOne } from '../../hosts/inline/inlineHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { RunSetup } from '../../trace/run.ts';
-import type { Task } from './task.ts';
+import type { KeptRun } from '../contract/engineProtocol.ts';
+import type { TaskMark } from '../contract/frame.ts';
+import { untold } from '../facts/story/untold.ts';
+import type { HeldRun, HomeworkAnswer, Task } from './task.ts';
 
 export interface TaskBeginning {
   readonly setup: RunSetup;
@@ -117,4 +120,48 @@ function play({ start: { run } }: Task, seed: number): PlayedBeginning | null {
     beginning: { setup, commands: simulation.run().commands, time: run.time, events: simulation.eventCount },
     stands: JSON.stringify(stands),
   };
+}
+
+// Tasks and answers as runs that the page can open.
+
+/** Where the task begins for `name` (null: as it was set); null: it can't be begun. */
+export function keptTask(task: Task, link: string, name: string | null): KeptRun | null {
+  const begins = beginningFor(name === null ? { ...task, ownSeeds: false } : task, name ?? '');
+  if (begins === null) return null;
+  const { setup, commands, time, events } = begins;
+  const branch = { id: 0, partedAt: 0, partedAfter: 0, begunBy: null, endTime: time, endEvents: events, commands };
+  return { ...marked(task, begins, { link, name, answer: null }), setup, branches: [branch], branch: 0, time, events };
+}
+
+/** What was handed in, at the moment at which it was. */
+export function keptAnswer({ task, name, run: { run } }: HomeworkAnswer, taskLink: string, answer: string): KeptRun {
+  const { time, events, branches } = task.start.run;
+  return { ...run, ...marked(task, { time, events, commands: branches[0]?.commands ?? [] }, { link: taskLink, name, answer }) };
+}
+
+function marked(
+  { title }: Task,
+  { events: event, time, commands }: Omit<TaskBeginning, 'setup'>,
+  mark: Omit<TaskMark, 'begins'>,
+): Pick<KeptRun, 'title' | 'story'> {
+  return { title, story: { ...untold(title, { event, time }, null), task: { ...mark, begins: { event, commands: commands.length } } } };
+}
+
+/** The run without its other branches, up to the moment on show: `commands` were given by then. */
+export function endedNow({ run, made }: HeldRun, commands: number): HeldRun {
+  const { time, events } = run;
+  const shown = present(
+    run.branches.find(({ id }) => id === run.branch),
+    'the branch on show',
+  );
+  const branch = {
+    id: 0,
+    partedAt: 0,
+    partedAfter: 0,
+    begunBy: null,
+    endTime: time,
+    endEvents: events,
+    commands: shown.commands.slice(0, commands),
+  };
+  return { run: { ...run, story: null, branches: [branch], branch: 0 }, made };
 }

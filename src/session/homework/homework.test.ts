@@ -1,11 +1,10 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { createPrng, nextBelow } from '../../base/prng.ts';
-import { LinkDefect } from '../links/linkDefect.ts';
-import { sealed } from '../links/squeeze.ts';
-import { judgeAll } from './batch.ts';
+import { LinkDefect } from '../links/linkContents.ts';
+import { sealed } from '../links/link.ts';
+import { findAnswers, judgeAll, tableText } from './batch.ts';
 import { judge } from './judgeAnswer.ts';
-import { findAnswers, tableText } from './answerTable.ts';
 import type { HomeworkAnswer, Task } from './task.ts';
 import { answerOf, Desk, linkTo, makeTask } from './testClass.ts';
 import { readAnswer, readTask, writeAnswer, writeTask } from './taskLinks.ts';

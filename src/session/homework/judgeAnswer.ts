@@ -1,20 +1,17 @@
 /** Whether an answer does what its task asks: its commands are played again, and the goals are asked after every event. */
 import { createChecker } from '../../checking/checker.ts';
-import { beginInline, runEvents, runOne } from '../../hosts/inline/drive.ts';
-import type { InlineHost } from '../../hosts/inline/inlineHost.ts';
+import { beginInline, type InlineHost, runEvents, runOne } from '../../hosts/inline/inlineHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import type { ObservedNode } from '../../trace/observed.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 import { nodeFrame } from '../engine/nodeFrame.ts';
 import type { NodeFrame } from '../contract/frame.ts';
-import { markOf } from '../links/authorView.ts';
+import { markOf } from '../links/linkContents.ts';
 import { beginningWith, isSeedOf } from './beginning.ts';
-import { isMet, type TaskGoal } from './goals.ts';
-import { writeTask1 } from './homework1.ts';
-import { type ActionKind, actionOf, type HeldRun, type HomeworkAnswer, type Task } from './task.ts';
+import { type ActionKind, actionOf, type HeldRun, type HomeworkAnswer, isMet, type Task, type TaskGoal } from './task.ts';
+import { writeTask1 } from './taskLinks.ts';
 
 /** How far an answer got. */
 export interface Reached {

@@ -1,7 +1,144 @@
-/** Tasks and answers as the part of an address from its `#` on. */
+// Tasks and answers as the part of an address from its `#` on.
+
+import { invariants } from '../../checking/invariants.ts';
+import {
+  COUNT_MAX,
+  type DocumentValue,
+  nullable,
+  readFilled,
+  readInteger,
+  readKnownId,
+  readList,
+  readText,
+  readWord,
+  refuse,
+} from '../../scenarios/decode/reader.ts';
+import { KEY_MAX, NODES_MAX, VALUE_MAX } from '../../trace/inputLimits.ts';
 import { packLink, unpackLink } from '../links/link.ts';
-import { readAnswer1, readTask1, writeAnswer1, writeTask1 } from './homework1.ts';
-import type { HomeworkAnswer, Task } from './task.ts';
+import { elements, idsAfter, readVersion1, trimmed, writeVersion1 } from '../links/version1.ts';
+import {
+  actionKinds,
+  GOALS_MAX,
+  type HeldRun,
+  type HomeworkAnswer,
+  NAME_MAX,
+  OPERATORS,
+  type Task,
+  type TaskGoal,
+  TEXT_MAX,
+  TITLE_MAX,
+} from './task.ts';
+
+// * Tasks and answers in version 1 of links, as JSON: `[title, text, start, allowed, goals, most actions, most microseconds,
+// own seeds]` and `[task, name, run]`, where what is missing at the end is null. Runs are as in links/version1.ts. This file
+// reads them for ever.
+
+const COUNT = { low: 1, high: COUNT_MAX };
+
+/** What stands after a goal's kind. */
+const goalFields = {
+  leader: ['node'],
+  leaders: ['count'],
+  down: ['node'],
+  term: ['term'],
+  committed: ['node', 'index'],
+  committedByAll: ['index'],
+  entry: ['node', 'index', 'term'],
+  gone: ['index', 'term'],
+  value: ['node', 'key', 'value'],
+  broken: ['property'],
+} as const satisfies { readonly [K in TaskGoal['kind']]: readonly (keyof Extract<TaskGoal, { readonly kind: K }>)[] };
+const goalKinds = Object.keys(goalFields) as TaskGoal['kind'][];
+
+export function writeTask1({ title, text, start, allowed, goals, most, ownSeeds }: Task): readonly unknown[] {
+  const micros = most.ms === null ? null : Math.round(most.ms * 1000);
+  return trimmed([title, text, writeRun(start), allowed, goals.map(writeGoal), most.actions, micros, ownSeeds ? 1 : null], null);
+}
+
+/** @throws ScenarioDefect whose path names the part */
+function readTask1(place: DocumentValue): Task {
+  const { at } = elements(place, 'a task', 8);
+  const start = readRun(at(2, 'start'));
+  const ids = idsAfter(start.run.setup, start.run.branches[0]?.commands ?? []);
+  const goals = readList(at(4, 'goals'), 'a list of goals', GOALS_MAX);
+  if (goals.length === 0) refuse(at(4, 'goals'), 'at least one goal');
+  const micros = nullable(at(6, 'most time'), (most) => readInteger(most, 'microseconds', { low: 1, high: COUNT_MAX * 1000 }));
+  return {
+    title: readFilled(at(0, 'title'), 'a title', TITLE_MAX),
+    text: readText(at(1, 'text'), 'what there is to do', TEXT_MAX),
+    start,
+    allowed: readList(at(3, 'allowed'), 'a list of actions', actionKinds.length).map((kind) => readWord(kind, actionKinds)),
+    goals: goals.map((goal, i) => readGoal({ ...goal, path: `goal ${i + 1}` }, ids)),
+    most: {
+      actions: nullable(at(5, 'most actions'), (most) => readInteger(most, 'a number of actions', COUNT)),
+      ms: micros === null ? null : micros / 1000,
+    },
+    ownSeeds: readInteger(at(7, 'own seeds', 0), 'whether everybody has a seed', { low: 0, high: 1 }) === 1,
+  };
+}
+
+function writeAnswer1({ task, name, run }: HomeworkAnswer): readonly unknown[] {
+  return [writeTask1(task), name, writeRun(run)];
+}
+
+/** @throws ScenarioDefect whose path names the part */
+function readAnswer1(place: DocumentValue): HomeworkAnswer {
+  const { at } = elements(place, 'an answer', 3);
+  return { task: readTask1(at(0, 'task')), name: readFilled(at(1, 'name'), 'a name', NAME_MAX), run: readRun(at(2, 'run')) };
+}
+
+function writeRun({ run, made }: HeldRun): readonly unknown[] {
+  return writeVersion1({ run, made, view: null, told: null });
+}
+
+function readRun(place: DocumentValue): HeldRun {
+  const { run, made } = readVersion1(place);
+  return run.branches.length === 1
+    ? { run, made }
+    : refuse({ path: place.path, value: null }, 'a run with one branch', `${run.branches.length}`);
+}
+
+function writeGoal(goal: TaskGoal): readonly unknown[] {
+  const fields: Readonly<Record<string, unknown>> = { ...goal };
+  return [goal.kind, ...goalFields[goal.kind].map((field) => fields[field])];
+}
+
+function readGoal(place: DocumentValue, ids: readonly string[]): TaskGoal {
+  const { at } = elements(place, 'a goal', 4);
+  const node = (): string => readKnownId(at(1, place.path), ids);
+  const number = (nth: number, low = 1): number => readInteger(at(nth, place.path), 'a number', { low, high: COUNT_MAX });
+  const kind = readWord(at(0, place.path), goalKinds);
+  switch (kind) {
+    case 'leader':
+    case 'down':
+      return { kind, node: node() };
+    case 'leaders':
+      return { kind, count: readInteger(at(1, place.path), 'a number of nodes', { low: 0, high: NODES_MAX }) };
+    case 'term':
+      return { kind, term: number(1) };
+    case 'committed':
+      return { kind, node: node(), index: number(2) };
+    case 'committedByAll':
+      return { kind, index: number(1) };
+    case 'entry':
+      return { kind, node: node(), index: number(2), term: number(3, 0) };
+    case 'gone':
+      return { kind, index: number(1), term: number(2, 0) };
+    case 'value': {
+      const key = readText(at(2, place.path), 'a key', KEY_MAX);
+      if (OPERATORS.includes(key)) refuse(at(2, place.path), 'a key that is no word of conditions');
+      return { kind, node: node(), key, value: readText(at(3, place.path), 'a value', VALUE_MAX) };
+    }
+    case 'broken':
+      return {
+        kind,
+        property: readWord(
+          at(1, place.path),
+          invariants.map(({ property }) => property),
+        ),
+      };
+  }
+}
 
 export function writeTask(task: Task): string {
   return packLink('t', writeTask1(task));

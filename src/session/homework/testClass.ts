@@ -3,10 +3,10 @@ import { present } from '../../base/assert.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 import { TestPage } from '../engine/testPage.ts';
-import { RunKeeper } from '../page/channel/keptRun.ts';
+import { RunKeeper } from '../page/channel/engineClient.ts';
 import type { EngineUpdate } from '../contract/engineProtocol.ts';
-import { seenOf } from '../links/authorView.ts';
-import { endedNow, keptTask } from './keptHomework.ts';
+import { seenOf } from '../links/linkContents.ts';
+import { endedNow, keptTask } from './beginning.ts';
 import { actionKinds, type HeldRun, type HomeworkAnswer, type Task } from './task.ts';
 import { writeAnswer, writeTask } from './taskLinks.ts';
 

@@ -1,16 +1,15 @@
 /** The page is quiet while a lesson asks: it would answer Figure 8 by itself in seven places. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { course } from '../../scenarios/course.ts';
-import { headlineFacts } from '../facts/headline/headline.ts';
+import { headlineFacts } from '../facts/headline/headlineFacts.ts';
 import type { Page } from '../contract/page.ts';
 import { createPageWith } from '../page/playgroundPage.ts';
 import { Bench, settled } from '../page/testBench.ts';
-import { commitNeed } from '../facts/copies.ts';
-import { doomedRuns } from '../facts/doomedRuns.ts';
-import { keptStep } from './keptStep.ts';
+import { commitNeed } from '../facts/entryCopies.ts';
+import { doomedRuns } from '../facts/logFacts.ts';
+import { keptStep, lessonSegment } from './lessonRun.ts';
 import { answerOf } from './lessonAnswers.ts';
-import { lessonSegment } from './lessonRun.ts';
-import { seenOn } from './seenMoment.ts';
+import { seenOn } from './holds.ts';
 
 const FRAME_MS = 50;
 

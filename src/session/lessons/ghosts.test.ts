@@ -1,15 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { challenges } from '../../scenarios/challenges.ts';
-import { course } from '../../scenarios/course.ts';
-import type { ExpectedValue } from '../../scenarios/lesson/condition.ts';
-import type { DoStep, RevealStep } from '../../scenarios/lesson/lesson.ts';
+import { challenges, course } from '../../scenarios/course.ts';
+import type { DoStep, ExpectedValue, RevealStep } from '../../scenarios/lesson/lessonDocument.ts';
 import { readCondition } from '../../scenarios/lesson/readCondition.ts';
-import { decidedRules } from './lessonAnswers.ts';
-import { ghostsOf, type GoalGhost } from './ghosts.ts';
-import { removedEntries } from './removedEntries.ts';
+import { decidedRules, momentsIn, removedEntries } from './lessonAnswers.ts';
+import { ghostsOf, type GoalGhost } from './practice.ts';
 import { holds } from './holds.ts';
 import { acted, lessonSegment } from './lessonRun.ts';
-import { momentsIn } from './lessonMoments.ts';
 
 const figure8 = course.find(({ id }) => id === 'figure-8')?.steps ?? [];
 const save = figure8.find((step): step is DoStep => step.kind === 'do');

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { course } from '../../scenarios/course.ts';
-import type { ExpectedValue } from '../../scenarios/lesson/condition.ts';
+import type { ExpectedValue } from '../../scenarios/lesson/lessonDocument.ts';
 import { readCondition, readReading } from '../../scenarios/lesson/readCondition.ts';
 import { fits, holds, read } from './holds.ts';
 import { lessonSegment } from './lessonRun.ts';

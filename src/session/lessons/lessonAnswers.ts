@@ -1,10 +1,23 @@
-/** What a prediction's answer is, found by running on; and what each answer hears. */
-import type { AskedNumber, DecidingRule, Option, PredictStep, RevealStep, Sign, Slip } from '../../scenarios/lesson/lesson.ts';
-import type { MeasuredNumber } from '../../scenarios/lesson/condition.ts';
-import type { NodeId } from '../../raft/types.ts';
+// What a prediction's answer is, found by running on; and what a lesson points out afterwards.
+
+import type { Entry, NodeId } from '../../raft/types.ts';
+import type {
+  AskedNumber,
+  DecidingRule,
+  MeasuredNumber,
+  Option,
+  PredictStep,
+  RevealStep,
+  Sign,
+  Slip,
+} from '../../scenarios/lesson/lessonDocument.ts';
+import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
+import { eventAt } from '../facts/eventWindow.ts';
 import { eventsLike, holds, nodesLike, read, type SeenMoment, valuesOf } from './holds.ts';
 import { lessonSegment } from './lessonRun.ts';
+
+// What a prediction's answer is, found by running on; and what each answer hears.
 
 /** An answer, given or right. */
 export type LessonAnswer =
@@ -111,4 +124,48 @@ function isSo(a: Side, sign: Sign, b: Side): boolean {
   if (sign === '=' || sign === '≠') return (a === b) === (sign === '=');
   const [left, right] = [Number(a), Number(b)];
   return { '<': left < right, '>': left > right, '≤': left <= right, '≥': left >= right }[sign];
+}
+
+// What a lesson says of events, where it is so of the run on the page.
+
+interface LessonMoment {
+  readonly event: EventId;
+  readonly time: VirtualMs;
+  readonly node: NodeId | null;
+}
+
+/** Those whose event has come about here as it did in the lesson: somebody may have acted before it. */
+export function momentsIn<T extends LessonMoment>(moments: readonly T[], events: readonly TraceEvent[]): readonly T[] {
+  return moments.filter((moment) => {
+    const event = eventAt(events, moment.event);
+    return event !== null && event.time === moment.time && event.node === moment.node;
+  });
+}
+
+// What a reveal's stretch took out of the logs.
+
+/** An entry that stood in a log when the stretch began. */
+export interface RemovedEntry {
+  readonly node: NodeId;
+  readonly entry: Entry;
+  /** What deleted it, and when. */
+  readonly event: EventId;
+  readonly time: VirtualMs;
+}
+
+/** In the order in which they went. */
+export function removedEntries({ run, at, until }: RevealStep): RemovedEntry[] {
+  const { nodes } = lessonSegment(run, at, at);
+  const gone = new Map<string, RemovedEntry>();
+  for (const { id: event, time, node, notes } of lessonSegment(run, at, until).events) {
+    for (const note of notes) {
+      if (note.what !== 'truncated' || node === null) continue;
+      const { from, to } = note.values;
+      for (const entry of nodes.find(({ id }) => id === node)?.entries ?? []) {
+        const place = `${node} ${entry.index}`;
+        if (entry.index >= from && entry.index <= to && !gone.has(place)) gone.set(place, { node, entry, event, time });
+      }
+    }
+  }
+  return [...gone.values()];
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { course } from '../../scenarios/course.ts';
 import type { CommandType } from '../../trace/command.ts';
 import { acted } from './lessonRun.ts';
-import { stepNeeds, type StepNeeds } from './stepNeeds.ts';
+import { stepNeeds, type StepNeeds } from './practice.ts';
 
 /** Where the calm page has each command. A task that takes another one needs a place for it first. */
 const places: Partial<Record<CommandType, keyof StepNeeds>> = {

@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { createPrng, nextBelow } from '../../base/prng.ts';
-import { ScenarioDefect } from '../../scenarios/decode/defect.ts';
+import { ScenarioDefect } from '../../scenarios/decode/reader.ts';
 import { parseJson } from '../../scenarios/decode/json.ts';
 import type { Json } from '../../trace/scenario.ts';
-import { LinkDefect, type LinkTrouble } from './linkDefect.ts';
-import { readLink, writeLink } from './link.ts';
-import { sealed, squeeze, unsqueeze } from './squeeze.ts';
+import { LinkDefect, type LinkTrouble } from './linkContents.ts';
+import { readLink, sealed, squeeze, unsqueeze, writeLink } from './link.ts';
 import { documents, linkOf, linkOfLesson } from './testRuns.ts';
 import { readVersion1 } from './version1.ts';
 

@@ -1,18 +1,19 @@
-/** Runs as a page keeps them, for tests of links. */
+// Runs as a page keeps them, for tests of links.
+
 import { createPrng, nextBelow, type Prng } from '../../base/prng.ts';
 import { comparisons } from '../../scenarios/comparisons.ts';
+import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import { library } from '../../scenarios/library.ts';
-import { kindsOnly } from '../../scenarios/wording.ts';
-import { zooScenarios } from '../../scenarios/zoo.ts';
+import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
-import { RunKeeper } from '../page/channel/keptRun.ts';
 import type { EngineUpdate } from '../contract/engineProtocol.ts';
 import { openScenario } from '../engine/scenarioRun.ts';
 import { TestPage } from '../engine/testPage.ts';
-import { firstRun } from '../page/firstRun.ts';
-import type { LinkContents } from './linkContents.ts';
-import { seenOf } from './authorView.ts';
+import { RunKeeper } from '../page/channel/engineClient.ts';
+import { firstRun } from '../page/opening.ts';
+import { readLink, writeLink } from './link.ts';
+import { type LinkContents, seenOf } from './linkContents.ts';
 
 /** All that the repository has. */
 export const documents = [...library, ...zooScenarios, ...comparisons];
@@ -86,4 +87,31 @@ function nextAct({ state: { frame } }: KeepingPage, prng: Prng, act: number): Ru
       : { type: 'heal', links: null };
   if (act % 3 === 0) return { type: 'crash', node };
   return { type: 'propose', to: node, command: { set: [['x', 'y', 'answer'][act % 3] ?? 'x', `${act * 7}`] } };
+}
+
+// Is a run that went through a link the run that it was?
+
+/** The first difference between the run that `page` shows, with its branches, and what its link opens; null: none. */
+export async function differenceWhenLinked(page: KeepingPage): Promise<string | null> {
+  const { link } = page;
+  const written = writeLink(link);
+  const read = readLink(written);
+  const different = textDifference(JSON.stringify(link), JSON.stringify(read));
+  if (different !== null) return `of its link ${written} ${different}`;
+  const again = new TestPage();
+  again.take(await again.engine.reopen(read.run));
+  const seen = ({ state: { frame, events } }: TestPage): string =>
+    JSON.stringify([frame.eventCount, frame.time, frame.branch, seenOf(frame, events), frame.branches]);
+  const shown = textDifference(seen(page), seen(again));
+  return shown === null ? null : `what its link ${written} shows ${shown}`;
+}
+
+const AROUND = 100;
+
+/** Where one text is no longer the other; null: nowhere. */
+function textDifference(was: string, is: string): string | null {
+  if (was === is) return null;
+  const at = Array.from(was).findIndex((character, i) => character !== is[i]);
+  const [before, after] = [was, is].map((text) => text.slice(Math.max(0, at - AROUND), at + AROUND));
+  return `was …${before}… and is …${after}…`;
 }

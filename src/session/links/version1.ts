@@ -1,18 +1,260 @@
-/**
- * Version 1 of what a link holds, as JSON: `[core, title, setup, branches, moment, view, told]`, where what is missing at
- * the end is null. Setup and commands are as in a scenario document, so one reader says what is wrong with either. This
- * file reads links for ever: a later version gets one of its own.
- */
+// * Version 1 of what a link holds, as JSON: `[core, title, setup, branches, moment, view, told]`, where what is missing at
+// the end is null. Setup and commands are as in a scenario document, so one reader says what is wrong with either. This
+// file reads links for ever: a later version gets one of its own.
+
+import { allOf } from '../../base/typeLevel.ts';
 import type { NodeId } from '../../raft/types.ts';
-import { readKnownId } from '../../scenarios/decode/readIds.ts';
-import { COUNT_MAX, type DocumentValue, nullable, readFields, readInteger, readText, refuse } from '../../scenarios/decode/reader.ts';
-import { readSetup, SETUP_KEYS } from '../../scenarios/decode/readSetup.ts';
-import { setupDocument } from '../../scenarios/export/writeSetup.ts';
-import type { KeptRun } from '../contract/engineProtocol.ts';
-import { idsAfter, readBranches, writeBranches } from './branches1.ts';
-import type { AuthorView, LinkContents } from './linkContents.ts';
-import { type Elements, elements, trimmed } from './lists1.ts';
-import { readView, writeView } from './view1.ts';
+import {
+  COUNT_MAX,
+  type DocumentValue,
+  nullable,
+  readFields,
+  readInteger,
+  readKnownId,
+  readList,
+  readNumber,
+  readText,
+  readWord,
+  refuse,
+} from '../../scenarios/decode/reader.ts';
+import { readBugs, readOptionChanges, readSetup, SETUP_KEYS } from '../../scenarios/decode/readSetup.ts';
+import { readStep, type StepContext } from '../../scenarios/decode/readStep.ts';
+import { setupDocument, stepOf } from '../../scenarios/export/writeRun.ts';
+import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
+import { EVENTS_MAX } from '../../trace/inputLimits.ts';
+import type { EventId, MessageId } from '../../trace/names.ts';
+import type { RunSetup } from '../../trace/run.ts';
+import type { Json } from '../../trace/scenario.ts';
+import type { Selection } from '../contract/cluster.ts';
+import type { SetupChange } from '../contract/comparing.ts';
+import type { KeptBranch, KeptRun } from '../contract/engineProtocol.ts';
+import { SPEED_MAX, SPEED_MIN } from '../contract/pageState.ts';
+import type { AuthorView, LinkContents, LinkView } from './linkContents.ts';
+
+// Objects as lists, in version 1 of links: each part has a place, and what is missing at the end says nothing.
+
+/** Without the elements at the end that say no more than `nothing`. */
+export function trimmed(values: readonly unknown[], nothing: unknown): readonly unknown[] {
+  const last = values.findLastIndex((value) => value !== null && value !== nothing && !(Array.isArray(value) && value.length === 0));
+  return values.slice(0, last + 1);
+}
+
+export interface Elements {
+  /** The element at `index`, called `path` in what is said of it; `missing`: what it is when it isn't there. */
+  at(index: number, path: string, missing?: number): DocumentValue;
+}
+
+export function elements(place: DocumentValue, what: string, most: number): Elements {
+  const list = place.value === null ? [] : readList(place, what, most);
+  return { at: (index, path, missing) => ({ path, value: list[index]?.value ?? missing ?? null }) };
+}
+
+// How a run is looked at, in version 1 of links.
+
+/** Most characters of a panel's id. */
+const PANEL_MAX = 40;
+const SELECTIONS = allOf<Selection['kind']>({ node: true, message: true, entry: true, event: true, link: true });
+
+function writeView({ speed, panel, selection, compared }: LinkView): readonly unknown[] {
+  return trimmed([writeSpeed(speed), panel, selection === null ? null : writeSelection(selection), compared], null);
+}
+
+function readView(place: DocumentValue, ids: readonly NodeId[]): LinkView {
+  const { at } = elements(place, 'a view', 4);
+  return {
+    speed: readSpeed(at(0, 'speed')),
+    panel: nullable(at(1, 'panel'), (panel) => readText(panel, 'a panel', PANEL_MAX)),
+    selection: nullable(at(2, 'selection'), (selection) => readSelection(selection, ids)),
+    compared: nullable(at(3, 'comparison'), readChange),
+  };
+}
+
+/** Slower than 1 as −n for 1/n: a twentieth is −20, and a third has no decimals. 0: as fast as it can. */
+function writeSpeed(speed: number | null): number {
+  if (speed === null) return 0;
+  return speed >= 1 ? speed : -Number((1 / speed).toPrecision(12));
+}
+
+function readSpeed(place: DocumentValue): number | null {
+  const written = readNumber(place, 'a speed', { low: -1 / SPEED_MIN, high: SPEED_MAX });
+  if (written === 0) return null;
+  if (Math.abs(written) < 1) refuse(place, 'a speed, or −n for one nth of it');
+  return written < 0 ? -1 / written : written;
+}
+
+function readChange(place: DocumentValue): SetupChange {
+  const fields = readFields(place, ['options', 'bugs']);
+  return {
+    ...(fields.has('options') ? { options: readOptionChanges(fields.at('options')) } : {}),
+    ...(fields.has('bugs') ? { bugs: readBugs(fields.at('bugs')) } : {}),
+  };
+}
+
+/** `["event", 12]`, `["entry", "S1", 3]`. */
+function writeSelection(selection: Selection): readonly unknown[] {
+  switch (selection.kind) {
+    case 'node':
+      return ['node', selection.node];
+    case 'message':
+      return ['message', selection.message];
+    case 'entry':
+      return ['entry', selection.node, selection.index];
+    case 'event':
+      return ['event', selection.event];
+    case 'link':
+      return ['link', selection.a, selection.b];
+  }
+}
+
+function readSelection(place: DocumentValue, ids: readonly NodeId[]): Selection {
+  const { at } = elements(place, 'what is selected', 3);
+  const node = (index: number): NodeId => readKnownId(at(index, 'selection'), ids);
+  const number = (index: number, high = COUNT_MAX): number => readInteger(at(index, 'selection'), 'a number', { low: 1, high });
+  const kind = readWord(at(0, 'selection'), SELECTIONS);
+  switch (kind) {
+    case 'node':
+      return { kind, node: node(1) };
+    case 'message':
+      return { kind, message: number(1) };
+    case 'entry':
+      return { kind, node: node(1), index: number(2) };
+    case 'event':
+      return { kind, event: number(1, EVENTS_MAX) };
+    case 'link':
+      return { kind, a: node(1), b: node(2) };
+  }
+}
+
+// A command as a step of the scenario format, in version 1 of links.
+
+/** `message`: the one from which a message's number is counted. */
+function readCommand(place: DocumentValue, message: MessageId, context: StepContext): RunCommand {
+  const step = readStep({ ...place, value: countedFrom(message, place.value) }, context);
+  if (step.kind === 'command') return step.command;
+  const about = step.kind === 'messages' ? step.filter.id : null;
+  if (step.kind !== 'messages' || about === null) return refuse(place, 'a command');
+  const { action, byMs } = step;
+  return action === 'delay' ? { type: action, message: about, byMs } : { type: action, message: about };
+}
+
+/** The step with the number that a message has in its run. */
+function countedFrom(message: MessageId, step: Json | undefined): Json | undefined {
+  if (!isObject(step)) return step;
+  return Object.fromEntries(
+    Object.entries(step).map(([key, value]) => [
+      key,
+      isObject(value) && typeof value.id === 'number' ? { ...value, id: message + value.id } : value,
+    ]),
+  );
+}
+
+function isObject(value: Json | undefined): value is { readonly [key: string]: Json } {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+// * The branches of a run, in version 1 of links. Each is its commands and its end; one that parted from another names
+// that and how many commands they share. Times are in microseconds and, as the numbers of events and messages, counted
+// from the command before: so what a run does again and again is the same text.
+
+/** More than anybody can tell apart. */
+const BRANCHES_MAX = 1000;
+const MICROS = { low: 0, high: COUNT_MAX * 1000 };
+const EVENTS = { low: 0, high: EVENTS_MAX };
+
+/** How far a run has got after a command. */
+interface Stand {
+  readonly micros: number;
+  readonly events: EventId;
+  /** That a command was about last. */
+  readonly message: MessageId;
+}
+
+function follow(stand: Stand, { time, afterEvents, command }: RecordedCommand): Stand {
+  return { micros: Math.round(time * 1000), events: afterEvents + 1, message: 'message' in command ? command.message : stand.message };
+}
+
+function standAfter(commands: readonly RecordedCommand[]): Stand {
+  return commands.reduce(follow, { micros: 0, events: 0, message: 0 });
+}
+
+/** The nodes that are there after these commands. */
+export function idsAfter({ cluster }: RunSetup, commands: readonly RecordedCommand[]): NodeId[] {
+  const added = commands.flatMap(({ command }) => (command.type === 'addNode' ? [command.node] : []));
+  return [...cluster.nodes.map(({ id }) => id), ...added];
+}
+
+function writeBranches(branches: readonly KeptBranch[]): readonly unknown[] {
+  return branches.map(({ commands, partedAfter, endTime, endEvents }, place) => {
+    const parted = commands.findIndex(({ afterEvents }) => afterEvents >= partedAfter);
+    const shared = place === 0 ? 0 : parted < 0 ? commands.length : parted;
+    const from = branches.slice(0, place).findIndex((other) => sameStart(other.commands, commands, shared));
+    let stand = standAfter(from < 0 ? [] : commands.slice(0, shared));
+    const rows = commands.slice(from < 0 ? 0 : shared).map((recorded) => {
+      const row = writeRow(recorded, stand);
+      stand = follow(stand, recorded);
+      return row;
+    });
+    return [rows, Math.round(endTime * 1000) - stand.micros, endEvents - stand.events, ...(place === 0 ? [] : [from, shared])];
+  });
+}
+
+function writeRow({ time, afterEvents, command }: RecordedCommand, { micros, events, message }: Stand): readonly unknown[] {
+  const step = stepOf('message' in command ? { ...command, message: command.message - message } : command);
+  return [Math.round(time * 1000) - micros, afterEvents - events, step];
+}
+
+function sameStart(a: readonly RecordedCommand[], b: readonly RecordedCommand[], length: number): boolean {
+  return a.length >= length && JSON.stringify(a.slice(0, length)) === JSON.stringify(b.slice(0, length));
+}
+
+function readBranches(place: DocumentValue, setup: RunSetup): KeptBranch[] {
+  const read: KeptBranch[] = [];
+  for (const at of readList(place, 'a list of branches', BRANCHES_MAX)) read.push(readBranch(at, setup, read));
+  return read;
+}
+
+function readBranch(place: DocumentValue, setup: RunSetup, others: readonly KeptBranch[]): KeptBranch {
+  const id = others.length;
+  const name = `branch ${id + 1}`;
+  const [rows, micros, events, from, sharing] = readList(place, 'a branch', 5);
+  if (rows === undefined || micros === undefined || events === undefined)
+    return refuse({ ...place, path: name }, 'its commands and its end');
+  const source = from === undefined ? -1 : readInteger({ ...from, path: name }, 'an earlier branch', { low: -1, high: id - 1 });
+  const known = others[source]?.commands;
+  const shared =
+    sharing === undefined
+      ? 0
+      : readInteger({ ...sharing, path: name }, 'a number of shared commands', { low: 0, high: known?.length ?? COUNT_MAX });
+  const commands = known?.slice(0, shared) ?? [];
+  const ids = idsAfter(setup, commands);
+  let stand = standAfter(commands);
+  for (const row of readList(rows, 'a list of commands')) {
+    const recorded = readRow({ ...row, path: `${name}, command ${commands.length + 1}` }, stand, {
+      ids,
+      mode: setup.network.mode,
+      time: 0,
+    });
+    commands.push(recorded);
+    stand = follow(stand, recorded);
+  }
+  const endTime = (stand.micros + readInteger({ ...micros, path: `${name}, end` }, 'microseconds', MICROS)) / 1000;
+  // Nothing may have happened yet of its last command.
+  const endEvents =
+    stand.events + readInteger({ ...events, path: `${name}, end` }, 'a number of events', { low: -1, high: EVENTS_MAX - stand.events });
+  const own = id === 0 ? null : (commands[shared] ?? { time: endTime, afterEvents: endEvents, command: null });
+  return { id, partedAt: own?.time ?? 0, partedAfter: own?.afterEvents ?? 0, endTime, endEvents, begunBy: own?.command ?? null, commands };
+}
+
+function readRow(place: DocumentValue, { micros, events, message }: Stand, context: Parameters<typeof readCommand>[2]): RecordedCommand {
+  const [time, after, step] = readList(place, 'a command with its time', 3);
+  if (time === undefined || after === undefined || step === undefined) return refuse(place, 'a command with its time');
+  const at = (part: DocumentValue): DocumentValue => ({ ...part, path: place.path });
+  return {
+    time: (micros + readInteger(at(time), 'microseconds', MICROS)) / 1000,
+    afterEvents: events + readInteger(at(after), 'a number of events', { ...EVENTS, high: EVENTS_MAX - events }),
+    command: readCommand(at(step), message, context),
+  };
+}
 
 const TEXT_MAX = 200;
 

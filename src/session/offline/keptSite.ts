@@ -1,7 +1,6 @@
 /** The page's end of the service worker: whether this browser has the whole site, and whether a newer version of it waits. */
 import { createStore } from 'zustand/vanilla';
-import { TAKE_OVER } from './siteProtocol.ts';
-import { cachesOf } from './siteCopy.ts';
+import { cachesOf, TAKE_OVER } from './siteCopy.ts';
 
 const SCRIPT = 'serviceWorker.js';
 

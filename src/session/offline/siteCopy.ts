@@ -1,9 +1,7 @@
-/**
- * The copy of the site that this browser keeps: one cache for each version, whole before any page comes from it. The service
- * worker answers from it.
- */
+// * The copy of the site that this browser keeps: one cache for each version, whole before any page comes from it. The service
+// worker answers from it.
 
-/** What the build made (tools/offline.mjs). */
+/** What the build made (tools/sitePlugins.mjs). */
 export interface Site {
   /** A hash of all its files. */
   readonly version: string;
@@ -79,3 +77,6 @@ export class SiteCopy {
     if (others.length > 0 && !(await areNeeded())) await Promise.all(others.map((name) => this.#caches.delete(name)));
   }
 }
+
+/** Said by a page to the service worker of a newer version that waits: its user wants it. */
+export const TAKE_OVER = 'take over';

@@ -1,10 +1,41 @@
-/** The page on what the browser gives: workers, frames, a timer. */
+// The page on what the browser gives: workers, frames, a timer.
+
 import { BEAT_MS, Pulse } from '../../hosts/worker/pulse.ts';
+import type { EngineAnswer, EngineLine } from '../contract/engineProtocol.ts';
 import type { Page } from '../contract/page.ts';
-import { workerLine } from './channel/workerLine.ts';
-import { openFirst, type Source } from './opening.ts';
+import { engineThread } from './channel/engineThread.ts';
 import { frameLoop } from './frameLoop.ts';
+import { openFirst, type Source } from './opening.ts';
 import { createPageWith } from './playgroundPage.ts';
+
+// The page's line to the network worker, which it starts.
+
+/** Starts a network worker of its own. @throws Error, a sentence for the user, where the browser can't */
+function workerLine(): EngineLine {
+  const thread = engineThread();
+  if (thread === null) {
+    throw new Error(
+      'This browser can’t run modules in workers, and each node is one: Chrome 80, Edge 80, Safari 15, Firefox 114 and later can.',
+    );
+  }
+  const { worker, death } = thread;
+  return {
+    send: (message) => {
+      worker.postMessage(message);
+    },
+    onAnswer: (listener) => {
+      worker.onmessage = ({ data }: MessageEvent<EngineAnswer>) => {
+        listener(data);
+      };
+    },
+    close: () => {
+      worker.terminate();
+    },
+    onDeath: (listener) => {
+      void death.then(listener);
+    },
+  };
+}
 
 /** A page with its workers, and no run yet. */
 export function browserPage(): Page {

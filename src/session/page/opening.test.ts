@@ -3,8 +3,7 @@ import { trio } from '../engine/testPage.ts';
 import type { Page } from '../contract/page.ts';
 import { createPageWith } from './playgroundPage.ts';
 import { Bench } from './testBench.ts';
-import { firstRun } from './firstRun.ts';
-import { openFirst, type Source } from './opening.ts';
+import { firstRun, openFirst, type Source } from './opening.ts';
 
 const nothing: Source = () => Promise.resolve(false);
 const run: Source = async (page) => {

@@ -1,11 +1,10 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { findBug } from '../../bugs/registry.ts';
-import { type ZooScenario, zooScenarios } from '../../scenarios/zoo.ts';
+import { type ZooScenario, zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { trio } from '../engine/testPage.ts';
-import { canPlay } from '../facts/canPlay.ts';
-import { newestLeader } from '../facts/clusterFacts.ts';
+import { canPlay, newestLeader } from '../facts/clusterFacts.ts';
 import type { Page } from '../contract/page.ts';
-import { crashLeader } from './crashLeader.ts';
+import { crashLeader } from './pageActs.ts';
 import { createPageWith } from './playgroundPage.ts';
 import { Bench, settled } from './testBench.ts';
 

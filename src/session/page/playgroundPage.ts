@@ -5,13 +5,12 @@ import type { VirtualMs } from '../../trace/names.ts';
 import type { Grain } from '../../trace/grain.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { EngineLine, KeptRun, UpdateRequest } from '../contract/engineProtocol.ts';
-import type { SetupChange } from '../contract/change.ts';
+import type { Moment, SetupChange } from '../contract/comparing.ts';
 import type { PageCode } from '../contract/pageCode.ts';
 import type { Failure } from '../contract/refused.ts';
-import type { Moment } from '../contract/moment.ts';
-import { canPlay } from '../facts/canPlay.ts';
-import { nextStop } from '../facts/story/moments.ts';
-import { suitableSpeed } from '../facts/story/speed.ts';
+import { canPlay } from '../facts/clusterFacts.ts';
+import { nextStop } from '../facts/story/storyMoments.ts';
+import { suitableSpeed } from '../facts/story/storyFacts.ts';
 import type { Page, RunWatcher } from '../contract/page.ts';
 import {
   type AutopilotPace,
@@ -22,17 +21,14 @@ import {
   SPEED_MAX,
   SPEED_MIN,
 } from '../contract/pageState.ts';
-import { CancelledError, failureOf, RefusedError } from './channel/engineClient.ts';
-import { Latest } from './channel/latest.ts';
-import { LongCalls } from './channel/longCalls.ts';
+import { CancelledError, failureOf, Latest, LongCalls, RefusedError } from './channel/engineClient.ts';
 import { FirstCluster, type FirstPort } from './firstCluster.ts';
-import { Comparison } from './compare/comparison.ts';
-import { Reruns } from './compare/reruns.ts';
-import { bootCluster } from './firstRun.ts';
+import { Comparison, Reruns } from './compare/comparison.ts';
+import { bootCluster } from './opening.ts';
 import { busy, whileBusy } from './busy.ts';
 import type { FrameLoop } from './frameLoop.ts';
-import { Notices } from './notices.ts';
-import { Pilot } from './pilot.ts';
+import { Notices } from './pageNotices.ts';
+import { Pilot } from './pageActs.ts';
 import { Playback } from './playback.ts';
 import { Undo } from './undo.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { bugZoo } from '../../bugs/zoo.ts';
-import { zooScenarios } from '../../scenarios/zoo.ts';
+import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { createPageWith } from './playgroundPage.ts';
 import { trio } from '../engine/testPage.ts';
 import { Bench, settled } from './testBench.ts';

@@ -1,9 +1,9 @@
 /** What a page needs of a browser, on one thread, for tests. */
-import { kindsOnly } from '../../scenarios/wording.ts';
+import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import type { EngineAnswer, EngineCall, EngineCancel, EngineLine, EnginePing } from '../contract/engineProtocol.ts';
 import { Engine } from '../engine/engine.ts';
 import { createHandler } from '../engine/handle.ts';
-import { MirrorHost } from '../engine/mirrorHost.ts';
+import { MirrorHost } from '../engine/testPage.ts';
 import { FrameLoop } from './frameLoop.ts';
 import type { PageParts } from './playgroundPage.ts';
 

@@ -6,7 +6,7 @@ import type { RecordedCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { KeptBranch, KeptRun } from '../contract/engineProtocol.ts';
 import type { Page, RunWatcher } from '../contract/page.ts';
-import { type LeftRun, openLeft, runOnShow } from './view.ts';
+import { type LeftRun, openLeft, runOnShow } from './opening.ts';
 
 interface Undone {
   readonly act: UserAction;

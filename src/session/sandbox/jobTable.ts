@@ -1,6 +1,6 @@
 /** The work that the page can have done in the sandbox, and what a worker there does with it. The page's end is jobs.ts. */
 import type { Pieces } from '../../base/pieces.ts';
-import { reportOf } from '../../base/thrown.ts';
+import { reportOf } from '../../base/assert.ts';
 
 /**
  * Input, progress and result are plain data. All that a job yields reaches the page in order, except null and undefined, which only say

@@ -2,7 +2,7 @@
 import type { EngineAnswer, EngineLine, EngineRequest, ToldUpdate } from '../contract/engineProtocol.ts';
 import type { NoticeFact } from '../contract/notice.ts';
 import type { Refused } from '../contract/refused.ts';
-import type { RunStory } from '../contract/runStory.ts';
+import type { RunStory } from '../contract/frame.ts';
 import type { StartThread, ThreadDeath } from './sandboxThread.ts';
 
 export interface SandboxLine extends EngineLine {

@@ -1,12 +1,12 @@
 /** Every question that the page can be asked at a moment, with its answer. */
-import { foresee } from '../../session/engine/foresee.ts';
-import { fateOf, type MessageFate } from '../../session/facts/messageFate.ts';
-import { whyEntry } from '../../session/facts/why/entry.ts';
-import { whyEvent } from '../../session/facts/why/event.ts';
-import { toForesee, whyMessage } from '../../session/facts/why/message.ts';
-import { whysOf } from '../../session/facts/why/node.ts';
+import { foresee } from '../../session/engine/foreseeing.ts';
+import { fateOf, type MessageFate } from '../../session/facts/requestAttempts.ts';
+import { whyEntry } from '../../session/facts/why/whyEntry.ts';
+import { whyEvent } from '../../session/facts/why/chain.ts';
+import { toForesee, whyMessage } from '../../session/facts/why/whyMessage.ts';
+import { whysOf } from '../../session/facts/why/whyNode.ts';
 import { messagesTo, supposableSteps, supposing, whyWhatIf } from '../../session/facts/why/whatIf.ts';
-import type { Why } from '../../session/facts/why/why.ts';
+import type { Why } from '../../session/facts/why/whyQuestions.ts';
 import type { Frame } from '../../session/contract/frame.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { Supposition } from '../../simulation/suppose.ts';

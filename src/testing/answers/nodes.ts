@@ -2,7 +2,7 @@
 import type { Message } from '../../raft/messages.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { Missing, NodeQuestions } from '../../session/facts/why/whyQuestions.ts';
-import type { VoteCount } from '../../session/facts/voteCount.ts';
+import type { VoteCount } from '../../session/facts/entryCopies.ts';
 import type { Checks, Claims } from './claims.ts';
 import type { Now } from './now.ts';
 

@@ -1,14 +1,13 @@
 /** The cluster of a moment, in which nothing happens by itself: no time passes, no message arrives and no write is done before somebody says so. */
 import { rulesWith } from '../../bugs/registry.ts';
-import { commandNow, restoreInline, runOne } from '../../hosts/inline/drive.ts';
-import { InlineHost } from '../../hosts/inline/inlineHost.ts';
+import { commandNow, InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost.ts';
 import { CoreProgram } from '../../hosts/nodeProgram.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { Rules } from '../../raft/rules.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { Slot } from '../../simulation/slots.ts';
-import type { SimulationState } from '../../simulation/state.ts';
+import type { SimulationState } from '../../simulation/simulationState.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
 

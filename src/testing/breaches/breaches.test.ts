@@ -5,10 +5,10 @@
 import { describe, expect, it } from 'vitest';
 import { bugZoo } from '../../bugs/zoo.ts';
 import { createChecker } from '../../checking/checker.ts';
-import { beginInline, runEvents } from '../../hosts/inline/drive.ts';
+import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import { zooScenarios } from '../../scenarios/zoo.ts';
-import type { Breach } from '../../trace/breach.ts';
+import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
+import type { Breach } from '../../trace/verdict.ts';
 import { violation } from '../../words/en/violations.ts';
 import { plain } from '../../words/text.ts';
 import { fuzzedRun, type MadeRun, runOf } from '../answers/runs.ts';

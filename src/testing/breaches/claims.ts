@@ -2,7 +2,7 @@
 import type { Message } from '../../raft/messages.ts';
 import { decodeState } from '../../raft/snapshotState.ts';
 import type { Configuration, Entry, LogIndex, NodeId, Term } from '../../raft/types.ts';
-import type { Breach } from '../../trace/breach.ts';
+import type { Breach } from '../../trace/verdict.ts';
 import type { BreachHistory, LogEverSeen, NodeStood } from './history.ts';
 
 type Of<K extends Breach['kind']> = Extract<Breach, { readonly kind: K }>;

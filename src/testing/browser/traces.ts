@@ -1,6 +1,6 @@
 /** One run on both hosts. */
 import { boot, drive } from '../../hosts/drive.ts';
-import { beginInline, commandNow, runUntil } from '../../hosts/inline/drive.ts';
+import { beginInline, commandNow, runUntil } from '../../hosts/inline/inlineHost.ts';
 import { WorkerHost } from '../../hosts/worker/workerHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import type { RunCommand } from '../../trace/command.ts';

@@ -4,7 +4,7 @@ import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import type { Task } from '../../session/homework/task.ts';
 import { readTask, writeTask } from '../../session/homework/taskLinks.ts';
 import { readLink, writeLink } from '../../session/links/link.ts';
-import * as limits from '../../trace/limits.ts';
+import * as limits from '../../trace/inputLimits.ts';
 
 const text = (length: number): string => 'a'.repeat(length);
 const words = (count: number): string => Array.from({ length: count }, () => 'word').join(' ');

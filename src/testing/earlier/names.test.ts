@@ -2,13 +2,10 @@
 import { expect, it } from 'vitest';
 import { findBug } from '../../bugs/registry.ts';
 import { invariants } from '../../checking/invariants.ts';
-import { challenges } from '../../scenarios/challenges.ts';
+import { challenges, course, findTheBug, talks } from '../../scenarios/course.ts';
 import { comparisons } from '../../scenarios/comparisons.ts';
-import { course } from '../../scenarios/course.ts';
-import { findTheBug } from '../../scenarios/findTheBug.ts';
 import { library } from '../../scenarios/library.ts';
-import { talks } from '../../scenarios/talks.ts';
-import { zooScenarios } from '../../scenarios/zoo.ts';
+import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { actionKinds } from '../../session/homework/task.ts';
 import lessonSteps from './lessonSteps.json' with { type: 'json' };
 import names from './names.json' with { type: 'json' };

@@ -4,7 +4,7 @@ import { chooseCore } from '../../hunt/liveness.ts';
 import { nodeOf } from '../../raft/testNode.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Configuration } from '../../raft/types.ts';
-import type { ObservedNode } from '../../trace/observed.ts';
+import type { ObservedNode } from '../../trace/event.ts';
 
 /** S1 has the newest log; everybody goes by `config` unless told otherwise. */
 function nodesOf(config: Configuration, others: Record<string, Configuration> = {}): RaftNode[] {

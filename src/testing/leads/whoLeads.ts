@@ -1,21 +1,20 @@
 /** What each view says of who leads, read from the very words and marks that are shown. */
 import type { NodeId, RaftOptions } from '../../raft/types.ts';
 import { comparedFigures } from '../../session/facts/comparedFigures.ts';
-import { documentTitle } from '../../session/facts/documentTitle.ts';
-import { headlineFacts } from '../../session/facts/headline/headline.ts';
-import { nodeView } from '../../session/facts/stageNode.ts';
-import { nodesThatAre } from '../../session/facts/termNow.ts';
+import { documentTitle, isHindered, isOldLeader, leadersOf, termOnShow } from '../../session/facts/clusterFacts.ts';
+import { headlineFacts } from '../../session/facts/headline/headlineFacts.ts';
+import { nodeView } from '../../session/facts/stageFacts.ts';
+import { nodesThatAre } from '../../session/facts/bookFacts.ts';
 import type { Frame } from '../../session/contract/frame.ts';
-import { seenOf } from '../../session/links/authorView.ts';
-import { membershipIn } from '../../session/facts/members/membership.ts';
-import { isHindered, isOldLeader, leadersOf, termOnShow } from '../../session/facts/clusterFacts.ts';
-import { app } from '../../words/en/app.ts';
-import { compare } from '../../words/en/compare.ts';
+import { seenOf } from '../../session/links/linkContents.ts';
+import { membershipIn } from '../../session/facts/members/memberFacts.ts';
+import { app } from '../../words/en/appWords.ts';
+import { compare } from '../../words/en/compareWords.ts';
 import { headline } from '../../words/en/headline.ts';
-import { nodeTitle } from '../../words/en/inspectorNodes.ts';
-import { logs } from '../../words/en/logs.ts';
-import { stage } from '../../words/en/stage.ts';
-import { timeline } from '../../words/en/timeline.ts';
+import { nodeTitle } from '../../words/en/inspectorWords.ts';
+import { logs } from '../../words/en/logWords.ts';
+import { stage } from '../../words/en/stageWords.ts';
+import { timeline } from '../../words/en/timelineWords.ts';
 import { plain } from '../../words/text.ts';
 
 /** `S4`, `S4, can’t commit`, `S1, S3`, `none`. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { commandNow } from '../../hosts/inline/drive.ts';
+import { commandNow } from '../../hosts/inline/inlineHost.ts';
 import { paperRules } from '../../raft/rules.ts';
 import { freshCluster } from '../../trace/run.ts';
 import { ByHand } from '../byHand.ts';

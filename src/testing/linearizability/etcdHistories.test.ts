@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createLinearizability, type Linearizability } from '../../checking/linearizability/linearizability.ts';
-import { type RegisterCall, registerModel } from '../../checking/linearizability/register.ts';
+import { type RegisterCall, registerModel } from '../../checking/linearizability/objectModel.ts';
 import { etcdHistories, type HistoryEvent } from './etcdHistories.ts';
 
 const histories = etcdHistories();

@@ -1,7 +1,7 @@
 /** The recorded etcd histories of the fixture, with the verdict that each is known to have. */
 import { readFileSync } from 'node:fs';
 import type { CallOutcome } from '../../checking/linearizability/linearizability.ts';
-import type { RegisterCall } from '../../checking/linearizability/register.ts';
+import type { RegisterCall } from '../../checking/linearizability/objectModel.ts';
 
 /** One line of a history: an operation begins, or ends. `operation` counts from 1. */
 export type HistoryEvent =

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type DictCall, dictModel } from '../../checking/linearizability/dictModel.ts';
+import { type DictCall, dictModel } from '../../checking/linearizability/objectModel.ts';
 import { createLinearizability, type Linearizability } from '../../checking/linearizability/linearizability.ts';
 import { anyHistory, bruteForce, feed, type TestEvent } from './randomHistories.ts';
 

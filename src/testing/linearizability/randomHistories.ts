@@ -1,8 +1,7 @@
 /** For tests: random histories, and a checker that tries every order. */
 import fc from 'fast-check';
-import { type DictCall, dictModel } from '../../checking/linearizability/dictModel.ts';
+import { type CallAnswer, type DictCall, dictModel } from '../../checking/linearizability/objectModel.ts';
 import type { CallOutcome, Linearizability } from '../../checking/linearizability/linearizability.ts';
-import type { CallAnswer } from '../../checking/linearizability/model.ts';
 
 export type TestEvent =
   | { readonly operation: number; readonly call: DictCall }

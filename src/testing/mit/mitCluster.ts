@@ -5,8 +5,7 @@
  */
 import { createPrng, nextBelow, type Prng } from '../../base/prng.ts';
 import { createChecker } from '../../checking/checker.ts';
-import { beginInline, commandNow, runOne } from '../../hosts/inline/drive.ts';
-import type { InlineHost } from '../../hosts/inline/inlineHost.ts';
+import { beginInline, commandNow, type InlineHost, runOne } from '../../hosts/inline/inlineHost.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { DictCommand, NodeId } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';

@@ -5,7 +5,7 @@ import { compareSchedule } from '../../cli/fuzz/schedules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { coneScheduleOf, type MakeWorld } from '../../scenarios/schedule/schedule.ts';
-import { zooScenarios } from '../../scenarios/zoo.ts';
+import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { ScenarioDocument } from '../../trace/scenario.ts';
 import { wording } from '../../words/en/steps.ts';

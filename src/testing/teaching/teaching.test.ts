@@ -4,11 +4,9 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { course } from '../../scenarios/course.ts';
-import { differences } from '../../scenarios/compare.ts';
+import { course, talks } from '../../scenarios/course.ts';
+import { differences, runScenario } from '../../scenarios/runner.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import { runScenario } from '../../scenarios/runner.ts';
-import { talks } from '../../scenarios/talks.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { Json, NodeState, ScenarioState } from '../../trace/scenario.ts';
 import { wording } from '../../words/en/steps.ts';

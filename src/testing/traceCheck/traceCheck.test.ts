@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { BugName } from '../../bugs/zoo.ts';
 import { library } from '../../scenarios/library.ts';
-import { zooScenarios } from '../../scenarios/zoo.ts';
+import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { checkTrace } from './checkTrace.ts';
 import type { Line } from './format.ts';
 import { randomTrace, scenarioTrace } from './testTraces.ts';

@@ -1,12 +1,10 @@
 import { Button } from '../components/Button.tsx';
-import { daysAgo } from '../features/library/goingOn.ts';
-import { Picture } from '../features/library/Picture.tsx';
+import { daysAgo } from '../features/library/librarySteps.ts';
+import { Picture } from '../features/library/LibraryCard.tsx';
 import { useKept } from '../features/library/Recent.tsx';
-import { useAskedWords } from '../state/language.ts';
-import { usePage } from '../state/PageProvider.tsx';
+import { useAskedWords, useLibraryWords, useWords } from '../state/language.tsx';
+import { useClusterState, usePage } from '../state/PageProvider.tsx';
 import { openDialog, showOverRun } from '../state/uiStore.ts';
-import { useClusterState } from '../state/useClusterState.ts';
-import { useLibraryWords, useWords } from '../state/WordsProvider.tsx';
 import styles from './BeforeEntries.module.css';
 
 const RUNS_SHOWN = 4;

@@ -1,20 +1,42 @@
+// Two clusters side by side, and the panels that show both; loaded when somebody compares.
+
+import { Download } from 'lucide-react';
+import type { ReactNode } from 'react';
 import type { Cluster } from '../../session/contract/cluster.ts';
+import { Button } from '../components/Button.tsx';
+import { Segmented } from '../components/Controls.tsx';
 import { ClientBar } from '../features/client/ClientBar.tsx';
-import { SideHead } from '../features/compare/SideHead.tsx';
-import { useSides } from '../features/compare/useSides.ts';
+import { ComparePanel, SideHead, useSides } from '../features/compare/ComparePanel.tsx';
+import { CompareKey, CompareTimeline } from '../features/compare/CompareTimeline.tsx';
 import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
+import { useRunFiles } from '../features/run/useRunFiles.ts';
 import { StatusLine } from '../features/statusLine/StatusLine.tsx';
-import { ClusterProvider, usePage } from '../state/PageProvider.tsx';
-import { useWords } from '../state/WordsProvider.tsx';
-import type { LayoutName } from '../state/pageRoom.ts';
-import { useStateOf } from '../state/useClusterState.ts';
-import { CompareTransport } from './CompareTransport.tsx';
-import styles from './CompareWide.module.css';
+import { PlayButtons } from '../features/transport/PlayButtons.tsx';
+import { BranchMenu, Clock, NewestButton, SpeedControl } from '../features/transport/Transport.tsx';
+import { useWords } from '../state/language.tsx';
+import { ClusterProvider, usePage, usePageState, useStateOf } from '../state/PageProvider.tsx';
+import type { LayoutName } from '../state/roomStore.ts';
+import { openDialog, showCompareSide, useUi } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { OverPanel } from './OverPanel.tsx';
+import { docked, isPresent, type Panel, phoneTabs, phoneWords } from './panel.ts';
 import { PanelView } from './PanelView.tsx';
-import { docked, type Panel } from './panel.ts';
-import { isPresent } from './usePresent.ts';
+import styles from './CompareWide.module.css';
+
+/** One time for both clusters, and the key of the timeline under it. */
+function CompareTransport() {
+  return (
+    <div className={styles.compareTransport}>
+      <PlayButtons />
+      <Clock />
+      <SpeedControl />
+      <NewestButton />
+      <BranchMenu />
+      <div className={styles.space} />
+      <CompareKey />
+    </div>
+  );
+}
 
 interface CompareProps {
   readonly second: Cluster;
@@ -85,5 +107,65 @@ function Half({ side, title, panels }: { side: 'A' | 'B'; title: string; panels:
       ))}
       <StatusLine place="half" />
     </section>
+  );
+}
+
+// Panels that show both clusters of a comparison; loaded when somebody compares.
+
+/** px for the names of the two rows. */
+const GUTTER = 168;
+
+/** What differs, and what came of it. */
+export function FiguresView() {
+  const { downloadB } = useWords().app;
+  const second = usePageState((state) => state.second);
+  if (second === null) return null;
+  return (
+    <ComparePanel
+      second={second}
+      onChange={() => openDialog('compare')}
+      exports={
+        <ClusterProvider cluster={second}>
+          <ExportButton>{downloadB}</ExportButton>
+        </ClusterProvider>
+      }
+    />
+  );
+}
+
+/** Both runs under one axis. */
+export function BothTimesView() {
+  const second = usePageState((state) => state.second);
+  return second === null ? null : <CompareTimeline second={second} gutter={GUTTER} />;
+}
+
+/** Saves the run of the cluster that is shown here as a scenario. */
+function ExportButton({ children }: { children: ReactNode }) {
+  const files = useRunFiles();
+  return (
+    <Button icon={<Download size={15} />} onClick={files.download}>
+      {children}
+    </Button>
+  );
+}
+
+/** Which of the two clusters a phone shows, or a panel about both. */
+export function CompareSwitch({ second, panels }: { second: Cluster; panels: readonly Panel[] }) {
+  const words = useWords();
+  const side = useUi((state) => state.compareSide);
+  const { a, b } = useSides(second);
+  return (
+    <div className={styles.switch}>
+      <Segmented
+        label={words.app.whichCluster}
+        value={side}
+        options={[
+          { value: 'a', label: `A ${a}`, title: a },
+          { value: 'b', label: `B ${b}`, title: b },
+          ...phoneTabs(panels, 'comparison').map((panel) => ({ value: panel.id, label: phoneWords(panel, words).label })),
+        ]}
+        onChange={showCompareSide}
+      />
+    </div>
   );
 }

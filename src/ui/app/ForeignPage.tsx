@@ -1,13 +1,54 @@
-import { useMemo } from 'react';
-import { COLOURS, colouredByNumber, colouredForBoth } from '../../session/facts/colouredTerms.ts';
-import { ledTermsOf } from '../../session/foreign/terms.ts';
-import { useTermColours } from '../components/useTermColours.ts';
+import { type ReactNode, useEffect, useMemo } from 'react';
+import { colouredByNumber, colouredForBoth, COLOURS } from '../../session/facts/colouredTerms.ts';
+import { ledTermsOf } from '../../session/foreign/logs.ts';
+import { useTermColours } from '../components/termInk.ts';
 import { ForeignView } from '../features/foreign/ForeignView.tsx';
+import { PlayedStory, RunHead } from '../features/foreign/PlayedRun.tsx';
 import { useForeign, useLogs } from '../state/foreign/foreignStore.ts';
-import { useClusterState } from '../state/useClusterState.ts';
-import { RunBeside, type RunBesideProps } from './RunBeside.tsx';
+import { useForeignWords, useWords } from '../state/language.tsx';
+import { useClusterState } from '../state/PageProvider.tsx';
+import { uiStore } from '../state/uiStore.ts';
+import { ErrorBoundary } from './ErrorBoundary.tsx';
+import { OverPanel } from './OverPanel.tsx';
+import { docked, type Panel } from './panel.ts';
+import { PanelView } from './PanelView.tsx';
+import styles from './ForeignPage.module.css';
 
-export { ForeignBar } from '../features/foreign/ForeignBar.tsx';
+export interface RunBesideProps {
+  readonly panels: readonly Panel[];
+  /** Whether everything holds in it. */
+  readonly pill: ReactNode;
+  readonly transport: ReactNode;
+}
+
+/** The playground's run beside other systems' logs: its stage, and its own time. */
+function RunBeside({ panels, pill, transport }: RunBesideProps) {
+  const { parts } = useWords().app;
+  const words = useForeignWords().played;
+  useEffect(() => {
+    uiStore.setState({ inSight: true });
+    return () => uiStore.setState({ inSight: false });
+  }, []);
+  return (
+    <section className={styles.run} aria-label={words.run} tabIndex={-1} data-run>
+      <RunHead>{pill}</RunHead>
+      <div className={styles.upper}>
+        {docked(panels, 'stage').map((panel) => (
+          <div key={panel.id} className={styles.stage}>
+            <PanelView panel={panel} half />
+          </div>
+        ))}
+        <PlayedStory />
+        <OverPanel place="sheet" panels={panels} />
+      </div>
+      <div className={styles.transport}>
+        <ErrorBoundary part={parts.transport}>{transport}</ErrorBoundary>
+      </div>
+    </section>
+  );
+}
+
+export { ForeignBar } from '../features/foreign/ForeignView.tsx';
 
 /** Logs of another system, and beside them, if wanted, the playground's run. */
 export function ForeignPage(run: RunBesideProps) {

@@ -2,7 +2,7 @@
 import { BarWindow } from '../components/AtButton.tsx';
 import { NetworkDials } from '../features/faults/NetworkDials.tsx';
 import { InvariantList } from '../features/invariants/InvariantList.tsx';
-import { useWords } from '../state/WordsProvider.tsx';
+import { useWords } from '../state/language.tsx';
 
 export function NetworkWindow({ onClose }: { onClose: () => void }) {
   return (

@@ -1,13 +1,11 @@
 import { useStore } from 'zustand';
 import { keptSite } from '../../session/offline/keptSite.ts';
-import { Button } from '../components/Button.tsx';
+import { Button, Kbd } from '../components/Button.tsx';
 import { Dialog } from '../components/Dialog.tsx';
-import { Kbd } from '../components/Kbd.tsx';
-import { useAskedWords } from '../state/language.ts';
+import { useAskedWords, useWords } from '../state/language.tsx';
 import { openNewer } from '../state/newerVersion.ts';
 import { usePage } from '../state/PageProvider.tsx';
-import { invite } from '../state/statusLineStore.ts';
-import { useWords } from '../state/WordsProvider.tsx';
+import { invite } from '../state/uiStore.ts';
 import { type ActionGroup, actions, printedKeys } from './actions.ts';
 import styles from './HelpDialog.module.css';
 

@@ -1,20 +1,18 @@
 import { Suspense } from 'react';
 import { lastLogIndex } from '../../session/facts/clusterFacts.ts';
-import { Late } from '../components/Late.tsx';
-import { lazyPart } from '../components/lazyPart.ts';
+import { Late, lazyPart } from '../components/lazyPart.tsx';
 import { DictPanel } from '../features/dict/DictPanel.tsx';
 import { LogsPanel } from '../features/logs/LogsPanel.tsx';
 import { useRoom } from '../state/roomStore.ts';
-import { useClusterState } from '../state/useClusterState.ts';
-import { usePageState } from '../state/usePageState.ts';
+import { useClusterState, usePageState } from '../state/PageProvider.tsx';
 
 // For those that draw the same logs in a size of their own: pictures, and pages that are embedded or in front of a class. In a file by themselves
 // these parts would cost every visitor.
-export { keyItems, keyTerms, rowFates } from '../features/logs/fates.ts';
+export { keyItems, keyTerms, rowFates } from '../features/logs/matrixModel.ts';
 export { axisOf, cellWidth, sizesFor } from '../features/logs/geometry.ts';
 export { LogKey } from '../features/logs/LogKey.tsx';
 export { LogMatrix } from '../features/logs/LogMatrix.tsx';
-export { MatrixHeads } from '../features/logs/MatrixHeads.tsx';
+export { MatrixHeads } from '../features/logs/MatrixOverlay.tsx';
 export { matrixModel } from '../features/logs/matrixModel.ts';
 export { MatrixOverlay } from '../features/logs/MatrixOverlay.tsx';
 export { MatrixRow } from '../features/logs/MatrixRow.tsx';

@@ -1,19 +1,39 @@
-import { showsLesson, showsTask, tellsStory } from '../../session/facts/story/moments.ts';
-import { Late } from '../components/Late.tsx';
-import { MobileTransport } from '../features/transport/MobileTransport.tsx';
-import { ClusterProvider, usePage } from '../state/PageProvider.tsx';
-import { useClusterState } from '../state/useClusterState.ts';
-import { usePageState } from '../state/usePageState.ts';
-import { useUi } from '../state/uiStore.ts';
-import { useWords } from '../state/WordsProvider.tsx';
+import { showsLesson, showsTask, tellsStory } from '../../session/facts/story/storyMoments.ts';
+import { Late } from '../components/lazyPart.tsx';
+import { MobileTransport } from '../features/transport/Transport.tsx';
+import { useWords } from '../state/language.tsx';
+import { ClusterProvider, useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
+import { showTab, useUi } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { CompareSwitch, ToldLayout } from './lazyParts.ts';
-import { MobileHeader } from './MobileHeader.tsx';
-import styles from './MobileLayout.module.css';
-import { MobileTabs } from './MobileTabs.tsx';
-import { chosen, phoneTabs, phoneWords, type Panel, type PhonePanel } from './panel.ts';
+import { chosen, type Panel, type PhonePanel, phoneTabs, phoneWords } from './panel.ts';
 import { panels as all } from './panels.ts';
 import { PanelView } from './PanelView.tsx';
+import { MobileHeader } from './TopBar.tsx';
+import styles from './MobileLayout.module.css';
+
+/** The views of a phone. */
+function MobileTabs({ tabs, current }: { tabs: readonly PhonePanel[]; current: PhonePanel | null }) {
+  const words = useWords();
+  return (
+    <nav className={styles.tabs} aria-label={words.app.regions.views}>
+      {tabs
+        .filter(({ phone }) => phone.inMenu !== true)
+        .map((panel) => (
+          <button
+            key={panel.id}
+            type="button"
+            className={styles.tab}
+            aria-current={panel === current ? 'page' : undefined}
+            onClick={() => showTab('phone', panel.id)}
+          >
+            {panel.phone.Icon !== null && <panel.phone.Icon size={18} aria-hidden />}
+            {phoneWords(panel, words).label}
+          </button>
+        ))}
+    </nav>
+  );
+}
 
 /** One panel, and what stands under it. */
 function View({ panel, panels }: { panel: PhonePanel; panels: readonly Panel[] }) {

@@ -1,18 +1,26 @@
-import { Check, CircleAlert, Info, X } from 'lucide-react';
+// What floats over the page: notices, and how far long work is.
+
 import { AnimatePresence } from 'framer-motion';
+import { Check, CircleAlert, Info, X } from 'lucide-react';
 import { useEffect } from 'react';
-import type { Notice } from '../../session/contract/pageState.ts';
+import type { Notice, WorkUnderWay } from '../../session/contract/pageState.ts';
 import { type StyleChange, useComeAndGo } from '../components/Animated.tsx';
 import { anchorOf } from '../components/AtButton.tsx';
-import { Button } from '../components/Button.tsx';
-import { IconButton } from '../components/IconButton.tsx';
+import { Button, Kbd } from '../components/Button.tsx';
+import { IconButton } from '../components/Controls.tsx';
+import { Spoken } from '../components/Said.tsx';
 import { NoneAhead } from '../features/transport/NoneAhead.tsx';
-import { usePage } from '../state/PageProvider.tsx';
-import { usePageState } from '../state/usePageState.ts';
-import { useWords } from '../state/WordsProvider.tsx';
-import { noticeLifeMs } from './noticeLife.ts';
+import { useWords } from '../state/language.tsx';
+import { usePage, usePageState } from '../state/PageProvider.tsx';
 import { noticeText } from './noticeText.ts';
 import styles from './Notices.module.css';
+
+/** How long a notice stays that says `text`, in ms: time to read it, more when something can be done about it; null until closed. */
+export function noticeLifeMs({ tone, action }: Pick<Notice, 'tone' | 'action'>, text: string): number | null {
+  if (tone === 'bad' || (typeof action === 'object' && action?.kind === 'takeNewer')) return null;
+  const reading = 2500 + 50 * text.length;
+  return action === null ? reading : Math.max(10_000, reading);
+}
 
 const icons = { info: Info, good: Check, bad: CircleAlert };
 const RISE: StyleChange = { styles: { opacity: ['0', '1'], transform: ['translateY(8px)', 'none'] }, seconds: 0.18 };
@@ -70,5 +78,52 @@ export function Notices() {
         </AnimatePresence>
       </ul>
     </div>
+  );
+}
+
+/** A screen reader hears of it this often. */
+const SAID_EVERY_MS = 5000;
+
+/** What takes long, how far it is, and the way to call it off: by its button or by Escape. */
+export function WorkStrip() {
+  const work = usePageState((state) => state.work ?? null);
+  return work === null ? null : <Strip {...work} />;
+}
+
+function Strip({ op, progress, cancelling }: WorkUnderWay) {
+  const page = usePage();
+  useEffect(() => {
+    // Before anything else on the page: the key means this, and not the window under it.
+    const onKey = (event: KeyboardEvent) => {
+      if (event.key !== 'Escape') return;
+      event.preventDefault();
+      event.stopImmediatePropagation();
+      page.cancelWork();
+    };
+    window.addEventListener('keydown', onKey, { capture: true });
+    return () => window.removeEventListener('keydown', onKey, { capture: true });
+  }, [page]);
+  const { work: words } = useWords();
+  const title = words.title(op);
+  const { share } = progress;
+  return (
+    <section className={styles.strip} aria-label={words.label}>
+      <div className={styles.words}>
+        <p className={styles.title}>
+          {title}
+          {share !== null && <span className={styles.percent}>{words.percent(share)}</span>}
+        </p>
+        <p className={styles.detail}>{words.progress(progress)}</p>
+      </div>
+      <Button onClick={() => page.cancelWork()} disabledReason={cancelling ? words.cancelling : null}>
+        {words.cancel} <Kbd>Esc</Kbd>
+      </Button>
+      {share !== null && (
+        <div className={styles.track} role="progressbar" aria-label={title} aria-valuenow={Math.floor(share * 100)}>
+          <div className={styles.done} style={{ width: `${share * 100}%` }} />
+        </div>
+      )}
+      <Spoken text={words.spoken(title, share)} quietMs={SAID_EVERY_MS} />
+    </section>
   );
 }

@@ -1,12 +1,11 @@
 import { AnimatePresence } from 'framer-motion';
 import type { HTMLAttributes, ReactNode } from 'react';
 import { type StyleChange, useComeAndGo } from '../components/Animated.tsx';
-import { useWords } from '../state/WordsProvider.tsx';
+import { useWords } from '../state/language.tsx';
 import styles from './OverPanel.module.css';
-import { docked, INSPECTOR, type Panel } from './panel.ts';
+import { docked, INSPECTOR, type Panel, usePresent } from './panel.ts';
 import { PanelView } from './PanelView.tsx';
 import { SplitHandle } from './SplitHandle.tsx';
-import { usePresent } from './usePresent.ts';
 
 const slide = (from: string, to: string): StyleChange => ({ styles: { transform: [from, to] }, seconds: 0.24 });
 const slides = {

@@ -1,22 +1,49 @@
-import { Suspense, useEffect, useRef } from 'react';
+import { type ComponentType, Suspense, useEffect, useRef } from 'react';
 import { Button } from '../components/Button.tsx';
-import { Late } from '../components/Late.tsx';
+import { Late, lazyPart } from '../components/lazyPart.tsx';
 import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
 import { useRunFiles } from '../features/run/useRunFiles.ts';
-import { MobileTransport } from '../features/transport/MobileTransport.tsx';
+import { MobileTransport } from '../features/transport/Transport.tsx';
 import type { OverRun } from '../state/address/historyEntry.ts';
 import { focusUnseen } from '../state/focus.ts';
+import { useWords } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
 import { useLayout } from '../state/roomStore.ts';
 import { showOverRun, uiStore } from '../state/uiStore.ts';
-import { useWords } from '../state/WordsProvider.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
-import styles from './OverRunPage.module.css';
-import { overRunPages } from './overRunPages.ts';
+import type { RunBesideProps } from './ForeignPage.tsx';
 import type { Panel } from './panel.ts';
 import { TopBar } from './TopBar.tsx';
+import styles from './OverRunPage.module.css';
 
-/** One of overRunPages.ts in place of the run, which waits. Whatever opens another run, or a second cluster, shows that. */
+// * What can be on show in place of the run, in one list. Another page is one more entry, and its name in
+// state/address/historyEntry.ts; the compiler then asks for its words.
+
+/** What a page is given to take from: the run, for who wants it in sight, and a way to open files. */
+interface OverRunProps extends RunBesideProps {
+  readonly onFile: () => void;
+}
+
+interface OverRunEntry {
+  readonly View: ComponentType<OverRunProps>;
+  /** Stands in the page's bar, in place of its name. */
+  readonly Bar?: ComponentType<{ short: boolean }>;
+}
+
+// With each come its runs and their texts.
+const foreign = () => import('./ForeignPage.tsx');
+
+const overRunPages: Readonly<Record<OverRun, OverRunEntry>> = {
+  library: { View: lazyPart(async () => (await import('../features/library/Library.tsx')).Library) },
+  course: { View: lazyPart(async () => (await import('../features/course/Course.tsx')).Course) },
+  homework: { View: lazyPart(async () => (await import('./homeworkParts.ts')).homeworkParts.page()) },
+  foreign: {
+    View: lazyPart(async () => (await foreign()).ForeignPage),
+    Bar: lazyPart(async () => (await foreign()).ForeignBar),
+  },
+};
+
+/** One of OverRunPage.tsx in place of the run, which waits. Whatever opens another run, or a second cluster, shows that. */
 export function OverRunPage({ shows, panels }: { shows: OverRun; panels: readonly Panel[] }) {
   const page = usePage();
   const layout = useLayout();

@@ -1,7 +1,6 @@
 import { Suspense, type ComponentType } from 'react';
-import { Fetching } from '../components/Fetching.tsx';
-import { lazyPart } from '../components/lazyPart.ts';
-import { useWords } from '../state/WordsProvider.tsx';
+import { Fetching, lazyPart } from '../components/lazyPart.tsx';
+import { useWords } from '../state/language.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import type { PanelProps } from './panelParts.tsx';
 import type { Panel } from './panel.ts';

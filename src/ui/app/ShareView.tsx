@@ -1,10 +1,10 @@
 /** Share, with what its pictures can show: no feature knows another. */
 import { lazy } from 'react';
 import { LogsPicture } from '../features/logs/LogsPicture.tsx';
-import type { PictureParts } from '../features/share/picture/pictureParts.ts';
+import type { PictureParts } from '../features/share/picture/Sheet.tsx';
 import { ShareDialog } from '../features/share/ShareDialog.tsx';
 import { TimelinePicture } from '../features/timeline/TimelinePicture.tsx';
-import { useAskedWords } from '../state/language.ts';
+import { useAskedWords } from '../state/language.tsx';
 
 interface LogsProps {
   readonly width: number;

@@ -1,23 +1,198 @@
-import { Activity, Suspense, useEffect } from 'react';
-import { Fetching } from '../components/Fetching.tsx';
-import { Late } from '../components/Late.tsx';
-import { keepBookmarks } from '../state/bookmarks.ts';
-import { usePage } from '../state/PageProvider.tsx';
+import { CircleAlert } from 'lucide-react';
+import { Activity, type ComponentType, type DragEvent, type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
+import type { EngineTrouble as Trouble } from '../../session/contract/pageState.ts';
+import { Button } from '../components/Button.tsx';
+import { Fetching, Late, lazyPart } from '../components/lazyPart.tsx';
+import { type RunFiles, useRunFiles } from '../features/run/useRunFiles.ts';
+import { Caption } from '../features/stage/Caption.tsx';
+import { Stage } from '../features/stage/Stage.tsx';
+import { isMissingPart, useWords } from '../state/language.tsx';
+import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
 import { useLayout, useRoom } from '../state/roomStore.ts';
-import { useUi } from '../state/uiStore.ts';
-import { useClusterState } from '../state/useClusterState.ts';
-import { usePageState } from '../state/usePageState.ts';
-import { useWords } from '../state/WordsProvider.tsx';
+import { keepBookmarks } from '../state/storyWalk.ts';
+import { type DialogName, openDialog, useUi } from '../state/uiStore.ts';
 import { CalmLayout } from './calm/CalmLayout.tsx';
-import { Dialogs } from './Dialogs.tsx';
-import { DropZone } from './DropZone.tsx';
-import { EngineTrouble } from './EngineTrouble.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
-import { followRuns, followVersions, Handout, Notices, preloadParts, Presenter, WorkStrip, WriteFrame } from './lazyParts.ts';
 import { MobileLayout, OverRunPage, WideLayout } from './layouts.ts';
+import { followRuns, followVersions, Handout, Notices, preloadParts, Presenter, WorkStrip, WriteFrame } from './lazyParts.ts';
 import { panels } from './panels.ts';
 import { useKeyboard } from './useKeyboard.ts';
-import { useUncaughtErrors } from './useUncaughtErrors.ts';
+import styles from './Shell.module.css';
+
+/** What is wrong with the engine, and what one can do. The page under it stays as it was. */
+function EngineTrouble() {
+  const trouble = usePageState((state) => state.trouble ?? null);
+  return trouble === null ? null : <Card trouble={trouble} />;
+}
+
+function Card({ trouble }: { trouble: Trouble }) {
+  const words = useWords().engine;
+  const page = usePage();
+  const events = useClusterState((state) => state.frame.eventCount);
+  const silent = trouble.is === 'silent';
+  const [reason = '', ...details] = silent ? [] : trouble.reason.split('\n');
+  return (
+    <section className={styles.card} role="alert" aria-label={words.label}>
+      <CircleAlert size={16} aria-hidden className={styles.icon} />
+      <div className={styles.text}>
+        <h2 className={styles.what}>{silent ? words.silent(trouble.seconds) : words.died}</h2>
+        {!silent && <p className={styles.reason}>{reason}</p>}
+        <p>
+          {silent && `${words.maybe} `}
+          {words.kept(events)}
+        </p>
+        {details.length > 0 && (
+          <details>
+            <summary>{words.details}</summary>
+            <pre className={styles.trace}>{details.join('\n')}</pre>
+          </details>
+        )}
+      </div>
+      <div className={styles.actions}>
+        {silent && <Button onClick={() => page.keepWaiting()}>{words.wait}</Button>}
+        <Button look="strong" onClick={() => void page.goBack()}>
+          {words.goBack}
+        </Button>
+        <Button onClick={() => openDialog('newRun')}>{words.newRun}</Button>
+      </div>
+    </section>
+  );
+}
+
+// Errors outside of React's renders (in a handler, in a promise) are shown too, each sentence once.
+
+function useUncaughtErrors(): void {
+  const page = usePage();
+  const { failure: words } = useWords();
+  useEffect(() => {
+    const told = new Set<string>();
+    const tell = (thrown: unknown) => {
+      if (isMissingPart(thrown)) {
+        page.notify('bad', words.missing, { label: words.reload, run: () => location.reload() });
+        return;
+      }
+      const sentence = thrown instanceof Error ? thrown.message : String(thrown);
+      // The browser's own remark about slow observers is no error of the page.
+      if (told.has(sentence) || sentence.startsWith('ResizeObserver loop')) return;
+      told.add(sentence);
+      page.notify('bad', words.inPage(sentence));
+    };
+    const onError = (event: ErrorEvent) => tell(event.error ?? event.message);
+    const onRejection = (event: PromiseRejectionEvent) => tell(event.reason);
+    window.addEventListener('error', onError);
+    window.addEventListener('unhandledrejection', onRejection);
+    return () => {
+      window.removeEventListener('error', onError);
+      window.removeEventListener('unhandledrejection', onRejection);
+    };
+  }, [page, words]);
+}
+
+// Dialogs are loaded when first opened: the first load stays small.
+const dialogs: Record<DialogName, ComponentType<{ onClose: () => void }>> = {
+  newRun: lazyPart(async () => (await import('../features/run/NewRun.tsx')).NewRun),
+  changeRun: lazyPart(async () => (await import('../features/run/NewRun.tsx')).ChangeRun),
+  partition: lazyPart(async () => (await import('../features/faults/PartitionDialog.tsx')).PartitionDialog),
+  compare: lazyPart(async () => (await import('../features/compare/CompareDialog.tsx')).CompareDialog),
+  members: lazyPart(async () => (await import('../features/members/MembersDialog.tsx')).MembersDialog),
+  client: lazyPart(async () => (await import('../features/clients/AddClientDialog.tsx')).AddClientDialog),
+  share: lazyPart(async () => (await import('./ShareView.tsx')).shareWith({ Headline: Caption, Stage })),
+  reading: lazyPart(async () => (await import('../features/foreign/ReadingDialog.tsx')).ReadingDialog),
+  marks: lazyPart(async () => (await import('../features/stage/MarkNames.tsx')).MarkNames),
+  help: lazyPart(async () => (await import('./HelpDialog.tsx')).HelpDialog),
+  network: lazyPart(async () => (await import('./FoundWindows.tsx')).NetworkWindow),
+  properties: lazyPart(async () => (await import('./FoundWindows.tsx')).PropertiesWindow),
+  palette: lazyPart(async () => (await import('./CommandPalette.tsx')).CommandPalette),
+};
+
+/** They ask about the present: while somebody thinks, it stays. */
+const aboutNow: readonly (DialogName | null)[] = ['partition', 'members', 'share', 'marks'];
+
+/** The one open dialog, if any. */
+function Dialogs() {
+  const name = useUi((state) => state.dialog);
+  const page = usePage();
+  useEffect(() => {
+    if (!aboutNow.includes(name) || !page.store.getState().playing) return;
+    page.pause();
+    return () => page.play();
+  }, [page, name]);
+  if (name === null) return null;
+  const Open = dialogs[name];
+  return (
+    <Suspense fallback={null}>
+      <Open onClose={() => openDialog(null)} />
+    </Suspense>
+  );
+}
+
+const carriesFiles = (event: DragEvent) => event.dataTransfer.types.includes('Files');
+
+/** Fields take what is pasted into them. */
+const TAKES_TEXT = 'input, textarea, [contenteditable=true]';
+
+/** Opens what is brought to the page; a window that was open would hide it. */
+function open(files: RunFiles, carried: DataTransfer): boolean {
+  const some = files.openCarried(carried);
+  if (some) openDialog(null);
+  return some;
+}
+
+function usePaste(files: RunFiles): void {
+  useEffect(() => {
+    const onPaste = (event: ClipboardEvent) => {
+      const inField = event.target instanceof Element && event.target.closest(TAKES_TEXT) !== null;
+      if (event.defaultPrevented || inField || event.clipboardData === null) return;
+      if (open(files, event.clipboardData)) event.preventDefault();
+    };
+    window.addEventListener('paste', onPaste);
+    return () => window.removeEventListener('paste', onPaste);
+  }, [files]);
+}
+
+/** Opens the files that `raft-playground FILE…` names; its address says that there are some. */
+function useHandedFiles(files: RunFiles): void {
+  const page = usePage();
+  const { notHanded } = useWords().files;
+  useEffect(() => {
+    if (!new URLSearchParams(location.search).has('handed')) return;
+    import('../state/handed.ts').then(({ openHanded }) => openHanded(files.openFiles)).catch(() => page.notify('bad', notHanded));
+  }, [files, page, notHanded]);
+}
+
+/** Lets a scenario file be dropped anywhere on the page, and a file or a document's text be pasted. */
+function DropZone({ children }: { children: ReactNode }) {
+  const { drop } = useWords().app;
+  const files = useRunFiles();
+  const [over, setOver] = useState(false);
+  usePaste(files);
+  useHandedFiles(files);
+  // A drag enters a child before it leaves the parent, so entries are counted.
+  const depth = useRef(0);
+  const settle = (change: number) => {
+    depth.current = change === 0 ? 0 : depth.current + change;
+    setOver(depth.current > 0);
+  };
+  return (
+    <div
+      className={styles.zone}
+      onDragEnter={(event) => carriesFiles(event) && settle(1)}
+      onDragLeave={(event) => carriesFiles(event) && settle(-1)}
+      onDragOver={(event) => carriesFiles(event) && event.preventDefault()}
+      onDrop={(event) => {
+        if (!carriesFiles(event)) return;
+        settle(0);
+        // A view has taken the files itself.
+        if (event.isDefaultPrevented()) return;
+        event.preventDefault();
+        open(files, event.dataTransfer);
+      }}
+    >
+      {children}
+      {over && <p className={styles.overlay}>{drop}</p>}
+    </div>
+  );
+}
 
 /** The page once the cluster runs: one of its layouts or the library, and what floats above each. */
 export function Shell() {

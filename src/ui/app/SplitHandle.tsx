@@ -1,7 +1,7 @@
 import { useRef, type KeyboardEvent, type PointerEvent } from 'react';
-import { pointIn } from '../state/pointIn.ts';
+import { pointIn } from '../state/pointing.ts';
 import { bounds, setSize, useRoom, type PanelSize } from '../state/roomStore.ts';
-import { useWords } from '../state/WordsProvider.tsx';
+import { useWords } from '../state/language.tsx';
 import styles from './SplitHandle.module.css';
 
 interface HandleKind {

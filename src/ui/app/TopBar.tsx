@@ -1,25 +1,95 @@
-import { ALargeSmall, CircleHelp, Download, Search } from 'lucide-react';
+// The bar over the page with everything, on a desk and on a phone: which run, its facts, and what can be done.
+
+import { ALargeSmall, CircleHelp, Contrast, Download, Ellipsis, Search } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { Button } from '../components/Button.tsx';
-import { IconButton } from '../components/IconButton.tsx';
-import { IconMenu } from '../components/IconMenu.tsx';
-import { Kbd } from '../components/Kbd.tsx';
+import type { ThemeChoice } from '../../session/contract/pageState.ts';
+import { believersOf, committedIndex, isHindered, leadersOf, termOnShow } from '../../session/facts/clusterFacts.ts';
+import { Button, Kbd } from '../components/Button.tsx';
+import { IconButton, IconMenu } from '../components/Controls.tsx';
+import { Explained } from '../components/Glossed.tsx';
 import { Menu } from '../components/Menu.tsx';
+import type { MenuEntry } from '../components/menuEntry.ts';
+import { TermNumeral } from '../components/NodeMarks.tsx';
+import { termColours } from '../components/termInk.ts';
 import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
 import type { OverRun } from '../state/address/historyEntry.ts';
-import { textSizes } from '../state/pageRoom.ts';
-import { setRoom, useRoom } from '../state/roomStore.ts';
-import { openDialog, showOverRun } from '../state/uiStore.ts';
-import { useClusterState } from '../state/useClusterState.ts';
-import { usePageState } from '../state/usePageState.ts';
-import { useWords } from '../state/WordsProvider.tsx';
-import { BugChip } from './BugChip.tsx';
-import { EverythingSwitch } from './EverythingSwitch.tsx';
-import { Facts } from './Facts.tsx';
-import { Logo } from './Logo.tsx';
-import { ThemeMenu } from './ThemeMenu.tsx';
-import styles from './TopBar.module.css';
+import { useWords } from '../state/language.tsx';
+import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
+import { setRoom, textSizes, useRoom } from '../state/roomStore.ts';
+import { openDialog, showOverRun, showTab } from '../state/uiStore.ts';
+import { BugChip, EverythingSwitch, Logo } from './BarParts.tsx';
+import { type PhonePanel, phoneWords } from './panel.ts';
 import { useActionMenu } from './useActionMenu.ts';
+import styles from './TopBar.module.css';
+
+const themes: readonly ThemeChoice[] = ['system', 'light', 'dark'];
+
+/** Light or dark, or as the system has it. */
+function ThemeMenu() {
+  const { theme: words } = useWords().app;
+  const page = usePage();
+  const theme = usePageState((state) => state.theme);
+  return (
+    <IconMenu
+      label={words.label}
+      icon={<Contrast size={16} />}
+      entries={themes.map((choice) => ({
+        label: words.choices[choice],
+        checked: choice === theme,
+        run: () => page.setTheme(choice),
+      }))}
+    />
+  );
+}
+
+/** The three facts everybody asks for first. */
+export function Facts({ short = false }: { short?: boolean }) {
+  const { facts: words } = useWords().app;
+  const term = useClusterState(({ frame }) => termOnShow(frame));
+  const leaders = useClusterState(({ frame }) => leadersOf(frame).map(({ id }) => id), 'shallow');
+  const hindered = useClusterState(({ frame }) => isHindered(frame));
+  const leader = leaders.length === 0 ? words.nobody : leaders.join(', ');
+  const commitIndex = useClusterState((state) => committedIndex(state.frame));
+  // With a bug on it is no more than what this node takes for committed.
+  const believer = useClusterState((state) => believersOf(state.frame)?.[0] ?? null);
+  return (
+    <dl className={styles.facts} aria-label={words.label}>
+      <div>
+        <dt>
+          <Explained what="leader" now={leader}>
+            {words.leader}
+          </Explained>
+        </dt>
+        {leaders.length === 0 ? (
+          <dd className={styles.none}>{leader}</dd>
+        ) : (
+          <dd style={{ color: termColours(term).ink }}>
+            {leader}
+            {hindered && <span className={styles.hindered}>, {words.hindered}</span>}
+          </dd>
+        )}
+      </div>
+      <div>
+        <dt>
+          <Explained what="term" now={String(term)}>
+            {words.term}
+          </Explained>
+        </dt>
+        <dd>
+          <TermNumeral term={term} />
+        </dd>
+      </div>
+      <div>
+        <dt>
+          <Explained what="commitIndex" now={String(commitIndex)}>
+            {short ? words.commitIndexShort : words.commitIndex(believer)}
+          </Explained>
+        </dt>
+        <dd>{commitIndex}</dd>
+      </div>
+    </dl>
+  );
+}
 
 function RunButtons({ compact }: { compact: boolean }) {
   const { bar: words } = useWords().app;
@@ -123,5 +193,72 @@ function TextSizeMenu() {
         run: () => setRoom({ textSize: choice }),
       }))}
     />
+  );
+}
+
+/** `own`: the lines of a lesson or a story, which come first. */
+export function MoreMenu({ tabs = [], own = [] }: { tabs?: readonly PhonePanel[]; own?: readonly MenuEntry[] }) {
+  const page = usePage();
+  const theme = usePageState((state) => state.theme);
+  const comparing = usePageState((state) => state.second !== null);
+  const textSize = useRoom((state) => state.textSize);
+  const menu = useActionMenu('phone');
+  const all = useWords();
+  const { app: words } = all;
+  return (
+    <IconMenu
+      label={words.bar.more}
+      icon={<Ellipsis size={18} />}
+      entries={[
+        ...own,
+        ...(own.length > 0 ? ['separator' as const] : []),
+        ...menu('runs').filter(({ action }) => comparing || action.id !== 'endComparison'),
+        ...menu('export'),
+        ...(tabs.length > 0 ? ['separator' as const] : []),
+        ...tabs
+          .filter(({ phone }) => phone.inMenu)
+          .map((panel) => ({ label: phoneWords(panel, all).label, run: () => showTab('phone', panel.id) })),
+        'separator',
+        ...menu('cluster'),
+        'separator',
+        ...menu('page'),
+        ...themes.map((choice) => ({
+          label: words.theme.named[choice],
+          checked: theme === choice,
+          run: () => page.setTheme(choice),
+        })),
+        ...textSizes.map((choice) => ({
+          label: words.textSize.named[choice],
+          checked: textSize === choice,
+          run: () => setRoom({ textSize: choice }),
+        })),
+      ]}
+    />
+  );
+}
+
+/** 48 px of name and state, 27 px of facts. */
+export function MobileHeader({ tabs }: { tabs: readonly PhonePanel[] }) {
+  const { name } = useWords().app;
+  const title = useClusterState((state) => state.title);
+  // There isn't room for both, and the bug says more.
+  const buggy = useClusterState((state) => state.setup.cluster.bugs.length > 0);
+  return (
+    <header className={styles.header}>
+      <div className={styles.headerBar}>
+        <h1 className={styles.headerName}>{name}</h1>
+        <InvariantsPill short />
+        <MoreMenu tabs={tabs} />
+      </div>
+      <div className={styles.headerFacts}>
+        <Facts short />
+        <BugChip />
+        {title !== null && !buggy && (
+          <p className={`${styles.headerTitle} clip`} title={title}>
+            {title}
+          </p>
+        )}
+      </div>
+    </header>
   );
 }

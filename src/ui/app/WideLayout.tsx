@@ -1,22 +1,151 @@
-import { type CSSProperties, Suspense } from 'react';
-import { Fetching } from '../components/Fetching.tsx';
-import { Late } from '../components/Late.tsx';
+import { ChevronDown, ChevronUp, PanelRightClose, PanelRightOpen } from 'lucide-react';
+import { Tabs } from 'radix-ui';
+import { type CSSProperties, type ReactNode, Suspense } from 'react';
+import { IconButton } from '../components/Controls.tsx';
+import { Fetching, Late } from '../components/lazyPart.tsx';
 import { ClientBar } from '../features/client/ClientBar.tsx';
-import { useWords } from '../state/WordsProvider.tsx';
-import type { LayoutName } from '../state/pageRoom.ts';
-import { useRoom } from '../state/roomStore.ts';
-import { usePageState } from '../state/usePageState.ts';
-import { Column } from './Column.tsx';
+import { StatusLine, useStatusKind } from '../features/statusLine/StatusLine.tsx';
+import { Strip } from '../features/transport/Strip.tsx';
+import { Transport } from '../features/transport/Transport.tsx';
+import { useWords } from '../state/language.tsx';
+import { usePageState } from '../state/PageProvider.tsx';
+import { type LayoutName, setRoom, useRoom } from '../state/roomStore.ts';
+import { showTab, type StatusKind, useUi } from '../state/uiStore.ts';
+import { useTimeHeight } from './calm/CalmFrame.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
+import { CompareWide, OverPanel } from './lazyParts.ts';
+import { chosen, docked, INSPECTOR, type Panel, usePresent } from './panel.ts';
+import { panels as all } from './panels.ts';
 import { PanelView } from './PanelView.tsx';
 import { SplitHandle } from './SplitHandle.tsx';
-import { TimeRegion } from './TimeRegion.tsx';
 import { TopBar } from './TopBar.tsx';
 import styles from './WideLayout.module.css';
-import { CompareWide, OverPanel } from './lazyParts.ts';
-import { docked, INSPECTOR, type Panel } from './panel.ts';
-import { panels as all } from './panels.ts';
-import { usePresent } from './usePresent.ts';
+
+interface ColumnProps {
+  readonly side: 'left' | 'right';
+  readonly panels: readonly Panel[];
+  /** Shares the room with the panels. */
+  readonly beside?: ReactNode;
+  /** Stays under each. */
+  readonly children?: ReactNode;
+}
+
+/** The panels of one side, each with a tab. Nothing where the side has none; a rail when the right side is folded. */
+export function Column({ side, panels, beside, children }: ColumnProps) {
+  const words = useWords();
+  const present = usePresent(docked(panels, side));
+  const shown = chosen(
+    present,
+    useUi((state) => state.tabs[side]),
+  );
+  const folded = useRoom((state) => side === 'right' && state.rightFolded);
+  if (shown === null) return null;
+  if (folded) return <Rail panels={present} />;
+  if (side === 'left' && present.length === 1) {
+    // Alone it needs no tab.
+    return (
+      <section className={styles.column} data-region={side} aria-label={shown.words(words).label}>
+        <PanelView panel={shown} />
+      </section>
+    );
+  }
+  return (
+    <section className={styles.column} data-region={side} aria-label={words.app.regions[side]}>
+      <div className={styles.upper}>
+        <Tabs.Root className={styles.tabs} value={shown.id} onValueChange={(id) => showTab(side, id)}>
+          <div className={styles.heads}>
+            <Tabs.List className={styles.list} aria-label={words.app.regions[`${side}Tabs`]}>
+              {present.map((panel) => {
+                const { label } = panel.words(words);
+                return (
+                  <Tabs.Trigger key={panel.id} value={panel.id} className={styles.tab} data-label={label}>
+                    {label}
+                  </Tabs.Trigger>
+                );
+              })}
+            </Tabs.List>
+            {side === 'right' && (
+              <IconButton
+                label={words.app.fold.right}
+                className={styles.fold}
+                // The inspector's × was here a moment ago: a double click on that folds nothing.
+                onClick={({ detail }) => detail < 2 && setRoom({ rightFolded: true })}
+              >
+                <PanelRightClose size={15} />
+              </IconButton>
+            )}
+          </div>
+          {present.map((panel) => (
+            <Tabs.Content key={panel.id} value={panel.id} className={panel.scrolls ? styles.scroll : styles.fill} tabIndex={-1}>
+              <PanelView panel={panel} />
+            </Tabs.Content>
+          ))}
+        </Tabs.Root>
+        {beside}
+      </div>
+      {children}
+    </section>
+  );
+}
+
+/** What is left of a folded column: the names of its panels, each of which opens it again. */
+function Rail({ panels }: { panels: readonly Panel[] }) {
+  const words = useWords();
+  return (
+    <section className={styles.rail} data-region="right" data-folded aria-label={words.app.regions.right}>
+      <IconButton label={words.app.fold.rightBack} onClick={() => setRoom({ rightFolded: false })}>
+        <PanelRightOpen size={15} />
+      </IconButton>
+      {panels.map((panel) => (
+        <button key={panel.id} type="button" className={styles.railTab} onClick={() => showTab('right', panel.id)}>
+          {panel.words(words).label}
+        </button>
+      ))}
+    </section>
+  );
+}
+
+/** px with the transport, as the design has them: on a tablet, elsewhere, and of what is left when the timeline is folded. */
+const HEIGHTS = { tablet: 180, wide: 224, folded: 78 } as const;
+
+/** px of what stands above the transport; a low page has no more than a line for it. */
+const STATUS_LINE: Record<StatusKind, number> = { invitation: 80, violation: 44, happened: 36 };
+
+/** What the page says, the transport, and under it the timeline, or a strip of it where room is short or somebody has folded it. */
+export function TimeRegion({ panels }: { panels: readonly Panel[] }) {
+  const { app: words } = useWords();
+  const usual = useRoom((state) => (state.layout === 'tablet' ? HEIGHTS.tablet : HEIGHTS.wide));
+  const folded = useRoom((state) => state.timelineFolded ?? state.short);
+  const height = useRoom((state) => state.timeline) ?? usual;
+  const line = STATUS_LINE[useStatusKind()];
+  const low = useRoom((state) => state.short);
+  const top = low ? Math.min(line, STATUS_LINE.violation) : line;
+  useTimeHeight(top + (folded ? HEIGHTS.folded : height));
+  return (
+    <section className={styles.region} style={{ '--status-line': `${top}px` } as CSSProperties} aria-label={words.regions.time}>
+      <StatusLine />
+      <div className={styles.time}>
+        {!folded && <SplitHandle of="timeline" usual={usual} />}
+        <div className={styles.transport}>
+          <ErrorBoundary part={words.parts.transport}>
+            <Transport />
+          </ErrorBoundary>
+          <IconButton
+            label={folded ? words.fold.timelineBack : words.fold.timeline}
+            className={styles.regionFold}
+            aria-expanded={!folded}
+            onClick={() => setRoom({ timelineFolded: !folded })}
+          >
+            {folded ? <ChevronUp size={16} /> : <ChevronDown size={16} />}
+          </IconButton>
+        </div>
+        <div className={styles.timeline}>
+          {folded ? <Strip /> : docked(panels, 'time').map((panel) => <PanelView key={panel.id} panel={panel} />)}
+        </div>
+      </div>
+    </section>
+  );
+}
 
 /** Free play, 55 : 45. */
 const STAGE_SHARE = 0.55;

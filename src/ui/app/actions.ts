@@ -1,30 +1,37 @@
-/**
- * Everything the page can be told to do, in one list: the keyboard, the help, the
- * command palette, the top bar and a phone's menu all read it, in its order. A new
- * action is one more entry.
- */
+// * Everything the page can be told to do, in one list: the keyboard, the help, the
+// command palette, the top bar and a phone's menu all read it, in its order. A new
+// action is one more entry.
+
 import { Columns2, FolderOpen, GraduationCap, type LucideIcon, Plus, Share } from 'lucide-react';
 import type { NodeId } from '../../raft/types.ts';
 import type { Cluster, ClusterState } from '../../session/contract/cluster.ts';
-import type { MemberObstacle } from '../../session/contract/refused.ts';
-import { type MemberAction, memberActionsOf, successorsOf } from '../../session/facts/members/memberActions.ts';
-import { crashLeader } from '../../session/page/crashLeader.ts';
 import type { Page } from '../../session/contract/page.ts';
-import { showsLesson, tellsStory } from '../../session/facts/story/moments.ts';
+import type { MemberObstacle } from '../../session/contract/refused.ts';
+import { type MemberAction, memberActionsOf, successorsOf } from '../../session/facts/members/memberFacts.ts';
+import { showsLesson, tellsStory } from '../../session/facts/story/storyMoments.ts';
+import { crashLeader } from '../../session/page/pageActs.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { FirstWords } from '../../words/catalogue.ts';
 import type { RunFiles } from '../features/run/useRunFiles.ts';
-import { addNode } from '../state/addNode.ts';
-import { commandAndTell } from '../state/askCluster.ts';
+import { addNode, commandAndTell, stopClients } from '../state/clusterActs.ts';
 import { present } from '../state/roomStore.ts';
-import { foldStatusLine, invite } from '../state/statusLineStore.ts';
-import { nextSpeed } from '../state/speeds.ts';
-import { changeGrain, stepBack, stepOn } from '../state/stepping.ts';
-import { stopClients } from '../state/stopClients.ts';
+import { changeGrain, nextSpeed, stepBack, stepOn } from '../state/stepping.ts';
 import { hurry, nextInStory, previousInStory, toggleOrAgain } from '../state/storyWalk.ts';
-import { type DialogName, showOverRun, uiStore } from '../state/uiStore.ts';
+import { type DialogName, foldStatusLine, invite, showOverRun, uiStore } from '../state/uiStore.ts';
 import { toggleEverything, toggleLogs, toggleTimeline } from './partKeys.ts';
-import { selectedNode } from './selectedNode.ts';
+
+/** The node that the selection is about: itself, of the entry, or where the event happened; null for a message, a link or nothing. */
+function selectedNode({ selection, events }: Pick<ClusterState, 'selection' | 'events'>): NodeId | null {
+  switch (selection?.kind) {
+    case 'node':
+    case 'entry':
+      return selection.node;
+    case 'event':
+      return events[selection.event - (events[0]?.id ?? 1)]?.node ?? null;
+    default:
+      return null;
+  }
+}
 
 /** What actions are done with. */
 export interface PageTools {

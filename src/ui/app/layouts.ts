@@ -1,5 +1,5 @@
 /** The page with everything, a phone's, and what covers the run. A newcomer's first screen needs none of them. */
-import { lazyPart } from '../components/lazyPart.ts';
+import { lazyPart } from '../components/lazyPart.tsx';
 import { roomStore } from '../state/roomStore.ts';
 
 export const WideLayout = lazyPart(async () => (await import('./WideLayout.tsx')).WideLayout);

@@ -3,24 +3,24 @@
  * and what is fetched after the first picture, before anybody wants it.
  */
 import { lazy } from 'react';
-import { lazyPart } from '../components/lazyPart.ts';
-import { loadOverlays } from '../components/overlays.ts';
+import { lazyPart } from '../components/lazyPart.tsx';
+import { loadOverlays } from '../components/overlays.tsx';
 import type { Page } from '../../session/contract/page.ts';
 import type { FirstWords } from '../../words/catalogue.ts';
-import { preloadWords } from '../state/WordsProvider.tsx';
+import { preloadWords } from '../state/language.tsx';
 import { preloadLayouts } from './layouts.ts';
 import { panels } from './panels.ts';
 
 export const CompareWide = lazy(async () => {
   // Its panels come beside it.
-  const [{ CompareWide: Wide }] = await Promise.all([import('./CompareWide.tsx'), import('./comparisonParts.tsx')]);
+  const [{ CompareWide: Wide }] = await Promise.all([import('./CompareWide.tsx'), import('./CompareWide.tsx')]);
   return { default: Wide };
 });
 export const OverPanel = lazyPart(async () => (await import('./OverPanel.tsx')).OverPanel);
 export const Handout = lazyPart(async () => (await import('../features/handout/Handout.tsx')).Handout);
 export const Notices = lazyPart(async () => (await import('./Notices.tsx')).Notices);
-export const WorkStrip = lazyPart(async () => (await import('./WorkStrip.tsx')).WorkStrip);
-export const CompareSwitch = lazyPart(async () => (await import('./CompareSwitch.tsx')).CompareSwitch);
+export const WorkStrip = lazyPart(async () => (await import('./Notices.tsx')).WorkStrip);
+export const CompareSwitch = lazyPart(async () => (await import('./CompareWide.tsx')).CompareSwitch);
 export const ToldLayout = lazyPart(async () => (await import('./told/ToldLayout.tsx')).ToldLayout);
 export const WriteFrame = lazyPart(async () => (await import('./write/WriteFrame.tsx')).WriteFrame);
 export const Presenter = lazyPart(async () => (await import('./presenter/Presenter.tsx')).Presenter);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { en } from '../../words/en/en.ts';
 import { actions, printedKeys, type Action } from './actions.ts';
-import { matchAction, mayAct, type KeyPress } from './matchAction.ts';
+import { matchAction, mayAct, type KeyPress } from './useKeyboard.ts';
 
 const press = (key: string, held: Partial<KeyPress> = {}) => ({
   key,

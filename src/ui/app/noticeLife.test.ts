@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { noticeLifeMs } from './noticeLife.ts';
+import { noticeLifeMs } from './Notices.tsx';
 
 const notice = { tone: 'info', action: null } as const;
 

@@ -1,21 +1,53 @@
-/** All that the palette offers: what was typed in full, parts of the page, its actions, nodes, cuts, speeds, and words of the glossary. */
+// All that the palette offers: what was typed in full, parts of the page, its actions, nodes, cuts, speeds, and words of the glossary.
+
 import type { Searchable } from '../../base/search.ts';
+import type { DictCommand } from '../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../session/contract/frame.ts';
-import { partitionShapes, shapedCut } from '../../session/facts/partitionShapes.ts';
-import { memberActionsOf } from '../../session/facts/members/memberActions.ts';
 import { newestLeader } from '../../session/facts/clusterFacts.ts';
+import { memberActionsOf } from '../../session/facts/members/memberFacts.ts';
+import { partitionShapes, shapedCut } from '../../session/facts/partitionShapes.ts';
 import type { RunCommand } from '../../trace/command.ts';
+import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { AskedWords } from '../../words/catalogue.ts';
-import { commandAndTell } from '../state/askCluster.ts';
 import { bringPart, choosePart } from '../state/calmParts.ts';
-import { textSizes } from '../state/pageRoom.ts';
-import { roomStore, setRoom } from '../state/roomStore.ts';
-import { speeds } from '../state/speeds.ts';
+import { commandAndTell } from '../state/clusterActs.ts';
+import { roomStore, setRoom, textSizes } from '../state/roomStore.ts';
+import { speeds } from '../state/stepping.ts';
 import { showOverRun, showTab } from '../state/uiStore.ts';
-import { actions, printedKeys, type PageTools, type Action, type ActionId } from './actions.ts';
+import { type Action, type ActionId, actions, type PageTools, printedKeys } from './actions.ts';
 import type { Panel } from './panel.ts';
 import { panels } from './panels.ts';
-import { typedWish } from './typedWish.ts';
+
+// What was typed in full: a moment, a speed, or a client’s command, read off the words themselves.
+
+export type TypedWish =
+  | { readonly is: 'time'; readonly time: VirtualMs }
+  | { readonly is: 'event'; readonly event: EventId }
+  /** Virtual seconds per second. */
+  | { readonly is: 'speed'; readonly speed: number }
+  | { readonly is: 'propose'; readonly command: DictCommand }
+  | { readonly is: 'read'; readonly key: string };
+
+/** `12.4 s`, `350 ms`, `event 154`, `1/100`, `2x`, `set x=1`, `append x=1`, `delete x`, `get x`; null: nothing of these. */
+export function typedWish(typed: string): TypedWish | null {
+  const text = typed.trim();
+  const [, amount, unit] = /^(\d+(?:\.\d+)?) ?(s|ms)$/i.exec(text) ?? [];
+  if (amount !== undefined) return { is: 'time', time: Number(amount) * (unit?.toLowerCase() === 's' ? 1000 : 1) };
+  const [, event] = /^event #?(\d+)$/i.exec(text) ?? [];
+  if (event !== undefined) return { is: 'event', event: Number(event) };
+  const [, over, under] = /^(\d+(?:\.\d+)?)(?:\/(\d+))?[x×]?$/i.exec(text) ?? [];
+  if (over !== undefined && (under !== undefined || /[x×]$/i.test(text))) {
+    const speed = Number(over) / Number(under ?? 1);
+    return speed > 0 && Number.isFinite(speed) ? { is: 'speed', speed } : null;
+  }
+  const [, write, key, value] = /^(set|append) ([^\s=]+) ?= ?(.+)$/i.exec(text) ?? [];
+  if (write !== undefined && key !== undefined && value !== undefined) {
+    return { is: 'propose', command: write.toLowerCase() === 'set' ? { set: [key, value] } : { append: [key, value] } };
+  }
+  const [, ask, of] = /^(get|read|delete) (\S+)$/i.exec(text) ?? [];
+  if (ask === undefined || of === undefined) return null;
+  return ask.toLowerCase() === 'delete' ? { is: 'propose', command: { delete: of } } : { is: 'read', key: of };
+}
 
 export interface Offer {
   readonly id: string;

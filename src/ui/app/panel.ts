@@ -1,8 +1,10 @@
-/** What a panel is, and which of them stand where. The list is in panels.ts: a part that loads later imports only this. */
+// What a panel is, and which of them stand where. The list is in panels.ts: a part that loads later imports only this.
+
 import type { LucideIcon } from 'lucide-react';
 import type { ComponentType } from 'react';
 import type { ClusterState } from '../../session/contract/cluster.ts';
 import type { FirstWords } from '../../words/catalogue.ts';
+import { useClusterState } from '../state/PageProvider.tsx';
 import type { PanelProps } from './panelParts.tsx';
 
 /**
@@ -73,4 +75,13 @@ export function phoneWords(panel: Panel, words: FirstWords): { readonly label: s
 /** The one with this id, else the first. */
 export function chosen<T extends Panel>(among: readonly T[], id: string | null): T | null {
   return among.find((panel) => panel.id === id) ?? among[0] ?? null;
+}
+
+export function isPresent(panel: Panel, state: ClusterState): boolean {
+  return panel.when === undefined || panel.when(state);
+}
+
+/** Those of `panels` that are in their dock now. */
+export function usePresent(panels: readonly Panel[]): readonly Panel[] {
+  return useClusterState((state) => panels.filter((panel) => isPresent(panel, state)), 'shallow');
 }

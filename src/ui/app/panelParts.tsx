@@ -1,17 +1,64 @@
-/** Panels that are there from the first picture on, and what stands under a phone's. */
-import { tellsStory } from '../../session/facts/story/moments.ts';
-import { Late } from '../components/Late.tsx';
-import { lazyPart } from '../components/lazyPart.ts';
-import { ClientBar } from '../features/client/ClientBar.tsx';
-import { AutopilotBar } from '../features/faults/AutopilotBar.tsx';
-import { StatusLine, useStatusKind } from '../features/statusLine/StatusLine.tsx';
-import { StagePanel } from '../features/stage/StagePanel.tsx';
-import { useLayout } from '../state/roomStore.ts';
-import { useClusterState } from '../state/useClusterState.ts';
-import styles from './MobileLayout.module.css';
-import { StageExtras } from './StageExtras.tsx';
+// Panels that are there from the first picture on, and what stands under a phone's.
 
-const StoryStrip = lazyPart(async () => (await import('../features/story/StoryStrip.tsx')).StoryStrip);
+import { Ellipsis } from 'lucide-react';
+import { tellsStory } from '../../session/facts/story/storyMoments.ts';
+import { NODES_MAX } from '../../trace/inputLimits.ts';
+import { IconMenu } from '../components/Controls.tsx';
+import { Late, lazyPart } from '../components/lazyPart.tsx';
+import { ClientBar } from '../features/client/ClientBar.tsx';
+import { AutopilotBar, CrashLeaderButton, PartitionButton } from '../features/faults/FaultButtons.tsx';
+import { NetworkPopover } from '../features/faults/NetworkPopover.tsx';
+import { StagePanel } from '../features/stage/StagePanel.tsx';
+import { StatusLine, useStatusKind } from '../features/statusLine/StatusLine.tsx';
+import { useWords } from '../state/language.tsx';
+import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
+import { useLayout } from '../state/roomStore.ts';
+import { useUi } from '../state/uiStore.ts';
+import { useActionMenu } from './useActionMenu.ts';
+import styles from './MobileLayout.module.css';
+
+const paces = [null, 'calm', 'lively', 'wild'] as const;
+
+/** What is wanted less often than a crash: another node, other members, trouble that comes by itself. */
+export function MoreTools() {
+  const page = usePage();
+  const menu = useActionMenu('wide');
+  const { app, stage, faults } = useWords();
+  const full = useClusterState((state) => state.frame.nodes.length >= NODES_MAX);
+  const pace = usePageState((state) => state.autopilot);
+  const starting = useUi((state) => state.starting);
+  const disabledReason = starting !== null ? app.noNodeAdded.starting(starting) : full ? app.noNodeAdded.full(NODES_MAX) : null;
+  return (
+    <IconMenu
+      label={stage.moreTools}
+      align="start"
+      icon={<Ellipsis size={16} />}
+      entries={[
+        ...menu('cluster').map((entry) => (entry.action.id === 'addNode' ? { ...entry, disabledReason } : entry)),
+        'separator',
+        ...paces.map((choice) => ({
+          label: faults.autopilot.named[choice ?? 'off'],
+          checked: choice === pace,
+          run: () => page.setAutopilot(choice),
+        })),
+      ]}
+    />
+  );
+}
+
+/** What the stage's toolbar offers besides the tools: faults, members and the network. */
+function StageExtras() {
+  return (
+    <>
+      <CrashLeaderButton />
+      <PartitionButton />
+      <MoreTools />
+      <NetworkPopover />
+    </>
+  );
+}
+
+const StoryStrip = lazyPart(async () => (await import('../features/story/StoryPage.tsx')).StoryStrip);
 
 export interface PanelProps {
   /** It has half of the page, beside the other cluster of a comparison. */

@@ -6,7 +6,7 @@ import { createPageWith } from '../../session/page/playgroundPage.ts';
 import { Bench } from '../../session/page/testBench.ts';
 import { en } from '../../words/en/en.ts';
 import { PageProvider } from '../state/PageProvider.tsx';
-import { WordsProvider } from '../state/WordsProvider.tsx';
+import { WordsProvider } from '../state/language.tsx';
 import { showTab } from '../state/uiStore.ts';
 import { MobileLayout } from './MobileLayout.tsx';
 import { WideLayout } from './WideLayout.tsx';

@@ -3,7 +3,7 @@
  * it and gives a panel its place. A new panel is one more entry.
  */
 import { CircleDot, CircleHelp, Columns3, Grid2x2 } from 'lucide-react';
-import { showsLesson, showsTask, tellsStory } from '../../session/facts/story/moments.ts';
+import { showsLesson, showsTask, tellsStory } from '../../session/facts/story/storyMoments.ts';
 import type { Panel } from './panel.ts';
 import { ClientBelow, ReasonBelow, StageView } from './layouts.ts';
 
@@ -121,7 +121,7 @@ export const panels: readonly Panel[] = [
     dock: 'right',
     scrolls: true,
     phone: { Icon: null },
-    content: { load: async () => (await import('./comparisonParts.tsx')).FiguresView },
+    content: { load: async () => (await import('./CompareWide.tsx')).FiguresView },
   },
   {
     id: 'bothTimes',
@@ -130,6 +130,6 @@ export const panels: readonly Panel[] = [
     dock: 'time',
     phone: null,
     scrolls: false,
-    content: { load: async () => (await import('./comparisonParts.tsx')).BothTimesView },
+    content: { load: async () => (await import('./CompareWide.tsx')).BothTimesView },
   },
 ];

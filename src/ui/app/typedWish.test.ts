@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { typedWish } from './typedWish.ts';
+import { typedWish } from './offers.ts';
 
 test.each([
   ['12.4 s', { is: 'time', time: 12_400 }],

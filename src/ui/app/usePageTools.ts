@@ -1,15 +1,34 @@
 import { useMemo } from 'react';
-import type { Cluster } from '../../session/contract/cluster.ts';
-import { afterFrame } from '../../session/page/frameLoop.ts';
+import type { Cluster, ClusterState } from '../../session/contract/cluster.ts';
 import type { Page } from '../../session/contract/page.ts';
+import { afterFrame } from '../../session/page/frameLoop.ts';
+import type { TraceEvent } from '../../trace/event.ts';
 import { useRunFiles } from '../features/run/useRunFiles.ts';
+import { useSchedule } from '../state/files.ts';
+import { useWords } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
-import { useWords } from '../state/WordsProvider.tsx';
 import { roomStore, setRoom } from '../state/roomStore.ts';
 import { openDialog, showTab } from '../state/uiStore.ts';
-import { useSchedule } from '../state/useSchedule.ts';
 import type { PageTools } from './actions.ts';
-import { eventToExplain } from './eventToExplain.ts';
+
+/**
+ * The event a reader would ask about: the selected one; the one that handled
+ * or sent the selected message; else the last one before the cursor.
+ */
+export function eventToExplain(state: Pick<ClusterState, 'selection' | 'events' | 'frame'>): TraceEvent | null {
+  const { selection, events, frame } = state;
+  const first = events[0]?.id ?? 1;
+  const at = (id: number): TraceEvent | null => events[id - first] ?? null;
+  if (selection?.kind === 'event') return at(selection.event);
+  if (selection?.kind === 'message') {
+    const { message } = selection;
+    const past = events.slice(0, Math.max(0, frame.eventCount - first + 1));
+    const handled = past.findLast((event) => event.message?.id === message);
+    const sent = past.findLast((event) => event.sent.some((envelope) => envelope.id === message));
+    return handled ?? sent ?? null;
+  }
+  return at(frame.eventCount);
+}
 
 function focusIn(region: string, selector: string): void {
   afterFrame(() => document.querySelector<HTMLElement>(`[data-region=${region}] ${selector}`)?.focus());

@@ -5,7 +5,7 @@
 import { usePresence } from 'framer-motion';
 import { animate } from 'framer-motion/dom/mini';
 import { type HTMLAttributes, type RefObject, useEffectEvent, useLayoutEffect, useRef } from 'react';
-import { useReducedMotion } from '../state/useMediaQuery.ts';
+import { useReducedMotion } from '../state/roomStore.ts';
 
 export interface StyleChange {
   /** Each property from … to. */

@@ -38,3 +38,8 @@ export function Button({
     </button>
   );
 }
+
+/** A key of the keyboard. */
+export function Kbd({ children }: { children: string }) {
+  return <kbd className={styles.kbd}>{children}</kbd>;
+}

@@ -1,9 +1,9 @@
 import { X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
 import type { ReactNode } from 'react';
-import { useWords } from '../state/WordsProvider.tsx';
+import { useWords } from '../state/language.tsx';
 import { leaveFocus } from '../state/focus.ts';
-import { IconButton } from './IconButton.tsx';
+import { IconButton } from './Controls.tsx';
 import styles from './Dialog.module.css';
 
 export interface DialogProps {

@@ -1,6 +1,12 @@
-import { useId, type ReactNode } from 'react';
-import type { FormRemark, TextRange } from '../state/formRemarks.ts';
-import { useWords } from '../state/WordsProvider.tsx';
+// Fields of forms: a number with its sentence, and an option of a cluster.
+
+import { type ReactNode, useId } from 'react';
+import type { OptionEntry } from '../../session/facts/optionBook.ts';
+import type { FormRemark, TextRange } from '../state/formDrafts.ts';
+import { useAskedWords, useWords } from '../state/language.tsx';
+import { Segmented } from './Controls.tsx';
+import { SectionTag } from './NodeMarks.tsx';
+import { Switch } from './Switch.tsx';
 import styles from './Field.module.css';
 
 export interface Remarks {
@@ -134,4 +140,60 @@ export function RangeField({
       {frame.unit !== undefined && <span className={styles.unit}>{frame.unit}</span>}
     </Frame>
   );
+}
+
+/** One option of a cluster: a switch, a number or a choice, with its sentence and where it stands. */
+export function OptionField({
+  entry,
+  value,
+  errors,
+  onChange,
+}: {
+  entry: OptionEntry;
+  value: boolean | string;
+  errors: readonly FormRemark[];
+  onChange: (value: boolean | string) => void;
+}) {
+  const { options: words } = useAskedWords();
+  const { key, section } = entry;
+  const { label } = words.book[key];
+  const sentence = (
+    <>
+      {words.book[key].sentence} <SectionTag sections={[section]} />
+    </>
+  );
+  switch (entry.kind) {
+    case 'switch':
+      return <Switch label={label} detail={sentence} checked={value === true} onChange={onChange} />;
+    case 'choice':
+      return (
+        <div>
+          <div className={styles.row}>
+            <span>{label}</span>
+            <Segmented
+              label={label}
+              value={value === 'single' ? 'single' : 'joint'}
+              options={entry.choices.map((choice) => ({ value: choice, label: words.choices[choice] }))}
+              onChange={onChange}
+            />
+          </div>
+          <p className={styles.fieldSentence}>{sentence}</p>
+        </div>
+      );
+    case 'count':
+    case 'share': {
+      const unit = entry.kind === 'share' ? '%' : entry.unit && words.units[entry.unit];
+      return (
+        <NumberField
+          label={label}
+          sentence={sentence}
+          value={String(value)}
+          remarks={{ errors, warnings: [] }}
+          onChange={onChange}
+          {...(unit === null ? {} : { unit })}
+          {...(entry.kind === 'count' ? { placeholder: words.none[entry.none] } : {})}
+        />
+      );
+    }
+  }
 }

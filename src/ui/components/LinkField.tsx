@@ -1,12 +1,29 @@
 import { Check, Copy, Send } from 'lucide-react';
-import { useEffect, useRef } from 'react';
-import { Button } from './Button.tsx';
-import { useAskedWords } from '../state/language.ts';
-import { useClusterState } from '../state/useClusterState.ts';
+import { type RefObject, useEffect, useRef, useState } from 'react';
+import { toClipboard } from '../state/files.ts';
+import { useAskedWords, useWords } from '../state/language.tsx';
+import { useClusterState } from '../state/PageProvider.tsx';
 import { useLayout } from '../state/roomStore.ts';
-import { useWords } from '../state/WordsProvider.tsx';
+import { Button } from './Button.tsx';
 import styles from './LinkField.module.css';
-import { useCopying } from './useCopying.ts';
+
+/** Copies `text`; where that can't be, selects the field that has it, to be copied by key. `said`: what the button says. */
+export function useCopying(text: string, field: RefObject<HTMLInputElement | HTMLTextAreaElement | null>) {
+  const { share: words } = useAskedWords();
+  const [last, setLast] = useState<{ readonly text: string; readonly copied: boolean } | null>(null);
+  const copy = async (): Promise<void> => {
+    try {
+      await toClipboard(text);
+      setLast({ text, copied: true });
+    } catch {
+      setLast({ text, copied: false });
+      field.current?.select();
+    }
+  };
+  // Of another text nothing is copied yet.
+  const done = last?.text === text ? last : null;
+  return { copy, copied: done?.copied === true, said: done === null ? words.copy : done.copied ? words.copied : words.select };
+}
 
 /** The link, copied at once; where that can't be, selected to be copied by key. */
 export function LinkField({ link }: { link: string }) {

@@ -1,8 +1,9 @@
 import type { ReactNode } from 'react';
-import { Explained } from './Explained.tsx';
-import { useTimelineState, type MarkKind } from '../state/timelineStore.ts';
-import { useWords } from '../state/WordsProvider.tsx';
+import { useWords } from '../state/language.tsx';
+import { type MarkKind, messageFilters, setMessageFilter, useTimelineState } from '../state/timelineStore.ts';
 import { bolt } from '../viz/glyphPaths.ts';
+import { Segmented } from './Controls.tsx';
+import { Explained } from './Glossed.tsx';
 import styles from './MarkKey.module.css';
 
 interface MarkKeyLine {
@@ -174,4 +175,12 @@ export function MarkKey() {
         ))}
     </ul>
   );
+}
+
+/** Which messages the timeline shows. */
+export function MessageFilterControl() {
+  const { messages: words } = useWords().ui;
+  const filter = useTimelineState((state) => state.filter);
+  const options = messageFilters.map((value) => ({ value, ...words.filters[value] }));
+  return <Segmented label={words.label} value={filter} options={options} onChange={setMessageFilter} />;
 }

@@ -1,12 +1,68 @@
 import type { ReactNode } from 'react';
-import { nodesThatAre } from '../../session/facts/termNow.ts';
+import type { Role } from '../../raft/types.ts';
+import { nodesThatAre } from '../../session/facts/bookFacts.ts';
 import type { AskedWords } from '../../words/catalogue.ts';
-import { useAskedWords } from '../state/language.ts';
-import { useClusterState } from '../state/useClusterState.ts';
-import styles from './Explained.module.css';
+import { useAskedWords } from '../state/language.tsx';
+import { useClusterState } from '../state/PageProvider.tsx';
+import { diamond } from '../viz/glyphPaths.ts';
+import { markGlyph } from './MarkKey.tsx';
+import { RoleMark, SectionTag } from './NodeMarks.tsx';
 import { Said } from './Said.tsx';
-import { SectionTag } from './SectionTag.tsx';
-import { TermPicture } from './TermPicture.tsx';
+import styles from './Explained.module.css';
+
+// A word of the glossary in small, as the page draws it.
+
+type ExplainedTerm = keyof AskedWords['glossary']['terms'];
+
+const roles: Partial<Record<ExplainedTerm, Role>> = {
+  follower: 'follower',
+  candidate: 'candidate',
+  preCandidate: 'preCandidate',
+  learner: 'learner',
+  oldLeader: 'leader',
+};
+
+const terms = [1, 1, 2];
+
+/** Cells of a log; those from `hollow` on aren't committed. */
+const cells = (count: number, hollow = count): ReactNode => (
+  <svg width={count * 12} height="12" aria-hidden>
+    {terms.slice(0, count).map((term, i) => (
+      <rect
+        key={i}
+        x={i * 12 + 1}
+        y="1"
+        width="10"
+        height="10"
+        rx="2"
+        fill={i < hollow ? `var(--t${term})` : 'none'}
+        stroke={`var(--t${term}-line)`}
+      />
+    ))}
+  </svg>
+);
+
+const pictures: Partial<Record<ExplainedTerm, ReactNode>> = {
+  entry: cells(1),
+  log: cells(3),
+  committed: cells(3, 2),
+  vote: (
+    <svg width="14" height="14" viewBox="-7 -7 14 14" aria-hidden>
+      <path d={diamond(5.5)} fill="none" stroke="var(--n-6)" strokeWidth="1.5" />
+    </svg>
+  ),
+  heartbeat: (
+    <svg width="8" height="8" viewBox="-4 -4 8 8" aria-hidden>
+      <circle r="3" fill="var(--n-6)" />
+    </svg>
+  ),
+};
+
+function TermPicture({ what }: { what: ExplainedTerm }) {
+  const role = roles[what];
+  if (role !== undefined) return <RoleMark node={{ status: 'up', role, currentTerm: 1 }} coloured={[1]} oldLeader={what === 'oldLeader'} />;
+  return pictures[what] ?? markGlyph(what);
+}
 
 /** What a word means, how the page draws it, and where it is on the screen now. */
 export function Meaning({ what, now }: { what: keyof AskedWords['glossary']['terms']; now: string | null }) {
@@ -54,7 +110,7 @@ function Three({ from, y, term }: { from: number; y: number; term: number }) {
   return <path d={`M${first - 12} ${y}H${last + 12}`} stroke={`var(--t${term}-line)`} strokeWidth="3" strokeLinecap="round" />;
 }
 
-const pictures: Readonly<Record<string, ReactNode>> = {
+const keyPictures: Readonly<Record<string, ReactNode>> = {
   term: (
     <>
       {[1, 2, 3].map((term, i) => (
@@ -100,7 +156,7 @@ const pictures: Readonly<Record<string, ReactNode>> = {
 
 /** What a word means, drawn, where that says more than a sentence. */
 function GlossaryPicture({ of }: { of: string }) {
-  const picture = pictures[of];
+  const picture = keyPictures[of];
   return picture === undefined ? null : (
     <svg viewBox="0 0 210 42" width="210" height="42" fill="none" aria-hidden>
       {picture}

@@ -1,6 +1,5 @@
-import { EarlyTrigger } from './EarlyTrigger.tsx';
+import { EarlyTrigger, useOverlays, useWanted } from './overlays.tsx';
 import type { ContextMenuProps, MenuProps } from './menuEntry.ts';
-import { useOverlays, useWanted } from './overlays.ts';
 
 /** A menu at a button. */
 export function Menu(props: MenuProps) {

@@ -1,6 +1,5 @@
-import { EarlyTrigger } from './EarlyTrigger.tsx';
-import { useOverlays, useWanted } from './overlays.ts';
-import type { PopoverProps } from './PopoverParts.tsx';
+import { EarlyTrigger, useOverlays, useWanted } from './overlays.tsx';
+import type { PopoverProps } from './OverlayParts.tsx';
 
 /** A small surface at a button. Closes on Esc and on a click elsewhere. */
 export function Popover(props: PopoverProps) {

@@ -1,7 +1,7 @@
 /** A text that is read page by page, over buttons that stay where they are. */
 import { createContext, type ReactNode, useContext, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { useWords } from '../state/WordsProvider.tsx';
+import { useWords } from '../state/language.tsx';
 import { Button, type ButtonProps } from './Button.tsx';
 import styles from './Reading.module.css';
 

@@ -1,10 +1,11 @@
-import type { ReactNode } from 'react';
-import { type Named, type NamedPart, type Text, type TextPart } from '../../words/text.ts';
+// Sentences of the page, to be seen and to be heard.
+
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import type { Named, NamedPart, Text, TextPart } from '../../words/text.ts';
 import { useCluster } from '../state/PageProvider.tsx';
-import { placeOf, useGoTo } from '../state/useGoTo.ts';
-import { usePointOut } from '../state/usePointOut.ts';
+import { placeOf, useGoTo, usePointOut } from '../state/pointing.ts';
+import { termColours } from './termInk.ts';
 import styles from './Said.module.css';
-import { termColours } from './term.ts';
 
 /**
  * A sentence in which every term stands in its ink and what is named can be
@@ -38,5 +39,24 @@ function Link({ part, names }: { part: NamedPart; names: Exclude<Named, { term: 
     <span role="button" className={styles.link} tabIndex={-1} onClick={() => goTo(names)} {...ringing}>
       {part.text}
     </span>
+  );
+}
+
+/** Says a changing text aloud, at most once in `quietMs`; not to be seen. The `first` text is there from the start, to be read. */
+export function Spoken({ text, quietMs, first = '' }: { text: string; quietMs: number; first?: string }) {
+  const [said, setSaid] = useState(first);
+  const last = useRef(0);
+  useEffect(() => {
+    const wait = Math.max(0, quietMs - (performance.now() - last.current));
+    const timer = setTimeout(() => {
+      last.current = performance.now();
+      setSaid(text);
+    }, wait);
+    return () => clearTimeout(timer);
+  }, [text, quietMs]);
+  return (
+    <p className="spoken" aria-live="polite">
+      {said}
+    </p>
   );
 }

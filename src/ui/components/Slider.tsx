@@ -1,6 +1,5 @@
-import { useWords } from '../state/WordsProvider.tsx';
-import { Late } from './Late.tsx';
-import { lazyPart } from './lazyPart.ts';
+import { useWords } from '../state/language.tsx';
+import { Late, lazyPart } from './lazyPart.tsx';
 import styles from './Slider.module.css';
 import type { TrackProps } from './SliderTrack.tsx';
 

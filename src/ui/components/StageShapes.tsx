@@ -1,7 +1,7 @@
 /** Nodes and messages as every stage draws them, a run's and a log's. The element around them sets the term's colours and `data-form`. */
 import type { ReactNode } from 'react';
 import type { MessageKind } from '../../session/facts/messageKind.ts';
-import type { NodeForm } from '../../session/facts/stageNode.ts';
+import type { NodeForm } from '../../session/facts/stageFacts.ts';
 import { bolt, check, chunkPage, chunkStack, crashCross, cross, diamond, notches, page, spine } from '../viz/glyphPaths.ts';
 import styles from './StageShapes.module.css';
 

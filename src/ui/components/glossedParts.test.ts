@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { course } from '../../scenarios/course.ts';
 import { glossary } from '../../words/en/glossary.ts';
-import { glossedParts } from './glossedParts.ts';
+import { glossedParts } from './Glossed.tsx';
 
 const { terms } = glossary;
 const found = (text: string) => glossedParts(text, terms).flatMap(({ text: word, what }) => (what === null ? [] : [`${word}: ${what}`]));

@@ -1,6 +1,6 @@
 import { renderToString } from 'react-dom/server';
 import { expect, test, vi } from 'vitest';
-import { MenuParts } from './MenuParts.tsx';
+import { MenuParts } from './OverlayParts.tsx';
 
 test('a closed menu doesn’t ask what it would offer', () => {
   const useEntries = vi.fn(() => []);

@@ -1,6 +1,6 @@
 /** What a menu is made from: the same entries serve menus at buttons and at the pointer. */
 import type { ReactNode } from 'react';
-import type { Point } from '../viz/point.ts';
+import type { Point } from '../viz/plane.ts';
 
 /** One line, as data. */
 export interface MenuAction {

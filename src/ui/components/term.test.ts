@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { termColours, termDeclarations } from './term.ts';
+import { termColours, termDeclarations } from './termInk.ts';
 
 const coloured = [1, 8, 0];
 

@@ -1,7 +1,13 @@
-/** Hands the page to every feature, and to each the cluster that it shows. */
-import { createContext, useContext, type ReactNode } from 'react';
-import type { Cluster } from '../../session/contract/cluster.ts';
+// Hands the page to every feature, and to each the cluster that it shows.
+
+import { createContext, type ReactNode, useContext } from 'react';
+import { useStore } from 'zustand';
+import { useShallow } from 'zustand/react/shallow';
+import type { Cluster, ClusterState } from '../../session/contract/cluster.ts';
 import type { Page } from '../../session/contract/page.ts';
+import type { PageState } from '../../session/contract/pageState.ts';
+
+// Hands the page to every feature, and to each the cluster that it shows.
 
 const PageContext = createContext<Page | null>(null);
 const ClusterContext = createContext<Cluster | null>(null);
@@ -32,4 +38,27 @@ export function useCluster(): Cluster {
   const cluster = useContext(ClusterContext);
   if (cluster === null) throw new Error('useCluster is called outside of a PageProvider');
   return cluster;
+}
+
+// Reads the page's store; a component renders again only when what it selected changed.
+
+export function usePageState<T>(selector: (state: PageState) => T): T {
+  return useStore(usePage().store, selector);
+}
+
+// Reads a cluster's store; a component renders again only when what it selected changed.
+
+/**
+ * What `selector` takes from the cluster that is shown here. A selector that builds
+ * a new object or array at each call must pass `shallow`, which compares one level deep.
+ */
+export function useClusterState<T>(selector: (state: ClusterState) => T, compare?: 'shallow'): T {
+  const { store } = useCluster();
+  const shallow = useShallow(selector);
+  return useStore(store, compare === 'shallow' ? shallow : selector);
+}
+
+/** The same of any cluster; always compared one level deep. */
+export function useStateOf<T>(cluster: Cluster, selector: (state: ClusterState) => T): T {
+  return useStore(cluster.store, useShallow(selector));
 }

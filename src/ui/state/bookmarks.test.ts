@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { RunStory } from '../../session/contract/runStory.ts';
+import type { RunStory } from '../../session/contract/frame.ts';
 import { frameOf } from '../../session/facts/testFrame.ts';
-import { bookmarkOf, isBookmark, type Bookmark } from './bookmarks.ts';
+import { bookmarkOf, isBookmark, type Bookmark } from './storyWalk.ts';
 import { entriesIn } from './shared.ts';
 
 const chapter = (event: number) => ({ name: 'x', text: ['y'], look: [], until: { event, time: 0 } });

@@ -1,7 +1,7 @@
-/**
- * Which parts the calm page has on show. They come with their use and by a click of the reader, never because time goes on. What the
- * reader opens or closes is remembered; what a link or a lesson opens isn't.
- */
+// * Which parts the calm page has on show. They come with their use and by a click of the reader, never because time goes on. What the
+// reader opens or closes is remembered; what a link or a lesson opens isn't.
+
+import { createContext, useContext } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { ClusterState } from '../../session/contract/cluster.ts';
@@ -57,4 +57,11 @@ export function followParts({ first: { store } }: Page): () => void {
 /** The logs of another run wait for its first write, so that they never open empty. */
 function beginLogs({ frame }: ClusterState): void {
   showPart('logs', roomStore.getState().calmLogs === true && frame.requests.length > 0);
+}
+
+/** Whether what is drawn here stands on the calm page: with fewer marks and figures, and plainer words. */
+export const CalmPage = createContext(false);
+
+export function useCalm(): boolean {
+  return useContext(CalmPage);
 }

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { toClipboard } from './clipboard.ts';
+import { toClipboard } from './files.ts';
 
 /** What the clipboard has; a browser like WebKit, which takes nothing after the turn of the click. */
 let has: string | null;

@@ -1,8 +1,8 @@
 /** What the first version of this page has remembered of somebody is read whole, in every later version. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { isBookmark } from './bookmarks.ts';
-import { isProgress } from './lessons/courseProgress.ts';
+import { isBookmark } from './storyWalk.ts';
+import { isProgress } from './lessons/walk.ts';
 import { areVotes } from './presenting/hands.ts';
 import { readChoices } from './roomStore.ts';
 import { readRules } from './rulesSeen.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { mayMove } from './motionGate.ts';
+import { mayMove } from './motion.ts';
 
 const at = (eventCount: number, branch = 0) => ({ eventCount, branch });
 

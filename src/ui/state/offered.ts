@@ -1,9 +1,12 @@
-/** The runs that come with the page, by name: what a link, an ending or the library opens. Their documents come with the first that is opened. */
+// The runs that come with the page, by name: what a link, an ending or the library opens. Their documents come with the first that is
+// opened.
+
 import type { ReadyComparison } from '../../scenarios/comparisons.ts';
+import type { Cluster } from '../../session/contract/cluster.ts';
 import type { Page } from '../../session/contract/page.ts';
-import type { FirstWords } from '../../words/catalogue.ts';
-import { beginBookmark } from './bookmarks.ts';
-import { pageTranslation } from './language.ts';
+import type { FirstWords, Words } from '../../words/catalogue.ts';
+import { pageTranslation } from './language.tsx';
+import { beginBookmark } from './storyWalk.ts';
 
 /** A scenario of the library, a schedule of the bug zoo, or a ready comparison, by its file's name. */
 export type OfferedName = { readonly scenario: string } | { readonly bug: string } | { readonly comparison: string };
@@ -52,9 +55,30 @@ async function find(offered: OfferedName): Promise<OfferedRun> {
     return { name: offered.scenario, ...library.find(({ id }) => id === offered.scenario) };
   }
   if ('bug' in offered) {
-    const { zooScenarios } = await import('../../scenarios/zoo.ts');
+    const { zooScenarios } = await import('../../scenarios/scenarioZoo.ts');
     return { name: offered.bug, ...zooScenarios.find(({ id }) => id === offered.bug) };
   }
   const { comparisons } = await import('../../scenarios/comparisons.ts');
   return { name: offered.comparison, ...comparisons.find(({ id }) => id === offered.comparison) };
+}
+
+// The run at hand once more, with the paper’s rules in place of its bugs.
+
+/** The same seed and commands by the paper’s rules; the bugs can be put back. */
+export async function withoutBugs(page: Page, cluster: Cluster, words: Words['zoo']): Promise<void> {
+  const { setup, title } = cluster.store.getState();
+  const { bugs } = setup.cluster;
+  const opened = await page.rerun({ bugs: [] }, title === null ? null : words.titleWithout(title));
+  if (!opened) return;
+  page.notify('info', words.isWithout(bugs), {
+    label: words.putBack(bugs.length),
+    run: () => void page.rerun({ bugs }, title).then(() => page.play()),
+  });
+  page.play();
+}
+
+/** With the bugs on the left and without them on the right, from the beginning. */
+export async function sideBySide(page: Page): Promise<void> {
+  page.seekStart();
+  if (await page.compare({ bugs: [] })) page.play();
 }

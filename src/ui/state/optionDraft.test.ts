@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defaultOptions } from '../../trace/run.ts';
 import { en } from '../../words/en/en.ts';
-import { FormRemarks } from './formRemarks.ts';
-import { draftOf, optionsOfDraft, type OptionKey } from './optionDraft.ts';
+import { draftOf, FormRemarks, type OptionKey, optionsOfDraft } from './formDrafts.ts';
 
 const read = (is: Partial<Record<OptionKey, boolean | string>>) => {
   const remarks = new FormRemarks<OptionKey>(en.forms);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { pageRoom, textSizes } from './pageRoom.ts';
+import { pageRoom, textSizes } from './roomStore.ts';
 
 describe('the size of type', () => {
   it('is the design’s up to 1600 px, and in proportion from there on', () => {

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { ruleBook, type RuleId } from '../../raft/ruleBook.ts';
 import { deviceStorage } from '../../session/page/keeping/deviceStorage.ts';
 import type { Page } from '../../session/contract/page.ts';
-import type { Firings } from '../../trace/firedRules.ts';
+import type { Firings } from '../../trace/reasonRanks.ts';
 import { Shared } from './shared.ts';
 
 type RulesSeen = ReadonlySet<RuleId>;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { scenarioFileName } from './scenarioFile.ts';
+import { scenarioFileName } from './files.ts';
 
 test('a title becomes a file name that no file system minds', () => {
   expect(scenarioFileName('The old leader returns', 1)).toBe('the-old-leader-returns.raft.json');

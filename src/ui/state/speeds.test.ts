@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nextSpeed } from './speeds.ts';
+import { nextSpeed } from './stepping.ts';
 
 test('steps go to the neighbour and stay at the ends', () => {
   expect(nextSpeed(1, 1)).toBe(2);

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { course } from '../../scenarios/course.ts';
-import { keptStep } from '../../session/lessons/keptStep.ts';
-import { lessonSegment } from '../../session/lessons/lessonRun.ts';
+import { keptStep, lessonSegment } from '../../session/lessons/lessonRun.ts';
 import { createPageWith } from '../../session/page/playgroundPage.ts';
 import { Bench, settled } from '../../session/page/testBench.ts';
 import { hurry } from './storyWalk.ts';

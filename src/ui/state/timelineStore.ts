@@ -1,7 +1,15 @@
-/** What timeline and transport share about the picture of time: which messages are shown, and which marks are in view. */
+// What timeline and transport share about the picture of time: which messages are shown, and which marks are in view.
+
+import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { RuleId } from '../../raft/ruleBook.ts';
+import type { Progress } from '../../raft/state.ts';
+import type { Cluster, ClusterState } from '../../session/contract/cluster.ts';
+import type { Frame, NodeFrame } from '../../session/contract/frame.ts';
+import { TimelineBuilder } from '../../session/facts/timeline/timelineBuilder.ts';
+import type { Timeline } from '../../session/facts/timeline/timelineData.ts';
+import { useCluster, useClusterState } from './PageProvider.tsx';
 
 /** `causes`: the selection's causes bold, the rest faint. `all`: every message. `noHeartbeats`: without the routine. */
 export const messageFilters = ['causes', 'all', 'noHeartbeats'] as const;
@@ -70,4 +78,85 @@ export function markRule(rule: RuleId | null): void {
 export function showMarks(seen: ReadonlySet<MarkKind>): void {
   const marks = markKinds.filter((kind) => seen.has(kind));
   if (marks.join() !== timelineStore.getState().marks.join()) timelineStore.setState({ marks });
+}
+
+// One timeline for every view of a cluster, brought up to date when somebody asks.
+
+const builders = new WeakMap<Cluster, TimelineBuilder>();
+/** Made anew when there is more. */
+const asked = new WeakMap<Timeline, Timeline>();
+
+/** The timeline of what the page knows now. Cheap when nothing is new. */
+export function timelineOf(cluster: Cluster): Timeline {
+  let builder = builders.get(cluster);
+  if (builder === undefined) builders.set(cluster, (builder = new TimelineBuilder()));
+  const state = cluster.store.getState();
+  const timeline = builder.update(state);
+  return state.frame.asked === true ? whileAsked(timeline) : timeline;
+}
+
+/** Which leader can't commit any more may be what a lesson asks: each leads as it thinks it does. */
+function whileAsked(timeline: Timeline): Timeline {
+  const known = asked.get(timeline);
+  if (known?.revision === timeline.revision) return known;
+  const segments = timeline.segments.map((lane) => lane.map((segment) => ({ ...segment, old: false })));
+  // The messages aren't a field of their own.
+  const made = { ...timeline, segments, messages: timeline.messages };
+  asked.set(timeline, made);
+  return made;
+}
+
+/**
+ * The newest frame in which nodes, cuts or what holds of them differ from the one before, in more than clocks. Every heartbeat
+ * sets a timer again and says when somebody was heard; neither time alone nor that makes a new frame here.
+ */
+export function useNodesFrame(): Frame {
+  const { store } = useCluster();
+  const held = useClusterState(heldIn, 'shallow');
+  // `held` is the reason to look again, not what is read.
+  return useMemo(() => {
+    void held;
+    return store.getState().frame;
+  }, [held, store]);
+}
+
+function heldIn({ frame }: ClusterState): unknown[] {
+  return [
+    frame.asked,
+    frame.committedEver?.index,
+    frame.invariants.filter(({ violation }) => violation !== null).length,
+    ...frame.cuts.map(({ from, to }) => `${from} ${to}`),
+    ...frame.nodes.flatMap((node) => [node.entries, node.dict, standingOf(node)]),
+  ];
+}
+
+/** Those that stand beside it above, and what a heartbeat changes. */
+const BESIDE = new Set<string>([
+  'entries',
+  'dict',
+  'sessions',
+  'electionAt',
+  'electionTimeoutMs',
+  'heartbeatAt',
+  'leaderHeardAt',
+  'quorumDeadline',
+  'leaseSince',
+  'leaseUntil',
+  'round',
+  'heardAt',
+  'sentAgainAt',
+  'ackedRound',
+] satisfies (keyof NodeFrame | keyof Progress)[]);
+
+/** An unchanged node is the same object from frame to frame. */
+const standings = new WeakMap<NodeFrame, string>();
+
+/** All else that is so of a node, as one text. */
+function standingOf(node: NodeFrame): string {
+  let standing = standings.get(node);
+  if (standing === undefined) {
+    standing = JSON.stringify(node, (key, value: unknown) => (BESIDE.has(key) ? undefined : value));
+    standings.set(node, standing);
+  }
+  return standing;
 }

@@ -1,11 +1,9 @@
 /** What the engine says would happen now, asked again whenever the moment or the question changes. */
 import { useEffect, useMemo, useState } from 'react';
 import type { Foresight } from '../../session/contract/foresight.ts';
-import { Latest } from '../../session/page/channel/latest.ts';
+import { Latest } from '../../session/page/channel/engineClient.ts';
 import type { Supposition } from '../../simulation/suppose.ts';
-import { useCluster } from './PageProvider.tsx';
-import { useClusterState } from './useClusterState.ts';
-import { usePageState } from './usePageState.ts';
+import { useCluster, useClusterState, usePageState } from './PageProvider.tsx';
 
 /** A question, and what tells it from another: the same one may be put in new objects. */
 export interface Supposed {

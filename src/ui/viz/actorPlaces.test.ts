@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { actorPlaces, actorTrack, actorWay } from './actorPlaces.ts';
-import { overlap } from './box.ts';
+import { actorPlaces, actorTrack, actorWay } from './labels/clientPlaces.ts';
+import { overlap } from './plane.ts';
 import { occupied, stageGeometry } from './ring.ts';
 
 const ids = (count: number) => Array.from({ length: count }, (_, i) => `S${i + 1}`);

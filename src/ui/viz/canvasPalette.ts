@@ -1,4 +1,5 @@
-/** The tokens as canvas colours, read again when the theme or the colours of terms change. */
+// The tokens as canvas colours, read again when the theme or the colours of terms change.
+
 import type { Term } from '../../raft/types.ts';
 
 export interface TermPaint {
@@ -63,3 +64,52 @@ export function readPalette(element: Element): Palette {
 export function paintOf(palette: Palette, term: Term): TermPaint {
   return palette.terms.get(term) ?? palette.grey;
 }
+
+/** Calls back when the colours of the page, or those of its terms, have changed. Gives the way to stop. */
+export function onTheme(changed: () => void): () => void {
+  const observer = new MutationObserver(changed);
+  observer.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme', 'data-terms'] });
+  const forced = matchMedia('(forced-colors: active)');
+  forced.addEventListener('change', changed);
+  return () => {
+    observer.disconnect();
+    forced.removeEventListener('change', changed);
+  };
+}
+
+/** What the page's time axes are drawn with: a canvas has it, and so has a pen that writes SVG. */
+export type Pen = Pick<
+  CanvasRenderingContext2D,
+  | 'fillStyle'
+  | 'strokeStyle'
+  | 'lineWidth'
+  | 'globalAlpha'
+  | 'lineDashOffset'
+  | 'lineJoin'
+  | 'font'
+  | 'textAlign'
+  | 'textBaseline'
+  | 'setLineDash'
+  | 'save'
+  | 'restore'
+  | 'translate'
+  | 'scale'
+  | 'clearRect'
+  | 'beginPath'
+  | 'closePath'
+  | 'moveTo'
+  | 'lineTo'
+  | 'rect'
+  | 'roundRect'
+  | 'clip'
+  | 'fillRect'
+  | 'strokeRect'
+  | 'fillText'
+  | 'strokeText'
+> & {
+  // The full circle is all that is drawn of arcs, and no path but the one at hand is filled.
+  arc(x: number, y: number, radius: number, from: number, to: number): void;
+  fill(): void;
+  stroke(): void;
+  measureText(text: string): Pick<TextMetrics, 'width'>;
+};

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { LinkEnd } from '../../trace/command.ts';
-import { overlap } from './box.ts';
+import { overlap, type Segment } from './plane.ts';
 import { allLinks, crossedBy, cutPicture, cutStates, gatedPieces } from './cutLines.ts';
-import { CUT_NOTE, cutNotes } from './labels/cutNotes.ts';
-import type { Segment } from './point.ts';
+import { CUT_NOTE, cutNotes } from './labels/messageSides.ts';
 import { occupied, stageGeometry } from './ring.ts';
 
 const ids = ['S1', 'S2', 'S3', 'S4', 'S5'];

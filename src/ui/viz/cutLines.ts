@@ -5,8 +5,7 @@
  */
 import type { NodeId } from '../../raft/types.ts';
 import type { LinkEnd } from '../../trace/command.ts';
-import { between, crossing, distance, type Point, type Segment } from './point.ts';
-import { overlap } from './box.ts';
+import { between, crossing, distance, overlap, type Point, type Segment } from './plane.ts';
 import { occupied, type StageGeometry } from './ring.ts';
 
 /** The link between two nodes, both directions; `a` stands before `b` in the cluster. */

@@ -1,10 +1,68 @@
-/** What lanes are drawn with, for a run and for another system's logs: form is role, colour is term. All places are px. */
+// What lanes are drawn with, for a run and for another system's logs: form is role, colour is term. All places are px.
+
 import type { Role, Term } from '../../raft/types.ts';
-import type { MilestoneMark, StatusMark } from '../../session/facts/timeline/timeline.ts';
-import { paintOf, type Palette } from './canvasPalette.ts';
+import type { MilestoneMark, StatusMark } from '../../session/facts/timeline/timelineData.ts';
+import { paintOf, type Palette, type Pen } from './canvasPalette.ts';
 import { boltCorners } from './glyphPaths.ts';
-import type { Layout } from './laneLayout.ts';
-import type { Pen } from './pen.ts';
+
+// Where everything of the timeline stands, in CSS px of its own box.
+
+export interface Layout {
+  readonly width: number;
+  readonly height: number;
+  /** Between these lie the lanes; left of them the nodes' names. */
+  readonly left: number;
+  readonly right: number;
+  /** Middle of the row of chapters; null: there is none. */
+  readonly chapters: number | null;
+  /** Middles of the rows of flags, top first. */
+  readonly flagRows: readonly number[];
+  readonly lanesTop: number;
+  readonly lanesBottom: number;
+  readonly pitch: number;
+  readonly lanes: readonly number[];
+  /** Thickness of a leader's bar. */
+  readonly bar: number;
+  /** Middle of the axis labels. */
+  readonly axis: number;
+}
+
+const AXIS = 26;
+const FLAG_ROW = 16;
+/** What stands above a lane, such as an election's triangle and term. */
+const MARKS = 14;
+const CHAPTER_ROW = 22;
+/** With chapters above them, lanes closer than this give a row of flags away. */
+const TIGHT = 17;
+
+/** Lays out `count` lanes in a box. Nine lanes fit where five do; a tall box gives them air. `told`: a story's chapters have a row above. */
+export function layoutOf(width: number, height: number, count: number, told = false): Layout {
+  const top = told ? CHAPTER_ROW : 0;
+  const tight = told && (height - top - 2 * FLAG_ROW - AXIS) / count < TIGHT;
+  const rows = height < 140 || tight ? 1 : 2;
+  const lanesTop = top + rows * FLAG_ROW;
+  const most = height > 240 ? 96 : 42;
+  const room = height - lanesTop - AXIS;
+  // 0.6 of a pitch above the first lane, and never less than its marks need; 0.52 below the last.
+  const pitch = Math.max(6, Math.min(most, room / (count + 0.12), (room - MARKS) / (count - 0.48)));
+  const first = lanesTop + Math.max(MARKS, 0.6 * pitch);
+  const lanes = Array.from({ length: count }, (_, i) => Math.round(first + i * pitch) + 0.5);
+  const lanesBottom = Math.round(first + (count - 1 + 0.52) * pitch);
+  return {
+    width,
+    height,
+    left: width < 432 ? 50 : 64,
+    right: Math.max(80, width - (width < 600 ? 8 : 16)),
+    chapters: told ? 9 : null,
+    flagRows: Array.from({ length: rows }, (_, i) => top + 9 + i * 15),
+    lanesTop,
+    lanesBottom,
+    pitch,
+    lanes,
+    bar: Math.max(4, Math.min(7, pitch * 0.3)),
+    axis: lanesBottom + 11.5,
+  };
+}
 
 export interface LaneBrush {
   readonly ctx: Pen;
@@ -273,4 +331,72 @@ function page(ctx: Pen, fill: string, line: string, ground: string): void {
   ctx.moveTo(-2, -3.5);
   ctx.lineTo(-2, 3.5);
   ctx.stroke();
+}
+
+// The axis under lanes, its grid and the playhead, for a run and for another system's logs.
+
+export interface PlacedTick {
+  readonly px: number;
+  readonly label: string;
+  /** Every fifth step, or so: printed stronger. */
+  readonly isStrong: boolean;
+}
+
+export interface AxisPlayhead {
+  readonly px: number;
+  readonly text: string;
+}
+
+const PILL_HEIGHT = 16;
+/** At least this far from the lanes' edge to the pill's middle when the playhead is out of sight. */
+const PILL_INSET = 18;
+
+export function paintGrid({ ctx, palette }: LaneBrush, { lanesTop, lanesBottom }: Layout, ticks: readonly PlacedTick[]): void {
+  ctx.fillStyle = palette.soft;
+  for (const { px } of ticks) ctx.fillRect(Math.round(px), lanesTop, 1, lanesBottom - lanesTop);
+}
+
+/** Labels that the playhead's pill would touch are left out. */
+export function paintAxis({ ctx, palette }: LaneBrush, layout: Layout, ticks: readonly PlacedTick[], playhead: AxisPlayhead | null): void {
+  const [from, to] = playhead === null ? [0, 0] : pillSpan(layout, playhead);
+  ctx.textAlign = 'center';
+  ctx.textBaseline = 'middle';
+  for (const { px, label, isStrong } of ticks) {
+    const half = label.length * 3 + 5;
+    if (px < layout.left - 1 || px > layout.right || px + half - 5 > layout.width || (px + half > from && px - half < to)) continue;
+    ctx.font = `${isStrong ? 600 : 400} 11px ${palette.fontData}`;
+    ctx.fillStyle = isStrong ? palette.text2 : palette.mute;
+    ctx.fillText(label, px, layout.axis);
+  }
+}
+
+/** Where the pill lies, in px. It stays in sight when the playhead doesn't. */
+export function pillSpan({ left, right, width }: Layout, { px, text }: AxisPlayhead): [from: number, to: number] {
+  const half = text.length * 3.35 + 7;
+  const middle = Math.min(right, width - half - 2, Math.max(left + PILL_INSET, px));
+  return [middle - half, middle + half];
+}
+
+/** An ink line over the lanes, and its time on the axis. */
+export function paintPlayhead({ ctx, palette }: LaneBrush, layout: Layout, playhead: AxisPlayhead): void {
+  const { px, text } = playhead;
+  const [from, to] = pillSpan(layout, playhead);
+  const visible = px >= layout.left - 1 && px <= layout.right + 1;
+  ctx.fillStyle = palette.ink;
+  const top = layout.axis - PILL_HEIGHT / 2;
+  if (visible) {
+    ctx.fillRect(px - 0.875, layout.lanesTop - 4, 1.75, layout.lanesBottom - layout.lanesTop + 4);
+    ctx.beginPath();
+    ctx.moveTo(px - 4, top + 0.5);
+    ctx.lineTo(px, top - 3.5);
+    ctx.lineTo(px + 4, top + 0.5);
+    ctx.fill();
+  }
+  box(ctx, from, top, to - from, PILL_HEIGHT, 3);
+  ctx.fillStyle = palette.ground;
+  ctx.font = `600 11px ${palette.fontData}`;
+  ctx.textAlign = 'center';
+  ctx.textBaseline = 'middle';
+  const arrow = px > layout.right + 1 ? ' ›' : px < layout.left - 1 ? '‹ ' : '';
+  ctx.fillText(arrow === '‹ ' ? `‹${text}` : arrow === '' ? text : `${text}›`, (from + to) / 2, layout.axis + 0.5);
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Message } from '../../raft/messages.ts';
-import { glyphNumber, legend } from './messageGlyphs.ts';
+import { glyphNumber, legend } from './glyphPaths.ts';
 
 const append: Message = {
   type: 'AppendEntries',

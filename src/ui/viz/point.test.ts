@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { crossing, project, shortened } from './point.ts';
-import { markAt } from './markAt.ts';
+import { crossing, markAt, project, shortened } from './plane.ts';
 
 const line = { a: { x: 0, y: 0 }, b: { x: 10, y: 0 } };
 

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { outside, overlap, shared } from './box.ts';
-import { distance } from './point.ts';
+import { distance, outside, overlap, shared } from './plane.ts';
 import { occupied, stageGeometry } from './ring.ts';
 
 const ids = (n: number) => Array.from({ length: n }, (_, i) => `S${i + 1}`);

@@ -1,6 +1,6 @@
 /** A pen that keeps what it draws as the elements of an SVG picture. Clips are upright boxes, and all arcs are circles. */
-import type { Box } from './box.ts';
-import type { Pen } from './pen.ts';
+import type { Box } from './plane.ts';
+import type { Pen } from './canvasPalette.ts';
 
 export interface DrawnElement {
   readonly name: 'path' | 'text';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { dragOutcome, pointOn, progressAt, trackBetween, waitingProgress } from './travel.ts';
+import { dragOutcome, pointOn, progressAt, trackBetween, waitingProgress } from './ring.ts';
 
 const track = trackBetween({ x: 0, y: 0 }, { x: 200, y: 0 }, 40);
 

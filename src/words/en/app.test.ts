@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { app } from './app.ts';
+import { app } from './appWords.ts';
 
 test('the tab says the state of the cluster first', () => {
   expect(app.documentTitle({ is: 'starting' })).toBe('Raft Playground');

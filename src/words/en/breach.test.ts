@@ -2,12 +2,12 @@ import { expect, it, test } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { scenarioPieces } from '../../scenarios/runner.ts';
-import { kindsOnly } from '../../scenarios/wording.ts';
-import { zooScenarios } from '../../scenarios/zoo.ts';
+import { kindsOnly } from '../../scenarios/decodedScenario.ts';
+import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
-import type { Breach } from '../../trace/breach.ts';
+import type { Breach } from '../../trace/verdict.ts';
 import { plain } from '../text.ts';
-import { breach } from './breach.ts';
+import { breach } from './timelineWords.ts';
 
 const set = (index: number, term: number, value: string) => ({ index, term, command: { set: ['x', value] } }) as const;
 

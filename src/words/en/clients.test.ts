@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ClientOperation } from '../../trace/client.ts';
-import { clients } from './clients.ts';
-import type { ReplyReason } from '../../raft/reasons.ts';
+import { clients } from './clientDialogWords.ts';
+import type { ReplyReason } from '../../raft/notes.ts';
 
 const asks = { op: 'propose', command: { append: ['list', 'c1.3'], client: 'c1', seq: 3 } } as const;
 const of = (is: Partial<ClientOperation> = {}): ClientOperation => ({

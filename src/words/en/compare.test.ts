@@ -1,10 +1,9 @@
 import { expect, it } from 'vitest';
-import { differencesOf } from '../../session/facts/setupDifferences.ts';
-import { comparedFigures } from '../../session/facts/comparedFigures.ts';
-import { noFigures } from '../../session/contract/figures.ts';
-import { emptyFrame } from '../../session/contract/emptyFrame.ts';
+import { comparedFigures, differencesOf } from '../../session/facts/comparedFigures.ts';
+import { noFigures } from '../../session/contract/comparing.ts';
+import { emptyFrame } from '../../session/contract/pageState.ts';
 import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../trace/run.ts';
-import { compare } from './compare.ts';
+import { compare } from './compareWords.ts';
 
 const { figures } = compare;
 

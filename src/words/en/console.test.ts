@@ -2,12 +2,17 @@ import { describe, expect, it } from 'vitest';
 import { note } from '../../raft/notes.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { envelopeOf, preVoteReply, timeoutNow, traceEvent } from '../../trace/testEvent.ts';
-import { fileOf, fileText as textOf, type NodeFile } from '../../session/facts/console/nodeFiles.ts';
-import type { ConsoleLine } from '../../session/facts/console/consoleLines.ts';
-import { CONSOLE_LINES, createConsoleReader } from '../../session/facts/console/consoleReader.ts';
+import {
+  CONSOLE_LINES,
+  type ConsoleLine,
+  createConsoleReader,
+  fileOf,
+  fileText as textOf,
+  type NodeFile,
+} from '../../session/facts/console/consoleLines.ts';
 import { entriesOf, frameOf, nodeFrame } from '../../session/facts/testFrame.ts';
 import { plain } from '../text.ts';
-import { console } from './console.ts';
+import { console } from './consoleWords.ts';
 
 const read = (line: ConsoleLine): string => plain(console.line(line.says));
 const fileText = (file: NodeFile): string => textOf(file, console.notOnDisk);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { plain } from '../text.ts';
-import { dict } from './dict.ts';
+import { dict } from './sideWords.ts';
 
 it('says over the dicts who is behind, or that something is wrong', () => {
   const said = (fact: Parameters<typeof dict.summary>[0]) => plain(dict.summary(fact));

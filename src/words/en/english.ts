@@ -8,16 +8,16 @@ export const english = {
   later: async () => (await import('./later.ts')).later,
   /** Only when somebody asks. */
   asked: async () => (await import('./asked.ts')).asked,
-  library: async () => (await import('./inLibrary.ts')).inLibrary,
+  library: async () => (await import('./libraryWords.ts')).inLibrary,
   /** Around the lessons' own texts. */
-  lesson: async () => (await import('./lesson.ts')).lesson,
+  lesson: async () => (await import('./lessonWords.ts')).lesson,
   /** The texts of lessons and stories, which are written in English. */
   documents: () => Promise.resolve<Translation>((text) => text),
   /** In front of a class. */
   presenter: async () => (await import('./presenter.ts')).presenter,
-  homework: async () => (await import('./homework.ts')).homework,
+  homework: async () => (await import('./homeworkWords.ts')).homework,
   /** Of other systems' logs. */
-  foreign: async () => (await import('./foreign.ts')).foreign,
+  foreign: async () => (await import('./foreignWords.ts')).foreign,
   /** Around somebody's own code. */
   editor: async () => (await import('./editor.ts')).editor,
   /** Of runs inside other pages. */

@@ -1,29 +1,17 @@
 /** What the page says from its first picture on. */
-import { actions } from './actions.ts';
-import { app } from './app.ts';
-import { calm } from './calm.ts';
-import { client } from './client.ts';
-import { memberActions } from './memberActions.ts';
-import { engine } from './engine.ts';
+import { actions, memberActions } from './actionWords.ts';
+import { app, calm, engine, files, forms, moments, schedule, statusLine, ui, work } from './appWords.ts';
+import { client } from './clientWords.ts';
 import { failure } from './failure.ts';
-import { faults } from './faults.ts';
-import { files } from './files.ts';
-import { forms } from './forms.ts';
+import { faults, invariants, zoo } from './faultWords.ts';
 import { headline } from './headline.ts';
-import { invariants } from './invariants.ts';
-import { logs } from './logs.ts';
-import { messages } from './messages.ts';
-import { moments } from './moments.ts';
-import { notices } from './notices.ts';
-import { schedule } from './schedule.ts';
-import { sectionLabels } from './sections.ts';
-import { statusLine } from './statusLine.ts';
-import { stage } from './stage.ts';
+import { logs } from './logWords.ts';
+import { messages } from './messageWords.ts';
+import { notices } from './noticeWords.ts';
+import { sectionLabels } from './nouns.ts';
+import { stage } from './stageWords.ts';
 import { story } from './story.ts';
-import { transport } from './transport.ts';
-import { ui } from './ui.ts';
-import { work } from './work.ts';
-import { zoo } from './zoo.ts';
+import { transport } from './transportWords.ts';
 
 export const first = {
   actions,

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { readSamples, readTexts } from '../../importers/testRead.ts';
-import type { ForeignTrace } from '../../importers/trace.ts';
+import type { ForeignTrace } from '../../importers/foreignTrace.ts';
 import { axisOf } from '../../session/foreign/axis.ts';
 import { followed } from '../../session/foreign/played/follow.ts';
 import { toldStory } from '../../session/foreign/played/electionsFromLogs.ts';
-import { termsOf } from '../../session/foreign/terms.ts';
+import { termsOf } from '../../session/foreign/logs.ts';
 import { played as words } from './foreignPlayed.ts';
 
 function chapters(trace: ForeignTrace): string[] {

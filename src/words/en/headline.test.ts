@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../../raft/messages.ts';
 import type { Configuration } from '../../raft/types.ts';
-import { headlineFacts } from '../../session/facts/headline/headline.ts';
-import { progressOf } from '../../session/facts/why/testCluster.ts';
+import { headlineFacts } from '../../session/facts/headline/headlineFacts.ts';
+import { progressOf } from '../../session/facts/why/testStage.ts';
 import type { Frame, NodeFrame } from '../../session/contract/frame.ts';
 import { entriesOf, frameOf, nodeFrame, votersOf } from '../../session/facts/testFrame.ts';
-import { earlierViolation } from '../../session/facts/violations.ts';
+import { earlierViolation } from '../../session/facts/brokenInvariants.ts';
 import type { Envelope } from '../../trace/event.ts';
 import { defaultOptions } from '../../trace/run.ts';
 import { plain } from '../text.ts';

@@ -1,17 +1,27 @@
 /** The caption over the stage: the algorithm in one sentence, and why. */
 import type { NodeId, Term } from '../../raft/types.ts';
-import type { Challenge, Deposing } from '../../session/facts/headline/challenge.ts';
-import type { ElectionDetail, HeadlineFacts, LedOnce, QuietDetail } from '../../session/facts/headline/headline.ts';
-import type { LeaderDetail, LeaderTask, LogState, OldLeader, SnapshotState } from '../../session/facts/headline/leader.ts';
-import type { Absent } from '../../session/facts/headline/absentVoters.ts';
-import type { CandidateFacts, Vote } from '../../session/facts/headline/vote.ts';
-import type { Hindrance } from '../../session/facts/leadership.ts';
+import type { Absent, CandidateFacts, Challenge, Deposing, Vote } from '../../session/facts/headline/electionFacts.ts';
+import type { ElectionDetail, HeadlineFacts, LedOnce, QuietDetail } from '../../session/facts/headline/headlineFacts.ts';
+import type { LeaderDetail, LeaderTask, LogState, OldLeader, PlainLog, SnapshotState } from '../../session/facts/headline/leaderFacts.ts';
+import type { Hindrance } from '../../session/facts/whoLeads.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import { joined, say, type Text } from '../text.ts';
-import { agree, assignment, capital, configClause, counted, entry, index, inWords, listed, node, nodes, term } from './nouns.ts';
-import { placeText } from './places.ts';
-import { tallyClause } from './tally.ts';
-import type { PlainLog } from '../../session/facts/headline/plainLog.ts';
+import {
+  agree,
+  assignment,
+  capital,
+  configClause,
+  counted,
+  entry,
+  index,
+  inWords,
+  listed,
+  node,
+  nodes,
+  placeText,
+  tallyClause,
+  term,
+} from './nouns.ts';
 
 /** A sentence of the title. */
 export interface TitleSentence {

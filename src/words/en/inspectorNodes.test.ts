@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { entriesOf, frameOf, nodeFrame } from '../../session/facts/testFrame.ts';
-import { progressOf } from '../../session/facts/why/testCluster.ts';
-import { confirmations, grouped, logInMemory, logOnDisk, nodeTitle, until } from './inspectorNodes.ts';
+import { progressOf } from '../../session/facts/why/testStage.ts';
+import { confirmations, grouped, logInMemory, logOnDisk, nodeTitle, until } from './inspectorWords.ts';
 
 describe('the inspector’s words', () => {
   it('part a log at what is durable', () => {

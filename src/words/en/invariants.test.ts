@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { pillStatus } from '../../session/facts/invariantsPill.ts';
 import type { InvariantStatus } from '../../session/contract/frame.ts';
-import { invariants } from './invariants.ts';
+import { invariants } from './faultWords.ts';
 
 const violation = { property: '', time: 5, event: 9, detail: { kind: 'noVoter', node: 'S1', index: 2 } as const, nodes: [], index: null };
 const invariant = (number: number, property: string, is: Partial<InvariantStatus> = {}): InvariantStatus => ({

@@ -1,6 +1,6 @@
 /** Why a link can't be opened. */
-import { grouped } from '../../base/grouped.ts';
-import type { LinkTrouble } from '../../session/links/linkDefect.ts';
+import { grouped } from '../../base/numberText.ts';
+import type { LinkTrouble } from '../../session/links/linkContents.ts';
 import { plain, say, type Sentences, told } from '../text.ts';
 
 export function linkTrouble(of: LinkTrouble): string {

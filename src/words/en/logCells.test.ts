@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { cellStamp, cellText, cellTitle } from './logCells.ts';
+import { cellStamp, cellText, cellTitle } from './logWords.ts';
 
 describe('a cell', () => {
   it.each([

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { nodeFrame } from '../../session/facts/testFrame.ts';
-import { logs } from './logs.ts';
+import { logs } from './logWords.ts';
 
 describe('around the log matrix', () => {
   it('says what the next entry needs', () => {

@@ -1,5 +1,5 @@
 /** "Why did we lose our leader?", on the page and on the command line. */
-import { grouped } from '../../base/grouped.ts';
+import { grouped } from '../../base/numberText.ts';
 import { printable } from '../../base/quote.ts';
 import type {
   LeaderChange,

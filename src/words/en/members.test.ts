@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { plain } from '../text.ts';
-import { members } from './members.ts';
+import { members } from './runWords.ts';
 
 describe('a change of members, in words', () => {
   const said = (fact: Parameters<typeof members.plan>[0]) => plain(members.plan(fact));

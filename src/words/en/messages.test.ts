@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { messageFields, messageNoun, messageTitle } from './messages.ts';
+import { messageFields, messageNoun, messageTitle } from './messageWords.ts';
 import {
   appendEntries,
   appendEntriesReply,

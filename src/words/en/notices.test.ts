@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { notices } from './notices.ts';
+import { notices } from './noticeWords.ts';
 
 const { text, actionLabel } = notices;
 

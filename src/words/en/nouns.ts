@@ -1,6 +1,10 @@
-/** Names, numbers and lists inside English sentences. */
+// Names, numbers and lists inside English sentences.
+
+import { seconds } from '../../base/numberText.ts';
 import type { Configuration, LogIndex, NodeId, ReadMode, RequestOp, Role, Term } from '../../raft/types.ts';
-import { type NamedPart, type Piece, type Text, joined, plain, say } from '../text.ts';
+import type { VoteCount } from '../../session/facts/entryCopies.ts';
+import type { TimelineAxis } from '../../session/facts/timeline/timelineData.ts';
+import { joined, type NamedPart, type Piece, plain, say, type Text } from '../text.ts';
 
 export function node(id: NodeId): NamedPart {
   return { text: id, names: { node: id } };
@@ -148,3 +152,63 @@ export const requestNouns: Record<RequestOp, string> = {
   change: 'change of members',
   transfer: 'transfer',
 };
+
+// Places on a run's axis.
+
+/** A place inside a sentence: `12.480 s`, `event 12`. */
+export function placeText(axis: TimelineAxis, at: number): string {
+  return axis === 'time' ? `${seconds(at)} s` : `event ${Math.round(at)}`;
+}
+
+// Votes and copies counted against what is needed. P5.2, P6
+
+/** `1 of the 3 votes it needs`, `a majority of the old half, 1 of the 2 votes it needs from the new`. */
+export function tallyClause({ halves }: VoteCount, what: 'votes' | 'copies'): string {
+  return halves
+    .map(({ name, have, majority }, i) => {
+      const half = i > 0 ? 'the new' : `the ${name}`;
+      if (name !== 'voters' && have >= majority) return `a majority of ${half}`;
+      const noun = majority > 1 ? what : what === 'votes' ? 'vote' : 'copy';
+      return `${have} of the ${majority} ${noun} it needs${name === 'voters' ? '' : ` from ${half}`}`;
+    })
+    .join(', ');
+}
+
+/** The same as a comparison: `1 < 3`, `2 ≥ 2, 1 < 2` (the old half first). */
+export function tallyValue({ halves }: VoteCount): string {
+  return halves.map(({ have, majority }) => `${have} ${have >= majority ? '≥' : '<'} ${majority}`).join(', ');
+}
+
+// Where a rule stands, as the screen shows it.
+
+/** One place in the literature: `§5.3`, and in which of the two texts. */
+export interface SectionLabel {
+  readonly label: string;
+  /** For a tooltip: the text's whole name. */
+  readonly title: string;
+}
+
+const texts = {
+  P: 'In Search of an Understandable Consensus Algorithm (Extended Version), Ongaro and Ousterhout: “the paper”',
+  T: 'Consensus: Bridging Theory and Practice, Ongaro: “the dissertation”',
+} as const;
+
+/** `P5.3` → §5.3 of the paper, `T6.4` → §6.4 of the dissertation, `P Fig. 2` → Figure 2. Unknown forms come back as they are. */
+export function sectionLabel(section: string): SectionLabel {
+  const found = /^([PT])\s*(?:Fig\. (\d+)|([\d.]+))$/.exec(section.trim());
+  if (found === null) return { label: section, title: section };
+  const [, text, figure, number] = found;
+  const label = figure === undefined ? `§${number}` : `Figure ${figure}`;
+  return { label, title: `${label} in ${texts[text as 'P' | 'T']}` };
+}
+
+/** The labels of a section entry that may name several places: `P8, T6.4`, `P7, Fig. 13` (of the same text). */
+export function sectionLabels(section: string): SectionLabel[] {
+  let text = '';
+  return section.split(',').map((part) => {
+    const place = part.trim();
+    const named = /^[PT]/.exec(place)?.[0];
+    text = named ?? text;
+    return sectionLabel(place.startsWith('Fig.') ? `${text} ${place}` : place);
+  });
+}

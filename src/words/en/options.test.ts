@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { optionBook } from '../../session/facts/optionBook.ts';
 import { defaultOptions } from '../../trace/run.ts';
-import { options } from './options.ts';
+import { options } from './runWords.ts';
 
 test('each option is told in a sentence or two', () => {
   for (const { key } of optionBook) expect(options.book[key].sentence).toMatch(/^[A-Z][^.]*\.( [A-Z][^.]*\.)?$/);

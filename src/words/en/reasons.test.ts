@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { ReplyReason } from '../../raft/reasons.ts';
+import type { ReplyReason } from '../../raft/notes.ts';
 import { plain } from '../text.ts';
-import { replyReason } from './reasons.ts';
+import { replyReason } from './refusals.ts';
 
 test.each<[ReplyReason, string]>([
   [{ kind: 'notLeader', node: 'S2', leader: 'S5' }, 'S2 is not the leader; ask S5'],

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientRequest } from '../../raft/types.ts';
 import type { RequestFate, RequestRecord } from '../../trace/event.ts';
-import { client } from './client.ts';
+import { client } from './clientWords.ts';
 
 function request(is: Partial<RequestFate> = {}, asks: ClientRequest = { op: 'propose', command: { set: ['x', '7'] } }): RequestRecord {
   return {

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../../raft/messages.ts';
-import { messageLabel } from '../../session/facts/stageMessage.ts';
-import { nodeView } from '../../session/facts/stageNode.ts';
+import { messageLabel, nodeView } from '../../session/facts/stageFacts.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';
-import type { ClientView } from '../../session/facts/clients.ts';
+import type { ClientView } from '../../session/facts/clientFacts.ts';
 import { entriesOf, frameOf, nodeFrame, votersOf } from '../../session/facts/testFrame.ts';
 import type { RequestRecord } from '../../trace/event.ts';
 import {
@@ -15,7 +14,7 @@ import {
   preVoteReply,
   timeoutNow,
 } from '../../trace/testEvent.ts';
-import { stage } from './stage.ts';
+import { stage } from './stageWords.ts';
 
 describe('a node', () => {
   const config = votersOf(5);

@@ -1,8 +1,7 @@
 /** Scenarios: why a step did nothing, and reasons as the format has them. */
-import type { IdleReason, Wording } from '../../scenarios/wording.ts';
+import type { IdleReason, Wording } from '../../scenarios/decodedScenario.ts';
 import { plain, say, type Text } from '../text.ts';
-import { replyReason } from './reasons.ts';
-import { refused } from './refusals.ts';
+import { refused, replyReason } from './refusals.ts';
 import { violation } from './violations.ts';
 
 export function idleReason(reason: IdleReason): Text {

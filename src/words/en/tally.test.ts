@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { votersOf } from '../../session/facts/testFrame.ts';
-import { countVotes } from '../../session/facts/voteCount.ts';
-import { tallyClause, tallyValue } from './tally.ts';
+import { countVotes } from '../../session/facts/entryCopies.ts';
+import { tallyClause, tallyValue } from './nouns.ts';
 
 const among =
   (...ids: string[]) =>

@@ -4,12 +4,12 @@ import type { TraceEvent } from '../../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { envelopeOf, requestVote, traceEvent } from '../../trace/testEvent.ts';
 import type { NodeChange } from '../../session/contract/foresight.ts';
-import { emptyFrame } from '../../session/contract/emptyFrame.ts';
+import { emptyFrame } from '../../session/contract/pageState.ts';
 import { TimelineBuilder } from '../../session/facts/timeline/timelineBuilder.ts';
 import { nodeFrame } from '../../session/facts/testFrame.ts';
-import type { FlagMark, Timeline } from '../../session/facts/timeline/timeline.ts';
-import { summaryFacts, tipFacts } from '../../session/facts/timeline/timelineTips.ts';
-import { timeline as words } from './timeline.ts';
+import type { FlagMark, Timeline } from '../../session/facts/timeline/timelineData.ts';
+import { summaryFacts, tipFacts } from '../../session/facts/timeline/timelineCauses.ts';
+import { timeline as words } from './timelineWords.ts';
 
 const cut = envelopeOf(requestVote(), { id: 4, sentAt: 120, deliverAt: 140, lost: 'cut' });
 const late = envelopeOf(requestVote(), { id: 5, sentAt: 120, deliverAt: 140 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { duration, transport } from './transport.ts';
+import { duration, transport } from './transportWords.ts';
 
 const { speedText, speedSentence, branchLine } = transport;
 

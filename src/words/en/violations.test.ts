@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Breach } from '../../trace/breach.ts';
+import type { Breach } from '../../trace/verdict.ts';
 import { plain } from '../text.ts';
 import { violation } from './violations.ts';
 

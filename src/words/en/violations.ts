@@ -1,7 +1,7 @@
 /** How a property was broken, in one sentence with the values compared. */
 import { unreachable } from '../../base/assert.ts';
 import type { Configuration, DictCommand, DictValue, Entry, NodeId } from '../../raft/types.ts';
-import type { AskedOperation, Ballot, Breach, DiskLack, KeyState, NoOrder, ValueMark, VoteShown } from '../../trace/breach.ts';
+import type { AskedOperation, Ballot, Breach, DiskLack, KeyState, NoOrder, ValueMark, VoteShown } from '../../trace/verdict.ts';
 import { joined, say, type Sentences, type Text, told } from '../text.ts';
 import { entry, node, row, term } from './nouns.ts';
 

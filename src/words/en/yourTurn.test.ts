@@ -1,15 +1,15 @@
 /** What the calm page's column says and offers, in real runs. */
 import { expect, it } from 'vitest';
 import { TestPage } from '../../session/engine/testPage.ts';
-import { headlineFacts } from '../../session/facts/headline/headline.ts';
-import { plainLog } from '../../session/facts/headline/plainLog.ts';
-import { whyEntry } from '../../session/facts/why/entry.ts';
-import { questionOf, whysOf } from '../../session/facts/why/node.ts';
+import { headlineFacts } from '../../session/facts/headline/headlineFacts.ts';
+import { plainLog } from '../../session/facts/headline/leaderFacts.ts';
+import { whyEntry } from '../../session/facts/why/whyEntry.ts';
+import { questionOf, whysOf } from '../../session/facts/why/whyNode.ts';
 import { offeredQuestion, turnOffers } from '../../session/facts/yourTurn.ts';
 import { defaultDisk, defaultNetwork, defaultOptions, freshCluster } from '../../trace/run.ts';
 import { plain } from '../text.ts';
 import { headline } from './headline.ts';
-import { yourTurn } from './yourTurn.ts';
+import { yourTurn } from './sideWords.ts';
 
 const spaced = (text: string) => text.replaceAll('\u00a0', ' ');
 

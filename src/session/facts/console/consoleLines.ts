@@ -1,13 +1,16 @@
-/**
- * One console per node, as the lab's `tail -f` showed it: a line for what the
- * node became, wrote, committed and applied, and one whenever its belief about
- * the leader changes. Read from events alone; entries' commands are looked up
- * in the logs of the frame. What a line reads as is `words`' matter.
- */
+// The lab's view of a node: its console as `tail -f` showed it, and its three files.
+
 import type { Note, NoteOf } from '../../../raft/notes.ts';
-import type { Command, Entry, LogIndex, NodeId } from '../../../raft/types.ts';
+import type { Command, DictValue, Entry, LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';
+import type { Frame, NodeFrame } from '../../contract/frame.ts';
+import { entryAt } from '../clusterFacts.ts';
+
+// * One console per node, as the lab's `tail -f` showed it: a line for what the
+// node became, wrote, committed and applied, and one whenever its belief about
+// the leader changes. Read from events alone; entries' commands are looked up
+// in the logs of the frame. What a line reads as is `words`' matter.
 
 export interface ConsoleLine {
   readonly event: EventId;
@@ -41,7 +44,7 @@ export type ConsoleFact =
 export type Belief = NodeId | null | undefined;
 
 /** Stands for a belief from before the events that are at hand; no node is called that. */
-export const OUT_OF_REACH: Belief = '';
+const OUT_OF_REACH: Belief = '';
 
 /** Finds an entry in some log, for its command. */
 export type EntryLookup = (node: NodeId, index: LogIndex) => Entry | null;
@@ -52,7 +55,7 @@ type ToneAndFact = readonly [tone: ConsoleTone, says: ConsoleFact];
 const MOST_COMMANDS = 4;
 
 /** The lines that `event` adds to its node's console, and what the node believes afterwards. */
-export function linesOf(event: TraceEvent, before: Belief, lookup: EntryLookup): { lines: ConsoleLine[]; belief: Belief } {
+function linesOf(event: TraceEvent, before: Belief, lookup: EntryLookup): { lines: ConsoleLine[]; belief: Belief } {
   const { node } = event;
   if (node === null) return { lines: [], belief: before };
   const said: ToneAndFact[] = [];
@@ -200,4 +203,215 @@ function entries(
     if (entry !== null) commands.push(entry.command);
   }
   return { kind: 'entries', did, from, to, commands, more: to - from >= MOST_COMMANDS };
+}
+
+// Keeps the consoles up to date while the run goes on: reads only the events that are new.
+
+/** Most lines that one console keeps: what a person scrolls through, not an archive. */
+export const CONSOLE_LINES = 1500;
+
+export type Consoles = ReadonlyMap<NodeId, readonly ConsoleLine[]>;
+
+export interface ConsoleReader {
+  /** The consoles as they stand at the frame's cursor. Arrays of nodes without news stay the same objects. */
+  read(events: readonly TraceEvent[], frame: Frame): Consoles;
+}
+
+/** A reader with an empty memory. */
+export function createConsoleReader(): ConsoleReader {
+  let lines = new Map<NodeId, readonly ConsoleLine[]>();
+  let beliefs = new Map<NodeId, Belief>();
+  let last: TraceEvent | null = null;
+  return {
+    read(events, frame) {
+      if (!continues(events, last, frame.eventCount)) {
+        lines = new Map();
+        beliefs = new Map();
+        last = null;
+      }
+      const fresh = unread(events, last, frame.eventCount);
+      const first = last === null ? fresh[0] : undefined;
+      const begins = first !== undefined && first.id > 1;
+      if (begins) for (const node of frame.nodes) beliefs.set(node.id, OUT_OF_REACH);
+      if (fresh.length > 0) lines = extend(lines, beliefs, fresh, lookupIn(frame));
+      if (begins) lines = withBeginning(lines, beliefs, frame, first);
+      last = fresh.at(-1) ?? last;
+      return lines;
+    },
+  };
+}
+
+/** Is what was read so far the beginning of what there is now? Not after going back, nor on another branch, nor after a gap. */
+function continues(events: readonly TraceEvent[], last: TraceEvent | null, eventCount: EventId): boolean {
+  const first = events[0];
+  if (last === null || first === undefined) return last === null;
+  return last.id <= eventCount && events[last.id - first.id] === last;
+}
+
+function unread(events: readonly TraceEvent[], last: TraceEvent | null, eventCount: EventId): readonly TraceEvent[] {
+  const first = events[0];
+  if (first === undefined) return [];
+  const from = last === null ? 0 : last.id - first.id + 1;
+  return events.slice(from, Math.max(from, eventCount - first.id + 1));
+}
+
+function extend(
+  before: ReadonlyMap<NodeId, readonly ConsoleLine[]>,
+  beliefs: Map<NodeId, Belief>,
+  fresh: readonly TraceEvent[],
+  lookup: EntryLookup,
+): Map<NodeId, readonly ConsoleLine[]> {
+  const added = new Map<NodeId, ConsoleLine[]>();
+  for (const event of fresh) {
+    if (event.node === null) continue;
+    const said = linesOf(event, beliefs.get(event.node), lookup);
+    beliefs.set(event.node, said.belief);
+    if (said.lines.length === 0) continue;
+    const sofar = added.get(event.node);
+    if (sofar === undefined) added.set(event.node, said.lines);
+    else sofar.push(...said.lines);
+  }
+  if (added.size === 0) return before as Map<NodeId, readonly ConsoleLine[]>;
+  const after = new Map(before);
+  for (const [node, more] of added) after.set(node, [...(before.get(node) ?? []), ...more].slice(-CONSOLE_LINES));
+  return after;
+}
+
+/**
+ * Where the window begins in the middle of a run, each console says that it
+ * does. A belief that no event of the window has changed is the one the node
+ * has now, so it can be told from the start.
+ */
+function withBeginning(
+  lines: ReadonlyMap<NodeId, readonly ConsoleLine[]>,
+  beliefs: Map<NodeId, Belief>,
+  frame: Frame,
+  { id: event, time }: TraceEvent,
+): Map<NodeId, readonly ConsoleLine[]> {
+  const whole = new Map<NodeId, readonly ConsoleLine[]>();
+  for (const node of frame.nodes) {
+    const begin: ConsoleLine[] = [{ event, time, says: { kind: 'begins' }, tone: 'plain' }];
+    if (beliefs.get(node.id) === OUT_OF_REACH) {
+      beliefs.set(node.id, node.leaderId);
+      begin.push({ event, time, says: { kind: 'leader', leader: node.leaderId }, tone: 'leader' });
+    }
+    whole.set(node.id, [...begin, ...(lines.get(node.id) ?? [])].slice(-CONSOLE_LINES));
+  }
+  return whole;
+}
+
+/** An entry in the node's own log, else in any other (what is applied is the same everywhere). */
+function lookupIn(frame: Frame): EntryLookup {
+  return (id, index) => {
+    const own = frame.nodes.find((node) => node.id === id);
+    const find = (node: NodeFrame | undefined) => (node === undefined ? null : entryAt(node, index));
+    return find(own) ?? find(frame.nodes.find((node) => node.commitIndex >= index && entryAt(node, index) !== null));
+  };
+}
+
+// The three files the lab told its readers to open, as each node's disk and memory have them now.
+
+export type FileName = '.log' | '.storage' | '.state_machine';
+
+/** One file: what a crash would leave, and what it would take. */
+export interface NodeFile {
+  readonly name: FileName;
+  /** Name for a download: `S1.log`. */
+  readonly fileName: string;
+  /** Lines that are on the disk. */
+  readonly durable: readonly string[];
+  /** Lines that are in memory only. */
+  readonly volatile: readonly string[];
+  /** Why there is nothing, or what lies outside of the file; null when there is nothing to say. */
+  readonly remark: FileRemark | null;
+}
+
+/** `snapshot`: whether there is one that the dict is made from as well. */
+export type FileRemark =
+  | { readonly kind: 'snapshot'; readonly upTo: LogIndex }
+  | { readonly kind: 'noEntries' }
+  | { readonly kind: 'dictDown'; readonly node: NodeId; readonly snapshot: boolean }
+  | { readonly kind: 'dict'; readonly lastApplied: LogIndex; readonly snapshot: boolean };
+
+/** The file of `node`; a node that is down shows what its disk has. */
+export function fileOf(node: NodeFrame, name: FileName): NodeFile {
+  switch (name) {
+    case '.log':
+      return logFile(node);
+    case '.storage':
+      return storageFile(node);
+    case '.state_machine':
+      return stateMachineFile(node);
+  }
+}
+
+/** The text to copy or download: the durable part, and the rest under the line `notOnDisk`. The dict stays plain JSON. */
+export function fileText(file: NodeFile, notOnDisk: string): string {
+  if (file.name === '.state_machine') return file.volatile.map((line) => `${line}\n`).join('');
+  const rest = file.volatile.length === 0 ? [] : [notOnDisk, ...file.volatile];
+  return [...file.durable, ...rest].map((line) => `${line}\n`).join('');
+}
+
+// A log of ten thousand entries is turned into text once, not once per frame.
+const logLines = new WeakMap<readonly Entry[], readonly string[]>();
+
+function linesOfLog(entries: readonly Entry[]): readonly string[] {
+  let lines = logLines.get(entries);
+  if (lines === undefined) {
+    lines = entries.map((entry) => JSON.stringify({ index: entry.index, term: entry.term, command: entry.command }));
+    logLines.set(entries, lines);
+  }
+  return lines;
+}
+
+function logFile(node: NodeFrame): NodeFile {
+  const lines = linesOfLog(node.entries);
+  const onDisk = Math.max(0, node.durableIndex - node.snapshotIndex);
+  const before = node.snapshotIndex > 0 ? ({ kind: 'snapshot', upTo: node.snapshotIndex } as const) : null;
+  return {
+    name: '.log',
+    fileName: `${node.id}.log`,
+    durable: lines.slice(0, onDisk),
+    volatile: lines.slice(onDisk),
+    remark: before ?? (lines.length === 0 ? { kind: 'noEntries' } : null),
+  };
+}
+
+function storageFile(node: NodeFrame): NodeFile {
+  const line = (term: Term, votedFor: NodeId | null): string => JSON.stringify({ currentTerm: term, votedFor });
+  const disk = line(node.diskTerm, node.diskVotedFor);
+  const memory = line(node.currentTerm, node.votedFor);
+  return {
+    name: '.storage',
+    fileName: `${node.id}.storage`,
+    durable: [disk],
+    volatile: node.status === 'down' || memory === disk ? [] : [memory],
+    remark: null,
+  };
+}
+
+/** The dict lives in memory: after a crash it is made again from the log (P Figure 2, lastApplied is volatile). */
+function stateMachineFile(node: NodeFrame): NodeFile {
+  const lines = node.status === 'down' ? [] : linesOfDict(node.dict);
+  const snapshot = node.snapshotIndex > 0;
+  return {
+    name: '.state_machine',
+    fileName: `${node.id}.state_machine`,
+    durable: [],
+    volatile: lines,
+    remark:
+      node.status === 'down' ? { kind: 'dictDown', node: node.id, snapshot } : { kind: 'dict', lastApplied: node.lastApplied, snapshot },
+  };
+}
+
+const dictLines = new WeakMap<ReadonlyMap<string, DictValue>, readonly string[]>();
+
+function linesOfDict(dict: ReadonlyMap<string, DictValue>): readonly string[] {
+  let lines = dictLines.get(dict);
+  if (lines === undefined) {
+    const pairs = [...dict].map(([key, value]) => `  ${JSON.stringify(key)}: ${JSON.stringify(value)}`);
+    lines = pairs.length === 0 ? ['{}'] : ['{', ...pairs.map((pair, i) => (i < pairs.length - 1 ? `${pair},` : pair)), '}'];
+    dictLines.set(dict, lines);
+  }
+  return lines;
 }

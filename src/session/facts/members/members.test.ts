@@ -3,9 +3,18 @@ import { note } from '../../../raft/notes.ts';
 import type { Configuration } from '../../../raft/types.ts';
 import type { RequestRecord, TraceEvent } from '../../../trace/event.ts';
 import { frameOf, nodeFrame, votersOf } from '../testFrame.ts';
-import { changeOf, memberActionsOf, successorsOf } from './memberActions.ts';
-import { clusterConfig, halvesOf, membershipIn, nextNodeName } from './membership.ts';
-import { planOf, seatsOf, targetOf } from './plan.ts';
+import {
+  changeOf,
+  clusterConfig,
+  halvesOf,
+  memberActionsOf,
+  membershipIn,
+  nextNodeName,
+  planOf,
+  seatsOf,
+  successorsOf,
+  targetOf,
+} from './memberFacts.ts';
 import { refusalOf } from './requestRefusal.ts';
 
 const joint: Configuration = { voters: ['S1', 'S4'], votersOutgoing: ['S1', 'S2', 'S3'], learners: ['S5'] };

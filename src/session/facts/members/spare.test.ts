@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Configuration } from '../../../raft/types.ts';
 import type { NodeFrame } from '../../contract/frame.ts';
 import { frameOf, nodeFrame } from '../testFrame.ts';
-import { spareNodes } from './spare.ts';
+import { spareNodes } from '../logFacts.ts';
 
 const plain = (...voters: string[]): Configuration => ({ voters, votersOutgoing: [], learners: [] });
 const names = ['S1', 'S2', 'S3', 'S4', 'S5'];

@@ -1,7 +1,7 @@
 /** Where a story's chapters lie on the timeline. */
-import type { StoryMoment } from '../../../trace/storyText.ts';
+import type { StoryMoment } from '../../../trace/scenario.ts';
 import type { ClusterState } from '../../contract/cluster.ts';
-import { axisOf, positionOf } from '../timeline/timeline.ts';
+import { axisOf, positionOf } from '../timeline/timelineData.ts';
 import { placeIn, rowsOf } from './storyFacts.ts';
 
 export interface ChapterSpan {

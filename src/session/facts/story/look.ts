@@ -1,5 +1,5 @@
 /** What a text points at, as a selection. */
-import type { StoryPointer } from '../../../trace/storyText.ts';
+import type { StoryPointer } from '../../../trace/scenario.ts';
 import type { Selection } from '../../contract/cluster.ts';
 
 export function selectionOf(look: StoryPointer): Selection {

@@ -1,12 +1,11 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { library } from '../../../scenarios/library.ts';
-import { zooScenarios } from '../../../scenarios/zoo.ts';
+import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
 import { createPageWith } from '../../page/playgroundPage.ts';
 import type { Page } from '../../contract/page.ts';
 import { trio } from '../../engine/testPage.ts';
 import { Bench, settled } from '../../page/testBench.ts';
-import { placeIn } from './storyFacts.ts';
-import { suitableSpeed } from './speed.ts';
+import { placeIn, suitableSpeed } from './storyFacts.ts';
 
 let bench: Bench;
 let page: Page;

@@ -1,6 +1,6 @@
 /** A story without a text, for runs that something else speaks of: a lesson, a task. */
-import type { StoryMoment } from '../../../trace/storyText.ts';
-import type { RunStory } from '../../contract/runStory.ts';
+import type { StoryMoment } from '../../../trace/scenario.ts';
+import type { RunStory } from '../../contract/frame.ts';
 
 export function untold(name: string, end: StoryMoment, speed: number | null): RunStory {
   return {

@@ -7,7 +7,7 @@ import { type ClusterSetup, defaultDisk, defaultNetwork, freshCluster } from '..
 import { traceEvent } from '../../../trace/testEvent.ts';
 import type { NodeChange, NodeSummary } from '../../contract/foresight.ts';
 import { frameOf, nodeFrame, votersOf } from '../testFrame.ts';
-import type { Timeline, TimelineSource } from './timeline.ts';
+import type { Timeline, TimelineSource } from './timelineData.ts';
 import { TimelineBuilder } from './timelineBuilder.ts';
 
 /** An event, and how its node stands from then on. */

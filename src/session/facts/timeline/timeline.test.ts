@@ -6,7 +6,7 @@ import { defaultDisk, defaultNetwork, freshCluster, freshNode } from '../../../t
 import { appendEntries, appendEntriesReply, envelopeOf, noOps, requestVote, traceEvent } from '../../../trace/testEvent.ts';
 import type { NodeChange } from '../../contract/foresight.ts';
 import { frameOf, nodeFrame, votersOf } from '../testFrame.ts';
-import { armedTimers } from './timeline.ts';
+import { armedTimers } from './timelineData.ts';
 import { TimelineBuilder } from './timelineBuilder.ts';
 import { causePath } from './timelineCauses.ts';
 import { list, source, timelineOf, campaign, wins, follows, does, lane } from './testTimeline.ts';

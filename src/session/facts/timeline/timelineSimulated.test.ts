@@ -1,18 +1,18 @@
 /** The timeline says of real runs what the nodes themselves say, whole or from a window in the middle. */
 import { describe, expect, it } from 'vitest';
-import { beginInline, runOne } from '../../../hosts/inline/drive.ts';
+import { beginInline, runOne } from '../../../hosts/inline/inlineHost.ts';
 import type { Role, Term } from '../../../raft/types.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { defaultNetwork, freshCluster, type RunSetup } from '../../../trace/run.ts';
 import type { NodeFrame } from '../../contract/frame.ts';
-import { ledNow } from '../../engine/ledNow.ts';
+import { ledNow } from '../../engine/figureCounter.ts';
 import { NodeChangeWatch, nodesNow } from '../../engine/nodeChanges.ts';
 import type { NodeChange } from '../../contract/foresight.ts';
-import { changesFrom } from '../../contract/runSegment.ts';
-import { leadershipOf } from '../leadership.ts';
+import { changesFrom } from '../../contract/runUpdates.ts';
+import { leadershipOf } from '../whoLeads.ts';
 import { frameOf, nodeFrame, votersOf } from '../testFrame.ts';
-import type { Timeline } from './timeline.ts';
+import type { Timeline } from './timelineData.ts';
 import { TimelineBuilder } from './timelineBuilder.ts';
 
 type Seen = readonly { readonly status: string; readonly role: Role; readonly term: Term; readonly old: boolean }[];

@@ -1,10 +1,93 @@
-/** The chain of causes: each event names the one without which it would not be. */
+// What led to an event, and what is still under way.
+
 import type { Message } from '../../../raft/messages.ts';
+import type { Note } from '../../../raft/notes.ts';
+import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import type { Frame } from '../../contract/frame.ts';
-import { eventAt, type Events } from '../events.ts';
-import { arriving } from './underWay.ts';
-import type { CauseLink } from './why.ts';
+import type { Frame, NodeFrame } from '../../contract/frame.ts';
+import { isCut, lastLogIndex, nodeOf, termAt } from '../clusterFacts.ts';
+import { eventAt, type Events, findBack } from '../eventWindow.ts';
+import { halvesOf } from '../members/memberFacts.ts';
+import type { CauseLink, EventQuestions, Why } from './whyQuestions.ts';
+
+// Messages on their way, as far as they will arrive: a cut link loses what is on it, and so does a node that is down.
+
+/** The next to arrive first. */
+export function arriving(frame: Frame, matters: (message: Message) => boolean): Envelope[] {
+  return frame.inFlight
+    .filter(
+      ({ message, lost }) =>
+        lost === null && matters(message) && !isCut(frame, message.from, message.to) && nodeOf(frame, message.to)?.status !== 'down',
+    )
+    .sort((a, b) => (a.deliverAt ?? Infinity) - (b.deliverAt ?? Infinity));
+}
+
+/** Has `node` got such a message that it hasn't handled yet? It waited while the node was paused. */
+export function waitsInInbox(frame: Frame, events: Events, node: NodeId, matters: (message: Message) => boolean): boolean {
+  const last = (fits: (event: Events[number]) => boolean) =>
+    findBack(events, frame.eventCount, (event) => event.node === node && fits(event));
+  const came = last(({ kind, message }) => kind === 'inbox' && message !== null && matters(message.message));
+  return (
+    came !== null &&
+    last(
+      ({ id, kind, command, message }) =>
+        id > came.id && (command?.type === 'crash' || (kind === 'deliver' && message?.id === came.message?.id)),
+    ) === null
+  );
+}
+
+/** Can both hear each other, and are both up? */
+export function canTalk(frame: Frame, a: NodeId, b: NodeId): boolean {
+  return nodeOf(frame, a)?.status === 'up' && nodeOf(frame, b)?.status === 'up' && !isCut(frame, a, b) && !isCut(frame, b, a);
+}
+
+/** Does the message tell `leader` that its sender holds the entry at `index`? */
+export function acknowledges(message: Message, leader: NodeFrame, index: LogIndex): boolean {
+  return acknowledged(message, leader) >= index;
+}
+
+/** Up to where the message tells `leader` that its sender holds its log. */
+function acknowledged(message: Message, { id, currentTerm }: NodeFrame): LogIndex {
+  if (message.to !== id) return 0;
+  if (message.type === 'AppendEntriesReply') return message.success && message.forTerm === currentTerm ? message.matchIndex : 0;
+  return message.type === 'InstallSnapshotReply' && message.installed && message.forTerm === currentTerm ? message.lastIncludedIndex : 0;
+}
+
+/**
+ * Up to where `leader` may still commit: by what is acknowledged, by answers on their way or waiting for a disk, and by
+ * nodes that can still follow it. Null: nothing more. P5.4.2
+ */
+export function mayStillCommit(frame: Frame, leader: NodeFrame): LogIndex | null {
+  const last = lastLogIndex(leader);
+  const held = new Map(frame.nodes.map((voter) => [voter.id, Math.min(last, heldBy(frame, leader, voter))]));
+  const most = halvesOf(leader.config).map(
+    ({ voters, majority }) => voters.map((voter) => held.get(voter) ?? 0).sort((a, b) => b - a)[majority - 1] ?? 0,
+  );
+  const index = Math.min(...most);
+  return index > leader.commitIndex && termAt(leader, index) === leader.currentTerm ? index : null;
+}
+
+function heldBy(frame: Frame, leader: NodeFrame, voter: NodeFrame): LogIndex {
+  if (voter === leader) return Infinity;
+  const known = leader.progress[voter.id]?.matchIndex ?? 0;
+  if (voter.currentTerm <= leader.currentTerm && canTalk(frame, leader.id, voter.id)) return Infinity;
+  const told = arriving(frame, (message) => message.from === voter.id && acknowledged(message, leader) > 0).map(({ message }) =>
+    acknowledged(message, leader),
+  );
+  return Math.max(known, waitingForDisk(frame, leader, voter), ...told);
+}
+
+/** What `voter` has taken of `leader`, and acknowledges once it is on its disk. */
+function waitingForDisk(frame: Frame, leader: NodeFrame, voter: NodeFrame): LogIndex {
+  const last = lastLogIndex(voter);
+  if (voter.status === 'down' || isCut(frame, voter.id, leader.id) || (last === voter.durableIndex && voter.diskTerm === voter.currentTerm))
+    return 0;
+  let index = Math.min(last, lastLogIndex(leader));
+  while (index > 0 && termAt(voter, index) !== termAt(leader, index)) index -= 1;
+  return index;
+}
+
+// The chain of causes: each event names the one without which it would not be.
 
 /** Most lines of a chain: what fits beside its answer. */
 const CHAIN_LINES = 6;
@@ -47,4 +130,10 @@ export function coming(frame: Frame, matters: (message: Message) => boolean, mos
   return arriving(frame, matters)
     .slice(0, most)
     .map((envelope) => ({ kind: 'arrives', state: 'expected', time: envelope.deliverAt, envelope }));
+}
+
+/** An event as an answer: what it did, or what `only` says of it, and its causes. Its sentence names the rule that decided. */
+export function whyEvent(events: Events, event: TraceEvent, asks: EventQuestions['event']['asks'] = 'why', only?: Note): Why {
+  const about = { kind: 'event', asks, event, ...(only === undefined ? null : { only }) } as const;
+  return { about, checks: [], remarks: [], chain: chainOf(events, event), unsure: null };
 }

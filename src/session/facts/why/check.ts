@@ -5,7 +5,7 @@ import type { HardState } from '../../../raft/rules.ts';
 import type { Configuration, LogIndex, NodeId, Role, Term } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
-import type { VoteCount } from '../voteCount.ts';
+import type { VoteCount } from '../entryCopies.ts';
 
 /** One rule that was looked at, or one fact beside it. */
 export type Check = RuleCheck | FactCheck;

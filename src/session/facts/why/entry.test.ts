@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { appendEntriesReply, envelopeOf } from '../../../trace/testEvent.ts';
 import type { Frame } from '../../contract/frame.ts';
-import { copiesOf } from './copies.ts';
-import { placesOf, whyEntry } from './entry.ts';
-import { cutBetween, pictured } from './testCluster.ts';
+import { copiesOf, placesOf, whyEntry } from './whyEntry.ts';
+import { cutBetween, pictured } from './testStage.ts';
 
 const at = (frame: Frame, id: string) => {
   const node = frame.nodes.find((each) => each.id === id);

@@ -3,9 +3,9 @@ import { note } from '../../../raft/notes.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { traceEvent } from '../../../trace/testEvent.ts';
 import type { Frame } from '../../contract/frame.ts';
-import { questionOf, whysOf } from './node.ts';
-import { cutBetween, pictured, progressOf } from './testCluster.ts';
-import type { Why } from './why.ts';
+import { questionOf, whysOf } from './whyNode.ts';
+import { cutBetween, pictured, progressOf } from './testStage.ts';
+import type { Why } from './whyQuestions.ts';
 
 const asked = (frame: Frame, id: string, events: readonly TraceEvent[] = []): readonly Why[] => {
   const node = frame.nodes.find((each) => each.id === id);

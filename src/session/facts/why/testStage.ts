@@ -1,16 +1,18 @@
-/** A cluster by hand, for tests of what would happen: the engine answers, as on the page. */
+// A cluster by hand, for tests of what would happen: the engine answers, as on the page.
+
 import type { Message } from '../../../raft/messages.ts';
-import type { NodeId, RaftOptions, Term } from '../../../raft/types.ts';
+import type { Progress } from '../../../raft/state.ts';
+import type { Command, NodeId, RaftOptions, Term } from '../../../raft/types.ts';
 import type { Supposition } from '../../../simulation/suppose.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster, freshNode, type PreparedNode } from '../../../trace/run.ts';
 import { envelopeOf } from '../../../trace/testEvent.ts';
+import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { TestPage } from '../../engine/testPage.ts';
-import { entriesOf } from '../testFrame.ts';
-import type { SupposedStep } from './whyQuestions.ts';
+import { entriesOf, frameOf, nodeFrame, votersOf } from '../testFrame.ts';
 import { whyWhatIf } from './whatIf.ts';
-import type { Why } from './why.ts';
+import type { SupposedStep, Why } from './whyQuestions.ts';
 
 export class Stage {
   readonly page = new TestPage();
@@ -76,4 +78,72 @@ export class Stage {
     if (foresight === null) throw new Error('it can’t happen now');
     return whyWhatIf(this.page.state.frame, foresight);
   }
+}
+
+// The cluster of the DESIGN pictures, played: S5 leads term 4, S3 and S4 are still in term 2, x←7 is at 19 and waits.
+
+const first: readonly Term[] = [...Array<Term>(13).fill(1), 2, 2];
+const majority = { log: [...first, 3, 3] };
+
+export async function playedPictured(options: Partial<RaftOptions> = {}, bugs: readonly string[] = []): Promise<Stage> {
+  const stage = await Stage.of([majority, majority, { log: [...first, 2, 2, 2] }, { log: [...first, 2, 2] }, majority], options, bugs);
+  await stage.elects('S5', ['S1', 'S2']);
+  for (const to of ['S1', 'S2']) await stage.delivers('AppendEntries', { to });
+  await stage.delivers('AppendEntriesReply');
+  await stage.does({ type: 'propose', to: 'S5', command: { set: ['x', '7'] } });
+  await stage.delivers('AppendEntries', { to: 'S2' });
+  return stage;
+}
+
+// The cluster of the DESIGN pictures for tests: S5 leads term 4, S3 still leads term 2 with S4, x←7 is at 19 and waits.
+
+const set = (key: string, value: string): Command => ({ set: [key, value] });
+const settled = { snapshotIndex: 12, snapshotTerm: 1, config: votersOf(5) } as const;
+const majorityTerms = [1, 2, 2, 3, 3, 4];
+const commands = [set('x', '3'), null, set('y', '5'), null, set('y', '8'), null, set('x', '7')];
+const old = [set('x', '3'), null, set('y', '5'), set('x', '9'), set('z', '1'), set('y', '0')];
+
+/** A leader's knowledge of one peer. */
+export function progressOf(nextIndex: number, matchIndex: number): Progress {
+  return {
+    nextIndex,
+    matchIndex,
+    state: 'stream',
+    inflight: [],
+    rollbacks: 0,
+    snapshotIndex: 0,
+    snapshotOffset: 0,
+    heardAt: 0,
+    sentAgainAt: 0,
+    ackedRound: 0,
+  };
+}
+
+/** The five nodes; `change` adds to one of them. */
+export function pictured(change: Record<string, Partial<NodeFrame>> = {}, is: Partial<Frame> = {}): Frame {
+  const node = (id: string, own: Partial<NodeFrame>): NodeFrame => nodeFrame(id, { ...settled, ...own, ...change[id] });
+  const current = { currentTerm: 4, leaderId: 'S5', votedFor: 'S5', commitIndex: 18 } as const;
+  const nodes = [
+    node('S1', { ...current, entries: entriesOf(majorityTerms, 12, commands) }),
+    node('S2', { ...current, entries: entriesOf([...majorityTerms, 4], 12, commands), durableIndex: 18 }),
+    node('S3', { role: 'leader', currentTerm: 2, commitIndex: 15, entries: entriesOf([1, 2, 2, 2, 2, 2], 12, old) }),
+    node('S4', { currentTerm: 2, commitIndex: 15, entries: entriesOf([1, 2, 2, 2, 2], 12, old) }),
+    node('S5', {
+      ...current,
+      role: 'leader',
+      entries: entriesOf([...majorityTerms, 4], 12, commands),
+      progress: { S1: progressOf(20, 18), S2: progressOf(20, 18), S3: progressOf(18, 0), S4: progressOf(18, 0) },
+    }),
+  ];
+  return frameOf(nodes, { time: 12_480, eventCount: 1000, ...is });
+}
+
+/** Cuts both directions between two groups. */
+export function cutBetween(a: readonly string[], b: readonly string[]): Frame['cuts'] {
+  return a.flatMap((from) =>
+    b.flatMap((to) => [
+      { from, to },
+      { from: to, to: from },
+    ]),
+  );
 }

@@ -3,8 +3,8 @@
  * who was down and who didn't hear of it. What no line says outright is told apart as a guess.
  */
 import type { NodeId, Term } from '../../../raft/types.ts';
-import type { ForeignTrace, Lane, Life } from '../../../importers/trace.ts';
-import { NODE_ID_MAX } from '../../../trace/limits.ts';
+import type { ForeignTrace, Lane, Life } from '../../../importers/foreignTrace.ts';
+import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import type { TimeAxis } from '../axis.ts';
 
 /** A node by its place in `ToldStory.nodes`. */

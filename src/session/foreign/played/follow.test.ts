@@ -1,14 +1,14 @@
 // Our nodes follow other systems' logs: the same leaders in the same order, or a reason and the line from which they don't.
 import { expect, it } from 'vitest';
 import { readSamples, readTexts } from '../../../importers/testRead.ts';
-import type { ForeignTrace } from '../../../importers/trace.ts';
+import type { ForeignTrace } from '../../../importers/foreignTrace.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import { runScenario } from '../../../scenarios/runner.ts';
-import { kindsOnly } from '../../../scenarios/wording.ts';
+import { kindsOnly } from '../../../scenarios/decodedScenario.ts';
 import type { StepDocument } from '../../../trace/scenario.ts';
 import { createInlineWorld } from '../../engine/inlineWorld.ts';
 import { axisOf } from '../axis.ts';
-import { termsOf } from '../terms.ts';
+import { termsOf } from '../logs.ts';
 import { followed, type Followed } from './follow.ts';
 import { toldStory, type ToldStory } from './electionsFromLogs.ts';
 

@@ -4,10 +4,9 @@ import { judgeForeign } from '../../../importers/checks/checkForeign.ts';
 import { type ReadProgress, readForeign } from '../../../importers/read.ts';
 import { axisOf } from '../axis.ts';
 import { decodeBytes } from '../decodeBytes.ts';
-import type { FollowedAnswer, ReaderAnswer, ReaderCall, TrialAnswer } from '../readerProtocol.ts';
-import { lookAt, take } from '../sources.ts';
-import { termsOf } from '../terms.ts';
-import { tryLines } from '../tryLines.ts';
+import type { FollowedAnswer, ReaderAnswer, ReaderCall, TrialAnswer } from '../logReader.ts';
+import { lookAt, take, tryLines } from '../sources.ts';
+import { termsOf } from '../logs.ts';
 
 /** So often the page hears how far it is, in real ms. */
 const TOLD_EVERY = 60;

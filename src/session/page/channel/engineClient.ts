@@ -1,15 +1,30 @@
-/** The page's end of the line to the network worker: a call is a promise. */
+// The page's end of the line to the network worker: a call is a promise.
+
+import type { StoreApi } from 'zustand/vanilla';
 import type { Supposition } from '../../../simulation/suppose.ts';
+import type { RecordedCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';
+import type { RunSetup } from '../../../trace/run.ts';
+import type { ToldRun } from '../../../trace/scenario.ts';
 import type { WorkProgress } from '../../../trace/workProgress.ts';
-import type { ToldRun } from '../../../trace/storyText.ts';
-import type { PlayedRun } from '../../contract/change.ts';
-import type { Failure, Refused } from '../../contract/refused.ts';
+import type { ClusterState } from '../../contract/cluster.ts';
+import type { PlayedRun } from '../../contract/comparing.ts';
+import type {
+  EngineLine,
+  EngineRequest,
+  EngineUpdate,
+  HeardAnswer,
+  KeptBranch,
+  KeptCommandsOfRun,
+  KeptRun,
+  UpdateRequest,
+} from '../../contract/engineProtocol.ts';
 import type { Foresight } from '../../contract/foresight.ts';
-import type { HandlerQuestion, HandlerRun } from '../../contract/pageCode.ts';
 import { KnownRun } from '../../contract/knownRun.ts';
-import type { EngineLine, EngineRequest, EngineUpdate, HeardAnswer, UpdateRequest } from '../../contract/engineProtocol.ts';
+import type { HandlerQuestion, HandlerRun } from '../../contract/pageCode.ts';
+import type { PageState } from '../../contract/pageState.ts';
+import type { Failure, Refused } from '../../contract/refused.ts';
 
 /** What was asked for can't be done, and nothing has changed. */
 export class RefusedError extends Error {
@@ -222,4 +237,110 @@ function watchSilence(line: EngineLine, events: EngineEvents) {
       most *= 2;
     },
   };
+}
+
+/** Asks one question at a time. Of those that come while one is under way only the newest is asked: the others are out of date. */
+export class Latest<Q, A> {
+  readonly #ask: (question: Q) => Promise<A>;
+  readonly #answered: (question: Q, answer: A) => void;
+  #busy = false;
+  #next: { readonly question: Q } | null = null;
+
+  /** A question that fails has no answer. */
+  constructor(ask: (question: Q) => Promise<A>, answered: (question: Q, answer: A) => void = () => undefined) {
+    this.#ask = ask;
+    this.#answered = answered;
+  }
+
+  /** A question is under way. */
+  get isBusy(): boolean {
+    return this.#busy;
+  }
+
+  /** What waits isn't asked any more. */
+  forget(): void {
+    this.#next = null;
+  }
+
+  want(question: Q): void {
+    this.#next = { question };
+    if (!this.#busy) void this.#goOn();
+  }
+
+  async #goOn(): Promise<void> {
+    this.#busy = true;
+    while (this.#next !== null) {
+      const { question } = this.#next;
+      this.#next = null;
+      try {
+        this.#answered(question, await this.#ask(question));
+      } catch {
+        // The page says by itself that its engine is gone.
+      }
+    }
+    this.#busy = false;
+  }
+}
+
+// What the engine has been at for long, for the page to show, and the way to call it off.
+
+export class LongCalls {
+  readonly #store: StoreApi<PageState>;
+  #call: LongCall | null = null;
+
+  constructor(store: StoreApi<PageState>) {
+    this.#store = store;
+  }
+
+  /** An engine is at something that takes long; null: that is over. */
+  readonly hear = (call: LongCall | null): void => {
+    this.#call = call;
+    this.#store.setState(({ work }) => ({
+      work: call === null ? null : { op: call.op, progress: call.progress, cancelling: work?.cancelling ?? false },
+    }));
+  };
+
+  cancel(): void {
+    this.#call?.cancel();
+    this.#store.setState(({ work }) => ({ work: work === null ? null : { ...work, cancelling: true } }));
+  }
+}
+
+// What the page keeps of its run, beyond the engine's life: all that decides it.
+
+type KeptCommands = Pick<KeptBranch, 'commands' | 'marks'>;
+const NOTHING: KeptCommands = { commands: [] };
+
+export class RunKeeper {
+  #setup: RunSetup | null = null;
+  #title: string | null = null;
+  /** Of the branch that was shown last. */
+  #commands: readonly RecordedCommand[] = [];
+  readonly #branches = new Map<number, KeptCommands>();
+
+  /** Takes in what the engine says; `branch` is the one that it shows now. */
+  take({ setup, title, commands, marks }: EngineUpdate, branch: number): void {
+    if (setup !== undefined) {
+      this.#setup = setup;
+      this.#branches.clear();
+    }
+    if (title !== undefined) this.#title = title;
+    if (commands !== undefined) this.#commands = [...this.#commands.slice(0, commands.kept), ...commands.then];
+    if (commands === undefined && marks === undefined) return;
+    this.#branches.set(branch, { ...this.#branches.get(branch), commands: this.#commands, ...(marks && { marks }) });
+  }
+
+  /** `run` was opened: of the branches that aren't shown, no update tells this. */
+  opened({ branches }: KeptCommandsOfRun): void {
+    for (const { id, commands, marks } of branches)
+      this.#branches.set(id, { commands, ...(marks && { marks }), ...this.#branches.get(id) });
+  }
+
+  /** The run with all its branches, after the event that is shown; null: no run was opened yet. */
+  kept({ frame, story }: Pick<ClusterState, 'frame' | 'story'>, time: VirtualMs): KeptRun | null {
+    if (this.#setup === null) return null;
+    const { branches, branch, eventCount: events } = frame;
+    const all = branches.map((each) => ({ ...each, ...(this.#branches.get(each.id) ?? NOTHING) }));
+    return { setup: this.#setup, title: this.#title, story, branches: all, branch, time, events };
+  }
 }

@@ -1,9 +1,25 @@
-/**
- * The thread of the network worker. Its start takes as long as all the rest of the page's, so the first one begins with this
- * module, which the built page loads before its own code (tools/chunks.mjs).
- */
+// * The thread of the network worker. Its start takes as long as all the rest of the page's, so the first one begins with this
+// module, which the built page loads before its own code (tools/chunks.mjs).
+
 import './ownScripts.ts';
-import { hasModuleWorkers } from './moduleWorkers.ts';
+
+/** Whether this browser runs modules in workers. One that doesn't takes a module for a script, and fails in its own words. */
+function hasModuleWorkers(): boolean {
+  let asked = false;
+  const options = {
+    get type(): WorkerType {
+      asked = true;
+      return 'module';
+    },
+  };
+  try {
+    // Options are read before the address is, and there is no such address: no worker starts.
+    new Worker('http://[', options);
+  } catch {
+    // As meant.
+  }
+  return asked;
+}
 
 export interface EngineThread {
   readonly worker: Worker;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Latest } from './latest.ts';
+import { Latest } from './engineClient.ts';
 
 function asking() {
   const asked: number[] = [];

@@ -11,7 +11,7 @@ import type { HeldCode, PageCode, RemakeEnd } from '../../contract/pageCode.ts';
 import { type SandboxLine, sandboxLine } from '../../sandbox/sandboxLine.ts';
 import { sandboxThread, type StartThread, type ThreadDeath } from '../../sandbox/sandboxThread.ts';
 import { whileBusy } from '../busy.ts';
-import type { EngineCare } from '../channel/engineCare.ts';
+import type { EngineCare } from '../firstCluster.ts';
 import { CancelledError, type EngineClient, EngineGone, RefusedError } from '../channel/engineClient.ts';
 import { consent } from './consent.ts';
 import { Remakes } from './remakes.ts';

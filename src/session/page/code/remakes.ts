@@ -8,7 +8,7 @@ import type { ClusterState, Selection } from '../../contract/cluster.ts';
 import type { EngineUpdate, KeptRun, UpdateRequest } from '../../contract/engineProtocol.ts';
 import type { Page } from '../../contract/page.ts';
 import type { BranchPlan } from '../../contract/pageCode.ts';
-import type { EngineCare } from '../channel/engineCare.ts';
+import type { EngineCare } from '../firstCluster.ts';
 
 export class Remakes {
   readonly #page: Page;

@@ -1,8 +1,9 @@
-/** The second cluster of the page: starts it, ends it, and says whose turn it is when time goes on in both. */
+// The second cluster of the page: starts it, ends it, and says whose turn it is when time goes on in both.
+
 import { BEAT_MS } from '../../../hosts/worker/pulse.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
-import type { SetupChange } from '../../contract/change.ts';
-import type { EngineLine } from '../../contract/engineProtocol.ts';
+import { changedSetup, type PlayedRun, type SetupChange } from '../../contract/comparing.ts';
+import type { EngineLine, UpdateRequest } from '../../contract/engineProtocol.ts';
 import type { Page } from '../../contract/page.ts';
 import type { Failure } from '../../contract/refused.ts';
 import { createEngineClient, type EngineClient, type EngineEvents } from '../channel/engineClient.ts';
@@ -40,7 +41,7 @@ export class Comparison {
   async open(host: Omit<ComparisonHost, 'lost'>, change: SetupChange): Promise<void> {
     const { first, store } = this.#page;
     // Loaded when somebody compares.
-    const { openSecondCluster } = await import('./openSecondCluster.ts');
+    const { openSecondCluster } = await import('./secondCluster.ts');
     const since = first.store.getState().frame;
     this.#engine = createEngineClient(
       this.#start(),
@@ -101,4 +102,32 @@ function secondEngineEvents(
     lost: crashLost,
     takesLong,
   };
+}
+
+// * A run opened again with something changed. Commands that the changed run has
+// no use for aren't part of it, so a second change starts from the run that was
+// there first: what is put back is there again, whole.
+
+export class Reruns {
+  #first: PlayedRun | null = null;
+  /** How many commands the run had that was made of it; with more, somebody has acted since. */
+  #commands = 0;
+
+  /** What opens `played`, or the run that it was made of, with `change` made to how it is now. */
+  request(played: PlayedRun, change: SetupChange, title: string | null): UpdateRequest {
+    const untouched = this.#first !== null && played.commands.length === this.#commands;
+    const run = untouched && this.#first !== null ? this.#first : played;
+    this.#first = run;
+    return { op: 'twin', run: { ...run, title }, setup: changedSetup(played.setup, change) };
+  }
+
+  /** `made` came of the last request. */
+  opened(made: PlayedRun): void {
+    this.#commands = made.commands.length;
+  }
+
+  /** Another run is shown. */
+  forget(): void {
+    this.#first = null;
+  }
 }

@@ -1,18 +1,24 @@
-/**
- * The second cluster of a comparison. It has an engine and node workers of its
- * own, hears every command that the first one hears, and is always shown at the
- * first one's moment. What is asked of it is asked of both.
- */
+// * The second cluster of a comparison. It has an engine and node workers of its
+// own, hears every command that the first one hears, and is always shown at the
+// first one's moment. What is asked of it is asked of both.
+
 import type { RunCommand } from '../../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';
+import {
+  changedSetup,
+  type Moment,
+  type PlayedRun,
+  type RefusedCommand,
+  sameMoment,
+  type SetupChange,
+  startMoment,
+} from '../../contract/comparing.ts';
 import type { CommandResult, EngineUpdate, GivenCommand, UpdateRequest } from '../../contract/engineProtocol.ts';
-import type { Failure } from '../../contract/refused.ts';
 import type { Frame } from '../../contract/frame.ts';
-import { emptyFrame } from '../../contract/emptyFrame.ts';
-import { type Moment, sameMoment, startMoment } from '../../contract/moment.ts';
-import type { Page } from '../../contract/page.ts';
-import { changedSetup, type PlayedRun, type RefusedCommand, type SetupChange } from '../../contract/change.ts';
 import { carryOver } from '../../contract/likeMessage.ts';
+import type { Page } from '../../contract/page.ts';
+import { emptyFrame } from '../../contract/pageState.ts';
+import type { Failure } from '../../contract/refused.ts';
 import { type EngineClient, failureOf } from '../channel/engineClient.ts';
 import { EngineCluster } from '../engineCluster.ts';
 
@@ -222,5 +228,19 @@ export class SecondCluster extends EngineCluster {
     } catch (error) {
       this.#host.lost(failureOf(error));
     }
+  }
+}
+
+// Starts the second cluster of a comparison; loaded when somebody compares.
+
+/** A second cluster that stands where the first one stands. @throws RefusedError, EngineFailure, EngineGone */
+export async function openSecondCluster(host: ComparisonHost, engine: EngineClient, change: SetupChange): Promise<SecondCluster> {
+  const second = new SecondCluster(host, engine, change);
+  try {
+    await second.open();
+    return second;
+  } catch (error) {
+    second.close();
+    throw error;
   }
 }

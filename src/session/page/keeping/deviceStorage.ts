@@ -1,5 +1,10 @@
-/** Texts that the browser keeps under names of ours. Private windows may forbid it, and a full one refuses. A page inside another one finds nothing and leaves nothing. */
-import { isEmbedded } from './embedded.ts';
+// Texts that the browser keeps under names of ours. Private windows may forbid it, and a full one refuses. A page inside another one
+// finds nothing and leaves nothing.
+
+import type { Source } from '../opening.ts';
+
+/** Whether this page is a part of another one: `?embed=1` in its address. */
+export const isEmbedded = typeof location !== 'undefined' && new URLSearchParams(location.search).get('embed') === '1';
 
 /** Without a place for it, a text lasts as long as the page. */
 export interface TextStorage {
@@ -68,4 +73,23 @@ function tried<T>(work: () => T, otherwise: T): T {
   } catch {
     return otherwise;
   }
+}
+
+// Which kept run was open last. Read while the page starts, so it is a word that can be had at once.
+
+/** Of a tab whose run isn't worth keeping it is empty. */
+const storage = tabStorage('run');
+
+/** What the page had open when it was closed, reloaded or crashed. */
+export const lastRun: Source = async (page) => {
+  const id = storage.read() ?? '';
+  if (id === '') return false;
+  const { keepingOf } = await import('./keeping.ts');
+  return keepingOf(page).openLast(id);
+};
+
+/** `id`: of the run on show; null: that is as a first visit has it. */
+export function rememberRun(id: string | null): void {
+  if (id === null) storage.leave();
+  else storage.write(id);
 }

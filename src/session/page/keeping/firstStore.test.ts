@@ -3,9 +3,8 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { createPageWith } from '../playgroundPage.ts';
 import { Bench } from '../testBench.ts';
-import { contentsOf, type KeptRow } from './keptRow.ts';
+import { contentsOf, type KeptRow, readRow } from './keptRow.ts';
 import { readKept } from './readKept.ts';
-import { readRow } from './readRow.ts';
 
 interface Store {
   readonly runs: readonly (readonly [key: readonly [part: 'row' | 'text', id: string], value: unknown])[];

@@ -3,13 +3,12 @@ import { present } from '../../../base/assert.ts';
 import type { KeptRun } from '../../contract/engineProtocol.ts';
 import { trio } from '../../engine/testPage.ts';
 import type { Page } from '../../contract/page.ts';
-import { firstRun } from '../firstRun.ts';
+import { firstRun } from '../opening.ts';
 import { createPageWith } from '../playgroundPage.ts';
 import { Bench, settled } from '../testBench.ts';
 import { Keeping, type KeepingParts } from './keeping.ts';
 import { KEPT_MOST, type KeptRow } from './keptRow.ts';
-import type { RunStorage } from './runStorage.ts';
-import type { KeptNews } from './tabs.ts';
+import type { KeptNews, RunStorage } from './keptRuns.ts';
 
 /** What a browser keeps, whichever of its tabs asks. */
 class Browser {

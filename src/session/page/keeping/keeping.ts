@@ -3,10 +3,9 @@ import { RUN_VERSION } from '../../../trace/run.ts';
 import type { Page } from '../../contract/page.ts';
 import type { Failure } from '../../contract/refused.ts';
 import { sketchOf, sketchSize } from '../../facts/sketch.ts';
-import { cursorOf, knownEndOf } from '../../facts/timeline/timeline.ts';
+import { cursorOf, knownEndOf } from '../../facts/timeline/timelineData.ts';
 import { TimelineBuilder } from '../../facts/timeline/timelineBuilder.ts';
-import { firstRun } from '../firstRun.ts';
-import { openLeft, viewOf } from '../view.ts';
+import { firstRun, openLeft, viewOf } from '../opening.ts';
 import {
   contentsOf,
   factsOf,
@@ -18,10 +17,8 @@ import {
   placeOf,
   type RunPicture,
 } from './keptRow.ts';
-import { KeptRuns, type KeptRunsParts } from './keptRuns.ts';
-import { rememberRun } from './lastRun.ts';
-import { browserStorage } from './runStorage.ts';
-import { type Claim, claimRun, type KeptNews, otherTabs } from './tabs.ts';
+import { browserStorage, type Claim, claimRun, type KeptNews, KeptRuns, type KeptRunsParts, otherTabs } from './keptRuns.ts';
+import { rememberRun } from './deviceStorage.ts';
 
 /** After the last thing that was done. */
 const SOON_MS = 300;

@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
 import { course } from '../../../scenarios/course.ts';
 import type { KeptRun } from '../../contract/engineProtocol.ts';
-import { keptStep } from '../../lessons/keptStep.ts';
-import { lessonSegment } from '../../lessons/lessonRun.ts';
+import { keptStep, lessonSegment } from '../../lessons/lessonRun.ts';
 import { contentsOf, type KeptRow, nextCopy, toLetGo } from './keptRow.ts';
 
 const row = (id: string, usedAt: number, more: Partial<KeptRow> = {}): KeptRow => ({

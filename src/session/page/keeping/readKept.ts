@@ -4,9 +4,9 @@
  */
 import {
   COUNT_MAX,
+  type DocumentValue,
   nullable,
   optional,
-  type DocumentValue,
   readBoolean,
   readFields,
   readInteger,
@@ -14,22 +14,21 @@ import {
   readNumber,
   readText,
   refuse,
+  ScenarioDefect,
 } from '../../../scenarios/decode/reader.ts';
-import { ScenarioDefect } from '../../../scenarios/decode/defect.ts';
 import { client1 } from '../../../scenarios/defaults1.ts';
 import { readSetup, SETUP_KEYS } from '../../../scenarios/decode/readSetup.ts';
 import type { RecordedCommand, RunCommand } from '../../../trace/command.ts';
-import type { Json } from '../../../trace/scenario.ts';
-import type { Chapter, NextRun, StoryLevel, StoryMoment, StoryPointer } from '../../../trace/storyText.ts';
+import type { Chapter, Json, NextRun, StoryLevel, StoryMoment, StoryPointer } from '../../../trace/scenario.ts';
 import type { TraceMarks } from '../../../trace/traceMarks.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { KeptBranch, KeptRun } from '../../contract/engineProtocol.ts';
 import type { Selection } from '../../contract/cluster.ts';
-import type { SetupChange } from '../../contract/change.ts';
+import type { SetupChange } from '../../contract/comparing.ts';
 import type { Refused } from '../../contract/refused.ts';
 import { SPEED_MAX, SPEED_MIN } from '../../contract/pageState.ts';
-import type { LessonMark, RunStory, TaskMark } from '../../contract/runStory.ts';
-import type { KeptView, LeftRun } from '../view.ts';
+import type { LessonMark, RunStory, TaskMark } from '../../contract/frame.ts';
+import type { KeptView, LeftRun } from '../opening.ts';
 import { KEPT_VERSION } from './keptRow.ts';
 
 const COUNT = { low: 0, high: Number.MAX_SAFE_INTEGER };

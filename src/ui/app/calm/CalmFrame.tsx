@@ -1,8 +1,16 @@
-import type { ReactNode } from 'react';
-import { useWords } from '../../state/WordsProvider.tsx';
-import type { LayoutName } from '../../state/pageRoom.ts';
-import { useTimeHeight } from '../useTimeHeight.ts';
+import { type ReactNode, useLayoutEffect } from 'react';
+import { useWords } from '../../state/language.tsx';
+import type { LayoutName } from '../../state/roomStore.ts';
 import styles from './CalmFrame.module.css';
+
+/** Notices stand above the region of time, outside of the layout, so the whole page knows its height. */
+export function useTimeHeight(px: number): void {
+  useLayoutEffect(() => {
+    const { style } = document.documentElement;
+    style.setProperty('--timeline', `${px}px`);
+    return () => void style.removeProperty('--timeline');
+  }, [px]);
+}
 
 /** px of what stands under the stage: with a strip of time, and with the lanes. */
 const HEIGHTS = { strip: 80, lanes: 196 } as const;

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, vi } from 'vitest';
-import type { PlaygroundDriver } from '../../../session/driving/contract.ts';
+import type { PlaygroundDriver } from '../../../session/driving/drivingContract.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { createPageWith } from '../../../session/page/playgroundPage.ts';
 import { Bench } from '../../../session/page/testBench.ts';

@@ -1,21 +1,128 @@
-import { type MouseEvent, Suspense, use } from 'react';
-import { Fetching } from '../../components/Fetching.tsx';
-import { Late } from '../../components/Late.tsx';
-import { lazyPart } from '../../components/lazyPart.ts';
+import { lazy, type MouseEvent, Suspense, type SyntheticEvent, use, useMemo, useRef } from 'react';
+import type { Root } from 'react-dom/client';
+import type { Page } from '../../../session/contract/page.ts';
+import { browserPage } from '../../../session/page/browserPage.ts';
+import { firstRun } from '../../../session/page/opening.ts';
+import type { FirstWords } from '../../../words/catalogue.ts';
+import { Fetching, Late, lazyPart } from '../../components/lazyPart.tsx';
 import { Caption } from '../../features/stage/Caption.tsx';
 import { StageField } from '../../features/stage/StagePanel.tsx';
-import type { EmbedPanel } from '../../state/embed/wishes.ts';
-import { usePage } from '../../state/PageProvider.tsx';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { usePageState } from '../../state/usePageState.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
-import { ErrorBoundary } from '../ErrorBoundary.tsx';
-import { Failure } from '../Failure.tsx';
+import { useStory } from '../../features/story/StoryText.tsx';
+import { PlayButtons } from '../../features/transport/PlayButtons.tsx';
+import { Strip } from '../../features/transport/Strip.tsx';
+import { openAddress } from '../../state/address/openAddress.ts';
+import { addressOfRun, namedOnShow } from '../../state/address/shareable.ts';
+import { type EmbedPanel, wishesIn } from '../../state/embed/wishes.ts';
+import { loadWords, useEmbedWords, useWords } from '../../state/language.tsx';
+import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
+import { goToMoment } from '../../state/storyWalk.ts';
+import { useNodesFrame } from '../../state/timelineStore.ts';
+import { useBox } from '../../state/useBox.ts';
+import { App } from '../App.tsx';
+import { Logo } from '../BarParts.tsx';
+import { ErrorBoundary, Failure } from '../ErrorBoundary.tsx';
 import { Notices, WorkStrip } from '../lazyParts.ts';
-import { Controls } from './Controls.tsx';
+import { noticeText } from '../noticeText.ts';
+import { follow, hear, tell } from './embedTalk.ts';
 import styles from './Embed.module.css';
-import { Logs } from './Logs.tsx';
-import { OpenLink } from './OpenLink.tsx';
+
+/** Leads to the whole page, at the moment on show when it is used. */
+function OpenLink() {
+  const page = usePage();
+  const words = useEmbedWords();
+  // Written when it is wanted: the link holds the run, which would be much work for each moment.
+  const renew = ({ currentTarget }: SyntheticEvent<HTMLAnchorElement>) => {
+    currentTarget.href = addressOf(page);
+  };
+  return (
+    <a
+      className={styles.open}
+      href={addressOf(page)}
+      target="_blank"
+      rel="noopener"
+      title={words.openTitle}
+      onPointerDown={renew}
+      onClick={renew}
+    >
+      <Logo />
+      <span>{words.open}</span>
+    </a>
+  );
+}
+
+function addressOf(page: Page): string {
+  const whole = location.origin + location.pathname;
+  return page.kept() === null ? whole : whole + addressOfRun(page, { branches: true, moment: true, view: namedOnShow(page) === null });
+}
+
+/** Time in one row: steps, chapters, and the run as a line unless a timeline has that. */
+function Controls({ strip }: { strip: boolean }) {
+  const { app } = useWords();
+  return (
+    <footer className={styles.controls} role="group" aria-label={app.regions.time}>
+      <PlayButtons keyless />
+      <Chapters />
+      <div className={styles.strip}>{strip && <Strip bare />}</div>
+      <OpenLink />
+    </footer>
+  );
+}
+
+/** Each leads to where its chapter ends, which is what the chapter is about. */
+function Chapters() {
+  const page = usePage();
+  const words = useWords().story;
+  const view = useStory();
+  const chapters = view?.rows.filter((row) => row.kind === 'chapter') ?? [];
+  if (chapters.length === 0) return null;
+  return (
+    <div className={styles.chapters} role="group" aria-label={words.chapters}>
+      {chapters.map((row) => (
+        <button
+          key={row.letter}
+          type="button"
+          aria-current={row === view?.open ? 'step' : undefined}
+          aria-label={words.chapter(row.letter, row.chapter.name)}
+          title={words.chapter(row.letter, row.chapter.name)}
+          onClick={() => goToMoment(page, row.at)}
+        >
+          {row.letter}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+/** px of a cell: of a short log, and where more columns want room. */
+const CELL = { few: 44, many: 38 } as const;
+const FEW = 4;
+/** px of a row: what cells and their marks need, and what is enough. */
+const PITCH = { least: 42, most: 51 } as const;
+
+/** Every node's log as it is on the disks, in rows as high as there is room for. */
+const Logs = lazy(async () => {
+  const { axisOf, LogMatrix, sizesFor } = await import('../LogsView.tsx');
+  return {
+    default: function Logs() {
+      const frame = useNodesFrame();
+      const place = useRef<HTMLDivElement>(null);
+      const height = useBox(place)?.height ?? 0;
+      const count = frame.nodes.length;
+      const { base, last } = axisOf(frame.nodes);
+      const cell = last - base <= FEW ? CELL.few : CELL.many;
+      const sizes = useMemo(() => {
+        const usual = sizesFor(count, cell, 'usual');
+        const room = Math.floor((height - usual.heads - usual.foot) / count);
+        return { ...usual, pitch: Math.min(PITCH.most, Math.max(PITCH.least, room)) };
+      }, [count, cell, height]);
+      return (
+        <div ref={place} className={styles.logsLogs}>
+          <LogMatrix frame={frame} sizes={sizes} view="disks" />
+        </div>
+      );
+    },
+  };
+});
 
 const Timeline = lazyPart(async () => (await import('../../features/timeline/Timeline.tsx')).Timeline);
 
@@ -26,7 +133,7 @@ interface EmbedProps {
 }
 
 /** A run in a frame of another page: what happens in a sentence, the panels that were asked for, and one row of controls. */
-export function Embed({ opening, panels }: EmbedProps) {
+function Embed({ opening, panels }: EmbedProps) {
   return (
     <div className={styles.page} data-embed onClick={giveFocusBack}>
       <Suspense fallback={<main aria-busy="true" />}>
@@ -104,4 +211,59 @@ function Unopened({ why }: { why: string }) {
       <OpenLink />
     </main>
   );
+}
+
+// * The page inside another one (`?embed=1`): its run and no more of it. It keeps nothing, hears no keys but on its
+// own controls, and starts its cluster when somebody comes to see it, so that a page can have many. docs/embedding.md
+
+export async function startEmbed(root: Root): Promise<void> {
+  const page = browserPage();
+  const words = await loadWords('first');
+  const { wishes, defect } = wishesIn(location.search);
+  page.setTheme(wishes.theme);
+  const opening = inView().then(() => openRun(page, words));
+  root.render(
+    <App page={page} words={words}>
+      <Embed opening={opening} panels={wishes.panels} />
+    </App>,
+  );
+  // Opened by itself, it has nobody to talk to.
+  const around = parent === window ? null : parent;
+  if (around !== null) hear(around, page, opening);
+  const trouble = await opening;
+  if (trouble !== null) {
+    if (around !== null) tell(around, { type: 'error', error: trouble });
+    return;
+  }
+  if (defect !== null) page.notify('bad', defect);
+  if (around !== null) follow(around, page, words);
+  if (wishes.autoplay && !matchMedia('(prefers-reduced-motion: reduce)').matches) page.play();
+}
+
+/** Somebody sees a part of this frame. */
+function inView(): Promise<void> {
+  return new Promise((resolve) => {
+    const observer = new IntersectionObserver((entries) => {
+      if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
+      observer.disconnect();
+      resolve();
+    });
+    observer.observe(document.documentElement);
+  });
+}
+
+/** Opens the run of the address, or without one the first run. Gives why there is none to be seen; null: there is. */
+async function openRun(page: Page, words: FirstWords): Promise<string | null> {
+  const { hash } = location;
+  if (hash.length <= 1) {
+    await page.newRun(firstRun);
+    return null;
+  }
+  if (await openAddress(page, hash)) {
+    // There is room for one cluster.
+    page.endComparison();
+    return null;
+  }
+  const said = page.store.getState().notices.at(-1);
+  return said === undefined ? (await loadWords('asked')).share.trouble({ kind: 'noRun' }) : noticeText(said, words.notices);
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isForEmbed, readOrder, written } from './embedMessages.ts';
+import { isForEmbed, readOrder, written } from './embedTalk.ts';
 
 const letters = ['a', 'b', 'c'];
 const order = (said: object, of = letters) => readOrder(structuredClone({ raftPlayground: 1, ...said }), of);

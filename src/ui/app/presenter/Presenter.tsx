@@ -1,33 +1,145 @@
 import { ChevronLeft, ChevronRight, NotebookText, X } from 'lucide-react';
-import { useCallback, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
-import { showsLesson, tellsStory } from '../../../session/facts/story/moments.ts';
+import { lazy, useCallback, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
+import type { LogIndex, NodeId } from '../../../raft/types.ts';
+import type { Cluster } from '../../../session/contract/cluster.ts';
+import { showsLesson, tellsStory } from '../../../session/facts/story/storyMoments.ts';
 import { visitStorage } from '../../../session/page/keeping/deviceStorage.ts';
 import type { PresenterWords } from '../../../words/catalogue.ts';
-import { IconButton } from '../../components/IconButton.tsx';
-import { Late } from '../../components/Late.tsx';
+import { IconButton } from '../../components/Controls.tsx';
+import { Late } from '../../components/lazyPart.tsx';
+import { SideHead, useSides } from '../../features/compare/ComparePanel.tsx';
 import { useLesson } from '../../features/lesson/useLesson.ts';
-import { useStory } from '../../features/story/useStory.ts';
-import { Clock } from '../../features/transport/Clock.tsx';
+import type { MatrixSizes } from '../../features/logs/geometry.ts';
+import { useStory } from '../../features/story/StoryText.tsx';
+import { Clock } from '../../features/transport/Transport.tsx';
 import { focusUnseen } from '../../state/focus.ts';
-import { useLessonWords, usePresenterWords } from '../../state/language.ts';
-import { useCard } from '../../state/lessons/lessonAttempts.ts';
-import { usePhase } from '../../state/lessons/usePhase.ts';
-import { usePage } from '../../state/PageProvider.tsx';
+import { useAllWords, useLessonWords, usePresenterWords, useWords } from '../../state/language.tsx';
+import { useCard, usePhase } from '../../state/lessons/walk.ts';
+import { ClusterProvider, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { questionOf, useVotes } from '../../state/presenting/hands.ts';
 import { type Notes, roomEnd, type RoomEnd } from '../../state/presenting/notesLine.ts';
 import { beginTalk, endTalk, lessonAhead, perform, pressKey, useTalk } from '../../state/presenting/talk.ts';
+import { useNodesFrame } from '../../state/timelineStore.ts';
 import { uiStore } from '../../state/uiStore.ts';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { usePageState } from '../../state/usePageState.ts';
-import { useAllWords } from '../../state/WordsProvider.tsx';
-import { Facts } from '../Facts.tsx';
-import type { Panel } from '../panel.ts';
-import { PresentedPanel, PresentedSides, PresentedStage } from './PresentedPanel.tsx';
-import styles from './Presenter.module.css';
-import { lessonSlide, type Slide, storySlide } from './slide.ts';
+import { useBox } from '../../state/useBox.ts';
+import { docked, type Panel } from '../panel.ts';
+import { PanelView } from '../PanelView.tsx';
+import { Facts } from '../TopBar.tsx';
+import { lessonNotes, lessonSlide, type Slide, type StepNotes, storyNotes, storySlide } from './slide.ts';
 import { SlideView } from './SlideView.tsx';
-import { spokenOf, spotlight } from './spotlight.ts';
-import { lessonNotes, type StepNotes, storyNotes } from './teacherNotes.ts';
+import styles from './Presenter.module.css';
+
+/** The ring under its headline; styles take its tools away. */
+function PresentedStage({ panels }: { panels: readonly Panel[] }) {
+  const words = useWords();
+  return docked(panels, 'stage').map((panel) => (
+    <section key={panel.id} className={styles.stage} aria-label={panel.words(words).label}>
+      <PanelView panel={panel} />
+    </section>
+  ));
+}
+
+/** Both clusters of a comparison: their headlines say what came of the difference. */
+function PresentedSides({ second, panels }: { second: Cluster; panels: readonly Panel[] }) {
+  const sides = useSides(second);
+  return (
+    <>
+      <Side side="A" title={sides.a} panels={panels} />
+      <ClusterProvider cluster={second}>
+        <Side side="B" title={sides.b} panels={panels} />
+      </ClusterProvider>
+    </>
+  );
+}
+
+function Side({ side, title, panels }: { side: 'A' | 'B'; title: string; panels: readonly Panel[] }) {
+  const { regions } = useWords().app;
+  return (
+    <section className={styles.side} aria-label={regions.cluster(side, title)}>
+      <SideHead side={side} title={title} />
+      {docked(panels, 'stage').map((panel) => (
+        <div key={panel.id} className={styles.stage}>
+          <PanelView panel={panel} half />
+        </div>
+      ))}
+    </section>
+  );
+}
+
+/** What a lesson has beside the stage; without one, the logs. */
+function PresentedPanel({ panels }: { panels: readonly Panel[] }) {
+  const words = useWords();
+  const wanted = useLesson()?.step.panel ?? 'logs';
+  const panel = panels.find(({ id }) => id === wanted);
+  if (wanted === 'logs' || panel === undefined) return <PresentedLogs />;
+  return (
+    <section className={styles.panel} aria-label={panel.words(words).label} data-scrolls={panel.scrolls || undefined}>
+      <PanelView panel={panel} />
+    </section>
+  );
+}
+
+type LogParts = typeof import('../LogsView.tsx');
+
+const PresentedLogs = lazy(async () => {
+  const parts = await import('../LogsView.tsx');
+  return { default: () => <Logs parts={parts} /> };
+});
+
+const PADDING = 14;
+/** So many rows have room for two lines each. */
+const TWO_LINES = 6;
+/** px for a term alone; for the rows’ heads, and between cells. */
+const [TERM, HEAD, GAP] = [20, 92, 3];
+
+/** The logs as they are on the disks: what a leader knows of them is for a smaller round. */
+function Logs({ parts: { axisOf, cellWidth, sizesFor, LogMatrix } }: { parts: LogParts }) {
+  const words = useWords().app.panels.logs;
+  const frame = useNodesFrame();
+  const place = useRef<HTMLElement>(null);
+  const { base, last, hasSnapshot } = axisOf(frame.nodes);
+  const count = frame.nodes.length;
+  const width = (useBox(place)?.width ?? 0) - 2 * PADDING;
+  const columns = last - base + (hasSnapshot ? 1 : 0);
+  const dense = count > TWO_LINES;
+  const wide = cellWidth(width, columns, false);
+  // A term alone needs little: Figure 7 has twelve columns.
+  const cell = dense ? Math.max(TERM, Math.min(wide, Math.floor((width - HEAD) / columns) - GAP)) : wide;
+  const sizes = useMemo(
+    (): MatrixSizes => ({ ...sizesFor(count, cell, 'usual'), ...(dense ? { heads: 26, pitch: 28, cellHeight: 24 } : { pitch: 42 }) }),
+    [sizesFor, count, cell, dense],
+  );
+  return (
+    <section ref={place} className={styles.logs} aria-label={words.label} data-dense={dense || undefined}>
+      <LogMatrix frame={frame} sizes={sizes} view="disks" />
+    </section>
+  );
+}
+
+// Styles that dim what a text doesn't speak of.
+
+export interface SpotlitNames {
+  readonly nodes: readonly NodeId[];
+  readonly entries: readonly LogIndex[];
+}
+
+/** What the text names. `entries`: how it says an entry’s number. */
+export function spokenOf(text: string, nodes: readonly NodeId[], entries: RegExp): SpotlitNames {
+  const words = new Set(text.split(/[^\p{L}\p{N}_-]+/u));
+  const numbers = [...text.matchAll(entries)].flatMap(([named]) => (named.match(/\d+/g) ?? []).map(Number));
+  return { nodes: nodes.filter((id) => words.has(id)), entries: [...new Set(numbers)] };
+}
+
+/** Null: it speaks of nothing, or of everybody, and nothing is dimmed. */
+function spotlight({ nodes, entries }: SpotlitNames, all: number): string | null {
+  const named = nodes.length > 0 && nodes.length < all ? nodes.map((id) => `[data-node="${CSS.escape(id)}"]`) : [];
+  const columns = entries.map((index) => `[data-index="${index}"]`);
+  const dimmed = [
+    ...(named.length === 0 ? [] : [`[data-focus=node]:not(${named.join()})`, `[role=gridcell]:not(${named.join()})`]),
+    ...(columns.length === 0 ? [] : [`[role=gridcell]:not(${columns.join()})`]),
+  ];
+  return dimmed.length === 0 ? null : `${dimmed.map((marks) => `[data-presenter] ${marks}`).join()}{opacity:.3}`;
+}
 
 interface PresenterProps {
   readonly panels: readonly Panel[];

@@ -1,17 +1,87 @@
-import { Check } from 'lucide-react';
-import { useMemo } from 'react';
-import type { DoStep, RevealStep } from '../../../scenarios/lesson/lesson.ts';
-import { decidedRules } from '../../../session/lessons/lessonAnswers.ts';
-import { removedEntries } from '../../../session/lessons/removedEntries.ts';
+import { Check, Minus } from 'lucide-react';
+import { type CSSProperties, useMemo } from 'react';
+import type { DoStep, RevealStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import { seenOn } from '../../../session/lessons/holds.ts';
+import { decidedRules, removedEntries } from '../../../session/lessons/lessonAnswers.ts';
 import { type GoalNow, goalNow } from '../../../session/lessons/practice.ts';
-import { seenOn } from '../../../session/lessons/seenMoment.ts';
-import { SectionTag } from '../../components/SectionTag.tsx';
-import { useGhosts, useRevealed } from '../../state/lessons/useMarks.ts';
-import { usePresenterWords } from '../../state/language.ts';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { AnswersToCount, Hands } from './AnswersToCount.tsx';
+import { Button } from '../../components/Button.tsx';
+import { SectionTag } from '../../components/NodeMarks.tsx';
+import { useLesson } from '../../features/lesson/useLesson.ts';
+import { usePresenterWords } from '../../state/language.tsx';
+import { useGhosts, useRevealed } from '../../state/lessons/walk.ts';
+import { useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { countHands, questionOf, useVotes, voteNow } from '../../state/presenting/hands.ts';
+import { perform, useTalk } from '../../state/presenting/talk.ts';
 import type { Beside, Slide } from './slide.ts';
 import styles from './SlideView.module.css';
+
+interface AnswersToCountProps {
+  readonly answers: readonly string[];
+  /** Null: nobody has gone on to see, and all bars look alike. */
+  readonly right: number | null;
+}
+
+/** The question on show, or of the step before, and the hands that were raised for each answer in this presentation. */
+function useHands(back: 0 | 1 = 0): { readonly question: string; readonly hands: readonly number[]; readonly all: number } {
+  const lesson = useLesson();
+  const began = useTalk((state) => state.began);
+  const question = questionOf(lesson?.lesson.id ?? '', (lesson?.at ?? 0) - back);
+  const hands = voteNow(useVotes(question), began)?.hands ?? [];
+  return { question, hands, all: hands.reduce((sum, each) => sum + each, 0) };
+}
+
+/** Answers with their hands: a click is one more, a number key begins to count. */
+function AnswersToCount({ answers, right }: AnswersToCountProps) {
+  const words = usePresenterWords();
+  const { question, hands } = useHands();
+  const began = useTalk((state) => state.began);
+  const counting = useTalk((state) => state.counting);
+  const most = Math.max(1, ...hands);
+  const count = (answer: number, by: number): void =>
+    countHands(question, { answer, of: answers.length, began }, (hands[answer] ?? 0) + by);
+  return (
+    <ul className={styles.answers} data-many={answers.length > 4 || undefined}>
+      {answers.map((text, i) => {
+        const raised = hands[i] ?? 0;
+        return (
+          <li key={i} data-right={right === i || undefined} data-counting={counting?.answer === i || undefined}>
+            <button
+              type="button"
+              className={styles.answer}
+              disabled={right !== null}
+              aria-label={right === i ? `${text}, ${words.right}, ${words.hands(raised)}` : words.oneMore(text, raised)}
+              onClick={() => count(i, 1)}
+            >
+              <kbd>{i + 1}</kbd>
+              <span className={styles.countText}>{text}</span>
+              <i className={styles.bar} style={{ '--share': raised / most } as CSSProperties} />
+              <span className={styles.count}>{counting?.answer === i || raised > 0 ? raised : ''}</span>
+            </button>
+            {right === null && raised > 0 && (
+              <button type="button" className={styles.less} aria-label={words.oneLess(text)} onClick={() => count(i, -1)}>
+                <Minus size={12} />
+              </button>
+            )}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+/** Under the question: how many have raised a hand, and how to go on; afterwards, or in the step that follows (`back`), how many were right. */
+function Hands({ right, back = 0 }: { right: AnswersToCountProps['right']; back?: 0 | 1 }) {
+  const page = usePage();
+  const words = usePresenterWords();
+  const { hands, all } = useHands(back);
+  if (right !== null) return all > 0 && <p className={styles.hands}>{words.rightHands(hands[right] ?? 0, all)}</p>;
+  return (
+    <p className={styles.hands}>
+      <Button onClick={() => perform(page, 'next')}>{words.reveal}</Button>
+      <span>{all > 0 ? words.hands(all) : words.howToCount}</span>
+    </p>
+  );
+}
 
 /** More letters than these have smaller type: a question, and a text under a title. */
 const LONG = { title: 60, text: 170 } as const;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { presenter } from '../../../words/en/presenter.ts';
-import { spokenOf } from './spotlight.ts';
+import { spokenOf } from './Presenter.tsx';
 
 const nodes = ['S1', 'S2', 'S3', 'S10'];
 

@@ -1,18 +1,17 @@
-import type { SidePanel } from '../../../scenarios/lesson/lesson.ts';
-import type { RunStory } from '../../../session/contract/runStory.ts';
-import { showsLesson, showsTask } from '../../../session/facts/story/moments.ts';
-import { lazyPart } from '../../components/lazyPart.ts';
+import type { SidePanel } from '../../../scenarios/lesson/lessonDocument.ts';
+import type { RunStory } from '../../../session/contract/frame.ts';
+import { showsLesson, showsTask } from '../../../session/facts/story/storyMoments.ts';
+import { lazyPart } from '../../components/lazyPart.tsx';
 import { StoryPage } from '../../features/story/StoryPage.tsx';
-import { useStory } from '../../features/story/useStory.ts';
-import { CalmPage } from '../../state/calmPage.ts';
-import { usePage } from '../../state/PageProvider.tsx';
+import { useStory } from '../../features/story/StoryText.tsx';
+import { CalmPage } from '../../state/calmParts.ts';
+import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { goToMoment } from '../../state/storyWalk.ts';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { useAllWords } from '../../state/WordsProvider.tsx';
+import { useAllWords } from '../../state/language.tsx';
 import { docked } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
 import { ToldFrame, type ToldPlace } from './ToldFrame.tsx';
-import { RunTime } from './ToldTime.tsx';
+import { RunTime } from './ToldStage.tsx';
 
 /** It brings the whole course along. */
 const ToldLesson = lazyPart(async () => (await import('./ToldLesson.tsx')).ToldLesson);

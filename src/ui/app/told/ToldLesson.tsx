@@ -1,21 +1,16 @@
 import { Play, RotateCcw } from 'lucide-react';
 import { useMemo } from 'react';
-import { nextStop } from '../../../session/facts/story/moments.ts';
-import { momentsIn } from '../../../session/lessons/lessonMoments.ts';
-import { stepNeeds } from '../../../session/lessons/stepNeeds.ts';
+import { nextStop } from '../../../session/facts/story/storyMoments.ts';
+import { momentsIn } from '../../../session/lessons/lessonAnswers.ts';
+import { stepNeeds } from '../../../session/lessons/practice.ts';
 import { OpenLesson } from '../../features/lesson/LessonPanel.tsx';
 import { type LessonView, useLesson } from '../../features/lesson/useLesson.ts';
-import { useLessonWords } from '../../state/language.ts';
-import { useLessonMarks } from '../../state/lessonMarks.ts';
-import { useCard } from '../../state/lessons/lessonAttempts.ts';
-import { usePhase } from '../../state/lessons/usePhase.ts';
-import { findOut, kindOf, playAgain, resetStep } from '../../state/lessons/walk.ts';
-import { usePage } from '../../state/PageProvider.tsx';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { usePageState } from '../../state/usePageState.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
+import { useLessonWords, useWords } from '../../state/language.tsx';
+import { useLessonMarks } from '../../state/pointing.ts';
+import { findOut, kindOf, playAgain, resetStep, useCard, usePhase } from '../../state/lessons/walk.ts';
+import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { ToldFrame, type ToldPlace } from './ToldFrame.tsx';
-import { RunTime, StretchTime } from './ToldTime.tsx';
+import { RunTime, StretchTime } from './ToldStage.tsx';
 
 /** A lesson, a challenge or a bug to find, with what its step needs and no more. */
 export function ToldLesson(place: ToldPlace) {

@@ -1,33 +1,41 @@
-/** The stage of a lesson, a story or a task: one line over it, and under it what the reader can do. */
-import { Ellipsis, Scissors, SquareTerminal } from 'lucide-react';
+// The stage of a lesson, a story or a task, and time under it.
+
+import { Ellipsis, Pause, Play, Scissors, SquareTerminal } from 'lucide-react';
 import { type ReactNode, useRef, useState } from 'react';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
+import { latestViolation } from '../../../session/facts/brokenInvariants.ts';
 import { nodeOf } from '../../../session/facts/clusterFacts.ts';
-import { dictTable } from '../../../session/facts/dictionaries.ts';
-import { tellsStory } from '../../../session/facts/story/moments.ts';
-import { latestViolation } from '../../../session/facts/violations.ts';
+import { dictTable } from '../../../session/facts/logFacts.ts';
+import { tellsStory } from '../../../session/facts/story/storyMoments.ts';
+import { cursorOf, knownEndOf, positionOf } from '../../../session/facts/timeline/timelineData.ts';
+import type { StoryMoment } from '../../../trace/scenario.ts';
 import type { Words } from '../../../words/catalogue.ts';
 import { plain } from '../../../words/text.ts';
-import { Button } from '../../components/Button.tsx';
-import { IconMenu } from '../../components/IconMenu.tsx';
+import { Button, type ButtonProps } from '../../components/Button.tsx';
+import { IconMenu } from '../../components/Controls.tsx';
 import { ContextMenu } from '../../components/Menu.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';
-import { Spoken } from '../../components/Spoken.tsx';
-import { AutopilotBar } from '../../features/faults/AutopilotBar.tsx';
+import { Spoken } from '../../components/Said.tsx';
+import { AutopilotBar, PartitionButton } from '../../features/faults/FaultButtons.tsx';
 import { NetworkPopover } from '../../features/faults/NetworkPopover.tsx';
-import { PartitionButton } from '../../features/faults/PartitionButton.tsx';
-import { HeadlineTitle } from '../../features/stage/HeadlineTitle.tsx';
+import { HeadlineTitle, useHeadline } from '../../features/stage/Caption.tsx';
 import { type MenuTools, messageMenu, nodeMenu, type StageMenu } from '../../features/stage/menus.ts';
 import { StageField } from '../../features/stage/StagePanel.tsx';
-import { useHeadline } from '../../features/stage/useHeadline.ts';
-import { useCluster, usePage } from '../../state/PageProvider.tsx';
-import { hurry } from '../../state/storyWalk.ts';
+import { GrainChoice, StepBackButton, StepOnButton } from '../../features/transport/PlayButtons.tsx';
+import { Strip, stripPx, stripSpan } from '../../features/transport/Strip.tsx';
+import { BranchMenu, SpeedControl } from '../../features/transport/Transport.tsx';
+import { usePlaying } from '../../features/transport/usePlaying.ts';
+import { useAllWords, useWords } from '../../state/language.tsx';
+import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
+import { hurry, toggleOrAgain } from '../../state/storyWalk.ts';
+import { timelineOf } from '../../state/timelineStore.ts';
 import { showTab } from '../../state/uiStore.ts';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { usePageState } from '../../state/usePageState.ts';
-import { useAllWords } from '../../state/WordsProvider.tsx';
-import { MoreTools } from '../MoreTools.tsx';
-import styles from './ToldFrame.module.css';
+import { useBox } from '../../state/useBox.ts';
+import { MoreTools } from '../panelParts.tsx';
+import toldFrameStyles from './ToldFrame.module.css';
+import styles from './ToldStage.module.css';
+
+// The stage of a lesson, a story or a task: one line over it, and under it what the reader can do.
 
 const QUIET_MS = 1000;
 
@@ -47,13 +55,13 @@ export function ToldStage({ acts, tools, onWrite, corner }: ToldStageProps) {
     if (hurry(page)) page.first.select(null);
   };
   return (
-    <div className={styles.stage}>
-      <div className={styles.over}>
+    <div className={toldFrameStyles.stage}>
+      <div className={toldFrameStyles.over}>
         <Line />
         {corner}
       </div>
       <AutopilotBar />
-      <div className={styles.field} onClick={skip}>
+      <div className={toldFrameStyles.field} onClick={skip}>
         <StageField />
       </div>
       {acts && <Acts />}
@@ -68,7 +76,7 @@ function Tools({ network, onWrite }: { network: boolean } & Pick<ToldStageProps,
   const write = onWrite !== null;
   const slices = usePageState((state) => state.tool === 'slice');
   return (
-    <div className={styles.tools} role="toolbar" aria-label={stage.toolbar} data-write={write || undefined}>
+    <div className={toldFrameStyles.tools} role="toolbar" aria-label={stage.toolbar} data-write={write || undefined}>
       {write && (
         <Button look="quiet" icon={<SquareTerminal size={15} aria-hidden />} onClick={onWrite}>
           {told.write}
@@ -101,7 +109,7 @@ function Line() {
   const text = alarm ?? title.map((sentence) => plain(sentence.text)).join(' ');
   return (
     <>
-      <h2 className={styles.line} title={text} data-alarm={alarm !== null || undefined}>
+      <h2 className={toldFrameStyles.line} title={text} data-alarm={alarm !== null || undefined}>
         {alarm ?? <HeadlineTitle title={title} />}
       </h2>
       <Spoken text={text} quietMs={QUIET_MS} first={text} />
@@ -145,7 +153,7 @@ function Acts() {
     entry !== 'separator' && [crash, restart, campaign, deliver, drop].includes(entry.label) ? [entry] : [],
   );
   return (
-    <div ref={row} className={styles.acts} role="group" aria-label={acts.label}>
+    <div ref={row} className={toldFrameStyles.acts} role="group" aria-label={acts.label}>
       {usual.length === 0 ? <p className="clip">{acts.choose}</p> : <strong>{node?.id ?? acts.message}</strong>}
       {usual.map(({ label, run, disabledReason = null }, i) => (
         <Button key={i} disabledReason={disabledReason} onClick={run}>
@@ -159,6 +167,86 @@ function Acts() {
         </Button>
       )}
       {next !== null && <ContextMenu {...next} onClose={() => setNext(null)} />}
+    </div>
+  );
+}
+
+// Time under the stage of a lesson, a story or a task. The black button is the text's, so these are plain.
+
+/** px from one numbered moment to the next, at least. */
+const APART = 24;
+
+/** `instead`: what it says and does where there is nothing to play. It stays one button, and keeps the focus. */
+function PlayButton({ instead = null }: { instead?: ButtonProps | null }) {
+  const page = usePage();
+  const { transport: words } = useWords();
+  const does = usePlaying();
+  const Icon = does === 'pause' ? Pause : Play;
+  const props = instead ?? {
+    icon: <Icon size={13} fill="currentColor" />,
+    disabledReason: does === 'off' ? words.atEnd : null,
+    onClick: () => toggleOrAgain(page),
+    children: does === 'pause' ? words.pause : words.play,
+  };
+  return <Button className={styles.play} {...props} />;
+}
+
+/** The whole run, in the reader's hand. */
+export function RunTime() {
+  return (
+    <div className={styles.time}>
+      <PlayButton />
+      <span className={styles.back}>
+        <StepBackButton />
+      </span>
+      <StepOnButton />
+      <div className={styles.line}>
+        <Strip />
+      </div>
+      <BranchMenu />
+      <SpeedControl inWords more={<GrainChoice />} />
+    </div>
+  );
+}
+
+interface StretchProps {
+  readonly instead: ButtonProps | null;
+  readonly moments: readonly (StoryMoment & { readonly number: number; readonly label: string })[];
+}
+
+/** One stretch to watch. The strip marks where it ends, and the numbered moments in it. */
+export function StretchTime({ instead, moments }: StretchProps) {
+  const cluster = useCluster();
+  const marks = useRef<HTMLDivElement>(null);
+  const width = useBox(marks)?.width ?? 0;
+  const end = useClusterState(({ story }) => story?.end ?? null);
+  const span = useClusterState((state) => stripSpan(timelineOf(cluster), knownEndOf(state), cursorOf(state, state.frame.time)), 'shallow');
+  const px = ({ event, time }: StoryMoment): number =>
+    stripPx({ left: 0, right: width }, span, positionOf(timelineOf(cluster).axis, { id: event, time }));
+  const inOrder = moments.toSorted((a, b) => a.event - b.event);
+  return (
+    <div className={styles.time}>
+      <PlayButton instead={instead} />
+      <div className={styles.line}>
+        <Strip bare />
+        <div ref={marks} className={styles.marks}>
+          {end !== null && instead === null && <i className={styles.end} style={{ left: px(end) }} />}
+          {inOrder.map(({ number, label, event }, i) => (
+            <button
+              key={number}
+              type="button"
+              // By keyboard they are reached in the text.
+              tabIndex={-1}
+              className={styles.moment}
+              style={{ left: Math.min(...inOrder.slice(i).map((later, after) => px(later) - after * APART)) }}
+              aria-label={label}
+              onClick={() => cluster.seekEvent(event)}
+            >
+              {number}
+            </button>
+          ))}
+        </div>
+      </div>
     </div>
   );
 }

@@ -1,19 +1,17 @@
 /** A run with somebody's code: rail, stage and code side by side, over the timeline. It's made of the other pages' panels. */
 import { Code as CodeIcon, ListChecks } from 'lucide-react';
 import { type ComponentType, type CSSProperties, useMemo } from 'react';
-import { Late } from '../../components/Late.tsx';
+import { Late } from '../../components/lazyPart.tsx';
 import { ClientBar } from '../../features/client/ClientBar.tsx';
 import { DeskEditor } from '../../features/code/DeskEditor.tsx';
 import { useDesk } from '../../state/code/desk.ts';
-import { useEditorWords } from '../../state/language.ts';
-import type { LayoutName } from '../../state/pageRoom.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
-import { Column } from '../Column.tsx';
+import { useEditorWords, useWords } from '../../state/language.tsx';
+import type { LayoutName } from '../../state/roomStore.ts';
+import { Column, TimeRegion } from '../WideLayout.tsx';
 import { MobileLayout } from '../MobileLayout.tsx';
 import { docked, type Panel } from '../panel.ts';
 import { panels as usual } from '../panels.ts';
 import { PanelView } from '../PanelView.tsx';
-import { TimeRegion } from '../TimeRegion.tsx';
 import { TopBar } from '../TopBar.tsx';
 import wide from '../WideLayout.module.css';
 import { rails, statuses } from './slots.tsx';

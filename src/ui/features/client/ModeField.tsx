@@ -1,6 +1,6 @@
 import { ruleBook, type RuleId } from '../../../raft/ruleBook.ts';
 import type { ReadMode } from '../../../raft/types.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
+import { useWords } from '../../state/language.tsx';
 import styles from './ClientBar.module.css';
 
 /** The ways to read, and the rule that each goes by. */

@@ -1,12 +1,9 @@
-import { answerAhead } from '../../../session/facts/clientAnswer.ts';
-import { requestIndex, requestStory } from '../../../session/facts/requestStory.ts';
+import { answerAhead } from '../../../session/facts/requestAttempts.ts';
+import { requestIndex, requestStory } from '../../../session/facts/eventWindow.ts';
 import { Switch } from '../../components/Switch.tsx';
-import { useCluster } from '../../state/PageProvider.tsx';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
-import { Redirect, Retry } from './Again.tsx';
-import { wasRepeated } from './repeated.ts';
-import { RequestMark } from './RequestLine.tsx';
+import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
+import { useWords } from '../../state/language.tsx';
+import { Redirect, RequestMark, Retry, wasRepeated } from './RequestLine.tsx';
 import styles from './Requests.module.css';
 import { type ClientBarState, useClient } from './useClient.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { frameOf, nodeFrame } from '../../../session/facts/testFrame.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
-import { inSession, nextSeq } from './inSession.ts';
+import { inSession, nextSeq } from './useClient.ts';
 
 const fate = { id: 1, to: 'S1', submittedAt: 0, status: 'ok', result: null, reason: null, leader: null, resolvedAt: 0 } as const;
 const sent = (seq: number): RequestRecord => ({ ...fate, op: 'propose', command: { set: ['x', '1'], client: 'alice', seq } });

@@ -4,7 +4,7 @@ import type { Page } from '../../../session/contract/page.ts';
 import { createPageWith } from '../../../session/page/playgroundPage.ts';
 import { Bench, settled } from '../../../session/page/testBench.ts';
 import { newestLeader } from '../../../session/facts/clusterFacts.ts';
-import { sendOn } from './redirect.ts';
+import { sendOn } from './useClient.ts';
 
 let bench: Bench;
 let page: Page;

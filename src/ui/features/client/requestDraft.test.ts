@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { client } from '../../../words/en/client.ts';
-import { checkDraft, draftCommand, emptyDraft, inAnotherRun, keyOf } from './requestDraft.ts';
+import { client } from '../../../words/en/clientWords.ts';
+import { checkDraft, draftCommand, emptyDraft, inAnotherRun, keyOf } from './useClient.ts';
 
 const draft = { ...emptyDraft, key: 'x', value: '7' };
 const nodes = ['S1', 'S2'];

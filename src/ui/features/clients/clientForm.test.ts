@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type ClientActor, defaultClient } from '../../../trace/client.ts';
 import { en } from '../../../words/en/en.ts';
-import { checkClientForm, emptyClientForm, nextClientName } from './clientForm.ts';
+import { checkClientForm, emptyClientForm, nextClientName } from './AddClientDialog.tsx';
 
 const client = (id: string, phase: ClientActor['phase'] = 'thinks'): ClientActor => ({
   id,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientOperation } from '../../../trace/client.ts';
-import { labels } from '../../../words/en/clientAsks.ts';
-import { axisTicks, barAt, barsOf, labelFor, xOf } from './clientLanes.ts';
+import { labels } from '../../../words/en/clientWords.ts';
+import { axisTicks, barAt, barsOf, labelFor, xOf } from './ClientLanes.tsx';
 
 const operation = (number: number, begunAt: number, endedAt: number | null): ClientOperation => ({
   client: 'c1',

@@ -5,7 +5,7 @@ import { EditorView } from '@codemirror/view';
 import { type Ref, useEffectEvent, useImperativeHandle, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { LineMark } from '../../state/code/desk.ts';
-import { useEditorWords } from '../../state/language.ts';
+import { useEditorWords } from '../../state/language.tsx';
 import styles from './CodeEditor.module.css';
 import { type PlacedMark, setMarks } from './editorMarks.ts';
 import { difference, editorSetup, foldsAround, fromOutside, unfoldsAt } from './editorSetup.ts';

@@ -1,7 +1,7 @@
 /** The open text in the editor, with all that is marked in it. */
 import { useEffect, useMemo, useRef } from 'react';
 import { deskStore, useDesk } from '../../state/code/desk.ts';
-import { useEditorWords } from '../../state/language.ts';
+import { useEditorWords } from '../../state/language.tsx';
 import { CodeEditor, type CodeEditorProps, type EditorHandle } from './CodeEditor.tsx';
 
 export function DeskEditor(props: Pick<CodeEditorProps, 'look' | 'fixed' | 'unfolded'>) {

@@ -1,17 +1,39 @@
 import { useState } from 'react';
-import type { SetupChange } from '../../../session/contract/change.ts';
+import { comparisons } from '../../../scenarios/comparisons.ts';
+import { translatedText } from '../../../scenarios/translation.ts';
+import type { SetupChange } from '../../../session/contract/comparing.ts';
 import { optionBook } from '../../../session/facts/optionBook.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { OptionField } from '../../components/OptionField.tsx';
-import { ReadyComparisons } from '../../components/ReadyComparisons.tsx';
+import { OptionField } from '../../components/Field.tsx';
 import { Switch } from '../../components/Switch.tsx';
-import { useAskedWords } from '../../state/language.ts';
-import { FormRemarks } from '../../state/formRemarks.ts';
-import { draftOf, draftValue, optionsOfDraft, type OptionDraft, type OptionKey } from '../../state/optionDraft.ts';
+import { draftOf, draftValue, FormRemarks, type OptionDraft, type OptionKey, optionsOfDraft } from '../../state/formDrafts.ts';
+import { pageTranslation, useAskedWords, useWords } from '../../state/language.tsx';
+import { openOffered } from '../../state/offered.ts';
 import { usePage } from '../../state/PageProvider.tsx';
-import { useWords } from '../../state/WordsProvider.tsx';
 import styles from './CompareDialog.module.css';
+
+/** Comparisons to watch: a scenario in two clusters that differ in one option. */
+function ReadyComparisons({ onChosen }: { onChosen: () => void }) {
+  const page = usePage();
+  const words = useWords();
+  const show = (comparison: string): void => {
+    onChosen();
+    void openOffered(page, words, { comparison });
+  };
+  return (
+    <ul className={styles.comparisonsList}>
+      {comparisons.map((comparison) => (
+        <li key={comparison.id}>
+          <button type="button" className={styles.comparison} onClick={() => show(comparison.id)}>
+            <span className={styles.name}>{translatedText(comparison.name, pageTranslation)}</span>
+            <span className={styles.description}>{translatedText(comparison.description, pageTranslation)}</span>
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
 
 /** In what a second cluster is to differ: every option as it would be there. */
 export function CompareDialog({ onClose }: { onClose: () => void }) {

@@ -1,16 +1,69 @@
 import { SlidersHorizontal, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { differingOptions } from '../../../session/facts/optionBook.ts';
 import type { Cluster } from '../../../session/contract/cluster.ts';
-import { useAskedWords } from '../../state/language.ts';
-import { usePage } from '../../state/PageProvider.tsx';
-import { useClusterState, useStateOf } from '../../state/useClusterState.ts';
+import { comparedFigures, differencesOf, figuresKey, type FigureValue } from '../../../session/facts/comparedFigures.ts';
+import { differingOptions } from '../../../session/facts/optionBook.ts';
 import { Button } from '../../components/Button.tsx';
-import { IconButton } from '../../components/IconButton.tsx';
-import { SectionTag } from '../../components/SectionTag.tsx';
+import { IconButton } from '../../components/Controls.tsx';
+import { SectionTag } from '../../components/NodeMarks.tsx';
+import { Spoken } from '../../components/Said.tsx';
+import { termColours } from '../../components/termInk.ts';
+import { useAskedWords } from '../../state/language.tsx';
+import { useCluster, useClusterState, usePage, useStateOf } from '../../state/PageProvider.tsx';
 import styles from './ComparePanel.module.css';
-import { FigureTable } from './FigureTable.tsx';
-import { useSides } from './useSides.ts';
+
+const QUIET_MS = 2000;
+
+/** What both have cost and reached so far; what differs is strong. */
+function FigureTable({ second }: { second: Cluster }) {
+  const cluster = useCluster();
+  const words = useAskedWords().compare.figures;
+  // Reasons to look again: most frames count nothing new.
+  useClusterState((state) => figuresKey(state.frame));
+  useStateOf(second, (state) => figuresKey(state.frame));
+  const rows = comparedFigures(cluster.store.getState().frame, second.store.getState().frame);
+  return (
+    <>
+      <table className={styles.table}>
+        <caption className="spoken">{words.caption}</caption>
+        <thead>
+          <tr>
+            <td />
+            <th scope="col">A</th>
+            <th scope="col">B</th>
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(({ id, a: left, b: right, differs }) => (
+            <tr key={id} data-differs={differs} data-figure={id}>
+              <th scope="row" title={words.rows[id].title}>
+                {words.rows[id].label}
+              </th>
+              <Cell value={left} />
+              <Cell value={right} />
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <Spoken text={words.spoken(rows)} quietMs={QUIET_MS} />
+    </>
+  );
+}
+
+/** Terms and leaders have their term's colour. */
+function Cell({ value }: { value: FigureValue }) {
+  const words = useAskedWords().compare.figures;
+  return <td style={'term' in value ? { color: termColours(value.term).ink } : undefined}>{words.value(value)}</td>;
+}
+
+/** What both sides differ in, and their names made of it. To be called under the first session. */
+export function useSides(second: Cluster): { readonly subject: string; readonly a: string; readonly b: string } {
+  const words = useAskedWords().compare;
+  const a = useClusterState((state) => state.setup);
+  const b = useStateOf(second, (state) => state.setup);
+  const differences = differencesOf(a, b);
+  return { subject: words.subject(differences), a: words.side(differences, a, 0), b: words.side(differences, b, 1) };
+}
 
 /** What differs between the two clusters, and what came of it. `exports`: the buttons that save B as a run of its own. */
 export function ComparePanel({ second, onChange, exports }: { second: Cluster; onChange: () => void; exports: ReactNode }) {
@@ -67,5 +120,18 @@ function Refusals({ second }: { second: Cluster }) {
       </ul>
       {told.length > 6 && <p>{words.before(told.length - 6)}</p>}
     </section>
+  );
+}
+
+/** Which of the two clusters this is: its letter, and its value of what differs. `children`: at the other end. */
+export function SideHead({ side, title, children }: { side: 'A' | 'B'; title: string; children?: ReactNode }) {
+  return (
+    <header className={styles.sideHead}>
+      <span className={styles.letter}>{side}</span>
+      <h2 className="clip" title={title}>
+        {title}
+      </h2>
+      {children}
+    </header>
   );
 }

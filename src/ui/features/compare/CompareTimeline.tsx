@@ -1,23 +1,31 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef } from 'react';
 import type { Cluster } from '../../../session/contract/cluster.ts';
-import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { axisOf, cursorOf, knownEndOf } from '../../../session/facts/timeline/timeline.ts';
+import { axisOf, cursorOf, knownEndOf } from '../../../session/facts/timeline/timelineData.ts';
+import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { Words } from '../../../words/catalogue.ts';
-import { useAskedWords } from '../../state/language.ts';
+import { useAllWords, useAskedWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
-import { useAllWords } from '../../state/WordsProvider.tsx';
-import { pointIn } from '../../state/pointIn.ts';
+import { pointIn } from '../../state/pointing.ts';
 import { pixelRatio } from '../../state/roomStore.ts';
 import { stepBack, stepOn } from '../../state/stepping.ts';
-import { timelineOf } from '../../state/timelineModel.ts';
+import { timelineOf } from '../../state/timelineStore.ts';
 import { type BoxSize, useBox } from '../../state/useBox.ts';
-import { type Palette, readPalette } from '../../viz/canvasPalette.ts';
-import { onTheme } from '../../viz/onTheme.ts';
+import { onTheme, type Palette, readPalette } from '../../viz/canvasPalette.ts';
+import { useSides } from './ComparePanel.tsx';
+import {
+  atPx,
+  AXIS,
+  type CompareRow,
+  paintAxis,
+  paintCommands,
+  paintPlayhead,
+  paintRow,
+  rowBoxes,
+  spanOf,
+  WINDOW_MS,
+} from './paintCompare.ts';
 import styles from './CompareTimeline.module.css';
-import { type CompareRow, paintAxis, paintCommands, paintPlayhead, paintRow } from './paintCompare.ts';
-import { atPx, AXIS, rowBoxes, spanOf, WINDOW_MS } from './rows.ts';
-import { useSides } from './useSides.ts';
 
 /** Both runs under one axis: who led when, elections, commits; to be scrubbed. `gutter`: px for the names. */
 export function CompareTimeline({ second, gutter }: { second: Cluster; gutter: number }) {
@@ -185,4 +193,43 @@ function attach(all: Attached): () => void {
   return () => {
     for (const stop of stops) stop();
   };
+}
+
+/** What the marks of the comparison's timeline mean. */
+export function CompareKey() {
+  const words = useAskedWords().compare.key;
+  return (
+    <ul className={styles.key} aria-label={words.label}>
+      <li>
+        <svg width={18} height={12} aria-hidden>
+          <rect y={1} width={18} height={10} fill="var(--n-6)" />
+        </svg>
+        {words.leader}
+      </li>
+      <li>
+        <svg width={18} height={12} aria-hidden>
+          <line x2={18} y1={6} y2={6} stroke="var(--n-5)" />
+        </svg>
+        {words.nobody}
+      </li>
+      <li>
+        <svg width={11} height={12} fill="none" aria-hidden>
+          <path d="M1 2h9L5.500 9.500z" stroke="var(--n-6)" strokeWidth={1.5} />
+        </svg>
+        {words.election}
+      </li>
+      <li>
+        <svg width={3} height={12} aria-hidden>
+          <rect x={0.5} y={2} width={2} height={8} fill="var(--n-6)" />
+        </svg>
+        {words.commit}
+      </li>
+      <li>
+        <svg width={10} height={12} fill="none" aria-hidden>
+          <path d="M1.500 2.500l7 7m0-7l-7 7" stroke="var(--bad)" strokeWidth={1.75} />
+        </svg>
+        {words.crash}
+      </li>
+    </ul>
+  );
 }

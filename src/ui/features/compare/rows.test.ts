@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { LaneSegment, Timeline } from '../../../session/facts/timeline/timeline.ts';
-import { atPx, pxOf, reigns, rowBoxes, spanOf, ticks } from './rows.ts';
+import type { LaneSegment, Timeline } from '../../../session/facts/timeline/timelineData.ts';
+import { atPx, pxOf, reigns, rowBoxes, spanOf, ticks } from './paintCompare.ts';
 
 const leads = (lane: number, term: number, from: number, to: number | null): LaneSegment => ({
   lane,

@@ -1,22 +1,76 @@
+import { useVirtualizer } from '@tanstack/react-virtual';
 import { Copy, Download } from 'lucide-react';
-import { memo, useState } from 'react';
+import { memo, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
 import { isOldLeader } from '../../../session/facts/clusterFacts.ts';
-import type { ConsoleLine } from '../../../session/facts/console/consoleLines.ts';
-import { type Consoles, createConsoleReader } from '../../../session/facts/console/consoleReader.ts';
-import { type FileName, fileOf, fileText, type NodeFile } from '../../../session/facts/console/nodeFiles.ts';
+import {
+  type ConsoleLine,
+  type Consoles,
+  createConsoleReader,
+  type FileName,
+  fileOf,
+  fileText,
+  type NodeFile,
+} from '../../../session/facts/console/consoleLines.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import { Button } from '../../components/Button.tsx';
+import { Segmented } from '../../components/Controls.tsx';
 import { Said } from '../../components/Said.tsx';
-import { Segmented } from '../../components/Segmented.tsx';
-import { toClipboard } from '../../state/clipboard.ts';
-import { useAskedWords } from '../../state/language.ts';
-import { useCluster, usePage } from '../../state/PageProvider.tsx';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { useMediaQuery } from '../../state/useMediaQuery.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
+import { toClipboard } from '../../state/files.ts';
+import { useAskedWords, useWords } from '../../state/language.tsx';
+import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { useMediaQuery } from '../../state/roomStore.ts';
 import styles from './ConsolePanel.module.css';
-import { VirtualLines } from './VirtualLines.tsx';
+
+const LINE_PX = 17;
+/** Nearer to the end than this is at the end: a scroll position is rarely exact. */
+const AT_END_PX = 24;
+
+/** Lines of text, only those in view. With `sticky` it stays at the end while it is there. */
+function VirtualLines({
+  label,
+  count,
+  line,
+  sticky = false,
+}: {
+  label: string;
+  count: number;
+  line: (index: number) => ReactNode;
+  sticky?: boolean;
+}) {
+  const scroller = useRef<HTMLDivElement>(null);
+  const atEnd = useRef(true);
+  const list = useVirtualizer({
+    count,
+    getScrollElement: () => scroller.current,
+    estimateSize: () => LINE_PX,
+    overscan: 10,
+  });
+  useEffect(() => {
+    if (sticky && atEnd.current && count > 0) list.scrollToIndex(count - 1, { align: 'end' });
+  }, [sticky, count, list]);
+  const onScroll = (): void => {
+    const box = scroller.current;
+    if (box !== null) atEnd.current = box.scrollHeight - box.scrollTop - box.clientHeight < AT_END_PX;
+  };
+  return (
+    <div ref={scroller} className={styles.lines} role="log" aria-live="off" aria-label={label} tabIndex={0} onScroll={onScroll}>
+      <div className={styles.all} style={{ height: list.getTotalSize() }}>
+        {list.getVirtualItems().map((item) => (
+          <div
+            key={item.key}
+            ref={list.measureElement}
+            data-index={item.index}
+            className={styles.place}
+            style={{ transform: `translateY(${item.start}px)` }}
+          >
+            {line(item.index)}
+          </div>
+        ))}
+      </div>
+    </div>
+  );
+}
 
 type ConsoleView = 'tail' | FileName;
 

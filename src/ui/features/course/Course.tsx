@@ -1,16 +1,158 @@
 import { Check } from 'lucide-react';
-import { type KeyboardEvent, useEffect, useRef } from 'react';
-import type { CourseLesson } from '../../../scenarios/course.ts';
+import { type KeyboardEvent, Suspense, useEffect, useRef, useState } from 'react';
+import { ruleBook, type RuleId } from '../../../raft/ruleBook.ts';
+import { type CourseLesson, talks } from '../../../scenarios/course.ts';
+import type { Lesson } from '../../../scenarios/lesson/lessonDocument.ts';
+import { beyondFigure2, figure2, isOfFigure2, seeable } from '../../../session/facts/bookFacts.ts';
+import { fewestActions } from '../../../session/lessons/practice.ts';
 import { Button } from '../../components/Button.tsx';
-import { useLessonWords } from '../../state/language.ts';
-import { clearProgress, type CourseProgress, useProgress } from '../../state/lessons/courseProgress.ts';
-import { lessonsOfKind, openLesson } from '../../state/lessons/walk.ts';
+import { useAskedWords, useLessonWords, usePresenterWords } from '../../state/language.tsx';
+import { clearProgress, type CourseProgress, lessonsOfKind, openLesson, useProgress } from '../../state/lessons/walk.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { forgetVotes } from '../../state/presenting/hands.ts';
+import { giveTalk } from '../../state/presenting/talk.ts';
 import { useLayout } from '../../state/roomStore.ts';
+import { useRulesSeen } from '../../state/rulesSeen.ts';
 import { showOverRun } from '../../state/uiStore.ts';
-import { Besides } from './Besides.tsx';
 import styles from './Course.module.css';
+
+/** The boxes of Figure 2 as the course has them: those for nodes by role are one. */
+const groups: readonly {
+  readonly name: 'keeps' | 'askedForVote' | 'sentEntries' | 'nodes' | 'beyond';
+  readonly rules: readonly RuleId[];
+}[] = [
+  { name: 'keeps', rules: figure2[0].rules },
+  { name: 'askedForVote', rules: figure2[1].rules },
+  { name: 'sentEntries', rules: figure2[2].rules },
+  { name: 'nodes', rules: figure2.slice(3).flatMap(({ rules }) => rules) },
+  { name: 'beyond', rules: beyondFigure2 },
+];
+
+/** A square for each rule, filled once it was seen at work in some run on this device. The course doesn't wait for it. */
+function RulesSeen() {
+  return (
+    <Suspense>
+      <Groups />
+    </Suspense>
+  );
+}
+
+function Groups() {
+  const { coverage, rules: short } = useAskedWords().figure2;
+  const seen = useRulesSeen();
+  const count = (rules: readonly RuleId[]): number => rules.filter((rule) => seen.has(rule)).length;
+  return (
+    <section aria-label={coverage.title}>
+      <h3 className={styles.seenHead}>
+        {coverage.title} <span>{coverage.of(count(seeable), seeable.length)}</span>
+      </h3>
+      <dl>
+        {groups.map(({ name, rules }) => (
+          <div key={name} className={styles.seenGroup}>
+            <dt>{coverage.groups[name]}</dt>
+            <dd>
+              <span className={styles.squares} aria-hidden>
+                {rules.map((rule) => (
+                  <i key={rule} data-seen={seen.has(rule) || undefined} title={isOfFigure2(rule) ? short[rule] : ruleBook[rule].sentence} />
+                ))}
+              </span>
+              <span className={styles.count}>{coverage.of(count(rules), rules.length)}</span>
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </section>
+  );
+}
+
+const { challenge: challenges, bug: findTheBug } = lessonsOfKind;
+
+/** What stands beside the lessons: challenges, with the fewest actions, and bugs, which are found by number. */
+function Besides({ onOpen }: { onOpen: (id: string) => void }) {
+  const words = useLessonWords().course;
+  const progress = useProgress();
+  const isDone = (id: string): boolean => progress[id]?.finished === true;
+  const [bug, setBug] = useState(findTheBug.find(({ id }) => !isDone(id)) ?? findTheBug[0]);
+  return (
+    <aside className={styles.besides} aria-label={words.challenges}>
+      <RulesSeen />
+      <section>
+        <header className={styles.besidesHead}>
+          <h3>{words.challenges}</h3>
+          <span>{words.actions}</span>
+        </header>
+        <ul>
+          {challenges.map(({ id, name, steps, question }) => (
+            <li key={id}>
+              <button type="button" className={styles.challenge} title={question} onClick={() => onOpen(id)}>
+                <i className={styles.box} data-done={isDone(id) || undefined}>
+                  {isDone(id) && <Check size={12} strokeWidth={3} aria-label={words.finished} />}
+                </i>
+                <span>{name}</span>
+                <span className={styles.actions}>{words.actionsOf(progress[id]?.actions ?? null, fewestIn(steps))}</span>
+              </button>
+            </li>
+          ))}
+        </ul>
+      </section>
+      <section>
+        <header className={styles.besidesHead}>
+          <h3>{words.bugs}</h3>
+          <span>{words.found(findTheBug.filter(({ id }) => isDone(id)).length, findTheBug.length)}</span>
+        </header>
+        <ul className={styles.bugs}>
+          {findTheBug.map((each) => (
+            <li key={each.id}>
+              <button
+                type="button"
+                aria-label={words.bug(each.number, each.name, isDone(each.id))}
+                data-done={isDone(each.id) || undefined}
+                data-shown={each === bug || undefined}
+                onPointerEnter={() => setBug(each)}
+                onFocus={() => setBug(each)}
+                onClick={() => onOpen(each.id)}
+              >
+                {each.number}
+              </button>
+            </li>
+          ))}
+        </ul>
+        {bug !== undefined && (
+          <p className={styles.bug} aria-hidden>
+            {words.bug(bug.number, bug.name, isDone(bug.id))}
+          </p>
+        )}
+      </section>
+      <Talks />
+    </aside>
+  );
+}
+
+function fewestIn(steps: Lesson['steps']): number {
+  return steps.reduce((sum, step) => (step.kind === 'do' ? sum + fewestActions(step) : sum), 0);
+}
+
+/** Lectures that are ready: their lessons follow one another in front of a class. */
+function Talks() {
+  const page = usePage();
+  const words = usePresenterWords().give;
+  return (
+    <section>
+      <header className={styles.besidesHead}>
+        <h3>{words.title}</h3>
+      </header>
+      <ul className={styles.talks}>
+        {talks.map((talk) => (
+          <li key={talk.minutes}>
+            <Button title={words.detail(talk.parts.length)} onClick={() => void giveTalk(page, talk)}>
+              {words.talk(talk.minutes)}
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
 
 const course = lessonsOfKind.lesson;
 

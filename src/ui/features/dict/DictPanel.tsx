@@ -1,20 +1,47 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { type CSSProperties, memo, type RefObject, useRef, useState } from 'react';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
+import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { dictMark, type DictMark, dictSummary, dictTable, type DictTable, formatDictValue } from '../../../session/facts/dictionaries.ts';
+import { dictMark, type DictMark, dictSummary, dictTable, type DictTable, formatDictValue } from '../../../session/facts/logFacts.ts';
+import type { TraceEvent } from '../../../trace/event.ts';
 import { Animated, type StyleChange } from '../../components/Animated.tsx';
-import { NodeName } from '../../components/NodeName.tsx';
+import { NodeName } from '../../components/NodeMarks.tsx';
 import { Said } from '../../components/Said.tsx';
-import { useCalm } from '../../state/calmPage.ts';
-import type { MotionGate } from '../../state/motionGate.ts';
+import { useCalm } from '../../state/calmParts.ts';
+import { useAllWords } from '../../state/language.tsx';
+import { type MotionGate, useMotionGate } from '../../state/motion.ts';
+import { useClusterState } from '../../state/PageProvider.tsx';
 import { useLayout } from '../../state/roomStore.ts';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { useMotionGate } from '../../state/useMotionGate.ts';
-import { useNodesFrame } from '../../state/useNodesFrame.ts';
-import { useAllWords } from '../../state/WordsProvider.tsx';
+import { useNodesFrame } from '../../state/timelineStore.ts';
 import styles from './DictPanel.module.css';
-import { restoredOf } from './restored.ts';
+
+// Whose dict is as a snapshot has made it: nothing has been applied since it was restored. P7
+
+/** No mark is looked for further back than so many events. */
+const LOOKED_AT = 3000;
+
+/** The snapshot's last index by which the node's dict was restored, and nothing more done; null: otherwise. */
+export function restoredFrom(node: NodeFrame, events: readonly TraceEvent[], eventCount: number): LogIndex | null {
+  const { status, snapshotIndex, lastApplied } = node;
+  if (status === 'down' || snapshotIndex === 0 || lastApplied !== snapshotIndex) return null;
+  const newest = Math.min(events.length, eventCount - (events[0]?.id ?? 1) + 1) - 1;
+  for (let i = newest; i >= Math.max(0, newest - LOOKED_AT); i -= 1) {
+    const event = events[i];
+    if (event?.node !== node.id) continue;
+    if (event.command?.type === 'restart') return snapshotIndex;
+    for (const { what } of event.notes) {
+      if (what === 'snapshotInstalled') return snapshotIndex;
+      if (what === 'snapshotTaken') return null;
+    }
+  }
+  return null;
+}
+
+/** For every node in cluster order what `restoredFrom` says. */
+function restoredOf({ frame, events }: Pick<ClusterState, 'frame' | 'events'>): (LogIndex | null)[] {
+  return frame.nodes.map((node) => restoredFrom(node, events, frame.eventCount));
+}
 
 const ROW_PX = 20;
 /** Above this many keys only the rows in view are in the document. */

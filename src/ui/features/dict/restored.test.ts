@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
 import { nodeFrame } from '../../../session/facts/testFrame.ts';
 import { traceEvent } from '../../../trace/testEvent.ts';
-import { restoredFrom } from './restored.ts';
+import { restoredFrom } from './DictPanel.tsx';
 
 const installed = note('snapshotInstalled', 'keepsTail', {
   lastIncludedIndex: 12,

@@ -2,9 +2,8 @@ import { useState, type ReactNode } from 'react';
 import type { LinkSettings } from '../../../trace/command.ts';
 import { RangeSlider, Slider, type SliderRange } from '../../components/Slider.tsx';
 import { Switch } from '../../components/Switch.tsx';
-import { useCluster } from '../../state/PageProvider.tsx';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
+import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
+import { useWords } from '../../state/language.tsx';
 import { formatMsRange, formatPercent, sliderMax } from './networkSummary.ts';
 import styles from './NetworkDials.module.css';
 

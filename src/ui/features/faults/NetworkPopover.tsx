@@ -1,9 +1,8 @@
 import { Gauge } from 'lucide-react';
-import { Late } from '../../components/Late.tsx';
-import { lazyPart } from '../../components/lazyPart.ts';
+import { Late, lazyPart } from '../../components/lazyPart.tsx';
 import { Popover } from '../../components/Popover.tsx';
-import { useWords } from '../../state/WordsProvider.tsx';
-import { useClusterState } from '../../state/useClusterState.ts';
+import { useWords } from '../../state/language.tsx';
+import { useClusterState } from '../../state/PageProvider.tsx';
 import styles from './NetworkPopover.module.css';
 import { formatMsRange, formatPercent } from './networkSummary.ts';
 

@@ -3,10 +3,9 @@ import { type Assignment, assignmentOf, groupsOf, groupWeight, isolated, splitAr
 import { newestLeader } from '../../../session/facts/clusterFacts.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { Segmented } from '../../components/Segmented.tsx';
-import { useCluster } from '../../state/PageProvider.tsx';
-import { useWords } from '../../state/WordsProvider.tsx';
-import { useClusterState } from '../../state/useClusterState.ts';
+import { Segmented } from '../../components/Controls.tsx';
+import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
+import { useWords } from '../../state/language.tsx';
 import styles from './PartitionDialog.module.css';
 
 const letters = 'ABCDEFGHI';

@@ -1,11 +1,20 @@
-import type { ForeignEvent, ForeignMessage } from '../../../importers/trace.ts';
+// A line of the logs in small: the glyph of what it tells, the link to it, and what was known by then.
+
+import { type ReactNode, useMemo } from 'react';
+import type { ForeignEvent, ForeignMessage, ForeignTrace } from '../../../importers/foreignTrace.ts';
+import type { Known } from '../../../importers/known.ts';
+import type { LineRef } from '../../../importers/stamps.ts';
 import type { Role } from '../../../raft/types.ts';
 import type { MessageKind } from '../../../session/facts/messageKind.ts';
-import { RoleMark } from '../../components/RoleMark.tsx';
+import { RoleMark } from '../../components/NodeMarks.tsx';
 import { MessageShape } from '../../components/StageShapes.tsx';
-import { termColours, termVars } from '../../components/term.ts';
+import { termColours, termVars } from '../../components/termInk.ts';
+import { selectLine, showTabOfLogs, useForeign, useLogs } from '../../state/foreign/foreignStore.ts';
+import { useForeignWords } from '../../state/language.tsx';
+import { useLayout } from '../../state/roomStore.ts';
 import { check, cross, power } from '../../viz/glyphPaths.ts';
 import styles from './EventMark.module.css';
+import textColumnStyles from './TextColumn.module.css';
 
 /** What a line tells, in the glyphs of stage and lanes. `term`: of its node after it; null: unknown. */
 export function EventMark({ event, message, term }: { event: ForeignEvent; message: ForeignMessage | null; term: number | null }) {
@@ -96,4 +105,104 @@ function ofNode(kind: ForeignEvent['kind'], fill: string, on: string) {
     case 'note':
       return <circle r="1.6" fill="var(--n-5)" stroke="none" />;
   }
+}
+
+/** `n1.log:163`, or other words, which go there: on a phone, which shows one thing at a time, to the text. */
+export function PlaceLink({ to, children }: { to: LineRef; children?: ReactNode }) {
+  const words = useForeignWords();
+  const { trace } = useLogs().read;
+  const isPhone = useLayout() === 'mobile';
+  const go = (): void => {
+    selectLine(to);
+    if (isPhone) showTabOfLogs('text');
+  };
+  return (
+    <button type="button" className={textColumnStyles.place} onClick={go}>
+      {children ?? words.place(trace, to)}
+    </button>
+  );
+}
+
+export interface ForeignMoment {
+  /** The last event up to the selected line, in the order of all files; -1: none. */
+  readonly event: number;
+  /** What was known of each lane by then. */
+  readonly known: readonly Known[];
+  /** Lanes of the cluster that the line is about. */
+  readonly lanes: readonly number[];
+  readonly cluster: number;
+}
+
+/** What the logs had told up to the selected line. */
+export function useMoment(): ForeignMoment {
+  const logs = useLogs();
+  const place = useForeign((state) => state.place);
+  const event = logs.momentAt(place);
+  return useMemo(() => {
+    const { lanes } = logs.read.trace;
+    const cluster = lanes[logs.event(event)?.lane ?? 0]?.cluster ?? 0;
+    return { event, known: logs.knownAt(event), lanes: lanes.flatMap((lane, i) => (lane.cluster === cluster ? [i] : [])), cluster };
+  }, [logs, event]);
+}
+
+/** The time of the selected line if it's Raft's or stands behind the chosen sentence, else that of the last event before it. */
+export function useSelectedTime(): number | null {
+  const logs = useLogs();
+  return useForeign(({ place, answer }) => {
+    const behind = answer?.sentence?.lines.find(({ file, line }) => file === place.file && line === place.line);
+    return (logs.eventAt(place) === null ? behind?.at : undefined) ?? logs.event(logs.momentAt(place))?.time ?? null;
+  });
+}
+
+// Nodes by the names of their files: an id of sixteen digits is nobody's name.
+
+/** A stretch of a line: a node's name, or text as it stands. */
+interface TextSpan {
+  readonly text: string;
+  readonly isName: boolean;
+}
+
+interface Names {
+  /** What a node is called. */
+  readonly label: (node: string) => string;
+  /** A line with its nodes called by their names, and without the date that all lines share. */
+  readonly inLine: (text: string) => readonly TextSpan[];
+}
+
+const DATE = /^(?:raft)?\d{4}[-/]\d\d[-/]\d\d[ T]/;
+/** More of a line isn't looked at: no row is that wide. */
+const LOOKED_AT = 600;
+
+function namesOf({ lanes, why }: Pick<ForeignTrace, 'lanes' | 'why'>): Names {
+  const labels = new Map(lanes.map(({ node, label }) => [node, label]));
+  // Lines also call members by other ids, and name members whose logs aren't here.
+  for (const { name, ids } of why.flatMap(({ members }) => members))
+    for (const id of ids) if (/^[0-9a-f-]{12,}$|:\d+$/.test(id)) labels.set(id, name);
+  const ids = [...labels.keys()].filter((id) => id.length > 1).toSorted((a, b) => b.length - a.length);
+  const any =
+    ids.length === 0 ? null : new RegExp(`(?<!\\w)(?:${ids.map((id) => id.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')).join('|')})(?!\\w)`, 'g');
+  return {
+    label: (node) => labels.get(node) ?? node,
+    inLine: (line) => {
+      const text = line.slice(0, LOOKED_AT).replace(DATE, '');
+      const stretches: TextSpan[] = [];
+      let from = 0;
+      for (const found of any === null ? [] : text.matchAll(any)) {
+        if (found.index > from) stretches.push({ text: text.slice(from, found.index), isName: false });
+        stretches.push({ text: labels.get(found[0]) ?? found[0], isName: true });
+        from = found.index + found[0].length;
+      }
+      return from < text.length ? [...stretches, { text: text.slice(from), isName: false }] : stretches;
+    },
+  };
+}
+
+const known = new WeakMap<ForeignTrace, Names>();
+
+/** The names of the open logs' nodes. */
+export function useNames(): Names {
+  const { trace } = useLogs().read;
+  const names = known.get(trace) ?? namesOf(trace);
+  known.set(trace, names);
+  return names;
 }

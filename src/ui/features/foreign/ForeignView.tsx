@@ -1,22 +1,229 @@
-import type { ReactNode } from 'react';
-import { Segmented } from '../../components/Segmented.tsx';
-import { showBeside, showTabOfLogs, useForeign, useLogs } from '../../state/foreign/foreignStore.ts';
-import { useForeignWords } from '../../state/language.ts';
+import { Check, ChevronLeft, ChevronRight, CircleAlert, Columns2, Minus } from 'lucide-react';
+import { type ReactNode, useEffect } from 'react';
+import type { CheckVerdict, LogViolation } from '../../../importers/checks/checkVerdict.ts';
+import { linesOf } from '../../../session/foreign/logs.ts';
+import { Button } from '../../components/Button.tsx';
+import { IconButton, Segmented } from '../../components/Controls.tsx';
+import { termColours } from '../../components/termInk.ts';
+import { showReading } from '../../state/foreign/bringLogs.ts';
+import {
+  chooseInAnswer,
+  foreignStore,
+  numberedOf,
+  showAround,
+  showBeside,
+  showCluster,
+  showFile,
+  showTabOfLogs,
+  stepEvent,
+  stepLine,
+  useForeign,
+  useLogs,
+} from '../../state/foreign/foreignStore.ts';
+import { useForeignWords } from '../../state/language.tsx';
 import { useLayout } from '../../state/roomStore.ts';
-import styles from './ForeignView.module.css';
-import { Headline } from './Headline.tsx';
-import { HistoryProof } from './HistoryProof.tsx';
-import { HistoryPicture, HistoryView, useHistory } from './HistoryView.tsx';
+import { PlaceLink, RoleGlyph, useMoment, useNames, useSelectedTime } from './EventMark.tsx';
+import { HistoryPicture, HistoryProof, HistoryView, useHistory } from './HistoryView.tsx';
 import { LanesPicture } from './LanesPicture.tsx';
-import { LeaderAnswer } from './leader/LeaderAnswer.tsx';
-import { LinesBehind } from './leader/LinesBehind.tsx';
-import { LogsTold } from './LogsTold.tsx';
-import { NodesPicture } from './NodesPicture.tsx';
-import { Steps } from './Steps.tsx';
-import tabStyles from './TextColumn.module.css';
+import { LeaderAnswer, LinesBehind } from './leader/LeaderAnswer.tsx';
+import { Headline, LogsTold, NodesPicture } from './NodesPicture.tsx';
+import { timeText } from './paintForeignLanes.ts';
+import { PlayButton } from './PlayedRun.tsx';
 import { TextColumn } from './TextColumn.tsx';
-import { useLogKeys } from './useLogKeys.ts';
-import { Verdicts } from './Verdicts.tsx';
+import styles from './ForeignView.module.css';
+import tabStyles from './TextColumn.module.css';
+
+const OWN_KEYS = 'input, textarea, select, [role=dialog], [role=menu], [role=radiogroup], [data-run]';
+
+/** ↑ ↓ go by line, ← → by event, 1–9 to a file, / to the search. */
+function useLogKeys(): void {
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      if (event.defaultPrevented || event.isComposing || event.ctrlKey || event.metaKey || event.altKey) return;
+      if (event.target instanceof Element && event.target.closest(OWN_KEYS) !== null) return;
+      if (!actInAnswer(event) && !act(event.key)) return;
+      event.preventDefault();
+      // The page has other things on some of these.
+      event.stopPropagation();
+    };
+    window.addEventListener('keydown', onKey, { capture: true });
+    return () => window.removeEventListener('keydown', onKey, { capture: true });
+  }, []);
+}
+
+/** In the answer ↑ ↓ go by change and 1–9 to a sentence. Enter and A show the lines around it. */
+function actInAnswer({ key, target }: KeyboardEvent): boolean {
+  const { answer, tab, beside } = foreignStore.getState();
+  if (answer === null || tab !== 'leader' || beside) return false;
+  const { changes } = answer.report;
+  const isOnControl = target instanceof Element && target.closest('button, a') !== null;
+  if (key.toLowerCase() === 'a') showAround(!answer.isAround);
+  else if ((key === 'Enter' && !isOnControl) || (key === '/' && !answer.isAround)) showAround(true);
+  else if (/^[1-9]$/.test(key)) chooseInAnswer({ sentence: numberedOf(answer)[Number(key) - 1] ?? answer.sentence });
+  else if ((key === 'ArrowDown' || key === 'ArrowUp') && !answer.isAround) {
+    const change = changes[changes.findIndex((each) => each === answer.change) + (key === 'ArrowDown' ? 1 : -1)];
+    if (change !== undefined) chooseInAnswer({ change, sentence: null });
+  } else return false;
+  return true;
+}
+
+function act(key: string): boolean {
+  switch (key) {
+    case 'ArrowDown':
+    case 'ArrowUp':
+      stepLine(key === 'ArrowDown' ? 1 : -1);
+      return true;
+    case 'ArrowRight':
+    case 'ArrowLeft':
+      stepEvent(key === 'ArrowRight' ? 1 : -1);
+      return true;
+    case '/':
+      document.querySelector<HTMLElement>('[data-find]')?.focus();
+      return true;
+    default:
+      if (!/^[1-9]$/.test(key)) return false;
+      showFile(Number(key) - 1);
+      return true;
+  }
+}
+
+const KEY = ['leader', 'candidate', 'follower', null] as const;
+
+/** Event by event through all files, when that was, and what the lanes' strokes mean. */
+function Steps() {
+  const logs = useLogs();
+  const words = useForeignWords();
+  const { event: at, cluster } = useMoment();
+  // A phone has the run under a tab of its own.
+  const hasRun = useLayout() === 'mobile';
+  const isBeside = useForeign((state) => state.beside);
+  const { trace, axis } = logs.read;
+  const time = useSelectedTime();
+  return (
+    <div className={styles.steps}>
+      <IconButton label={words.steps.back} shortcut="←" onClick={() => stepEvent(-1)}>
+        <ChevronLeft size={18} />
+      </IconButton>
+      <IconButton label={words.steps.on} shortcut="→" onClick={() => stepEvent(1)}>
+        <ChevronRight size={18} />
+      </IconButton>
+      {time !== null && <p className={styles.stepsTime}>{timeText(logs, time, axis.resolution < 1000)}</p>}
+      <p className={styles.count}>{words.steps.event(at + 1, trace.events.length)}</p>
+      {trace.clusters.length > 1 && (
+        <select aria-label={words.lanes.cluster} value={cluster} onChange={({ target }) => showCluster(Number(target.value))}>
+          {trace.clusters.map(({ title, passed }, i) => (
+            <option key={i} value={i}>
+              {words.cluster(i + 1, title, passed)}
+            </option>
+          ))}
+        </select>
+      )}
+      {!isBeside && !hasRun && (
+        <div className={styles.run}>
+          <PlayButton />
+          <Button icon={<Columns2 size={14} />} title={words.played.besideTitle} onClick={() => showBeside(true)}>
+            {words.played.beside}
+          </Button>
+        </div>
+      )}
+      <ul className={styles.key}>
+        {KEY.map((role) => (
+          <li key={role}>
+            <RoleGlyph role={role} term={null} /> {words.role(role)}
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+/** What could be asked of the logs and what came of it; apart from it what can't be asked, which is no verdict. */
+function Verdicts() {
+  const words = useForeignWords();
+  const { verdicts, trace } = useLogs().read;
+  const asked = verdicts
+    .filter(({ result }) => result !== 'unasked')
+    .toSorted((a, b) => Number(b.result === 'violated') - Number(a.result === 'violated'));
+  const unasked = verdicts.filter(({ result }) => result === 'unasked');
+  return (
+    <section className={styles.verdicts} aria-label={words.tabs.verdicts} tabIndex={0}>
+      <h2 className={styles.head}>
+        {words.asked.title} <span>{words.asked.detail}</span>
+      </h2>
+      <ul>
+        {asked.map((verdict) => (
+          <Asked key={verdict.check} verdict={verdict} />
+        ))}
+      </ul>
+      <h2 className={styles.head}>
+        {words.asked.unasked} <span>{words.asked.unaskedDetail}</span>
+      </h2>
+      <ul>
+        {unasked.map((verdict) => (
+          <li key={verdict.check} className={styles.line} data-result="unasked">
+            <Minus size={14} aria-hidden />
+            <p>{words.checks[verdict.check]}</p>
+            <p className={styles.basis} title={words.verdict(verdict)}>
+              {words.basis(verdict)}
+            </p>
+          </li>
+        ))}
+      </ul>
+      {trace.troubles.length > 0 && (
+        <>
+          <h2 className={styles.head}>{words.troubles}</h2>
+          <ul>
+            {trace.troubles.map((trouble, i) => (
+              <li key={i} className={styles.trouble}>
+                {words.trouble(trace, trouble)}{' '}
+                {trace.files[trouble.file]?.format !== null && <PlaceLink to={trouble}>{words.showLine}</PlaceLink>}
+                {trouble.kind === 'unknownFormat' && (
+                  <button type="button" className={styles.express} onClick={() => showReading(trouble.file)}>
+                    {words.reading.express}
+                  </button>
+                )}
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+    </section>
+  );
+}
+
+function Asked({ verdict }: { verdict: CheckVerdict }) {
+  const words = useForeignWords();
+  const isViolated = verdict.result === 'violated';
+  const Icon = isViolated ? CircleAlert : verdict.result === 'holds' ? Check : Minus;
+  const more = isViolated ? verdict.count - verdict.found.length : 0;
+  return (
+    <li className={styles.line} data-result={verdict.result}>
+      <Icon size={14} aria-hidden />
+      <p>{words.checks[verdict.check]}</p>
+      <p className={styles.basis} title={words.verdict(verdict)}>
+        {words.basis(verdict)}
+      </p>
+      {isViolated && verdict.found.map((found, i) => <Found key={i} found={found} />)}
+      {more > 0 && <p className={styles.found}>{words.asked.more(more)}</p>}
+    </li>
+  );
+}
+
+/** What breaks the rule, and the lines that say so. */
+function Found({ found }: { found: LogViolation }) {
+  const words = useForeignWords();
+  const { trace } = useLogs().read;
+  return (
+    <div className={styles.found}>
+      <p>{words.violation(trace, found)}</p>
+      <p className={styles.places}>
+        {linesOf(trace, found).map((place, i) => (
+          <PlaceLink key={i} to={place} />
+        ))}
+      </p>
+    </div>
+  );
+}
 
 /** Logs of another system: their text, the nodes at the selected line, what can be asked of them, and all of it over time. `run`: the playground's own, for who wants it beside them. */
 export function ForeignView({ run }: { run: ReactNode }) {
@@ -112,5 +319,66 @@ function Time() {
       <LanesPicture />
       <p className={styles.note}>{axis.of === 'order' ? words.order : axis.resolution >= 1000 ? words.seconds : words.keys}</p>
     </div>
+  );
+}
+
+/** Which logs these are, what the lines up to the selected one say of the cluster, and whether all that can be asked holds. */
+export function ForeignBar({ short = false }: { short?: boolean }) {
+  const logs = useLogs();
+  const words = useForeignWords();
+  const { trace, verdicts } = logs.read;
+  const title = words.title(trace.files);
+  const asked = verdicts.filter(({ result }) => result !== 'unasked');
+  const violated = asked.filter(({ result }) => result === 'violated');
+  const undecided = asked.filter(({ result }) => result === 'undecided').length;
+  const Icon = violated.length > 0 ? CircleAlert : asked.length === 0 || undecided > 0 ? Minus : Check;
+  return (
+    <div className={styles.bar}>
+      <p className={`${styles.title} clip`} title={title}>
+        {title} {!short && <span>{words.observed}</span>}
+      </p>
+      {!short && trace.lanes.length > 0 && <Facts />}
+      <p className={styles.pill} data-violated={violated.length > 0 || undefined}>
+        <Icon size={14} aria-hidden />{' '}
+        {words.pill(
+          asked.length,
+          violated.map(({ check }) => check),
+          undecided,
+          short,
+        )}
+      </p>
+    </div>
+  );
+}
+
+function Facts() {
+  const { facts: words } = useForeignWords();
+  const { trace } = useLogs().read;
+  const { known, lanes } = useMoment();
+  const terms = lanes.flatMap((lane) => known[lane]?.term ?? []);
+  const term = terms.length === 0 ? null : Math.max(...terms);
+  const names = useNames();
+  const leading = lanes.find((lane) => known[lane]?.role === 'leader' && known[lane].term === term);
+  // The leader's own log may be missing, or begin later.
+  const followed = lanes.flatMap((lane) => (known[lane]?.term === term ? (known[lane].leader ?? []) : []));
+  const leader =
+    trace.lanes[leading ?? -1]?.node ??
+    followed.find((id) => !lanes.some((lane) => trace.lanes[lane]?.node === id && known[lane]?.term === term));
+  const commits = lanes.flatMap((lane) => known[lane]?.commit ?? []);
+  return (
+    <dl className={styles.facts}>
+      <div>
+        <dt>{words.term}</dt>
+        <dd style={{ color: termColours(term ?? 0).ink }}>{term ?? words.unknown}</dd>
+      </div>
+      <div>
+        <dt>{words.leader}</dt>
+        <dd>{leader === undefined ? words.none : names.label(leader)}</dd>
+      </div>
+      <div>
+        <dt>{words.commit}</dt>
+        <dd>{commits.length === 0 ? words.unknown : words.atLeast(Math.max(...commits))}</dd>
+      </div>
+    </dl>
   );
 }

@@ -9,10 +9,10 @@ import {
   type ReportedOperation,
 } from '../../../session/foreign/reportedHistories.ts';
 import { selectLine, useForeign } from '../../state/foreign/foreignStore.ts';
-import { useForeignWords } from '../../state/language.ts';
+import { useForeignWords } from '../../state/language.tsx';
 import { useBox } from '../../state/useBox.ts';
 import { chevron } from '../../viz/glyphPaths.ts';
-import { fitted } from '../../viz/labels/textWidth.ts';
+import { fitted } from '../../viz/labels/settle.ts';
 import styles from './HistoryChart.module.css';
 
 const AXIS = 30;

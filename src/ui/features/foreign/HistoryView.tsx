@@ -1,12 +1,147 @@
-import { useMemo } from 'react';
-import { type ReportedHistory, historiesOf, historyAt } from '../../../session/foreign/reportedHistories.ts';
+import { useMemo, useRef } from 'react';
+import {
+  clientsOf,
+  historiesOf,
+  historyAt,
+  outcomeOf,
+  type ReportedHistory,
+  type ReportedOperation,
+} from '../../../session/foreign/reportedHistories.ts';
 import { selectLine, useForeign, useLogs } from '../../state/foreign/foreignStore.ts';
-import { useForeignWords } from '../../state/language.ts';
+import { useForeignWords } from '../../state/language.tsx';
+import { pointIn } from '../../state/pointing.ts';
+import { useBox } from '../../state/useBox.ts';
 import { HistoryChart } from './HistoryChart.tsx';
-import { HistoryProof } from './HistoryProof.tsx';
-import styles from './HistoryView.module.css';
 import { TextColumn } from './TextColumn.tsx';
-import { WholeHistory } from './WholeHistory.tsx';
+import styles from './HistoryView.module.css';
+
+/** The fewest operations that no order explains, and how far the history was judged. */
+export function HistoryProof({ history }: { history: ReportedHistory }) {
+  const { history: words, ...all } = useForeignWords();
+  const { verdicts } = useLogs().read;
+  const { found, operations, lastLine } = history;
+  const verdict = verdicts.find(({ check }) => check === 'linearizability');
+  const counts = (['ok', 'refused', 'unknown'] as const).map((outcome) => operations.filter((each) => outcomeOf(each) === outcome).length);
+  return (
+    <section className={styles.proof} aria-label={all.checks.linearizability}>
+      {found !== null && (
+        <>
+          <p className={styles.detail}>{found.isSmallest ? words.smallest : words.small}</p>
+          <h2 className={styles.title}>{words.partOf(found.part.length, operations.length)}</h2>
+          <ol>
+            {found.part
+              .flatMap((id) => operations.find((each) => each.id === id) ?? [])
+              .map((operation) => (
+                <Part key={operation.id} operation={operation} isMisfit={operation.id === found.operation} />
+              ))}
+          </ol>
+        </>
+      )}
+      <dl className={styles.facts}>
+        {found === null ? (
+          <div>
+            <dt>{words.wholeHistory}</dt>
+            <dd>{verdict === undefined ? '' : all.verdict(verdict)}</dd>
+          </div>
+        ) : (
+          <>
+            <div>
+              <dt>{words.upTo(found.line - 1)}</dt>
+              <dd>{words.ordered}</dd>
+            </div>
+            <div className={styles.bad}>
+              <dt>{words.theLine(found.line)}</dt>
+              <dd>{words.notOrdered}</dd>
+            </div>
+            {lastLine > found.line && (
+              <div>
+                <dt>{words.linesFrom(found.line + 1, lastLine)}</dt>
+                <dd>{words.notJudged}</dd>
+              </div>
+            )}
+          </>
+        )}
+        <div>
+          <dt>{words.answers}</dt>
+          <dd>{words.counts(counts[0] ?? 0, counts[1] ?? 0, counts[2] ?? 0)}</dd>
+        </div>
+      </dl>
+    </section>
+  );
+}
+
+function Part({ operation, isMisfit }: { operation: ReportedOperation; isMisfit: boolean }) {
+  const { history: words } = useForeignWords();
+  const line = useForeign((state) => state.place.line);
+  const { asked, answered } = operation;
+  return (
+    <li>
+      <button
+        type="button"
+        className={styles.part}
+        data-misfit={isMisfit || undefined}
+        aria-pressed={line === (answered ?? asked).line}
+        onClick={() => selectLine(answered ?? asked)}
+      >
+        <span className={styles.lines}>{words.lines(asked.line, answered?.line ?? null)}</span>
+        <strong>{words.client(operation.client)}</strong>
+        <code>{words.operation(operation)}</code>
+      </button>
+    </li>
+  );
+}
+
+const LEFT = 16;
+const ROW = 7;
+
+/** Every operation as a stroke; a click goes to the line under it. */
+function WholeHistory({ history }: { history: ReportedHistory }) {
+  const words = useForeignWords().history;
+  const area = useRef<HTMLDivElement>(null);
+  const box = useBox(area);
+  const place = useForeign((state) => state.place);
+  const { operations, lastLine, found, file } = history;
+  const clients = clientsOf(operations);
+  const rows = new Map(clients.map((client, i) => [client, i]));
+  const width = (box?.width ?? 0) - 2 * LEFT;
+  const pitch = Math.min(ROW, ((box?.height ?? 0) - 8) / Math.max(1, clients.length));
+  const x = (line: number): number => LEFT + ((line - 1) / Math.max(1, lastLine - 1)) * width;
+  const strokes = (of: readonly ReportedOperation[]): string =>
+    of
+      .map(
+        ({ client, asked, answered }) =>
+          `M${x(asked.line).toFixed(1)} ${(6 + (rows.get(client) ?? 0) * pitch).toFixed(1)}H${x(answered?.line ?? lastLine).toFixed(1)}`,
+      )
+      .join('');
+  return (
+    <section className={styles.whole} aria-label={words.whole}>
+      <header className={styles.historyHead}>
+        <h2>{words.whole}</h2> <p>{words.wholeDetail(operations.length, clients.length, lastLine)}</p>
+      </header>
+      <div
+        ref={area}
+        className={styles.area}
+        onClick={(event) => {
+          const share = (pointIn(event.currentTarget, event).x - LEFT) / width;
+          selectLine({ file, line: Math.max(1, Math.min(lastLine, Math.round(1 + share * (lastLine - 1)))) });
+        }}
+      >
+        {box !== null && width > 0 && (
+          <svg width={box.width} height={box.height} aria-hidden>
+            {found !== null && (
+              <rect x={x(found.line)} width={Math.max(0, box.width - x(found.line))} height={box.height} className={styles.after} />
+            )}
+            <path d={strokes(operations.filter(({ outcome }) => outcome === 'unknown'))} className={styles.unknown} />
+            <path d={strokes(operations.filter(({ outcome }) => outcome !== 'unknown'))} className={styles.answered} />
+            {found !== null && <path d={strokes(operations.filter(({ id }) => found.part.includes(id)))} className={styles.historyPart} />}
+            {found !== null && <path d={strokes(operations.filter(({ id }) => found.operation === id))} className={styles.misfit} />}
+            <line x1={x(place.line)} x2={x(place.line)} y2={box.height} className={styles.playhead} />
+          </svg>
+        )}
+      </div>
+    </section>
+  );
+}
 
 export interface ShownHistory {
   readonly all: readonly ReportedHistory[];

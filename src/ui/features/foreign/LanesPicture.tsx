@@ -1,18 +1,26 @@
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { frameLoop } from '../../../session/page/frameLoop.ts';
 import { selectEvent, useForeign, useLogs } from '../../state/foreign/foreignStore.ts';
-import { useForeignWords } from '../../state/language.ts';
-import { pointIn } from '../../state/pointIn.ts';
+import { useForeignWords } from '../../state/language.tsx';
+import { pointIn } from '../../state/pointing.ts';
 import { pixelRatio } from '../../state/roomStore.ts';
 import { useBox } from '../../state/useBox.ts';
-import { readPalette } from '../../viz/canvasPalette.ts';
-import { onTheme } from '../../viz/onTheme.ts';
-import { RoleGlyph } from './EventMark.tsx';
-import { atOf, type AxisView, eventUnder, inside, type LaneScene, logLayout, revealing, rowY, wholeView, zoomed } from './laneScene.ts';
+import { onTheme, readPalette } from '../../viz/canvasPalette.ts';
+import { RoleGlyph, useMoment, useNames, useSelectedTime } from './EventMark.tsx';
+import {
+  atOf,
+  type AxisView,
+  eventUnder,
+  inside,
+  type LaneScene,
+  logLayout,
+  paintScene,
+  revealing,
+  rowY,
+  wholeView,
+  zoomed,
+} from './paintForeignLanes.ts';
 import styles from './LanesPicture.module.css';
-import { paintScene } from './paintForeignLanes.ts';
-import { useMoment, useSelectedTime } from './useMoment.ts';
-import { useNames } from './useNames.ts';
 
 const STEP = 1.5;
 /** A pointer that has moved no farther has clicked. */

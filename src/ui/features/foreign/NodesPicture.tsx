@@ -1,22 +1,35 @@
 import { useRef } from 'react';
+import type { ForeignMessage } from '../../../importers/foreignTrace.ts';
 import type { Known } from '../../../importers/known.ts';
-import type { ForeignMessage } from '../../../importers/trace.ts';
 import { MessageShape, NodeShape } from '../../components/StageShapes.tsx';
-import { termVars } from '../../components/term.ts';
+import { termVars } from '../../components/termInk.ts';
 import { useForeign, useLogs } from '../../state/foreign/foreignStore.ts';
-import { useForeignWords } from '../../state/language.ts';
+import { useForeignWords } from '../../state/language.tsx';
 import { useBox } from '../../state/useBox.ts';
 import { chevron } from '../../viz/glyphPaths.ts';
 import { NAME } from '../../viz/labels/nodeLabels.ts';
-import { fitted, fittedName, textWidth } from '../../viz/labels/textWidth.ts';
-import type { Point } from '../../viz/point.ts';
-import { type NodePlace, stageGeometry, type StageGeometry } from '../../viz/ring.ts';
-import { pointOn, trackBetween } from '../../viz/travel.ts';
-import { kindOfMessage } from './EventMark.tsx';
-import { Headline } from './Headline.tsx';
+import { fitted, fittedName, textWidth } from '../../viz/labels/settle.ts';
+import type { Point } from '../../viz/plane.ts';
+import { type NodePlace, pointOn, stageGeometry, type StageGeometry, trackBetween } from '../../viz/ring.ts';
+import { kindOfMessage, RoleGlyph, useMoment, useNames } from './EventMark.tsx';
 import styles from './NodesPicture.module.css';
-import { useMoment } from './useMoment.ts';
-import { useNames } from './useNames.ts';
+
+/** What the selected line tells, or the last before it that told something. */
+export function Headline() {
+  const logs = useLogs();
+  const words = useForeignWords();
+  const { label } = useNames();
+  const { event: at, known } = useMoment();
+  const event = logs.event(at);
+  if (event === null) return <h2 className={styles.headline}>{words.noEvent}</h2>;
+  const node = label(logs.read.trace.lanes[event.lane]?.node ?? '');
+  return (
+    <header className={styles.headline}>
+      <h2>{words.told({ event, message: logs.messageOf(event), node, known: known[event.lane] ?? null, label })}</h2>
+      <p>{words.place(logs.read.trace, event)}</p>
+    </header>
+  );
+}
 
 /** Every node as the lines up to the selected one have it, and the message that this line is about. What no line says is dotted. */
 export function NodesPicture() {
@@ -151,5 +164,83 @@ function MessageLine({
         <MessageShape kind={kindOfMessage(message)} />
       </g>
     </g>
+  );
+}
+
+/** The newest entries that have room, while no number has more than three digits. */
+const COLUMNS = 12;
+
+/** The nodes' logs: an entry's term where a line names it, dotted where it is only known to be there. */
+export function LogsTold() {
+  const words = useForeignWords().logs;
+  const { trace } = useLogs().read;
+  const { known, lanes } = useMoment();
+  const last = Math.max(0, ...lanes.map((lane) => known[lane]?.log.last ?? 0));
+  const digits = String(Math.max(last, ...lanes.map((lane) => known[lane]?.term ?? 0))).length;
+  const first = Math.max(1, last - Math.floor((COLUMNS * 3) / Math.max(3, digits)) + 1);
+  const columns = Array.from({ length: last === 0 ? 0 : last - first + 1 }, (_, i) => first + i);
+  return (
+    <section className={styles.logs} aria-label={words.title}>
+      <h2>{words.title}</h2>
+      {last === 0 ? (
+        <p className={styles.none}>{words.none}</p>
+      ) : (
+        <table>
+          <thead>
+            <tr>
+              <th scope="col">
+                <span className="spoken">{words.node}</span>
+              </th>
+              {columns.map((index) => (
+                <th key={index} scope="col">
+                  {index}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {lanes.map((lane) => {
+              const node = known[lane];
+              return node === undefined ? null : <Row key={lane} label={trace.lanes[lane]?.label ?? ''} node={node} columns={columns} />;
+            })}
+          </tbody>
+        </table>
+      )}
+      {last > 0 && <p className={styles.key}>{words.key}</p>}
+    </section>
+  );
+}
+
+function Row({ label, node, columns }: { label: string; node: Known; columns: readonly number[] }) {
+  const words = useForeignWords().logs;
+  return (
+    <tr>
+      <th scope="row">
+        <span className={styles.toldName}>
+          <RoleGlyph role={node.role} term={node.term} />
+          <span className="clip" title={label}>
+            {label}
+          </span>
+        </span>
+      </th>
+      {columns.map((index) => {
+        const term = node.log.terms.get(index);
+        const isThere = index <= (node.log.last ?? 0);
+        return (
+          <td key={index} data-commit={node.commit === index || undefined}>
+            {isThere && (
+              <span
+                className={styles.cell}
+                data-known={term !== undefined || undefined}
+                style={term === undefined ? undefined : termVars(term)}
+                title={words.entry(index, term ?? null)}
+              >
+                {term ?? <span className="spoken">{words.there}</span>}
+              </span>
+            )}
+          </td>
+        );
+      })}
+    </tr>
   );
 }

@@ -1,13 +1,179 @@
-import type { FormatId } from '../../../importers/lineRef.ts';
-import { readable } from '../../../session/foreign/fileRanges.ts';
+import { useEffect, useState } from 'react';
+import { expressionGroups, faultIn } from '../../../importers/formats/expression.ts';
+import type { FormatId } from '../../../importers/stamps.ts';
+import { rangeIn, readable, textOfTime, type TooMuch } from '../../../session/foreign/fileRanges.ts';
+import { type ExpressionTrial, tryExpression } from '../../../session/foreign/logReader.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { closeIntake, express, readAs } from '../../state/foreign/bringLogs.ts';
+import { closeIntake, express, lastExpression, readAs, readRange } from '../../state/foreign/bringLogs.ts';
 import { type Intake, useForeign } from '../../state/foreign/foreignStore.ts';
-import { useForeignWords } from '../../state/language.ts';
-import { EXPRESSION_FORM, ExpressionForm } from './ExpressionForm.tsx';
-import { RANGE_FORM, RangeForm } from './RangeForm.tsx';
+import { useForeignWords } from '../../state/language.tsx';
 import styles from './ReadingDialog.module.css';
+
+const RANGE_FORM = 'log-range';
+
+/** Asks which part of logs is to be read that are too large for all of it: by time where lines have one, else by their numbers. */
+function RangeForm({ whole, offered }: TooMuch) {
+  const words = useForeignWords().reading.range;
+  const { of } = whole;
+  const textOf = of === 'time' ? textOfTime : String;
+  const [from, setFrom] = useState(textOf(offered.from));
+  const [to, setTo] = useState(textOf(offered.to));
+  const range = rangeIn(whole, from, to);
+  const isWrong = range === null;
+  const field = {
+    className: styles.field,
+    autoComplete: 'off',
+    'aria-invalid': isWrong || undefined,
+    'aria-describedby': `${RANGE_FORM}-state`,
+  };
+  return (
+    <form
+      id={RANGE_FORM}
+      className={styles.form}
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (range !== null) readRange(range);
+      }}
+    >
+      <label>
+        {words.from[of]} <input {...field} autoFocus value={from} onChange={({ target }) => setFrom(target.value)} />
+      </label>
+      <label>
+        {words.to[of]} <input {...field} value={to} onChange={({ target }) => setTo(target.value)} />
+      </label>
+      <p id={`${RANGE_FORM}-state`} role="status" data-wrong={isWrong || undefined}>
+        {isWrong ? words.wrong[of] : words.whole(textOf(whole.from), textOf(whole.to))}
+      </p>
+    </form>
+  );
+}
+
+const EXPRESSION_FORM = 'log-expression';
+
+/** Fits many logs as it is, and shows by that how such an expression is made. */
+const FIRST = [
+  String.raw`(?<time>(?:\d{4}.\d\d.\d\d.)?\d\d:\d\d:\d\d(?:[.,]\d+)?)`,
+  String.raw`\b(?<node>[Ss]\d+|[Nn]ode\W?\d+)\b`,
+  String.raw`\b(?:became|becomes|now) (?:a )?(?<role>leader|candidate|follower)`,
+  String.raw`\b[Tt]erm\W{0,2}(?<term>\d+)`,
+].join('|');
+
+/** As much of a file as is tried while somebody writes. */
+const TRIED_BYTES = 1 << 18;
+/** After the last key, in real ms. */
+const TRIED_AFTER = 150;
+
+/** Asks for an expression and shows at once what it finds in the first lines. @param before the one that the file was read with */
+function ExpressionForm({ file, before, onDone }: { file: File; before: string | undefined; onDone: (expression: string) => void }) {
+  const words = useForeignWords();
+  const [source, setSource] = useState(() => before ?? lastExpression.read() ?? FIRST);
+  const fault = faultIn(source);
+  const { trial, slowAt } = useTrial(file, fault === null ? source : null);
+  const { expression } = words.reading;
+  const state =
+    fault !== null
+      ? words.expressionFault(fault)
+      : slowAt !== null
+        ? words.slowExpression(`${file.name}:${slowAt}`)
+        : trial === null
+          ? expression.trying
+          : expression.found(trial.told, trial.lines, file.size <= TRIED_BYTES);
+  const isWrong = fault !== null || slowAt !== null;
+  return (
+    <form
+      id={EXPRESSION_FORM}
+      className={styles.expressionForm}
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (!isWrong) onDone(source);
+      }}
+    >
+      <textarea
+        autoFocus
+        rows={4}
+        spellCheck={false}
+        autoCapitalize="off"
+        autoComplete="off"
+        className={styles.source}
+        aria-label={expression.label}
+        aria-invalid={isWrong || undefined}
+        aria-describedby={`${EXPRESSION_FORM}-state`}
+        value={source}
+        // No line holds a line break.
+        onChange={({ target }) => setSource(target.value.replaceAll(/[\r\n]/g, ''))}
+      />
+      <p id={`${EXPRESSION_FORM}-state`} role="status" className={styles.state} data-wrong={isWrong || undefined}>
+        {state}
+      </p>
+      {trial !== null && <Preview trial={trial} />}
+      <dl className={styles.groups}>
+        {expressionGroups.map((group) => (
+          <div key={group}>
+            <dt>{group}</dt>
+            <dd>{expression.groups[group]}</dd>
+          </div>
+        ))}
+      </dl>
+    </form>
+  );
+}
+
+interface TriedExpression {
+  /** Of the last expression that came to an end. */
+  readonly trial: ExpressionTrial | null;
+  readonly slowAt: number | null;
+}
+
+/** null: there is nothing to try. */
+function useTrial(file: File, source: string | null): TriedExpression {
+  const [tried, setTried] = useState<TriedExpression & { readonly of: string | null }>({ of: null, trial: null, slowAt: null });
+  useEffect(() => {
+    if (source === null) return;
+    let cancel = (): void => undefined;
+    const timer = setTimeout(() => {
+      const trying = tryExpression(file.slice(0, TRIED_BYTES), source);
+      ({ cancel } = trying);
+      trying.done
+        .then((result) =>
+          setTried(({ trial }) =>
+            'slowAt' in result ? { of: source, trial, slowAt: result.slowAt } : { of: source, trial: result, slowAt: null },
+          ),
+        )
+        // Without a worker there is no preview; reading then says why.
+        .catch(() => undefined);
+    }, TRIED_AFTER);
+    return () => {
+      clearTimeout(timer);
+      cancel();
+    };
+  }, [file, source]);
+  return { trial: tried.trial, slowAt: tried.of === source ? tried.slowAt : null };
+}
+
+function Preview({ trial: { shown } }: { trial: ExpressionTrial }) {
+  const { preview } = useForeignWords().reading.expression;
+  return (
+    <ol className={styles.preview} aria-label={preview} tabIndex={0}>
+      {shown.map(({ text, finds }, i) => {
+        const places = finds.toSorted((a, b) => a.from - b.from);
+        return (
+          <li key={i} data-told={finds.length > 0 || undefined}>
+            {places.map(({ group, from, to }, at) => (
+              <span key={group}>
+                {text.slice(places[at - 1]?.to ?? 0, from)}
+                <mark>
+                  {text.slice(from, to)} <small>{group}</small>
+                </mark>
+              </span>
+            ))}
+            {text.slice(places.at(-1)?.to ?? 0)}
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
 
 /** What files are taken for and how far they are read; why nothing came of them; and in which other way they are to be read. */
 export function ReadingDialog() {

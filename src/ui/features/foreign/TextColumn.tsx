@@ -1,18 +1,14 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { Search } from 'lucide-react';
 import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 'react';
-import type { ForeignMessage } from '../../../importers/trace.ts';
-import { findLine } from '../../../session/foreign/find.ts';
-import { readableLine } from '../../../session/foreign/lineGist.ts';
-import type { ForeignLogs } from '../../../session/foreign/logs.ts';
-import { Segmented } from '../../components/Segmented.tsx';
+import type { ForeignMessage } from '../../../importers/foreignTrace.ts';
+import { findLine, type ForeignLogs, readableLine } from '../../../session/foreign/logs.ts';
+import { Segmented } from '../../components/Controls.tsx';
 import { showReading } from '../../state/foreign/bringLogs.ts';
 import { foreignStore, selectLine, showFile, showOnlyTold, useForeign, useLogs } from '../../state/foreign/foreignStore.ts';
-import { useForeignWords } from '../../state/language.ts';
-import { EventMark } from './EventMark.tsx';
-import { PlaceLink } from './PlaceLink.tsx';
+import { useForeignWords } from '../../state/language.tsx';
+import { EventMark, PlaceLink, useNames } from './EventMark.tsx';
 import styles from './TextColumn.module.css';
-import { useNames } from './useNames.ts';
 
 const LINE_PX = 23;
 

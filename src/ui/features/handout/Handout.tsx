@@ -2,12 +2,12 @@ import { useLayoutEffect } from 'react';
 import { createPortal } from 'react-dom';
 import type { Term } from '../../../raft/types.ts';
 import { colouredAt, logsAt, type PrintedLog } from '../../../session/facts/handout.ts';
-import { isTold } from '../../../session/facts/story/moments.ts';
+import { isTold } from '../../../session/facts/story/storyMoments.ts';
 import type { EventId } from '../../../trace/names.ts';
-import { termVars } from '../../components/term.ts';
+import { termVars } from '../../components/termInk.ts';
 import { useCluster } from '../../state/PageProvider.tsx';
-import { useMediaQuery } from '../../state/useMediaQuery.ts';
-import { useAllWords } from '../../state/WordsProvider.tsx';
+import { useMediaQuery } from '../../state/roomStore.ts';
+import { useAllWords } from '../../state/language.tsx';
 import styles from './Handout.module.css';
 
 /** What a printer gets instead of the page: the logs where each chapter ends, with its text; without a story, as they are now. */

@@ -1,10 +1,386 @@
-import { useEffect } from 'react';
+import { Check, X } from 'lucide-react';
+import { useEffect, useId, useMemo, useState } from 'react';
+import { type Batch, type Judged, tableText } from '../../../session/homework/batch.ts';
+import { BEGINNING_EVENTS_MAX } from '../../../session/homework/beginning.ts';
+import { actionKinds, GOALS_MAX, isMet, offeredGoals, type TaskGoal, TEXT_MAX, TITLE_MAX } from '../../../session/homework/task.ts';
+import { writeTask } from '../../../session/homework/taskLinks.ts';
+import { seenOn } from '../../../session/lessons/holds.ts';
+import { plain } from '../../../words/text.ts';
+import { Button } from '../../components/Button.tsx';
+import { IconButton } from '../../components/Controls.tsx';
+import { LinkField } from '../../components/LinkField.tsx';
+import { Said } from '../../components/Said.tsx';
+import { judgeFile } from '../../state/bringFiles.ts';
+import { saveText } from '../../state/files.ts';
+import {
+  answersStore,
+  beginDraft,
+  changeDraft,
+  checkDraft,
+  judgeText,
+  openAnswer,
+  openTask,
+  runNow,
+  type TaskDraft,
+  useAnswers,
+  useDraft,
+  withHash,
+} from '../../state/homework/openHomework.ts';
+import { useHomeworkWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import { useLayout } from '../../state/roomStore.ts';
-import { beginDraft, useDraft } from '../../state/homework/taskDraft.ts';
-import { HandedAnswers } from './HandedAnswers.tsx';
+import { showOverRun } from '../../state/uiStore.ts';
 import styles from './Homework.module.css';
-import { TaskForm } from './TaskForm.tsx';
+
+/** The task as it is written: each field is what students will read, or what their answers are held against. */
+function TaskForm({ draft }: { draft: TaskDraft }) {
+  const page = usePage();
+  const words = useHomeworkWords().form;
+  const checked = useMemo(() => checkDraft(draft), [draft]);
+  const link = useMemo(() => (checked.task === null ? null : writeTask(checked.task)), [checked]);
+  const [copied, setCopied] = useState<string | null>(null);
+  const need = checked.lacks === null ? null : words.needs[checked.lacks];
+  const reason = typeof need === 'function' ? need(BEGINNING_EVENTS_MAX) : need;
+  return (
+    <form className={styles.form} aria-label={words.title} onSubmit={(event) => event.preventDefault()}>
+      <div className={styles.head}>
+        <h2 className={styles.title}>{words.title}</h2>
+        <Button look="quiet" onClick={() => beginDraft(page, true)}>
+          {words.another}
+        </Button>
+        <p className={styles.detail}>{words.detail}</p>
+      </div>
+      <label className={styles.field}>
+        <span>{words.name}</span>
+        <input
+          value={draft.title}
+          maxLength={TITLE_MAX}
+          autoComplete="off"
+          onChange={({ target }) => changeDraft({ title: target.value })}
+        />
+      </label>
+      <label className={styles.field}>
+        <span>{words.text}</span>
+        <textarea rows={3} value={draft.text} maxLength={TEXT_MAX} onChange={({ target }) => changeDraft({ text: target.value })} />
+      </label>
+      <Start draft={draft} />
+      <Goals goals={draft.goals} />
+      <Allowed draft={draft} />
+      <Limits draft={draft} />
+      <label className={styles.check}>
+        <input
+          type="checkbox"
+          checked={draft.ownSeeds && checked.hasSeeds}
+          disabled={!checked.hasSeeds}
+          onChange={({ target }) => changeDraft({ ownSeeds: target.checked })}
+        />
+        <span>
+          {words.ownSeeds}
+          <span className={styles.detail}>{checked.hasSeeds ? words.ownSeedsDetail : words.noOwnSeeds}</span>
+        </span>
+      </label>
+      <div className={styles.foot}>
+        {link !== null && copied === link ? (
+          <LinkField link={withHash(link)} />
+        ) : (
+          <>
+            <Button
+              disabledReason={reason}
+              onClick={() => link !== null && void openTask(page, link, null).then((isOpen) => isOpen && showOverRun(null))}
+            >
+              {words.tryIt}
+            </Button>
+            <Button look="strong" disabledReason={reason} onClick={() => setCopied(link)}>
+              {words.copy}
+            </Button>
+          </>
+        )}
+      </div>
+      <p className={styles.reason} role="status">
+        {reason}
+      </p>
+    </form>
+  );
+}
+
+/** It stays where it was while the run goes on, so that goals can be found by playing. */
+function Start({ draft: { start } }: { draft: TaskDraft }) {
+  const page = usePage();
+  const words = useHomeworkWords().form;
+  const { frame, setup } = page.first.store.getState();
+  const { time, events } = start.run;
+  const isElsewhere =
+    JSON.stringify(setup) !== JSON.stringify(start.run.setup) ||
+    frame.eventCount !== events ||
+    Math.round(frame.time * 1000) !== Math.round(time * 1000);
+  return (
+    <div className={styles.field}>
+      <span>{words.start}</span>
+      <p className={styles.start}>{words.at(time, events)}</p>
+      {isElsewhere && <Button onClick={() => changeDraft({ start: runNow(page) ?? start })}>{words.startHere}</Button>}
+    </div>
+  );
+}
+
+function Goals({ goals }: { goals: readonly TaskGoal[] }) {
+  const { first } = usePage();
+  const { form: words, goal: textOf } = useHomeworkWords();
+  const id = useId();
+  // The run waits while this is open.
+  const { seen, offered } = useMemo(() => {
+    const now = seenOn(first.store.getState());
+    return { seen: now, offered: offeredGoals(now) };
+  }, [first]);
+  const all = [...offered.now, ...offered.notYet];
+  const isNew = (goal: TaskGoal): boolean => goals.every((each) => JSON.stringify(each) !== JSON.stringify(goal));
+  const options = (some: readonly TaskGoal[]) =>
+    some.filter(isNew).map((goal) => (
+      <option key={all.indexOf(goal)} value={all.indexOf(goal)}>
+        {plain(textOf(goal))}
+      </option>
+    ));
+  return (
+    <div className={styles.field}>
+      <span id={id}>{words.goals}</span>
+      <ol className={styles.goals} aria-labelledby={id}>
+        {goals.map((goal, i) => (
+          <li key={JSON.stringify(goal)}>
+            <span className={styles.number}>{i + 1}</span>
+            <span>
+              <Said still text={textOf(goal)} />
+            </span>
+            {isMet(goal, seen) && (
+              <span className={styles.now}>
+                <Check size={12} aria-hidden /> {words.holds}
+              </span>
+            )}
+            <IconButton
+              label={words.remove(plain(textOf(goal)))}
+              onClick={() => changeDraft({ goals: goals.filter((each) => each !== goal) })}
+            >
+              <X size={14} />
+            </IconButton>
+          </li>
+        ))}
+      </ol>
+      {goals.length < GOALS_MAX && (
+        <select
+          className={styles.add}
+          aria-label={words.add}
+          value=""
+          onChange={({ target }) => {
+            const goal = all[Number(target.value)];
+            if (target.value !== '' && goal !== undefined) changeDraft({ goals: [...goals, goal] });
+          }}
+        >
+          <option value="">{words.add}</option>
+          <optgroup label={words.holdsNow}>{options(offered.now)}</optgroup>
+          <optgroup label={words.notYet}>{options(offered.notYet)}</optgroup>
+        </select>
+      )}
+    </div>
+  );
+}
+
+function Allowed({ draft: { allowed } }: { draft: TaskDraft }) {
+  const { form: words, actionNames } = useHomeworkWords();
+  return (
+    <fieldset className={styles.allowed}>
+      <legend>{words.allowed}</legend>
+      {actionKinds.map((kind) => (
+        <label key={kind}>
+          <input
+            type="checkbox"
+            className="spoken"
+            checked={allowed.includes(kind)}
+            onChange={({ target }) =>
+              changeDraft({ allowed: actionKinds.filter((each) => (each === kind ? target.checked : allowed.includes(each))) })
+            }
+          />
+          <span>{actionNames[kind]}</span>
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+function Limits({ draft: { actions, seconds } }: { draft: TaskDraft }) {
+  const words = useHomeworkWords().form;
+  return (
+    <fieldset className={styles.limits}>
+      <legend>{words.most}</legend>
+      <label>
+        <input
+          inputMode="numeric"
+          value={actions}
+          maxLength={7}
+          autoComplete="off"
+          onChange={({ target }) => changeDraft({ actions: target.value })}
+        />
+        {words.mostActions}
+      </label>
+      <label>
+        <input
+          inputMode="decimal"
+          value={seconds}
+          maxLength={7}
+          autoComplete="off"
+          onChange={({ target }) => changeDraft({ seconds: target.value })}
+        />
+        {words.mostSeconds}
+      </label>
+    </fieldset>
+  );
+}
+
+/** One row an answer; the run of each is a click away. */
+function AnswerTable({ batch: { rows } }: { batch: Batch }) {
+  const { answers: words, columns } = useHomeworkWords();
+  const passed = rows.filter(({ verdict }) => verdict.kind === 'passed');
+  const notYet = rows.filter(({ verdict }) => verdict.kind === 'notYet' || verdict.kind === 'overLimit');
+  const counts = [
+    [passed.length, words.passed],
+    [notYet.length, words.notYet],
+    [rows.length - passed.length - notYet.length, words.notCounted],
+  ] as const;
+  const actions = passed.flatMap(({ verdict }) => ('actions' in verdict ? [verdict.actions] : []));
+  const sorted = actions.sort((a, b) => a - b);
+  const [lower, upper] = [sorted[(sorted.length - 1) >> 1], sorted[sorted.length >> 1]];
+  return (
+    <>
+      <p className={styles.counts}>
+        {counts.map(([count, word]) => (
+          <span key={word}>
+            <strong>{count}</strong> {word}
+          </span>
+        ))}
+        {lower !== undefined && upper !== undefined && (
+          <span className={styles.figures}>{words.figures(Math.min(...sorted), (lower + upper) / 2)}</span>
+        )}
+      </p>
+      <table className={styles.table}>
+        <thead>
+          <tr>
+            {(['name', 'verdict', 'actions', 'time', 'note'] as const).map((column) => (
+              <th key={column} scope="col" data-column={column}>
+                {columns[column]}
+              </th>
+            ))}
+            <th>
+              <span className="spoken">{words.openShort}</span>
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((judged, i) => (
+            <Row key={i} judged={judged} />
+          ))}
+        </tbody>
+      </table>
+    </>
+  );
+}
+
+function Row({ judged }: { judged: Judged }) {
+  const page = usePage();
+  const words = useHomeworkWords();
+  const { verdict, answer, link, row } = judged;
+  const { kind } = verdict;
+  const name = judged.name ?? words.nameless(row);
+  const note = words.note(judged);
+  const open = (): void => {
+    if (link !== null) void openAnswer(page, link).then((isOpen) => isOpen && showOverRun(null));
+  };
+  return (
+    <tr>
+      <th scope="row" className="clip" title={name}>
+        {name}
+      </th>
+      <td className={styles.verdict} data-is={kind === 'passed' ? 'passed' : kind === 'notYet' ? 'notYet' : 'other'}>
+        {kind === 'passed' && <Check size={14} aria-hidden />}
+        {words.verdict[kind]}
+      </td>
+      <td className={styles.tableNumber}>{'actions' in verdict && verdict.actions}</td>
+      <td className={styles.tableNumber}>{'ms' in verdict && words.time(verdict.ms)}</td>
+      <td className={styles.note}>{note}</td>
+      <td className={styles.open}>
+        {answer !== null && (
+          <button type="button" aria-label={words.answers.open(name)} onClick={open}>
+            {words.answers.openShort}
+          </button>
+        )}
+      </td>
+    </tr>
+  );
+}
+
+/** What students have sent back: pasted, judged on this device, and told as a table. */
+function HandedAnswers() {
+  const { answers: words } = useHomeworkWords();
+  const { batch, tookMs, progress } = useAnswers();
+  const isJudged = batch !== null && batch.rows.length > 0;
+  return (
+    <main className={styles.answers}>
+      <header className={styles.answersHead}>
+        <h2>{words.title}</h2>
+        <p role="status">
+          {progress !== null
+            ? words.judging(progress.done, progress.of)
+            : isJudged
+              ? words.judged(batch.rows.length, batch.task?.title ?? null, (tookMs / 1000).toFixed(1))
+              : words.detail}
+        </p>
+        {isJudged && (
+          <div className={styles.buttons}>
+            <Button onClick={() => answersStore.setState({ batch: null })}>{words.other}</Button>
+            <SaveButton batch={batch} />
+          </div>
+        )}
+      </header>
+      {isJudged ? <AnswerTable batch={batch} /> : progress === null && <Paste isNone={batch !== null} />}
+    </main>
+  );
+}
+
+function SaveButton({ batch }: { batch: Batch }) {
+  const { answers: words, table } = useHomeworkWords();
+  return <Button onClick={() => saveText(tableText(table(batch.rows)), words.fileName, 'text/csv')}>{words.save}</Button>;
+}
+
+/** `isNone`: in what was pasted last there was no answer. */
+function Paste({ isNone }: { isNone: boolean }) {
+  const { answers: words } = useHomeworkWords();
+  const [text, setText] = useState(() => answersStore.getState().text);
+  const id = useId();
+  const open = (): void => {
+    const input = document.createElement('input');
+    input.type = 'file';
+    input.addEventListener('change', () => {
+      const file = input.files?.[0];
+      if (file !== undefined) void judgeFile(file);
+    });
+    input.click();
+  };
+  return (
+    <form
+      className={styles.paste}
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (text.trim() !== '') void judgeText(text, null);
+      }}
+    >
+      <label htmlFor={id}>{words.field}</label>
+      <textarea id={id} rows={10} spellCheck={false} value={text} onChange={({ target }) => setText(target.value)} />
+      {isNone && <p role="alert">{words.none}</p>}
+      <div className={styles.buttons}>
+        <Button onClick={open}>{words.file}</Button>
+        <Button look="strong" type="submit" disabledReason={text.trim() === '' ? words.nothing : null}>
+          {words.judge}
+        </Button>
+      </div>
+    </form>
+  );
+}
 
 /** For teachers: a task made from the run that is open, and beside it what came back. */
 export function Homework() {

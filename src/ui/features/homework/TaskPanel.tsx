@@ -1,26 +1,31 @@
 import { Check, RotateCcw } from 'lucide-react';
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
-import type { TaskMark } from '../../../session/contract/runStory.ts';
-import { conditionOf, taskGoalNow } from '../../../session/homework/goals.ts';
+import type { TaskMark } from '../../../session/contract/frame.ts';
+import {
+  actionKinds,
+  actionsIn,
+  conditionOf,
+  type HomeworkAnswer,
+  NAME_MAX,
+  type Task,
+  taskGoalNow,
+} from '../../../session/homework/task.ts';
 import { judge, type TaskVerdict } from '../../../session/homework/judgeAnswer.ts';
-import { actionKinds, actionsIn, type HomeworkAnswer, NAME_MAX, type Task } from '../../../session/homework/task.ts';
 import { readAnswer, readTask, writeAnswer } from '../../../session/homework/taskLinks.ts';
 import type { GoalNow } from '../../../session/lessons/practice.ts';
-import { seenOn } from '../../../session/lessons/seenMoment.ts';
-import { LinkDefect } from '../../../session/links/linkDefect.ts';
+import { seenOn } from '../../../session/lessons/holds.ts';
+import { LinkDefect } from '../../../session/links/linkContents.ts';
 import { plain } from '../../../words/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { GoalList } from '../../components/GoalList.tsx';
-import { IconButton } from '../../components/IconButton.tsx';
+import { IconButton } from '../../components/Controls.tsx';
 import { LinkField } from '../../components/LinkField.tsx';
 import { Said } from '../../components/Said.tsx';
-import { openTask, runNow, withHash } from '../../state/homework/open.ts';
-import { useAnswers } from '../../state/homework/pastedAnswers.ts';
-import { useHomeworkWords } from '../../state/language.ts';
-import { useGhosts } from '../../state/lessons/useMarks.ts';
-import { usePage } from '../../state/PageProvider.tsx';
+import { openTask, runNow, useAnswers, withHash } from '../../state/homework/openHomework.ts';
+import { useHomeworkWords } from '../../state/language.tsx';
+import { useGhosts } from '../../state/lessons/walk.ts';
+import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { showOverRun } from '../../state/uiStore.ts';
-import { useClusterState } from '../../state/useClusterState.ts';
 import styles from './TaskPanel.module.css';
 
 /** Homework beside the stage: what there is to do, how far it is, and the way to hand it in. */

@@ -1,13 +1,241 @@
-import { useLayoutEffect, useRef } from 'react';
+import { useLayoutEffect, useMemo, useRef } from 'react';
+import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { Selection } from '../../../session/contract/cluster.ts';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { EntryInspector } from './EntryInspector.tsx';
-import { EventInspector } from './EventInspector.tsx';
-import styles from './Inspector.module.css';
-import { LatestInspector } from './LatestInspector.tsx';
-import { LinkInspector } from './LinkInspector.tsx';
+import type { Frame } from '../../../session/contract/frame.ts';
+import { entryAt, entryFate, isCut } from '../../../session/facts/clusterFacts.ts';
+import { eventAt, findBack } from '../../../session/facts/eventWindow.ts';
+import { answerAhead, askersOf } from '../../../session/facts/requestAttempts.ts';
+import { whyEvent } from '../../../session/facts/why/chain.ts';
+import { placesOf, whyEntry } from '../../../session/facts/why/whyEntry.ts';
+import type { Envelope, TraceEvent } from '../../../trace/event.ts';
+import { interestOf } from '../../../trace/grain.ts';
+import type { EventId } from '../../../trace/names.ts';
+import { Button } from '../../components/Button.tsx';
+import { Said } from '../../components/Said.tsx';
+import { useCalm } from '../../state/calmParts.ts';
+import { useSchedule } from '../../state/files.ts';
+import { useAllWords, useWords } from '../../state/language.tsx';
+import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
+import { FactTable, Gone, InspectorHead, MessageRows, TermValue, WhyBlock } from './InspectorParts.tsx';
 import { MessageInspector } from './MessageInspector.tsx';
 import { NodeInspector } from './NodeInspector.tsx';
+import styles from './Inspector.module.css';
+import clausesStyles from './Clauses.module.css';
+
+/** One entry of one log: where it stands in the cluster, and what becomes of it. */
+function EntryInspector({ id, index }: { id: NodeId; index: LogIndex }) {
+  const { inspector, why: words } = useAllWords();
+  const own = inspector.entry;
+  const { client } = useWords();
+  const frame = useClusterState((state) => state.frame);
+  const events = useClusterState((state) => state.events);
+  const node = frame.nodes.find((each) => each.id === id) ?? null;
+  const why = useMemo(() => (node === null ? null : whyEntry(frame, events, node, index)), [frame, events, node, index]);
+  const waiting = useMemo(() => askersOf(id, index, { events, frame }), [id, index, events, frame]);
+  const kicker = own.kicker(index, id);
+  if (node === null || why === null) return <Gone kicker={kicker} {...own.gone(index, id)} />;
+  const entry = entryAt(node, index);
+  const title = entry === null ? own.inSnapshot(index) : own.title(words.command(entry.command), entry.term);
+  return (
+    <>
+      <InspectorHead kicker={`${kicker}, ${own.fates[entryFate(frame, node, index)]}`} title={title} />
+      <div className={styles.block}>
+        <WhyBlock why={why} />
+        {waiting.map((request) => {
+          const answer = answerAhead(request, { events, frame });
+          return (
+            answer !== null && (
+              <p key={request.id} className={styles.client}>
+                <strong>{own.client}</strong> {client.answerAhead(answer)}
+              </p>
+            )
+          );
+        })}
+      </div>
+      {entry !== null && (
+        <div className={styles.block}>
+          <FactTable
+            title={own.index(index)}
+            columns={[own.there, own.term]}
+            rows={placesOf(frame, node, index).map((place) => ({
+              label: place.node,
+              values: [
+                own.holds[place.holds],
+                place.term === null || place.holds === 'snapshot' ? null : <TermValue key="t" term={place.term} />,
+              ],
+            }))}
+          />
+          <pre className={styles.quote} tabIndex={0} aria-label={own.inFull}>
+            {own.command(entry.command)}
+          </pre>
+        </div>
+      )}
+    </>
+  );
+}
+
+/** One link, both directions: whether it carries messages, and which are on it. */
+function LinkInspector({ a, b }: { a: NodeId; b: NodeId }) {
+  const { link: own } = useAllWords().inspector;
+  const frame = useClusterState((state) => state.frame);
+  const there = isCut(frame, a, b);
+  const back = isCut(frame, b, a);
+  const state = there && back ? 'cut' : there || back ? 'half' : 'open';
+  return (
+    <>
+      <InspectorHead kicker={own.kicker} title={own.title(a, b, state)} actions={<LinkActions a={a} b={b} there={there} back={back} />} />
+      <div className={styles.block}>
+        <FactTable
+          title={own.direction}
+          columns={[`${a} → ${b}`, `${b} → ${a}`]}
+          rows={[
+            { label: own.state, values: [own.states[there ? 'cut' : 'open'], own.states[back ? 'cut' : 'open']] },
+            { label: own.onTheWay, values: [onTheWay(frame, a, b).length, onTheWay(frame, b, a).length] },
+            { label: own.latency, values: [own.range(frame.network.latencyMs), own.range(frame.network.latencyMs)], hint: own.latencyHint },
+          ]}
+        />
+        {(there || back) && <p className={styles.meta}>{own.lostInCut}</p>}
+      </div>
+      <OnTheWay frame={frame} a={a} b={b} />
+    </>
+  );
+}
+
+function onTheWay(frame: Frame, from: NodeId, to: NodeId) {
+  return frame.inFlight.filter(({ message }) => message.from === from && message.to === to);
+}
+
+function LinkActions({ a, b, there, back }: { a: NodeId; b: NodeId; there: boolean; back: boolean }) {
+  const { link: own } = useAllWords().inspector;
+  const cluster = useCluster();
+  const links = [
+    { from: a, to: b, cut: there },
+    { from: b, to: a, cut: back },
+  ];
+  const act = (type: 'cut' | 'heal', which: typeof links) => () =>
+    void cluster.command({ type, links: which.map(({ from, to }) => ({ from, to })) });
+  return (
+    <>
+      {links.every((link) => !link.cut) && (
+        <Button
+          onClick={act(
+            'cut',
+            links.filter((link) => !link.cut),
+          )}
+        >
+          {own.cutBoth}
+        </Button>
+      )}
+      {links.every((link) => link.cut) && (
+        <Button
+          onClick={act(
+            'heal',
+            links.filter((link) => link.cut),
+          )}
+        >
+          {own.healBoth}
+        </Button>
+      )}
+      {links.map((link) => (
+        <Button key={link.from} onClick={act(link.cut ? 'heal' : 'cut', [link])}>
+          {own.act(link.cut, link.from, link.to)}
+        </Button>
+      ))}
+    </>
+  );
+}
+
+function OnTheWay({ frame, a, b }: { frame: Frame; a: NodeId; b: NodeId }) {
+  const { link: own } = useAllWords().inspector;
+  const messages = [...onTheWay(frame, a, b), ...onTheWay(frame, b, a)];
+  // The calm page has sliders below, which rows that come and go would move.
+  if (useCalm() || messages.length === 0) return null;
+  return (
+    <section className={styles.block} aria-label={own.messages}>
+      <MessageRows title={own.messagesTitle} messages={messages} tell={({ message }) => `${message.from} → ${message.to}`} />
+    </section>
+  );
+}
+
+/** The messages that an event put on the network. */
+function SentMessages({ sent }: { sent: readonly Envelope[] }) {
+  const { event: own } = useAllWords().inspector;
+  return (
+    <section aria-label={own.sentLabel}>
+      <MessageRows
+        title={own.sent}
+        messages={sent}
+        tell={({ lost, message }) => (
+          <>
+            {lost !== null && <span className={clausesStyles.lost}>{own.lost}</span>}→ {message.to}
+          </>
+        )}
+      />
+    </section>
+  );
+}
+
+/** One event: its sentence, the rules that decided, its causes, and what it set off. */
+function EventInspector({ id }: { id: EventId }) {
+  const { event: own } = useAllWords().inspector;
+  const events = useClusterState((state) => state.events);
+  const happened = useClusterState((state) => id <= state.frame.eventCount);
+  const event = eventAt(events, id);
+  if (event === null) {
+    return <Gone {...own.gone(id)} />;
+  }
+  return (
+    <>
+      <EventBody event={event} kicker={own.kicker(id, event.time, happened)} />
+      {happened && <LedTo id={id} />}
+    </>
+  );
+}
+
+/** Saves the event's causes and nothing else, to be gone through by hand. */
+function LedTo({ id }: { id: EventId }) {
+  const words = useAllWords().schedule;
+  const schedule = useSchedule();
+  return (
+    <div className={styles.block}>
+      <Button look="quiet" title={words.ledToTitle} onClick={() => schedule(id)}>
+        {words.ledTo}
+      </Button>
+    </div>
+  );
+}
+
+/** The same for an event that nobody selected. */
+function EventBody({ event, kicker }: { event: TraceEvent; kicker: string }) {
+  const words = useAllWords();
+  const events = useClusterState((state) => state.events);
+  const why = useMemo(() => whyEvent(events, event), [events, event]);
+  return (
+    <>
+      <InspectorHead kicker={kicker} title={<Said text={words.happened(event)} />} />
+      <div className={styles.block}>
+        <WhyBlock why={why} answered />
+      </div>
+      {event.sent.length > 0 && (
+        <div className={styles.block}>
+          <SentMessages sent={event.sent} />
+        </div>
+      )}
+    </>
+  );
+}
+
+/** Nothing is selected: the latest decision before the cursor explains itself. */
+function LatestInspector() {
+  const { latest } = useAllWords().inspector;
+  const events = useClusterState((state) => state.events);
+  const count = useClusterState((state) => state.frame.eventCount);
+  const event = useMemo(() => findBack(events, count, (each) => interestOf(each) === 'decision'), [events, count]);
+  if (event === null) {
+    return <Gone {...latest.none} />;
+  }
+  return <EventBody event={event} kicker={latest.kicker(event.time)} />;
+}
 
 /** Why: everything about the one thing that is selected, or about the latest decision when nothing is. */
 export function Inspector() {

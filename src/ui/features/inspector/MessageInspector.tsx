@@ -1,20 +1,15 @@
 import { useMemo } from 'react';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { fateOf, findEnvelope, type MessageFate } from '../../../session/facts/messageFate.ts';
-import { toForesee, whyMessage } from '../../../session/facts/why/message.ts';
+import { fateOf, findEnvelope, type MessageFate } from '../../../session/facts/requestAttempts.ts';
+import { toForesee, whyMessage } from '../../../session/facts/why/whyMessage.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { MessageId } from '../../../trace/names.ts';
 import { Button } from '../../components/Button.tsx';
-import { useCluster } from '../../state/PageProvider.tsx';
-import { useClusterState } from '../../state/useClusterState.ts';
+import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { useForesight } from '../../state/useForesight.ts';
-import { useAllWords } from '../../state/WordsProvider.tsx';
-import { Countdown } from './Countdown.tsx';
-import { type FactRow, FactTable, TermValue } from './FactTable.tsx';
-import { Gone } from './Gone.tsx';
+import { useAllWords } from '../../state/language.tsx';
+import { Countdown, type FactRow, FactTable, Gone, InspectorHead, TermValue, WhyBlock } from './InspectorParts.tsx';
 import styles from './Inspector.module.css';
-import { InspectorHead } from './InspectorHead.tsx';
-import { WhyBlock } from './WhyBlock.tsx';
 
 /** One message: where it is, what it says, why, and what it will do. */
 export function MessageInspector({ id }: { id: MessageId }) {

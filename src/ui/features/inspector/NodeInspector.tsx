@@ -1,31 +1,112 @@
 import { ChevronDown } from 'lucide-react';
-import { type ReactNode, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { memberActionsOf, successorsOf } from '../../../session/facts/members/memberActions.ts';
-import { isFreePlay } from '../../../session/facts/story/moments.ts';
-import { questionOf, whysOf } from '../../../session/facts/why/node.ts';
-import { messagesTo } from '../../../session/facts/why/whatIf.ts';
-import type { Why } from '../../../session/facts/why/why.ts';
+import { memberActionsOf, successorsOf } from '../../../session/facts/members/memberFacts.ts';
+import { isFreePlay } from '../../../session/facts/story/storyMoments.ts';
+import { messagesTo, supposableSteps, supposing, whyWhatIf } from '../../../session/facts/why/whatIf.ts';
+import { questionOf, whysOf } from '../../../session/facts/why/whyNode.ts';
+import type { SupposedStep, Why } from '../../../session/facts/why/whyQuestions.ts';
+import type { Envelope } from '../../../trace/event.ts';
+import type { MessageId } from '../../../trace/names.ts';
 import { Button } from '../../components/Button.tsx';
+import { Segmented } from '../../components/Controls.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import { Said } from '../../components/Said.tsx';
-import { commandAndTell } from '../../state/askCluster.ts';
-import { useCalm } from '../../state/calmPage.ts';
-import { useCluster, usePage } from '../../state/PageProvider.tsx';
+import { useCalm } from '../../state/calmParts.ts';
+import { commandAndTell } from '../../state/clusterActs.ts';
+import { useAllWords } from '../../state/language.tsx';
+import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
+import { useNodesFrame } from '../../state/timelineStore.ts';
 import { askWhy, openDialog, useUi } from '../../state/uiStore.ts';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { useNodesFrame } from '../../state/useNodesFrame.ts';
-import { usePageState } from '../../state/usePageState.ts';
-import { useAllWords } from '../../state/WordsProvider.tsx';
-import { Countdown } from './Countdown.tsx';
-import { Gone } from './Gone.tsx';
-import styles from './Inspector.module.css';
-import { InspectorHead } from './InspectorHead.tsx';
-import { MessageRows } from './MessageRows.tsx';
+import { useForesight } from '../../state/useForesight.ts';
+import { Countdown, Gone, InspectorHead, MessageRows, WhyBlock } from './InspectorParts.tsx';
 import { NodeTables } from './NodeTables.tsx';
-import { WhatIf } from './WhatIf.tsx';
-import { WhyBlock } from './WhyBlock.tsx';
+import inspectorStyles from './Inspector.module.css';
+import styles from './NodeInspector.module.css';
+
+/** More messages than this under way to one node would fill the panel. */
+const MESSAGES_SHOWN = 5;
+
+/** What would become of a node if something happened to it now; nothing is asked before somebody wants to know. */
+function WhatIf({ node }: { node: NodeFrame }) {
+  const words = useAllWords().whatIf;
+  const frame = useClusterState((state) => state.frame);
+  const [wanted, setWanted] = useState<SupposedStep | null>(null);
+  const [chosen, choose] = useState<MessageId | null>(null);
+  const steps = supposableSteps(node);
+  // A timer is a timer, whichever the node has.
+  const step = wanted === null ? null : (steps.find((each) => each === wanted) ?? (isTimer(wanted) ? (steps.find(isTimer) ?? null) : null));
+  const messages = step === 'hear' ? messagesTo(frame, node.id) : [];
+  const message = messages.find(({ id }) => id === chosen) ?? messages[0] ?? null;
+  const supposed = useMemo(() => {
+    const what = step === null ? null : supposing(node.id, step, message);
+    return { key: `${node.id} ${step ?? ''} ${message?.id ?? ''}`, what: what === null ? [] : [what] };
+  }, [node.id, step, message]);
+  const foresight = useForesight(supposed)?.[0] ?? null;
+  const answer = useRef<HTMLDivElement>(null);
+  const answered = foresight !== null;
+  // Who asks wants to see the answer; it may be below the panel's edge.
+  useEffect(() => {
+    if (wanted !== null && answered) answer.current?.scrollIntoView({ block: 'nearest' });
+  }, [wanted, answered]);
+  return (
+    <section className={inspectorStyles.block} aria-label={words.region(node.id)} data-testid="what-if">
+      <div className={styles.head}>
+        <span className={styles.lead} aria-hidden>
+          {words.lead}
+        </span>
+        <Segmented
+          label={words.label}
+          value={step ?? ''}
+          options={steps.map((value) => ({ value, label: words.steps[value] }))}
+          onChange={setWanted}
+          onClear={() => setWanted(null)}
+        />
+      </div>
+      {step === 'hear' && <Messages messages={messages} chosen={message} onChoose={choose} />}
+      {foresight !== null && (
+        <div ref={answer} className={styles.answer}>
+          <WhyBlock why={whyWhatIf(frame, foresight)} />
+        </div>
+      )}
+    </section>
+  );
+}
+
+function isTimer(step: SupposedStep): boolean {
+  return step === 'campaign' || step === 'heartbeat';
+}
+
+function Messages({
+  messages,
+  chosen,
+  onChoose,
+}: {
+  messages: readonly Envelope[];
+  chosen: Envelope | null;
+  onChoose: (id: MessageId) => void;
+}) {
+  const {
+    whatIf: words,
+    messages: { title: titleOf },
+  } = useAllWords();
+  if (messages.length === 0) return <p className={styles.none}>{words.nothingComes}</p>;
+  if (messages.length === 1) return null;
+  return (
+    <ul className={styles.messages} aria-label={words.coming}>
+      {messages.slice(0, MESSAGES_SHOWN).map(({ id, message }) => (
+        <li key={id}>
+          <button type="button" className={styles.message} aria-pressed={id === chosen?.id} onClick={() => onChoose(id)}>
+            <span>{titleOf(message)}</span>
+            <span className={styles.from}>{words.from(message.from)}</span>
+          </button>
+        </li>
+      ))}
+      {messages.length > MESSAGES_SHOWN && <li className={styles.none}>{words.more(messages.length - MESSAGES_SHOWN)}</li>}
+    </ul>
+  );
+}
 
 /** One node: what it is, the question of the moment, and its state as Figure 2 lists it. */
 export function NodeInspector({ id }: { id: NodeId }) {
@@ -48,14 +129,14 @@ export function NodeInspector({ id }: { id: NodeId }) {
         meta={<NextTimer node={node} />}
         actions={<NodeActions node={node} />}
       />
-      <div className={styles.block}>
+      <div className={inspectorStyles.block}>
         <WhyBlock why={why} />
         <OtherQuestions whys={whys.filter((each) => each !== why)} onAsk={want} />
       </div>
       <WhatIf node={node} />
       <Fields of={id}>
         <Incoming frame={frame} node={id} />
-        <div className={styles.block}>
+        <div className={inspectorStyles.block}>
           <NodeTables node={node} time={frame.time} />
         </div>
       </Fields>
@@ -68,7 +149,7 @@ function Fields({ of, children }: { of: NodeId; children: ReactNode }) {
   const { allFields } = useAllWords().yourTurn;
   if (!useCalm()) return children;
   return (
-    <details className={styles.fields}>
+    <details className={inspectorStyles.fields}>
       <summary>{allFields(of)}</summary>
       {children}
     </details>
@@ -77,7 +158,7 @@ function Fields({ of, children }: { of: NodeId; children: ReactNode }) {
 
 function NextTimer({ node }: { node: NodeFrame }) {
   const { node: own } = useAllWords().inspector;
-  if (node.status === 'down') return node.error === null ? own.diskIntact : <span className={styles.bad}>{node.error}</span>;
+  if (node.status === 'down') return node.error === null ? own.diskIntact : <span className={inspectorStyles.bad}>{node.error}</span>;
   const leads = node.role === 'leader';
   const at = leads ? node.heartbeatAt : node.electionAt;
   return (
@@ -104,10 +185,10 @@ function OtherQuestions({ whys, onAsk }: { whys: readonly Why[]; onAsk: (questio
   const { others, question } = useAllWords().why;
   if (whys.length === 0) return null;
   return (
-    <ul className={styles.questions} aria-label={others}>
+    <ul className={inspectorStyles.questions} aria-label={others}>
       {whys.map((why) => (
         <li key={questionOf(why)}>
-          <button type="button" className={styles.link} onClick={() => onAsk(questionOf(why))}>
+          <button type="button" className={inspectorStyles.link} onClick={() => onAsk(questionOf(why))}>
             <Said text={question(why)} still />
           </button>
         </li>
@@ -127,13 +208,13 @@ function Incoming({ frame, node }: { frame: Frame; node: NodeId }) {
   const messages = messagesTo(frame, node);
   if (messages.length === 0) return null;
   return (
-    <section className={styles.block} aria-label={words.title(node, messages.length)}>
+    <section className={inspectorStyles.block} aria-label={words.title(node, messages.length)}>
       <MessageRows
         title={words.title(node, messages.length)}
         messages={messages.slice(0, SHOWN)}
         tell={({ message, deliverAt }) => words.when(message.from, deliverAt === null ? null : deliverAt - frame.time)}
       />
-      {messages.length > SHOWN && <p className={styles.meta}>{words.more(messages.length - SHOWN)}</p>}
+      {messages.length > SHOWN && <p className={inspectorStyles.meta}>{words.more(messages.length - SHOWN)}</p>}
     </section>
   );
 }

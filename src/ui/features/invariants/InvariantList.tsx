@@ -2,9 +2,8 @@ import { Check, CircleAlert } from 'lucide-react';
 import type { InvariantStatus } from '../../../session/contract/frame.ts';
 import { Button } from '../../components/Button.tsx';
 import { Said } from '../../components/Said.tsx';
-import { useCluster, usePage } from '../../state/PageProvider.tsx';
-import { useAllWords } from '../../state/WordsProvider.tsx';
-import { useClusterState } from '../../state/useClusterState.ts';
+import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { useAllWords } from '../../state/language.tsx';
 import styles from './InvariantList.module.css';
 
 function Line({ invariant, onGo }: { invariant: InvariantStatus; onGo: () => void }) {

@@ -2,11 +2,10 @@ import { Check, CircleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { pillStatus } from '../../../session/facts/invariantsPill.ts';
 import { stuck } from '../../../session/facts/stuck.ts';
-import { Late } from '../../components/Late.tsx';
-import { lazyPart } from '../../components/lazyPart.ts';
+import { Late, lazyPart } from '../../components/lazyPart.tsx';
 import { Popover } from '../../components/Popover.tsx';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
+import { useClusterState } from '../../state/PageProvider.tsx';
+import { useWords } from '../../state/language.tsx';
 import styles from './InvariantsPill.module.css';
 
 const InvariantList = lazyPart(async () => (await import('./InvariantList.tsx')).InvariantList);

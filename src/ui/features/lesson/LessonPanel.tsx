@@ -1,20 +1,296 @@
-import { ChevronRight } from 'lucide-react';
-import type { KeyboardEvent } from 'react';
-import { IconButton } from '../../components/IconButton.tsx';
-import { Reading } from '../../components/Reading.tsx';
-import { useCalm } from '../../state/calmPage.ts';
-import { foldLesson, useAttempt, useCard, useFolded } from '../../state/lessons/lessonAttempts.ts';
-import { usePhase } from '../../state/lessons/usePhase.ts';
-import { useLessonWords } from '../../state/language.ts';
-import { usePage } from '../../state/PageProvider.tsx';
+import { ChevronLeft, ChevronRight, Presentation, RotateCcw } from 'lucide-react';
+import { type KeyboardEvent, useEffect, useMemo } from 'react';
+import type { CourseLesson } from '../../../scenarios/course.ts';
+import type { DoStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import { selectionOf } from '../../../session/facts/story/look.ts';
+import { seenOn } from '../../../session/lessons/holds.ts';
+import { rightOf } from '../../../session/lessons/lessonAnswers.ts';
+import { lessonSegment } from '../../../session/lessons/lessonRun.ts';
+import { fewestActions, type GoalNow, goalNow, isDone } from '../../../session/lessons/practice.ts';
+import { Button } from '../../components/Button.tsx';
+import { IconButton } from '../../components/Controls.tsx';
+import { Glossed } from '../../components/Glossed.tsx';
+import { GoalList } from '../../components/GoalList.tsx';
+import { SectionTag } from '../../components/NodeMarks.tsx';
+import { OnButton, Reading, Reply } from '../../components/Reading.tsx';
+import { useCalm } from '../../state/calmParts.ts';
+import { useLessonWords, useWords } from '../../state/language.tsx';
+import {
+  changeAttempt,
+  findOut,
+  foldLesson,
+  goToStep,
+  type Help,
+  keepProgress,
+  kindOf,
+  lessonAfter,
+  nextStep,
+  openLesson,
+  playAgain,
+  resetStep,
+  solve,
+  useAttempt,
+  useCard,
+  useFolded,
+  useGhosts,
+  usePhase,
+  useProgress,
+} from '../../state/lessons/walk.ts';
+import { openOffered } from '../../state/offered.ts';
+import { useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { present } from '../../state/roomStore.ts';
 import { hurry } from '../../state/storyWalk.ts';
-import { CardFoot, LessonCard } from './LessonCard.tsx';
-import { LessonFoot } from './LessonFoot.tsx';
-import { LessonHead } from './LessonHead.tsx';
+import { showOverRun } from '../../state/uiStore.ts';
+import { Prediction } from './Prediction.tsx';
+import { Reveal } from './Reveal.tsx';
+import { type LessonView, useDrawing, useLesson } from './useLesson.ts';
 import styles from './LessonPanel.module.css';
-import { StepBody } from './StepBody.tsx';
-import { useDrawing } from './useDrawing.ts';
-import { type LessonView, useLesson } from './useLesson.ts';
+import body from './StepBody.module.css';
+
+/** Which lesson, how far, and how long it will still take. */
+function LessonHead({ view: { lesson, at }, card }: { view: LessonView; card: boolean }) {
+  const page = usePage();
+  const words = useLessonWords();
+  const { bar } = useWords().app;
+  const { steps, minutes, number, name } = lesson;
+  const left = Math.ceil((minutes * (steps.length - at)) / steps.length);
+  return (
+    <header className={styles.head}>
+      <p className={styles.name}>{name}</p>
+      {!card && (
+        <IconButton label={words.reset} onClick={() => void resetStep(page, lesson, at)}>
+          <RotateCcw size={14} />
+        </IconButton>
+      )}
+
+      <IconButton label={bar.present} shortcut="Shift P" onClick={() => present(true)}>
+        <Presentation size={14} />
+      </IconButton>
+      <IconButton label={words.fold} className={styles.fold ?? ''} onClick={() => foldLesson(true)}>
+        <ChevronLeft size={16} />
+      </IconButton>
+      <div className={styles.bars} aria-hidden>
+        {steps.map((_, i) => (
+          <i key={i} data-is={card || i < at ? 'done' : i === at ? 'now' : 'ahead'} />
+        ))}
+      </div>
+      <p className={styles.place}>
+        <span>
+          {words.number[kindOf(lesson.id)](number)}
+          {!card && ` · ${words.step(at + 1, steps.length)}`}
+        </span>
+        {!card && <span>{words.left(left)}</span>}
+      </p>
+    </header>
+  );
+}
+
+/** Back, what else there is, and the button that goes on. They stay where they are. */
+function LessonFoot({ view }: { view: LessonView }) {
+  const page = usePage();
+  const words = useLessonWords();
+  const { lesson, at, step } = view;
+  const { answer, looks } = useAttempt(lesson.id, at);
+  const done = useDone(view);
+  const phase = usePhase(lesson.id, at);
+  const asks = step.kind === 'predict' && phase === 'asks';
+  const plays = phase === 'plays';
+  const sawAhead = step.kind === 'reveal' && step.saw.length > 0 && !looks;
+  // The calm page has it beside the strip.
+  const again = !useCalm() && 'until' in step && !asks && !plays;
+  const open = asks ? answer === null : !plays && !sawAhead && !done;
+  const last = at + 1 === lesson.steps.length && !sawAhead;
+  const goOn = (): void => {
+    if (asks) void findOut(page, lesson, at);
+    else if (sawAhead) changeAttempt(lesson.id, at, { looks: true });
+    else void nextStep(page, lesson, at, true);
+  };
+  return (
+    <>
+      {at > 0 && (
+        <Button onClick={() => (looks ? changeAttempt(lesson.id, at, { looks: false }) : void goToStep(page, lesson, at - 1))}>
+          {words.back}
+        </Button>
+      )}
+      {again && (
+        <Button look="quiet" icon={<RotateCcw size={13} />} onClick={() => playAgain(page)}>
+          {words.again}
+        </Button>
+      )}
+      {(asks || open) && (
+        <Button look="quiet" onClick={() => void nextStep(page, lesson, at, false)}>
+          {words.skip}
+        </Button>
+      )}
+      <OnButton
+        ready={plays || (asks && !open)}
+        disabledReason={open ? words.whyNotYet[asks ? 'answer' : looks ? 'saw' : 'goal'] : null}
+        onClick={({ detail }) => {
+          if (!plays) goOn();
+          // The second half of a double click isn't meant for what has just begun.
+          else if (detail < 2) page.seekEnd();
+        }}
+      >
+        {plays ? words.toTheEnd : asks ? words.findOut : last ? words.finish : words.next}
+      </OnButton>
+    </>
+  );
+}
+
+/** Whether what the step asks for is done, now or earlier: said rightly what was seen, or reached the goal. */
+function useDone({ lesson, at, step }: LessonView): boolean {
+  const { saw } = useAttempt(lesson.id, at);
+  const before = useProgress()[lesson.id]?.done.includes(at) === true;
+  const reached = useClusterState((state) => step.kind === 'do' && isDone(step, seenOn(state)));
+  const seen = useMemo(
+    () => (step.kind === 'reveal' ? rightOf(step.saw, lessonSegment(step.run, step.at, step.until))[0] : undefined),
+    [step],
+  );
+  if (before || reached) return true;
+  if (step.kind === 'reveal') return step.saw.length === 0 || (seen !== undefined && saw.includes(seen));
+  return step.kind !== 'do';
+}
+
+/** What stays of a lesson: how it begins, how it ends, and the rule. */
+function LessonCard({ lesson: { card } }: { lesson: CourseLesson }) {
+  const page = usePage();
+  const all = useWords();
+  const words = useLessonWords().card;
+  return (
+    <>
+      <h2 className={body.question} data-heading tabIndex={-1}>
+        {card.title}
+      </h2>
+      <dl className={styles.card}>
+        <dt>{words.start}</dt>
+        <dd>{card.start}</dd>
+        <dt>{words.end}</dt>
+        <dd>{card.end}</dd>
+        <dt>{words.rule}</dt>
+        <dd>
+          <Glossed text={card.rule} /> <SectionTag sections={card.cites} />
+        </dd>
+      </dl>
+      {card.without.length > 0 && (
+        <section className={styles.without}>
+          <h3>{words.without}</h3>
+          {card.without.map(({ text, bug }) => (
+            <button key={bug} type="button" className={styles.link} onClick={() => void openOffered(page, all, { bug })}>
+              <span>{text}</span>
+            </button>
+          ))}
+        </section>
+      )}
+    </>
+  );
+}
+
+/** Back into the lesson, to the course, or on to the next one. */
+function CardFoot({ lesson }: { lesson: CourseLesson }) {
+  const page = usePage();
+  const words = useLessonWords();
+  const next = lessonAfter(lesson.id);
+  return (
+    <>
+      <Button onClick={() => void goToStep(page, lesson, lesson.steps.length - 1)}>{words.back}</Button>
+      {next !== null && (
+        <Button look="quiet" onClick={() => showOverRun('course')}>
+          {words.card.course}
+        </Button>
+      )}
+      <OnButton onClick={() => (next === null ? showOverRun('course') : void openLesson(page, next.id))} title={next?.question}>
+        {next === null ? words.card.course : words.next}
+      </OnButton>
+    </>
+  );
+}
+
+/** Something to reach by hand: goals that tick themselves, how many actions it took, and help from the start. */
+function Practice({ view: { lesson, at }, step }: { view: LessonView; step: DoStep }) {
+  const page = usePage();
+  const words = useLessonWords();
+  const { help } = useAttempt(lesson.id, at);
+  const fewest = useMemo(() => fewestActions(step), [step]);
+  const wanted = useMemo(() => step.goals.map(({ when }) => when), [step]);
+  // Compared as text: most frames say the same.
+  const goals = JSON.parse(useClusterState((state) => JSON.stringify(step.goals.map((goal) => goalNow(goal, seenOn(state)))))) as GoalNow[];
+  const done = useClusterState((state) => isDone(step, seenOn(state)));
+  const actions = useClusterState(({ frame, story }) => frame.moment.commands - (story?.lesson?.begins.commands ?? 0));
+  useGhosts(wanted, done);
+  const byHand = done && !help.includes('solve');
+  useEffect(() => {
+    if (byHand) keepProgress(lesson.id, { done: at, actions });
+    // What is done on after it counts for nothing.
+    // oxlint-disable-next-line react/exhaustive-deps
+  }, [byHand, lesson, at]);
+  const ask = (kind: Help): void => {
+    if (kind === 'solve') void solve(page, lesson, at);
+    else changeAttempt(lesson.id, at, { help: [...help.filter((each) => each !== kind), kind] });
+    if (kind === 'show' && step.show.look !== null) page.first.select(selectionOf(step.show.look));
+  };
+  return (
+    <>
+      <div>
+        <h2 className={body.question} data-heading tabIndex={-1}>
+          {step.title}
+        </h2>
+        {step.words !== '' && (
+          <p className={body.words}>
+            <Glossed text={step.words} />
+          </p>
+        )}
+      </div>
+      <GoalList label={words.goals} of={words.of} was={words.was} goals={goals} />
+      <p className={styles.counts} role="status">
+        {done ? (
+          <strong>{help.includes('solve') ? words.solved : words.done(actions, fewest)}</strong>
+        ) : (
+          <>
+            <span>{words.actions(actions)}</span> <span>{words.fewest(fewest)}</span>
+          </>
+        )}
+      </p>
+      {!done && (
+        <div className={styles.help}>
+          {(['hint', 'show', 'solve'] as const).map((kind) => (
+            <Button key={kind} onClick={() => ask(kind)}>
+              {words.help[kind]}
+            </Button>
+          ))}
+        </div>
+      )}
+      {!done && help.includes('hint') && <Reply className={body.words}>{step.hint}</Reply>}
+      {!done && help.includes('show') && <Reply className={body.words}>{step.show.text}</Reply>}
+      {done && step.after !== null && <Reply className={body.after}>{step.after}</Reply>}
+    </>
+  );
+}
+
+/** What a step says and asks. Its words come first, then the question as the largest thing. */
+function StepBody({ view }: { view: LessonView }) {
+  const words = useLessonWords();
+  const { step } = view;
+  switch (step.kind) {
+    case 'predict':
+      return <Prediction view={view} step={step} />;
+    case 'reveal':
+      return <Reveal view={view} step={step} />;
+    case 'do':
+      return <Practice view={view} step={step} />;
+    case 'show':
+    case 'play':
+      return (
+        <>
+          <h2 className="spoken" data-heading tabIndex={-1}>
+            {words.kind[step.kind]}
+          </h2>
+          <p className={body.words}>
+            <Glossed text={step.words} />
+          </p>
+        </>
+      );
+  }
+}
 
 /** A lesson beside the stage: what it says, what it asks, and one button to go on. */
 export function LessonPanel() {

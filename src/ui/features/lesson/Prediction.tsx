@@ -1,19 +1,137 @@
-import { type ReactNode, useEffect, useId } from 'react';
+import { type ReactNode, useEffect, useId, useState } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
-import type { PredictStep } from '../../../scenarios/lesson/lesson.ts';
+import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import { highestTerm, newestLeader, nodeOf } from '../../../session/facts/clusterFacts.ts';
 import type { LessonAnswer } from '../../../session/lessons/lessonAnswers.ts';
+import { Button } from '../../components/Button.tsx';
 import { Glossed } from '../../components/Glossed.tsx';
-import { useLessonWords } from '../../state/language.ts';
-import { changeAttempt, useAttempt } from '../../state/lessons/lessonAttempts.ts';
-import { usePhase } from '../../state/lessons/usePhase.ts';
-import { useCluster } from '../../state/PageProvider.tsx';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { Drawing } from './Drawing.tsx';
-import { Numbers } from './Numbers.tsx';
-import { Options } from './Options.tsx';
-import { Outcome } from './Outcome.tsx';
-import styles from './StepBody.module.css';
+import { termColours, termVars } from '../../components/termInk.ts';
+import { useLessonWords } from '../../state/language.tsx';
+import { changeAttempt, useAttempt, usePhase } from '../../state/lessons/walk.ts';
+import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
+import { Options, Outcome } from './Outcome.tsx';
 import type { LessonView } from './useLesson.ts';
+import styles from './Prediction.module.css';
+import stepBodyStyles from './StepBody.module.css';
+
+interface NumbersProps {
+  readonly labels: readonly string[];
+  readonly numbers: readonly number[] | null;
+  readonly onChange: (numbers: readonly number[]) => void;
+}
+
+/** One small field a number. An answer is there once each has one. */
+function Numbers({ labels, numbers, onChange }: NumbersProps) {
+  const [typed, setTyped] = useState(() => labels.map((_, i) => String(numbers?.[i] ?? '')));
+  const type = (at: number, text: string): void => {
+    const next = typed.map((each, i) => (i === at ? text.replace(/\D/g, '').slice(0, 4) : each));
+    setTyped(next);
+    if (next.every((each) => each !== '')) onChange(next.map(Number));
+  };
+  return (
+    <div className={styles.numbers}>
+      {labels.map((label, i) => (
+        <label key={label} className={styles.number}>
+          <span>{label}</span>
+          <input inputMode="numeric" autoComplete="off" value={typed[i]} onChange={({ target }) => type(i, target.value)} />
+        </label>
+      ))}
+    </div>
+  );
+}
+
+/** The terms of a log in a row, dashed as what isn't there. `next`: with the place that comes next. */
+function Cells({ terms, next = false }: { terms: readonly number[]; next?: boolean }) {
+  const words = useLessonWords().drawing;
+  return (
+    <ol className={styles.cells}>
+      {terms.map((term, i) => (
+        <li key={i} style={termVars(term)} data-term aria-label={words.place(i + 1, term)}>
+          t{term}
+        </li>
+      ))}
+      {next && <li data-next aria-label={words.place(terms.length + 1, null)} />}
+    </ol>
+  );
+}
+
+/** As many as a log of a lesson has room for. */
+const LENGTH_MAX = 14;
+
+interface DrawingProps {
+  readonly node: NodeId;
+  readonly drawn: readonly number[] | null;
+  readonly onDraw: (terms: readonly number[]) => void;
+}
+
+/** The log that somebody expects, as terms, place after place. Digits set, Backspace takes the last one away. */
+function Drawing({ node, drawn, onDraw }: DrawingProps) {
+  const words = useLessonWords();
+  const highest = useClusterState(({ frame }) => highestTerm(frame));
+  const own = useTerms(node);
+  const leader = useClusterState(({ frame }) => newestLeader(frame)?.id ?? null);
+  const led = useTerms(leader ?? node);
+  const cells = drawn ?? [];
+  const add = (term: number): void => {
+    if (cells.length < LENGTH_MAX) onDraw([...cells, term]);
+  };
+  const remove = (): void => onDraw(cells.slice(0, -1));
+  const starts = [
+    { label: words.drawing.own(node), terms: own },
+    ...(leader === null || leader === node ? [] : [{ label: words.drawing.own(leader), terms: led }]),
+    { label: words.drawing.nothing, terms: [] },
+  ];
+  return (
+    <div className={styles.drawing}>
+      <div
+        role="group"
+        tabIndex={0}
+        aria-label={words.drawing.label(node)}
+        className={styles.row}
+        onKeyDown={(event) => {
+          const term = Number(event.key);
+          if (event.key === 'Backspace') remove();
+          else if (event.key !== ' ' && term >= 1 && term <= highest) add(term);
+          else return;
+          event.preventDefault();
+          event.stopPropagation();
+        }}
+      >
+        <Cells terms={cells} next />
+      </div>
+      <p className={styles.label}>{words.drawing.terms}</p>
+      <div className={styles.terms}>
+        {Array.from({ length: highest }, (_, i) => i + 1).map((term) => (
+          <button
+            key={term}
+            type="button"
+            aria-label={words.drawing.term(term)}
+            className={styles.term}
+            style={{ background: termColours(term).fill, color: termColours(term).on }}
+            onClick={() => add(term)}
+          >
+            {term}
+          </button>
+        ))}
+        <Button onClick={remove} disabled={cells.length === 0} aria-label={words.drawing.remove} title={words.drawing.remove}>
+          ←
+        </Button>
+      </div>
+      <p className={styles.label}>{words.drawing.begin}</p>
+      <div className={styles.starts}>
+        {starts.map(({ label, terms }) => (
+          <Button key={label} onClick={() => onDraw(terms)}>
+            {label}
+          </Button>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+function useTerms(id: NodeId): readonly number[] {
+  return useClusterState(({ frame }) => nodeOf(frame, id)?.entries.map(({ term }) => term) ?? [], 'shallow');
+}
 
 /** A question; once it is over, what came of it. */
 export function Prediction({ view: { lesson, at }, step }: { view: LessonView; step: PredictStep }) {
@@ -25,11 +143,11 @@ export function Prediction({ view: { lesson, at }, step }: { view: LessonView; s
   return (
     <>
       {step.words !== '' && (
-        <p className={styles.words}>
+        <p className={stepBodyStyles.words}>
           <Glossed text={step.words} />
         </p>
       )}
-      <h2 id={heading} className={styles.question} data-heading tabIndex={-1}>
+      <h2 id={heading} className={stepBodyStyles.question} data-heading tabIndex={-1}>
         {step.question}
       </h2>
       <Asked step={step} answer={answer} heading={heading} onAnswer={answered} />
@@ -106,7 +224,7 @@ function NodeChoice({ label, nodes, chosen, onChoose }: NodeChoiceProps) {
   };
   return (
     <>
-      <p className={styles.words}>{words.pickNode}</p>
+      <p className={stepBodyStyles.words}>{words.pickNode}</p>
       <Options
         label={label}
         options={all.map((node, i) => ({ mark: String(i + 1), text: node ?? words.nobody }))}

@@ -1,25 +1,73 @@
-import { useId, useMemo } from 'react';
-import type { PredictStep, RevealStep } from '../../../scenarios/lesson/lesson.ts';
-import { decidedRules, type DecidedRule, rightOf } from '../../../session/lessons/lessonAnswers.ts';
-import { removedEntries } from '../../../session/lessons/removedEntries.ts';
+import { type CSSProperties, useId, useMemo } from 'react';
+import { createPortal } from 'react-dom';
+import type { PredictStep, RevealStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import { positionOf } from '../../../session/facts/timeline/timelineData.ts';
+import { type DecidedRule, decidedRules, momentsIn, removedEntries, rightOf } from '../../../session/lessons/lessonAnswers.ts';
 import { lessonSegment } from '../../../session/lessons/lessonRun.ts';
 import { Glossed } from '../../components/Glossed.tsx';
+import { SectionTag } from '../../components/NodeMarks.tsx';
 import { Reply } from '../../components/Reading.tsx';
-import { SectionTag } from '../../components/SectionTag.tsx';
-import { termColours } from '../../components/term.ts';
-import { useCalm } from '../../state/calmPage.ts';
-import { usePage } from '../../state/PageProvider.tsx';
-import { changeAttempt, useAttempt } from '../../state/lessons/lessonAttempts.ts';
-import { useRevealed } from '../../state/lessons/useMarks.ts';
-import { usePhase } from '../../state/lessons/usePhase.ts';
-import { playAgain } from '../../state/lessons/walk.ts';
-import { useLessonWords } from '../../state/language.ts';
-import { Moments } from './Moments.tsx';
-import { Options } from './Options.tsx';
-import { Outcome } from './Outcome.tsx';
+import { termColours } from '../../components/termInk.ts';
+import { useCalm } from '../../state/calmParts.ts';
+import { useLessonWords } from '../../state/language.tsx';
+import { changeAttempt, playAgain, useAttempt, usePhase, useRevealed } from '../../state/lessons/walk.ts';
+import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { timelineOf, useTimelineState } from '../../state/timelineStore.ts';
+import { Options, Outcome } from './Outcome.tsx';
+import type { LessonView } from './useLesson.ts';
 import styles from './Reveal.module.css';
 import body from './StepBody.module.css';
-import type { LessonView } from './useLesson.ts';
+
+/** px; smaller where lanes stand close. */
+const LARGEST = 18;
+const SMALLEST = 14;
+
+/** The rules' numbers once more: on the timeline, at the events in which they decided. A click goes there. */
+function Moments({ rules }: { rules: readonly DecidedRule[] }) {
+  const cluster = useCluster();
+  const words = useLessonWords();
+  const picture = useTimelineState((state) => state.picture);
+  const moments = useClusterState(({ events }) => momentsIn(rules, events), 'shallow');
+  if (picture === null) return null;
+  const { axis, lanes } = timelineOf(cluster);
+  const { left, right, width, pitch } = picture.layout;
+  const size = Math.max(SMALLEST, Math.min(LARGEST, pitch));
+  return createPortal(
+    <div className={styles.moments} style={{ clipPath: `inset(0 ${width - right - size / 2}px 0 ${left - size / 2}px)` }}>
+      {moments.map((moment, i) => {
+        const y = picture.layout.lanes[lanes.indexOf(moment.node ?? '')];
+        if (y === undefined) return null;
+        // Of rules that decided in one event, each has its own place.
+        const before = moments.slice(0, i).filter(({ event }) => event === moment.event).length;
+        const label = words.moment(moment.number);
+        return (
+          <button
+            key={moment.number}
+            type="button"
+            // By keyboard they are reached in the lesson.
+            tabIndex={-1}
+            aria-label={label}
+            title={`${label}: ${moment.so}`}
+            className={styles.momentsMoment}
+            style={
+              {
+                '--at': positionOf(axis, { id: moment.event, time: moment.time }),
+                '--aside': before * (size + 1),
+                top: y,
+                width: size,
+                height: size,
+              } as CSSProperties
+            }
+            onClick={() => cluster.seekEvent(moment.event)}
+          >
+            {moment.number}
+          </button>
+        );
+      })}
+    </div>,
+    picture.element,
+  );
+}
 
 /** What came of the question before; then, on a page of its own, what was seen. */
 export function Reveal({ view: { lesson, at }, step }: { view: LessonView; step: RevealStep }) {

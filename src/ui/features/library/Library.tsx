@@ -1,26 +1,151 @@
+import { Search as Lens, X } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { searchIn } from '../../../base/search.ts';
-import type { StoryLevel } from '../../../trace/storyText.ts';
-import { Button } from '../../components/Button.tsx';
-import { Segmented } from '../../components/Segmented.tsx';
-import { type Bookmarks, useBookmarks } from '../../state/bookmarks.ts';
-import { useAskedWords } from '../../state/language.ts';
+import type { StoryLevel } from '../../../trace/scenario.ts';
+import { Button, Kbd } from '../../components/Button.tsx';
+import { IconButton, Segmented } from '../../components/Controls.tsx';
+import { useAskedWords, useLibraryWords } from '../../state/language.tsx';
 import { openOffered } from '../../state/offered.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { useLayout } from '../../state/roomStore.ts';
+import { type Bookmarks, useBookmarks } from '../../state/storyWalk.ts';
 import { showOverRun } from '../../state/uiStore.ts';
-import { useLibraryWords } from '../../state/WordsProvider.tsx';
-import { Aside } from './Aside.tsx';
-import { moveFocus } from './cardKeys.ts';
-import { GoOn } from './GoOn.tsx';
-import { Level } from './Level.tsx';
-import styles from './Library.module.css';
-import type { OpenItem } from './LibraryCard.tsx';
+import { Level, LibraryCard, type OpenItem } from './LibraryCard.tsx';
+import { Aside, GoOn, Nav } from './LibrarySides.tsx';
 import { type LibraryItem, type LibraryStep, stepsOf } from './librarySteps.ts';
-import { Nav } from './Nav.tsx';
 import { Recent, useKept } from './Recent.tsx';
-import { Search } from './Search.tsx';
-import { StepSection } from './StepSection.tsx';
+import styles from './Library.module.css';
+
+interface StepSectionProps {
+  readonly step: Pick<LibraryStep, 'id' | 'number' | 'title' | 'detail'>;
+  readonly items: readonly LibraryItem[];
+  readonly marks: Bookmarks;
+  /** The key of the card that Tab leads to. */
+  readonly current: string | null;
+  readonly onOpen: OpenItem;
+}
+
+/** One step of the course, or what was found. */
+function StepSection({ step: { id, number, title, detail }, items, marks, current, onOpen }: StepSectionProps) {
+  return (
+    <section className={styles.step} aria-label={title} data-step={id}>
+      <h3 className={styles.sectionTitle}>
+        {number !== null && <span className={styles.number}>{number}</span>}
+        {title}
+      </h3>
+      {detail !== null && <p className={styles.sectionDetail}>{detail}</p>}
+      <ul className={styles.cards}>
+        {items.map((item) => (
+          <LibraryCard key={item.key} item={item} mark={marks[item.key]} current={item.key === current} onOpen={onOpen} />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+// The arrow keys among the cards, as the eye has them.
+
+interface CardCorner {
+  readonly left: number;
+  readonly top: number;
+}
+
+/** Within so many px two cards begin on one line. */
+const SAME = 4;
+
+/** Where an arrow key leads from box `at`; null: nowhere. Left and right go on over the ends of rows, up and down keep to the column. */
+export function neighbour(boxes: readonly CardCorner[], at: number, key: string): number | null {
+  const from = boxes[at];
+  if (from === undefined) return null;
+  if (key === 'ArrowLeft') return at > 0 ? at - 1 : null;
+  if (key === 'ArrowRight') return at < boxes.length - 1 ? at + 1 : null;
+  const down = key === 'ArrowDown' ? 1 : key === 'ArrowUp' ? -1 : 0;
+  const beyond = boxes.flatMap((box, i) =>
+    (box.top - from.top) * down > SAME ? [{ i, away: Math.abs(box.top - from.top), aside: Math.abs(box.left - from.left) }] : [],
+  );
+  const nearest = Math.min(...beyond.map(({ away }) => away));
+  const row = beyond.filter(({ away }) => away <= nearest + SAME);
+  return row.sort((a, b) => a.aside - b.aside)[0]?.i ?? null;
+}
+
+/** Moves the focus among the cards in `within`; gives whether the key was one that does. */
+function moveFocus(within: HTMLElement, card: Element, key: string): boolean {
+  if (!key.startsWith('Arrow')) return false;
+  const cards = [...within.querySelectorAll<HTMLElement>('[data-card]')];
+  const next = neighbour(
+    cards.map((each) => each.getBoundingClientRect()),
+    cards.findIndex((each) => each === card),
+    key,
+  );
+  if (next !== null) cards[next]?.focus();
+  return true;
+}
+
+interface SearchProps {
+  readonly query: string;
+  readonly onChange: (query: string) => void;
+  /** Enter opens what was found first. */
+  readonly onEnter: () => void;
+  /** The arrow down leads to what was found. */
+  readonly onDown: () => void;
+  /** Escape with nothing to clear. */
+  readonly onLeave: () => void;
+}
+
+/** The field over the steps, which `/` leads to from anywhere in the library. */
+function Search({ query, onChange, onEnter, onDown, onLeave }: SearchProps) {
+  const words = useLibraryWords().library;
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent) => {
+      const typing = event.target instanceof Element && event.target.closest('input, textarea, [role=dialog]') !== null;
+      if (event.key !== '/' || event.defaultPrevented || typing) return;
+      event.preventDefault();
+      field.current?.focus();
+    };
+    window.addEventListener('keydown', onKey);
+    return () => window.removeEventListener('keydown', onKey);
+  }, []);
+  const does: Readonly<Record<string, () => void>> = {
+    Enter: onEnter,
+    ArrowDown: onDown,
+    Escape: () => (query === '' ? onLeave() : onChange('')),
+  };
+  return (
+    <div className={styles.search} role="search">
+      <Lens size={15} aria-hidden />
+      <input
+        ref={field}
+        type="text"
+        value={query}
+        placeholder={words.search}
+        aria-label={words.searchLabel}
+        spellCheck={false}
+        autoComplete="off"
+        onChange={(event) => onChange(event.target.value)}
+        onKeyDown={(event) => {
+          const act = does[event.key];
+          if (act === undefined || event.nativeEvent.isComposing) return;
+          event.preventDefault();
+          act();
+        }}
+      />
+      {query === '' ? (
+        <Kbd>/</Kbd>
+      ) : (
+        <IconButton
+          label={words.clear}
+          onClick={() => {
+            onChange('');
+            field.current?.focus();
+          }}
+        >
+          <X size={14} />
+        </IconButton>
+      )}
+    </div>
+  );
+}
 
 /** A step counts as shown from this far under the top on, in px. */
 const HEAD = 120;

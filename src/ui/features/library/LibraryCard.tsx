@@ -1,13 +1,56 @@
 import { Check, CircleAlert } from 'lucide-react';
+import { type CSSProperties, memo } from 'react';
 import { sketches } from 'virtual:sketches';
-import { memo } from 'react';
-import { SectionTag } from '../../components/SectionTag.tsx';
-import type { Bookmark } from '../../state/bookmarks.ts';
-import { useLibraryWords } from '../../state/WordsProvider.tsx';
-import styles from './LibraryCard.module.css';
-import { Level } from './Level.tsx';
-import { Picture } from './Picture.tsx';
+import { colouredByNumber } from '../../../session/facts/colouredTerms.ts';
+import { type SketchPath, sketchSize } from '../../../session/facts/sketch.ts';
+import type { StoryLevel } from '../../../trace/scenario.ts';
+import { SectionTag } from '../../components/NodeMarks.tsx';
+import { termColours } from '../../components/termInk.ts';
+import { useLibraryWords } from '../../state/language.tsx';
+import type { Bookmark } from '../../state/storyWalk.ts';
 import type { LibraryItem } from './librarySteps.ts';
+import styles from './LibraryCard.module.css';
+
+/** One to three squares; said in words. */
+export function Level({ level }: { level: StoryLevel }) {
+  const { named } = useLibraryWords().library.level;
+  return (
+    <span className={styles.level} title={named[level]}>
+      {[1, 2, 3].map((each) => (
+        <span key={each} className={styles.square} data-full={each <= level} />
+      ))}
+      <span className="spoken">{named[level]}</span>
+    </span>
+  );
+}
+
+interface PictureProps {
+  readonly paths: readonly SketchPath[];
+  readonly small?: boolean;
+  /** Where the run stands, as a share of the width; null: at its beginning, like all that wasn’t opened yet. */
+  readonly playhead?: number | null;
+}
+
+/** A run’s timeline at a glance, drawn from the run itself. What it tells stands beside it in words. */
+export const Picture = memo(function Picture({ paths, small = false, playhead = null }: PictureProps) {
+  const { terms } = colouredByNumber(paths.flatMap(([mark, term]) => (mark === 'leader' || mark === 'oldLeader' ? [term] : [])));
+  return (
+    <svg className={small ? styles.small : styles.picture} viewBox={`0 0 ${sketchSize.width} ${sketchSize.height}`} aria-hidden>
+      {paths.map(([mark, term, path]) => {
+        const { fill, line } = termColours(term, terms);
+        return (
+          <path
+            key={`${mark} ${path.slice(0, 24)} ${term}`}
+            data-mark={mark}
+            d={path}
+            style={{ '--term': mark === 'leader' ? fill : line } as CSSProperties}
+          />
+        );
+      })}
+      {playhead !== null && <path data-mark="playhead" d={`M${Math.round(playhead * sketchSize.width)} 0V${sketchSize.height}`} />}
+    </svg>
+  );
+});
 
 export type OpenItem = (item: LibraryItem, resume: boolean) => void;
 

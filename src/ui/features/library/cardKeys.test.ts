@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { neighbour } from './cardKeys.ts';
+import { neighbour } from './Library.tsx';
 
 it('goes through two steps with two columns, the first of which ends with one card', () => {
   const boxes = [

@@ -1,14 +1,15 @@
-/** What the library holds, in the order of the course, and all that can be searched of it. */
+// What the library holds, in the order of the course, and all that can be searched of it.
+
 import { bugZoo } from '../../../bugs/zoo.ts';
 import { comparisons } from '../../../scenarios/comparisons.ts';
 import { libraryGroups } from '../../../scenarios/library.ts';
+import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
 import { translatedStory, translatedText } from '../../../scenarios/translation.ts';
-import { zooScenarios } from '../../../scenarios/zoo.ts';
-import type { ScenarioDocument } from '../../../trace/scenario.ts';
-import type { StoryLevel } from '../../../trace/storyText.ts';
+import type { ScenarioDocument, StoryLevel } from '../../../trace/scenario.ts';
 import type { LibraryWords } from '../../../words/catalogue.ts';
-import { pageTranslation } from '../../state/language.ts';
+import { pageTranslation } from '../../state/language.tsx';
 import { keyOf, type OfferedName } from '../../state/offered.ts';
+import type { Bookmark, Bookmarks } from '../../state/storyWalk.ts';
 
 export interface LibraryItem {
   readonly key: string;
@@ -88,4 +89,29 @@ export function stepsOf(words: LibraryWords): LibraryStep[] {
     { id: 'zoo', title: zoo, number: null, detail: zooDetail, items: bugs },
     { id: 'sideBySide', title: sideBySide, number: null, detail: sideBySideDetail, items: pairs },
   ];
+}
+
+// Where somebody who comes back goes on. Pure.
+
+/** The run that was left last before its end; null: none was. */
+export function lastLeft(steps: readonly LibraryStep[], marks: Bookmarks): { readonly item: LibraryItem; readonly mark: Bookmark } | null {
+  const left = steps.flatMap(({ items }) =>
+    items.flatMap((item) => {
+      const mark = marks[item.key];
+      return mark === undefined || mark.seen ? [] : [{ item, mark }];
+    }),
+  );
+  return left.sort((a, b) => b.mark.at - a.mark.at)[0] ?? null;
+}
+
+/** The first of the course that wasn’t seen. */
+export function nextOfCourse(steps: readonly LibraryStep[], marks: Bookmarks): LibraryItem | null {
+  const course = steps.flatMap(({ number, items }) => (number === null ? [] : items));
+  return course.find(({ key }) => marks[key]?.seen !== true) ?? null;
+}
+
+/** Midnights between two moments, in ms since 1970: this morning is today, late last night is yesterday. */
+export function daysAgo(then: number, now: number): number {
+  const day = (at: number): number => new Date(at).setHours(12, 0, 0, 0);
+  return Math.max(0, Math.round((day(now) - day(then)) / 86_400_000));
 }

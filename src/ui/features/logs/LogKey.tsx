@@ -1,13 +1,13 @@
 import { memo } from 'react';
 import type { Term } from '../../../raft/types.ts';
 import type { CellFate } from '../../../session/facts/clusterFacts.ts';
-import { termVars } from '../../components/term.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
-import type { KeyItem } from './fates.ts';
-import { Triangle } from './LeaderMarks.tsx';
+import { termVars } from '../../components/termInk.ts';
+import { useWords } from '../../state/language.tsx';
+import type { KeyItem } from './matrixModel.ts';
+import { Triangle } from './MatrixRow.tsx';
 import cellStyles from './LogCell.module.css';
 import styles from './LogKey.module.css';
-import { Explained } from '../../components/Explained.tsx';
+import { Explained } from '../../components/Glossed.tsx';
 
 /** Explains the marks that are on screen, and no others. */
 export function LogKey({

@@ -1,15 +1,149 @@
-import { memo } from 'react';
-import type { LogIndex } from '../../../raft/types.ts';
+import { memo, useState } from 'react';
+import type { Entry, LogIndex, NodeId } from '../../../raft/types.ts';
 import type { NodeFrame } from '../../../session/contract/frame.ts';
-import { entryAt, lastLogIndex } from '../../../session/facts/clusterFacts.ts';
-import { termVars } from '../../components/term.ts';
-import { fateIn } from './fates.ts';
-import { columnX, lineX, type LogColumns, type MatrixSizes } from './geometry.ts';
-import { Ghosts } from './Ghosts.tsx';
-import { LogCell } from './LogCell.tsx';
+import { type CellFate, entryAt, lastLogIndex } from '../../../session/facts/clusterFacts.ts';
+import { Animated, type StyleChange } from '../../components/Animated.tsx';
+import { termVars } from '../../components/termInk.ts';
+import { useWords } from '../../state/language.tsx';
+import type { MotionGate } from '../../state/motion.ts';
+import { columnX, lineX, type LogColumns, type MatrixSizes, TERM_ONLY } from './geometry.ts';
+import { fateIn } from './matrixModel.ts';
+import logCellStyles from './LogCell.module.css';
 import styles from './LogRow.module.css';
-import type { MotionGate } from '../../state/motionGate.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
+
+// Which entries a row has lost: truncation as the eye should see it.
+
+// A row that loses more than this at once was not truncated by one message but replaced.
+const MOST = 24;
+
+/** Entries of `before` between `first` and `last` that `now` lacks or has with another term, when there are few enough to show. */
+export function removedEntries(before: readonly Entry[], now: readonly Entry[], first: LogIndex, last: LogIndex): Entry[] {
+  const nowFrom = now[0]?.index ?? Infinity;
+  const beforeFrom = before[0]?.index ?? Infinity;
+  const gone: Entry[] = [];
+  for (let index = Math.max(first, beforeFrom); index <= last; index += 1) {
+    const old = before[index - beforeFrom];
+    if (old === undefined) break;
+    // What lies before the log now has been compacted, not truncated.
+    if (index < nowFrom && nowFrom !== Infinity) continue;
+    if (now[index - nowFrom]?.term !== old.term) gone.push(old);
+    if (gone.length > MOST) return [];
+  }
+  return gone;
+}
+
+export interface LogCellProps {
+  node: NodeId;
+  entry: Entry;
+  fate: CellFate;
+  /** Position in px from the left end of the axis, and the cell's width. */
+  x: number;
+  width: number;
+  down: boolean;
+  selected: boolean;
+  /** An invariant was broken by this entry. */
+  broken: boolean;
+  gate: MotionGate;
+}
+
+const FILL: StyleChange = { styles: { clipPath: ['inset(0% 100% 0% 0%)', 'inset(0% 0% 0% 0%)'] }, seconds: 0.18, linear: true };
+const isCommitted = (fate: CellFate) => fate === 'committed' || fate === 'committedHere';
+
+/** One entry of one node. Becoming committed fills it from left to right. */
+const LogCell = memo(function LogCell(props: LogCellProps) {
+  const { node, entry, fate, x, width, down, selected, broken, gate } = props;
+  const [shown, setShown] = useState(fate);
+  // While a cell fills, what it was stays visible beneath.
+  const [fillingFrom, setFillingFrom] = useState<CellFate | null>(null);
+  if (shown !== fate) {
+    setShown(fate);
+    setFillingFrom(gate.open && isCommitted(fate) && !isCommitted(shown) ? shown : null);
+  }
+  return (
+    <div
+      role="gridcell"
+      id={`log-${node}-${entry.index}`}
+      data-testid={`cell-${node}-${entry.index}`}
+      data-index={entry.index}
+      data-node={node}
+      data-fate={fate}
+      aria-selected={selected}
+      title={useWords().logs.cellTitle(node, entry, fate, down)}
+      className={logCellStyles.cell}
+      data-slim={width === TERM_ONLY || undefined}
+      data-down={down || undefined}
+      data-selected={selected || undefined}
+      data-broken={broken || undefined}
+      style={{ ...termVars(entry.term), left: x, width }}
+    >
+      <CellFace entry={entry} fate={fillingFrom ?? fate} />
+      {fillingFrom !== null && (
+        <Animated className={logCellStyles.fill} change={FILL} onDone={() => setFillingFrom(null)}>
+          <CellFace entry={entry} fate={fate} />
+        </Animated>
+      )}
+    </div>
+  );
+});
+
+/** What the cell looks like; also used for the ghost of a removed one. */
+export function CellFace({ entry, fate }: { entry: Entry; fate: CellFate }) {
+  const words = useWords().logs;
+  return (
+    <div className={logCellStyles.face} data-fate={fate} data-config={(entry.command !== null && 'config' in entry.command) || undefined}>
+      <span className={logCellStyles.term}>
+        {words.cellTerm(entry.term)} {words.cellStamp(entry.command)}
+      </span>
+      <span className={logCellStyles.command} data-noop={entry.command === null || undefined}>
+        {words.cellText(entry.command)}
+      </span>
+    </div>
+  );
+}
+
+const COLLAPSE: StyleChange = { styles: { transform: ['scaleX(1)', 'scaleX(0)'], opacity: ['1', '0.6'] }, seconds: 0.24 };
+const none: readonly Entry[] = [];
+
+/** Truncated entries collapse leftward where they stood; then they are gone. */
+function Ghosts({
+  entries,
+  first,
+  last,
+  xOf,
+  width,
+  gate,
+}: {
+  entries: readonly Entry[];
+  first: number;
+  last: number;
+  xOf: (index: number) => number;
+  width: number;
+  gate: MotionGate;
+}) {
+  const [before, setBefore] = useState(entries);
+  const [gone, setGone] = useState(none);
+  if (before !== entries) {
+    setBefore(entries);
+    const removed = gate.open ? removedEntries(before, entries, first, last) : none;
+    if (removed.length > 0 || !gate.open) setGone(removed);
+  }
+  return gone.map((entry) => (
+    <div
+      key={`${entry.index} ${entry.term}`}
+      aria-hidden
+      className={logCellStyles.ghost}
+      style={{ ...termVars(entry.term), left: xOf(entry.index), width }}
+    >
+      <Animated
+        className={logCellStyles.collapsing}
+        change={COLLAPSE}
+        onDone={() => setGone((all) => all.filter((each) => each !== entry))}
+      >
+        <CellFace entry={entry} fate="doomed" />
+      </Animated>
+    </div>
+  ));
+}
 
 export interface LogRowProps {
   node: NodeFrame;
@@ -17,7 +151,7 @@ export interface LogRowProps {
   sizes: MatrixSizes;
   first: LogIndex;
   last: LogIndex;
-  /** One letter a column from `first` on; see fates.ts. */
+  /** One letter a column from `first` on; see matrixModel.ts. */
   fates: string;
   selected: LogIndex | null;
   /** Indexes of this node's entries that broke an invariant, joined by commas. */

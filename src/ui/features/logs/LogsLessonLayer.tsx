@@ -1,18 +1,16 @@
 import { useLayoutEffect } from 'react';
 import type { LogIndex } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import type { GoalGhost } from '../../../session/lessons/ghosts.ts';
-import type { RemovedEntry } from '../../../session/lessons/removedEntries.ts';
-import { momentsIn } from '../../../session/lessons/lessonMoments.ts';
-import { committedIndex, entryAt, lastLogIndex } from '../../../session/facts/clusterFacts.ts';
-import { termVars } from '../../components/term.ts';
-import type { LessonMarks } from '../../state/lessonMarks.ts';
-import { useLessonWords } from '../../state/language.ts';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
+import { committedIndex, entryAt, lastLogIndex, termAt } from '../../../session/facts/clusterFacts.ts';
+import { momentsIn, type RemovedEntry } from '../../../session/lessons/lessonAnswers.ts';
+import type { GoalGhost } from '../../../session/lessons/practice.ts';
+import { termVars } from '../../components/termInk.ts';
+import { useLessonWords, useWords } from '../../state/language.tsx';
+import { useClusterState } from '../../state/PageProvider.tsx';
+import type { DrawnLog, LessonMarks } from '../../state/pointing.ts';
 import { columnX, lineX, type LogColumns, type MatrixSizes } from './geometry.ts';
-import { CellFace } from './LogCell.tsx';
-import styles from './LessonLayer.module.css';
+import { CellFace } from './LogRow.tsx';
+import styles from './LogsLessonLayer.module.css';
 
 interface Matrix {
   readonly frame: Frame;
@@ -116,6 +114,49 @@ function Gone({ node, row, lost, matrix }: { node: NodeFrame; row: number; lost:
         </div>
       ))}
       <p>{words.gone(lost.length, shown.length, lost.at(-1)?.time ?? 0)}</p>
+    </div>
+  );
+}
+
+/** The log that somebody expects, under the node's own, column by column. Afterwards a bar stands over what differs. */
+export function DrawnRow({
+  drawn: { terms, open },
+  node,
+  axis,
+  sizes,
+}: {
+  drawn: DrawnLog;
+  node: NodeFrame;
+  axis: LogColumns;
+  sizes: MatrixSizes;
+}) {
+  const words = useWords().logs;
+  const places = Array.from({ length: axis.last - axis.base }, (_, i) => axis.base + 1 + i);
+  return (
+    <div className={styles.row} style={{ height: sizes.pitch }} aria-hidden>
+      <span className={styles.head} style={{ width: sizes.head }}>
+        {words.drawing}
+      </span>
+      {places.map((index) => {
+        const term = terms[index - 1];
+        const at = { left: sizes.head + columnX(axis, sizes, index), width: sizes.cell, height: sizes.cellHeight };
+        const differs = !open && (term ?? null) !== termAt(node, index);
+        if (term === undefined)
+          return open || differs ? (
+            <i
+              key={index}
+              className={styles.rowCell}
+              style={at}
+              data-next={(open && index === terms.length + 1) || undefined}
+              data-differs={differs || undefined}
+            />
+          ) : null;
+        return (
+          <span key={index} className={styles.rowCell} style={{ ...at, ...termVars(term) }} data-term data-differs={differs || undefined}>
+            {words.cellTerm(term)}
+          </span>
+        );
+      })}
     </div>
   );
 }

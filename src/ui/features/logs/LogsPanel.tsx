@@ -1,19 +1,17 @@
 import { useMemo, useRef, useState, type ReactNode } from 'react';
-import { clusterConfig, halvesOf } from '../../../session/facts/members/membership.ts';
-import { spareNodes } from '../../../session/facts/members/spare.ts';
+import { clusterConfig, halvesOf } from '../../../session/facts/members/memberFacts.ts';
+import { spareNodes } from '../../../session/facts/logFacts.ts';
 import { newestLeader } from '../../../session/facts/clusterFacts.ts';
-import type { CopiesView } from '../../../session/facts/copies.ts';
-import { Explained } from '../../components/Explained.tsx';
-import { useLayout } from '../../state/roomStore.ts';
-import { useMediaQuery } from '../../state/useMediaQuery.ts';
+import type { CopiesView } from '../../../session/facts/entryCopies.ts';
+import { Explained } from '../../components/Glossed.tsx';
+import { useLayout, useMediaQuery } from '../../state/roomStore.ts';
 import { axisOf, cellWidth, sizesFor } from './geometry.ts';
 import { LogMatrix } from './LogMatrix.tsx';
 import styles from './LogsPanel.module.css';
 import { useBox } from '../../state/useBox.ts';
-import { useNodesFrame } from '../../state/useNodesFrame.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
-import { useCalm } from '../../state/calmPage.ts';
-import { useCalmPart } from '../../state/calmParts.ts';
+import { useNodesFrame } from '../../state/timelineStore.ts';
+import { useWords } from '../../state/language.tsx';
+import { useCalm, useCalmPart } from '../../state/calmParts.ts';
 
 /** px at either side of the matrix. */
 const PADDING = 16;

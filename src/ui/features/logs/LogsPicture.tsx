@@ -1,16 +1,58 @@
-import { useMemo, type CSSProperties } from 'react';
-import { highestTerm } from '../../../session/facts/clusterFacts.ts';
-import { useClusterState } from '../../state/useClusterState.ts';
-import type { MotionGate } from '../../state/motionGate.ts';
-import { useNodesFrame } from '../../state/useNodesFrame.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
-import type { keyItems, keyTerms, rowFates } from './fates.ts';
+import { type CSSProperties, useMemo } from 'react';
+import type { LogIndex } from '../../../raft/types.ts';
+import type { Frame } from '../../../session/contract/frame.ts';
+import { committedIndex, highestTerm } from '../../../session/facts/clusterFacts.ts';
+import type { CommitNeed } from '../../../session/facts/entryCopies.ts';
+import { useWords } from '../../state/language.tsx';
+import type { MotionGate } from '../../state/motion.ts';
+import { useClusterState } from '../../state/PageProvider.tsx';
+import { useNodesFrame } from '../../state/timelineStore.ts';
+import type { axisOf, cellWidth, MatrixSizes, sizesFor } from './geometry.ts';
 import type { LogKey } from './LogKey.tsx';
-import styles from './LogsPicture.module.css';
-import type { MatrixHeads } from './MatrixHeads.tsx';
-import type { MatrixOverlay } from './MatrixOverlay.tsx';
+import type { keyItems, keyTerms, MatrixModel, matrixModel, rowFates } from './matrixModel.ts';
+import type { MatrixHeads, MatrixOverlay } from './MatrixOverlay.tsx';
 import type { MatrixRow } from './MatrixRow.tsx';
-import { type Measures, picturedLogs } from './pictured.ts';
+import styles from './LogsPicture.module.css';
+
+// Which columns of the logs a picture has room for.
+
+/** Of the panel, whose file has them. */
+export interface Measures {
+  readonly axisOf: typeof axisOf;
+  readonly cellWidth: typeof cellWidth;
+  readonly matrixModel: typeof matrixModel;
+  readonly sizesFor: typeof sizesFor;
+}
+
+export interface PicturedLogs {
+  readonly model: MatrixModel;
+  readonly sizes: MatrixSizes;
+  /** Indexes that are left out before and after those in the picture. */
+  readonly before: number;
+  readonly after: number;
+}
+
+/** The newest columns that `width` px have room for; the end of what is committed is among them. */
+export function picturedLogs(
+  frame: Frame,
+  width: number,
+  sayNeed: (need: CommitNeed) => string,
+  { axisOf, cellWidth, matrixModel, sizesFor }: Measures,
+): PicturedLogs {
+  const all = axisOf(frame.nodes);
+  const sizes = sizesFor(frame.nodes.length, cellWidth(width, all.last - all.base + (all.hasSnapshot ? 1 : 0), false), 'tall');
+  const most = Math.floor((width - sizes.head) / sizes.column);
+  const modelOf = (base: LogIndex, last: LogIndex): MatrixModel =>
+    matrixModel(frame, sizes, sayNeed, 'leader', { base, last, hasSnapshot: all.hasSnapshot && base === all.base });
+  const fits = (model: MatrixModel): boolean => sizes.head + model.width <= width;
+  // Before the last that is committed.
+  const latest = Math.max(all.base, committedIndex(frame) - 1);
+  let base = Math.min(latest, Math.max(all.base, all.last - most));
+  while (base < latest && !fits(modelOf(base, all.last))) base += 1;
+  let last = Math.min(all.last, base + most);
+  while (last > base + 1 && !fits(modelOf(base, last))) last -= 1;
+  return { model: modelOf(base, last), sizes, before: base - all.base, after: Math.max(0, all.last - 1 - last) };
+}
 
 /** Of the panel as well. */
 interface Parts extends Measures {

@@ -1,11 +1,68 @@
-import type { Frame } from '../../../session/contract/frame.ts';
-import { entryAt, lastLogIndex } from '../../../session/facts/clusterFacts.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
-import { CommitLine } from './CommitLine.tsx';
-import { DoomNote } from './DoomNote.tsx';
-import type { MatrixSizes } from './geometry.ts';
-import styles from './LogMatrix.module.css';
-import { bracketX, type MatrixModel } from './matrixModel.ts';
+// What stands over the rows of the logs: the columns' heads, the commit line, and notes on entries that will be removed.
+
+import { memo } from 'react';
+import type { LogIndex, Term } from '../../../raft/types.ts';
+import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
+import { committedIndex, entryAt, lastLogIndex, votesNeeded } from '../../../session/facts/clusterFacts.ts';
+import { type CopiesView, votersOf } from '../../../session/facts/entryCopies.ts';
+import type { DoomedRun } from '../../../session/facts/logFacts.ts';
+import { termVars } from '../../components/termInk.ts';
+import { useWords } from '../../state/language.tsx';
+import { columnX, type LogColumns, type MatrixSizes } from './geometry.ts';
+import { bracketX, copyLetters, type MatrixModel } from './matrixModel.ts';
+import styles from './MatrixOverlay.module.css';
+import logMatrixStyles from './LogMatrix.module.css';
+
+/** The upright line that has everything committed on its left; dashed where that is only `believed`. */
+const CommitLine = memo(function CommitLine({
+  x,
+  height,
+  need,
+  said,
+  believed,
+}: {
+  x: number;
+  height: number;
+  need: string;
+  said: string;
+  believed: boolean;
+}) {
+  return (
+    <div className={styles.line} data-believed={believed || undefined} style={{ left: x, height }}>
+      <span className={styles.committed}>{said}</span>
+      <span className={styles.need}>{need}</span>
+    </div>
+  );
+});
+
+/** The bracket beside rows whose last entries are at odds with other logs, and what becomes of them. */
+function DoomNote({
+  run,
+  term,
+  x,
+  top,
+  height,
+  words: place,
+}: {
+  run: DoomedRun;
+  term: Term;
+  x: number;
+  top: number;
+  height: number;
+  /** Where its words stand, from its top: beside one row’s cells, and so clear of the leader’s marks between rows. */
+  words: { readonly top: number; readonly height: number };
+}) {
+  const words = useWords().logs;
+  return (
+    <div className={styles.note} style={{ ...termVars(term), left: x, top, height }}>
+      <i className={styles.bracket} aria-hidden />
+      <p style={{ marginTop: place.top, height: place.height }}>
+        <strong>{words.doomCopies(run)}</strong>
+        <span>{words.doom(run)}</span>
+      </p>
+    </div>
+  );
+}
 
 /** What lies over the rows: the commit line, and the notes beside entries that will be removed. */
 export function MatrixOverlay({
@@ -26,9 +83,9 @@ export function MatrixOverlay({
   const empty = frame.nodes.every((node) => lastLogIndex(node) === 0);
   const rowTop = (row: number) => sizes.heads + (drawnAt !== -1 && row > drawnAt ? row + 1 : row) * sizes.pitch;
   return (
-    <div className={styles.overlay} style={{ left: sizes.head }}>
+    <div className={logMatrixStyles.overlay} style={{ left: sizes.head }}>
       {empty ? (
-        <p className={styles.empty} style={{ top: sizes.heads, left: sizes.column + 12, minHeight: sizes.cellHeight }}>
+        <p className={logMatrixStyles.empty} style={{ top: sizes.heads, left: sizes.column + 12, minHeight: sizes.cellHeight }}>
           {words.noEntries(model.leader !== null)}
         </p>
       ) : (
@@ -56,4 +113,115 @@ export function MatrixOverlay({
       })}
     </div>
   );
+}
+
+const PIPS_WIDTH = 36;
+
+/** An index, and under it one pip for every voter: filled where a copy counts. */
+const ColumnHead = memo(function ColumnHead({
+  index,
+  x,
+  width,
+  committed,
+  copies,
+  title,
+}: {
+  index: LogIndex;
+  x: number;
+  width: number;
+  committed: boolean;
+  /** `1` and `0`, a letter for each voter in cluster order; empty: no pips. */
+  copies: string;
+  title: string;
+}) {
+  return (
+    <div
+      role="columnheader"
+      className={styles.head}
+      data-committed={committed || undefined}
+      data-index={index}
+      style={{ left: x, width }}
+      title={title}
+    >
+      {index}
+      {copies !== '' && <Pips copies={copies} />}
+    </div>
+  );
+});
+
+function Pips({ copies }: { copies: string }) {
+  const pitch = Math.min(7, PIPS_WIDTH / copies.length);
+  const width = Math.max(2.5, pitch - 1.5);
+  return (
+    <svg className={styles.pips} width={pitch * copies.length} height="8" aria-hidden>
+      {[...copies].map((copy, i) => (
+        <rect key={i} x={i * pitch + 0.75} y="0.5" width={width} height="7" rx="1" data-filled={copy === '1' || undefined} />
+      ))}
+    </svg>
+  );
+}
+
+/** The indexes of the columns, and under each how many copies count, as its leader knows or as the disks are. */
+export function MatrixHeads({
+  frame,
+  view,
+  leader,
+  axis,
+  sizes,
+  first,
+  last,
+  plain = false,
+}: {
+  frame: Frame;
+  view: CopiesView;
+  leader: NodeFrame | null;
+  axis: LogColumns;
+  sizes: MatrixSizes;
+  first: LogIndex;
+  last: LogIndex;
+  plain?: boolean;
+}) {
+  const words = useWords().logs;
+  const commit = committedIndex(frame);
+  const known = view === 'leader' ? leader : null;
+  const heads = [];
+  for (let index = first; index <= last; index += 1) {
+    const copies = copyLetters(frame, index, known === null ? 'disks' : 'leader');
+    heads.push(
+      <ColumnHead
+        key={index}
+        index={index}
+        x={columnX(axis, sizes, index)}
+        width={sizes.cell}
+        committed={index <= commit}
+        copies={plain ? '' : copies}
+        title={copies === '' ? words.noEntry(index) : words.copiesTitle(copiesOf(frame, index, copies, known))}
+      />,
+    );
+  }
+  return (
+    <div role="row" className={logMatrixStyles.row} style={{ height: sizes.heads }}>
+      <div role="columnheader" className={logMatrixStyles.corner} style={{ width: sizes.head }}>
+        <span className={plain ? 'spoken' : undefined}>{words.index}</span>
+        {!plain && <span>{words.copies(known?.id ?? null)}</span>}
+      </div>
+      <div role="presentation" className={logMatrixStyles.cells}>
+        {heads}
+      </div>
+    </div>
+  );
+}
+
+/** Who holds the entry, and how that is known. */
+function copiesOf(frame: Frame, index: LogIndex, copies: string, known: NodeFrame | null) {
+  const voters = votersOf(frame);
+  const holders = voters.filter((_, i) => copies[i] === '1').map((node) => node.id);
+  const config = (known ?? frame.nodes[0])?.config;
+  return {
+    index,
+    knower: known?.id ?? null,
+    holders,
+    voters: voters.length,
+    needed: config === undefined || frame.asked === true ? null : votesNeeded(config, frame),
+  };
 }

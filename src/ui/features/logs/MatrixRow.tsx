@@ -1,17 +1,140 @@
-import { useCallback } from 'react';
-import type { NodeId } from '../../../raft/types.ts';
-import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { clusterConfig, membershipIn } from '../../../session/facts/members/membership.ts';
-import { isOldLeader, lastLogIndex } from '../../../session/facts/clusterFacts.ts';
+import { memo, useCallback } from 'react';
+import type { LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { Selection } from '../../../session/contract/cluster.ts';
+import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
+import { isOldLeader, lastLogIndex } from '../../../session/facts/clusterFacts.ts';
+import { clusterConfig, type Membership, membershipIn } from '../../../session/facts/members/memberFacts.ts';
+import { Explained } from '../../components/Glossed.tsx';
+import { NodeName, RoleMark } from '../../components/NodeMarks.tsx';
+import { termVars } from '../../components/termInk.ts';
+import { useWords } from '../../state/language.tsx';
+import type { MotionGate } from '../../state/motion.ts';
 import { useCluster } from '../../state/PageProvider.tsx';
-import type { ColumnWindow, LogColumns, MatrixSizes } from './geometry.ts';
-import { LeaderMarks, PinnedMatch } from './LeaderMarks.tsx';
-import styles from './LogMatrix.module.css';
+import { type ColumnWindow, columnX, type LogColumns, type MatrixSizes } from './geometry.ts';
 import { LogCells } from './LogRow.tsx';
 import { brokenIndexes } from './matrixModel.ts';
-import type { MotionGate } from '../../state/motionGate.ts';
-import { RowHead } from './RowHead.tsx';
+import styles from './MatrixRow.module.css';
+import logMatrixStyles from './LogMatrix.module.css';
+
+/** Form, name and role of the node that the row belongs to; a button that selects it. */
+const RowHead = memo(
+  function RowHead({
+    node,
+    oldLeader,
+    membership,
+    selected,
+    onSelect,
+  }: {
+    node: NodeFrame;
+    membership: Membership;
+    oldLeader: boolean;
+    selected: boolean;
+    onSelect: (node: NodeFrame['id']) => void;
+  }) {
+    const words = useWords().logs;
+    const role = words.role(node, oldLeader, membership);
+    return (
+      <button
+        type="button"
+        tabIndex={-1}
+        className={styles.head}
+        aria-pressed={selected}
+        aria-label={words.rowLabel(node, role)}
+        title={node.error ?? undefined}
+        onClick={() => onSelect(node.id)}
+      >
+        <RoleMark node={node} oldLeader={oldLeader} />
+        <span className={styles.name}>
+          <NodeName id={node.id} />
+        </span>
+        <span className={styles.role}>{role}</span>
+      </button>
+    );
+  },
+  (before, now) =>
+    before.oldLeader === now.oldLeader &&
+    before.membership === now.membership &&
+    before.selected === now.selected &&
+    before.onSelect === now.onSelect &&
+    before.node.role === now.node.role &&
+    before.node.status === now.node.status &&
+    before.node.error === now.node.error &&
+    before.node.currentTerm === now.node.currentTerm,
+);
+
+interface MarkProps {
+  leader: NodeId;
+  term: Term;
+  peer: NodeId;
+  axis: LogColumns;
+  sizes: MatrixSizes;
+}
+
+/** What the newest leader believes of one follower: matchIndex as a dot, nextIndex as a triangle. */
+const LeaderMarks = memo(function LeaderMarks({
+  leader,
+  term,
+  peer,
+  axis,
+  sizes,
+  match,
+  next,
+  free,
+}: MarkProps & {
+  match: LogIndex;
+  next: LogIndex;
+  /** The follower's log ends before `next`. */
+  free: boolean;
+}) {
+  const words = useWords().logs;
+  const middle = (index: LogIndex) => columnX(axis, sizes, index) + sizes.cell / 2;
+  return (
+    // For a pointer. The leader's inspector has the same numbers as a table.
+    <div className={styles.lane} style={termVars(term)} aria-hidden>
+      {free && <i className={styles.slot} style={{ left: columnX(axis, sizes, Math.max(next, axis.base + 1)), width: sizes.cell }} />}
+      {match > axis.base && (
+        <span className={styles.mark} style={{ left: middle(match) }} title={words.matchTitle(leader, peer, match)}>
+          <Explained what="matchIndex" now={words.matchTitle(leader, peer, match)} inText>
+            <i className={styles.dot} />
+          </Explained>
+        </span>
+      )}
+      <span className={styles.mark} style={{ left: middle(Math.max(next, axis.base + 1)) }} title={words.nextTitle(leader, peer, next)}>
+        <Explained what="nextIndex" now={words.nextTitle(leader, peer, next)} inText>
+          <Triangle />
+        </Explained>
+      </span>
+    </div>
+  );
+});
+
+/** matchIndex when its column is out of view to the left: a dot with its number beside the row head. */
+const PinnedMatch = memo(function PinnedMatch({
+  leader,
+  term,
+  peer,
+  match,
+}: {
+  leader: NodeId;
+  term: Term;
+  peer: NodeId;
+  match: LogIndex;
+}) {
+  return (
+    <span className={styles.pinned} style={termVars(term)} title={useWords().logs.matchTitle(leader, peer, match)}>
+      {match}
+      <i className={styles.dot} />
+    </span>
+  );
+});
+
+export function Triangle() {
+  return (
+    <svg width="12" height="10" viewBox="-6 -5.5 12 10" aria-hidden>
+      <path d="M0-4 4.75 3.75H-4.75Z" fill="var(--bg)" stroke="var(--term-line)" strokeWidth="1.5" />
+    </svg>
+  );
+}
 
 /** One node: its head, which stays while the cells scroll, its cells, and what the leader believes of it. */
 export function MatrixRow({
@@ -40,8 +163,8 @@ export function MatrixRow({
   const progress = leader === null ? undefined : leader.progress[node.id];
   const outOfView = progress !== undefined && progress.matchIndex < Math.max(axis.base + 1, columns.firstVisible);
   return (
-    <div role="row" className={styles.row} style={{ height: sizes.pitch }}>
-      <div role="rowheader" className={styles.head} style={{ width: sizes.head }}>
+    <div role="row" className={logMatrixStyles.row} style={{ height: sizes.pitch }}>
+      <div role="rowheader" className={logMatrixStyles.head} style={{ width: sizes.head }}>
         <RowHead
           node={node}
           oldLeader={isOldLeader(node, frame)}
@@ -53,7 +176,7 @@ export function MatrixRow({
           <PinnedMatch leader={leader.id} term={leader.currentTerm} peer={node.id} match={progress.matchIndex} />
         )}
       </div>
-      <div role="presentation" className={styles.cells}>
+      <div role="presentation" className={logMatrixStyles.cells}>
         <LogCells
           node={node}
           axis={axis}

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/testFrame.ts';
-import { fateIn, keyItems, rowFates } from './fates.ts';
+import { fateIn, keyItems, rowFates } from './matrixModel.ts';
 
 const leader = nodeFrame('S1', {
   role: 'leader',

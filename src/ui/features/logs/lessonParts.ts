@@ -1,5 +1,4 @@
-import { DrawnRow } from './DrawnRow.tsx';
-import { LogsLessonLayer } from './LogsLessonLayer.tsx';
+import { DrawnRow, LogsLessonLayer } from './LogsLessonLayer.tsx';
 
 /** What lessons bring into the logs: one file to fetch. */
 export const lessonParts = { DrawnRow, LogsLessonLayer };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/testFrame.ts';
-import { moveSelection } from './moveSelection.ts';
+import { moveSelection } from './LogMatrix.tsx';
 
 const frame = frameOf([
   nodeFrame('S1', { entries: entriesOf([1, 1, 1]) }),

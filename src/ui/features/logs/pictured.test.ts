@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/testFrame.ts';
-import { logs } from '../../../words/en/logs.ts';
+import { logs } from '../../../words/en/logWords.ts';
 import * as geometry from './geometry.ts';
 import { matrixModel } from './matrixModel.ts';
-import { picturedLogs } from './pictured.ts';
+import { picturedLogs } from './LogsPicture.tsx';
 
 const WIDTH = 760;
 const log = (length: number): number[] => Array.from({ length }, () => 1);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { entriesOf } from '../../../session/facts/testFrame.ts';
-import { removedEntries } from './removed.ts';
+import { removedEntries } from './LogRow.tsx';
 
 const indexes = (gone: { index: number }[]) => gone.map((entry) => entry.index);
 

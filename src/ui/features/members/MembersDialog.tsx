@@ -2,20 +2,26 @@ import { useState } from 'react';
 import type { RaftOptions } from '../../../raft/types.ts';
 import type { RequestRefusal } from '../../../session/contract/refused.ts';
 import { newestLeader } from '../../../session/facts/clusterFacts.ts';
-import { clusterConfig, membershipIn } from '../../../session/facts/members/membership.ts';
-import { difference, type Plan, planOf, type Seat, type Seats, seatsOf, targetOf } from '../../../session/facts/members/plan.ts';
+import {
+  clusterConfig,
+  difference,
+  membershipIn,
+  type Plan,
+  planOf,
+  type Seat,
+  type Seats,
+  seatsOf,
+  targetOf,
+} from '../../../session/facts/members/memberFacts.ts';
 import { refusalOf } from '../../../session/facts/members/requestRefusal.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { Said } from '../../components/Said.tsx';
-import { Segmented } from '../../components/Segmented.tsx';
-import { addNode } from '../../state/addNode.ts';
-import { answerTo } from '../../state/askCluster.ts';
-import { useAskedWords } from '../../state/language.ts';
-import { useCluster, usePage } from '../../state/PageProvider.tsx';
+import { Segmented } from '../../components/Controls.tsx';
+import { addNode, answerTo } from '../../state/clusterActs.ts';
+import { useAskedWords, useWords } from '../../state/language.tsx';
+import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { useUi } from '../../state/uiStore.ts';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
 import styles from './MembersDialog.module.css';
 
 const seats: readonly Seat[] = ['voter', 'learner', 'out'];

@@ -1,14 +1,15 @@
 import { useEffect, useMemo, useState } from 'react';
-import { Button } from '../../components/Button.tsx';
-import { Kbd } from '../../components/Kbd.tsx';
-import { type NotedAnswer, type Notes, notesEnd, type ToNotes } from '../../state/presenting/notesLine.ts';
+import type { Root } from 'react-dom/client';
 import type { PresenterWords } from '../../../words/catalogue.ts';
+import { Button, Kbd } from '../../components/Button.tsx';
+import { loadWords } from '../../state/language.tsx';
+import { type NotedAnswer, type Notes, notesEnd, type ToNotes } from '../../state/presenting/notesLine.ts';
 import styles from './NotesPage.module.css';
 
 type TeacherWords = PresenterWords['teacher'];
 
 /** The teacher's window: what to say now, what will be said to it, how late it is. It drives the room's window, and has no run itself. */
-export function NotesPage({ id, words }: { id: string; words: TeacherWords }) {
+function NotesPage({ id, words }: { id: string; words: TeacherWords }) {
   const [told, setTold] = useState<ToNotes | null>(null);
   const [line, setLine] = useState<ReturnType<typeof notesEnd> | null>(null);
   const lost = useRoomLost(told);
@@ -166,4 +167,10 @@ function onKey(event: KeyboardEvent, press: (key: string) => void): void {
   if ((key === ' ' || key === 'Enter') && target instanceof HTMLButtonElement) return;
   event.preventDefault();
   press(key);
+}
+
+/** Makes a window the teacher's, of the presentation with this name. */
+export async function startNotes(root: Root, id: string): Promise<void> {
+  const { teacher } = await loadWords('presenter');
+  root.render(<NotesPage id={id} words={teacher} />);
 }

@@ -1,8 +1,18 @@
-/** The new-run form as the user types it: everything a string or a switch, so that half-typed numbers can stand. */
-import { firstRun } from '../../../session/page/firstRun.ts';
-import type { RunSetup } from '../../../trace/run.ts';
-import type { TextRange } from '../../state/formRemarks.ts';
-import { draftOf, type OptionDraft, type OptionKey } from '../../state/optionDraft.ts';
+// The new-run form as the user types it: everything a string or a switch, so that half-typed numbers can stand.
+
+import { firstRun } from '../../../session/page/opening.ts';
+import { freshCluster, type RunSetup } from '../../../trace/run.ts';
+import type { AskedWords, FirstWords } from '../../../words/catalogue.ts';
+import {
+  draftOf,
+  type FormRemark as Remark,
+  FormRemarks,
+  type NumberBounds,
+  type OptionDraft,
+  type OptionKey,
+  optionsOfDraft,
+  type TextRange,
+} from '../../state/formDrafts.ts';
 
 /** What the timing presets set together. All in ms. */
 export interface Timing {
@@ -62,4 +72,112 @@ export function changedSettings(form: RunForm): number {
   const settings = ({ options, ...rest }: RunForm): Record<string, unknown> => ({ ...rest, ...options, size: null });
   const usual = settings(formOfSetup(firstRun));
   return Object.entries(settings(form)).filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(usual[name])).length;
+}
+
+// Timings that belong together.
+
+export interface Preset {
+  readonly name: Exclude<keyof AskedWords['run']['presets'], 'custom'>;
+  readonly timing: Timing;
+}
+
+const msRange = (low: number, high: number) => ({ low: String(low), high: String(high) });
+
+export const presets: readonly Preset[] = [
+  {
+    name: 'playground',
+    timing: { election: msRange(150, 300), heartbeat: '50', latency: msRange(20, 40), fsync: msRange(2, 6) },
+  },
+  {
+    name: 'paper',
+    timing: { election: msRange(150, 300), heartbeat: '75', latency: msRange(5, 8), fsync: msRange(0, 2) },
+  },
+  {
+    name: 'raftos',
+    timing: { election: msRange(1500, 4500), heartbeat: '300', latency: msRange(1, 3), fsync: msRange(0, 2) },
+  },
+];
+
+const same = (a: Timing, b: Timing): boolean =>
+  a.heartbeat === b.heartbeat &&
+  (['election', 'latency', 'fsync'] as const).every((key) => a[key].low === b[key].low && a[key].high === b[key].high);
+
+/** The preset that the form's timings are, or null: custom. */
+export function presetOf(form: RunForm): Preset | null {
+  return presets.find((preset) => same(preset.timing, form)) ?? null;
+}
+
+// From what was typed to a setup, or to sentences that say what is wrong, where, and what was expected.
+
+export type RunFormRemark = Remark<RunField>;
+
+export interface CheckedRunForm {
+  /** Null as long as there are errors. */
+  readonly setup: RunSetup | null;
+  readonly errors: readonly RunFormRemark[];
+  /** What is allowed and yet likely not meant. */
+  readonly warnings: readonly RunFormRemark[];
+}
+
+export const SIZE_MAX = 9;
+export const SEED_MAX = Number.MAX_SAFE_INTEGER;
+/** A minute: longer than any timeout that somebody waits for in front of a screen. */
+export const MS_MAX = 60_000;
+
+const count = (high: number): NumberBounds => ({ low: 1, high, whole: true, unit: '' });
+const msFrom = (low: number): NumberBounds => ({ low, high: MS_MAX, whole: false, unit: ' ms' });
+const percentBounds: NumberBounds = { low: 0, high: 100, whole: false, unit: ' %' };
+
+/** Checks every field; gives the setup of the new run when none is wrong. */
+export function validateRunForm(form: RunForm, words: FirstWords & AskedWords): CheckedRunForm {
+  const remarks = new FormRemarks<RunField>(words.forms);
+  const { fields } = words.run;
+  const size = remarks.number('size', fields.size.label, form.size, count(SIZE_MAX));
+  const seed = remarks.number('seed', fields.seed.label, form.seed, { low: 0, high: SEED_MAX, whole: true, unit: '' });
+  const election = remarks.range('election', fields.election.label, form.election, msFrom(1));
+  const heartbeat = remarks.number('heartbeat', fields.heartbeat.label, form.heartbeat, msFrom(1));
+  const latency = remarks.range('latency', fields.latency.label, form.latency, msFrom(0));
+  const fsync = remarks.range('fsync', fields.fsync.label, form.fsync, msFrom(0));
+  const loss = remarks.number('loss', fields.loss.label, form.loss, percentBounds);
+  const duplicate = remarks.number('duplicate', fields.duplicate.label, form.duplicate, percentBounds);
+  const options = optionsOfDraft(form.options, remarks, words.options);
+  const { errors } = remarks;
+  const warnings = warningsOf({ size, election, heartbeat, latency, fsync, loss }, words.run.warnings);
+  if (errors.length > 0) return { setup: null, errors, warnings };
+  const setup: RunSetup = {
+    seed,
+    cluster: { ...freshCluster(size, { electionTimeoutMs: election, heartbeatMs: heartbeat, ...options }), bugs: form.bugs },
+    network: { mode: 'timed', latencyMs: latency, loss: loss / 100, duplicate: duplicate / 100, reorder: form.reorder },
+    disk: { fsyncMs: fsync },
+  };
+  return { setup, errors, warnings };
+}
+
+interface FormNumbers {
+  readonly size: number;
+  readonly election: readonly [number, number];
+  readonly heartbeat: number;
+  readonly latency: readonly [number, number];
+  readonly fsync: readonly [number, number];
+  readonly loss: number;
+}
+
+/** NaN compares as false, so a field that is wrong already gets no warning as well. */
+function warningsOf(
+  { size, election, heartbeat, latency, fsync, loss }: FormNumbers,
+  words: AskedWords['run']['warnings'],
+): RunFormRemark[] {
+  const warnings: RunFormRemark[] = [];
+  const warn = (field: RunField, text: string) => warnings.push({ field, text });
+  const [shortest, longest] = election;
+  const round = 2 * latency[1] + fsync[1];
+  if (heartbeat >= shortest) {
+    warn('heartbeat', words.rareHeartbeat(heartbeat, shortest));
+  } else if (heartbeat + latency[1] >= shortest) {
+    warn('heartbeat', words.lateHeartbeat(heartbeat, latency[1], shortest));
+  }
+  if (shortest === longest && size > 1) warn('election', words.sameTimeouts);
+  if (round >= longest) warn('election', words.slowVotes(round, longest));
+  if (loss === 100) warn('loss', words.nothingArrives);
+  return warnings;
 }

@@ -7,10 +7,8 @@ import type { Page } from '../../../session/contract/page.ts';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import type { ScenarioDocument } from '../../../trace/scenario.ts';
 import type { FirstWords } from '../../../words/catalogue.ts';
-import { chooseFiles } from '../../state/chooseFiles.ts';
-import { toClipboard } from '../../state/clipboard.ts';
-import { saveScenario, scenarioFileName } from '../../state/scenarioFile.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
+import { chooseFiles, saveScenario, scenarioFileName, toClipboard } from '../../state/files.ts';
+import { useWords } from '../../state/language.tsx';
 
 /** More than the largest document that is accepted; a larger file isn't even read, a larger paste goes no further. */
 const SIZE_MAX = 20_000_000;
@@ -35,7 +33,7 @@ async function openText(page: Page, words: FileWords, name: string, size: number
 /** What holds no text to open, or that of other systems; else one scenario, the first. */
 async function openFiles(page: Page, words: FileWords, given: readonly File[], entries: readonly FileSystemEntry[] = []): Promise<void> {
   // Without the part that knows others every file is taken for a scenario, whose reader says what is wrong with it.
-  const others = await import('../../state/bringOthers.ts').catch(() => null);
+  const others = await import('../../state/bringFiles.ts').catch(() => null);
   const inFolders = entries.some(({ isDirectory }) => isDirectory) ? await others?.filesIn(entries).catch(() => []) : [];
   const files = inFolders !== undefined && inFolders.length > 0 ? inFolders : given;
   const [file] = files;

@@ -1,11 +1,9 @@
 import { expect, test } from 'vitest';
-import { firstRun } from '../../../session/page/firstRun.ts';
+import { firstRun } from '../../../session/page/opening.ts';
 import { defaultOptions } from '../../../trace/run.ts';
 import { en } from '../../../words/en/en.ts';
-import { draftOf } from '../../state/optionDraft.ts';
-import { presetOf, presets } from './presets.ts';
-import { formFrom, formOfSetup, type RunForm } from './runForm.ts';
-import { validateRunForm } from './validateRunForm.ts';
+import { draftOf } from '../../state/formDrafts.ts';
+import { formFrom, formOfSetup, presetOf, presets, type RunForm, validateRunForm } from './runForm.ts';
 
 const ms = (low: number, high: number) => ({ low: String(low), high: String(high) });
 const good: RunForm = {

@@ -1,20 +1,208 @@
-import { useEffect, useMemo, useState } from 'react';
+import { Check, Copy } from 'lucide-react';
+import { useEffect, useId, useMemo, useRef, useState } from 'react';
+import { grouped } from '../../../base/numberText.ts';
+import type { Selection } from '../../../session/contract/cluster.ts';
+import type { Page } from '../../../session/contract/page.ts';
 import { isLink } from '../../../session/links/link.ts';
-import { useAskedWords } from '../../state/language.ts';
+import { RUN_VERSION } from '../../../trace/run.ts';
+import type { AskedWords, FirstWords } from '../../../words/catalogue.ts';
+import { Button } from '../../components/Button.tsx';
 import { Dialog, type DialogRoom } from '../../components/Dialog.tsx';
-import { Late } from '../../components/Late.tsx';
-import { LinkField } from '../../components/LinkField.tsx';
-import { addressBar } from '../../state/address/bar.ts';
-import { addressOfRun, namedOnShow, type LinkParts } from '../../state/address/shareable.ts';
-import { usePage } from '../../state/PageProvider.tsx';
+import { Late } from '../../components/lazyPart.tsx';
+import { LinkField, useCopying } from '../../components/LinkField.tsx';
+import { addressBar } from '../../state/address/runHistory.ts';
+import { addressOfRun, type LinkParts, namedOnShow } from '../../state/address/shareable.ts';
+import { embedLines, type EmbedPanel, embedPanels, usualWishes } from '../../state/embed/wishes.ts';
+import { useAskedWords, useEmbedWords, useWords } from '../../state/language.tsx';
+import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { roomStore } from '../../state/roomStore.ts';
-import { Code } from './Code.tsx';
-import { EmbedLines } from './EmbedLines.tsx';
-import { HeldParts } from './HeldParts.tsx';
-import { Length } from './Length.tsx';
-import type { PictureParts } from './picture/pictureParts.ts';
+import { panelOnShow } from '../../state/uiStore.ts';
 import { PicturePart } from './picture/PicturePart.tsx';
+import type { PictureParts } from './picture/Sheet.tsx';
+import { Code, CODE_MAX } from './QrCode.tsx';
 import styles from './ShareDialog.module.css';
+
+/** What every chat and mail takes. */
+const LENGTH_MAX = 2000;
+
+/** How long the link is, beside how long it may be. `withoutBranches`: its length then; null: it has none to leave out. */
+function Length({ link, withoutBranches }: { link: string; withoutBranches: number | null }) {
+  const words = useAskedWords().share.length;
+  const long = link.length > LENGTH_MAX;
+  const said = long ? words.tooLong : link.length <= CODE_MAX ? words.fits : null;
+  return (
+    <p className={styles.length} data-long={long || undefined}>
+      <meter className={styles.bar} aria-label={words.label} min={0} max={LENGTH_MAX} value={Math.min(LENGTH_MAX, link.length)} />
+      <span>
+        <strong>{grouped(link.length)}</strong> {words.of(LENGTH_MAX)}
+        {said !== null && `: ${said}`}
+        {long && withoutBranches !== null && `; ${words.without(withoutBranches)}`}
+      </span>
+    </p>
+  );
+}
+
+/** The lines that put this run into another page, and which panels it shows there. */
+function EmbedLines({ link }: { link: string }) {
+  const { app } = useWords();
+  const words = useEmbedWords();
+  const title = useClusterState((state) => state.title) ?? app.name;
+  const [panels, setPanels] = useState(usualWishes.panels);
+  const field = useRef<HTMLTextAreaElement>(null);
+  const heading = useId();
+  const lines = embedLines(link, panels, title);
+  const { copied, copy, said } = useCopying(lines, field);
+  const toggle = (panel: EmbedPanel) => setPanels(embedPanels.filter((each) => panels.includes(each) !== (each === panel)));
+  return (
+    <section className={styles.embed} aria-labelledby={heading}>
+      <div className={styles.head}>
+        <h3 id={heading}>{words.title}</h3>
+        <span className={styles.detail}>{words.detail}</span>
+        <div className={styles.panels} role="group" aria-label={words.shows}>
+          {embedPanels.map((panel) => {
+            const last = panels.length === 1 && panels[0] === panel;
+            return (
+              <label key={panel} title={last ? words.last : undefined}>
+                <input type="checkbox" checked={panels.includes(panel)} disabled={last} onChange={() => toggle(panel)} />
+                {words.panels[panel]}
+              </label>
+            );
+          })}
+        </div>
+      </div>
+      <div className={styles.row}>
+        <textarea
+          ref={field}
+          className={styles.lines}
+          value={lines}
+          rows={2}
+          wrap="off"
+          readOnly
+          aria-label={words.lines}
+          onFocus={(event) => event.target.select()}
+        />
+        <Button icon={copied ? <Check size={14} /> : <Copy size={14} />} onClick={() => void copy()}>
+          <span aria-live="polite">{said}</span>
+        </Button>
+      </div>
+    </section>
+  );
+}
+
+const order = ['branches', 'moment', 'view'] as const satisfies readonly (keyof LinkParts)[];
+const nothing: LinkParts = { branches: false, moment: false, view: false };
+
+interface HeldPartsProps {
+  readonly held: LinkParts;
+  readonly onChange: (held: LinkParts) => void;
+  /** The link names a run that comes with the page, so that nothing can differ. */
+  readonly named: boolean;
+  /** Of the link that holds these. */
+  readonly lengthOf: (held: LinkParts) => number;
+}
+
+/** The parts of the run that the link holds, each with the characters it costs; they add up to the link's length. */
+function HeldParts({ held, onChange, named, lengthOf }: HeldPartsProps) {
+  const page = usePage();
+  const words = useWords();
+  const { share } = useAskedWords();
+  const { frame } = page.first.store.getState();
+  const contents = contentsOf(page, words, share);
+  const rows = order.filter((part) => part !== 'branches' || frame.branches.length > 1);
+  /** Beside the rows above it; of one that isn't held, beside all that is. */
+  const costOf = (part: keyof LinkParts): number => {
+    const above = held[part]
+      ? { ...nothing, ...Object.fromEntries(order.slice(0, order.indexOf(part)).map((each) => [each, held[each]])) }
+      : held;
+    return lengthOf({ ...above, [part]: true }) - lengthOf(above);
+  };
+  return (
+    <table className={styles.table}>
+      <thead>
+        <tr>
+          <th scope="col">{share.holds}</th>
+          <th scope="col">{share.characters}</th>
+        </tr>
+      </thead>
+      <tbody>
+        <Row name={share.parts.run} content={contents.run} cost={grouped(lengthOf(nothing))} checked why={share.always} />
+        {rows.map((part) => (
+          <Row
+            key={part}
+            name={share.parts[part]}
+            content={contents[part]}
+            cost={`+ ${grouped(costOf(part))}`}
+            checked={held[part]}
+            onChange={(checked) => onChange({ ...held, [part]: checked })}
+          />
+        ))}
+      </tbody>
+      {!named && <caption className={styles.core}>{share.core(RUN_VERSION)}</caption>}
+    </table>
+  );
+}
+
+interface HeldPartProps {
+  readonly name: string;
+  readonly content: string;
+  readonly cost: string;
+  readonly checked: boolean;
+  /** Why it can't be left out. */
+  readonly why?: string;
+  readonly onChange?: (checked: boolean) => void;
+}
+
+function Row({ name, content, cost, checked, why, onChange }: HeldPartProps) {
+  return (
+    <tr data-held={checked}>
+      <td>
+        <label className={styles.part} title={why}>
+          <input
+            type="checkbox"
+            checked={checked}
+            disabled={onChange === undefined}
+            onChange={(event) => onChange?.(event.target.checked)}
+          />
+          {name}
+          <span className={`${styles.content} clip`} title={content}>
+            {content}
+          </span>
+        </label>
+      </td>
+      <td className={styles.cost}>{cost}</td>
+    </tr>
+  );
+}
+
+// What a link holds, in a few words for each part.
+
+function contentsOf(page: Page, { app }: FirstWords, words: AskedWords['share']): Readonly<Record<keyof LinkParts | 'run', string>> {
+  const { setup, title, selection, frame } = page.first.store.getState();
+  const { speed, second } = page.store.getState();
+  const acts = page.kept()?.branches.find(({ id }) => id === frame.branch)?.commands.length ?? 0;
+  const panel = Object.entries(app.panels).find(([id]) => id === panelOnShow())?.[1].label ?? null;
+  return {
+    run: namedOnShow(page) !== null && title !== null ? words.offered(title) : words.run(setup.seed, setup.cluster.nodes.length, acts),
+    branches: words.branches(frame.branches, frame.branch),
+    moment: words.moment(frame.eventCount, setup.network.mode === 'manual' ? null : frame.time),
+    view: words.view(panel, selection === null ? null : selectedText(selection, words.selected), speed, second !== null),
+  };
+}
+
+function selectedText(selection: Selection, words: AskedWords['share']['selected']): string {
+  switch (selection.kind) {
+    case 'node':
+      return words.node(selection.node);
+    case 'message':
+      return words.message;
+    case 'entry':
+      return words.entry(selection.index);
+    case 'event':
+      return words.event(selection.event);
+    case 'link':
+      return words.link(selection.a, selection.b);
+  }
+}
 
 /** px, where the right column is folded. */
 const WIDTH = 648;

@@ -1,11 +1,77 @@
-import { useRef } from 'react';
+import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
+import { earlierViolation } from '../../../session/facts/brokenInvariants.ts';
+import { headlineFacts, type HeadlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
+import { type PlainLog, plainLog } from '../../../session/facts/headline/leaderFacts.ts';
+import type { Violation } from '../../../trace/verdict.ts';
+import type { FirstWords } from '../../../words/catalogue.ts';
 import { plain } from '../../../words/text.ts';
-import { Said } from '../../components/Said.tsx';
-import { Spoken } from '../../components/Spoken.tsx';
+import { Explained } from '../../components/Glossed.tsx';
+import { Said, Spoken } from '../../components/Said.tsx';
+import { termColours } from '../../components/termInk.ts';
+import { useCalm } from '../../state/calmParts.ts';
+import { useWords } from '../../state/language.tsx';
+import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
 import styles from './Caption.module.css';
-import { HeadlineTitle } from './HeadlineTitle.tsx';
-import { useHeadline } from './useHeadline.ts';
-import { useAreaSize } from './useAreaSize.ts';
+
+/** The sentences of a headline, each in the colour of its term. `explained`: the first one's term says what a term is. */
+export function HeadlineTitle({ title, explained = false }: Pick<ReturnType<FirstWords['headline']>, 'title'> & { explained?: boolean }) {
+  return title.map(({ text, term, tone }, i) => (
+    <span key={i}>
+      {i > 0 && ' '}
+      <span className={styles.part} data-tone={tone} style={term === null ? undefined : { color: termColours(term).ink }}>
+        {text.map((part, at) =>
+          explained && i === 0 && typeof part !== 'string' && 'term' in part.names ? (
+            <Explained key={at} what="term" now={String(part.names.term)} inText>
+              {part.text}
+            </Explained>
+          ) : (
+            <Said key={at} text={[part]} />
+          ),
+        )}
+      </span>
+    </span>
+  ));
+}
+
+/** The algorithm in one sentence or two, and what follows from it. */
+export function useHeadline(): ReturnType<FirstWords['headline']> {
+  const calm = useCalm();
+  // Compared as text: most frames say the same.
+  const facts = useClusterState((state) =>
+    JSON.stringify([
+      headlineFacts(state.frame, state.setup.cluster.options),
+      earlierViolation(state.frame),
+      calm ? plainLog(state.frame) : null,
+    ]),
+  );
+  const waits = usePageState((state) => !state.playing);
+  const [now, broken, log] = JSON.parse(facts) as [HeadlineFacts, Violation | null, PlainLog | null];
+  return useWords().headline(now, broken, waits, log);
+}
+
+export interface AreaSize {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The inner size of an element in px, kept up to date; null until it is known. */
+export function useAreaSize(ref: RefObject<HTMLElement | null>): AreaSize | null {
+  const [size, setSize] = useState<AreaSize | null>(null);
+  useLayoutEffect(() => {
+    const element = ref.current;
+    if (element === null) return;
+    const measure = () => {
+      const { clientWidth: width, clientHeight: height } = element;
+      if (width === 0 || height === 0) return;
+      setSize((old) => (old?.width === width && old.height === height ? old : { width, height }));
+    };
+    measure();
+    const observer = new ResizeObserver(measure);
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [ref]);
+  return size;
+}
 
 const QUIET_MS = 1000;
 /** A title that is higher has two lines. */

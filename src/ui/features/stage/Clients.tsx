@@ -1,9 +1,20 @@
-import { memo } from 'react';
+// The words around the ring: those who ask by hand, and where their words and the nodes' stand.
+
+import { memo, useMemo } from 'react';
 import type { NodeId, RequestId } from '../../../raft/types.ts';
+import type { Frame } from '../../../session/contract/frame.ts';
+import { requestsOfClients } from '../../../session/contract/operations.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
+import type { Words } from '../../../words/catalogue.ts';
+import { useCalm } from '../../state/calmParts.ts';
+import { useWords } from '../../state/language.tsx';
+import type { CutPicture } from '../../viz/cutLines.ts';
 import { prompt } from '../../viz/glyphPaths.ts';
-import { REQUEST_HIGH, type ClientPlace } from '../../viz/labels/clientPlaces.ts';
-import { textWidth } from '../../viz/labels/textWidth.ts';
+import { type ActorPlace, actorPlaces, type ClientPlace, clientPlaces, REQUEST_HIGH } from '../../viz/labels/clientPlaces.ts';
+import { CUT_NOTE, cutNotes } from '../../viz/labels/messageSides.ts';
+import { textWidth } from '../../viz/labels/settle.ts';
+import { around, type Box, type Point } from '../../viz/plane.ts';
+import { occupied, type StageGeometry } from '../../viz/ring.ts';
 import styles from './Clients.module.css';
 
 export interface ClientLine {
@@ -22,7 +33,7 @@ const STEP = 30;
 const LEAST = 90;
 
 /** px that have room for all of the lines. */
-export function widthOf(lines: readonly ClientLine[]): number {
+function widthOf(lines: readonly ClientLine[]): number {
   const widest = Math.max(...lines.map((line) => Math.max(textWidth(line.command, COMMAND), textWidth(line.outcome, OUTCOME))));
   return Math.max(LEAST, Math.ceil(widest / STEP) * STEP);
 }
@@ -65,3 +76,97 @@ export const ClientMark = memo(
     before.lines.length === after.lines.length &&
     before.lines.every((line, i) => line.id === after.lines[i]?.id && line.outcome === after.lines[i]?.outcome),
 );
+
+// The clients around the ring: what was asked of each node a moment ago told with what became of it.
+
+const MOST = 3;
+const STAYS_MS = 300;
+
+/** The newest requests of every node that has any to show, oldest first. Those of acting clients stand at their clients. */
+export function recentRequests(frame: Frame): ReadonlyMap<NodeId, readonly RequestRecord[]> {
+  const { requests, time } = frame;
+  const acting = requestsOfClients(frame.operations);
+  const byNode = new Map<NodeId, RequestRecord[]>();
+  for (let i = requests.length - 1; i >= 0; i -= 1) {
+    const request = requests[i];
+    if (request === undefined || acting.has(request.id)) continue;
+    if (request.resolvedAt !== null && time - request.resolvedAt > STAYS_MS) continue;
+    const newest = byNode.get(request.to) ?? [];
+    if (newest.length >= MOST) continue;
+    newest.unshift(request);
+    byNode.set(request.to, newest);
+  }
+  return byNode;
+}
+
+/** As much of `text` as `most` letters show, the last of them an ellipsis where it is longer. */
+export function clipped(text: string, most: number): string {
+  const letters = Array.from(text);
+  return letters.length <= most ? text : `${letters.slice(0, most - 1).join('')}…`;
+}
+
+export interface WordPlaces {
+  readonly actors: readonly ActorPlace[];
+  readonly notes: readonly (Point | null)[];
+  /** Who was asked by hand a moment ago, with where that is told. */
+  readonly clients: readonly { readonly node: NodeId; readonly lines: readonly ClientLine[]; readonly place: ClientPlace }[];
+  /** All that has its place now, discs and nodes’ words included: what moves keeps clear of it. */
+  readonly taken: readonly Box[];
+}
+
+const HANDLE = 8;
+
+/**
+ * Where words stand that come and go. Those that stay longest are placed first:
+ * nodes, acting clients, cuts, requests. So what comes moves nothing that is there.
+ */
+export function useWordPlaces(frame: Frame, geometry: StageGeometry, { lines }: CutPicture): WordPlaces {
+  const words = useWords().stage.request;
+  const calm = useCalm();
+  const actors = useMemo(() => actorPlaces(frame.clients.length, geometry), [frame.clients.length, geometry]);
+  const { notes, ground } = useMemo(() => {
+    const stage = { left: 0, top: 0, right: geometry.width, bottom: geometry.height };
+    const before = [
+      ...occupied(geometry),
+      ...actors.map(({ box }) => box),
+      ...lines.flatMap(({ a, b }) => [around(a, HANDLE), around(b, HANDLE)]),
+    ];
+    const placed = geometry.narrow ? lines.map(() => null) : cutNotes(lines, { stage, taken: before, lines: [] });
+    const boxes = placed.flatMap((at) =>
+      at === null ? [] : [{ left: at.x, top: at.y, right: at.x + CUT_NOTE.width, bottom: at.y + CUT_NOTE.height }],
+    );
+    return { notes: placed, ground: { stage, taken: [...before, ...boxes], lines } };
+  }, [geometry, actors, lines]);
+
+  const asked = [...recentRequests(frame)]
+    .map(([node, requests]) => ({ node, lines: requests.map((request) => clientLine(request, words, calm)) }))
+    .sort((x, y) => (x.lines[0]?.id ?? 0) - (y.lines[0]?.id ?? 0));
+  const key = JSON.stringify(asked.map((each) => [each.node, widthOf(each.lines), each.lines.length]));
+  const places = useMemo(() => {
+    const askers = (JSON.parse(key) as [NodeId, number, number][]).flatMap(([id, width, requests]) => {
+      const node = geometry.nodes.find((each) => each.id === id);
+      return node === undefined ? [] : [{ node, width, requests }];
+    });
+    return new Map(clientPlaces(askers, geometry, ground).map((place, i) => [askers[i]?.node.id, place]));
+  }, [key, geometry, ground]);
+  const clients = asked.flatMap((each) => {
+    const place = places.get(each.node);
+    return place === undefined ? [] : [{ ...each, place }];
+  });
+  const taken = useMemo(() => [...ground.taken, ...[...places.values()].map(({ box }) => box)], [ground, places]);
+  return { actors, notes, clients, taken };
+}
+
+const LONGEST = 13;
+/** Of a value that was read, which stands among other words. */
+const LONGEST_VALUE = 7;
+const LONGEST_OUTCOME = 22;
+
+function clientLine(request: RequestRecord, words: Words['stage']['request'], calm: boolean): ClientLine {
+  const whole = words.asked(request);
+  const outcome = clipped(
+    words.outcome(request, (value) => clipped(value, LONGEST_VALUE), calm),
+    LONGEST_OUTCOME,
+  );
+  return { id: request.id, command: clipped(whole, LONGEST), whole, outcome, status: request.status };
+}

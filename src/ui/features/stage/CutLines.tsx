@@ -1,8 +1,25 @@
-import { memo } from 'react';
+// Cuts on the stage: the lines that are there, and the one being drawn.
+
+import { memo, useMemo, useRef, useState } from 'react';
+import type { Frame } from '../../../session/contract/frame.ts';
+import type { TraceEvent } from '../../../trace/event.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
-import { gatedPieces, type CutPicture, type CutState, type NodePair } from '../../viz/cutLines.ts';
-import { distance, type Point, type Segment } from '../../viz/point.ts';
+import { useWords } from '../../state/language.tsx';
+import {
+  allLinks,
+  crossedBy,
+  type CutPicture,
+  cutPicture,
+  type CutState,
+  cutStates,
+  gatedPieces,
+  linkKey,
+  type NodePair,
+} from '../../viz/cutLines.ts';
+import { cross } from '../../viz/glyphPaths.ts';
+import { distance, type Point, type Segment, shortened } from '../../viz/plane.ts';
+import type { StageGeometry } from '../../viz/ring.ts';
+import type { MessageDrag, SliceDrag } from './stageGestures.ts';
 import styles from './Links.module.css';
 
 export interface CutLinesProps {
@@ -99,4 +116,106 @@ function Stroke({ link: { a, b } }: { link: Segment }) {
   const x = (a.x + b.x) / 2;
   const y = (a.y + b.y) / 2;
   return <line x1={x - dx} y1={y - dy} x2={x + dx} y2={y + dy} className={styles.cut} />;
+}
+
+/** The line being drawn, dashed until it is released, and the links it will cut. */
+export function SliceOverlay({ slice, geometry }: { slice: SliceDrag; geometry: StageGeometry }) {
+  const links = allLinks(geometry);
+  const crossed = new Set(crossedBy(slice, links));
+  return (
+    <g className={styles.overlay} data-testid="slice">
+      {links
+        .filter((link) => crossed.has(link.key))
+        .map((link) => {
+          const { a, b } = shortened(link.line, geometry.disc + 8, geometry.disc + 8);
+          return <line key={link.key} x1={a.x} y1={a.y} x2={b.x} y2={b.y} className={styles.sliced} />;
+        })}
+      <line x1={slice.a.x} y1={slice.a.y} x2={slice.b.x} y2={slice.b.y} className={styles.slice} />
+      <circle cx={slice.a.x} cy={slice.a.y} r={3.5} className={styles.sliceStart} />
+      <circle cx={slice.b.x} cy={slice.b.y} r={3.5} className={styles.sliceEnd} />
+    </g>
+  );
+}
+
+/** Where a message in hand would go, and what letting go does. */
+export function MessageDragOverlay({ drag: { at, outcome, track } }: { drag: MessageDrag }) {
+  const words = useWords().stage.message;
+  return (
+    <g className={styles.overlay} data-testid="message-drag">
+      <line x1={track.a.x} y1={track.a.y} x2={track.b.x} y2={track.b.y} className={styles.dragLine} />
+      <circle cx={at.x} cy={at.y} r={12.5} className={styles.dragDot} />
+      {outcome.kind === 'drop' && <path d={cross(5)} className={styles.dragCross} transform={`translate(${at.x} ${at.y})`} />}
+      <text x={at.x} y={at.y - 20} textAnchor="middle" className={styles.dragWord}>
+        {words.drag(outcome)}
+      </text>
+    </g>
+  );
+}
+
+const KEPT = 6;
+
+/** The cuts as they are drawn. The user’s own lines are remembered in units of the ring, so that they survive another size. */
+export function useCuts(frame: Frame, events: readonly TraceEvent[], geometry: StageGeometry) {
+  const [drawn, setDrawn] = useState<readonly Segment[]>([]);
+  const { cuts, eventCount } = frame;
+  const links = useMemo(() => allLinks(geometry), [geometry]);
+  const cut = useMemo(() => cutStates(links, cuts), [links, cuts]);
+  const picture = useMemo(
+    () =>
+      cutPicture(
+        geometry,
+        cut,
+        drawn.map((line) => mapped(line, (point) => fromRing(point, geometry))),
+      ),
+    [geometry, cut, drawn],
+  );
+  const since = useSince(picture, events, eventCount, cuts);
+  /** Remembers a line; `instead` is the one it replaces. */
+  const remember = (line: Segment, instead: Segment | null) =>
+    setDrawn((old) => {
+      const gone = instead === null ? null : mapped(instead, (point) => toRing(point, geometry));
+      const kept = old.filter((each) => gone === null || Math.hypot(each.a.x - gone.a.x, each.b.y - gone.b.y) > 1e-6);
+      return [...kept, mapped(line, (point) => toRing(point, geometry))].slice(-KEPT);
+    });
+  return { links, cut, picture, since, remember };
+}
+
+/** The time below each line; looked up only when the cuts have changed. */
+function useSince(
+  picture: CutPicture,
+  events: readonly TraceEvent[],
+  eventCount: number,
+  cuts: Frame['cuts'],
+): readonly (VirtualMs | null)[] {
+  const known = useRef<{ picture: CutPicture; cuts: Frame['cuts']; times: readonly (VirtualMs | null)[] } | null>(null);
+  if (known.current?.picture !== picture || known.current.cuts !== cuts) {
+    const times = picture.lines.map((line) => cutSince(events, eventCount, new Set(line.crosses)));
+    known.current = { picture, cuts, times };
+  }
+  return known.current.times;
+}
+
+function mapped({ a, b }: Segment, map: (point: Point) => Point): Segment {
+  return { a: map(a), b: map(b) };
+}
+
+function toRing({ x, y }: Point, { centre, rx, ry }: StageGeometry): Point {
+  return { x: (x - centre.x) / rx, y: (y - centre.y) / ry };
+}
+
+function fromRing({ x, y }: Point, { centre, rx, ry }: StageGeometry): Point {
+  return { x: centre.x + x * rx, y: centre.y + y * ry };
+}
+
+/** When one of these links was last cut; null when that event is no longer at hand. */
+function cutSince(events: readonly TraceEvent[], eventCount: number, links: ReadonlySet<string>): VirtualMs | null {
+  const first = events[0]?.id ?? 1;
+  for (let i = Math.min(events.length, eventCount - first + 1) - 1; i >= 0; i -= 1) {
+    const command = events[i]?.command;
+    if (command?.type !== 'partition' && command?.type !== 'cut') continue;
+    const about =
+      command.type === 'partition' || command.links.some(({ from, to }) => links.has(linkKey(from, to)) || links.has(linkKey(to, from)));
+    if (about) return events[i]?.time ?? null;
+  }
+  return null;
 }

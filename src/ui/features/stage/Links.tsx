@@ -1,7 +1,13 @@
+// The stage's ground: the links between nodes, and the patterns that marks are filled with.
+
 import { memo } from 'react';
-import type { CutState, NodePair } from '../../viz/cutLines.ts';
+import type { NodeId, Term } from '../../../raft/types.ts';
+import type { Envelope } from '../../../trace/event.ts';
+import { slotColours } from '../../components/termInk.ts';
+import { type CutState, linkKey, type NodePair } from '../../viz/cutLines.ts';
 import { halfArrow } from '../../viz/glyphPaths.ts';
-import { between, crossing, distance, shortened, type Segment } from '../../viz/point.ts';
+import { between, crossing, distance, type Segment, shortened } from '../../viz/plane.ts';
+import { type StageGeometry, type Track, trackBetween, waitingProgress } from '../../viz/ring.ts';
 import styles from './Links.module.css';
 
 export interface LinksProps {
@@ -74,4 +80,86 @@ function HalfArrow({ line, t, toA }: { line: Segment; t: number; toA: boolean })
 
 function Line({ line, className }: { line: Segment; className: string | undefined }) {
   return <line x1={line.a.x} y1={line.a.y} x2={line.b.x} y2={line.b.y} className={className} />;
+}
+
+/** The fill of what will lose, by term. */
+export function hatchFill(term: Term): string {
+  return `var(--term-${term}-hatch, url(#stage-hatch-0))`;
+}
+
+/** One hatch per colour, wide for discs and narrow for log squares (`…-fine`). */
+export function Hatches() {
+  return (
+    <defs>
+      {[0, 1, 2, 3, 4, 5, 6, 7].map((slot) => (
+        <g key={slot}>
+          <Hatch id={`stage-hatch-${slot}`} slot={slot} pitch={6.4} width={2.2} />
+          <Hatch id={`stage-hatch-${slot}-fine`} slot={slot} pitch={4} width={1.5} />
+        </g>
+      ))}
+    </defs>
+  );
+}
+
+function Hatch({ id, slot, pitch, width }: { id: string; slot: number; pitch: number; width: number }) {
+  const { fill, line } = slotColours(slot);
+  return (
+    <pattern id={id} width={pitch} height={pitch} patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+      <rect width={pitch} height={pitch} style={{ fill: `color-mix(in srgb, ${fill} 10%, var(--n-0))` }} />
+      <line x1={width / 2} x2={width / 2} y2={pitch} strokeWidth={width} style={{ stroke: line, opacity: 'var(--hatch)' }} />
+    </pattern>
+  );
+}
+
+/** The same for log squares. */
+export function fineHatchFill(term: Term): string {
+  return `var(--term-${term}-fine-hatch, url(#stage-hatch-0-fine))`;
+}
+
+// The ways between the discs of one geometry, made once each.
+
+export interface LinkTrack {
+  readonly track: Track;
+  /** Which side of it looks out of the ring: 1 is right of travel. */
+  readonly outward: 1 | -1;
+}
+
+export type LinkTracks = ReadonlyMap<string, LinkTrack>;
+
+/** One way for each direction of each link, by `from-to`. */
+export function linkTracksOf({ nodes, disc, centre }: StageGeometry): LinkTracks {
+  const ways = new Map<string, LinkTrack>();
+  for (const from of nodes) {
+    for (const to of nodes) {
+      if (from === to) continue;
+      const track = trackBetween(from, to, disc + 14);
+      const mx = (track.a.x + track.b.x) / 2 - centre.x;
+      const my = (track.a.y + track.b.y) / 2 - centre.y;
+      const dx = track.b.x - track.a.x;
+      const dy = track.b.y - track.a.y;
+      ways.set(linkKey(from.id, to.id), { track, outward: -dy * mx + dx * my >= 0 ? 1 : -1 });
+    }
+  }
+  return ways;
+}
+
+export function linkTrackOf(ways: LinkTracks, { from, to }: { readonly from: NodeId; readonly to: NodeId }): LinkTrack | null {
+  return ways.get(linkKey(from, to)) ?? null;
+}
+
+/** Where the messages stand that don’t travel (`all`: none does), by message id: side by side, half-way along. */
+export function standingMessages(messages: readonly Envelope[], ways: LinkTracks, all: boolean): ReadonlyMap<number, number> {
+  const byWay = new Map<string, Envelope[]>();
+  for (const envelope of messages) {
+    if (!all && envelope.deliverAt !== null) continue;
+    const key = linkKey(envelope.message.from, envelope.message.to);
+    byWay.set(key, [...(byWay.get(key) ?? []), envelope]);
+  }
+  const places = new Map<number, number>();
+  for (const [key, waiting] of byWay) {
+    const length = ways.get(key)?.track.length ?? 1;
+    // The oldest stands nearest to its receiver.
+    waiting.forEach(({ id }, i) => places.set(id, waitingProgress(waiting.length - 1 - i, waiting.length, length)));
+  }
+  return places;
 }

@@ -1,17 +1,74 @@
-import { memo, useLayoutEffect, useRef } from 'react';
+import { memo, type ReactNode, useLayoutEffect, useRef } from 'react';
+import type { Message } from '../../../raft/messages.ts';
+import type { Entry } from '../../../raft/types.ts';
 import { messageKind } from '../../../session/facts/messageKind.ts';
 import type { Envelope } from '../../../trace/event.ts';
+import { senderTerm } from '../../../trace/grain.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
-import { senderTerm } from '../../../trace/senderTerm.ts';
-import { termVars } from '../../components/term.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
-import { useMotion } from '../../state/useMotion.ts';
-import { chevronAhead, heldRing } from '../../viz/glyphPaths.ts';
-import { wordsBeside } from '../../viz/labels/messageSides.ts';
-import { reachOf } from '../../viz/messageGlyphs.ts';
-import { pointOn, progressAt, type Track } from '../../viz/travel.ts';
+import { MessageShape } from '../../components/StageShapes.tsx';
+import { termColours, termVars } from '../../components/termInk.ts';
+import { useWords } from '../../state/language.tsx';
+import { useMotion } from '../../state/motion.ts';
+import { chevronAhead, glyphNumber, heldRing, reachOf, stackHeight } from '../../viz/glyphPaths.ts';
+import { messageSides, wordsBeside } from '../../viz/labels/messageSides.ts';
+import { textWidth } from '../../viz/labels/settle.ts';
+import type { Box } from '../../viz/plane.ts';
+import { pointOn, progressAt, type Track } from '../../viz/ring.ts';
+import { linkTrackOf, type LinkTracks } from './Links.tsx';
 import styles from './Message.module.css';
-import { MessageGlyph } from './MessageGlyph.tsx';
+
+/** A message’s shape with what it carries. Entries have the colours of their own terms. */
+export function MessageGlyph({ message }: { message: Message }): ReactNode {
+  const kind = messageKind(message);
+  if (kind === 'entries' && message.type === 'AppendEntries') return <Entries entries={message.entries} />;
+  return (
+    <>
+      <MessageShape kind={kind} />
+      {(kind === 'snapshot' || kind === 'chunk') && <PageNumber message={message} x={kind === 'chunk' ? -0.5 : 3.5} />}
+    </>
+  );
+}
+
+/** Up to which index the snapshot goes. */
+function PageNumber({ message, x }: { message: Message; x: number }) {
+  const index = glyphNumber(message) ?? 0;
+  return (
+    <text x={x} y={3.8} className={styles.pageNumber} style={{ fontSize: index > 999 ? 7 : index > 99 ? 8 : undefined }}>
+      {index}
+    </text>
+  );
+}
+
+/** Up to three squares, the newest in front with the count. */
+function Entries({ entries }: { entries: readonly Entry[] }) {
+  const height = stackHeight(entries.length);
+  const shown = entries.length <= height ? entries : [entries[0], entries[entries.length >> 1], entries.at(-1)];
+  const middle = (height - 1) / 2;
+  return shown.map((entry, i) => {
+    if (entry === undefined) return null;
+    const { fill, line, on } = termColours(entry.term);
+    const front = i === shown.length - 1;
+    const x = (i - middle) * 3;
+    return (
+      <g key={entry.index}>
+        <rect
+          x={x - 5.5}
+          y={-x - 5.5}
+          width={11}
+          height={11}
+          rx={1.5}
+          style={{ fill, stroke: front && height === 1 ? line : 'var(--n-0)' }}
+          className={styles.entry}
+        />
+        {front && (
+          <text x={x} y={3.5 - x} className={styles.count} style={{ fill: on, fontSize: entries.length > 9 ? 8 : undefined }}>
+            {entries.length}
+          </text>
+        )}
+      </g>
+    );
+  });
+}
 
 /** A few words beside a message, in one line or two. */
 export interface MessageLabel {
@@ -124,4 +181,29 @@ function useFocusGoesOn(root: React.RefObject<SVGGElement | null>, receiver: str
       [...nodes].find((node) => node.dataset['node'] === receiver)?.focus({ preventScroll: true });
     };
   }, [root, receiver]);
+}
+
+type Sides = ReadonlyMap<number, 1 | -1>;
+
+/** On which side of its way each message that has words carries them; once decided it stays so while the ring does. */
+export function useMessageSides(
+  messages: readonly Envelope[],
+  labels: ReadonlyMap<number, MessageLabel>,
+  ways: LinkTracks,
+  taken: readonly Box[],
+): Sides {
+  const known = useRef<{ readonly ways: LinkTracks; readonly sides: Sides }>({ ways, sides: new Map() });
+  const worded = messages.flatMap(({ id, message, sentAt, deliverAt }) => {
+    const label = labels.get(id);
+    const way = linkTrackOf(ways, message);
+    if (label === undefined || way === null) return [];
+    const wide = Math.max(textWidth(label.text, { size: 12, strong: true }), textWidth(label.detail ?? '', { size: 11 }));
+    return [
+      { id, track: way.track, sentAt, deliverAt, outward: way.outward, wide, lines: label.detail === null ? (1 as const) : (2 as const) },
+    ];
+  });
+  const decided: Sides = known.current.ways === ways ? known.current.sides : new Map();
+  const sides = messageSides(worded, taken, decided);
+  known.current = { ways, sides };
+  return sides;
 }

@@ -3,41 +3,113 @@ import type { Message } from '../../../raft/messages.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Selection } from '../../../session/contract/cluster.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { nodeView, type NodeView, pausedSince } from '../../../session/facts/stageNode.ts';
-import { isFreePlay } from '../../../session/facts/story/moments.ts';
+import { nodeView, type NodeView, pausedSince } from '../../../session/facts/stageFacts.ts';
+import { isFreePlay } from '../../../session/facts/story/storyMoments.ts';
+import { frameLoop } from '../../../session/page/frameLoop.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import { Late } from '../../components/Late.tsx';
-import { lazyPart } from '../../components/lazyPart.ts';
+import { Late, lazyPart } from '../../components/lazyPart.tsx';
 import { ContextMenu } from '../../components/Menu.tsx';
-import { useCalm } from '../../state/calmPage.ts';
-import { useCalmPart } from '../../state/calmParts.ts';
+import { useCalm, useCalmPart } from '../../state/calmParts.ts';
 import { focusUnseen, reachedByKeyboard } from '../../state/focus.ts';
-import { useLessonMarks } from '../../state/lessonMarks.ts';
-import { useRoom } from '../../state/roomStore.ts';
+import { useWords } from '../../state/language.tsx';
+import { useMotionGate } from '../../state/motion.ts';
+import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
+import { useLessonMarks } from '../../state/pointing.ts';
+import { useReducedMotion, useRoom } from '../../state/roomStore.ts';
 import { useUi } from '../../state/uiStore.ts';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { useReducedMotion } from '../../state/useMediaQuery.ts';
-import { useMotionGate } from '../../state/useMotionGate.ts';
-import { usePageState } from '../../state/usePageState.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
-import type { Point } from '../../viz/point.ts';
-import { stageGeometry } from '../../viz/ring.ts';
-import { CutLines } from './CutLines.tsx';
-import { MessageDragOverlay, SliceOverlay } from './DragOverlay.tsx';
-import { Hatches } from './Hatches.tsx';
-import { Links } from './Links.tsx';
-import { lostHoldMs, lostMessages } from './lostMessages.ts';
+import type { Point } from '../../viz/plane.ts';
+import { type NodePlace, type StageGeometry, stageGeometry } from '../../viz/ring.ts';
+import { useWordPlaces } from './Clients.tsx';
+import { CutLines, MessageDragOverlay, SliceOverlay, useCuts } from './CutLines.tsx';
+import { Hatches, Links, linkTrackOf, linkTracksOf, standingMessages } from './Links.tsx';
+import { lostHoldMs, lostMessages } from './LostMark.tsx';
 import type { StageMenu } from './menus.ts';
-import styles from './Stage.module.css';
-import { type GesturePort, type MessageDrag, middleOf, type SliceDrag, StageGestures } from './stageGestures.ts';
+import { StartingMark } from './NodeMark.tsx';
+import {
+  type GesturePort,
+  type MessageDrag,
+  middleOf,
+  type SliceDrag,
+  StageGestures,
+  type StageTarget,
+  targetOf,
+} from './stageGestures.ts';
 import { ClientsLayer, LegendLayer, LostLayer, MessagesLayer, NodesLayer } from './StageLayers.tsx';
-import { type StageTarget, targetOf } from './stageTarget.ts';
-import { StartingMark } from './StartingMark.tsx';
-import { linkTrackOf, linkTracksOf, standingMessages } from './tracks.ts';
-import { useCuts } from './useCuts.ts';
-import { useRelayout } from './useRelayout.ts';
 import { useStageActions } from './useStageActions.ts';
-import { useWordPlaces } from './useWordPlaces.ts';
+import styles from './Stage.module.css';
+
+// The ring on its way from one set of nodes to another.
+
+/** `to`, with everybody who was in `from` the share `t` (0…1) of the way. A node that is new stands where it will. */
+export function blend(from: StageGeometry, to: StageGeometry, t: number): StageGeometry {
+  if (t >= 1) return to;
+  const mix = (a: number, b: number): number => a + (b - a) * t;
+  const places = new Map(from.nodes.map((node) => [node.id, node]));
+  return {
+    ...to,
+    centre: { x: mix(from.centre.x, to.centre.x), y: mix(from.centre.y, to.centre.y) },
+    rx: mix(from.rx, to.rx),
+    ry: mix(from.ry, to.ry),
+    disc: mix(from.disc, to.disc),
+    nodes: to.nodes.map((node) => blendPlace(places.get(node.id), node, mix)),
+  };
+}
+
+function blendPlace(from: NodePlace | undefined, to: NodePlace, mix: (a: number, b: number) => number): NodePlace {
+  if (from === undefined) return to;
+  const { label } = to;
+  const x = mix(from.x, to.x);
+  const y = mix(from.y, to.y);
+  // A label that changes its side goes with its disc; the others move as they stand.
+  const labelX = from.label.anchor === label.anchor ? mix(from.label.x, label.x) : label.x + x - to.x;
+  return {
+    ...to,
+    x,
+    y,
+    label: {
+      ...label,
+      x: labelX,
+      nameY: mix(from.label.nameY, label.nameY),
+      detailY: mix(from.label.detailY, label.detailY),
+      stripY: mix(from.label.stripY, label.stripY),
+    },
+  };
+}
+
+/** In-out easing, as the design has it for what moves over a distance. */
+export function eased(t: number): number {
+  return t * t * (3 - 2 * t);
+}
+
+const LASTS_MS = 240;
+
+/** The geometry to draw: where a node came or went, the others move to their new places; another size cuts. */
+function useRelayout(target: StageGeometry, calm: boolean): StageGeometry {
+  const last = useRef(target);
+  const [moving, setMoving] = useState<{ readonly to: StageGeometry; readonly shown: StageGeometry } | null>(null);
+  useLayoutEffect(() => {
+    const from = last.current;
+    last.current = target;
+    const resized = from.width !== target.width || from.height !== target.height;
+    if (calm || resized || from === target || from.nodes.length === 0 || from.nodes.length === target.nodes.length) return;
+    let takeBack = (): void => undefined;
+    let began: number | null = null;
+    const draw = (now: number): void => {
+      began ??= now;
+      const t = (now - began) / LASTS_MS;
+      if (t >= 1) {
+        setMoving(null);
+        return;
+      }
+      setMoving({ to: target, shown: blend(from, target, eased(t)) });
+      takeBack = frameLoop.onFrame('dom', draw);
+    };
+    setMoving({ to: target, shown: blend(from, target, 0) });
+    takeBack = frameLoop.onFrame('dom', draw);
+    return () => takeBack();
+  }, [target, calm]);
+  return moving?.to === target ? moving.shown : target;
+}
 
 /** Loaded with the first client. */
 const ActorsLayer = lazyPart(async () => (await import('./ActorsLayer.tsx')).ActorsLayer);

@@ -1,26 +1,128 @@
-/** The stage's layers, from the bottom up. */
-import { useMemo } from 'react';
+// The stage's layers, from the bottom up.
+
+import { memo, type ReactNode, useMemo } from 'react';
 import type { Message } from '../../../raft/messages.ts';
 import type { Selection } from '../../../session/contract/cluster.ts';
-import { isCalm, messageLabel } from '../../../session/facts/stageMessage.ts';
-import type { NodeView } from '../../../session/facts/stageNode.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
+import type { LegendMark } from '../../../session/facts/messageKind.ts';
+import { isCalm, messageLabel, type NodeView } from '../../../session/facts/stageFacts.ts';
 import type { Envelope } from '../../../trace/event.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
-import type { Box } from '../../viz/box.ts';
-import { legend } from '../../viz/messageGlyphs.ts';
+import { useCalm } from '../../state/calmParts.ts';
+import { useWords } from '../../state/language.tsx';
+import { bolt, check, chunkPage, chunkStack, cross, diamond, legend, page, spine } from '../../viz/glyphPaths.ts';
+import { type Box, overlap, type Point } from '../../viz/plane.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
-import { ClientMark } from './Clients.tsx';
-import { Legend, legendSlots } from './Legend.tsx';
-import { LostMark } from './LostMark.tsx';
-import { MessageMark } from './MessageMark.tsx';
+import { ClientMark, type WordPlaces } from './Clients.tsx';
+import { linkTrackOf, type LinkTracks } from './Links.tsx';
+import { LostMark, type LostMessage, Trails } from './LostMark.tsx';
+import { MessageMark, useMessageSides } from './MessageMark.tsx';
 import { NodeMark } from './NodeMark.tsx';
-import type { LostMessage } from './lostMessages.ts';
-import { linkTrackOf, type LinkTracks } from './tracks.ts';
-import { Trails } from './Trails.tsx';
-import { useMessageSides } from './useMessageSides.ts';
-import type { WordPlaces } from './useWordPlaces.ts';
-import { useCalm } from '../../state/calmPage.ts';
+import styles from './StageLayers.module.css';
+
+const PITCH = 17.8;
+const COLUMN = 96;
+const ROWS = 8;
+
+/** Places for the key's lines: column by column, from the top or from `bottom`, as far as nothing is in the way. */
+function legendSlots(centre: Point, taken: readonly Box[], bottom: number | null): readonly Point[] {
+  const slots: Point[] = [];
+  for (let x = 26; x + COLUMN < centre.x - 40; x += COLUMN) {
+    for (let row = 0; row < ROWS; row += 1) {
+      const y = bottom === null ? 11 + row * PITCH : bottom - 13 - row * PITCH;
+      if (taken.some((box) => overlap(box, { left: x - 10, top: y - 9, right: x + COLUMN - 14, bottom: y + 9 }))) break;
+      slots.push({ x, y });
+    }
+  }
+  return slots;
+}
+
+/** What the marks on screen mean, each in a slot. */
+const Legend = memo(
+  function Legend({ marks, slots }: { marks: readonly LegendMark[]; slots: readonly Point[] }) {
+    const words = useWords().stage.message.legend;
+    return (
+      <g className={styles.legend} aria-hidden>
+        {marks.map((mark, i) => (
+          <g key={mark} transform={`translate(${slots[i]?.x ?? 0} ${slots[i]?.y ?? 0})`}>
+            <Mark mark={mark} />
+            <text x={16} y={4}>
+              {words[mark]}
+            </text>
+          </g>
+        ))}
+      </g>
+    );
+  },
+  (before, after) => before.slots === after.slots && before.marks.join() === after.marks.join(),
+);
+
+function Mark({ mark }: { mark: LegendMark }): ReactNode {
+  switch (mark) {
+    case 'request':
+      return <path d={diamond(6)} className={styles.hollow} />;
+    case 'granted':
+      return (
+        <>
+          <path d={diamond(6.5)} className={styles.solid} />
+          <path d={check} className={styles.on} transform="scale(.75)" />
+        </>
+      );
+    case 'denied':
+      return (
+        <>
+          <path d={diamond(6.5)} className={styles.hollow} />
+          <path d={cross(1.8)} className={styles.hollow} />
+        </>
+      );
+    case 'preRequest':
+      return <path d={diamond(6)} className={styles.unreal} />;
+    case 'preGranted':
+      return (
+        <>
+          <path d={diamond(6.5)} className={styles.unreal} />
+          <path d={check} className={styles.hollow} transform="scale(.75)" />
+        </>
+      );
+    case 'preDenied':
+      return (
+        <>
+          <path d={diamond(6.5)} className={styles.unreal} />
+          <path d={cross(1.8)} className={styles.hollow} />
+        </>
+      );
+    case 'snapshot':
+      return (
+        <g transform="scale(.66)">
+          <path d={page} className={styles.solid} />
+          <path d={spine} className={styles.spine} />
+        </g>
+      );
+    case 'chunk':
+      return (
+        <g transform="scale(.72)">
+          <path d={chunkStack} className={styles.hollow} />
+          <path d={chunkPage} className={styles.solid} />
+        </g>
+      );
+    case 'timeoutNow':
+      return <path d={bolt} className={styles.solid} transform="scale(.75)" />;
+    case 'entries':
+      return <rect x={-5.5} y={-5.5} width={11} height={11} rx={1.5} className={styles.solid} />;
+    case 'heartbeat':
+      return <circle r={3.5} className={styles.solid} />;
+    case 'ack':
+      return <circle r={4} className={styles.hollow} />;
+    case 'refusal':
+      return (
+        <>
+          <circle r={5.8} className={styles.hollow} />
+          <path d={cross(2.1)} className={styles.hollow} />
+        </>
+      );
+    case 'lost':
+      return <path d={cross(3.6)} className={styles.lost} />;
+  }
+}
 
 export function NodesLayer({
   views,

@@ -1,14 +1,11 @@
 import type { NodeId } from '../../../raft/types.ts';
-import { momentsIn } from '../../../session/lessons/lessonMoments.ts';
-import type { LessonMarks } from '../../state/lessonMarks.ts';
-import { useLessonWords } from '../../state/language.ts';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { usePageState } from '../../state/usePageState.ts';
-import { around, type Box, overlap } from '../../viz/box.ts';
+import { momentsIn } from '../../../session/lessons/lessonAnswers.ts';
+import type { LessonMarks } from '../../state/pointing.ts';
+import { useLessonWords } from '../../state/language.tsx';
+import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
+import { around, type Box, overlap, type Segment } from '../../viz/plane.ts';
 import { notches } from '../../viz/glyphPaths.ts';
-import { type CandidateSpot, costOf } from '../../viz/labels/settle.ts';
-import { textWidth } from '../../viz/labels/textWidth.ts';
-import type { Segment } from '../../viz/point.ts';
+import { type CandidateSpot, costOf, textWidth } from '../../viz/labels/settle.ts';
 import type { NodePlace, StageGeometry } from '../../viz/ring.ts';
 import styles from './LessonLayer.module.css';
 

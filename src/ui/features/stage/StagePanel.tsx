@@ -1,10 +1,94 @@
-import { useRef, type PointerEvent, type ReactNode } from 'react';
-import { Caption } from './Caption.tsx';
+import { MousePointer2, SquareTerminal } from 'lucide-react';
+import { type PointerEvent, type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react';
+import type { StageTool } from '../../../session/contract/pageState.ts';
+import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
+import { Button } from '../../components/Button.tsx';
+import { useWords } from '../../state/language.tsx';
+import { usePage, usePageState } from '../../state/PageProvider.tsx';
+import { showTab } from '../../state/uiStore.ts';
+import { Caption, useAreaSize } from './Caption.tsx';
 import { Stage } from './Stage.tsx';
-import styles from './Stage.module.css';
-import { Toolbar } from './Toolbar.tsx';
-import { useAreaSize } from './useAreaSize.ts';
-import { usePageState } from '../../state/usePageState.ts';
+import styles from './StagePanel.module.css';
+import stageStyles from './Stage.module.css';
+
+/**
+ * Lets a row give way: `data-tight` on it is the least of 0…`most` with which
+ * nothing leaves the row. What is hidden with each number is the style's
+ * business. Measured, so it holds in any font and language.
+ */
+function useTight(most: number): RefObject<HTMLDivElement | null> {
+  const row = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const element = row.current;
+    if (element === null) return undefined;
+    const fit = (): void => {
+      for (let tight = 0; tight <= most; tight += 1) {
+        element.dataset['tight'] = String(tight);
+        if (element.scrollWidth <= element.clientWidth) return;
+      }
+    };
+    fit();
+    const soon = oncePerFrame<null>(frameLoop, 'dom', fit);
+    const observer = new ResizeObserver(() => soon(null));
+    observer.observe(element);
+    for (const part of element.querySelectorAll('button')) observer.observe(part);
+    return () => {
+      observer.disconnect();
+      soon.cancel();
+    };
+  }, [most]);
+  return row;
+}
+
+/** A line across a link. */
+function SliceIcon() {
+  return (
+    <svg width={15} height={15} viewBox="0 0 15 15" fill="none" stroke="currentColor" strokeWidth={1.5} aria-hidden>
+      <path d="M2.5 12.5L12.5 2.5M2 3l3.2 3.2M9.8 8.8L13 12" strokeLinecap="round" />
+    </svg>
+  );
+}
+
+const tools: readonly { tool: StageTool; icon: ReactNode }[] = [
+  { tool: 'select', icon: <MousePointer2 size={15} aria-hidden /> },
+  { tool: 'slice', icon: <SliceIcon /> },
+  { tool: 'client', icon: <SquareTerminal size={15} aria-hidden /> },
+];
+
+/** How far words and values can give way: `data-yields` on them says when. */
+const MOST_TIGHT = 6;
+
+/** What the pointer does on the stage, and what else the page puts here. */
+function Toolbar({ extras }: { extras: ReactNode }) {
+  const page = usePage();
+  const words = useWords().stage;
+  const tool = usePageState((state) => state.tool);
+  const choose = (next: StageTool) => {
+    page.setTool(next);
+    // On a phone the client bar is under the logs.
+    if (next === 'client') showTab('phone', 'logs');
+  };
+  const row = useTight(MOST_TIGHT);
+  return (
+    <div ref={row} className={styles.bar} role="toolbar" aria-label={words.toolbar}>
+      {tools.map(({ tool: each, icon }) => (
+        <Button
+          key={each}
+          look="quiet"
+          icon={icon}
+          className={styles.tool}
+          title={words.tools[each].title}
+          aria-label={words.tools[each].name}
+          aria-pressed={tool === each}
+          onClick={() => choose(each)}
+        >
+          <span data-yields={each === 'select' ? 4 : 1}>{words.tools[each].name}</span>
+        </Button>
+      ))}
+      {extras}
+    </div>
+  );
+}
 
 /** The cluster: its headline and what that asks for, the ring with every message on its way, and the tools, unless they are `away`. */
 export function StagePanel({
@@ -25,7 +109,7 @@ export function StagePanel({
     stage?.dispatchEvent(new window.PointerEvent('pointerdown', event.nativeEvent));
   };
   return (
-    <div className={styles.panel}>
+    <div className={stageStyles.panel}>
       <div data-slices={slicing || undefined} onPointerDown={handOver}>
         <Caption />
         {underCaption}
@@ -41,7 +125,7 @@ export function StageField() {
   const field = useRef<HTMLDivElement>(null);
   const size = useAreaSize(field);
   return (
-    <div ref={field} className={styles.field}>
+    <div ref={field} className={stageStyles.field}>
       {size !== null && <Stage widthPx={size.width} heightPx={size.height} />}
     </div>
   );

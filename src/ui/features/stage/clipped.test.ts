@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { clipped } from './clipped.ts';
+import { clipped } from './Clients.tsx';
 
 it('clips by letters, not in the middle of one', () => {
   expect(clipped('set a key=of some length', 13)).toBe('set a key=of…');

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { frameOf } from '../../../session/facts/testFrame.ts';
 import { defaultNetwork } from '../../../trace/run.ts';
 import { appendEntries, envelopeOf, traceEvent } from '../../../trace/testEvent.ts';
-import { ghostOpacity, lostHoldMs, lostMessages } from './lostMessages.ts';
+import { ghostOpacity, lostHoldMs, lostMessages } from './LostMark.tsx';
 
 const network = { ...defaultNetwork, latencyMs: [20, 20] as const };
 const at = (time: number, eventCount: number) => frameOf([], { time, eventCount, network });

@@ -3,14 +3,14 @@ import type { NodeFrame } from '../../../session/contract/frame.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { memberActionsOf, successorsOf } from '../../../session/facts/members/memberActions.ts';
+import { memberActionsOf, successorsOf } from '../../../session/facts/members/memberFacts.ts';
 import type { Words } from '../../../words/catalogue.ts';
 import type { LinkEnd, RunCommand, Slowness } from '../../../trace/command.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { MenuEntry } from '../../components/menuEntry.ts';
-import { commandAndTell } from '../../state/askCluster.ts';
+import { commandAndTell } from '../../state/clusterActs.ts';
 import type { CutState, NodePair } from '../../viz/cutLines.ts';
-import type { Point } from '../../viz/point.ts';
+import type { Point } from '../../viz/plane.ts';
 
 /** A menu that is open, at a point of the window. */
 export interface StageMenu {

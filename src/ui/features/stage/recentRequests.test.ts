@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { frameOf } from '../../../session/facts/testFrame.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
-import { recentRequests } from './recentRequests.ts';
+import { recentRequests } from './Clients.tsx';
 
 const request = (id: number, is: Partial<Extract<RequestRecord, { op: 'propose' }>> = {}): RequestRecord => ({
   id,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { stageGeometry } from '../../viz/ring.ts';
-import { blend, eased } from './relayout.ts';
+import { blend, eased } from './Stage.tsx';
 
 const five = stageGeometry(520, 520, ['S1', 'S2', 'S3', 'S4', 'S5']);
 const six = stageGeometry(520, 520, ['S1', 'S2', 'S3', 'S4', 'S5', 'S6']);

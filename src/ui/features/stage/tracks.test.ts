@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { appendEntries, envelopeOf } from '../../../trace/testEvent.ts';
 import { stageGeometry } from '../../viz/ring.ts';
-import { linkTrackOf, linkTracksOf, standingMessages } from './tracks.ts';
+import { linkTrackOf, linkTracksOf, standingMessages } from './Links.tsx';
 
 const ways = linkTracksOf(stageGeometry(520, 520, ['S1', 'S2', 'S3', 'S4', 'S5']));
 const message = (id: number, deliverAt: number | null, to = 'S2') => envelopeOf(appendEntries({ from: 'S3', to }), { id, deliverAt });

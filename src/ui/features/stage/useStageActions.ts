@@ -1,27 +1,48 @@
-/** What clicks, menus, slices and drags on the stage do to the run. */
+// What clicks, menus, slices and drags on the stage do to the run.
+
 import { type RefObject, useRef } from 'react';
 import type { ClientId, NodeId } from '../../../raft/types.ts';
 import type { Cluster } from '../../../session/contract/cluster.ts';
-import { afterFrame, frameLoop } from '../../../session/page/frameLoop.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import type { StageTool } from '../../../session/contract/pageState.ts';
+import { afterFrame, frameLoop } from '../../../session/page/frameLoop.ts';
+import type { LinkEnd, RunCommand } from '../../../trace/command.ts';
 import type { MessageId } from '../../../trace/names.ts';
+import { useWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
+import { pointIn } from '../../state/pointing.ts';
 import { hurry } from '../../state/storyWalk.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
-import { pointIn } from '../../state/pointIn.ts';
 import { showOperation, showTab } from '../../state/uiStore.ts';
-import { crossedBy } from '../../viz/cutLines.ts';
-import { markAt } from '../../viz/markAt.ts';
-import type { Point } from '../../viz/point.ts';
-import type { StageGeometry } from '../../viz/ring.ts';
-import { pointOn, progressAt } from '../../viz/travel.ts';
+import { crossedBy, type CutState, type NodePair } from '../../viz/cutLines.ts';
+import { markAt, type Point } from '../../viz/plane.ts';
+import { pointOn, progressAt, type StageGeometry } from '../../viz/ring.ts';
+import type { useCuts } from './CutLines.tsx';
+import { linkTrackOf, type LinkTracks } from './Links.tsx';
 import { bothWays, linkMenu, type MenuTools, messageMenu, nodeMenu, type StageMenu } from './menus.ts';
-import { sliceCommands } from './slice.ts';
-import type { GesturePort, MessageDrag, SliceDrag } from './stageGestures.ts';
-import type { StageTarget } from './stageTarget.ts';
-import { linkTrackOf, type LinkTracks } from './tracks.ts';
-import type { useCuts } from './useCuts.ts';
+import type { GesturePort, MessageDrag, SliceDrag, StageTarget } from './stageGestures.ts';
+
+// What a slice does, as commands.
+
+/**
+ * The commands that cut every link in `crossed` both ways; those of `before`
+ * (what the same line crossed until it was moved) that it no longer crosses
+ * are healed.
+ */
+export function sliceCommands(
+  links: readonly NodePair[],
+  cut: ReadonlyMap<string, CutState>,
+  crossed: readonly string[],
+  before: readonly string[],
+): RunCommand[] {
+  const now = new Set(crossed);
+  const ends = (wanted: (link: NodePair) => boolean): LinkEnd[] => links.filter(wanted).flatMap(({ a, b }) => bothWays(a, b));
+  const added = ends(({ key }) => now.has(key) && cut.get(key) !== 'both' && !before.includes(key));
+  const healed = ends(({ key }) => before.includes(key) && !now.has(key) && cut.has(key));
+  return [
+    ...(added.length > 0 ? [{ type: 'cut', links: added } as const] : []),
+    ...(healed.length > 0 ? [{ type: 'heal', links: healed } as const] : []),
+  ];
+}
 
 const CANVAS_REACH = 12;
 

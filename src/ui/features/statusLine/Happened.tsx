@@ -1,26 +1,53 @@
-import { ChevronRight } from 'lucide-react';
+// The event at the playhead in a sentence, or the property that it has broken.
+
+import { ChevronRight, CircleAlert, FastForward } from 'lucide-react';
+import { useState } from 'react';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
-import { eventAt } from '../../../session/facts/events.ts';
-import { whyEvent } from '../../../session/facts/why/event.ts';
-import { isOldLeader, nodeOf } from '../../../session/facts/clusterFacts.ts';
-import { isAsked } from '../../../session/facts/story/moments.ts';
+import type { PageState } from '../../../session/contract/pageState.ts';
+import { latestViolation } from '../../../session/facts/brokenInvariants.ts';
+import { canPlay, isOldLeader, nodeOf } from '../../../session/facts/clusterFacts.ts';
+import { eventAt } from '../../../session/facts/eventWindow.ts';
+import { isAsked } from '../../../session/facts/story/storyMoments.ts';
+import { whyEvent } from '../../../session/facts/why/chain.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import type { EventId } from '../../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../../trace/names.ts';
 import { plain } from '../../../words/text.ts';
-import { Button } from '../../components/Button.tsx';
-import { Kbd } from '../../components/Kbd.tsx';
-import { RoleMark } from '../../components/RoleMark.tsx';
-import { Said } from '../../components/Said.tsx';
-import { SectionTag } from '../../components/SectionTag.tsx';
-import { Spoken } from '../../components/Spoken.tsx';
-import { useCluster } from '../../state/PageProvider.tsx';
-import { useAllWords } from '../../state/WordsProvider.tsx';
-import { violationHere } from '../../state/statusLineStore.ts';
-import { showTab } from '../../state/uiStore.ts';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { usePageState } from '../../state/usePageState.ts';
-import { SkipWait } from './SkipWait.tsx';
+import { Button, Kbd } from '../../components/Button.tsx';
+import { RoleMark, SectionTag } from '../../components/NodeMarks.tsx';
+import { Said, Spoken } from '../../components/Said.tsx';
+import { useAllWords, useWords } from '../../state/language.tsx';
+import { useMotion } from '../../state/motion.ts';
+import { sideBySide, withoutBugs } from '../../state/offered.ts';
+import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
+import { showTab, violationHere } from '../../state/uiStore.ts';
 import styles from './StatusLine.module.css';
+
+/** How long nothing has happened in front of somebody's eyes until skipping is offered, in real ms. */
+const WAITED_MS = 3000;
+/** For less than this nobody reaches for a button. */
+const WORTH_MS = 1500;
+
+/** While it plays and nothing happens for long: to the next event at once. */
+export function SkipWait() {
+  const page = usePage();
+  const { store } = useCluster();
+  const words = useWords().statusLine.skip;
+  const [offered, setOffered] = useState(false);
+  useMotion((now) => {
+    const waits = isLongWait(page.store.getState(), store.getState(), now);
+    if (waits !== offered) setOffered(waits);
+  });
+  if (!offered) return null;
+  return (
+    <Button icon={<FastForward size={14} />} title={words.title} onClick={() => page.skipWait()}>
+      {words.label}
+    </Button>
+  );
+}
+
+function isLongWait({ playing, speed }: PageState, { frame: { time, nextEventAt } }: ClusterState, now: VirtualMs): boolean {
+  return playing && nextEventAt !== null && (now - time) / speed >= WAITED_MS && (nextEventAt - now) / speed >= WORTH_MS;
+}
 
 const QUIET_MS = 1000;
 
@@ -124,5 +151,47 @@ function Cause({ event }: { event: TraceEvent }) {
     <span className={`${styles.cause} clip`} title={text}>
       {statusLine.causedBy} <Said text={[{ text, names: { event: cause.id } }]} />
     </span>
+  );
+}
+
+/** The event at the playhead has broken a property: which, how, and the ways on from there. */
+export function ViolationBar() {
+  const page = usePage();
+  const cluster = useCluster();
+  const { breach, moments, transport, zoo } = useAllWords();
+  const words = moments.violation;
+  const violation = useClusterState((state) => latestViolation(state.frame));
+  const playing = usePageState((state) => state.playing);
+  const bugs = useClusterState((state) => state.setup.cluster.bugs.length);
+  const more = useClusterState(canPlay);
+  const compared = usePageState((state) => state.second !== null);
+  if (violation === null) return null;
+  const { property, detail, event } = violation;
+  const sentence = breach(detail);
+  const why = () => {
+    cluster.select({ kind: 'event', event });
+    showTab('phone', 'inspector');
+  };
+  return (
+    <div className={styles.violation} role="group" aria-label={words.label}>
+      <CircleAlert size={16} color="var(--bad)" aria-hidden />
+      <span className={styles.broken}>{property}</span>
+      <span className={`${styles.sentence} clip`} title={plain(sentence)}>
+        <Said text={sentence} />
+      </span>
+      <Spoken text={`${property}: ${plain(sentence)}`} quietMs={0} />
+      <span className={styles.buttons}>
+        <Button onClick={why}>{words.why}</Button>
+        <Button look="strong" disabledReason={more || playing ? null : transport.atEnd} onClick={() => page.toggle()}>
+          {playing ? transport.pause : words.playOn}
+        </Button>
+        {bugs > 0 && !compared && (
+          <>
+            <Button onClick={() => void withoutBugs(page, cluster, zoo)}>{words.without(bugs)}</Button>
+            <Button onClick={() => void sideBySide(page)}>{words.sideBySide}</Button>
+          </>
+        )}
+      </span>
+    </div>
   );
 }

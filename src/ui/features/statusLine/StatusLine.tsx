@@ -1,15 +1,132 @@
-import { Suspense, useEffect } from 'react';
-import { Fetching } from '../../components/Fetching.tsx';
-import { lazyPart } from '../../components/lazyPart.ts';
-import { endInvitation, statusKind, type StatusKind, useStatusLine } from '../../state/statusLineStore.ts';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { usePageState } from '../../state/usePageState.ts';
-import { Invitation } from './Invitation.tsx';
+import { X } from 'lucide-react';
+import { type ReactNode, Suspense, useEffect } from 'react';
+import type { Page } from '../../../session/contract/page.ts';
+import { firstRun } from '../../../session/page/opening.ts';
+import type { FirstWords } from '../../../words/catalogue.ts';
+import { IconButton } from '../../components/Controls.tsx';
+import { Fetching, lazyPart } from '../../components/lazyPart.tsx';
+import { useWords } from '../../state/language.tsx';
+import { openOffered } from '../../state/offered.ts';
+import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
+import { endInvitation, statusKind, type StatusKind, useStatusLine } from '../../state/uiStore.ts';
+import { diamond } from '../../viz/glyphPaths.ts';
 import styles from './StatusLine.module.css';
+
+// The three ways into the page.
+
+type InvitationWay = keyof FirstWords['statusLine']['invitation']['ways'];
+const ways: readonly InvitationWay[] = ['election', 'oldLeader', 'breakIt'];
+
+async function takeWay(page: Page, words: FirstWords, way: InvitationWay): Promise<void> {
+  if (way === 'oldLeader') {
+    endInvitation();
+    await openOffered(page, words, { scenario: 'old-leader-returns' });
+    return;
+  }
+  await atBeginning(page);
+  endInvitation();
+  // There is nothing to break before somebody leads.
+  if (way === 'election' || (await page.stepTo('election'))) page.play();
+}
+
+/** The run at hand, if nothing has happened in it yet; else a new one. */
+async function atBeginning(page: Page): Promise<void> {
+  const { story, frame } = page.first.store.getState();
+  if (story !== null || frame.endEvents > 0) await page.newRun(firstRun);
+}
+
+/** Before anything has happened, for who is here for the first time. */
+export function Invitation() {
+  const page = usePage();
+  const all = useWords();
+  const words = all.statusLine.invitation;
+  return (
+    <section className={styles.invitation} aria-label={words.label}>
+      <p className={styles.head}>
+        <strong>{words.label}</strong> <span>{words.or}</span>
+      </p>
+      {ways.map((way) => {
+        const { name, sentence, length } = words.ways[way];
+        return (
+          <button key={way} type="button" className={styles.way} onClick={() => void takeWay(page, all, way)}>
+            <WayPicture way={way} />
+            <span className={styles.text}>
+              <strong className="clip">{name}</strong>
+              <span className={`${styles.invitationSentence} clip`}>{sentence}</span>
+            </span>
+            <span className={styles.length}>{length}</span>
+          </button>
+        );
+      })}
+      <IconButton label={words.putAway} className={styles.away} onClick={() => endInvitation()}>
+        <X size={16} />
+      </IconButton>
+    </section>
+  );
+}
+
+/** A node: filled for a leader, dashed for a candidate. */
+function Disc({ x, y, is, term }: { x: number; y: number; is: 'leader' | 'candidate' | 'follower'; term: number }) {
+  const line = `var(--t${term}-line)`;
+  return (
+    <g transform={`translate(${x} ${y})`} fill="none" stroke={line} strokeWidth="1.5">
+      <circle r="8" {...(is === 'candidate' ? { strokeDasharray: '3.2 2.2', fill: 'var(--n-1)' } : {})} />
+      {is === 'leader' && <circle r="5.5" fill={`var(--t${term})`} stroke="none" />}
+    </g>
+  );
+}
+
+/** A term that nobody has come to. */
+const grey = { fill: 'none', stroke: 'var(--n-5)', strokeWidth: 1.25 };
+const links = 'M36 11 12 38M36 11 60 38M20 38H52';
+
+const pictures: Record<InvitationWay, ReactNode> = {
+  election: (
+    <>
+      <path d={links} stroke="var(--n-3)" />
+      <circle cx="12" cy="38" r="8" {...grey} fill="var(--n-0)" />
+      <circle cx="60" cy="38" r="8" {...grey} fill="var(--n-0)" />
+      <Disc x={36} y={10} is="candidate" term={1} />
+      <path d={diamond(4)} transform="translate(26 22)" fill="var(--n-0)" stroke="var(--t1-line)" strokeWidth="1.25" />
+      <path d={diamond(4.5)} transform="translate(48 25)" fill="var(--t1)" />
+    </>
+  ),
+  oldLeader: (
+    <>
+      <Disc x={14} y={24} is="leader" term={1} />
+      <path d="M31 2 37 46" stroke="var(--n-8)" strokeWidth="1.75" />
+      <path d="M56 18V30" stroke="var(--n-3)" />
+      <Disc x={56} y={10} is="leader" term={2} />
+      <Disc x={56} y={38} is="follower" term={2} />
+    </>
+  ),
+  breakIt: (
+    <>
+      <path d="M36 11 12 38M20 38H52" stroke="var(--n-3)" />
+      <g {...grey}>
+        <circle cx="36" cy="10" r="8" />
+        <path d="m30.4 4.4 11.2 11.2m0-11.2L30.4 15.6" />
+      </g>
+      <path d="M24 27 52 23" stroke="var(--n-8)" strokeWidth="1.75" />
+      <path d="m52 13 6 6m0-6-6 6" stroke="var(--bad)" strokeWidth="1.75" />
+      <Disc x={12} y={38} is="follower" term={1} />
+      <Disc x={60} y={38} is="follower" term={1} />
+    </>
+  ),
+};
+
+/** 72 × 48, in the glyphs of the stage. */
+function WayPicture({ way }: { way: InvitationWay }) {
+  return (
+    <svg className={styles.picture} width="72" height="48" viewBox="0 0 72 48" aria-hidden>
+      {pictures[way]}
+    </svg>
+  );
+}
 
 // Nothing has happened in the first picture, so they come after it; but they are asked for at once, to be there with the first event.
 const happened = import('./Happened.tsx');
-const violationBar = import('./ViolationBar.tsx');
+const violationBar = import('./Happened.tsx');
 const Happened = lazyPart(async () => (await happened).Happened);
 const ViolationBar = lazyPart(async () => (await violationBar).ViolationBar);
 

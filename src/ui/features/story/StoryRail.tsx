@@ -1,16 +1,11 @@
 import { ChevronLeft, ChevronRight, Presentation } from 'lucide-react';
 import { useStore } from 'zustand';
-import { IconButton } from '../../components/IconButton.tsx';
-import { present } from '../../state/roomStore.ts';
+import { IconButton } from '../../components/Controls.tsx';
+import { present, useMediaQuery } from '../../state/roomStore.ts';
 import { foldStory, storyRail } from '../../state/storyWalk.ts';
-import { useMediaQuery } from '../../state/useMediaQuery.ts';
-import { usePageState } from '../../state/usePageState.ts';
-import { useAllWords } from '../../state/WordsProvider.tsx';
-import { StoryFoot } from './StoryFoot.tsx';
-import { StoryHead } from './StoryHead.tsx';
-import { StoryText } from './StoryText.tsx';
-import { Ticks } from './Ticks.tsx';
-import { useStory, type StoryView } from './useStory.ts';
+import { usePageState } from '../../state/PageProvider.tsx';
+import { useAllWords } from '../../state/language.tsx';
+import { StoryFoot, StoryHead, StoryText, type StoryView, Ticks, useStory } from './StoryText.tsx';
 import styles from './StoryRail.module.css';
 
 /** The story at the left of the stage, or folded to a strip with the place in it. */

@@ -1,15 +1,132 @@
-import { useEffect, useRef } from 'react';
-import type { StoryRow } from '../../../session/facts/story/storyFacts.ts';
-import { Button } from '../../components/Button.tsx';
+// A story's text, with what stands over and under it.
+
+import { Crosshair } from 'lucide-react';
+import { useEffect, useMemo, useRef } from 'react';
+import { useStore } from 'zustand';
+import { findBug } from '../../../bugs/registry.ts';
+import { bugZoo } from '../../../bugs/zoo.ts';
+import { ruleBook, type RuleId } from '../../../raft/ruleBook.ts';
+import type { RunStory } from '../../../session/contract/frame.ts';
+import type { Page } from '../../../session/contract/page.ts';
+import { selectionOf } from '../../../session/facts/story/look.ts';
+import { neighbours, placeIn, rowsOf, type StoryPlace, type StoryRow } from '../../../session/facts/story/storyFacts.ts';
+import type { Chapter, NextRun, StoryMoment, StoryPointer, StoryText as StoryDocument } from '../../../trace/scenario.ts';
+import type { FirstWords } from '../../../words/catalogue.ts';
+import { Button, Kbd } from '../../components/Button.tsx';
+import { SectionTag } from '../../components/NodeMarks.tsx';
 import { Said } from '../../components/Said.tsx';
-import { usePage } from '../../state/PageProvider.tsx';
-import { goToMoment, tellAgain } from '../../state/storyWalk.ts';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { useAllWords } from '../../state/WordsProvider.tsx';
-import { ChapterText } from './ChapterText.tsx';
-import { Ending } from './Ending.tsx';
-import type { StoryView } from './useStory.ts';
+import { useCalm } from '../../state/calmParts.ts';
+import { useAllWords } from '../../state/language.tsx';
+import { openOffered, withoutBugs } from '../../state/offered.ts';
+import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
+import { usePointOut } from '../../state/pointing.ts';
+import { goToMoment, isEndingOpen, isToldOut, nextInStory, previousInStory, storyRail, tellAgain } from '../../state/storyWalk.ts';
 import styles from './StoryText.module.css';
+
+/** Its mark has a ring while it is read, if the run stands where the words are true. */
+function LookLink({ look, until, onClick }: { look: StoryPointer; until: StoryMoment; onClick: () => void }) {
+  const { first } = usePage();
+  const ringing = usePointOut(() => (first.store.getState().frame.eventCount === until.event ? selectionOf(look) : null));
+  return (
+    <button type="button" className={styles.link} onClick={onClick} {...ringing}>
+      <Crosshair size={13} aria-hidden />
+      <span>{look.text}</span>
+    </button>
+  );
+}
+
+/** What a chapter tells, and links that select their mark. */
+export function ChapterText({ chapter: { text, look, until } }: { chapter: Chapter }) {
+  const page = usePage();
+  const words = useAllWords().story;
+  const show = (each: StoryPointer) => {
+    // The words are about the chapter's end.
+    if (page.first.store.getState().frame.eventCount !== until.event) goToMoment(page, until);
+    page.first.select(selectionOf(each));
+  };
+  return (
+    <div className={styles.text}>
+      {text.map((paragraph, i) => (
+        <p key={i}>{paragraph}</p>
+      ))}
+      {look.length > 0 && (
+        <ul className={styles.look} aria-label={words.lookAt}>
+          {look.map((each, i) => (
+            <li key={i}>
+              <LookLink look={each} until={until} onClick={() => show(each)} />
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}
+
+/** What was seen, and where to go on from here. */
+export function Ending({ ending }: { ending: NonNullable<StoryDocument['ending']> }) {
+  const page = usePage();
+  const words = useAllWords();
+  const start = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    start.current?.scrollIntoView({ block: 'nearest' });
+  }, []);
+  return (
+    <div ref={start}>
+      {ending.saw !== null && (
+        <section className={styles.saw}>
+          <h3>{words.story.saw}</h3>
+          <p>{ending.saw}</p>
+        </section>
+      )}
+      {ending.try.length > 0 && (
+        <section className={styles.try}>
+          <h3>{words.story.tryThis}</h3>
+          <ul>
+            {ending.try.map((each, i) => (
+              <li key={i}>
+                <button type="button" className={styles.endingLink} onClick={() => void openTry(page, words, each)}>
+                  <span>{each.text}</span>
+                </button>
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+    </div>
+  );
+}
+
+// Opens what an ending offers.
+
+async function openTry(page: Page, words: FirstWords, chosen: NextRun): Promise<void> {
+  if ('withoutBug' in chosen) await withoutBugs(page, page.first, words.zoo);
+  else await openOffered(page, words, chosen);
+}
+
+export interface StoryView {
+  readonly story: RunStory;
+  readonly rows: readonly StoryRow[];
+  readonly place: StoryPlace;
+  /** Whose text is open; null: nobody's. */
+  readonly open: StoryRow | null;
+  /** The row that the next press leads to; null: none is ahead. */
+  readonly next: StoryRow | null;
+  readonly toldOut: boolean;
+  readonly ended: boolean;
+}
+
+/** The story at the moment on show; null: there is none. Changes only where the rail does. */
+export function useStory(): StoryView | null {
+  const story = useClusterState((state) => state.story);
+  const rows = useMemo(() => (story === null ? [] : rowsOf(story)), [story]);
+  const place = useClusterState(({ frame }) => (story === null ? null : placeIn(story, frame, rows)), 'shallow');
+  const next = useClusterState(({ frame }) => neighbours(rows, frame).next);
+  const toldOut = useClusterState(isToldOut);
+  const asked = useStore(storyRail, ({ ending }) => ending === story);
+  if (story === null || place === null) return null;
+  const ended = isEndingOpen(place, toldOut, asked);
+  return { story, rows, place, next, toldOut, ended, open: place.is === 'in' && !ended ? place.row : null };
+}
 
 /** The story's moments, the one at hand with its text; after them what was seen; instead, when the run is another, the way back. */
 export function StoryText({ view }: { view: StoryView }) {
@@ -82,5 +199,87 @@ function Elsewhere({ view: { place } }: { view: StoryView }) {
         {off === null ? words.changed.back : words.off.back(off.left?.kind === 'chapter' ? off.left.letter : null)}
       </Button>
     </section>
+  );
+}
+
+/** One stroke for each of the story's moments: behind, at hand, ahead. */
+export function Ticks({ view: { rows, open, place, next, ended }, upright = false }: { view: StoryView; upright?: boolean }) {
+  if (rows.length === 0) return null;
+  const told = place.is === 'in' || place.is === 'over' || place.is === 'between';
+  const ahead = next === null ? rows.length : rows.indexOf(next);
+  return (
+    <div className={styles.ticks} data-upright={upright || undefined} aria-hidden>
+      {rows.map((row, i) => (
+        <span key={i} data-is={row === open ? 'here' : told && (ended || i < ahead) ? 'behind' : 'ahead'} />
+      ))}
+    </div>
+  );
+}
+
+/** Where the story is from, its name (unless it stands above), how far it is, and for a bug what the paper asks instead. */
+export function StoryHead({ view, titled = true }: { view: StoryView; titled?: boolean }) {
+  const words = useAllWords().story;
+  const name = useClusterState((state) => state.setup.cluster.bugs[0] ?? null);
+  const bug = name === null ? null : findBug(name);
+  const calm = useCalm();
+  const { story, place } = view;
+  const rule = bug !== null && bug.rule in ruleBook ? ruleBook[bug.rule as RuleId] : null;
+  const cites = story.cites.length > 0 || rule === null ? story.cites : [rule.section];
+  // The text of a run without chapters stays; before the first of them it says what is to come.
+  const intro = story.chapters.length === 0 || place.is === 'begin';
+  return (
+    <div className={styles.head}>
+      <p className={styles.origin}>
+        {bug === null ? words.origin : words.zoo(bug.number, bugZoo.length)}
+        {cites.length > 0 && (
+          <>
+            {' · '}
+            <SectionTag sections={cites} />
+          </>
+        )}
+      </p>
+      {titled && <h2 className={styles.title}>{story.name ?? words.untitled}</h2>}
+      {!calm && <Ticks view={view} />}
+      {intro && story.description !== null && <p className={styles.intro}>{story.description}</p>}
+      {bug !== null && rule !== null && intro && <Asked rule={rule.sentence} seenIn={bug.seenIn} />}
+    </div>
+  );
+}
+
+function Asked({ rule, seenIn }: { rule: string; seenIn: string }) {
+  const { story: words, zoo } = useAllWords();
+  return (
+    <div className={styles.asked}>
+      <p className={styles.rule}>
+        <span className={styles.label}>{words.asks}</span>
+        {rule}
+      </p>
+      <p className={styles.seen}>{zoo.seenIn(seenIn)}</p>
+    </div>
+  );
+}
+
+/** Back, and the next chapter by its name; at the end, again. */
+export function StoryFoot({ view: { place, next, toldOut, ended, story } }: { view: StoryView }) {
+  const page = usePage();
+  const words = useAllWords().story;
+  const playing = usePageState((state) => state.playing);
+  if (place.is === 'off' || place.is === 'changed') return null;
+  const over = toldOut && (ended || story.ending === null);
+  const label = toldOut ? words.ending : playing ? words.skip : next === null ? words.goOn : words.next(next);
+  return (
+    <div className={styles.foot}>
+      {place.is !== 'begin' && <Button onClick={() => previousInStory(page)}>{words.back}</Button>}
+      {over ? (
+        <Button look="strong" className={styles.next ?? ''} onClick={() => tellAgain(page)}>
+          {words.again}
+        </Button>
+      ) : (
+        <Button look="strong" className={styles.next ?? ''} title={label} onClick={() => nextInStory(page)}>
+          <span className="clip">{label}</span>
+          <Kbd>PgDn</Kbd>
+        </Button>
+      )}
+    </div>
   );
 }

@@ -1,22 +1,112 @@
 import { Minus, Plus } from 'lucide-react';
-import { useEffect, useId, useMemo, useRef, type KeyboardEvent } from 'react';
-import { MarkKey } from '../../components/MarkKey.tsx';
-import { MessageFilterControl } from '../../components/MessageFilterControl.tsx';
-import { useCluster, usePage } from '../../state/PageProvider.tsx';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { TimelineController } from './controller.ts';
-import { LaneHeads } from './LaneHeads.tsx';
-import { layoutOf } from '../../viz/laneLayout.ts';
-import { Summary } from './Summary.tsx';
-import { timelineOf } from '../../state/timelineModel.ts';
+import { type KeyboardEvent, useEffect, useId, useMemo, useRef } from 'react';
+import type { Cluster } from '../../../session/contract/cluster.ts';
+import { isOldLeader } from '../../../session/facts/clusterFacts.ts';
+import { summaryFacts } from '../../../session/facts/timeline/timelineCauses.ts';
+import { cursorOf, knownEndOf } from '../../../session/facts/timeline/timelineData.ts';
+import type { VirtualMs } from '../../../trace/names.ts';
+import type { Words } from '../../../words/catalogue.ts';
+import { MarkKey, MessageFilterControl } from '../../components/MarkKey.tsx';
+import { NodeName, RoleMark } from '../../components/NodeMarks.tsx';
+import { useAllWords } from '../../state/language.tsx';
+import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
+import { timelineOf, useNodesFrame } from '../../state/timelineStore.ts';
 import { useBox } from '../../state/useBox.ts';
-import { useAllWords } from '../../state/WordsProvider.tsx';
+import type { Palette, Pen } from '../../viz/canvasPalette.ts';
+import { type Layout, layoutOf } from '../../viz/lanePicture.ts';
+import { paint } from './paintTimeline.ts';
+import { TimelineController } from './timelineController.ts';
+import { SceneMaker, spansInView, type TimelineView, viewAt } from './timelineScene.ts';
 import styles from './Timeline.module.css';
+
+/** The nodes' names and what each of them is at the cursor, at the left end of their lanes. */
+function LaneHeads({ layout }: { layout: Layout }) {
+  const cluster = useCluster();
+  const words = useAllWords().timeline;
+  const frame = useNodesFrame();
+  const selected = useClusterState(({ selection }) => (selection?.kind === 'node' || selection?.kind === 'entry' ? selection.node : null));
+  // Many lanes leave room for the names alone, and at last for some of them.
+  const tight = layout.pitch < 13;
+  const every = Math.ceil(10 / layout.pitch);
+  return (
+    <div className={styles.heads} data-tight={tight || undefined} style={{ width: layout.left - 4 }}>
+      {frame.nodes.map((node, lane) => {
+        const old = isOldLeader(node, frame);
+        const role = words.lane(node, old);
+        return (
+          <button
+            key={node.id}
+            type="button"
+            className={styles.head}
+            style={{ top: (layout.lanes[lane] ?? 0) - layout.pitch / 2, height: layout.pitch }}
+            aria-label={role}
+            aria-pressed={selected === node.id}
+            title={role}
+            onClick={() => cluster.select({ kind: 'node', node: node.id })}
+          >
+            {!tight && <RoleMark node={node} oldLeader={old} />}
+            {lane % every === 0 && <NodeName id={node.id} />}
+          </button>
+        );
+      })}
+    </div>
+  );
+}
+
+/** The picture in sentences, for those who don't see it. Stands still while time runs. */
+function Summary({ id }: { id: string }) {
+  const cluster = useCluster();
+  const words = useAllWords().timeline;
+  const playing = usePageState((state) => state.playing);
+  const frame = useClusterState((state) => (playing ? null : state.frame));
+  const last = useRef('');
+  if (frame !== null && frame.nodes.length > 0) {
+    last.current = words.summary(summaryFacts(timelineOf(cluster), cursorOf(cluster.store.getState(), frame.time)));
+  }
+  return (
+    <p id={id} className="spoken">
+      {last.current}
+    </p>
+  );
+}
+
+// The timeline as a picture has it, drawn once and with any pen.
+
+/** The least share of what the page shows: a run that has just begun isn't stretched over the whole picture. */
+const LEAST = 0.3;
+
+export function pictureLayout(cluster: Cluster, width: number, height: number): Layout {
+  const { story } = cluster.store.getState();
+  return layoutOf(width, height, timelineOf(cluster).lanes.length, story !== null && !story.changed && story.chapters.length > 0);
+}
+
+/** Draws the stretch that the page shows at `now`; where it shows none, the whole run. */
+export function drawOn(pen: Pen, palette: Palette, cluster: Cluster, layout: Layout, now: VirtualMs, words: Words['timeline']): void {
+  const cursor = cursorOf(cluster.store.getState(), now);
+  const widthOf = (label: string): number => {
+    pen.font = `11px ${palette.fontUi}`;
+    return pen.measureText(label).width;
+  };
+  paint(
+    { ctx: pen, palette, seen: new Set(), words },
+    new SceneMaker(cluster, words).make(layout, viewOf(cluster, layout, cursor), cursor, widthOf),
+  );
+}
+
+/** A picture has no future to leave room for. */
+function viewOf(cluster: Cluster, layout: Layout, cursor: number): TimelineView {
+  const end = Math.max(knownEndOf(cluster.store.getState()), cursor);
+  const start = timelineOf(cluster).start;
+  const [from, latest] = spansInView.get(cluster) ?? [start, Math.max(end, start + 1)];
+  const to = Math.min(latest, from + Math.max(LEAST * (latest - from), 1.04 * (end - from)));
+  const k = (layout.right - layout.left) / (to - from);
+  return viewAt(k, layout.left - from * k);
+}
 
 const STEP = 1.5;
 
 // A picture of it has the same parts, and asks for them here: imported one by one they would take this file apart.
-export { drawOn, pictureLayout } from './drawOn.ts';
+
 export { LaneHeads };
 
 /** Who was what and when, and what they said to each other: one lane per node, time to the right. */

@@ -1,7 +1,6 @@
 import { lazy, useLayoutEffect, useRef } from 'react';
-import { useCluster, usePage } from '../../state/PageProvider.tsx';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { useAllWords } from '../../state/WordsProvider.tsx';
+import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { useAllWords } from '../../state/language.tsx';
 import { readPalette } from '../../viz/canvasPalette.ts';
 import { type DrawnElement, SvgPen } from '../../viz/svgPen.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { FlagMark } from '../../../session/facts/timeline/timeline.ts';
-import { fitLabel, placeFlags } from './flagRows.ts';
+import type { FlagMark } from '../../../session/facts/timeline/timelineData.ts';
+import { fitLabel, placeFlags } from './timelineScene.ts';
 
 const flag = (at: number): FlagMark => ({
   at,

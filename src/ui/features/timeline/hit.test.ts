@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { toSegment } from './hit.ts';
-import { commandOf } from './timelineKeys.ts';
+import { commandOf, toSegment } from './timelineGestures.ts';
 
 test('the distance of a point from a stretch ends at its ends', () => {
   expect(toSegment(5, 3, 0, 0, 10, 0)).toBe(3);

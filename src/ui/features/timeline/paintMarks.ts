@@ -1,8 +1,54 @@
-/** Marks upon the lanes: elections, commits, crashes and restarts, violations. */
-import { paintMilestones } from './paintMilestones.ts';
+// Marks upon and above the lanes: elections, commits, crashes, violations, a node's milestones, and flags.
+
+import type { MilestoneMark } from '../../../session/facts/timeline/timelineData.ts';
+import type { MarkKind } from '../../state/timelineStore.ts';
 import { paintOf } from '../../viz/canvasPalette.ts';
-import { box, haloText, paintStatusMark, paintTriangle, paintViolation, TRIANGLE_UP } from '../../viz/lanePicture.ts';
-import { inSight, laneY, violationAt, type TimelineBrush, type TimelineScene } from './timelineScene.ts';
+import { box, haloText, paintMilestone, paintStatusMark, paintTriangle, paintViolation, TRIANGLE_UP } from '../../viz/lanePicture.ts';
+import {
+  fitLabel,
+  inSight,
+  LABEL_GAP,
+  laneY,
+  type PlacedFlag,
+  type TimelineBrush,
+  type TimelineScene,
+  violationAt,
+} from './timelineScene.ts';
+
+// Marks of a node's own upon its lane: snapshots, configurations, pre-votes, handing over.
+
+/** From a lane up to the middle of what stands above it. */
+const ABOVE = 8;
+const ROOM = 3;
+
+const keyOf: Record<MilestoneMark['kind'], MarkKind> = {
+  preVote: 'preVote',
+  snapshot: 'snapshot',
+  installed: 'snapshot',
+  config: 'members',
+  joint: 'members',
+  handover: 'handover',
+};
+
+/** How far above its lane a mark stands. */
+export function milestoneUp(kind: MilestoneMark['kind']): number {
+  return kind === 'preVote' || kind === 'handover' ? ABOVE : 0;
+}
+
+/** Marks that would cover the one before on their lane are left out. */
+function paintMilestones(brush: TimelineBrush, scene: TimelineScene): void {
+  const ends = new Map<number, number>();
+  for (const mark of scene.timeline.milestones) {
+    const px = scene.view.applyX(mark.at);
+    if (px - 5 < (ends.get(mark.lane) ?? -Infinity) + ROOM) continue;
+    ends.set(mark.lane, px + 5);
+    if (!inSight(scene, mark.at)) continue;
+    brush.seen.add(keyOf[mark.kind]);
+    paintMilestone(brush, mark, px, laneY(scene, mark.lane) - milestoneUp(mark.kind));
+  }
+}
+
+// Marks upon the lanes: elections, commits, crashes and restarts, violations.
 
 const COMMIT_ROOM = 3;
 
@@ -124,4 +170,74 @@ function paintViolationsAhead({ ctx, palette }: Pick<TimelineBrush, 'ctx' | 'pal
     ctx.stroke();
     ctx.setLineDash([]);
   }
+}
+
+// Flags with what somebody did, in rows above the lanes; a dotted line drops from each.
+
+/** Height of the stroke for something done by hand, in px. */
+export const TOUCH = 4;
+
+export function paintDropLines({ ctx, palette }: TimelineBrush, scene: TimelineScene): void {
+  ctx.strokeStyle = palette.dots;
+  ctx.lineWidth = 1;
+  ctx.setLineDash([1, 3]);
+  ctx.beginPath();
+  for (const { flag, row } of scene.flags) {
+    if (!inSight(scene, flag.at)) continue;
+    const px = Math.round(scene.view.applyX(flag.at)) + 0.5;
+    ctx.moveTo(px, (scene.layout.flagRows[row] ?? 9) + 5);
+    ctx.lineTo(px, scene.layout.lanesBottom);
+  }
+  ctx.stroke();
+  ctx.setLineDash([]);
+}
+
+export function paintFlags(brush: TimelineBrush, scene: TimelineScene): void {
+  const { ctx } = brush;
+  ctx.save();
+  ctx.beginPath();
+  ctx.rect(scene.layout.left - 2, 0, scene.layout.width - scene.layout.left + 2, scene.layout.height);
+  ctx.clip();
+  for (const placed of scene.flags) {
+    if (inSight(scene, placed.flag.at, placed.labelWidth + LABEL_GAP)) paintFlag(brush, scene, placed);
+  }
+  ctx.restore();
+  ctx.globalAlpha = 1;
+}
+
+function paintFlag({ ctx, palette }: TimelineBrush, scene: TimelineScene, placed: PlacedFlag): void {
+  const { flag, row } = placed;
+  const x = Math.round(scene.view.applyX(flag.at));
+  const y = scene.layout.flagRows[row] ?? 9;
+  const chosen = scene.path.flags.includes(flag.event);
+  ctx.globalAlpha = flag.at > scene.cursor ? 0.5 : 1;
+  ctx.fillStyle = flag.refused ? palette.dots : palette.ink;
+  ctx.beginPath();
+  ctx.moveTo(x - 0.25, y - 5);
+  ctx.lineTo(x + 7, y - 5);
+  ctx.lineTo(x + 5, y - 2);
+  ctx.lineTo(x + 7, y + 1);
+  ctx.lineTo(x + 1.5, y + 1);
+  ctx.lineTo(x + 1.5, y + 5.5);
+  ctx.lineTo(x - 0.25, y + 5.5);
+  ctx.fill();
+  const label = fitLabel(placed);
+  if (label === '') return;
+  ctx.font = `${chosen ? 600 : 400} 11px ${palette.fontUi}`;
+  ctx.textAlign = 'left';
+  ctx.textBaseline = 'middle';
+  ctx.fillStyle = chosen ? palette.ink : palette.text2;
+  ctx.fillText(label, x + LABEL_GAP, y + 0.5);
+}
+
+/** Short strokes on the lanes' upper edge, so many that only their places are read; losses are red. */
+export function paintTouches({ ctx, palette }: TimelineBrush, scene: TimelineScene): void {
+  const { lanesTop } = scene.layout;
+  for (const { at, command } of scene.timeline.touches) {
+    if (!inSight(scene, at)) continue;
+    ctx.globalAlpha = at > scene.cursor ? 0.4 : 1;
+    ctx.fillStyle = command.type === 'drop' ? palette.bad : palette.dots;
+    ctx.fillRect(Math.round(scene.view.applyX(at)), lanesTop - TOUCH, 1, TOUCH);
+  }
+  ctx.globalAlpha = 1;
 }

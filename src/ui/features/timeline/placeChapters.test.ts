@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ChapterSpan } from '../../../session/facts/story/chapterSpans.ts';
-import { layoutOf } from '../../viz/laneLayout.ts';
-import { DISC, placeChapters } from './placeChapters.ts';
-import { opened, storyScale } from './timelineView.ts';
+import { layoutOf } from '../../viz/lanePicture.ts';
+import { DISC, opened, placeChapters, storyScale } from './timelineScene.ts';
 
 const layout = layoutOf(1064, 184, 5, true);
 const chapter = (letter: string, from: number, to: number): ChapterSpan => ({

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { layoutOf } from '../../viz/laneLayout.ts';
-import { bounded, fitted, follow, opened, reveal, scaleLimits, usualScale, viewAt, zoomed } from './timelineView.ts';
+import { layoutOf } from '../../viz/lanePicture.ts';
+import { bounded, fitted, follow, opened, reveal, scaleLimits, usualScale, viewAt, zoomed } from './timelineScene.ts';
 
 const layout = layoutOf(1440, 185, 5);
 const playhead = layout.left + 0.92 * (layout.right - layout.left);

@@ -1,13 +1,11 @@
 import { useEffect, useState } from 'react';
-import { leadershipOf } from '../../../session/facts/leadership.ts';
-import { isUp } from '../../../session/facts/reach.ts';
-import { crashLeader } from '../../../session/page/crashLeader.ts';
+import { isUp, leadershipOf } from '../../../session/facts/whoLeads.ts';
+import { crashLeader } from '../../../session/page/pageActs.ts';
 import type { Grain } from '../../../trace/grain.ts';
 import { AtButton } from '../../components/AtButton.tsx';
 import { Button } from '../../components/Button.tsx';
-import { usePage } from '../../state/PageProvider.tsx';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { useWords } from '../../state/WordsProvider.tsx';
+import { useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { useWords } from '../../state/language.tsx';
 import styles from './GrainControl.module.css';
 
 const STAYS_MS = 4000;

@@ -1,22 +1,147 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef } from 'react';
+import type { Term } from '../../../raft/types.ts';
 import type { Cluster } from '../../../session/contract/cluster.ts';
-import { chapterSpans } from '../../../session/facts/story/chapterSpans.ts';
-import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { axisOf, cursorOf, knownEndOf } from '../../../session/facts/timeline/timeline.ts';
+import { type ChapterSpan, chapterSpans } from '../../../session/facts/story/chapterSpans.ts';
+import { axisOf, cursorOf, knownEndOf, type Timeline } from '../../../session/facts/timeline/timelineData.ts';
+import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { FirstWords } from '../../../words/catalogue.ts';
+import { useWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
-import { useWords } from '../../state/WordsProvider.tsx';
-import { pointIn } from '../../state/pointIn.ts';
+import { pointIn } from '../../state/pointing.ts';
 import { pixelRatio } from '../../state/roomStore.ts';
 import { stepBack, stepOn } from '../../state/stepping.ts';
-import { timelineOf } from '../../state/timelineModel.ts';
+import { timelineOf } from '../../state/timelineStore.ts';
 import { type BoxSize, useBox } from '../../state/useBox.ts';
-import { readPalette } from '../../viz/canvasPalette.ts';
-import { onTheme } from '../../viz/onTheme.ts';
+import { onTheme, paintOf, type Palette, readPalette } from '../../viz/canvasPalette.ts';
 import styles from './MobileTransport.module.css';
-import { paintStrip } from './paintStrip.ts';
-import { stripAt, stripSpan } from './strip.ts';
+
+// The whole known run as one strip for small screens: terms as bands, commands as flags, the cursor as a knob.
+
+export interface StripBox {
+  readonly left: number;
+  readonly right: number;
+}
+
+export interface Band {
+  readonly from: number;
+  readonly to: number;
+  readonly term: Term;
+  /** null: too narrow for one. The first with room says the word. */
+  readonly label: string | null;
+}
+
+/** What the strip spans: the events that the page has, and on to the end of the run. */
+export function stripSpan(timeline: Timeline, knownEnd: number, cursor: number): [from: number, to: number] {
+  const from = Math.min(timeline.start, cursor);
+  return [from, Math.max(knownEnd, cursor, from + 1)];
+}
+
+export function stripPx(box: StripBox, [from, to]: readonly [number, number], at: number): number {
+  return box.left + ((at - from) / (to - from)) * (box.right - box.left);
+}
+
+export function stripAt(box: StripBox, [from, to]: readonly [number, number], px: number): number {
+  const share = Math.min(1, Math.max(0, (px - box.left) / (box.right - box.left)));
+  return from + share * (to - from);
+}
+
+/** The term of who leads, or without a leader the highest, as bands in px. */
+export function bands(timeline: Timeline, box: StripBox, span: readonly [number, number], termText: (term: Term) => string): Band[] {
+  let told = -Infinity;
+  return timeline.terms.map(({ at, term }, i) => {
+    const from = Math.max(box.left, stripPx(box, span, at));
+    const to = Math.max(from, stripPx(box, span, timeline.terms[i + 1]?.at ?? span[1]));
+    const text = told === -Infinity ? termText(term) : String(term);
+    const width = text.length * 6.2;
+    const fits = term > 0 && from > told + 6 && from + width <= box.right && to - from > Math.min(12, width);
+    if (fits) told = from + width;
+    return { from, to, term, label: fits ? text : null };
+  });
+}
+
+// Draws the strip of small screens.
+
+const BAR = 17;
+const BAR_HEIGHT = 6;
+const LABELS = 32;
+
+function paintStrip(
+  ctx: CanvasRenderingContext2D,
+  palette: Palette,
+  timeline: Timeline,
+  box: StripBox,
+  span: readonly [number, number],
+  cursor: number,
+  /** What the first band with room says; the others have the number alone. */
+  termText: (term: Term) => string,
+  /** Null: they stand elsewhere, and the line is there without words. */
+  chapters: readonly ChapterSpan[] | null,
+): void {
+  const px = stripPx(box, span, cursor);
+  ctx.textBaseline = 'middle';
+  ctx.textAlign = 'left';
+  ctx.font = `11px ${palette.fontUi}`;
+  for (const { from, to, term, label } of bands(timeline, box, span, termText)) {
+    ctx.fillStyle = paintOf(palette, term).fill;
+    ctx.fillRect(from, BAR, to - from, BAR_HEIGHT);
+    if (label === null || chapters === null) continue;
+    ctx.fillStyle = palette.mute;
+    ctx.fillText(label, from + 2, LABELS);
+  }
+  // Ahead of the cursor lies the known future: weaker.
+  ctx.globalAlpha = 0.7;
+  ctx.fillStyle = palette.ground;
+  ctx.fillRect(px, BAR, box.right - px, BAR_HEIGHT);
+  ctx.globalAlpha = 1;
+  if (chapters?.length === 0) paintFlags(ctx, palette, timeline, box, span);
+  else if (chapters !== null) paintLetters(ctx, palette, chapters, box, span);
+  ctx.fillStyle = palette.ink;
+  ctx.fillRect(px - 1, BAR - 8, 2, BAR_HEIGHT + 16);
+  ctx.beginPath();
+  ctx.arc(px, BAR + BAR_HEIGHT / 2, 6.5, 0, 2 * Math.PI);
+  ctx.fillStyle = palette.ground;
+  ctx.fill();
+  ctx.strokeStyle = palette.ink;
+  ctx.lineWidth = 2;
+  ctx.stroke();
+}
+
+/** Where each of a story's chapters begins. */
+function paintLetters(
+  ctx: CanvasRenderingContext2D,
+  palette: Palette,
+  chapters: readonly ChapterSpan[],
+  box: StripBox,
+  span: readonly [number, number],
+): void {
+  let free = box.left;
+  for (const { from, letter, current } of chapters) {
+    const x = Math.max(free, stripPx(box, span, from));
+    free = x + 12;
+    ctx.font = `${current ? 700 : 400} 11px ${palette.fontUi}`;
+    ctx.fillStyle = current ? palette.ink : palette.mute;
+    ctx.fillText(letter, x, 7);
+  }
+}
+
+function paintFlags(
+  ctx: CanvasRenderingContext2D,
+  palette: Palette,
+  timeline: Timeline,
+  box: StripBox,
+  span: readonly [number, number],
+): void {
+  ctx.fillStyle = palette.ink;
+  let last = -Infinity;
+  for (const { at } of timeline.flags) {
+    const x = stripPx(box, span, at);
+    if (x < last + 7) continue;
+    last = x;
+    ctx.fillRect(x - 0.75, 5, 1.5, 9);
+    ctx.fillRect(x, 5, 5.5, 4.5);
+  }
+}
 
 const PADDING = 16;
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { BranchInfo } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { transport } from '../../../words/en/transport.ts';
-import { branchEntries } from './branchEntries.ts';
+import { transport } from '../../../words/en/transportWords.ts';
+import { branchEntries } from './Transport.tsx';
 
 const branch = (id: number, begunBy: BranchInfo['begunBy'], partedAt: number, endTime: number): BranchInfo => ({
   id,

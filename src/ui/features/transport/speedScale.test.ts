@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { presets, SLIDER_MAX, SLIDER_MIN, sliderOf, speedAt } from './speedScale.ts';
+import { presets, SLIDER_MAX, SLIDER_MIN, sliderOf, speedAt } from './Transport.tsx';
 
 test('the slider goes from the slowest to the fastest and has a last notch of its own', () => {
   expect(speedAt(SLIDER_MIN)).toBe(1 / 1000);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Timeline } from '../../../session/facts/timeline/timeline.ts';
-import { bands, stripAt, stripPx, stripSpan } from './strip.ts';
+import type { Timeline } from '../../../session/facts/timeline/timelineData.ts';
+import { bands, stripAt, stripPx, stripSpan } from './Strip.tsx';
 
 const box = { left: 16, right: 374 };
 const timelineOf = (terms: Timeline['terms'], start = 0): Timeline => ({

@@ -1,8 +1,6 @@
-import { canPlay } from '../../../session/facts/canPlay.ts';
-import { usePage } from '../../state/PageProvider.tsx';
+import { canPlay } from '../../../session/facts/clusterFacts.ts';
+import { useClusterState, usePage, usePageState, useStateOf } from '../../state/PageProvider.tsx';
 import { isToldToEnd } from '../../state/storyWalk.ts';
-import { useClusterState, useStateOf } from '../../state/useClusterState.ts';
-import { usePageState } from '../../state/usePageState.ts';
 
 /** What a play button would do: pause, play, begin again, or nothing where nothing is left to play. */
 export function usePlaying(): 'pause' | 'play' | 'again' | 'off' {

@@ -5,12 +5,10 @@ import type { Bug } from '../../../bugs/zoo.ts';
 import { ruleBook, type RuleId } from '../../../raft/ruleBook.ts';
 import { Button } from '../../components/Button.tsx';
 import { Popover } from '../../components/Popover.tsx';
-import { SectionTag } from '../../components/SectionTag.tsx';
-import { useCluster, usePage } from '../../state/PageProvider.tsx';
-import { useWords } from '../../state/WordsProvider.tsx';
-import { sideBySide, withoutBugs } from '../../state/byThePaper.ts';
-import { useClusterState } from '../../state/useClusterState.ts';
-import { usePageState } from '../../state/usePageState.ts';
+import { SectionTag } from '../../components/NodeMarks.tsx';
+import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
+import { useWords } from '../../state/language.tsx';
+import { sideBySide, withoutBugs } from '../../state/offered.ts';
 import styles from './BugList.module.css';
 
 /** Which bugs this run has on; opens what they do, and the way to the same run without them. */

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { AddressBar, MOST, WITHIN_MS } from './bar.ts';
+import { AddressBar, MOST, WITHIN_MS } from './runHistory.ts';
 import type { HistoryEntry } from './historyEntry.ts';
 
 /** As WebKit counts them. */

@@ -1,6 +1,8 @@
-/** What the browser keeps with an entry of its history, beyond a reload. */
+// What the browser keeps with an entry of its history, beyond a reload.
 
-/** The pages that can be on show in place of the run; what each shows is in ui/app/overRunPages.ts. */
+import type { Source } from '../../../session/page/opening.ts';
+
+/** The pages that can be on show in place of the run; what each shows is in ui/app/OverRunPage.tsx. */
 const inPlaceOfRun = ['library', 'course', 'foreign', 'homework'] as const;
 
 export type OverRun = (typeof inPlaceOfRun)[number];
@@ -26,3 +28,13 @@ export function entryOf(state: unknown): HistoryEntry | null {
 
 /** That with which the page was loaded again; null: it was loaded for the first time. */
 export const entryAtFirst = typeof history === 'undefined' ? null : entryOf(history.state);
+
+// The page's address as a place where somebody left a run. What reads it comes only when there is something to read.
+
+export const address: Source = async (page) => {
+  const { hash } = location;
+  return hash.length > 1 && (await import('./openAddress.ts')).openAddress(page, hash);
+};
+
+/** An address that this tab has opened before is reloaded: what was done since is worth more. */
+export const newAddress: Source = (page) => (entryAtFirst === null ? address(page) : Promise.resolve(false));

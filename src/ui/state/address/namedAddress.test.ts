@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { addressOf, namedBy } from './namedAddress.ts';
+import { addressOf, namedBy } from './shareable.ts';
 
 it.each([
   ['#scenario=figure-7', { offered: { scenario: 'figure-7' }, at: null }],

@@ -1,28 +1,25 @@
 /** Opens what an address names: a run that comes with the page, or one that is written in the address itself. */
 import { failureOf } from '../../../session/page/channel/engineClient.ts';
 import { rowsOf } from '../../../session/facts/story/storyFacts.ts';
-import type { LinkContents } from '../../../session/links/linkContents.ts';
-import { LinkDefect } from '../../../session/links/linkDefect.ts';
+import { type LinkContents, LinkDefect, seenOf } from '../../../session/links/linkContents.ts';
 import { isLink, kindOf, readLink } from '../../../session/links/link.ts';
-import { seenOf } from '../../../session/links/authorView.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { showView } from '../../../session/page/view.ts';
-import type { RunStory } from '../../../session/contract/runStory.ts';
+import { showView } from '../../../session/page/opening.ts';
+import type { RunStory } from '../../../session/contract/frame.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import type { AskedWords } from '../../../words/catalogue.ts';
-import { loadWords } from '../language.ts';
+import { loadWords } from '../language.tsx';
 import { keyOf, offeredBy, type OfferedName, openOffered } from '../offered.ts';
 import { showTab } from '../uiStore.ts';
-import { namedBy } from './namedAddress.ts';
-import { namedOnShow } from './shareable.ts';
+import { namedBy, namedOnShow } from './shareable.ts';
 
 /** Gives whether it is open; if not, the page says why (unless `hash` names nothing), and has what it had. */
 export async function openAddress(page: Page, hash: string): Promise<boolean> {
   const kind = kindOf(hash);
-  if (kind === 't' || kind === 'a') return (await import('../homework/open.ts')).openHomework(page, hash);
+  if (kind === 't' || kind === 'a') return (await import('../homework/openHomework.ts')).openHomework(page, hash);
   if (isLink(hash)) return openLink(page, hash);
   const [, talk] = /^#talk=(\d{1,3})$/.exec(hash) ?? [];
-  if (talk !== undefined) return (await import('../presenting/openTalk.ts')).openTalk(page, talk);
+  if (talk !== undefined) return (await import('../presenting/talk.ts')).openTalk(page, talk);
   const named = namedBy(hash);
   if (named === null) return false;
   return 'lesson' in named.offered ? openStep(page, named.offered.lesson, named.at) : openRun(page, named.offered, named.at);

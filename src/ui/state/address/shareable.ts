@@ -1,17 +1,46 @@
-/** The run on show as an address, with as much of it as is wanted. */
-import { rowsOf } from '../../../session/facts/story/storyFacts.ts';
-import type { LinkContents } from '../../../session/links/linkContents.ts';
-import { writeLink } from '../../../session/links/link.ts';
-import { seenOf } from '../../../session/links/authorView.ts';
+// The run on show as an address, with as much of it as is wanted.
+
 import type { Page } from '../../../session/contract/page.ts';
-import { viewOf } from '../../../session/page/view.ts';
-import { isPast, isReached, isTold } from '../../../session/facts/story/moments.ts';
+import { rowsOf } from '../../../session/facts/story/storyFacts.ts';
+import { isPast, isReached, isTold } from '../../../session/facts/story/storyMoments.ts';
+import { writeLink } from '../../../session/links/link.ts';
+import { type LinkContents, seenOf } from '../../../session/links/linkContents.ts';
+import { viewOf } from '../../../session/page/opening.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
-import { offeredOnShow } from '../bookmarks.ts';
-import { offeredBy } from '../offered.ts';
+import { offeredBy, type OfferedName } from '../offered.ts';
+import { offeredOnShow } from '../storyWalk.ts';
 import { panelOnShow } from '../uiStore.ts';
-import { addressOf, type NamedAddress } from './namedAddress.ts';
+
+// Short addresses of what comes with the page: `#scenario=figure-8-overwritten&at=c`, `#lesson=figure-8&at=3`.
+
+export interface NamedAddress {
+  readonly offered: OfferedName | LessonName;
+  /** A chapter's letter, the number of an event, a time such as `1.25s`, or a lesson's step from 1; null: its beginning. */
+  readonly at: string | null;
+}
+
+/** Of the course, a challenge, or a bug to find. */
+export interface LessonName {
+  readonly lesson: string;
+}
+
+/** The part of an address from its `#` on. */
+export function addressOf({ offered, at }: NamedAddress): string {
+  const [[kind, name] = []] = Object.entries(offered);
+  return `#${kind}=${name}${at === null ? '' : `&at=${at}`}`;
+}
+
+/** What such a part names; null: nothing. */
+export function namedBy(hash: string): NamedAddress | null {
+  const said = new URLSearchParams(hash.slice(1));
+  const at = said.get('at');
+  const [scenario, bug, comparison, lesson] = ['scenario', 'bug', 'comparison', 'lesson'].map((kind) => said.get(kind) ?? '');
+  if (scenario) return { offered: { scenario }, at };
+  if (bug) return { offered: { bug }, at };
+  if (comparison) return { offered: { comparison }, at };
+  return lesson ? { offered: { lesson }, at } : null;
+}
 
 /** What a link holds besides the run. */
 export interface LinkParts {

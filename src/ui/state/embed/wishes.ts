@@ -1,6 +1,5 @@
 /** What the address of an embedded page asks for besides its run; and that address. docs/embedding.md */
-import { ScenarioDefect } from '../../../scenarios/decode/defect.ts';
-import { readWord } from '../../../scenarios/decode/reader.ts';
+import { readWord, ScenarioDefect } from '../../../scenarios/decode/reader.ts';
 import type { ThemeChoice } from '../../../session/contract/pageState.ts';
 
 export const embedPanels = ['stage', 'logs', 'timeline'] as const;

@@ -1,15 +1,49 @@
-/** Other systems' logs on the page: what is being read, what is open, and the line that is selected. */
+// Other systems' logs on the page: what is being read, what is open, and the line that is selected.
+
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { Recognised } from '../../../importers/sniff.ts';
-import type { LineRef } from '../../../importers/lineRef.ts';
-import { ForeignLogs } from '../../../session/foreign/logs.ts';
+import type { LineRef } from '../../../importers/stamps.ts';
+import { type LeaderChange, type LeaderReport, type LogStatement, mainReport } from '../../../importers/why/leaderReport.ts';
+import type { Page } from '../../../session/contract/page.ts';
 import type { TooMuch } from '../../../session/foreign/fileRanges.ts';
-import type { ReadLogs } from '../../../session/foreign/readerProtocol.ts';
+import { followLogs, type ReadingRequest, type ReadLogs } from '../../../session/foreign/logReader.ts';
+import { ForeignLogs } from '../../../session/foreign/logs.ts';
+import { type ToldStory, toldStory } from '../../../session/foreign/played/electionsFromLogs.ts';
 import type { Followed } from '../../../session/foreign/played/follow.ts';
-import type { ToldStory } from '../../../session/foreign/played/electionsFromLogs.ts';
-import type { ReadingRequest } from '../../../session/foreign/logReader.ts';
-import { type LeaderChoice, lineOfChoice, mainChoice } from './leaderChoice.ts';
+import type { ScenarioDocument } from '../../../trace/scenario.ts';
+import type { ForeignWords } from '../../../words/catalogue.ts';
+
+// Which change of leader is explained, and which of its sentences is chosen.
+
+export interface LeaderChoice {
+  readonly report: LeaderReport;
+  /** undefined: the leader never changes. */
+  readonly change: LeaderChange | undefined;
+  readonly sentence: LogStatement | null;
+  /** The whole text is shown, not only the lines behind the sentences. */
+  readonly isAround: boolean;
+}
+
+/** The change that matters most in these reports; null: there is no report. */
+function mainChoice(reports: readonly LeaderReport[]): LeaderChoice | null {
+  const report = mainReport(reports);
+  return report === undefined ? null : { report, change: report.changes[report.main], sentence: null, isAround: false };
+}
+
+/** The sentences that have lines, in the order of their numbers. */
+export function numberedOf({ report, change }: LeaderChoice): LogStatement[] {
+  const first = report.firstLeader === null ? [] : [report.firstLeader];
+  const own = change === undefined ? [...first, ...report.closeCalls] : [...change.went, ...change.wasnt];
+  return [...own, ...report.remarks].filter(({ lines }) => lines.length > 0);
+}
+
+/** Where the playhead goes: to the chosen sentence, else to the outcome. */
+function lineOfChoice(choice: LeaderChoice): LineRef | undefined {
+  const { sentence, change } = choice;
+  const outcome = change?.went.find(({ kind }) => kind === 'elected') ?? change?.went.at(-1) ?? numberedOf(choice)[0];
+  return sentence?.lines[0] ?? outcome?.lines.at(-1);
+}
 
 /** Files on their way into the page, or, once they are open, how they were read. */
 export interface Intake extends ReadingRequest {
@@ -174,4 +208,65 @@ export function stepEvent(step: -1 | 1): void {
 export function showFile(file: number): void {
   const { logs, place } = foreignStore.getState();
   if (logs !== null && file < logs.read.trace.files.length) selectLine(logs.placeIn(file, place));
+}
+
+// Has this page's nodes follow what the open logs tell. The run on show gives way, and lies under Recent.
+
+/** Virtual seconds a second: votes can be seen on their way. */
+const SPEED = 0.05;
+
+export async function playHere(page: Page, words: ForeignWords): Promise<void> {
+  const { logs, place } = foreignStore.getState();
+  if (logs === null) return;
+  const moment = logs.momentAt(place);
+  const cluster = logs.read.trace.lanes[logs.event(moment)?.lane ?? 0]?.cluster ?? 0;
+  const story = toldStory(logs.read, cluster, moment);
+  if (story === null) return page.notify('info', words.played.noElection);
+  showBeside(true);
+  let followed: Followed;
+  try {
+    followed = await followLogs(story);
+  } catch (error) {
+    return page.notify('bad', words.played.failed(error instanceof Error ? error.message : String(error)));
+  }
+  // Other logs were opened meanwhile.
+  if (foreignStore.getState().logs !== logs) return;
+  const stopped = whyStopped({ logs, story, followed }, words);
+  if (followed.ends.length === 0) return page.notify('info', stopped ?? words.played.noElection);
+  const title = words.played.name(words.title(logs.read.trace.files));
+  const document = JSON.stringify(told(story, followed, title, stopped, words));
+  if (await page.openScenario(document, title)) foreignStore.setState({ played: { logs, story, followed, document } });
+}
+
+/** From which line on the run isn't that of the logs, and why; null: it is to their end. */
+export function whyStopped({ logs, story, followed }: Omit<FollowedLogs, 'document'>, words: ForeignWords): string | null {
+  const where = (event: number): string => {
+    const at = logs.event(event);
+    return at === null ? '' : words.place(logs.read.trace, at);
+  };
+  const next = story.elections[followed.ends.length];
+  if (followed.stopped !== null && next !== undefined) return words.played.stopped(story, next, followed.stopped, where(next.at));
+  return story.twoLeaders === null ? null : words.played.twoLeaders(story.twoLeaders.term, where(story.twoLeaders.at));
+}
+
+function told(
+  story: ToldStory,
+  followed: Followed,
+  name: string,
+  stopped: string | null,
+  { played: words }: ForeignWords,
+): ScenarioDocument {
+  return {
+    ...followed.document,
+    name,
+    description: words.description,
+    speed: SPEED,
+    chapters: followed.ends.flatMap((step, i) => {
+      const election = story.elections[i];
+      return election === undefined
+        ? []
+        : [{ name: words.chapter(story, election), until: { step }, text: words.text(story, i, followed) }];
+    }),
+    ending: { saw: stopped ?? words.ending },
+  };
 }

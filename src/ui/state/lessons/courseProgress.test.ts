@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
 import { entriesIn } from '../shared.ts';
-import { clearProgress, isProgress, keepProgress, progressOf } from './courseProgress.ts';
+import { clearProgress, isProgress, keepProgress, progressOf } from './walk.ts';
 
 beforeEach(clearProgress);
 

@@ -1,17 +1,157 @@
-/** Going through a lesson: each step opens its part of a run. Comes with the course, since it makes runs itself. */
-import type { Page } from '../../../session/contract/page.ts';
-import { keptStep, type OpenedStep } from '../../../session/lessons/keptStep.ts';
-import { acted, lessonSegment } from '../../../session/lessons/lessonRun.ts';
-import { challenges } from '../../../scenarios/challenges.ts';
-import { course, type CourseLesson } from '../../../scenarios/course.ts';
-import { findTheBug } from '../../../scenarios/findTheBug.ts';
-import { roomStore } from '../roomStore.ts';
+// Going through a lesson: each step opens its part of a run. Comes with the course, since it makes runs itself.
+
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import { challenges, course, type CourseLesson, findTheBug } from '../../../scenarios/course.ts';
+import type { LessonCondition } from '../../../scenarios/lesson/lessonDocument.ts';
 import { translatedLesson } from '../../../scenarios/translation.ts';
-import { pageTranslation } from '../language.ts';
+import type { ClusterState } from '../../../session/contract/cluster.ts';
+import type { Page } from '../../../session/contract/page.ts';
+import { seenOn } from '../../../session/lessons/holds.ts';
+import type { DecidedRule, LessonAnswer, RemovedEntry } from '../../../session/lessons/lessonAnswers.ts';
+import { acted, keptStep, lessonSegment, type OpenedStep } from '../../../session/lessons/lessonRun.ts';
+import { ghostsOf, type GoalGhost } from '../../../session/lessons/practice.ts';
+import { deviceStorage } from '../../../session/page/keeping/deviceStorage.ts';
+import { pageTranslation } from '../language.tsx';
+import { useClusterState } from '../PageProvider.tsx';
+import { showLessonMarks } from '../pointing.ts';
+import { roomStore } from '../roomStore.ts';
+import { type Entries, SharedEntries } from '../shared.ts';
 import { goToMoment } from '../storyWalk.ts';
 import { showTab, uiStore } from '../uiStore.ts';
-import { keepProgress, progressOf } from './courseProgress.ts';
-import { attemptOf, changeAttempt, forgetAttempts, showCard } from './lessonAttempts.ts';
+
+// Which lessons were done on this device, and where others were left.
+
+export interface LessonProgress {
+  /** Steps that were done, from 0. */
+  readonly done: readonly number[];
+  /** The one that was looked at last. */
+  readonly step: number;
+  /** Its card was reached, now or earlier. */
+  readonly finished: boolean;
+  /** The fewest actions with which a goal was reached by hand; absent: none was. */
+  readonly actions?: number;
+  /** When, in ms since 1970. */
+  readonly at: number;
+}
+
+export type CourseProgress = Entries<LessonProgress>;
+
+const lessons = new SharedEntries<LessonProgress>(deviceStorage('lessons'), isProgress);
+
+export function isProgress(value: unknown): value is LessonProgress {
+  if (typeof value !== 'object' || value === null) return false;
+  const { done, step, finished, at, actions = 0 } = value as Partial<Record<keyof LessonProgress, unknown>>;
+  const isCount = (each: unknown): boolean => Number.isInteger(each) && Number(each) >= 0;
+  return (
+    Array.isArray(done) &&
+    done.every(isCount) &&
+    isCount(step) &&
+    isCount(actions) &&
+    typeof finished === 'boolean' &&
+    typeof at === 'number'
+  );
+}
+
+export function useProgress(): CourseProgress {
+  return useStore(lessons.store);
+}
+
+export function progressOf(lesson: string): LessonProgress | null {
+  return lessons.store.getState()[lesson] ?? null;
+}
+
+/** Remembers that this step is looked at; `done`: and that this one is done. */
+export function keepProgress(
+  lesson: string,
+  change: { readonly step?: number; readonly done?: number; readonly finished?: true; readonly actions?: number },
+): void {
+  lessons.put(lesson, (before = { done: [], step: 0, finished: false, at: 0 }) => {
+    const done = change.done === undefined ? before.done : [...new Set([...before.done, change.done])];
+    const actions = Math.min(change.actions ?? Infinity, before.actions ?? Infinity);
+    const now = { done, step: change.step ?? before.step, finished: change.finished ?? before.finished, at: Date.now() };
+    return actions === Infinity ? now : { ...now, actions };
+  });
+}
+
+export function clearProgress(): void {
+  lessons.clear();
+}
+
+// What somebody has answered and tried in the lessons of this visit.
+
+/** How much help was asked for. */
+export type Help = 'hint' | 'show' | 'solve';
+
+export interface LessonAttempt {
+  /** Chosen, and perhaps not held against the run yet; null: nothing. */
+  readonly answer: LessonAnswer | null;
+  /** The question is over: what came is on show. */
+  readonly found: boolean;
+  /** The picture has got to what there is to say of it. */
+  readonly told: boolean;
+  /** The page that asks what was seen is on show. */
+  readonly looks: boolean;
+  /** Of what was seen, the answers that were tried, newest last. */
+  readonly saw: readonly number[];
+  readonly help: readonly Help[];
+}
+
+const nothing: LessonAttempt = { answer: null, found: false, told: false, looks: false, saw: [], help: [] };
+
+interface AttemptsState {
+  /** By lesson and step. */
+  readonly tries: Readonly<Record<string, LessonAttempt>>;
+  /** The lesson whose last step is done, and whose card is on show. */
+  readonly card: string | null;
+  readonly folded: boolean;
+}
+
+const store = createStore<AttemptsState>(() => ({ tries: {}, card: null, folded: false }));
+
+const keyOf = (lesson: string, step: number): string => `${lesson} ${step}`;
+
+export function useAttempt(lesson: string, step: number): LessonAttempt {
+  return useStore(store, ({ tries }) => tries[keyOf(lesson, step)] ?? nothing);
+}
+
+export function attemptOf(lesson: string, step: number): LessonAttempt {
+  return store.getState().tries[keyOf(lesson, step)] ?? nothing;
+}
+
+export function changeAttempt(lesson: string, step: number, change: Partial<LessonAttempt>): void {
+  store.setState(({ tries }) => ({ tries: { ...tries, [keyOf(lesson, step)]: { ...attemptOf(lesson, step), ...change } } }));
+}
+
+/** The step, or the whole lesson (null), as if nobody had been there. */
+export function forgetAttempts(lesson: string, step: number | null): void {
+  store.setState(({ tries }) => {
+    const isMeant = (key: string): boolean => (step === null ? key.startsWith(`${lesson} `) : key === keyOf(lesson, step));
+    return { tries: Object.fromEntries(Object.entries(tries).filter(([key]) => !isMeant(key))) };
+  });
+}
+
+export function useCard(lesson: string): boolean {
+  return useStore(store, ({ card }) => card === lesson);
+}
+
+/** The card of this lesson is on show. */
+export function isCardShown(lesson: string): boolean {
+  return store.getState().card === lesson;
+}
+
+function showCard(lesson: string | null): void {
+  store.setState({ card: lesson });
+}
+
+export function useFolded(): boolean {
+  return useStore(store, ({ folded }) => folded);
+}
+
+export function foldLesson(folded: boolean): void {
+  store.setState({ folded });
+}
 
 /** What is a lesson in its form: the course, challenges, bugs to find. All in the page's language. */
 export const lessonsOfKind = {
@@ -133,4 +273,42 @@ async function open(page: Page, step: OpenedStep): Promise<void> {
   const failure = await page.openKept(keptStep(step));
   const { lesson, at } = step;
   if (failure !== null) throw new Error(`lesson ${lesson.id}, step ${at + 1}: ${JSON.stringify(failure)}`);
+}
+
+// How far a lesson's question has come.
+
+/** It asks; what came of it plays; or the picture has got to what there is to say of it. */
+export type Phase = 'asks' | 'plays' | 'told';
+
+/** Of the step on show. */
+export function usePhase(lesson: string, at: number): Phase {
+  const { told } = useAttempt(lesson, at);
+  const phase = useClusterState(phaseNow);
+  useEffect(() => {
+    if (phase === 'told' && !told) changeAttempt(lesson, at, { told: true });
+  }, [phase, told, lesson, at]);
+  return phase;
+}
+
+function phaseNow({ story }: ClusterState): Phase {
+  if (story?.lesson?.outcome !== true) return 'asks';
+  return story.lesson.told === true ? 'told' : 'plays';
+}
+
+// Brings into the panels what a lesson speaks of, as long as it does.
+
+/** Where these rules decided, and what has gone from the logs. */
+export function useRevealed(rules: readonly DecidedRule[], gone: readonly RemovedEntry[]): void {
+  useEffect(() => {
+    showLessonMarks({ ghosts: [], rules, gone });
+    return () => showLessonMarks(null);
+  }, [rules, gone]);
+}
+
+/** What these goals want and isn't so yet; nothing once all is `done`. */
+export function useGhosts(goals: readonly LessonCondition[], done: boolean): void {
+  // Compared as text: most frames say the same.
+  const ghosts = useClusterState((state) => (done ? '[]' : JSON.stringify(ghostsOf(goals, seenOn(state)))));
+  useEffect(() => showLessonMarks({ ghosts: JSON.parse(ghosts) as GoalGhost[], rules: [], gone: [] }), [ghosts]);
+  useEffect(() => () => showLessonMarks(null), []);
 }

@@ -1,5 +1,8 @@
-/** Hands that were counted in a room, by lesson, step and answer. Kept on this device. */
+// Hands that were counted in a room, by lesson, step and answer. Kept on this device.
+
 import { useStore } from 'zustand';
+import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import { answerOf, type LessonAnswer, sameAnswer } from '../../../session/lessons/lessonAnswers.ts';
 import { deviceStorage } from '../../../session/page/keeping/deviceStorage.ts';
 import { SharedEntries } from '../shared.ts';
 
@@ -76,4 +79,39 @@ export function forgetVotes(): void {
 
 function put(question: string, make: (before: readonly ShowOfHands[]) => readonly ShowOfHands[]): void {
   votes.put(question, (before = none) => make(before).slice(-VOTES_KEPT));
+}
+
+// What hands can be raised for. A room has no fields to type into: of numbers and logs, those that somebody will have are offered.
+
+/** Null: something else. */
+export type HandsChoice = LessonAnswer | null;
+
+const known = new WeakMap<PredictStep, readonly HandsChoice[]>();
+
+/** In an order that doesn’t tell which is right. */
+export function choicesOf(step: PredictStep): readonly HandsChoice[] {
+  const choices = known.get(step) ?? found(step);
+  known.set(step, choices);
+  return choices;
+}
+
+function found(step: PredictStep): readonly HandsChoice[] {
+  const { asks, run } = step;
+  if (asks.by === 'choice') return asks.options.map((_, option) => ({ by: 'choice', option }));
+  if (asks.by === 'node') return [...run.setup.cluster.nodes.map(({ id }) => id), null].map((node) => ({ by: 'node', node }));
+  const right = answerOf(step);
+  const slips = asks.slips.flatMap((slip): LessonAnswer[] => ('said' in slip ? [{ by: asks.by, numbers: slip.said }] : []));
+  return [...[right, ...slips].sort(byNumbers), null];
+}
+
+function byNumbers(a: LessonAnswer, b: LessonAnswer): number {
+  const [left, right] = [a, b].map((each) => ('numbers' in each ? each.numbers : []));
+  const at = left?.findIndex((number, i) => number !== right?.[i]) ?? -1;
+  return at === -1 ? (left?.length ?? 0) - (right?.length ?? 0) : (left?.[at] ?? 0) - (right?.[at] ?? Infinity);
+}
+
+/** The place of the right one among them. */
+export function rightChoice(step: PredictStep): number {
+  const right = answerOf(step);
+  return choicesOf(step).findIndex((choice) => choice !== null && sameAnswer(choice, right));
 }

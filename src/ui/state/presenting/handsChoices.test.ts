@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { course } from '../../../scenarios/course.ts';
-import type { PredictStep } from '../../../scenarios/lesson/lesson.ts';
-import { choicesOf, rightChoice } from './handsChoices.ts';
+import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import { choicesOf, rightChoice } from './hands.ts';
 
 const questions = course.flatMap(({ name, steps }) =>
   steps.filter((step): step is PredictStep => step.kind === 'predict').map((step) => [`${name}: ${step.question}`, step] as const),

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { presenterAct } from './presenterKeys.ts';
+import { presenterAct } from './talk.ts';
 
 it.each([
   ['PageDown', 'next'],

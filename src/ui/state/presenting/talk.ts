@@ -1,24 +1,89 @@
-/** Going through a lesson, a story or any run in front of a class, one press at a time. */
-import { createStore } from 'zustand/vanilla';
+// Going through a lesson, a story or any run in front of a class, one press at a time.
+
 import { useStore } from 'zustand';
-import type { CourseLesson } from '../../../scenarios/course.ts';
-import type { LessonStep, PredictStep } from '../../../scenarios/lesson/lesson.ts';
-import { type Talk, talks } from '../../../scenarios/talks.ts';
-import { visitStorage } from '../../../session/page/keeping/deviceStorage.ts';
-import { isDone } from '../../../session/lessons/practice.ts';
-import { seenOn } from '../../../session/lessons/seenMoment.ts';
+import { createStore } from 'zustand/vanilla';
+import { type CourseLesson, type Talk, talks } from '../../../scenarios/course.ts';
+import type { LessonStep, PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { playsOutcome, tellsStory } from '../../../session/facts/story/moments.ts';
+import { playsOutcome, tellsStory } from '../../../session/facts/story/storyMoments.ts';
+import { seenOn } from '../../../session/lessons/holds.ts';
+import { isDone } from '../../../session/lessons/practice.ts';
+import { visitStorage } from '../../../session/page/keeping/deviceStorage.ts';
 import { entryAtFirst } from '../address/historyEntry.ts';
-import { attemptOf, changeAttempt, forgetAttempts, isCardShown } from '../lessons/lessonAttempts.ts';
-import { findOut, goToStep, lessonAfter, lessonOf, nextStep, openLesson, playAgain, resetStep, solve } from '../lessons/walk.ts';
+import { loadWords } from '../language.tsx';
+import {
+  attemptOf,
+  changeAttempt,
+  findOut,
+  forgetAttempts,
+  goToStep,
+  isCardShown,
+  lessonAfter,
+  lessonOf,
+  nextStep,
+  openLesson,
+  playAgain,
+  resetStep,
+  solve,
+} from '../lessons/walk.ts';
 import { present } from '../roomStore.ts';
 import { stepBack, stepOn } from '../stepping.ts';
 import { nextInStory, previousInStory } from '../storyWalk.ts';
 import { showOverRun } from '../uiStore.ts';
-import { choicesOf } from './handsChoices.ts';
-import { countHands, questionOf, voteAgain } from './hands.ts';
-import { presenterAct, type PresenterAct } from './presenterKeys.ts';
+import { choicesOf, countHands, questionOf, voteAgain } from './hands.ts';
+
+// What a key does in front of a class: those that clickers send, digits for hands, and a few letters.
+
+export type PresenterAct =
+  | { readonly is: 'next' | 'previous' | 'again' | 'blank' | 'spotlight' | 'notes' | 'fullScreen' | 'vote' | 'leave' }
+  /** The hands of this answer are about to be typed, from 0. */
+  | { readonly is: 'answer'; readonly answer: number }
+  /** One more digit of them; the last one away; that was all. */
+  | { readonly is: 'digit'; readonly digit: number }
+  | { readonly is: 'rub' | 'counted' };
+
+const acts = new Map(
+  Object.entries({
+    PageDown: 'next',
+    ArrowRight: 'next',
+    ArrowDown: 'next',
+    ' ': 'next',
+    Enter: 'next',
+    PageUp: 'previous',
+    ArrowLeft: 'previous',
+    ArrowUp: 'previous',
+    Backspace: 'previous',
+    // A clicker has one or the other on the button that blanks.
+    b: 'blank',
+    '.': 'blank',
+    r: 'again',
+    s: 'spotlight',
+    n: 'notes',
+    v: 'vote',
+    f: 'fullScreen',
+    // The button that starts a show. In a browser it would load the page again, in front of everybody.
+    F5: 'fullScreen',
+    Escape: 'leave',
+  } as const),
+);
+
+/**
+ * @param key as a KeyboardEvent has it
+ * @param answers how many can be counted now; 0: nothing is asked, or not by hands
+ * @param counting digits belong to an answer that was named before
+ * @returns null: the key means nothing here
+ */
+export function presenterAct(key: string, answers: number, counting: boolean): PresenterAct | null {
+  if (/^\d$/.test(key)) {
+    const digit = Number(key);
+    if (counting) return { is: 'digit', digit };
+    return digit >= 1 && digit <= answers ? { is: 'answer', answer: digit - 1 } : null;
+  }
+  if (counting && key === 'Backspace') return { is: 'rub' };
+  if (counting && key === 'Enter') return { is: 'counted' };
+  const act = acts.get(key.length === 1 ? key.toLowerCase() : key);
+  return act === undefined ? null : { is: act };
+}
 
 interface TalkState {
   /** In ms since 1970. Votes from before belong to another class. */
@@ -247,4 +312,14 @@ async function askAgain(page: Page, lesson: CourseLesson, at: number): Promise<v
   changeAttempt(lesson.id, at, { found: false });
   talkStore.setState({ asked: questionOf(lesson.id, at) });
   await goToStep(page, lesson, at);
+}
+
+// Begins a lecture that an address names by its minutes: `#talk=50`.
+
+/** Gives whether it has begun; if not, the page says why. */
+export async function openTalk(page: Page, minutes: string): Promise<boolean> {
+  const talk = talks.find((each) => String(each.minutes) === minutes);
+  if (talk === undefined) page.notify('bad', (await loadWords('first')).story.notFound(minutes));
+  else await giveTalk(page, talk);
+  return talk !== undefined;
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { overlap } from '../box.ts';
+import { overlap } from '../plane.ts';
 import { occupied, stageGeometry } from '../ring.ts';
 import { clientPlaces } from './clientPlaces.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { around, outside, overlap } from '../box.ts';
+import { around, outside, overlap } from '../plane.ts';
 import { markNotes } from './markNotes.ts';
 
 const points = [100, 220, 340].flatMap((x) => [300, 420].map((y) => ({ x, y })));

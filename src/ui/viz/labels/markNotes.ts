@@ -1,6 +1,5 @@
 /** Where the notes stand that name the marks of the page: each near one of its marks, and never on another note. */
-import { around, type Box, lengthIn, outside, overlap, shared } from '../box.ts';
-import { crossing, distance, type Point, type Segment } from '../point.ts';
+import { around, type Box, crossing, distance, lengthIn, outside, overlap, type Point, type Segment, shared } from '../plane.ts';
 
 export const NOTE = { width: 232, height: 68 } as const;
 

@@ -1,9 +1,7 @@
 /** Where the words of each node stand: outside of the ring if they can, and on nobody else’s. */
 import type { NodeId } from '../../../raft/types.ts';
-import { around, outside, overlap, shared, type Box } from '../box.ts';
-import type { Point, Segment } from '../point.ts';
-import { type CandidateSpot, settle } from './settle.ts';
-import { textWidth } from './textWidth.ts';
+import { around, type Box, outside, overlap, type Point, type Segment, shared } from '../plane.ts';
+import { type CandidateSpot, settle, textWidth } from './settle.ts';
 
 export type Anchor = 'start' | 'middle' | 'end';
 

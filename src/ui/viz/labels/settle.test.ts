@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { overlap } from '../box.ts';
-import { pointOn, trackBetween } from '../travel.ts';
+import { overlap } from '../plane.ts';
+import { pointOn, trackBetween } from '../ring.ts';
 import { messageSides, wordsBeside, type WordedMessage } from './messageSides.ts';
-import { settle, type Ground, type CandidateSpot } from './settle.ts';
-import { fittedName, textWidth } from './textWidth.ts';
+import { type CandidateSpot, fittedName, type Ground, settle, textWidth } from './settle.ts';
 
 const spot = (left: number, top: number, dislike = 0): CandidateSpot => ({
   dislike,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defaultClient } from '../../../trace/client.ts';
 import type { CommandType, RunCommand } from '../../../trace/command.ts';
-import { describeRunCommand, formatCommand, formatLinks } from '../commands.ts';
+import { describeRunCommand, formatCommand, formatLinks } from '../commandWords.ts';
 import { plain } from '../../text.ts';
 import { act } from './acts.ts';
 import { unnamed } from './testNotes.ts';

@@ -3,7 +3,7 @@ import { note } from '../../../raft/notes.ts';
 import { ruleBook } from '../../../raft/ruleBook.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { EventKind, TraceEvent } from '../../../trace/event.ts';
-import { rulingOf } from '../../../trace/leadingNote.ts';
+import { rulingOf } from '../../../trace/reasonRanks.ts';
 import {
   appendEntries,
   appendEntriesReply,
@@ -15,7 +15,7 @@ import {
   traceEvent,
 } from '../../../trace/testEvent.ts';
 import { plain } from '../../text.ts';
-import { sectionLabel, sectionLabels } from '../sections.ts';
+import { sectionLabel, sectionLabels } from '../nouns.ts';
 import { briefly, followed, happened } from './happened.ts';
 
 const told = (event: TraceEvent): string => plain(happened(event));

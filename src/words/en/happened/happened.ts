@@ -9,19 +9,16 @@ import type { RuleId } from '../../../raft/ruleBook.ts';
 import type { LogIndex } from '../../../raft/types.ts';
 import type { ClientStep } from '../../../trace/client.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import { firedBy } from '../../../trace/firedRules.ts';
-import { isRequest, noteOnTop, rulingOf } from '../../../trace/leadingNote.ts';
+import { firedBy, isRequest, noteOnTop, rulingOf } from '../../../trace/reasonRanks.ts';
 import { type Piece, say, type Text } from '../../text.ts';
-import { asks } from '../clientAsks.ts';
-import { messageNoun, messageOnItsWay, messageWithSender } from '../messages.ts';
+import { asks } from '../clientWords.ts';
+import { messageNoun, messageOnItsWay, messageWithSender } from '../messageWords.ts';
 import { agree, clip, configClause, configLabel, counted, entry, index, milliseconds, node, nodes, term } from '../nouns.ts';
-import { replyReason } from '../reasons.ts';
+import { replyReason } from '../refusals.ts';
 import { act } from './acts.ts';
-import { elections } from './elections.ts';
+import { elections } from './happenedInElections.ts';
 import { because, compared, type EventSentence, type NoteSite, sentBy, tell, type Tellers, whoOf } from './eventSentences.ts';
-import { log } from './log.ts';
-import { requests } from './requests.ts';
-import { snapshots } from './snapshots.ts';
+import { log, requests, snapshots } from './happenedToLogs.ts';
 
 // Leadership transfer. T3.10
 

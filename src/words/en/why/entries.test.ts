@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
-import { whyEntry } from '../../../session/facts/why/entry.ts';
-import { cutBetween, pictured, progressOf } from '../../../session/facts/why/testCluster.ts';
+import { whyEntry } from '../../../session/facts/why/whyEntry.ts';
+import { cutBetween, pictured, progressOf } from '../../../session/facts/why/testStage.ts';
 import { entryAt } from '../../../session/facts/clusterFacts.ts';
 import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/testFrame.ts';
 import { appendEntries, appendEntriesReply, envelopeOf, traceEvent } from '../../../trace/testEvent.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
 import type { Command, Configuration } from '../../../raft/types.ts';
-import { whyEntry } from '../../../session/facts/why/entry.ts';
-import { whysOf } from '../../../session/facts/why/node.ts';
-import { pictured, progressOf } from '../../../session/facts/why/testCluster.ts';
+import { whyEntry } from '../../../session/facts/why/whyEntry.ts';
+import { whysOf } from '../../../session/facts/why/whyNode.ts';
+import { pictured, progressOf } from '../../../session/facts/why/testStage.ts';
 import { entriesOf } from '../../../session/facts/testFrame.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { envelopeOf, installSnapshot, preVoteReply, requestVote, timeoutNow, traceEvent } from '../../../trace/testEvent.ts';

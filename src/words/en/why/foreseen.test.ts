@@ -13,8 +13,7 @@ import {
   requestVoteReply,
   timeoutNow,
 } from '../../../trace/testEvent.ts';
-import { playedPictured } from '../../../session/facts/why/testPictured.ts';
-import { Stage } from '../../../session/facts/why/testStage.ts';
+import { playedPictured, Stage } from '../../../session/facts/why/testStage.ts';
 import { said } from './testSaid.ts';
 
 let stage: Stage;

@@ -1,10 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
-import { fateOf, type MessageFate } from '../../../session/facts/messageFate.ts';
-import { toForesee, whyMessage } from '../../../session/facts/why/message.ts';
-import { pictured } from '../../../session/facts/why/testCluster.ts';
-import { playedPictured } from '../../../session/facts/why/testPictured.ts';
-import type { Stage } from '../../../session/facts/why/testStage.ts';
+import { fateOf, type MessageFate } from '../../../session/facts/requestAttempts.ts';
+import { toForesee, whyMessage } from '../../../session/facts/why/whyMessage.ts';
+import { pictured, playedPictured, type Stage } from '../../../session/facts/why/testStage.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { appendEntries, envelopeOf, noOps, requestVote, traceEvent } from '../../../trace/testEvent.ts';
 import { said } from './testSaid.ts';

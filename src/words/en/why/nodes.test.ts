@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
-import { whyEvent } from '../../../session/facts/why/event.ts';
-import { whysOf } from '../../../session/facts/why/node.ts';
-import { cutBetween, pictured, progressOf } from '../../../session/facts/why/testCluster.ts';
+import { whyEvent } from '../../../session/facts/why/chain.ts';
+import { whysOf } from '../../../session/facts/why/whyNode.ts';
+import { cutBetween, pictured, progressOf } from '../../../session/facts/why/testStage.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import {
   appendEntries,

@@ -1,7 +1,7 @@
 /** Answers as a reader sees them, for tests. */
-import type { Why } from '../../../session/facts/why/why.ts';
+import type { Why } from '../../../session/facts/why/whyQuestions.ts';
 import { plain, type Text } from '../../text.ts';
-import { why as words } from './why.ts';
+import { why as words } from './whyWords.ts';
 
 /** All as plain strings; null: nothing is said. */
 export function said(why: Why) {

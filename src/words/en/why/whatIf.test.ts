@@ -1,6 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { playedPictured } from '../../../session/facts/why/testPictured.ts';
-import { Stage } from '../../../session/facts/why/testStage.ts';
+import { playedPictured, Stage } from '../../../session/facts/why/testStage.ts';
 import { said } from './testSaid.ts';
 
 describe('what if it crashed now', () => {

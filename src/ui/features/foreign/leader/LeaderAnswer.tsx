@@ -1,19 +1,195 @@
+import { useVirtualizer } from '@tanstack/react-virtual';
 import { Check, Copy } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
-import type { LogStatement } from '../../../../importers/why/leaderReport.ts';
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { changesByCause, type LeaderChange, type LeaderReport, type LogStatement } from '../../../../importers/why/leaderReport.ts';
+import { lineGist } from '../../../../session/foreign/logs.ts';
 import { Button } from '../../../components/Button.tsx';
-import { IconButton } from '../../../components/IconButton.tsx';
-import { chooseFiles } from '../../../state/chooseFiles.ts';
-import { toClipboard } from '../../../state/clipboard.ts';
+import { IconButton, Segmented } from '../../../components/Controls.tsx';
+import { termVars } from '../../../components/termInk.ts';
+import { chooseFiles, toClipboard } from '../../../state/files.ts';
 import { addDropped, addLogs } from '../../../state/foreign/bringLogs.ts';
-import { chooseInAnswer, useLogs } from '../../../state/foreign/foreignStore.ts';
-import { type LeaderChoice, numberedOf } from '../../../state/foreign/leaderChoice.ts';
-import { useForeignWords } from '../../../state/language.ts';
+import { chooseInAnswer, type LeaderChoice, numberedOf, selectLine, showAround, useLogs } from '../../../state/foreign/foreignStore.ts';
+import { useForeignWords } from '../../../state/language.tsx';
 import { useLayout } from '../../../state/roomStore.ts';
-import { timeText } from '../axisTicks.ts';
-import styles from './Leader.module.css';
-import { LeaderChanges, LeaderStrip } from './LeaderChanges.tsx';
-import { LinesOfSentence } from './LinesBehind.tsx';
+import { EventMark, useNames } from '../EventMark.tsx';
+import { timeText } from '../paintForeignLanes.ts';
+import { TextColumn } from '../TextColumn.tsx';
+import styles from './LeaderAnswer.module.css';
+
+const ROWS = 8;
+const ROW_PX = 32;
+
+/** Every change of leader. Many are grouped by cause, and each group shows its longest. */
+function LeaderChanges({ choice }: { choice: LeaderChoice }) {
+  const words = useForeignWords().lostLeader;
+  const { changes } = choice.report;
+  const [isAll, setAll] = useState(false);
+  const isMany = changes.length > ROWS;
+  const groups = useMemo(() => (isMany ? changesByCause(changes).slice(0, ROWS) : changes.map((change) => [change])), [changes, isMany]);
+  return (
+    <div className={styles.changes} role="group" aria-label={words.table.label}>
+      <p className={styles.heads} aria-hidden>
+        <span>{words.table.when}</span>
+        <span>{words.table.leader}</span>
+        <span>{words.table.why}</span>
+        <span>{words.table.gap}</span>
+      </p>
+      {isMany && isAll ? <AllChanges choice={choice} /> : groups.map((group, i) => <ChangeRow key={i} choice={choice} group={group} />)}
+      {isMany && (
+        <button type="button" className={styles.all} onClick={() => setAll(!isAll)}>
+          {isAll ? words.table.byCause : words.table.all(changes.length)}
+        </button>
+      )}
+    </div>
+  );
+}
+
+function AllChanges({ choice }: { choice: LeaderChoice }) {
+  const { changes } = choice.report;
+  const scroller = useRef<HTMLDivElement>(null);
+  const list = useVirtualizer({
+    count: changes.length,
+    getScrollElement: () => scroller.current,
+    estimateSize: () => ROW_PX,
+    overscan: ROWS,
+  });
+  const at = changes.findIndex((change) => change === choice.change);
+  useEffect(() => list.scrollToIndex(at), [list, at]);
+  const items = list.getVirtualItems();
+  return (
+    <div ref={scroller} style={{ height: (ROWS + 0.5) * ROW_PX, overflowY: 'auto' }}>
+      <div style={{ height: list.getTotalSize(), paddingTop: items[0]?.start }}>
+        {items.map(({ index }) => (
+          <div key={index} ref={list.measureElement} data-index={index}>
+            <ChangeRow choice={choice} group={changes.slice(index, index + 1)} />
+          </div>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+function ChangeRow({ choice, group }: { choice: LeaderChoice; group: readonly LeaderChange[] }) {
+  const logs = useLogs();
+  const words = useForeignWords().lostLeader;
+  const change = group.find((each) => each === choice.change) ?? group[0];
+  if (change === undefined) return null;
+  return (
+    <button
+      type="button"
+      className={styles.change}
+      aria-pressed={change === choice.change}
+      onClick={() => chooseInAnswer({ change, sentence: null })}
+    >
+      <span className={styles.when}>{choice.report.isTimed ? timeText(logs, change.at, false) : ''}</span>{' '}
+      <span className={styles.fromTo}>{words.fromTo(change)}</span> <span>{group.length > 1 ? words.group(group) : words.why(change)}</span>{' '}
+      <span className={styles.gap} data-lost={!change.wanted || undefined}>
+        {words.gap(change)}
+      </span>
+    </button>
+  );
+}
+
+/** More changes than this are too narrow to see on a phone. */
+const STRIP_MAX = 200;
+
+/** Who led, as one strip: a phone has the timeline under another tab. */
+function LeaderStrip({ report: { changes, firstLeader, until } }: { report: LeaderReport }) {
+  if (changes.length > STRIP_MAX) return null;
+  const led = (key: string, name: string | null | undefined, term: number | null, ms: number) =>
+    typeof name === 'string' && (
+      <span key={key} style={{ ...termVars(term ?? 0), flexGrow: Math.max(0, ms) }}>
+        {name}
+      </span>
+    );
+  return (
+    <p className={styles.strip} aria-hidden>
+      {firstLeader !== null && led('first', changes[0]?.from, firstLeader.term, (changes[0]?.at ?? until) - firstLeader.at)}
+      {changes.flatMap((change, i) => [
+        <span key={i} data-gap={change.wanted ? 'wanted' : 'lost'} style={{ flexGrow: change.withoutLeaderMs?.[1] ?? 1 }} />,
+        led(`after ${i}`, change.to, change.term, (changes[i + 1]?.at ?? until) - change.until),
+      ])}
+    </p>
+  );
+}
+
+/** The lines of each sentence under its number, or the whole text around the chosen one. */
+export function LinesBehind({ choice }: { choice: LeaderChoice }) {
+  const logs = useLogs();
+  const words = useForeignWords().lostLeader.lines;
+  const { files } = logs.read.trace;
+  const count = files.reduce((sum, _, file) => sum + logs.lineCount(file), 0);
+  const chosen = useRef<HTMLLIElement>(null);
+  useEffect(() => void chosen.current?.scrollIntoView({ block: 'nearest' }), [choice.sentence]);
+  return (
+    <section className={styles.behind} aria-label={words.title}>
+      <header>
+        <h3>{words.title}</h3>
+        <p>{words.of(count, files.length)}</p>
+        <Segmented
+          label={words.shown}
+          value={choice.isAround ? 'around' : 'only'}
+          options={(['only', 'around'] as const).map((value) => ({ value, label: words[value] }))}
+          onChange={(value) => showAround(value === 'around')}
+        />
+      </header>
+      {choice.isAround ? (
+        <TextColumn />
+      ) : (
+        <>
+          <ol>
+            {numberedOf(choice).map((statement, i) => (
+              <li
+                key={i}
+                ref={statement === choice.sentence ? chosen : null}
+                className={styles.group}
+                data-chosen={statement === choice.sentence || undefined}
+              >
+                <span className={styles.number}>{i + 1}</span>
+                <LinesOfSentence statement={statement} />
+              </li>
+            ))}
+          </ol>
+          <footer>{words.keys}</footer>
+        </>
+      )}
+    </section>
+  );
+}
+
+function LinesOfSentence({ statement }: { statement: LogStatement }) {
+  const logs = useLogs();
+  const words = useForeignWords();
+  const names = useNames();
+  const { trace } = logs.read;
+  const more = statement.count - statement.lines.length;
+  return (
+    <div className={styles.lines}>
+      {statement.lines.map((line, i) => {
+        const at = logs.eventAt(line);
+        const event = logs.event(at);
+        const text = logs.text(line);
+        const time = event === null ? line.at : event.time;
+        const choose = (): void => {
+          chooseInAnswer({ sentence: statement });
+          selectLine(line);
+        };
+        return (
+          <button key={i} type="button" className={styles.line} title={text.slice(0, 2000)} onClick={choose}>
+            <span>{time === null ? '' : timeText(logs, time, time % 1000 !== 0)}</span> <span>{words.place(trace, line)}</span>{' '}
+            <span className={styles.mark}>
+              {event !== null && <EventMark event={event} message={logs.messageOf(event)} term={logs.termAt(at)} />}
+            </span>
+            <span className={styles.text}>
+              {names.inLine(lineGist(text)).map((span, k) => (span.isName ? <strong key={k}>{span.text}</strong> : span.text))}
+            </span>
+          </button>
+        );
+      })}
+      {more > 0 && <p>{words.lostLeader.lines.more(more)}</p>}
+    </div>
+  );
+}
 
 /** Why did we lose our leader? The answer, every change of leader, and the chosen one sentence by sentence. */
 export function LeaderAnswer({ choice }: { choice: LeaderChoice }) {

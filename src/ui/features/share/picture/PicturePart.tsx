@@ -1,22 +1,105 @@
 import { Copy, Download } from 'lucide-react';
 import { useCallback, useMemo, useState } from 'react';
-import { axisOf, cursorOf } from '../../../../session/facts/timeline/timeline.ts';
+import { axisOf, cursorOf } from '../../../../session/facts/timeline/timelineData.ts';
 import { withRun } from '../../../../session/links/runInPicture.ts';
 import { Button } from '../../../components/Button.tsx';
+import { Segmented } from '../../../components/Controls.tsx';
 import { linkOfRun, type LinkParts } from '../../../state/address/shareable.ts';
-import { toClipboard } from '../../../state/clipboard.ts';
-import { useAskedWords } from '../../../state/language.ts';
+import { runFileName, saveFile, toClipboard } from '../../../state/files.ts';
+import { useAllWords, useAskedWords } from '../../../state/language.tsx';
 import { usePage } from '../../../state/PageProvider.tsx';
-import { runFileName, saveFile } from '../../../state/scenarioFile.ts';
-import { useAllWords } from '../../../state/WordsProvider.tsx';
-import { Choices } from './Choices.tsx';
-import { codeFor } from './codeFor.ts';
-import { type PictureChoice, type PictureFormat, usualChoice, widthOf } from './pictureChoice.ts';
-import styles from './PicturePart.module.css';
-import { type PictureParts, SHEET } from './pictureParts.ts';
-import { Sheet } from './Sheet.tsx';
-import { svgElement } from './svgElement.ts';
+import { codeFor, type PictureContent, type PictureParts, SHEET, Sheet, shown, type Theme } from './Sheet.tsx';
 import { traced } from './traceBoxes.ts';
+import { svgElement } from './traceSvg.ts';
+import styles from './PicturePart.module.css';
+
+// What a picture shall be like, as chosen and typed.
+
+const formats = ['png', 'svg'] as const;
+export type PictureFormat = (typeof formats)[number];
+
+export interface PictureChoice {
+  readonly shows: PictureContent;
+  readonly theme: Theme;
+  /** As it stands in its field. */
+  readonly width: string;
+  readonly format: PictureFormat;
+  readonly code: boolean;
+}
+
+/** px that a picture can be wide; some browsers draw no larger ones. */
+const [LEAST, MOST] = [400, 4000];
+const USUAL = 1600;
+
+function usualChoice(): PictureChoice {
+  const theme = document.documentElement.dataset['theme'] === 'dark' ? 'dark' : 'light';
+  return { shows: shown[0], theme, width: String(USUAL), format: 'png', code: true };
+}
+
+/** px; null: what is typed is no such width. */
+function widthOf({ width }: Pick<PictureChoice, 'width'>): number | null {
+  const wish = /^\s*\d{1,5}\s*$/.test(width) ? Number(width) : 0;
+  return wish >= LEAST && wish <= MOST ? wish : null;
+}
+
+interface ChoicesProps {
+  readonly choice: PictureChoice;
+  readonly onChange: (changed: Partial<PictureChoice>) => void;
+  /** px that follow from the width; null: not known yet. */
+  readonly height: number | null;
+}
+
+function Choices({ choice, onChange, height }: ChoicesProps) {
+  const words = useAskedWords().pictures;
+  const isWidth = widthOf(choice) !== null;
+  return (
+    <div className={styles.choices}>
+      <span>{words.shows}</span>
+      <Segmented
+        label={words.shows}
+        value={choice.shows}
+        onChange={(shows) => onChange({ shows })}
+        options={shown.map((value) => ({ value, label: words.parts[value] }))}
+      />
+      <span>{words.theme}</span>
+      <Segmented
+        label={words.theme}
+        value={choice.theme}
+        onChange={(theme) => onChange({ theme })}
+        options={(['light', 'dark'] as const).map((value) => ({ value, label: words.themes[value] }))}
+      />
+      <label htmlFor="picture-width">{words.width}</label>
+      <div className={styles.line}>
+        <input
+          id="picture-width"
+          className={styles.width}
+          inputMode="numeric"
+          autoComplete="off"
+          value={choice.width}
+          aria-invalid={!isWidth || undefined}
+          aria-describedby="picture-height"
+          onChange={(event) => onChange({ width: event.target.value })}
+        />
+        <span id="picture-height" data-wrong={!isWidth || undefined}>
+          {isWidth ? height !== null && words.height(height) : words.wrongWidth(LEAST, MOST)}
+        </span>
+      </div>
+      <span>{words.format}</span>
+      <div className={styles.line}>
+        <Segmented
+          label={words.format}
+          value={choice.format}
+          onChange={(format) => onChange({ format })}
+          options={formats.map((value) => ({ value, label: value.toUpperCase() }))}
+        />
+        <label className={styles.code}>
+          <input type="checkbox" checked={choice.code} onChange={(event) => onChange({ code: event.target.checked })} />
+          {words.code}
+        </label>
+      </div>
+    </div>
+  );
+}
 
 /** Characters of an address that can be read from a slide. */
 const READABLE = 72;

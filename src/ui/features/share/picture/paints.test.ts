@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { paintOf, stripesOf } from './paints.ts';
+import { paintOf, stripesOf } from './traceSvg.ts';
 
 it.each([
   ['rgb(58, 110, 165)', { colour: '#3a6ea5', opacity: 1 }],

@@ -2,10 +2,8 @@
  * A part of the page as an SVG picture that stands alone: no styles, no variables, nothing that only a browser draws. Boxes
  * become shapes and lines of text stand where the browser has put them, so the picture is what the page shows.
  */
-import type { Box } from '../../../viz/box.ts';
-import { paintOf, stripesOf, type Paint } from './paints.ts';
-import { type Attributes, svgElement } from './svgElement.ts';
-import { traceDrawing, typeOf } from './traceSvg.ts';
+import type { Box } from '../../../viz/plane.ts';
+import { type Attributes, type Paint, paintOf, stripesOf, svgElement, traceDrawing, typeOf } from './traceSvg.ts';
 
 /** Draws `root` in its own px. */
 export function traced(root: HTMLElement): SVGElement {

@@ -1,0 +1,232 @@
+// Random clusters and random acts for the page's engine.
+
+import { nextBelow, type Prng } from '../../base/prng.ts';
+import type { DictCommand, NodeId } from '../../raft/types.ts';
+import type { Frame } from '../../session/contract/frame.ts';
+import { defaultClient } from '../../trace/client.ts';
+import type { LinkEnd, RunCommand } from '../../trace/command.ts';
+import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../trace/run.ts';
+
+// Clusters in which much happens at one instant: fixed latencies, disks without delay, timers of one length.
+
+/** One of `from`. */
+export function pick<T>(prng: Prng, from: readonly T[]): T {
+  return from[nextBelow(prng, from.length)] as T;
+}
+
+/** Ids that JavaScript's objects list in another order than the cluster does are among them. */
+const NAMES: readonly (readonly NodeId[])[] = [
+  ['S1', 'S2', 'S3', 'S4', 'S5'],
+  ['S1', 'S2', 'S3', 'S4', 'S5'],
+  ['10', '2', '1', '33', '0'],
+  ['b', '2', 'a', '1', 'Ж'],
+];
+
+/** The setup of the run with this seed. */
+export function randomSetup(prng: Prng, seed: number): RunSetup {
+  const names = pick(prng, NAMES).slice(0, pick(prng, [1, 2, 3, 3, 3, 4, 5]));
+  const fresh = freshCluster(names.length, {
+    electionTimeoutMs: pick(prng, [
+      [150, 300],
+      [20, 60],
+      [40, 41],
+      [33.333, 66.667],
+    ] as const),
+    heartbeatMs: pick(prng, [15, 10, 5.5, 1.001]),
+    preVote: pick(prng, [true, false]),
+    checkQuorum: pick(prng, [true, false]),
+    noOpOnElection: pick(prng, [true, true, false]),
+    maxInflightAppends: pick(prng, [null, null, 1]),
+    snapshotThreshold: pick(prng, [null, null, 3]),
+    snapshotChunkBytes: pick(prng, [1024, 17]),
+    membership: pick(prng, ['joint', 'single'] as const),
+    maxSessions: pick(prng, [null, 2]),
+  });
+  const known = names.length > 2 ? names.slice(0, names.length - nextBelow(prng, 2)) : names;
+  return {
+    seed,
+    cluster: { ...fresh, nodes: fresh.nodes.map((node, i) => ({ ...node, id: names[i] ?? node.id })), voters: known },
+    network: {
+      ...defaultNetwork,
+      mode: pick(prng, ['timed', 'timed', 'timed', 'timed', 'manual'] as const),
+      latencyMs: pick(prng, [
+        [10, 10],
+        [10, 10],
+        [10, 15],
+        [0, 0],
+        [0, 0.002],
+        [1, 60],
+      ] as const),
+      loss: pick(prng, [0, 0, 0.1]),
+      duplicate: pick(prng, [0, 0, 0.2]),
+      reorder: pick(prng, [true, true, false]),
+    },
+    disk: pick(prng, [defaultDisk, defaultDisk, { fsyncMs: [10, 10] as const }, { fsyncMs: [0, 20] as const }]),
+  };
+}
+
+// A command of any kind, such as a person at the page could give: most can be carried out, some can't.
+
+export function randomCommand(prng: Prng, frame: Frame): RunCommand {
+  const draw = nextBelow(prng, 104);
+  if (draw >= 100) return oddCommand(prng, frame);
+  if (draw < 30) return request(prng, frame);
+  if (draw < 50) return processFault(prng, frame);
+  if (draw < 75) return messageFault(prng, frame);
+  if (draw < 85) return linkFault(prng, frame);
+  return conditions(prng, frame);
+}
+
+function request(prng: Prng, frame: Frame): RunCommand {
+  const leaders = frame.nodes.filter(({ role }) => role === 'leader');
+  const to = leaders.length > 0 && nextBelow(prng, 5) > 0 ? pick(prng, leaders).id : node(prng, frame);
+  const ids = frame.nodes.map(({ id }) => id);
+  const some = ids.filter(() => nextBelow(prng, 4) > 0);
+  return pick<RunCommand>(prng, [
+    { type: 'propose', to, command: dictCommand(prng, frame) },
+    { type: 'propose', to, command: dictCommand(prng, frame) },
+    { type: 'propose', to, command: null },
+    { type: 'read', to, key: pick(prng, ['x', 'list']), mode: pick(prng, ['readIndex', 'lease', 'log', 'local'] as const) },
+    { type: 'change', via: to, voters: some, learners: ids.filter((id) => !some.includes(id)).slice(0, nextBelow(prng, 2)) },
+    { type: 'transfer', from: to, to: node(prng, frame) },
+    { type: 'compact', node: to, upTo: pick(prng, [null, null, 1, 3]) },
+    {
+      type: 'startClient',
+      client: pick(prng, ['c1', '7']),
+      settings: {
+        ...defaultClient,
+        thinkMs: pick(prng, [
+          [0, 5],
+          [20, 20],
+        ] as const),
+        latencyMs: pick(prng, [
+          [1, 1],
+          [0.001, 10],
+        ] as const),
+        loss: pick(prng, [0, 0.3]),
+        timeoutMs: pick(prng, [30, 200]),
+        session: pick(prng, [true, false]),
+      },
+    },
+    { type: 'stopClient', client: pick(prng, ['c1', '7']) },
+  ]);
+}
+
+function dictCommand(prng: Prng, { requests }: Frame): DictCommand {
+  const value = `v${requests.length}`;
+  const stamp = pick(prng, [{}, {}, { client: 'Ann', seq: 1 + nextBelow(prng, 4) }]);
+  return pick<DictCommand>(prng, [
+    { set: ['x', value], ...stamp },
+    { append: ['list', value], ...stamp },
+    { delete: 'x', ...stamp },
+    { cas: ['x', pick(prng, [null, 'v1']), value], ...stamp },
+  ]);
+}
+
+function processFault(prng: Prng, frame: Frame): RunCommand {
+  const id = node(prng, frame);
+  const { status } = frame.nodes.find((one) => one.id === id) ?? { status: 'up' };
+  if (status === 'down') return { type: 'restart', node: id };
+  if (status === 'paused') return { type: 'resume', node: id };
+  return pick<RunCommand>(prng, [
+    { type: 'crash', node: id },
+    { type: 'pause', node: id },
+    { type: 'campaign', node: id },
+    { type: 'campaign', node: id },
+    { type: 'heartbeat', node: id },
+  ]);
+}
+
+function messageFault(prng: Prng, { inFlight }: Frame): RunCommand {
+  const message = inFlight.length === 0 ? 0 : pick(prng, inFlight).id;
+  return pick<RunCommand>(prng, [
+    { type: 'deliver', message },
+    { type: 'deliver', message },
+    { type: 'drop', message },
+    { type: 'duplicate', message },
+    { type: 'hold', message },
+    { type: 'delay', message, byMs: pick(prng, [0, 0.0004, 10, 33.3333]) },
+  ]);
+}
+
+function linkFault(prng: Prng, frame: Frame): RunCommand {
+  const ids = frame.nodes.map(({ id }) => id);
+  const links: LinkEnd[] = [
+    { from: node(prng, frame), to: node(prng, frame) },
+    { from: node(prng, frame), to: node(prng, frame) },
+  ];
+  const left = ids.filter(() => nextBelow(prng, 2) === 0);
+  return pick<RunCommand>(prng, [
+    { type: 'partition', groups: [left, ids.filter((id) => !left.includes(id))].filter((group) => group.length > 0) },
+    { type: 'cut', links: links.slice(nextBelow(prng, 2)) },
+    { type: 'heal', links: links.slice(1) },
+    { type: 'heal', links: null },
+  ]);
+}
+
+function conditions(prng: Prng, frame: Frame): RunCommand {
+  const id = node(prng, frame);
+  const link = pick(prng, [null, { from: id, to: node(prng, frame) }]);
+  return pick<RunCommand>(prng, [
+    {
+      type: 'network',
+      link,
+      settings: {
+        latencyMs: pick(prng, [
+          [10, 10],
+          [0, 0],
+          [0, 40],
+        ] as const),
+      },
+    },
+    {
+      type: 'network',
+      link,
+      settings: { loss: pick(prng, [0, 0.2]), duplicate: pick(prng, [0, 0.2]), reorder: pick(prng, [true, false]) },
+    },
+    {
+      type: 'disk',
+      settings: {
+        fsyncMs: pick(prng, [
+          [0, 0],
+          [10, 10],
+          [0, 30],
+        ] as const),
+      },
+    },
+    { type: 'clockRate', node: id, rate: pick(prng, [1, 0.5, 2, 1 / 3, 1.0001, 7]) },
+    { type: 'advance', node: pick(prng, [null, id]), byMs: pick(prng, [0, 0.0004, 10, 33.3333, 200]) },
+    { type: 'addNode', node: pick(prng, ['N1', '5', '05', '-1']) },
+  ]);
+}
+
+/** What no document can say, or only just: most of it has to be refused. */
+function oddCommand(prng: Prng, frame: Frame): RunCommand {
+  const id = node(prng, frame);
+  const message = frame.inFlight[0]?.id ?? 1;
+  const text = pick(prng, ['', ' x', '__proto__', 'constructor', '\u0000', '\ud800', 'x'.repeat(33), 'x'.repeat(9000)]);
+  const number = pick(prng, [0, -0, -1, 0.0001, 1e-320, 1e9, 1e12, 2 ** 53, Infinity, NaN]);
+  return pick<RunCommand>(prng, [
+    { type: 'addNode', node: text },
+    { type: 'clockRate', node: id, rate: number },
+    { type: 'slow', node: id, settings: { fsyncMs: [0, number], busy: number } },
+    { type: 'advance', node: id, byMs: number },
+    { type: 'delay', message, byMs: number },
+    { type: 'deliver', message: number },
+    { type: 'compact', node: id, upTo: number },
+    { type: 'propose', to: id, command: { set: [text, text] } },
+    { type: 'propose', to: id, command: { set: ['x', 'y'], client: text, seq: number } },
+    { type: 'read', to: id, key: text, mode: 'local' },
+    { type: 'change', via: id, voters: [id, id], learners: [id] },
+    { type: 'cut', links: [] },
+    { type: 'partition', groups: [[]] },
+    { type: 'network', link: null, settings: pick(prng, [{}, { loss: number }, { latencyMs: [0, number] as const }]) },
+    { type: 'disk', settings: { fsyncMs: [0, number] } },
+    { type: 'startClient', client: text, settings: { ...defaultClient, timeoutMs: number, latencyMs: [0, number] } },
+    { type: 'stopClient', client: text },
+  ]);
+}
+
+function node(prng: Prng, { nodes }: Frame): NodeId {
+  return pick(prng, nodes).id;
+}

@@ -1,0 +1,83 @@
+// What a program has of its terminal: who called it, standard output, and progress on standard error.
+
+import { writeSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { Pieces } from '../base/pieces.ts';
+import type { WorkProgress } from '../trace/workProgress.ts';
+import { progressWords } from '../words/en/appWords.ts';
+
+// Whoever called a program: from where, and by which words.
+
+const { npm_lifecycle_event: script, INIT_CWD: calledFrom } = process.env;
+
+/** A file as its caller names it: npm changes into the project's folder before it runs a script, and says where it was called. */
+export function callersFile(file: string, program: string): string {
+  return resolve(script === program && calledFrom !== undefined ? calledFrom : process.cwd(), file);
+}
+
+/** The words that call `program` again, before its arguments. */
+export function callOf(program: string): string {
+  return script === program ? `npm run --silent ${program} --` : `npx raft-playground ${program}`;
+}
+
+/** A mistake of the caller's, or something that this machine refuses; the message is all that is said. */
+export class Misuse extends Error {
+  override readonly name = 'Misuse';
+}
+
+// Standard output for programs whose reader may be slow, or leave.
+
+/** Writes all of `text`, also into a pipe whose reader is slow; a reader that has left (`| head`) is no error. */
+export function printWhole(text: string): void {
+  let rest = Buffer.from(text);
+  while (rest.length > 0) {
+    try {
+      rest = rest.subarray(writeSync(1, rest));
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException;
+      if (code === 'EPIPE') return;
+      if (code !== 'EAGAIN') throw error;
+    }
+  }
+}
+
+// Long work on the command line: it says how far it is on standard error, and ends at Ctrl-C with a sentence.
+
+/** What long work needs of the process around it. */
+export interface Pace {
+  /** Real milliseconds. */
+  now(): number;
+  /** Lets the event loop turn, in which signals are heard. */
+  breathe(): Promise<void>;
+  /** Somebody has pressed Ctrl-C. */
+  isCalledOff(): boolean;
+  /** Says how far it is: one line, which takes the place of the one before where the terminal can do that. */
+  tell(line: string): void;
+}
+
+/** Somebody has pressed Ctrl-C. `progress`: how far it was. */
+export class CalledOff extends Error {
+  override readonly name = 'CalledOff';
+
+  constructor(progress: WorkProgress) {
+    super(`stopped at ${progressWords(progress)}; the state was not printed`);
+  }
+}
+
+/** How long a piece may take before signals are heard. */
+const PIECE_MS = 50;
+
+/** All of the work. @throws CalledOff */
+export async function allPieces<T>(pieces: Pieces<WorkProgress, T>, pace: Pace): Promise<T> {
+  let pauseAt = pace.now() + PIECE_MS;
+  for (;;) {
+    const next = pieces.next();
+    if (next.done === true) return next.value;
+    if (pace.now() < pauseAt) continue;
+    const { share } = next.value;
+    pace.tell(`${share === null ? '' : `${Math.floor(share * 100)} %, `}${progressWords(next.value)}`);
+    await pace.breathe();
+    if (pace.isCalledOff()) throw new CalledOff(next.value);
+    pauseAt = pace.now() + PIECE_MS;
+  }
+}

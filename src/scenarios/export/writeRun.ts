@@ -1,0 +1,149 @@
+// A run's setup and its commands, as a scenario document has them.
+
+import { unreachable } from '../../base/assert.ts';
+import type { Entry } from '../../raft/types.ts';
+import type { LinkEnd, RunCommand } from '../../trace/command.ts';
+import type { ClusterCode, ClusterSetup, PreparedNode, RunSetup } from '../../trace/run.ts';
+import type { CodeDocument, LogDocument, NodeDocument, ScenarioDocument, StepDocument } from '../../trace/scenario.ts';
+import { disk1, network1, options1 } from '../defaults1.ts';
+
+// How a run began, as the head of a scenario document. What the format means anyway is left out.
+
+export function setupDocument({ seed, cluster, ...rest }: RunSetup): Pick<ScenarioDocument, 'seed' | 'cluster' | 'network' | 'disk'> {
+  const { network, disk } = rest;
+  return {
+    seed,
+    cluster: clusterDocument(cluster),
+    ...changes(
+      { ...rest, network: changes(network, network1), disk: changes(disk, { mode: undefined, ...disk1 }) },
+      { network: {}, disk: {} },
+    ),
+  };
+}
+
+function clusterDocument({ nodes, code, ...rest }: ClusterSetup): ScenarioDocument['cluster'] {
+  const options = changes(rest.options, options1);
+  const meant = { voters: nodes.map(({ id }) => id), learners: [], options: {}, bugs: [] };
+  return { nodes: nodes.map(nodeDocument), ...changes({ ...rest, options }, meant), ...(code && { code: codeDocument(code) }) };
+}
+
+function codeDocument({ text, ...rest }: ClusterCode): CodeDocument {
+  return { ...changes(rest, { nodes: undefined, rule: undefined }), text: text.split('\n') };
+}
+
+function nodeDocument({ id, ...stands }: PreparedNode): string | NodeDocument {
+  const meant = { term: stands.log.at(-1)?.term ?? 0, votedFor: null, log: [], commitIndex: 0, up: true };
+  const prepared = changes({ ...stands, log: stands.log.map(entryDocument) }, meant);
+  return isEmpty(prepared) ? id : { id, ...prepared };
+}
+
+function entryDocument({ term, command }: Entry): LogDocument {
+  return command === null ? term : { term, ...command };
+}
+
+/**
+ * Those of `values` that differ from what is meant without them, in the order of `meant`, so that equal setups make equal texts. The
+ * compiler asks for the meaning of each.
+ */
+function changes<T extends object>(values: T, meant: { readonly [K in keyof NoInfer<T>]-?: NoInfer<T>[K] | undefined }): Partial<T> {
+  const keys = (Object.keys(meant) as (keyof T)[]).filter((key) => JSON.stringify(values[key]) !== JSON.stringify(meant[key]));
+  return Object.fromEntries(keys.map((key) => [key, values[key]])) as Partial<T>;
+}
+
+function isEmpty(object: object): boolean {
+  return Object.keys(object).length === 0;
+}
+
+// A command as a step.
+
+export function stepOf(command: RunCommand): StepDocument {
+  switch (command.type) {
+    case 'campaign':
+      return { campaign: command.node };
+    case 'heartbeat':
+      return { heartbeat: command.node };
+    case 'crash':
+      return { crash: command.reason === undefined ? command.node : { node: command.node, reason: command.reason } };
+    case 'restart':
+      return { restart: command.node };
+    case 'pause':
+      return { pause: command.node };
+    case 'resume':
+      return command.keepInbox === true ? { resume: command.node, inbox: 'waits' } : { resume: command.node };
+    case 'timer':
+      return command.which === 'due' ? { timer: command.node } : { timer: command.node, which: command.which };
+    case 'write':
+      return { write: command.node };
+    case 'take':
+      return command.nth === 1 ? { take: command.node } : { take: command.node, nth: command.nth };
+    case 'partition':
+      return { partition: command.groups };
+    case 'cut':
+      return { cut: oneOrMore(command.links) };
+    case 'heal':
+      return { heal: command.links === null ? true : oneOrMore(command.links) };
+    case 'propose':
+      return { propose: { to: command.to, ...(command.command ?? { noop: true }) } };
+    case 'read':
+      return { read: { to: command.to, key: command.key, mode: command.mode } };
+    case 'change':
+      return { change: { via: command.via, voters: command.voters, learners: command.learners } };
+    case 'transfer':
+      return { transfer: { from: command.from, to: command.to } };
+    case 'compact':
+      return { compact: { node: command.node, ...(command.upTo === null ? {} : { upTo: command.upTo }) } };
+    case 'addNode':
+      return { addNode: command.node };
+    case 'startClient':
+      return { startClient: { client: command.client, ...command.settings } };
+    case 'stopClient':
+      return { stopClient: command.client };
+    case 'advance':
+      return advanceStep(command);
+    case 'slow':
+      return { slow: { node: command.node, ...command.settings } };
+    case 'clockRate':
+      return { clockRate: { node: command.node, rate: command.rate } };
+    case 'network':
+    case 'disk':
+      return settingsStep(command);
+    case 'deliver':
+    case 'drop':
+    case 'duplicate':
+    case 'delay':
+    case 'hold':
+      return messageStep(command);
+    default:
+      return unreachable(command);
+  }
+}
+
+function advanceStep({ node, byMs, look }: Extract<RunCommand, { type: 'advance' }>): StepDocument {
+  return { advance: byMs, ...(node === null ? {} : { node }), ...(look === false ? { look } : {}) };
+}
+
+function settingsStep(command: Extract<RunCommand, { type: 'network' | 'disk' }>): StepDocument {
+  if (command.type === 'disk') return { disk: command.settings };
+  return command.link === null ? { network: command.settings } : { link: { ...command.link, ...command.settings } };
+}
+
+function messageStep(command: Extract<RunCommand, { readonly message: number }>): StepDocument {
+  const filter = { id: command.message };
+  switch (command.type) {
+    case 'deliver':
+      return { deliver: filter };
+    case 'drop':
+      return { drop: filter };
+    case 'duplicate':
+      return { duplicate: filter };
+    case 'hold':
+      return { hold: filter };
+    case 'delay':
+      return { delay: { ...filter, byMs: command.byMs } };
+  }
+}
+
+function oneOrMore(links: readonly LinkEnd[]): LinkEnd | readonly LinkEnd[] {
+  const [first] = links;
+  return links.length === 1 && first !== undefined ? first : links;
+}

@@ -1,0 +1,308 @@
+// What somebody supposes, answered with all that the screen says of it. The shown run stays as it is.
+
+import { present } from '../../base/assert.ts';
+import { rulesWith } from '../../bugs/registry.ts';
+import { foretell, type Foretold } from '../../hosts/inline/foretell.ts';
+import { InlineHost, restoreInline, runEvents } from '../../hosts/inline/inlineHost.ts';
+import type { NodeInput } from '../../raft/contract.ts';
+import { lastIndex, termAt } from '../../raft/log.ts';
+import type { Message } from '../../raft/messages.ts';
+import { step } from '../../raft/node.ts';
+import type { NoteKind } from '../../raft/notes.ts';
+import { paperRules, type Rules } from '../../raft/rules.ts';
+import type { RaftNode } from '../../raft/state.ts';
+import type { NodeId, Term } from '../../raft/types.ts';
+import { localTime } from '../../simulation/clock.ts';
+import { isCut } from '../../simulation/network.ts';
+import type { Simulation } from '../../simulation/simulation.ts';
+import { type SimulationState, slotOf } from '../../simulation/simulationState.ts';
+import type { Slot } from '../../simulation/slots.ts';
+import type { Supposition } from '../../simulation/suppose.ts';
+import type { RecordedCommand } from '../../trace/command.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import type { EventId, VirtualMs } from '../../trace/names.ts';
+import { type Foresight, type Loss, nodeSummary, type Poll, type Stood } from '../contract/foresight.ts';
+import { leadershipOf } from '../facts/whoLeads.ts';
+import { ledNow } from './figureCounter.ts';
+import type { History } from './history.ts';
+
+// An election held by the core itself, on copies of the nodes: every message arrives at once, every write is done at once.
+
+/** With the first election a candidate learns the latest term, in the second nobody has voted yet. */
+const TRIES = 3;
+
+/**
+ * What comes of it in the end if `candidate` alone goes on asking: that others are in a later term, or have voted in this
+ * one, keeps it from winning once, and its log for ever. Spends the nodes of `state`.
+ */
+function lastPollOf(state: SimulationState, candidate: NodeId, at: VirtualMs, rules: Rules): Poll {
+  let poll = pollOf(state, candidate, at, rules);
+  for (let tries = 1; tries < TRIES && !poll.wins; tries += 1) poll = pollOf(state, candidate, at, rules);
+  return poll;
+}
+
+/** `candidate`'s timer fires at `at`, once. Spends the nodes of `state`. */
+function pollOf({ slots, network }: SimulationState, candidate: NodeId, at: VirtualMs, rules: Rules): Poll {
+  const slotOf = (id: NodeId): Slot | undefined => slots.find((slot) => slot.id === id);
+  const asked = new Set<NodeId>();
+  const unreached = new Set<NodeId>();
+  const answers = new Map<NodeId, boolean>();
+  const ahead = new Set<NodeId>();
+  const own = slotOf(candidate);
+  const queue: Message[] = [];
+  const send = (messages: readonly Message[]): void => {
+    for (const message of messages) {
+      const { from, to } = message;
+      // What it sends once it leads belongs to no election.
+      if ((from !== candidate && to !== candidate) || !message.type.includes('Vote')) continue;
+      const arrives = slotOf(to)?.status === 'up' && !isCut(network, from, to);
+      if (!arrives) unreached.add(from === candidate ? to : from);
+      else queue.push(message);
+      if (!arrives || !('voteGranted' in message)) continue;
+      answers.set(from, message.voteGranted);
+      if (message.term > (own?.node?.currentTerm ?? 0)) ahead.add(from);
+    }
+  };
+  send(handle(own, { kind: 'campaign' }, at, rules));
+  // To the last answer: one of a later term ends what the others have begun.
+  for (let message = queue.shift(); message !== undefined; message = queue.shift()) {
+    if (message.from === candidate) asked.add(message.to);
+    send(handle(slotOf(message.to), { kind: 'message', message }, at, rules));
+  }
+  const those = (are: (id: NodeId) => boolean): NodeId[] => slots.map(({ id }) => id).filter(are);
+  return {
+    candidate,
+    wins: own?.node?.role === 'leader',
+    yes: those((id) => answers.get(id) === true && !ahead.has(id)),
+    no: those((id) => answers.get(id) === false && !ahead.has(id)),
+    ahead: those((id) => ahead.has(id)),
+    silent: those((id) => asked.has(id) && !answers.has(id) && !unreached.has(id)),
+    unreached: those((id) => unreached.has(id)),
+  };
+}
+
+type SupposedInput = { readonly kind: 'campaign' } | { readonly kind: 'message'; readonly message: Message };
+
+/** One input, its writes done at once; gives all that may leave then. A node that throws says nothing. */
+function handle(slot: Slot | undefined, input: SupposedInput, at: VirtualMs, rules: Rules): Message[] {
+  if (slot?.status !== 'up' || slot.node === null) return [];
+  const { node, clock } = slot;
+  const now = localTime(clock, at);
+  const sent: Message[] = [];
+  const take = (next: NodeInput): void => {
+    const { sendNow, persist, sendAfterPersist } = step(node, next, rules);
+    sent.push(...sendNow);
+    for (const { id } of persist) take({ kind: 'persisted', now, write: id });
+    sent.push(...sendAfterPersist);
+  };
+  try {
+    take({ ...input, now });
+  } catch {
+    slot.status = 'down';
+  }
+  return sent;
+}
+
+// One event of the run once more, with a mistake of the zoo in it: the same moment with that rule off.
+
+/** What event `event` would have been with the bug of this name; null: just what it was. The run stays as it is. */
+export function eventWith(history: History, event: EventId, bug: string): TraceEvent | null {
+  const { state } = history.checkpointBefore(({ eventCount }) => eventCount < event);
+  const before = playedTo(state, history.commands, event - 1).state;
+  const { cluster } = before.setup;
+  const setup = { ...before.setup, cluster: { ...cluster, bugs: [...cluster.bugs, bug] } };
+  const was = playedTo(before, history.commands, event).last;
+  const other = playedTo({ ...before, setup }, history.commands, event).last;
+  return JSON.stringify(other) === JSON.stringify(was) ? null : other;
+}
+
+function playedTo(
+  from: SimulationState,
+  commands: readonly RecordedCommand[],
+  event: EventId,
+): { state: SimulationState; last: TraceEvent | null } {
+  const host = InlineHost.of(from.setup.cluster);
+  const simulation = restoreInline(from, host, commands);
+  let last: TraceEvent | null = null;
+  simulation.onEvent((happened) => {
+    last = happened;
+  });
+  runEvents(simulation, host, event);
+  return { state: simulation.checkpoint(), last };
+}
+
+// In the same file for whoever fetches it: two small ones cost more.
+
+/** What `what` would do at `time`; null: it can't happen in this moment. */
+export function foresee(simulation: Simulation, what: Supposition, time: VirtualMs): Foresight | null {
+  const id = what.kind === 'command' ? what.command.node : what.envelope.message.to;
+  if (!simulation.observed.some((each) => each.id === id)) return null;
+  if (what.kind === 'command' && simulation.whyNot(what.command) !== null) return null;
+  const rules = rulesWith(simulation.setup.cluster.bugs);
+  const first = foretell(simulation, what, time, rules);
+  const waits = first.event.kind === 'inbox';
+  const heard: Supposition = what.kind === 'message' && waits ? { ...what, from: 'process' } : what;
+  const told = waits ? foretell(simulation, heard, time, rules) : first;
+  const lost = what.kind === 'command' && what.command.type === 'crash' ? lossOf(simulation, id, told, rules) : null;
+  return {
+    event: told.event,
+    asked: told.asked,
+    otherwise: otherwise(simulation, heard, time, rules, told),
+    paper: rules === paperRules ? null : differing(told, foretell(simulation, heard, time, paperRules)),
+    before: stoodOf(simulation, id),
+    after: stoodOf(told.copy, id),
+    waits,
+    loss: lost?.loss ?? null,
+    polls:
+      lost?.polls ??
+      (what.kind === 'command' && what.command.type === 'campaign' ? [pollOf(simulation.checkpoint(), id, time, rules)] : []),
+  };
+}
+
+function stoodOf(simulation: Simulation, id: NodeId): Stood {
+  const place = present(
+    simulation.observed.find((each) => each.id === id),
+    id,
+  );
+  const { node, disk } = place;
+  return {
+    ...nodeSummary(place),
+    votedFor: node === null ? disk.votedFor : node.votedFor,
+    lastIndex: lastIndex(node === null ? disk.log : node.log),
+    commitIndex: node?.commitIndex ?? disk.log.snapshotIndex,
+  };
+}
+
+function differing(told: Foretold, paper: Foretold): Foresight['paper'] {
+  return JSON.stringify(told.event.notes) === JSON.stringify(paper.event.notes) && told.event.error === paper.event.error
+    ? null
+    : paper.event;
+}
+
+/** Notes of refusals behind which other rules lie that were not asked. */
+const refusals: ReadonlySet<NoteKind> = new Set([
+  'appendRefused',
+  'voteRefused',
+  'preVoteRefused',
+  'preVoteDropped',
+  'voteIgnored',
+  'chunkRefused',
+]);
+
+/** Asks again with each refusing rule saying the opposite, until nothing refuses. */
+function otherwise(simulation: Simulation, what: Supposition, time: VirtualMs, rules: Rules, first: Foretold): Foresight['otherwise'] {
+  let told = first;
+  let turned = rules;
+  for (const done = new Set<string>(); ;) {
+    const refused = told.event.notes.find((note) => refusals.has(note.what));
+    const asked = told.asked.find(({ rule, says }) => rule === refused?.rule && typeof says === 'boolean');
+    if (asked === undefined || done.has(asked.rule)) break;
+    done.add(asked.rule);
+    const ruled = rules[asked.rule] as (...args: readonly unknown[]) => unknown;
+    turned = { ...turned, [asked.rule]: (...args: readonly unknown[]) => ruled(...args) !== true };
+    told = foretell(simulation, what, time, turned);
+  }
+  return told === first ? null : { asked: told.asked, notes: told.event.notes };
+}
+
+/** What goes with the process, by the simulation's own disk, and who could lead then, by the core's own elections. */
+function lossOf(simulation: Simulation, id: NodeId, { copy }: Foretold, rules: Rules): { loss: Loss; polls: readonly Poll[] } {
+  const before = present(
+    simulation.observed.find((each) => each.id === id),
+    id,
+  );
+  const { disk } = present(
+    copy.observed.find((each) => each.id === id),
+    id,
+  );
+  const memory = before.node?.log ?? disk.log;
+  let kept = Math.min(before.node?.durableIndex ?? 0, lastIndex(disk.log));
+  const both = Math.min(lastIndex(memory), lastIndex(disk.log));
+  // What one of them has compacted was committed, so the other has the same.
+  const compacted = Math.max(memory.snapshotIndex, disk.log.snapshotIndex);
+  while (kept < both && (kept < compacted || termAt(disk.log, kept + 1) === termAt(memory, kept + 1))) kept += 1;
+  const beyond = (to: number): Loss['entries'] => (to > kept ? { from: kept + 1, to } : null);
+  const { leader, goesOn, polls } = future(copy, rules);
+  return {
+    loss: {
+      entries: beyond(lastIndex(memory)),
+      returns: beyond(lastIndex(disk.log)),
+      diskTerm: disk.currentTerm,
+      diskVotedFor: disk.votedFor,
+      diskLastIndex: lastIndex(disk.log),
+      recovers: rules.recover === paperRules.recover,
+      unsent: slotOf(simulation.checkpoint(), id).writes.reduce((sum, { gated }) => sum + gated.length, 0),
+      leader,
+      goesOn,
+    },
+    polls,
+  };
+}
+
+function future(copy: Simulation, rules: Rules): Pick<Loss, 'leader' | 'goesOn'> & { polls: readonly Poll[] } {
+  const { leader, hindrance } = leadershipOf(ledNow(copy));
+  const deposed = leader === null ? null : afterLaterTerm(copy, leader.id, rules);
+  if (deposed !== null) return future(deposed, rules);
+  if (leader !== null && hindrance === null) return { leader: leader.id, goesOn: true, polls: [] };
+  // By then nobody has heard a leader for long enough to go on refusing for that alone (T4.2.3).
+  const state = copy.checkpoint();
+  const up = state.slots.filter(({ status }) => status === 'up');
+  const [, longest] = state.setup.cluster.options.electionTimeoutMs;
+  const later = state.now + longest / Math.min(1, ...up.map(({ clockRate }) => clockRate));
+  // Who still thinks it leads asks for no votes.
+  const polls = up.filter(({ node }) => node?.role !== 'leader').map(({ id }) => lastPollOf(copy.checkpoint(), id, later, rules));
+  const goesOn = polls.some(({ wins }) => wins);
+  return !goesOn && leader?.status === 'up' ? { leader: leader.id, goesOn, polls: [] } : { leader: null, goesOn, polls };
+}
+
+/**
+ * The cluster when `leader` has heard of a later term and stepped down: from a message on its way, or from a node that is
+ * there already and says so when it is sent something. Null: it hears of none. P5.1
+ */
+function afterLaterTerm(copy: Simulation, leader: NodeId, rules: Rules): Simulation | null {
+  const {
+    observed,
+    conditions: { cuts },
+    eventCount,
+    now,
+  } = copy;
+  const own = observed.find(({ id, status }) => id === leader && status === 'up')?.node;
+  if (own?.role !== 'leader') return null;
+  const isOpen = (from: NodeId, to: NodeId) => !cuts.some((cut) => cut.from === from && cut.to === to);
+  const refusals = observed.flatMap(({ id, status, node }) => {
+    const refuses =
+      status === 'up' &&
+      node !== null &&
+      node.currentTerm > own.currentTerm &&
+      id in own.progress &&
+      isOpen(leader, id) &&
+      isOpen(id, leader);
+    return refuses ? [refusalOf(id, node.currentTerm, own)] : [];
+  });
+  const coming = copy.inFlight().filter(({ message: { to, term } }) => to === leader && term > own.currentTerm);
+  for (const envelope of [
+    ...coming,
+    ...refusals.map((message) => ({ id: 0, message, sentBy: eventCount, sentAt: now, deliverAt: now, lost: null, copyOf: null })),
+  ]) {
+    const { copy: then } = foretell(copy, { kind: 'message', envelope, from: 'network' }, now, rules);
+    if (then.observed.find(({ id }) => id === leader)?.node?.role !== 'leader') return then;
+  }
+  return null;
+}
+
+/** What a node in a later term answers to whatever `leader` sends. */
+function refusalOf(from: NodeId, term: Term, leader: Pick<RaftNode, 'id' | 'currentTerm'>): Message {
+  return {
+    type: 'AppendEntriesReply',
+    from,
+    to: leader.id,
+    term,
+    forTerm: leader.currentTerm,
+    success: false,
+    matchIndex: 0,
+    prevLogIndex: 0,
+    conflictTerm: null,
+    conflictIndex: 0,
+    round: 0,
+  };
+}

@@ -1,0 +1,121 @@
+/** How each rule of the core reads when it was asked: the numbers that it compared. One entry a rule. */
+import type { RuleCall } from '../../../raft/foresee.ts';
+import type { Message } from '../../../raft/messages.ts';
+import type { NoteKind, NoteValues } from '../../../raft/notes.ts';
+import type { RuleId } from '../../../raft/ruleBook.ts';
+import { paperRules, type Rules } from '../../../raft/rules.ts';
+import type { Foresight } from '../../contract/foresight.ts';
+import { noteOf } from '../eventWindow.ts';
+import { order, type Check, type Compared, type RuleCheck, type Value } from './check.ts';
+
+/** What it compared; null: nothing worth a line. The foresight has what the arguments don't tell. */
+type Reading<R extends keyof Rules> = (args: Parameters<Rules[R]>, says: ReturnType<Rules[R]>, foresight: Foresight) => Value | null;
+
+const readings: { readonly [R in keyof Rules]: Reading<R> } = {
+  stepsDown: ([messageTerm, currentTerm], says) => (says ? order(messageTerm, currentTerm) : null),
+  isStale: ([messageTerm, currentTerm]) => order(messageTerm, currentTerm),
+  voteAfterTermChange: ([oldTerm, newTerm, votedFor], says) =>
+    oldTerm === newTerm && says !== votedFor ? { left: { votedFor }, is: '→', right: { votedFor: says } } : null,
+  mayCampaign: (_, says, foresight) => (campaigns(foresight) ? { told: says ? 'voter' : 'noVoter' } : null),
+  mayVoteFor: ([votedFor]) => ({ votedFor }),
+  logIsUpToDate: ([theirTerm, theirIndex, term, index]) => ({
+    left: { term: theirTerm, at: theirIndex },
+    is: paperRules.logIsUpToDate(theirTerm, theirIndex, term, index) ? '≥' : '<',
+    right: { term, at: index },
+  }),
+  countsVote: ([{ askedTerm, currentTerm, isLatestRound, isCandidate, saysNothingNew }]) => {
+    if (askedTerm !== currentTerm) return order(askedTerm, currentTerm);
+    if (!isLatestRound) return { told: 'askedAgain' };
+    return saysNothingNew ? { told: 'answered' } : isCandidate ? order(askedTerm, currentTerm) : { told: 'isntAsking' };
+  },
+  quorumSize: (_, __, foresight) => {
+    const counted = valuesOf(foresight, 'voteCounted');
+    return counted === null ? null : atLeast(counted.votes, counted.needed);
+  },
+  resetsElectionTimer: (_, says) => ({ told: says ? 'restarts' : 'runsOn' }),
+  hardStateWrites: ([state], says) => (says.length === 1 && says[0] === state ? null : { writes: says }),
+  // Asked by the disk, when a process starts.
+  recover: () => null,
+  matchesPrevious: ([haveTerm, prevLogTerm], _, foresight) => {
+    const at = messageOf(foresight, 'AppendEntries')?.prevLogIndex ?? 0;
+    if (at === 0) return { told: 'fromTheStart' };
+    return haveTerm === null ? order(at, foresight.before.lastIndex) : sameTerm(prevLogTerm, haveTerm, at);
+  },
+  truncationPoint: ([{ lastLogIndex }], says) => ({
+    deletes: says === null || says > lastLogIndex ? null : { from: says, to: lastLogIndex },
+  }),
+  countsAck: ([askedTerm, currentTerm], says) => (says ? null : order(askedTerm, currentTerm)),
+  ackedIndex: ([proven], says) => (says === proven ? null : change(proven, says)),
+  matchAfterAck: ([matchIndex, acked], says) =>
+    says === matchIndex ? { left: acked, is: acked === matchIndex ? '=' : '≤', right: matchIndex } : change(matchIndex, says),
+  backtrack: ([{ nextIndex }], says, foresight) => change(nextIndex, valuesOf(foresight, 'rolledBack')?.to ?? says),
+  sendsAgain: ([silentMs, leastTimeoutMs], says) => (says ? atLeast({ ms: silentMs }, { ms: leastTimeoutMs }) : null),
+  followerCommit: (_, says, { before: { commitIndex } }) => (says > commitIndex ? change(commitIndex, says) : null),
+  mayCommit: ([entryTerm, currentTerm]) => sameTerm(entryTerm, currentTerm),
+  ignoresVoteRequest: ([{ heardMsAgo, leastTimeoutMs }]) =>
+    heardMsAgo === null ? null : atLeast({ ms: heardMsAgo }, { ms: leastTimeoutMs }),
+  mayGrantVotes: ([isLearner]) => (isLearner ? { told: 'learner' } : null),
+  answersStalePreVote: ([proposedTerm, currentTerm]) => order(proposedTerm, currentTerm),
+  mayCompact: ([upTo, , snapshotIndex], says) => (says ? change(snapshotIndex, upTo) : null),
+  installsSnapshot: ([lastIncludedIndex, commitIndex]) => ({
+    left: lastIncludedIndex,
+    is: lastIncludedIndex > commitIndex ? '>' : '≤',
+    right: commitIndex,
+  }),
+  keepsTail: ([haveTerm, lastIncludedTerm], _, foresight) =>
+    sameTerm(haveTerm, lastIncludedTerm, messageOf(foresight, 'InstallSnapshot')?.lastIncludedIndex),
+  mayChangeMembers: ([commitTerm, currentTerm]) => sameTerm(commitTerm, currentTerm),
+  oneChangeAtATime: ([configIndex, commitIndex, isJoint]) => (isJoint ? { told: 'joint' } : order(configIndex, commitIndex)),
+  changeRests: (_, says) => (says ? { told: 'handingOver' } : null),
+  isCaughtUp: ([matchIndex, target]) => order(matchIndex, target),
+  mayServeReads: ([commitTerm, currentTerm]) => sameTerm(commitTerm, currentTerm),
+  confirmsLeadership: ([round, confirmed]) => ({ left: round, is: round <= confirmed ? '≤' : '>', right: confirmed }),
+  keepsLease: ([toldSuccessor]) => (toldSuccessor ? { told: 'handingOver' } : null),
+  leaseMs: (_, says) => ({ ms: says }),
+  isRepeated: ([seq, lastSeq], says) => (says ? order(seq, lastSeq) : null),
+};
+
+/** A rule that was asked, as a check; null: it has nothing to say here. */
+export function readAsked({ rule, args, says }: RuleCall, state: RuleCheck['state'], foresight: Foresight): Check | null {
+  const read = readings[rule] as (args: unknown, says: unknown, foresight: Foresight) => Value | null;
+  const paper = (paperRules[rule] as (...given: readonly unknown[]) => unknown)(...args);
+  const value = read(args, says, foresight);
+  const check = { rule: bookId(rule), state, value };
+  if (JSON.stringify(paper) === JSON.stringify(says)) return value === null ? null : check;
+  return { ...check, paper: { says: typeof paper === 'boolean' ? paper : read(args, paper, foresight) } };
+}
+
+/** Under which name the book has a rule of the core. */
+export function bookId(rule: keyof Rules): RuleId {
+  return rule === 'hardStateWrites' || rule === 'recover' ? 'persistsFirst' : rule;
+}
+
+/** `3 ≥ 3`, `0 ms < 150 ms`. */
+function atLeast<Q extends number | { readonly ms: number }>(have: Q, needed: Q): Compared {
+  const number = (quantity: Q) => (typeof quantity === 'number' ? quantity : quantity.ms);
+  return { left: have, is: number(have) >= number(needed) ? '≥' : '<', right: needed };
+}
+
+function change(from: number, to: number): Compared {
+  return { left: from, is: '→', right: to };
+}
+
+/** `t2 = t2`, `18: t4 ≠ t2`. */
+function sameTerm(a: number | null, b: number, at?: number): Compared {
+  const compared: Compared = { left: a === null ? null : { term: a }, is: a === b ? '=' : '≠', right: { term: b } };
+  return at === undefined ? compared : { ...compared, at };
+}
+
+function campaigns({ event }: Foresight): boolean {
+  return event.command?.type === 'campaign' || event.message?.message.type === 'TimeoutNow';
+}
+
+function messageOf<T extends Message['type']>({ event }: Foresight, type: T): Extract<Message, { type: T }> | null {
+  const message = event.message?.message;
+  return message?.type === type ? (message as Extract<Message, { type: T }>) : null;
+}
+
+/** The values of the first note of this kind; null: none. */
+function valuesOf<K extends NoteKind>({ event }: Foresight, what: K): NoteValues[K] | null {
+  return noteOf(event, what)?.values ?? null;
+}

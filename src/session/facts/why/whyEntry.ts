@@ -1,0 +1,309 @@
+// Why an entry is committed, isn't yet, or never will be. P5.3, P5.4.2
+
+import { rulesWith } from '../../../bugs/registry.ts';
+import type { Message } from '../../../raft/messages.ts';
+import { allVoters } from '../../../raft/quorum.ts';
+import { paperRules } from '../../../raft/rules.ts';
+import type { ClientId, Entry, LogIndex, NodeId, Term } from '../../../raft/types.ts';
+import type { TraceEvent } from '../../../trace/event.ts';
+import type { Frame, NodeFrame } from '../../contract/frame.ts';
+import {
+  committedIndex,
+  committedTermAt,
+  conflictFrom,
+  doomedFrom,
+  entryAt,
+  entryFate,
+  foretells,
+  isCut,
+  lastLogIndex,
+  newestLeader,
+  nodeOf,
+  termAt,
+  votesNeeded,
+} from '../clusterFacts.ts';
+import { countVotes } from '../entryCopies.ts';
+import { type Events, findAhead, lastNote, noteOf } from '../eventWindow.ts';
+import { clusterConfig } from '../members/memberFacts.ts';
+import { acknowledges, arriving, chainOf, coming, happened, waitsInInbox } from './chain.ts';
+import { fact, order, rule } from './check.ts';
+import { answer } from './whatIf.ts';
+import type { CauseLink, Copies, CopyState, OfEntry, StuckHalf, Why } from './whyQuestions.ts';
+
+// What an entry's command adds to its story: members that are in force, a client's retry, a read. P6, T6.3, T6.4
+
+type More = Pick<Why, 'checks' | 'remarks'>;
+
+const NOTHING: More = { checks: [], remarks: [] };
+
+function aboutCommand(frame: Frame, node: NodeFrame, { index, command }: Entry): More {
+  if (command === null) return NOTHING;
+  if ('config' in command) return aboutMembers(frame, node, index);
+  if ('read' in command) return { checks: [], remarks: [{ kind: 'read' }] };
+  return command.client === undefined ? NOTHING : aboutSession(frame, node, index, command.client, command.seq ?? 0);
+}
+
+function aboutMembers(frame: Frame, node: NodeFrame, index: LogIndex): More {
+  const nodes = frame.nodes
+    .filter((each) => each.status !== 'down' && each.configIndex === index && termAt(each, index) === termAt(node, index))
+    .map(({ id }) => id);
+  const own = node.configIndex === index ? [rule('configTakesEffect', 'passes', { config: node.config })] : [];
+  return { checks: [...own, fact('inForceOn', { nodes })], remarks: nodes.length === 0 ? [] : [{ kind: 'inForce', nodes }] };
+}
+
+/** What a client's session makes of the command, by the rules of these nodes. T6.3 */
+function aboutSession({ bugs = [] }: Frame, { entries }: NodeFrame, index: LogIndex, client: ClientId, seq: number): More {
+  let [latest, had]: [LogIndex, number] = [0, 0];
+  for (const { index: at, command } of entries) {
+    if (at >= index) break;
+    const before = command !== null && 'client' in command && command.client === client ? (command.seq ?? 0) : 0;
+    if (before > had) [latest, had] = [at, before];
+  }
+  if (had < seq) return NOTHING;
+  const refused = rulesWith(bugs).isRepeated(seq, had);
+  const value = { left: seq, is: '≤', right: had } as const;
+  return {
+    checks: [rule('isRepeated', 'decides', value)],
+    remarks: [{ kind: 'repeats', client, index: latest, later: had > seq ? had : null, again: !refused }],
+  };
+}
+
+// Where one entry stands on its way to a majority, seen from the leader that replicates it. P5.3, P5.4.2
+
+/** The copies of the entry that `leader` holds at `index`, one state per voter. */
+export function copiesOf(frame: Frame, events: Events, leader: NodeFrame, index: LogIndex): Copies {
+  const voters = [...new Set([...leader.config.voters, ...leader.config.votersOutgoing])];
+  const states = new Map(voters.map((voter) => [voter, copyState(frame, events, leader, voter, index)]));
+  return { states, tally: countVotes(leader.config, (voter) => states.get(voter) === 'counted') };
+}
+
+function copyState(frame: Frame, events: Events, leader: NodeFrame, voter: NodeId, index: LogIndex): CopyState {
+  // Paused, it doesn’t know how far its own disk has got.
+  if (voter === leader.id) return leader.durableIndex >= index ? 'counted' : leader.status === 'paused' ? 'paused' : 'writing';
+  if ((leader.progress[voter]?.matchIndex ?? 0) >= index) return 'counted';
+  // What is on its way counts, whatever has become of its sender since.
+  const says = (message: Message) => message.from === voter && acknowledges(message, leader, index);
+  if (arriving(frame, says).length > 0 || waitsInInbox(frame, events, leader.id, says)) return 'answering';
+  const peer = nodeOf(frame, voter);
+  if (peer === null || peer.status !== 'up') return peer?.status === 'paused' ? 'paused' : 'down';
+  if (isCut(frame, leader.id, voter) || isCut(frame, voter, leader.id)) return 'cut';
+  const holds = termAt(peer, index) !== null && termAt(peer, index) === termAt(leader, index);
+  if (holds && peer.durableIndex < index) return 'writing';
+  if (peer.currentTerm > leader.currentTerm) return 'beyond';
+  if (holds) return 'unheard';
+  return arriving(frame, (message) => message.from === leader.id && message.to === voter && carries(message, index)).length > 0
+    ? 'inFlight'
+    : 'missing';
+}
+
+/** Does the message bring the entry at `index`? */
+export function carries(message: Message, index: LogIndex): boolean {
+  return message.type === 'AppendEntries' && message.entries.some((entry) => entry.index === index);
+}
+
+/** The half of the voters in which too few can answer; null: each has a majority. */
+function stuckAt({ states, tally }: Copies): StuckHalf | null {
+  const canAnswer = (voter: NodeId): boolean => !['down', 'paused', 'cut', 'beyond'].includes(states.get(voter) ?? 'down');
+  const halves = tally.halves.map(({ name, voters, majority }) => ({
+    half: name,
+    left: voters.filter(canAnswer).length,
+    voters: voters.length,
+    majority,
+  }));
+  return halves.find(({ left, majority }) => left < majority) ?? null;
+}
+
+/** What one node has where an entry stands. */
+export interface EntryPlace {
+  readonly node: NodeId;
+  /** `disk` and `memory`: it holds this very entry; `snapshot`: compacted; `other`: another term's; `none`: its log ends before. */
+  readonly holds: 'disk' | 'memory' | 'snapshot' | 'other' | 'none';
+  readonly term: Term | null;
+}
+
+/** Where the entry that `node` holds at `index` is to be found, in cluster order. */
+export function placesOf(frame: Frame, node: NodeFrame, index: LogIndex): EntryPlace[] {
+  const own = termAt(node, index);
+  return frame.nodes.map((each) => {
+    const term = termAt(each, index);
+    const held = index <= each.durableIndex ? 'disk' : 'memory';
+    return {
+      node: each.id,
+      holds: index <= each.snapshotIndex ? 'snapshot' : term === null ? 'none' : term === own ? held : 'other',
+      term,
+    };
+  });
+}
+
+/** What becomes of the entry that `node` holds at `index`, and why; null when it holds none there. */
+export function whyEntry(frame: Frame, events: Events, node: NodeFrame, index: LogIndex): Why | null {
+  if (index > lastLogIndex(node) || index < 1) return null;
+  const entry = entryAt(node, index);
+  if (entry === null) return answer(frame, { kind: 'compacted', node: node.id, index, through: node.snapshotIndex }, []);
+  const why = whyThere(frame, events, node, { node: node.id, index, command: entry.command });
+  const { checks, remarks } = aboutCommand(frame, node, entry);
+  return { ...why, checks: [...why.checks, ...checks], remarks };
+}
+
+function whyThere(frame: Frame, events: Events, node: NodeFrame, entry: OfEntry): Why {
+  const { index } = entry;
+  const fate = entryFate(frame, node, index);
+  const leader = newestLeader(frame);
+  // With a bug on, or a property broken, no rule says what becomes of an entry that is at odds with another.
+  const atOdds = leader === null || conflictFrom(frame, node) <= index;
+  if (fate === 'believed' || (!foretells(frame) && atOdds)) return whyUnsure(frame, node, entry);
+  if (fate === 'committed') return whyCommitted(frame, events, node, entry);
+  if (fate === 'doomed') return whyDoomed(frame, events, node, entry);
+  if (index <= committedIndex(frame))
+    return answer(frame, { kind: 'outrun', ...entry, committed: committedIndex(frame) }, [rule('sendsSnapshot', 'passes')]);
+  if (leader === null || termAt(leader, index) !== termAt(node, index)) return whyUndecided(frame, node, entry, leader);
+  return whyNotCommitted(frame, events, leader, entry);
+}
+
+/** Only what each node goes by. */
+function whyUnsure(frame: Frame, node: NodeFrame, entry: OfEntry): Why {
+  const places = placesOf(frame, node, entry.index);
+  const onDisk = places.filter(({ holds }) => holds === 'disk' || holds === 'snapshot').length;
+  const believers = (...held: EntryPlace['holds'][]) =>
+    frame.nodes.filter(({ commitIndex }, i) => commitIndex >= entry.index && held.includes(places[i]?.holds ?? 'none')).map(({ id }) => id);
+  return answer(frame, { kind: 'unsure', ...entry, same: believers('disk', 'memory', 'snapshot'), other: believers('other') }, [
+    fact('copies', order(onDisk, votesNeeded(node.config)), entry.index),
+  ]);
+}
+
+/** Why the leader has not committed the entry: copies, and the term of what it may count. */
+function whyNotCommitted(frame: Frame, events: Events, leader: NodeFrame, entry: OfEntry): Why {
+  const { index } = entry;
+  const { currentTerm: leaderTerm } = leader;
+  const copies = copiesOf(frame, events, leader, index);
+  const term = termAt(leader, index) ?? 0;
+  const ownTerm = paperRules.mayCommit(term, leaderTerm);
+  const later = leader.entries.some((each) => each.index > index && each.term === leaderTerm);
+  return answer(
+    frame,
+    {
+      kind: 'waits',
+      ...entry,
+      leader: leader.id,
+      copies,
+      older: ownTerm ? null : { term, leaderTerm, later },
+      paused: leader.status === 'paused',
+      stuck: stuckAt(copies),
+    },
+    [
+      rule(ownTerm ? 'commits' : 'mayCommit', 'decides'),
+      fact('copies', copies.tally, index),
+      fact('entryTerm', { left: term, is: ownTerm ? '=' : '≠', right: leaderTerm }, index),
+    ],
+    commitChain(frame, events, leader, index),
+  );
+}
+
+/** From the client's request to the commit that is to be expected. */
+function commitChain(frame: Frame, events: Events, leader: NodeFrame, index: LogIndex): CauseLink[] {
+  const { id } = leader;
+  const next = coming(
+    frame,
+    (message) =>
+      (message.from === id && carries(message, index)) ||
+      (message.to === id && message.type === 'AppendEntriesReply' && message.success && message.matchIndex >= index),
+    4,
+  );
+  const commit = findAhead(events, frame.eventCount, (event) => event.node === id && commits(event, index));
+  const expected =
+    commit === null ? next : [...next, happened(commit, 'expected')].sort((a, b) => (a.time ?? Infinity) - (b.time ?? Infinity));
+  return [...chainOf(events, bornIn(frame, events, leader, index), 3), ...expected];
+}
+
+/** The event in which the node appended the entry as a leader. */
+function bornIn(frame: Frame, events: Events, node: NodeFrame, index: LogIndex): TraceEvent | null {
+  return lastNote(events, frame.eventCount, node.id, 'proposed', (values) => values.index === index && values.term === termAt(node, index));
+}
+
+function commits(event: TraceEvent, index: LogIndex): boolean {
+  const found = noteOf(event, 'commitAdvanced');
+  return found !== null && found.values.from < index && index <= found.values.to;
+}
+
+function whyCommitted(frame: Frame, events: Events, node: NodeFrame, entry: OfEntry): Why {
+  const { index } = entry;
+  const { config } = clusterConfig(frame);
+  const isOnDisk = ({ holds, node: id }: EntryPlace) =>
+    holds === 'disk' || (holds === 'snapshot' && nodeOf(frame, id)?.snapshotDurable === true);
+  const onDisk = placesOf(frame, node, index).filter(isOnDisk);
+  const holders = allVoters(config).filter((voter) => onDisk.some((place) => place.node === voter));
+  // A later leader that doesn't know yet commits it once more; the first time counts.
+  const first = findAhead(events, 0, (each) => commits(each, index) && noteOf(each, 'commitAdvanced')?.values.copies !== null);
+  const event = first === null || first.id > frame.eventCount ? null : first;
+  const then = event === null ? null : (noteOf(event, 'commitAdvanced')?.values ?? null);
+  return answer(
+    frame,
+    {
+      kind: 'committed',
+      ...entry,
+      holders,
+      majority: countVotes(config, (voter) => holders.includes(voter)).reached ? votesNeeded(config) : null,
+      commitIndex: node.commitIndex >= index ? null : node.commitIndex,
+      together: then !== null && then.to > index && event !== null && event.node !== null ? { by: event.node, to: then.to } : null,
+    },
+    [rule('mayCommit', 'decides'), ...(then === null ? [] : [fact('copiesThen', { left: then.copies, is: '≥', right: then.needed })])],
+    chainOf(events, event),
+  );
+}
+
+/** Why a later leader removes the entry, and all after it. */
+function whyDoomed(frame: Frame, events: Events, node: NodeFrame, entry: OfEntry): Why {
+  const { index } = entry;
+  const from = Math.min(doomedFrom(frame, node), index);
+  const mine = termAt(node, from) ?? 0;
+  const theirs = committedTermAt(frame, from);
+  const leader = newestLeader(frame);
+  const copies = placesOf(frame, node, index).filter(({ holds }) => holds === 'disk' || holds === 'memory').length;
+  return answer(
+    frame,
+    {
+      kind: 'doomed',
+      ...entry,
+      from,
+      last: lastLogIndex(node),
+      mine,
+      theirs,
+      by: leader !== null && leader !== node && termAt(leader, from) === theirs ? leader.id : null,
+    },
+    [
+      rule('truncationPoint', 'decides', { left: { term: mine }, is: '≠', right: theirs === null ? null : { term: theirs } }),
+      fact('copies', order(copies, votesNeeded(node.config)), index),
+    ],
+    chainOf(events, bornIn(frame, events, node, index)),
+  );
+}
+
+/** Nobody leads, or whoever leads hasn't got it. */
+function whyUndecided(frame: Frame, node: NodeFrame, entry: OfEntry, leader: NodeFrame | null): Why {
+  const { index } = entry;
+  const holders = placesOf(frame, node, index).flatMap(({ node: id, holds }) => (holds === 'disk' || holds === 'memory' ? [id] : []));
+  const led = leader === null ? null : { node: leader.id, term: leader.currentTerm, another: lastLogIndex(leader) >= index };
+  const { config } = clusterConfig(frame);
+  const copies = countVotes(config, (voter) => holders.includes(voter));
+  return answer(
+    frame,
+    {
+      kind: 'undecided',
+      ...entry,
+      holders,
+      leader: led,
+      majority: copies.reached,
+      everyone: allVoters(config).every((voter) => holders.includes(voter)),
+    },
+    [rule('logIsUpToDate', 'passes'), fact('copies', copies, index)],
+  );
+}
+
+/** The entry of a node that is worth a question: the first that will be overwritten, else the first that waits; null: none is. */
+export function entryToAsk(frame: Frame, node: NodeFrame): LogIndex | null {
+  const doomed = doomedFrom(frame, node);
+  if (doomed !== Infinity) return doomed;
+  const committed = committedIndex(frame);
+  const waiting = node.entries.filter(({ index }) => index > (node.role === 'leader' ? node.commitIndex : committed));
+  return (waiting.find(({ command }) => command !== null) ?? waiting[0])?.index ?? null;
+}

@@ -1,0 +1,147 @@
+// What the calm page adds beside and under the stage: logs and time.
+
+import { PanelBottom, Plus, X } from 'lucide-react';
+import { useState } from 'react';
+import { grains } from '../../../trace/grain.ts';
+import { Button } from '../../components/Button.tsx';
+import { IconButton } from '../../components/Controls.tsx';
+import { ContextMenu, Menu } from '../../components/Menu.tsx';
+import type { MenuEntry } from '../../components/menuEntry.ts';
+import { GrainChoice, StepBackButton, StepOnButton } from '../../features/transport/PlayButtons.tsx';
+import { Strip } from '../../features/transport/Strip.tsx';
+import { BranchMenu, SpeedControl } from '../../features/transport/Transport.tsx';
+import { bringPart, choosePart, useCalmPart } from '../../state/calmParts.ts';
+import { useWords } from '../../state/language.tsx';
+import { setGrain, useGrain } from '../../state/stepping.ts';
+import { messageFilters, setMessageFilter, useTimelineState } from '../../state/timelineStore.ts';
+import { showTab, useUi } from '../../state/uiStore.ts';
+import type { Point } from '../../viz/plane.ts';
+import { chosen, docked, type Panel, usePresent } from '../panel.ts';
+import { PanelView } from '../PanelView.tsx';
+import styles from './CalmSides.module.css';
+
+/** One panel of the right side, under its name; the others are in a menu. */
+export function LogsSide({ panels }: { panels: readonly Panel[] }) {
+  const all = useWords();
+  const { calm: words } = all;
+  const present = usePresent(docked(panels, 'right'));
+  const shown = chosen(
+    present,
+    useUi((state) => state.tabs.right),
+  );
+  const knows = useCalmPart('knows');
+  if (shown === null) return null;
+  const { label } = shown.words(all);
+  return (
+    <section className={styles.side} data-region="right" aria-label={label}>
+      <header className={styles.head}>
+        <h2>{label}</h2>
+        {shown.id === 'logs' && !knows && <p className="clip">{words.logs.detail}</p>}
+        <span className={styles.space} />
+        <Menu
+          label={words.views}
+          entries={[
+            ...present.map((panel) => ({
+              label: panel.words(all).label,
+              checked: panel === shown,
+              run: () => showTab('right', panel.id),
+            })),
+            'separator',
+            {
+              ...words.knows,
+              checked: knows,
+              run: () => {
+                choosePart('knows', !knows);
+                showTab('right', 'logs');
+              },
+            },
+          ]}
+          trigger={
+            <Button look="quiet" icon={<Plus size={15} aria-hidden />}>
+              {words.views}
+            </Button>
+          }
+        />
+        <IconButton label={words.logs.close} shortcut="Shift+L" onClick={({ detail }) => detail < 2 && choosePart('logs', false)}>
+          <X size={16} aria-hidden />
+        </IconButton>
+      </header>
+      <div className={shown.scrolls ? styles.scroll : styles.fill}>
+        <PanelView key={shown.id} panel={shown} />
+      </div>
+    </section>
+  );
+}
+
+/** The run in one line, and the way to its lanes. */
+export function TimeStrip() {
+  const { timeline: words } = useWords().calm;
+  return (
+    <div className={styles.strip}>
+      {/* Once the pointer lets go: the strip has to stay while it's dragged. */}
+      <div className={styles.line} data-mark="time" onPointerUp={() => bringPart('timeline')}>
+        <Strip />
+      </div>
+      <BranchMenu />
+      <Button look="quiet" title={words.openTitle} onClick={() => choosePart('timeline', true)}>
+        {words.open}
+        <PanelBottom size={15} aria-hidden />
+      </Button>
+    </div>
+  );
+}
+
+/** Every node's lane, with the messages between them. */
+export function TimeLanes({ panels }: { panels: readonly Panel[] }) {
+  const { timeline: words } = useWords().calm;
+  const [menuAt, setMenuAt] = useState<Point | null>(null);
+  const kinds = useKinds();
+  return (
+    <div
+      className={styles.lanes}
+      onContextMenu={(event) => {
+        event.preventDefault();
+        setMenuAt({ x: event.clientX, y: event.clientY });
+      }}
+    >
+      <ContextMenu at={menuAt} label={words.kinds} entries={kinds} onClose={() => setMenuAt(null)} />
+      {docked(panels, 'time').map((panel) => (
+        <PanelView key={panel.id} panel={panel} />
+      ))}
+      <div className={styles.corner}>
+        <BranchMenu />
+        <IconButton label={words.close} shortcut="Shift+T" onClick={() => choosePart('timeline', false)}>
+          <X size={16} aria-hidden />
+        </IconButton>
+      </div>
+    </div>
+  );
+}
+
+/** Which messages the lanes show, and how far a step goes. */
+function useKinds(): MenuEntry[] {
+  const { ui, transport } = useWords();
+  const filter = useTimelineState((state) => state.filter);
+  const grain = useGrain();
+  return [
+    ...messageFilters.map((each) => ({
+      label: ui.messages.filters[each].label,
+      checked: each === filter,
+      run: () => setMessageFilter(each),
+    })),
+    'separator',
+    ...grains.map((each) => ({ label: transport.grain.by(each), checked: each === grain, run: () => setGrain(each) })),
+  ];
+}
+
+/** Beside the play button. */
+export function StepsAndSpeed() {
+  return (
+    <div className={styles.steps}>
+      <StepBackButton />
+      <StepOnButton />
+      <span className={styles.sideSpace} />
+      <SpeedControl inWords more={<GrainChoice />} />
+    </div>
+  );
+}

@@ -1,0 +1,103 @@
+// Small marks in a line of text: a node's name, its role's form, its term, and where a rule stands.
+
+import type { NodeId, Term } from '../../raft/types.ts';
+import type { NodeFrame } from '../../session/contract/frame.ts';
+import { useWords } from '../state/language.tsx';
+import { termColours } from './termInk.ts';
+import styles from './NodeMarks.module.css';
+
+/** Letters at the end that stay: names of one family differ there. */
+const TAIL = 3;
+
+/** A node's name in one line, however little room it has: a long one gives up its middle. */
+export function NodeName({ id }: { id: NodeId }) {
+  const letters = Array.from(id);
+  if (letters.length <= 2 * TAIL) return <span className="clip">{id}</span>;
+  return (
+    <span className={styles.name} title={id}>
+      <span className="clip">{letters.slice(0, -TAIL).join('')}</span>
+      <span>{letters.slice(-TAIL).join('')}</span>
+    </span>
+  );
+}
+
+type Marked = Pick<NodeFrame, 'status' | 'role' | 'currentTerm'>;
+
+/** A node's form in small: ring, filled disc for a leader, hollow for an old one, dashed for a candidate, with a dot for one that only asks. */
+export function RoleMark({ node, oldLeader, coloured }: { coloured?: readonly Term[]; node: Marked; oldLeader: boolean }) {
+  const { fill, line } = termColours(node.currentTerm, coloured);
+  return (
+    <svg width="15" height="15" viewBox="-7.5 -7.5 15 15" aria-hidden>
+      {node.status === 'down' ? (
+        <g fill="none" stroke="var(--n-5)" strokeWidth="1.25">
+          <circle r="5.5" />
+          <path d="M-3.6-3.6 3.6 3.6M3.6-3.6-3.6 3.6" />
+        </g>
+      ) : (
+        <g fill="none" stroke={line} strokeWidth="1.5">
+          <Disc node={node} oldLeader={oldLeader} fill={fill} line={line} />
+          {node.status === 'paused' && <path d="M-1.75-2.5v5M1.75-2.5v5" stroke="var(--n-8)" />}
+        </g>
+      )}
+    </svg>
+  );
+}
+
+function Disc({ node, oldLeader, fill, line }: { node: Marked; oldLeader: boolean; fill: string; line: string }) {
+  if (oldLeader) {
+    return (
+      <>
+        <circle r="6.5" />
+        <circle r="3.75" />
+      </>
+    );
+  }
+  switch (node.role) {
+    case 'leader':
+      return (
+        <>
+          <circle r="6.5" />
+          {node.status === 'up' && <circle r="4.25" fill={fill} stroke="none" />}
+        </>
+      );
+    case 'candidate':
+      return <circle r="5.5" strokeDasharray="2.6 1.72" />;
+    case 'preCandidate':
+      return (
+        <>
+          <circle r="5.5" strokeDasharray="2.6 1.72" strokeWidth="1.25" />
+          <circle r="1.25" fill={line} stroke="none" />
+        </>
+      );
+    case 'learner':
+      return <circle r="5.5" strokeDasharray="1 1.9" />;
+    case 'follower':
+      return <circle r="5.5" />;
+  }
+}
+
+/** A term's number in the term's ink. */
+export function TermNumeral({ term }: { term: Term }) {
+  return (
+    <span className={styles.numeral} style={{ color: termColours(term).ink }}>
+      {term}
+    </span>
+  );
+}
+
+/** Where a rule stands: `§5.3`, with the text’s name on hover. Takes the rule book’s notation. */
+export function SectionTag({ sections }: { sections: readonly string[] }) {
+  const words = useWords();
+  const labels = [...new Map(sections.flatMap((section) => words.sections(section)).map((each) => [each.label, each])).values()];
+  if (labels.length === 0) return null;
+  return (
+    <span className={styles.tag}>
+      {labels.map(({ label, title }, i) => (
+        <span key={label} title={title}>
+          {i > 0 ? ', ' : ''}
+          {label}
+        </span>
+      ))}
+    </span>
+  );
+}

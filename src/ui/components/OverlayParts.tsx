@@ -1,0 +1,126 @@
+// Menus and popovers themselves, which overlays.tsx fetches.
+
+import { Check } from 'lucide-react';
+import { DropdownMenu, Popover as Radix } from 'radix-ui';
+import type { ReactNode } from 'react';
+import { leaveFocus } from '../state/focus.ts';
+import { useWords } from '../state/language.tsx';
+import type { Point } from '../viz/plane.ts';
+import type { ContextMenuProps, MenuEntry, MenuProps } from './menuEntry.ts';
+import styles from './OverlayParts.module.css';
+import popoverStyles from './Popover.module.css';
+
+/** `ticks`: some line of the menu has one. */
+function MenuLine({ entry, ticks }: { entry: MenuEntry; ticks: boolean }) {
+  const words = useWords().ui;
+  if (entry === 'separator') return <DropdownMenu.Separator className={styles.separator} />;
+  const reason = entry.disabledReason ?? null;
+  return (
+    <DropdownMenu.Item className={styles.item} disabled={reason !== null} data-bad={entry.bad === true || undefined} onSelect={entry.run}>
+      {ticks && <span className={styles.tick}>{entry.checked === true && <Check size={14} aria-label={words.inForce} />}</span>}
+      <span className={styles.label}>
+        {entry.label}
+        {entry.detail !== undefined && <span className={styles.detail}> {entry.detail}</span>}
+      </span>
+      {reason !== null ? (
+        <span className={styles.hint}>{reason}</span>
+      ) : (
+        entry.shortcut !== undefined && <kbd className={styles.hint}>{entry.shortcut}</kbd>
+      )}
+    </DropdownMenu.Item>
+  );
+}
+
+function MenuLines({ entries }: Pick<MenuProps, 'entries'>) {
+  const useEntries = typeof entries === 'function' ? entries : () => entries;
+  const all = useEntries();
+  const ticks = all.some((entry) => entry !== 'separator' && entry.checked !== undefined);
+  return all.map((entry, i) => <MenuLine key={entry === 'separator' ? `separator ${i}` : entry.label} entry={entry} ticks={ticks} />);
+}
+
+function MenuSurface({ label, entries, align }: Required<Omit<MenuProps, 'trigger'>>) {
+  return (
+    <DropdownMenu.Portal>
+      <DropdownMenu.Content
+        aria-label={label}
+        className={styles.surface}
+        align={align}
+        sideOffset={6}
+        collisionPadding={8}
+        onCloseAutoFocus={leaveFocus}
+      >
+        <MenuLines entries={entries} />
+      </DropdownMenu.Content>
+    </DropdownMenu.Portal>
+  );
+}
+
+/** A menu at a button; see Menu.tsx. */
+export function MenuParts({ trigger, label, entries, align = 'end', defaultOpen }: MenuProps & { defaultOpen: boolean }) {
+  return (
+    <DropdownMenu.Root modal={false} defaultOpen={defaultOpen}>
+      <DropdownMenu.Trigger asChild>{trigger}</DropdownMenu.Trigger>
+      <MenuSurface label={label} entries={entries} align={align} />
+    </DropdownMenu.Root>
+  );
+}
+
+/** A menu at a point of the window; see Menu.tsx. */
+export function ContextMenuParts({ at, label, entries, onClose }: ContextMenuProps & { at: Point }) {
+  return (
+    <DropdownMenu.Root
+      open
+      modal={false}
+      onOpenChange={(open) => {
+        if (!open) onClose();
+      }}
+    >
+      <DropdownMenu.Trigger asChild>
+        <span className={styles.anchor} style={{ left: at.x, top: at.y }} aria-hidden />
+      </DropdownMenu.Trigger>
+      <MenuSurface label={label} entries={entries} align="start" />
+    </DropdownMenu.Root>
+  );
+}
+
+export interface PopoverProps {
+  /** One button element; it gets the opening behaviour. */
+  trigger: ReactNode;
+  /** Names the surface for those who hear it. */
+  label: string;
+  children: ReactNode;
+  side?: 'top' | 'bottom' | 'left' | 'right';
+  align?: 'start' | 'center' | 'end';
+  open?: boolean;
+  onOpenChange?: (open: boolean) => void;
+  className?: string;
+  /** It opens by itself, beside what somebody does: the focus stays where it is. */
+  quiet?: boolean;
+}
+
+/** A small surface at a button; see Popover.tsx. */
+export function PopoverParts(props: PopoverProps & { defaultOpen: boolean }) {
+  const { trigger, label, children, side = 'bottom', align = 'end', className, quiet = false } = props;
+  return (
+    <Radix.Root
+      {...(props.open === undefined ? { defaultOpen: props.defaultOpen } : { open: props.open })}
+      {...(props.onOpenChange === undefined ? {} : { onOpenChange: props.onOpenChange })}
+    >
+      <Radix.Trigger asChild>{trigger}</Radix.Trigger>
+      <Radix.Portal>
+        <Radix.Content
+          aria-label={label}
+          className={[popoverStyles.surface, className].filter(Boolean).join(' ')}
+          side={side}
+          align={align}
+          sideOffset={6}
+          collisionPadding={8}
+          onCloseAutoFocus={leaveFocus}
+          {...(quiet ? { onOpenAutoFocus: leaveFocus } : {})}
+        >
+          {children}
+        </Radix.Content>
+      </Radix.Portal>
+    </Radix.Root>
+  );
+}

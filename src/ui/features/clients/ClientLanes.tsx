@@ -1,0 +1,319 @@
+import { Square } from 'lucide-react';
+import { type KeyboardEvent, useId, useMemo, useRef } from 'react';
+import { attemptsOf, type RequestAttempt } from '../../../session/facts/requestAttempts.ts';
+import type { ClientActor, ClientOperation } from '../../../trace/client.ts';
+import type { VirtualMs } from '../../../trace/names.ts';
+import { IconButton } from '../../components/Controls.tsx';
+import { reachedByKeyboard } from '../../state/focus.ts';
+import { useAskedWords } from '../../state/language.tsx';
+import { useMotion } from '../../state/motion.ts';
+import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
+import { pointIn } from '../../state/pointing.ts';
+import { showOperation, useUi } from '../../state/uiStore.ts';
+import { useBox } from '../../state/useBox.ts';
+import styles from './ClientLanes.module.css';
+
+// Where the intervals of a client's history lie in a window of virtual time. Widths in px.
+
+/** How much virtual time the lanes show, in ms. */
+export const spans = [500, 2000, 5000, 20_000] as const;
+export type WindowSpan = (typeof spans)[number];
+
+export interface Bar {
+  readonly operation: ClientOperation;
+  readonly x: number;
+  /** Open ones reach beyond the window. */
+  readonly width: number;
+  /** As much of its label as fits before the next one begins; empty: nothing does. */
+  readonly label: string;
+}
+
+export interface Scale {
+  /** The window's latest moment is now. */
+  readonly now: VirtualMs;
+  readonly span: number;
+  readonly width: number;
+}
+
+/** A letter of a label, at most. */
+const LETTER = 6.7;
+const GAP = 5;
+const LEAST = 3;
+
+export function xOf(time: VirtualMs, { now, span, width }: Scale): number {
+  return width - ((now - time) / span) * width;
+}
+
+/** The intervals of one client that the window shows, oldest first. `labels`: what one is called, the longest first. */
+export function barsOf(
+  operations: readonly ClientOperation[],
+  scale: Scale,
+  labels: (operation: ClientOperation) => readonly string[],
+): Bar[] {
+  const from = scale.now - scale.span;
+  const shown = operations.filter(({ endedAt }) => endedAt === null || endedAt >= from);
+  return shown.map((operation, i) => {
+    const x = xOf(operation.begunAt, scale);
+    // One that goes on is drawn farther than time can move before the next frame.
+    const end = operation.endedAt === null ? scale.width * 2 : xOf(operation.endedAt, scale);
+    const next = shown[i + 1];
+    const room = (next === undefined ? scale.width : xOf(next.begunAt, scale)) - Math.max(0, x) - GAP;
+    return { operation, x, width: Math.max(LEAST, end - x), label: labelFor(labels(operation), room) };
+  });
+}
+
+/** The first label that has room; none has: empty. `labels`: the longest first. */
+export function labelFor(labels: readonly string[], room: number): string {
+  return labels.find((text) => Array.from(text).length * LETTER <= room) ?? '';
+}
+
+/** The interval that a pointer at `x` means: the one it is on, or the nearest. */
+export function barAt(bars: readonly Bar[], x: number): Bar | null {
+  const away = (bar: Bar): number => Math.max(bar.x - x, x - bar.x - bar.width, 0);
+  return bars.reduce<Bar | null>((best, bar) => (best === null || away(bar) <= away(best) ? bar : best), null);
+}
+
+/** Moments of the axis: round, and never so many that their words touch. */
+export function axisTicks({ now, span, width }: Scale): VirtualMs[] {
+  const least = (span / width) * 64;
+  const power = 10 ** Math.floor(Math.log10(least));
+  const step = [1, 2, 5, 10].map((factor) => factor * power).find((each) => each >= least) ?? least;
+  const first = Math.max(0, Math.ceil((now - span) / step) * step);
+  const ticks: VirtualMs[] = [];
+  // One more than is seen: the window moves on between frames.
+  for (let time = first; time <= now + span; time += step) ticks.push(time);
+  return ticks;
+}
+
+const HEAD = 76;
+const LANE = 52;
+const AXIS = 24;
+const BAR = { top: 10, height: 14 } as const;
+/** Room at the right of now, for its label. */
+const RIGHT = 12;
+
+/** One lane a client, newest moment at the right; moves with the clock. */
+export function Lanes({ span }: { span: WindowSpan }) {
+  const words = useAskedWords().clients;
+  const field = useRef<HTMLDivElement>(null);
+  const box = useBox(field);
+  const clients = useClusterState((state) => state.frame.clients);
+  const operations = useClusterState((state) => state.frame.operations);
+  const width = Math.max(60, (box?.width ?? 0) - HEAD - RIGHT);
+  const height = clients.length * LANE + AXIS;
+  return (
+    <div ref={field} className={styles.field} style={{ height }}>
+      {clients.map((client, lane) => (
+        <LaneHead key={client.id} client={client} top={lane * LANE} height={LANE} width={HEAD} />
+      ))}
+      {box !== null && (
+        <svg className={styles.lanes} style={{ left: HEAD }} width={width + RIGHT} height={height} role="group" aria-label={words.lanes}>
+          <Moving
+            span={span}
+            width={width}
+            height={height}
+            lanes={clients.map(({ id }) => operations.list.filter(({ client }) => client === id))}
+          />
+        </svg>
+      )}
+    </div>
+  );
+}
+
+/** What goes to the left as time passes; the clock moves it as a whole. */
+function Moving({
+  span,
+  width,
+  height,
+  lanes,
+}: {
+  span: WindowSpan;
+  width: number;
+  height: number;
+  lanes: readonly (readonly ClientOperation[])[];
+}) {
+  const { labels } = useAskedWords().clients;
+  const now = useClusterState((state) => state.frame.time);
+  const events = useClusterState((state) => state.events);
+  const until = useClusterState((state) => state.frame.eventCount);
+  const group = useRef<SVGGElement>(null);
+  const clip = useId();
+  const scale = useMemo<Scale>(() => ({ now, span, width }), [now, span, width]);
+  const bars = lanes.map((lane) => barsOf(lane, scale, labels));
+  const tries = attemptsOf(
+    bars.flatMap((lane) => lane.map(({ operation }) => operation)),
+    events,
+    until,
+  );
+  useMotion((time) => group.current?.setAttribute('transform', `translate(${(-((time - now) / span) * width).toFixed(2)} 0)`));
+  const axis = height - AXIS;
+  return (
+    <>
+      <clipPath id={clip}>
+        <rect x={0} y={0} width={width} height={height} />
+      </clipPath>
+      <g clipPath={`url(#${clip})`}>
+        <g ref={group}>
+          {axisTicks(scale).map((time) => (
+            <g key={time} transform={`translate(${xOf(time, scale).toFixed(1)} 0)`}>
+              <line y1={0} y2={axis} className={styles.grid} />
+              <text y={axis + 15} className={styles.moment}>
+                {seconds(time, span)}
+              </text>
+            </g>
+          ))}
+          {bars.map((lane, i) => (
+            <Lane key={i} bars={lane} top={i * LANE} scale={scale} tries={tries} />
+          ))}
+        </g>
+      </g>
+      <line x1={0} x2={width} y1={axis + 0.5} y2={axis + 0.5} className={styles.axis} />
+      <line x1={width} x2={width} y1={0} y2={axis} className={styles.now} />
+    </>
+  );
+}
+
+function seconds(time: number, span: number): string {
+  return (time / 1000).toFixed(span < 1000 ? 2 : span < 10_000 ? 1 : 0);
+}
+
+function Lane({
+  bars,
+  top,
+  scale,
+  tries,
+}: {
+  bars: readonly Bar[];
+  top: number;
+  scale: Scale;
+  tries: ReadonlyMap<ClientOperation, readonly RequestAttempt[]>;
+}) {
+  const chosen = useUi((state) => state.operation);
+  const pick = (bar: Bar | null): void => {
+    if (bar !== null) showOperation({ client: bar.operation.client, number: bar.operation.number });
+  };
+  return (
+    <g transform={`translate(0 ${top})`}>
+      <rect
+        x={-scale.width}
+        width={scale.width * 3}
+        height={LANE}
+        className={styles.lane}
+        onClick={(event) => {
+          pick(barAt(bars, pointIn(event.currentTarget, event).x - scale.width));
+        }}
+      />
+      <line x1={-scale.width} x2={scale.width * 2} y1={BAR.top + BAR.height / 2} y2={BAR.top + BAR.height / 2} className={styles.rest} />
+      {bars.map((bar, i) => (
+        <Interval
+          key={bar.operation.number}
+          bar={bar}
+          scale={scale}
+          tries={tries.get(bar.operation) ?? []}
+          chosen={chosen?.client === bar.operation.client && chosen.number === bar.operation.number}
+          tabbable={i === bars.length - 1}
+          onPick={() => pick(bar)}
+        />
+      ))}
+    </g>
+  );
+}
+
+interface IntervalProps {
+  bar: Bar;
+  scale: Scale;
+  tries: readonly RequestAttempt[];
+  chosen: boolean;
+  tabbable: boolean;
+  onPick: () => void;
+}
+
+/** One operation: from the first request to the answer that ended it, with a tick for every further try. */
+function Interval({ bar, scale, tries, chosen, tabbable, onPick }: IntervalProps) {
+  const { operation, x, width, label } = bar;
+  const { number, outcome, asks } = operation;
+  const spoken = useAskedWords().clients.interval(operation);
+  const onKeyDown = (event: KeyboardEvent<SVGGElement>): void => {
+    // One that was clicked keeps the focus unseen: the keys are the page's then.
+    if (!reachedByKeyboard(event.currentTarget)) return;
+    const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+    if (step === undefined && event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    if (step === undefined) onPick();
+    else neighbour(event.currentTarget, step)?.focus();
+  };
+  const middle = BAR.top + BAR.height / 2;
+  return (
+    <g
+      className={styles.operation}
+      data-outcome={outcome}
+      data-chosen={chosen || undefined}
+      data-reads={asks.op === 'read' || undefined}
+      data-testid={`operation-${operation.client}-${number}`}
+      role="button"
+      tabIndex={tabbable ? 0 : -1}
+      aria-pressed={chosen}
+      aria-label={spoken}
+      onClick={onPick}
+      onKeyDown={onKeyDown}
+    >
+      <title>{spoken}</title>
+      <rect x={x} y={BAR.top} width={width} height={BAR.height} rx={2} className={styles.bar} />
+      {tries.slice(1).map(({ attempt, sentAt }) => (
+        <line
+          key={attempt}
+          x1={xOf(sentAt, scale)}
+          x2={xOf(sentAt, scale)}
+          y1={BAR.top - 3}
+          y2={BAR.top + BAR.height + 3}
+          className={styles.tick}
+        />
+      ))}
+      {tries
+        .filter((each) => each.outcome === 'lost' || each.outcome === 'timesOut')
+        .map(({ attempt, sentAt, endedAt, outcome: became }) => (
+          <path
+            key={attempt}
+            className={styles.cross}
+            data-outcome={became}
+            d="M-2.8 -2.8L2.8 2.8M-2.8 2.8L2.8 -2.8"
+            transform={`translate(${xOf(endedAt ?? sentAt, scale).toFixed(1)} ${middle})`}
+          />
+        ))}
+      <text x={Math.max(x, 2)} y={BAR.top + BAR.height + 16} className={styles.label}>
+        {label}
+      </text>
+    </g>
+  );
+}
+
+/** The interval before or after, in the same lane. */
+function neighbour(interval: SVGGElement, step: number): SVGGElement | null {
+  const all = [...(interval.parentElement?.querySelectorAll<SVGGElement>('[data-outcome][role=button]') ?? [])];
+  return all[all.indexOf(interval) + step] ?? null;
+}
+
+/** A client's name at the left of its lane, how it works, and the button that stops it. */
+function LaneHead({ client, top, height, width }: { client: ClientActor; top: number; height: number; width: number }) {
+  const words = useAskedWords().clients;
+  const cluster = useCluster();
+  const { id, phase, settings } = client;
+  const stopped = phase === 'stopped';
+  return (
+    <div className={styles.head} style={{ top, height, width }} data-testid={`lane-${id}`}>
+      <span className={styles.name} title={words.laneTitle(id, settings)}>
+        {id}
+      </span>
+      <span className={styles.how}>{stopped ? words.stopped : words.session(settings.session)}</span>
+      {!stopped && (
+        <IconButton
+          label={words.stop(id)}
+          className={styles.stop ?? ''}
+          onClick={() => void cluster.command({ type: 'stopClient', client: id })}
+        >
+          <Square size={11} fill="currentColor" aria-hidden />
+        </IconButton>
+      )}
+    </div>
+  );
+}

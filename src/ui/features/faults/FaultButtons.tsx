@@ -1,0 +1,105 @@
+// Trouble from the stage's toolbar: crashing the leader, cutting the network, and the autopilot.
+
+import { Split, Zap } from 'lucide-react';
+import { newestLeader } from '../../../session/facts/clusterFacts.ts';
+import { partitionShapes, shapedCut } from '../../../session/facts/partitionShapes.ts';
+import { crashLeader } from '../../../session/page/pageActs.ts';
+import { Button } from '../../components/Button.tsx';
+import { Menu } from '../../components/Menu.tsx';
+import type { MenuEntry } from '../../components/menuEntry.ts';
+import { useWords } from '../../state/language.tsx';
+import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
+import { openDialog } from '../../state/uiStore.ts';
+import styles from './FaultButtons.module.css';
+
+/** While trouble comes by itself: that it does, and the way to stop it. */
+export function AutopilotBar() {
+  const page = usePage();
+  const words = useWords().faults.autopilot;
+  const pace = usePageState((state) => state.autopilot);
+  if (pace === null) return null;
+  return (
+    <div className={styles.bar} role="group" aria-label={words.label}>
+      <span>{words.on(pace)}</span>
+      <Button onClick={() => page.setAutopilot(null)}>{words.stop}</Button>
+    </div>
+  );
+}
+
+/** The first experiment of everybody, one click. */
+export function CrashLeaderButton() {
+  const page = usePage();
+  const cluster = useCluster();
+  const words = useWords().faults;
+  const leader = useClusterState((state) => newestLeader(state.frame)?.id ?? null);
+  const first = useClusterState((state) => state.frame.nodes[0]?.id ?? null);
+  return (
+    <Button
+      look="quiet"
+      icon={<Zap size={15} aria-hidden />}
+      title={words.crashLeaderTitle(leader)}
+      disabledReason={leader === null ? words.noLeaderToCrash : null}
+      aria-label={words.crashLeader(leader)}
+      onClick={() => crashLeader(page, cluster)}
+    >
+      <span data-yields={4} className={styles.name}>
+        <span>{leader === null ? words.crash : words.crashLeader(leader)}</span>
+        {/* The room for a name, so that nothing beside it moves when a leader is lost. */}
+        <span className={styles.room} aria-hidden>
+          {words.crashLeader(first)}
+        </span>
+      </span>
+    </Button>
+  );
+}
+
+function useCuts(): readonly MenuEntry[] {
+  const cluster = useCluster();
+  const words = useWords().faults.partition;
+  const frame = useClusterState((state) => state.frame);
+  const shapes = partitionShapes.map((shape) => {
+    const made = shapedCut(frame, shape);
+    return typeof made === 'string'
+      ? { shape, sides: '', reason: made, commands: [] }
+      : { shape, sides: made.sides.join(' | '), reason: null, commands: made.commands };
+  });
+  const halves = shapes.find(({ shape }) => shape === 'halves');
+  return [
+    ...shapes.map(({ shape, sides, reason, commands }) => {
+      // In a small cluster a third may be as many as half of it.
+      const why = reason ?? (shape === 'third' && sides === halves?.sides ? 'sameAsHalves' : null);
+      return {
+        label: words.shapes[shape],
+        detail: words.shapeDoes[shape],
+        shortcut: sides,
+        disabledReason: why === null ? null : words.noShape[why],
+        run: () => commands.forEach((command) => void cluster.command(command)),
+      };
+    }),
+    'separator',
+    { label: words.choose, shortcut: 'G', run: () => openDialog('partition') },
+    {
+      label: words.healAll,
+      shortcut: 'H',
+      disabledReason: frame.cuts.length === 0 ? words.noneCut : null,
+      run: () => void cluster.command({ type: 'heal', links: null }),
+    },
+  ];
+}
+
+/** Cuts that are made in one click, the way to groups of one’s own, and the way back. */
+export function PartitionButton() {
+  const words = useWords().faults.partition;
+  return (
+    <Menu
+      label={words.title}
+      align="start"
+      trigger={
+        <Button look="quiet" icon={<Split size={15} aria-hidden />} aria-label={words.open} title={words.openTitle}>
+          <span data-yields={3}>{words.open}</span>
+        </Button>
+      }
+      entries={useCuts}
+    />
+  );
+}

@@ -1,0 +1,127 @@
+// The run that follows the logs' elections: the way to it, its name, and its story.
+
+import { Play, X } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import { isPast } from '../../../session/facts/story/storyMoments.ts';
+import { Button } from '../../components/Button.tsx';
+import { IconButton } from '../../components/Controls.tsx';
+import { termVars } from '../../components/termInk.ts';
+import { type FollowedLogs, playHere, selectEvent, showBeside, useForeign, useLogs, whyStopped } from '../../state/foreign/foreignStore.ts';
+import { useForeignWords } from '../../state/language.tsx';
+import { useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { useLayout } from '../../state/roomStore.ts';
+import { PlaceLink } from './EventMark.tsx';
+import styles from './PlayedRun.module.css';
+
+/** What the run on show follows of the open logs; null: it is another run, or follows others. */
+function usePlayed(): FollowedLogs | null {
+  const played = useForeign((state) => state.played);
+  const logs = useForeign((state) => state.logs);
+  const document = useClusterState((state) => state.story?.document ?? null);
+  return played !== null && played.logs === logs && played.document === document ? played : null;
+}
+
+/** Has our nodes follow what the logs tell. */
+export function PlayButton() {
+  const page = usePage();
+  const words = useForeignWords();
+  const { lanes } = useLogs().read.trace;
+  const isPlayed = usePlayed() !== null;
+  const [isBusy, setBusy] = useState(false);
+  const isTold = lanes.some(({ spans }) => spans.some(({ role }) => role === 'candidate' || role === 'leader'));
+  const play = (): void => {
+    setBusy(true);
+    void playHere(page, words).finally(() => setBusy(false));
+  };
+  return (
+    <Button
+      look={isPlayed ? 'plain' : 'strong'}
+      icon={<Play size={13} />}
+      title={words.played.playTitle}
+      disabled={isBusy}
+      disabledReason={isTold ? null : words.played.noElection}
+      onClick={play}
+    >
+      {isPlayed ? words.played.again : words.played.play}
+    </Button>
+  );
+}
+
+/** The elections that a run follows. A click shows one of them on both sides. */
+export function PlayedStory() {
+  const played = usePlayed();
+  return played === null ? null : <Story played={played} />;
+}
+
+/** Those behind and ahead may be out of sight. */
+function reveal(item: HTMLElement | null): void {
+  item?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+}
+
+function Story({ played }: { played: FollowedLogs }) {
+  const page = usePage();
+  const logs = useLogs();
+  const words = useForeignWords();
+  // After the last there is nothing more to follow.
+  const now = useClusterState(({ story, frame }) => (story?.chapters ?? []).findIndex(({ until }) => !isPast(frame, until)));
+  const { story, followed } = played;
+  const show = (i: number): void => {
+    if (page.first.store.getState().frame.branch !== 0) page.switchBranch(0);
+    page.seekTime(followed.counted[i] ?? 0);
+    selectEvent(story.elections[i]?.at ?? null);
+  };
+  const stopped = whyStopped(played, words);
+  const election = story.elections[now];
+  const at = logs.event(election?.at ?? null);
+  return (
+    <div className={styles.story}>
+      <ol aria-label={words.played.story}>
+        {followed.ends.map((_, i) => {
+          const told = story.elections[i];
+          if (told === undefined) return null;
+          return (
+            <li key={told.term} ref={i === now ? reveal : null}>
+              <button
+                type="button"
+                className={styles.election}
+                style={termVars(told.term)}
+                aria-current={i === now ? 'step' : undefined}
+                aria-label={words.played.chapter(story, told)}
+                title={words.played.show}
+                onClick={() => show(i)}
+              >
+                <b>{told.term}</b> {told.hasWinner ? story.nodes[told.candidates[0] ?? -1] : '–'}
+              </button>
+            </li>
+          );
+        })}
+      </ol>
+      <p className={styles.text} role="status">
+        {election === undefined ? words.played.ending : words.played.text(story, now, followed)} {at !== null && <PlaceLink to={at} />}
+      </p>
+      {stopped !== null && <p className={styles.stopped}>{stopped}</p>}
+      {story.before + story.after > 0 && <p className={styles.stopped}>{words.played.leftOut(story.before, story.after)}</p>}
+    </div>
+  );
+}
+
+/** Which run stands beside the logs. `children`: what is known of it. */
+export function RunHead({ children }: { children: ReactNode }) {
+  const words = useForeignWords().played;
+  const title = useClusterState((state) => state.title) ?? words.own;
+  const isPhone = useLayout() === 'mobile';
+  return (
+    <header className={styles.head}>
+      <h2 className="clip" title={title}>
+        {title}
+      </h2>
+      {children}
+      <PlayButton />
+      {!isPhone && (
+        <IconButton label={words.alone} onClick={() => showBeside(false)}>
+          <X size={15} />
+        </IconButton>
+      )}
+    </header>
+  );
+}

@@ -1,0 +1,293 @@
+// What every inspector is built from: its head, the answer to its question, tables of facts, and rows of messages.
+
+import { X } from 'lucide-react';
+import { type ReactNode, useRef } from 'react';
+import type { Term } from '../../../raft/types.ts';
+import type { CauseLink, Why } from '../../../session/facts/why/whyQuestions.ts';
+import type { Envelope } from '../../../trace/event.ts';
+import type { EventId, MessageId, VirtualMs } from '../../../trace/names.ts';
+import type { SideEffect } from '../../../words/en/happened/happened.ts';
+import { plain } from '../../../words/text.ts';
+import { IconButton } from '../../components/Controls.tsx';
+import { SectionTag } from '../../components/NodeMarks.tsx';
+import { Said } from '../../components/Said.tsx';
+import { termVars } from '../../components/termInk.ts';
+import { useCalm } from '../../state/calmParts.ts';
+import { useAllWords } from '../../state/language.tsx';
+import { useMotion } from '../../state/motion.ts';
+import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
+import { useGoTo } from '../../state/pointing.ts';
+import { showTab } from '../../state/uiStore.ts';
+import inspectorStyles from './Inspector.module.css';
+import factTableStyles from './FactTable.module.css';
+import clausesStyles from './Clauses.module.css';
+import styles from './InspectorParts.module.css';
+
+/** What is selected, and what can be done with it. */
+export function InspectorHead({
+  kicker,
+  title,
+  meta,
+  actions,
+}: {
+  kicker: ReactNode;
+  title: ReactNode;
+  meta?: ReactNode;
+  actions?: ReactNode;
+}) {
+  const { close } = useAllWords().inspector;
+  const cluster = useCluster();
+  const selected = useClusterState((state) => state.selection !== null);
+  return (
+    <header className={`${inspectorStyles.block} ${inspectorStyles.head}`}>
+      <div className={inspectorStyles.kicker}>{kicker}</div>
+      <h2 className={inspectorStyles.title}>{title}</h2>
+      {meta !== undefined && <div className={inspectorStyles.meta}>{meta}</div>}
+      {actions !== undefined && <div className={inspectorStyles.actions}>{actions}</div>}
+      {selected && (
+        <IconButton label={close} shortcut="Esc" className={inspectorStyles.close} data-closes onClick={() => cluster.select(null)}>
+          <X size={16} aria-hidden />
+        </IconButton>
+      )}
+    </header>
+  );
+}
+
+/** What is selected isn't there at this moment of the run. */
+export function Gone({ kicker, title, text }: { kicker: string; title: string; text: string }) {
+  return (
+    <>
+      <InspectorHead kicker={kicker} title={title} />
+      <div className={inspectorStyles.block}>{text}</div>
+    </>
+  );
+}
+
+export interface FactRow {
+  readonly label: string;
+  /** One per column; null is shown as a dash. */
+  readonly values: readonly ReactNode[];
+  /** What the field is for, on hover. */
+  readonly hint?: string;
+}
+
+/** Fields and their values, in one or more columns. Many columns get a narrower label. */
+export function FactTable({ title, columns, rows }: { title: string; columns: readonly ReactNode[]; rows: readonly FactRow[] }) {
+  return (
+    <table aria-label={title} className={columns.length > 3 ? `${factTableStyles.table} ${factTableStyles.narrow}` : factTableStyles.table}>
+      <thead>
+        <tr>
+          <th scope="col" className={factTableStyles.title}>
+            {title}
+          </th>
+          {columns.map((column, i) =>
+            column === '' ? (
+              <td key={i} />
+            ) : (
+              <th key={i} scope="col" className={factTableStyles.column}>
+                {column}
+              </th>
+            ),
+          )}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row) => (
+          <tr key={row.label} title={row.hint}>
+            <th scope="row" className={factTableStyles.label}>
+              {row.label}
+            </th>
+            {row.values.map((value, i) => (
+              <td key={i} className={factTableStyles.value}>
+                {value ?? <span className={factTableStyles.muted}>–</span>}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+/** A term's number, underlined in the term's colour. */
+export function TermValue({ term }: { term: Term }) {
+  return (
+    <span className={factTableStyles.term} style={termVars(term)}>
+      {term}
+    </span>
+  );
+}
+
+/** `in 42 ms`, or the clause that `say` makes of it, read at the playhead. */
+export function Countdown({ at, say = (left) => left }: { at: VirtualMs; say?: (left: string) => string }) {
+  const { until } = useAllWords().inspector;
+  return <AtPlayhead text={(now) => say(until(at, now))} />;
+}
+
+/** How many ms ago a moment of virtual time was, read at the playhead. */
+export function Ago({ since }: { since: number }) {
+  return <AtPlayhead text={(now) => String(Math.max(0, Math.round(now - since)))} />;
+}
+
+/** Kept up to date by the clock and not by React. */
+function AtPlayhead({ text }: { text: (now: VirtualMs) => string }) {
+  const ref = useRef<HTMLSpanElement>(null);
+  useMotion((now) => {
+    const written = text(now);
+    if (ref.current !== null && ref.current.textContent !== written) ref.current.textContent = written;
+  });
+  return <span ref={ref} />;
+}
+
+/** Messages below each other, each with a word at its end; a click selects one. */
+export function MessageRows({
+  title,
+  messages,
+  tell,
+}: {
+  title: string;
+  messages: readonly Envelope[];
+  tell: (envelope: Envelope) => ReactNode;
+}) {
+  const { messages: words } = useAllWords();
+  const cluster = useCluster();
+  return (
+    <>
+      <h3 className={clausesStyles.heading}>{title}</h3>
+      <ul>
+        {messages.map((envelope) => (
+          <li key={envelope.id}>
+            <button type="button" className={clausesStyles.row} onClick={() => cluster.select({ kind: 'message', message: envelope.id })}>
+              <span>{words.title(envelope.message)}</span>
+              <span className={clausesStyles.value}>{tell(envelope)}</span>
+            </button>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+/** Causes as a dotted line through time: what was, what is, and dashed what is to be expected. A click goes there. */
+function CauseChain({ links }: { links: readonly CauseLink[] }) {
+  const { howItCame } = useAllWords().inspector;
+  if (links.length === 0) return null;
+  return (
+    <ol className={styles.chain} aria-label={howItCame}>
+      {links.map((link, i) => (
+        <li key={i} className={styles.row} data-state={link.state}>
+          <Line link={link} />
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function Line({ link }: { link: CauseLink }) {
+  const { inspector, why } = useAllWords();
+  const go = useGoTo();
+  const target = targetOf(link);
+  const content = (
+    <>
+      <span className={styles.time}>{link.time === null ? '' : inspector.seconds(link.time)}</span>
+      <span className={styles.dot} aria-hidden />
+      <span className={styles.text}>
+        {link.state === 'expected' && <span className="spoken">{inspector.expected}</span>}
+        <Said text={why.link(link)} still={target !== null} />
+      </span>
+    </>
+  );
+  if (target === null) return <div className={styles.item}>{content}</div>;
+  return (
+    <button type="button" className={styles.item} onClick={() => go(target)}>
+      {content}
+    </button>
+  );
+}
+
+/** Where a click on the line leads; null: to nothing of the run. */
+function targetOf(link: CauseLink): { readonly event: EventId } | { readonly message: MessageId } | null {
+  if (link.kind === 'event') return { event: link.event.id };
+  return 'envelope' in link ? { message: link.envelope.id } : null;
+}
+
+/** What else followed from one event, with the numbers compared. */
+function MoreClauses({ clauses }: { clauses: readonly SideEffect[] }) {
+  const words = useAllWords().inspector;
+  return (
+    <section aria-label={words.followed}>
+      <h3 className={clausesStyles.heading}>{words.sameMoment}</h3>
+      <ul>
+        {clauses.map((clause, i) => (
+          <li key={i} className={clausesStyles.row}>
+            <span>
+              <Said text={clause.text} />
+            </span>
+            {clause.numbers !== null && <span className={clausesStyles.value}>{clause.numbers}</span>}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+/** A question, its answer, the rules with their numbers, how it came about, and what else followed. `answered`: the heading has said it. */
+export function WhyBlock({ why, answered = false }: { why: Why; answered?: boolean }) {
+  const { inspector, yourTurn, why: words } = useAllWords();
+  const calm = useCalm();
+  const { question, answer, sections, checks, remark, also } = words.told(why);
+  return (
+    <section aria-label={plain(question)} data-testid="why">
+      <div className={styles.top}>
+        <h3 className={styles.question}>
+          <Said text={question} still />
+        </h3>
+        {calm && sections.some((section) => section.includes('Fig. 2')) ? (
+          <button type="button" className={styles.figure} title={yourTurn.showFigure2} onClick={() => showTab('right', 'figure2')}>
+            <SectionTag sections={sections} />
+          </button>
+        ) : (
+          <SectionTag sections={sections} />
+        )}
+      </div>
+      {!answered && (
+        <p className={styles.answer}>
+          <Said text={answer} />
+        </p>
+      )}
+      {checks.length > 0 && (
+        <ul className={styles.checks}>
+          {checks.map(({ text, value, state, paper }, i) => (
+            <li key={i} className={styles.check} data-state={state}>
+              <span>
+                <span className="spoken">{inspector.rules[state]}</span>
+                <Said text={text} />
+                {paper.length > 0 && (
+                  <span className={styles.paper}>
+                    <Said text={paper} />
+                  </span>
+                )}
+              </span>
+              {value.length > 0 && (
+                <span className={styles.value}>
+                  <Said text={value} />
+                </span>
+              )}
+            </li>
+          ))}
+        </ul>
+      )}
+      {remark.length > 0 && (
+        <p className={styles.remark}>
+          <Said text={remark} />
+        </p>
+      )}
+      <CauseChain links={why.chain} />
+      {also.length > 0 && (
+        <div className={styles.also}>
+          <MoreClauses clauses={also} />
+        </div>
+      )}
+    </section>
+  );
+}

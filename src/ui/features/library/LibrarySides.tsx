@@ -1,0 +1,206 @@
+// What stands beside the library's cards: its contents, and where to go on.
+
+import { Bug, ChevronRight, Columns2, FileText, FolderOpen, History } from 'lucide-react';
+import { sketches } from 'virtual:sketches';
+import type { Page } from '../../../session/contract/page.ts';
+import type { StoryLevel } from '../../../trace/scenario.ts';
+import { Button } from '../../components/Button.tsx';
+import { hasKeptLogs } from '../../state/foreign/bringLogs.ts';
+import { useForeign } from '../../state/foreign/foreignStore.ts';
+import { useLibraryWords } from '../../state/language.tsx';
+import { usePage } from '../../state/PageProvider.tsx';
+import type { Bookmarks } from '../../state/storyWalk.ts';
+import { showOverRun } from '../../state/uiStore.ts';
+import { Breaks, Level, type OpenItem, Picture, Seen } from './LibraryCard.tsx';
+import { daysAgo, lastLeft, type LibraryItem, type LibraryStep, nextOfCourse } from './librarySteps.ts';
+import styles from './LibrarySides.module.css';
+
+const levels: readonly StoryLevel[] = [1, 2, 3];
+const icons: Readonly<Record<string, typeof Bug>> = { zoo: Bug, sideBySide: Columns2 };
+
+interface NavProps {
+  readonly steps: readonly LibraryStep[];
+  /** How many runs this browser has kept. */
+  readonly kept: number;
+  readonly marks: Bookmarks;
+  /** The step in view. */
+  readonly shown: string | null;
+  readonly onGo: (id: string) => void;
+  readonly onFile: () => void;
+}
+
+/** The steps, with how many of each were seen; then what stands beside the course. */
+export function Nav({ steps, kept, marks, shown, onGo, onFile }: NavProps) {
+  const { library: words, recent } = useLibraryWords();
+  const page = usePage();
+  const hasLogs = useForeign((state) => state.logs !== null) || hasKeptLogs();
+  const rows = (some: readonly LibraryStep[]) =>
+    some.map((step) => <Row key={step.id} step={step} marks={marks} shown={step.id === shown} onGo={onGo} />);
+  return (
+    <nav className={styles.nav} aria-label={words.course}>
+      {kept > 0 && (
+        <button
+          type="button"
+          className={`${styles.row} ${styles.recent}`}
+          aria-current={shown === 'recent' || undefined}
+          onClick={() => onGo('recent')}
+        >
+          <History size={15} aria-hidden />
+          <span className={styles.title}>{recent.title}</span>
+          <span className={styles.count}>{kept}</span>
+        </button>
+      )}
+      <h2 className={styles.head}>{words.course}</h2>
+      <ul>{rows(steps.filter(({ number }) => number !== null))}</ul>
+      <h2 className={styles.head}>{words.more}</h2>
+      <ul>{rows(steps.filter(({ number }) => number === null))}</ul>
+      <h2 className={styles.head}>{words.own}</h2>
+      <button type="button" className={styles.row} title={words.fromFileTitle} onClick={onFile}>
+        <FolderOpen size={15} aria-hidden />
+        {words.fromFile}
+      </button>
+      {hasLogs && (
+        <button type="button" className={styles.row} onClick={() => void openLogs(page)}>
+          <FileText size={15} aria-hidden />
+          {words.readLogs}
+        </button>
+      )}
+      <ul className={styles.levels} aria-label={words.level.label}>
+        {levels.map((level) => (
+          <li key={level}>
+            <Level level={level} /> <span aria-hidden>{words.level.named[level]}</span>
+          </li>
+        ))}
+      </ul>
+    </nav>
+  );
+}
+
+async function openLogs(page: Page): Promise<void> {
+  const { logsAgain } = await import('../../state/foreign/bringLogs.ts');
+  if (await logsAgain(page)) showOverRun('foreign');
+}
+
+function Row({
+  step: { id, number, title, items },
+  marks,
+  shown,
+  onGo,
+}: {
+  step: LibraryStep;
+  marks: Bookmarks;
+  shown: boolean;
+  onGo: (id: string) => void;
+}) {
+  const words = useLibraryWords().library;
+  const Icon = icons[id];
+  const seen = items.filter(({ key }) => marks[key]?.seen === true).length;
+  return (
+    <li>
+      <button type="button" className={styles.row} aria-current={shown || undefined} onClick={() => onGo(id)}>
+        {number !== null && <span className={styles.number}>{number}</span>}
+        {Icon !== undefined && <Icon size={15} aria-hidden />}
+        <span className={styles.title}>{title}</span>
+        <span className={styles.count} aria-hidden>
+          {words.seenOf(seen, items.length)}
+        </span>
+        <span className="spoken">{words.seenOfSpoken(seen, items.length)}</span>
+      </button>
+    </li>
+  );
+}
+
+/** The story that was left last, where it was left; else what comes next in the course. Nothing when all was seen. */
+export function GoOn({ steps, marks, onOpen }: { steps: readonly LibraryStep[]; marks: Bookmarks; onOpen: OpenItem }) {
+  const words = useLibraryWords().library.goOn;
+  const left = lastLeft(steps, marks);
+  const item = left?.item ?? nextOfCourse(steps, marks);
+  if (item === null) return null;
+  const title = left !== null ? words.title : Object.keys(marks).length === 0 ? words.first : words.next;
+  return (
+    <section aria-label={title}>
+      <h3 className={styles.onTitle}>{title}</h3>
+      <div className={styles.card}>
+        <Picture small paths={sketches[item.key]?.paths ?? []} />
+        <div className={styles.text}>
+          <p className={styles.name}>{item.name}</p>
+          <p className={styles.description}>
+            {left === null ? item.point : words.stopped(left.mark.chapter, left.mark.of, daysAgo(left.mark.at, Date.now()))}
+          </p>
+          <p className={styles.buttons}>
+            <Button look="strong" onClick={() => onOpen(item, true)}>
+              {left === null ? words.open : words.resume}
+            </Button>
+            {left !== null && (
+              <Button look="quiet" onClick={() => onOpen(item, false)}>
+                {words.again}
+              </Button>
+            )}
+          </p>
+        </div>
+      </div>
+    </section>
+  );
+}
+
+const BUGS = 3;
+const PAIRS = 2;
+
+interface AsideProps {
+  readonly steps: readonly LibraryStep[];
+  readonly marks: Bookmarks;
+  readonly onOpen: OpenItem;
+  readonly onGo: (id: string) => void;
+}
+
+/** Where to go on, and the next of the zoo and of the comparisons. */
+export function Aside({ steps, marks, onOpen, onGo }: AsideProps) {
+  const words = useLibraryWords().library;
+  const few = (id: string, most: number, detail: ((count: number) => string) | null) => {
+    const step = steps.find((each) => each.id === id);
+    if (step === undefined) return null;
+    const { title, items } = step;
+    const next = [...items.filter(({ key }) => marks[key]?.seen !== true), ...items].slice(0, most);
+    return (
+      <div className={styles.part}>
+        <h3 className={styles.asideTitle}>
+          {title} {detail !== null && <span className={styles.detail}>{detail(items.length)}</span>}
+        </h3>
+        <ul className={styles.list}>
+          {next.map((item) => (
+            <Short key={item.key} item={item} marks={marks} onOpen={onOpen} />
+          ))}
+        </ul>
+        <button type="button" className={styles.all} aria-label={`${title}: ${words.all(items.length)}`} onClick={() => onGo(id)}>
+          {words.all(items.length)} <ChevronRight size={14} aria-hidden />
+        </button>
+      </div>
+    );
+  };
+  return (
+    <>
+      <GoOn steps={steps} marks={marks} onOpen={onOpen} />
+      {few('zoo', BUGS, words.mistakes)}
+      {few('sideBySide', PAIRS, null)}
+    </>
+  );
+}
+
+function Short({ item, marks, onOpen }: { item: LibraryItem; marks: Bookmarks; onOpen: OpenItem }) {
+  return (
+    <li>
+      <button type="button" className={styles.short} onClick={(event) => onOpen(item, event.shiftKey)}>
+        <Picture small paths={sketches[item.key]?.paths ?? []} />
+        <span className={styles.asideText}>
+          <span className={styles.asideName}>
+            {item.number} {item.name}
+          </span>{' '}
+          {item.breaks.map((property) => (
+            <Breaks key={property} property={property} />
+          ))}
+          {item.breaks.length === 0 && <span className={styles.asideDescription}>{item.point}</span>} <Seen mark={marks[item.key]} />
+        </span>
+      </button>
+    </li>
+  );
+}

@@ -1,0 +1,417 @@
+// One whole drawing of the timeline, back to front.
+
+import { ticks } from 'd3';
+import { seconds } from '../../../base/numberText.ts';
+import { type CauseEdge, type CausePoint, shareOf } from '../../../session/facts/timeline/timelineCauses.ts';
+import type { TimelineMessage } from '../../../session/facts/timeline/timelineData.ts';
+import type { ShownMessages } from '../../state/timelineStore.ts';
+import {
+  addCross,
+  type AxisPlayhead,
+  box,
+  haloText,
+  type MessageWay,
+  paintAxis,
+  paintGrid,
+  paintPlayhead,
+  paintRole,
+  paintTriangle,
+  paintWays,
+  type PlacedTick,
+  TRIANGLE_UP,
+} from '../../viz/lanePicture.ts';
+import { paintDropLines, paintFlags, paintMarks, paintTouches } from './paintMarks.ts';
+import { DISC, inSight, laneY, type PlacedChapter, type TimelineBrush, type TimelineScene } from './timelineScene.ts';
+
+// What lies under the lanes: the future's ground, and what stands on the axis.
+
+/** Least px from one label of the axis to the next. */
+const TICK_ROOM = 78;
+
+/** Round places of the axis in view. */
+function axisTicks(scene: TimelineScene): PlacedTick[] {
+  const { layout, view, timeline } = scene;
+  const from = Math.max(0, view.invertX(layout.left));
+  const to = view.invertX(layout.right);
+  const count = Math.max(2, Math.floor((layout.right - layout.left) / TICK_ROOM));
+  const places = ticks(from, to, count);
+  const step = (places[1] ?? 1) - (places[0] ?? 0);
+  const strong = (at: number): boolean => Math.abs(at / (step * 5) - Math.round(at / (step * 5))) < 1e-6;
+  if (timeline.axis === 'events') {
+    return places.filter(Number.isInteger).map((at) => ({ px: view.applyX(at), label: String(at), isStrong: strong(at) }));
+  }
+  const decimals = Math.min(6, Math.max(0, Math.ceil(3 - Math.log10(step) - 1e-9)));
+  return places.map((at) => ({ px: view.applyX(at), label: seconds(at, decimals), isStrong: strong(at) }));
+}
+
+/** What is right of the playhead hasn't happened yet at the cursor: its ground is sunk. */
+function paintSunk({ ctx, palette }: TimelineBrush, scene: TimelineScene, strength: number): void {
+  const { layout, view, cursor } = scene;
+  const from = Math.max(layout.left, view.applyX(cursor));
+  if (from >= layout.right) return;
+  const { lanesTop, lanesBottom } = layout;
+  ctx.globalAlpha = strength;
+  ctx.fillStyle = palette.sunk;
+  ctx.fillRect(from, lanesTop, layout.right - from, lanesBottom - lanesTop);
+  ctx.globalAlpha = 1;
+}
+
+/** Before the window events are not kept on the page; a word says how to get at them. */
+function paintForgotten({ ctx, palette, words }: TimelineBrush, scene: TimelineScene): void {
+  const { layout, view, timeline } = scene;
+  const edge = view.applyX(timeline.start);
+  if (timeline.start === 0 || edge <= layout.left + 8) return;
+  ctx.font = `11px ${palette.fontUi}`;
+  ctx.fillStyle = palette.mute;
+  ctx.textAlign = 'right';
+  ctx.textBaseline = 'middle';
+  const middle = (layout.lanesTop + layout.lanesBottom) / 2;
+  ctx.fillText(words.earlier, Math.min(edge, layout.right) - 10, middle);
+}
+
+export function playheadOf({ timeline, view, cursor }: TimelineScene): AxisPlayhead {
+  return { px: view.applyX(cursor), text: timeline.axis === 'time' ? seconds(cursor) : `#${Math.round(cursor)}` };
+}
+
+// * The messages as lines between lanes. Lines of one colour and strength are
+// one path; when more are in view than the eye can tell apart, those that
+// would cover each other are drawn once.
+
+/** Above this many lines in view, near ones are merged. */
+const MANY = 1200;
+const MERGE_PX = 2;
+/** Up to this many lines in view, each has its full strength. */
+const FEW = 350;
+const CROSS = 2.75;
+
+/** Whether the filter shows it at all. */
+export function isShown(message: TimelineMessage, filter: ShownMessages): boolean {
+  return filter !== 'noHeartbeats' || (message.sort !== 'heartbeat' && message.sort !== 'heartbeatAck');
+}
+
+/** Votes are told in full in every view; the routine only on demand. */
+export function isStrong(message: TimelineMessage, filter: ShownMessages): boolean {
+  return filter !== 'causes' || message.sort === 'vote';
+}
+
+/** Whether its loss gets a cross: in the view of causes, lost heartbeats would drown the picture in red. */
+export function showsCross(message: TimelineMessage, filter: ShownMessages): boolean {
+  const routine = message.sort === 'heartbeat' || message.sort === 'heartbeatAck';
+  return filter !== 'causes' || !routine;
+}
+
+/** Where a line ends: on its way if lost, at the playhead if its arrival isn't known to have happened. */
+export interface MessageStroke extends MessageWay {
+  readonly lostHere: boolean;
+}
+
+/** null: nothing of it is known yet, or it lies out of sight. */
+export function lineOf(scene: TimelineScene, message: TimelineMessage): MessageStroke | null {
+  const { view, layout, cursor, knownEnd } = scene;
+  const x0 = view.applyX(message.from);
+  if (x0 > layout.right) return null;
+  const y0 = laneY(scene, message.fromLane);
+  const y1 = laneY(scene, message.toLane);
+  if (message.to === null) {
+    // It waits for somebody's hand: a stub.
+    return x0 < layout.left - 20 ? null : { term: message.term, x0, y0, x1: x0 + 12, y1: y0 + (y1 - y0) * 0.3, lostHere: false };
+  }
+  const gone = shareOf(message);
+  const now = Math.max(cursor, knownEnd);
+  const way = message.to - message.from;
+  const known = message.endEvent !== null && message.end !== 'lost' ? 1 : (now - message.from) / (way || 1);
+  const share = Math.max(0, Math.min(gone, known));
+  const x1 = view.applyX(message.from + way * share);
+  if (x1 < layout.left) return null;
+  return { term: message.term, x0, y0, x1, y1: y0 + (y1 - y0) * share, lostHere: share === gone && isLoss(message) };
+}
+
+export function isLoss({ end }: TimelineMessage): boolean {
+  return end === 'lost' || end === 'lostOnArrival' || end === 'dropped';
+}
+
+function paintMessages(brush: TimelineBrush, scene: TimelineScene): void {
+  const { ctx, palette, seen } = brush;
+  const found = inView(scene);
+  const merged = found.length > MANY ? withoutRepeats(scene, found) : found;
+  const [strong, faint, crosses]: [MessageStroke[], MessageStroke[], MessageStroke[]] = [[], [], []];
+  for (const { message, line } of merged) {
+    (isStrong(message, scene.filter) ? strong : faint).push(line);
+    if (line.lostHere && showsCross(message, scene.filter)) crosses.push(line);
+  }
+  ctx.globalAlpha = thinned(palette.faint, found.length);
+  paintWays(brush, faint, 1);
+  ctx.globalAlpha = thinned(0.85, strong.length);
+  paintWays(brush, strong, 1.25);
+  ctx.globalAlpha = 1;
+  if (crosses.length === 0) return;
+  seen.add('lost');
+  ctx.strokeStyle = palette.bad;
+  ctx.lineWidth = 1.5;
+  ctx.beginPath();
+  for (const { x1, y1 } of crosses) addCross(ctx, x1, y1, CROSS);
+  ctx.stroke();
+}
+
+/** Where lines lie close, each is weaker, so that the lanes stay what is seen first. */
+function thinned(strength: number, count: number): number {
+  return count <= FEW ? strength : Math.max(0.07, strength * Math.sqrt(FEW / count));
+}
+
+interface MessageInView {
+  readonly message: TimelineMessage;
+  readonly line: MessageStroke;
+}
+
+function inView(scene: TimelineScene): MessageInView[] {
+  const from = scene.view.invertX(scene.layout.left);
+  const found: MessageInView[] = [];
+  for (const message of scene.timeline.messages) {
+    if (message.to !== null && message.to < from) continue;
+    if (!isShown(message, scene.filter)) continue;
+    const line = lineOf(scene, message);
+    if (line !== null) found.push({ message, line });
+  }
+  return found;
+}
+
+/** Of lines between the same lanes that begin on nearly the same px, one stands for all. */
+function withoutRepeats(scene: TimelineScene, found: readonly MessageInView[]): MessageInView[] {
+  const lanes = scene.timeline.lanes.length;
+  const columns = Math.ceil((scene.layout.right - scene.layout.left) / MERGE_PX) + 2;
+  const taken = new Uint8Array(lanes * lanes * columns);
+  return found.filter(({ message, line }) => {
+    const column = Math.max(0, Math.floor((line.x0 - scene.layout.left) / MERGE_PX) + 1);
+    const at = (message.fromLane * lanes + message.toLane) * columns + column;
+    if (taken[at] === 1) return false;
+    taken[at] = 1;
+    return true;
+  });
+}
+
+export function paint(brush: TimelineBrush, scene: TimelineScene): void {
+  const { ctx } = brush;
+  const { layout } = scene;
+  ctx.clearRect(0, 0, layout.width, layout.height);
+  const places = axisTicks(scene);
+  ctx.save();
+  ctx.beginPath();
+  // Marks at the very edge keep their outer half; names and axis stay free of lines.
+  ctx.rect(layout.left - 5, 0, layout.right - layout.left + 10, layout.lanesBottom + 1);
+  ctx.clip();
+  ctx.save();
+  ctx.beginPath();
+  ctx.rect(layout.left, 0, layout.right - layout.left, layout.lanesBottom + 1);
+  ctx.clip();
+  paintSunk(brush, scene, 1);
+  paintGrid(brush, layout, places);
+  paintSelectedLane(brush, scene);
+  paintDropLines(brush, scene);
+  paintMessages(brush, scene);
+  ctx.restore();
+  paintLanes(brush, scene);
+  paintMarks(brush, scene);
+  // Over what is known of the future, so that it is there but weak.
+  paintSunk(brush, scene, 0.64);
+  paintForgotten(brush, scene);
+  paintArmed(brush, scene);
+  ctx.restore();
+  paintChapters(brush, scene);
+  paintTouches(brush, scene);
+  paintFlags(brush, scene);
+  paintPlayhead(brush, layout, playheadOf(scene));
+  ctx.save();
+  ctx.beginPath();
+  ctx.rect(layout.left - 5, 0, layout.width - layout.left + 5, layout.lanesBottom + 1);
+  ctx.clip();
+  paintPath(brush, scene);
+  paintRuled(brush, scene);
+  ctx.restore();
+  paintAxis(brush, layout, places, playheadOf(scene));
+}
+
+function paintLanes(brush: TimelineBrush, scene: TimelineScene): void {
+  const { layout, view, timeline } = scene;
+  for (const segments of timeline.segments) {
+    for (const { role, old, paused, term, from, to, lane } of segments) {
+      const form = role === 'leader' && old ? 'oldLeader' : role;
+      brush.ctx.globalAlpha = paused ? 0.35 : 1;
+      if (!paintRole(brush, layout, { form, term, from: view.applyX(from), to: view.applyX(to ?? scene.lanesEnd), y: laneY(scene, lane) }))
+        continue;
+      if (paused) brush.seen.add('paused');
+      if (form !== null) brush.seen.add(form);
+    }
+  }
+  brush.ctx.globalAlpha = 1;
+}
+
+function paintSelectedLane({ ctx, palette }: TimelineBrush, scene: TimelineScene): void {
+  if (scene.selectedLane === null) return;
+  const { left, right, pitch } = scene.layout;
+  const y = laneY(scene, scene.selectedLane);
+  ctx.fillStyle = palette.soft;
+  ctx.fillRect(left, y - pitch / 2 + 1, right - left, pitch - 2);
+}
+
+// Where one rule has decided something: the bar that it has in its list, on the lane of each event.
+
+const WIDE = 3;
+const HIGH = 12;
+/** Closer ones are one bar. */
+const APART = 2;
+
+function paintRuled({ ctx, palette }: TimelineBrush, scene: TimelineScene): void {
+  const last = new Map<number, number>();
+  for (const { at, lane } of scene.ruled) {
+    const px = scene.view.applyX(at);
+    if (!inSight(scene, at) || px - (last.get(lane) ?? -Infinity) < APART) continue;
+    last.set(lane, px);
+    const y = laneY(scene, lane);
+    ctx.fillStyle = palette.ground;
+    box(ctx, px - WIDE / 2 - 1, y - HIGH / 2 - 1, WIDE + 2, HIGH + 2, 2);
+    ctx.fillStyle = palette.ink;
+    box(ctx, px - WIDE / 2, y - HIGH / 2, WIDE, HIGH, 1);
+  }
+}
+
+// Before the first event: how far each election timer has to run. These are timers that are set, no predictions.
+
+function paintArmed(brush: TimelineBrush, scene: TimelineScene): void {
+  const { ctx, palette, words } = brush;
+  const { left } = scene.layout;
+  const from = Math.max(left, scene.view.applyX(scene.cursor));
+  for (const timer of scene.armed) {
+    const x = scene.view.applyX(timer.at);
+    const y = laneY(scene, timer.lane);
+    ctx.strokeStyle = palette.dots;
+    ctx.lineWidth = 1.5;
+    ctx.setLineDash([1.5, 4]);
+    ctx.beginPath();
+    ctx.moveTo(from, y);
+    ctx.lineTo(x, y);
+    ctx.stroke();
+    ctx.setLineDash([]);
+    paintTriangle(brush, x, y + TRIANGLE_UP / 4, timer.first ? palette.ink : palette.mute, timer.first ? 2 : 1.25);
+    if (!timer.first) continue;
+    brush.seen.add('election');
+    ctx.font = `11px ${palette.fontUi}`;
+    ctx.textAlign = 'left';
+    ctx.textBaseline = 'middle';
+    haloText(brush, words.firstTimer(scene.timeline.lanes[timer.lane] ?? '', timer.at), x + 11, y, palette.ink);
+  }
+}
+
+// The row of a story's chapters: letter, name, and a rule under each one's stretch.
+
+function paintChapters(brush: TimelineBrush, scene: TimelineScene): void {
+  const y = scene.layout.chapters;
+  if (y === null) return;
+  for (const placed of scene.chapters) paintChapter(brush, scene, placed, y);
+  brush.ctx.globalAlpha = 1;
+}
+
+function paintChapter({ ctx, palette }: TimelineBrush, scene: TimelineScene, { chapter, x, to, label }: PlacedChapter, y: number): void {
+  const { current, from, letter } = chapter;
+  const ahead = !current && from >= scene.cursor;
+  ctx.fillStyle = current ? palette.ink : palette.dots;
+  ctx.globalAlpha = current ? 1 : 0.6;
+  ctx.fillRect(x, y + 10, Math.max(2, to - x - 3), current ? 2 : 1);
+  ctx.globalAlpha = 1;
+  const middle = x + DISC / 2;
+  ctx.beginPath();
+  ctx.arc(middle, y, DISC / 2 - 0.5, 0, 2 * Math.PI);
+  ctx.fillStyle = current ? palette.ink : palette.ground;
+  ctx.fill();
+  ctx.strokeStyle = current ? palette.ink : palette.dots;
+  ctx.lineWidth = 1;
+  ctx.stroke();
+  ctx.textBaseline = 'middle';
+  ctx.textAlign = 'center';
+  ctx.font = `600 10px ${palette.fontUi}`;
+  ctx.fillStyle = current ? palette.ground : palette.text2;
+  ctx.fillText(letter, middle, y + 0.5);
+  ctx.textAlign = 'left';
+  ctx.font = `${current ? 600 : 400} 11px ${palette.fontUi}`;
+  ctx.fillStyle = current ? palette.ink : ahead ? palette.mute : palette.text2;
+  ctx.fillText(label, x + DISC + 5, y + 0.5);
+}
+
+// The selection's causes, in ink over everything else; what lies ahead of the playhead is dotted.
+
+const NODE = 3.75;
+
+function paintPath(brush: TimelineBrush, scene: TimelineScene): void {
+  const { edges, points } = scene.path;
+  if (edges.length === 0 && points.length === 0) return;
+  const { ctx, palette, seen } = brush;
+  for (const edge of edges) paintEdge(brush, scene, edge);
+  ctx.setLineDash([]);
+  ctx.strokeStyle = palette.bad;
+  ctx.lineWidth = 2;
+  ctx.beginPath();
+  for (const edge of edges) {
+    const end = endOf(edge, edge.share);
+    if (edge.share === 1 || end.at > scene.cursor) continue;
+    seen.add('lost');
+    addCross(ctx, scene.view.applyX(end.at), yOf(scene, end.lane), 3.5);
+  }
+  ctx.stroke();
+  for (const point of points) paintPoint(brush, scene, point);
+  ctx.setLineDash([]);
+}
+
+/** A place between lanes, as a fraction of lanes. */
+function endOf(edge: CauseEdge, share: number): { at: number; lane: number } {
+  return {
+    at: edge.fromAt + (edge.toAt - edge.fromAt) * share,
+    lane: edge.fromLane + (edge.toLane - edge.fromLane) * share,
+  };
+}
+
+function yOf(scene: TimelineScene, lane: number): number {
+  return (
+    laneY(scene, 0) + lane * ((laneY(scene, scene.layout.lanes.length - 1) - laneY(scene, 0)) / Math.max(1, scene.layout.lanes.length - 1))
+  );
+}
+
+function paintEdge({ ctx, palette }: TimelineBrush, scene: TimelineScene, edge: CauseEdge): void {
+  const way = edge.toAt - edge.fromAt;
+  const past = way === 0 ? 1 : Math.min(1, Math.max(0, (scene.cursor - edge.fromAt) / way));
+  ctx.strokeStyle = palette.ink;
+  ctx.lineWidth = edge.selected ? 2.5 : 2;
+  const part = (from: number, to: number, dash: number[]): void => {
+    if (to <= from) return;
+    const a = endOf(edge, from);
+    const b = endOf(edge, to);
+    ctx.setLineDash(dash);
+    ctx.beginPath();
+    ctx.moveTo(scene.view.applyX(a.at), yOf(scene, a.lane));
+    ctx.lineTo(scene.view.applyX(b.at), yOf(scene, b.lane));
+    ctx.stroke();
+  };
+  part(0, Math.min(past, edge.share), []);
+  part(Math.min(past, edge.share), edge.share, [1.5, 3.5]);
+}
+
+function paintPoint({ ctx, palette }: TimelineBrush, scene: TimelineScene, point: CausePoint): void {
+  if (!inSight(scene, point.at)) return;
+  const x = scene.view.applyX(point.at);
+  const y = laneY(scene, point.lane);
+  const ahead = point.at > scene.cursor || point.event === null;
+  ctx.setLineDash(ahead ? [2, 1.8] : []);
+  ctx.strokeStyle = palette.ink;
+  ctx.lineWidth = 1.5;
+  ctx.fillStyle = point.selected && !ahead ? palette.ink : palette.ground;
+  ctx.beginPath();
+  ctx.arc(x, y, NODE, 0, 2 * Math.PI);
+  ctx.fill();
+  ctx.stroke();
+  if (!ahead || !point.selected || scene.ahead === null) return;
+  ctx.setLineDash([]);
+  ctx.font = `600 11px ${palette.fontUi}`;
+  ctx.textBaseline = 'middle';
+  ctx.textAlign = 'left';
+  const width = ctx.measureText(scene.ahead).width;
+  const fits = x + 10 + width < scene.layout.width - 4;
+  haloText({ ctx, palette }, scene.ahead, fits ? x + 10 : x - 10 - width, y, palette.ink);
+}

@@ -1,0 +1,363 @@
+/**
+ * The moving part of the timeline, outside of React: keeps which stretch is in
+ * view, follows the playhead, draws when something has changed, and turns
+ * gestures into what the page is asked for.
+ */
+import type { Cluster } from '../../../session/contract/cluster.ts';
+import { tipFacts, type TipFacts } from '../../../session/facts/timeline/timelineCauses.ts';
+import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
+import type { Page } from '../../../session/contract/page.ts';
+import { axisOf, cursorOf, knownEndOf, positionOf } from '../../../session/facts/timeline/timelineData.ts';
+import type { Words } from '../../../words/catalogue.ts';
+import { goToMoment } from '../../state/storyWalk.ts';
+import { pixelRatio } from '../../state/roomStore.ts';
+import { type MarkKind, showMarks, timelineStore } from '../../state/timelineStore.ts';
+import { onTheme, type Palette, readPalette } from '../../viz/canvasPalette.ts';
+import { type Layout, pillSpan } from '../../viz/lanePicture.ts';
+import { attachGestures, commandOf, type Gestures, hitTest } from './timelineGestures.ts';
+import { paint, playheadOf } from './paintTimeline.ts';
+import {
+  bounded,
+  fitted,
+  follow,
+  opened,
+  placed,
+  reveal,
+  scaleLimits,
+  SceneMaker,
+  spansInView,
+  storyScale,
+  type TimelineScene,
+  type TimelineView,
+  usualScale,
+  viewAt,
+  zoomed,
+} from './timelineScene.ts';
+
+/** While time runs the picture is drawn again when the playhead has gone so many px, or after so many frames. */
+const STEP = { px: 1, frames: 3 };
+
+export interface TimelineElements {
+  /** Has all the others in it. */
+  readonly picture: HTMLElement;
+  readonly canvas: HTMLCanvasElement;
+  readonly surface: HTMLElement;
+  readonly axis: HTMLElement;
+  readonly handle: HTMLElement;
+  readonly tip: HTMLElement;
+}
+
+export class TimelineController {
+  readonly #page: Page;
+  readonly #cluster: Cluster;
+  readonly #words: Words;
+  readonly #el: TimelineElements;
+  readonly #scenes: SceneMaker;
+  readonly #gestures: Gestures;
+  readonly #stop = new AbortController();
+  readonly #undo: (() => void)[] = [];
+  readonly #draw = oncePerFrame<null>(frameLoop, 'paint', () => this.#drawNow());
+  readonly #goOn = oncePerFrame<null>(frameLoop, 'paint', () => this.#drawStep());
+  readonly #seek = oncePerFrame<number>(frameLoop, 'move', (at) => this.#goTo(at));
+  readonly #widths = new Map<string, number>();
+  #layout: Layout;
+  #palette: Palette;
+  #view: TimelineView | null = null;
+  #scene: TimelineScene | null = null;
+  /** The run that is in view; another one is opened anew. */
+  #setup: unknown = null;
+  #following = true;
+  #userScale = false;
+  #busy = false;
+  /** While scrubbing: where the hand is. The engine's answer comes a little later. */
+  #wanted: number | null = null;
+  #lastCursor = NaN;
+  /** Frames since the last drawing. */
+  #waited = 0;
+  /** Events have come in this frame. */
+  #news = false;
+  #place = '';
+
+  constructor(page: Page, cluster: Cluster, words: Words, el: TimelineElements, layout: Layout) {
+    this.#page = page;
+    this.#cluster = cluster;
+    this.#words = words;
+    this.#el = el;
+    this.#layout = layout;
+    this.#palette = readPalette(el.canvas);
+    this.#scenes = new SceneMaker(cluster, words.timeline);
+    this.#gestures = attachGestures(el, {
+      view: () => this.#view ?? viewAt(1, 0),
+      limits: () => this.#limits(),
+      onView: (view) => this.#userMoved(view),
+      onBusy: (busy) => {
+        this.#busy = busy;
+      },
+      onScrub: (px) => this.#scrub(px),
+      onScrubEnd: () => {
+        this.#wanted = null;
+        this.#draw(null);
+      },
+      onHover: (point) => this.#hover(point),
+      onClick: (x, y) => this.#click(x, y),
+    });
+    this.#listen();
+    this.resize(layout);
+  }
+
+  /** Another box, or another number of lanes. */
+  resize(layout: Layout): void {
+    const before = this.#layout;
+    this.#layout = layout;
+    const { canvas, picture } = this.#el;
+    timelineStore.setState({ picture: { element: picture, layout } });
+    const ratio = pixelRatio();
+    canvas.width = Math.round(layout.width * ratio);
+    canvas.height = Math.round(layout.height * ratio);
+    // What stands at the right stays there: that is where time goes on.
+    if (this.#view !== null) {
+      if (this.#userScale || this.#cluster.store.getState().story === null)
+        this.#set(viewAt(this.#view.k, this.#view.x + layout.right - before.right));
+      else this.#set(opened(this.#usualScale(this.#page.store.getState().speed), layout, this.#scene?.timeline.start ?? 0, this.#cursor()));
+    }
+    this.#gestures.limit();
+    this.#drawNow();
+  }
+
+  /** Zooms around the playhead, or the middle when it is out of sight. */
+  zoomBy(factor: number): void {
+    if (this.#view === null) return;
+    const { left, right } = this.#layout;
+    const px = this.#view.applyX(this.#cursor());
+    this.#userScale = true;
+    this.#set(zoomed(this.#view, factor, px >= left && px <= right ? px : (left + right) / 2, this.#limits()));
+    this.#draw(null);
+  }
+
+  /** The whole known run in one picture. */
+  fit(): void {
+    this.#userScale = true;
+    const state = this.#cluster.store.getState();
+    const start = this.#scene?.timeline.start ?? 0;
+    this.#set(fitted(this.#layout, start, Math.max(knownEndOf(state), this.#cursor()), this.#limits()));
+    this.#draw(null);
+  }
+
+  destroy(): void {
+    this.#stop.abort();
+    for (const undo of this.#undo) undo();
+    this.#gestures.destroy();
+    this.#draw.cancel();
+    this.#goOn.cancel();
+    this.#seek.cancel();
+  }
+
+  #listen(): void {
+    const { clock, store } = this.#page;
+    this.#undo.push(
+      clock.subscribe(() => this.#goOn(null)),
+      store.subscribe((state, before) => {
+        if (state.playing && !before.playing) this.#following = true;
+        if (state.speed !== before.speed) this.#rescale(state.speed);
+        this.#draw(null);
+      }),
+      this.#cluster.store.subscribe((state, before) => {
+        this.#news = true;
+        if (state.selection === before.selection) this.#goOn(null);
+        else this.#draw(null);
+      }),
+      timelineStore.subscribe(() => this.#draw(null)),
+    );
+    this.#undo.push(
+      onTheme(() => {
+        this.#palette = readPalette(this.#el.canvas);
+        this.#draw(null);
+      }),
+    );
+    const { signal } = this.#stop;
+    void document.fonts.ready.then(() => {
+      this.#widths.clear();
+      if (!signal.aborted) this.#draw(null);
+    });
+    this.#el.handle.addEventListener('keydown', (event) => this.#key(event), { signal });
+  }
+
+  #limits(): [number, number] {
+    return scaleLimits(axisOf(this.#cluster.store.getState()), this.#layout);
+  }
+
+  #cursor(): number {
+    const state = this.#cluster.store.getState();
+    return this.#wanted ?? cursorOf(state, this.#page.clock.now());
+  }
+
+  #set(view: TimelineView): void {
+    const knownEnd = Math.max(knownEndOf(this.#cluster.store.getState()), this.#cursor());
+    this.#view = bounded(view, this.#layout, knownEnd);
+    this.#gestures.moved(this.#view);
+  }
+
+  #userMoved(view: TimelineView): void {
+    if (this.#view !== null && Math.abs(view.k - this.#view.k) > 1e-9 * view.k) this.#userScale = true;
+    const knownEnd = Math.max(knownEndOf(this.#cluster.store.getState()), this.#cursor());
+    this.#view = bounded(view, this.#layout, knownEnd);
+    const px = this.#view.applyX(this.#cursor());
+    this.#following = px >= this.#layout.left && px <= this.#layout.right;
+    this.#hover(null);
+    this.#draw(null);
+  }
+
+  #rescale(speed: number): void {
+    if (this.#userScale || this.#view === null) return;
+    const k = this.#usualScale(speed);
+    const start = this.#scene?.timeline.start ?? 0;
+    if (this.#following) this.#set(opened(k, this.#layout, start, this.#cursor()));
+    else this.#set(zoomed(this.#view, k / this.#view.k, this.#view.applyX(this.#cursor()), this.#limits()));
+  }
+
+  #usualScale(speed: number): number {
+    const { setup, story } = this.#cluster.store.getState();
+    const axis = axisOf({ setup });
+    const usual = usualScale(axis, this.#layout, speed, setup.cluster.options.electionTimeoutMs[1]);
+    if (story === null || story.changed) return usual;
+    return storyScale(axis, usual, this.#layout, positionOf(axis, { id: story.end.event, time: story.end.time }));
+  }
+
+  /** The view for this drawing: of a new run its beginning, else where the playhead leads it. */
+  #moveView(cursor: number): TimelineView {
+    const state = this.#cluster.store.getState();
+    const { playing, speed } = this.#page.store.getState();
+    const start = this.#scene?.timeline.start ?? 0;
+    if (this.#view === null || this.#setup !== state.setup) {
+      this.#setup = state.setup;
+      this.#following = true;
+      this.#userScale = false;
+      const k = this.#usualScale(speed);
+      this.#gestures.limit();
+      this.#set(opened(k, this.#layout, Math.min(start, cursor), cursor));
+    } else if (cursor !== this.#lastCursor && this.#wanted === null && !this.#busy) {
+      if (playing && this.#following) this.#set(follow(this.#view, this.#layout, cursor));
+      else if (!playing) this.#revealed(cursor, knownEndOf(state));
+    }
+    this.#lastCursor = cursor;
+    return this.#view ?? viewAt(1, 0);
+  }
+
+  /** A jump from elsewhere: to an event, to the newest moment, one step on. */
+  #revealed(cursor: number, knownEnd: number): void {
+    if (this.#view === null) return;
+    const next = reveal(this.#view, this.#layout, cursor);
+    if (next !== this.#view) this.#set(cursor >= knownEnd ? placed(next, this.#layout, cursor) : next);
+  }
+
+  /** In slow motion a frame moves less than can be seen. A frame that has events to show has enough to do, and leaves this to the next. */
+  #drawStep(): void {
+    const patience = this.#news ? 2 : 1;
+    const moved = Math.abs(this.#cursor() - this.#lastCursor) * (this.#view?.k ?? 0);
+    this.#news = false;
+    this.#waited += 1;
+    if (this.#page.store.getState().playing && moved < STEP.px * patience && this.#waited < STEP.frames * patience) this.#goOn(null);
+    else this.#drawNow();
+  }
+
+  #drawNow(): void {
+    this.#draw.cancel();
+    this.#goOn.cancel();
+    this.#waited = 0;
+    const { canvas } = this.#el;
+    const ctx = canvas.getContext('2d');
+    if (ctx === null || this.#layout.width < 100) return;
+    const cursor = this.#cursor();
+    const view = this.#moveView(cursor);
+    spansInView.set(this.#cluster, [view.invertX(this.#layout.left), view.invertX(this.#layout.right)]);
+    const scene = this.#scenes.make(this.#layout, view, cursor, (label) => this.#widthOf(ctx, label));
+    this.#scene = scene;
+    const ratio = canvas.width / this.#layout.width;
+    ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
+    const seen = new Set<MarkKind>();
+    paint({ ctx, palette: this.#palette, seen, words: this.#words.timeline }, scene);
+    // What others put into the picture goes with it.
+    const place = `--k:${view.k};--x:${view.x}`;
+    if (place !== this.#place) this.#el.picture.style.cssText = this.#place = place;
+    this.#placeHandle(scene);
+    showMarks(seen);
+  }
+
+  #placeHandle(scene: TimelineScene): void {
+    const { handle } = this.#el;
+    const [from, to] = pillSpan(scene.layout, playheadOf(scene));
+    handle.style.transform = `translateX(${(from + to) / 2}px)`;
+    if (this.#page.store.getState().playing) return;
+    handle.setAttribute('aria-valuenow', String(Math.round(scene.cursor)));
+    handle.setAttribute('aria-valuemax', String(Math.round(scene.knownEnd)));
+    handle.setAttribute('aria-valuetext', this.#words.ui.place(scene.timeline.axis, scene.cursor));
+  }
+
+  #widthOf(ctx: CanvasRenderingContext2D, label: string): number {
+    const known = this.#widths.get(label);
+    if (known !== undefined) return known;
+    ctx.font = `11px ${this.#palette.fontUi}`;
+    const { width } = ctx.measureText(label);
+    this.#widths.set(label, width);
+    return width;
+  }
+
+  #scrub(px: number): void {
+    if (this.#view === null) return;
+    const state = this.#cluster.store.getState();
+    const { left, right } = this.#layout;
+    const at = this.#view.invertX(Math.min(right, Math.max(left, px)));
+    this.#wanted = Math.min(knownEndOf(state), Math.max(0, at));
+    this.#seek(this.#wanted);
+    this.#draw(null);
+  }
+
+  #goTo(at: number): void {
+    if (axisOf(this.#cluster.store.getState()) === 'time') this.#page.seekTime(at);
+    else this.#cluster.seekEvent(Math.round(at));
+  }
+
+  #click(x: number, y: number): void {
+    if (this.#scene === null || this.#view === null || x < this.#layout.left || y > this.#layout.lanesBottom) return;
+    const hit = hitTest(this.#scene, x, y);
+    if (hit?.kind === 'message') this.#cluster.select({ kind: 'message', message: hit.message.envelope.id });
+    else if (hit?.kind === 'event') this.#cluster.select({ kind: 'event', event: hit.event });
+    else if (hit?.kind === 'chapter') goToMoment(this.#page, hit.chapter.until);
+    else if (hit?.kind === 'violation') this.#cluster.select({ kind: 'event', event: hit.violation.event });
+    else if (y >= this.#layout.lanesTop) {
+      this.#goTo(Math.min(knownEndOf(this.#cluster.store.getState()), Math.max(0, this.#view.invertX(x))));
+    }
+  }
+
+  #key(event: KeyboardEvent): void {
+    const command = commandOf(event);
+    if (command === null) return;
+    event.preventDefault();
+    event.stopPropagation();
+    command(this.#page);
+  }
+
+  #hover(point: { readonly x: number; readonly y: number } | null): void {
+    const scene = this.#scene;
+    const hit = point === null || scene === null ? null : hitTest(scene, point.x, point.y);
+    this.#el.surface.dataset['over'] = hit === null ? '' : hit.kind;
+    const facts =
+      hit === null || point === null || scene === null
+        ? null
+        : tipFacts(scene.timeline, this.#cluster.store.getState().events, hit, scene.view.invertX(point.x));
+    this.#tell(facts, point);
+  }
+
+  #tell(facts: TipFacts | null, point: { readonly x: number; readonly y: number } | null): void {
+    const { tip } = this.#el;
+    tip.hidden = facts === null;
+    if (facts === null || point === null) return;
+    const words = this.#words.timeline.tip(facts);
+    const [when, what] = tip.children;
+    if (when !== undefined) when.textContent = words.when;
+    if (what !== undefined) what.textContent = words.what;
+    const { width } = this.#layout;
+    const left = Math.min(Math.max(8, point.x + 12), Math.max(8, width - tip.offsetWidth - 8));
+    tip.style.transform = `translate(${left}px, ${point.y - 12}px) translateY(-100%)`;
+  }
+}

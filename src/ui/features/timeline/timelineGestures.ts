@@ -1,0 +1,275 @@
+// What pointers and keys do on the timeline, and what lies under them.
+
+import { type D3ZoomEvent, select, zoom, type ZoomBehavior } from 'd3';
+import type { Page } from '../../../session/contract/page.ts';
+import type { Pointed } from '../../../session/facts/timeline/timelineCauses.ts';
+import type { TimelineMessage } from '../../../session/facts/timeline/timelineData.ts';
+import { pointIn } from '../../state/pointing.ts';
+import { roomStore } from '../../state/roomStore.ts';
+import { stepBack, stepOn } from '../../state/stepping.ts';
+import { TRIANGLE_UP } from '../../viz/lanePicture.ts';
+import { commitHalf, commitLabel, milestoneUp, TOUCH } from './paintMarks.ts';
+import { isShown, lineOf } from './paintTimeline.ts';
+import { LABEL_GAP, laneY, type TimelineScene, type TimelineView, viewAt, violationAt } from './timelineScene.ts';
+
+// What hands do to the timeline: zoom, pan, scrub, point, click. D3 reads the gestures.
+
+export interface GestureTargets {
+  /** Takes wheel, drag, double click, hover and click; as large as the picture. */
+  readonly surface: HTMLElement;
+  /** Takes scrubbing: the axis with the playhead's handle on it. */
+  readonly axis: HTMLElement;
+}
+
+export interface GestureHandlers {
+  view(): TimelineView;
+  limits(): readonly [number, number];
+  /** The user has moved the picture; `busy` while the gesture lasts. */
+  onView(view: TimelineView): void;
+  onBusy(busy: boolean): void;
+  onScrub(px: number): void;
+  onScrubEnd(): void;
+  onHover(point: { readonly x: number; readonly y: number } | null): void;
+  onClick(x: number, y: number): void;
+}
+
+export interface Gestures {
+  /** Tells the gestures that the picture was moved otherwise. */
+  moved(view: TimelineView): void;
+  /** Puts the limits in force. */
+  limit(): void;
+  destroy(): void;
+}
+
+export function attachGestures({ surface, axis }: GestureTargets, on: GestureHandlers): Gestures {
+  const stop = new AbortController();
+  const behaviour = zooming(surface, on);
+  select(surface).call(behaviour);
+  const options = { signal: stop.signal };
+  surface.addEventListener('wheel', (event) => panByWheel(event, on, moved), { ...options, passive: false });
+  surface.addEventListener(
+    'pointermove',
+    (event) => {
+      if (event.pointerType === 'mouse' && event.buttons === 0) on.onHover(pointIn(surface, event));
+    },
+    options,
+  );
+  surface.addEventListener('pointerdown', () => on.onHover(null), options);
+  surface.addEventListener('pointerleave', () => on.onHover(null), options);
+  surface.addEventListener(
+    'click',
+    (event) => {
+      const { x, y } = pointIn(surface, event);
+      on.onClick(x, y);
+    },
+    options,
+  );
+  scrubbing(axis, surface, on, options);
+
+  function moved(view: TimelineView): void {
+    // The transform that d3 keeps with the element is where its next gesture starts.
+    const s = scale();
+    select(surface).property('__zoom', viewAt(view.k * s, view.x * s));
+  }
+  return {
+    moved,
+    limit: () => {
+      const [low, high] = on.limits();
+      behaviour.scaleExtent([low * scale(), high * scale()]);
+    },
+    destroy: () => {
+      stop.abort();
+      select(surface).on('.zoom', null);
+    },
+  };
+}
+
+/** d3 reads pointers in px of the window, of which larger type has more for one of the page. */
+const scale = (): number => roomStore.getState().scale;
+
+function zooming(surface: HTMLElement, on: GestureHandlers): ZoomBehavior<HTMLElement, unknown> {
+  return (
+    zoom<HTMLElement, unknown>()
+      .extent(() => [
+        [0, 0],
+        [surface.clientWidth * scale(), surface.clientHeight * scale()],
+      ])
+      .clickDistance(4)
+      // Sideways wheels pan, see panByWheel; a right click is a menu.
+      .filter((event: Event) => !isSideways(event) && !(event instanceof MouseEvent && event.button !== 0))
+      .on('start', () => on.onBusy(true))
+      .on('end', () => on.onBusy(false))
+      .on('zoom', ({ transform, sourceEvent }: D3ZoomEvent<HTMLElement, unknown>) => {
+        if (sourceEvent !== null) on.onView(viewAt(transform.k / scale(), transform.x / scale()));
+      })
+  );
+}
+
+function isSideways(event: Event): boolean {
+  return event instanceof WheelEvent && (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY));
+}
+
+function panByWheel(event: WheelEvent, on: GestureHandlers, moved: (view: TimelineView) => void): void {
+  if (!isSideways(event)) return;
+  event.preventDefault();
+  const by = Math.abs(event.deltaX) > Math.abs(event.deltaY) ? event.deltaX : event.deltaY;
+  const { k, x } = on.view();
+  on.onView(viewAt(k, x - by));
+  moved(on.view());
+}
+
+/** By hand: d3's drag would be fetched for this alone. */
+function scrubbing(axis: HTMLElement, surface: HTMLElement, on: GestureHandlers, options: { signal: AbortSignal }): void {
+  let held: number | null = null;
+  axis.addEventListener(
+    'pointerdown',
+    (event) => {
+      if (event.button !== 0) return;
+      held = event.pointerId;
+      axis.setPointerCapture(held);
+      on.onHover(null);
+      on.onScrub(pointIn(surface, event).x);
+    },
+    options,
+  );
+  axis.addEventListener(
+    'pointermove',
+    (event) => {
+      if (event.pointerId === held) on.onScrub(pointIn(surface, event).x);
+    },
+    options,
+  );
+  const end = (event: PointerEvent): void => {
+    if (event.pointerId !== held) return;
+    held = null;
+    on.onScrubEnd();
+  };
+  axis.addEventListener('pointerup', end, options);
+  axis.addEventListener('pointercancel', end, options);
+}
+
+// What lies under the pointer.
+
+const NEAR = 6;
+/** Closer to a lane's middle than this, the lane is meant and not a message that ends there. */
+const ON_LANE = 4;
+const NEAR_LINE = 4;
+
+/** The topmost thing at a point of the timeline's box; null: none. */
+export function hitTest(scene: TimelineScene, x: number, y: number): Pointed | null {
+  const { layout } = scene;
+  if (x < layout.left - NEAR || x > layout.width || y > layout.lanesBottom) return null;
+  const chapter = hitChapter(scene, x, y);
+  if (chapter !== null) return chapter;
+  if (y < layout.lanesTop) return hitFlag(scene, x, y) ?? hitTouch(scene, x, y);
+  return (
+    hitPath(scene, x, y) ??
+    hitMark(scene, x, y) ??
+    hitViolation(scene, x) ??
+    hitLane(scene, x, y, ON_LANE) ??
+    hitMessage(scene, x, y) ??
+    hitLane(scene, x, y, layout.pitch / 2)
+  );
+}
+
+function hitChapter({ layout, chapters }: TimelineScene, x: number, y: number): Pointed | null {
+  if (layout.chapters === null || Math.abs(y - layout.chapters) > 11) return null;
+  const placed = chapters.find((each) => x >= each.x && x < each.to);
+  return placed === undefined ? null : { kind: 'chapter', chapter: placed.chapter };
+}
+
+function hitFlag(scene: TimelineScene, x: number, y: number): Pointed | null {
+  for (const { flag, row, room } of scene.flags) {
+    const px = scene.view.applyX(flag.at);
+    const to = px + Math.max(8, LABEL_GAP + room);
+    const middle = scene.layout.flagRows[row] ?? 9;
+    if (x >= px - 4 && x <= to + 2 && Math.abs(y - middle) <= 8) return { kind: 'event', event: flag.event };
+  }
+  return null;
+}
+
+function hitTouch(scene: TimelineScene, x: number, y: number): Pointed | null {
+  if (y < scene.layout.lanesTop - 2 * TOUCH) return null;
+  const near = scene.timeline.touches.find(({ at }) => Math.abs(scene.view.applyX(at) - x) <= 3);
+  return near === undefined ? null : { kind: 'event', event: near.event };
+}
+
+function hitPath(scene: TimelineScene, x: number, y: number): Pointed | null {
+  const point = scene.path.points.find(
+    ({ at, lane, event }) => event !== null && Math.hypot(scene.view.applyX(at) - x, laneY(scene, lane) - y) <= NEAR,
+  );
+  return point === undefined || point.event === null ? null : { kind: 'event', event: point.event };
+}
+
+function hitMark(scene: TimelineScene, x: number, y: number): Pointed | null {
+  const { commits, elections, milestones, status } = scene.timeline;
+  const near = (at: number, lane: number, up: number, reach: number): boolean =>
+    Math.abs(scene.view.applyX(at) - x) <= reach && Math.abs(laneY(scene, lane) - up - y) <= NEAR;
+  const commit = commits.findLast(({ at, lane, from, to }) => near(at, lane, 0, commitHalf(commitLabel(from, to)) + 1));
+  const election = elections.findLast(({ at, lane }) => near(at, lane, TRIANGLE_UP, NEAR));
+  const change = status.findLast(({ at, lane }) => near(at, lane, 0, NEAR));
+  const own = milestones.findLast(({ at, lane, kind }) => near(at, lane, milestoneUp(kind), NEAR));
+  const found = change ?? election ?? own ?? commit;
+  return found === undefined ? null : { kind: 'event', event: found.event };
+}
+
+function hitViolation(scene: TimelineScene, x: number): Pointed | null {
+  const violation = [...scene.violations, ...scene.violationsAhead].find(
+    (each) => Math.abs(scene.view.applyX(violationAt(scene, each)) - x) <= 4,
+  );
+  return violation === undefined ? null : { kind: 'violation', violation };
+}
+
+function hitMessage(scene: TimelineScene, x: number, y: number): Pointed | null {
+  let best: TimelineMessage | null = null;
+  let least = NEAR_LINE;
+  const from = scene.view.invertX(x - NEAR_LINE);
+  for (const message of scene.timeline.messages) {
+    if ((message.to !== null && message.to < from) || scene.view.applyX(message.from) > x + NEAR_LINE) continue;
+    if (!isShown(message, scene.filter)) continue;
+    const line = lineOf(scene, message);
+    if (line === null) continue;
+    const distance = toSegment(x, y, line.x0, line.y0, line.x1, line.y1);
+    if (distance > least) continue;
+    least = distance;
+    best = message;
+  }
+  return best === null ? null : { kind: 'message', message: best };
+}
+
+/** The distance of a point from a stretch of a line. */
+export function toSegment(x: number, y: number, x0: number, y0: number, x1: number, y1: number): number {
+  const dx = x1 - x0;
+  const dy = y1 - y0;
+  const length = dx * dx + dy * dy;
+  const along = length === 0 ? 0 : Math.min(1, Math.max(0, ((x - x0) * dx + (y - y0) * dy) / length));
+  return Math.hypot(x - x0 - along * dx, y - y0 - along * dy);
+}
+
+function hitLane(scene: TimelineScene, x: number, y: number, reach: number): Pointed | null {
+  const lane = scene.layout.lanes.findIndex((middle) => Math.abs(middle - y) <= reach);
+  if (lane < 0) return null;
+  const at = scene.view.invertX(x);
+  if (at < scene.timeline.start || at > scene.lanesEnd) return null;
+  const segments = scene.timeline.segments[lane] ?? [];
+  const segment = segments.findLast((each) => each.from <= at && at < (each.to ?? scene.lanesEnd)) ?? null;
+  return { kind: 'lane', lane, segment };
+}
+
+// Keys of the playhead's handle, which is a slider: the page's own arrows go the same way.
+
+const commands: Readonly<Record<string, (page: Page) => void>> = {
+  ArrowLeft: (page) => stepBack(page),
+  ArrowDown: (page) => stepBack(page),
+  ArrowRight: (page) => stepOn(page),
+  ArrowUp: (page) => stepOn(page),
+  Home: (page) => page.seekStart(),
+  End: (page) => page.seekEnd(),
+  ' ': (page) => page.toggle(),
+};
+
+/** What a key does; null: nothing here. */
+export function commandOf(event: Pick<KeyboardEvent, 'key' | 'altKey' | 'ctrlKey' | 'metaKey'>): ((page: Page) => void) | null {
+  if (event.altKey || event.ctrlKey || event.metaKey) return null;
+  return commands[event.key] ?? null;
+}

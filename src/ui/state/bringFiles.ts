@@ -1,0 +1,87 @@
+// Takes in files that are no scenario: a picture with a run in it, a run as the browser keeps it, answers to homework, or logs of other
+// systems.
+
+import { printable } from '../../base/quote.ts';
+import type { Page } from '../../session/contract/page.ts';
+import { fileText } from '../../session/foreign/decodeBytes.ts';
+import { findAnswers } from '../../session/homework/batch.ts';
+import { isPng, runIn } from '../../session/links/runInPicture.ts';
+import { whileBusy } from '../../session/page/busy.ts';
+import { KEPT_HEAD, readKept } from '../../session/page/keeping/readKept.ts';
+import { openLeft } from '../../session/page/opening.ts';
+import { openAddress } from './address/openAddress.ts';
+import { bringLogs } from './foreign/bringLogs.ts';
+import { judgeText } from './homework/openHomework.ts';
+import { loadWords } from './language.tsx';
+import { showOverRun } from './uiStore.ts';
+
+// Takes in a run that was saved as a file since the page couldn’t read or make it: another version of the page may.
+
+/** Most characters of a file's name in a sentence. */
+const NAME_SHOWN = 60;
+
+/** Opens what `file` holds if it is a kept run, or says why that can’t be; false: it is none, and nothing was done. */
+async function bringKept(page: Page, file: File): Promise<boolean> {
+  if (!KEPT_HEAD.test(await fileText(file.slice(0, 200)))) return false;
+  const kept = readKept(await fileText(file));
+  const failure = 'run' in kept ? await openLeft(page, kept) : kept;
+  if (failure !== null) {
+    const reason = typeof failure === 'string' ? { kind: 'notMade' as const, error: failure } : failure;
+    page.notify('bad', { kind: 'documentRefused', document: printable(file.name, NAME_SHOWN), reason });
+  }
+  return true;
+}
+
+// Takes a picture in: the run that rides in it is opened, at the moment that it shows.
+
+/** Bytes that tell what a file is. */
+const PICTURE_HEAD = 1000;
+/** Bytes that are looked through: a run stands near the beginning. */
+const READ_MAX = 20_000_000;
+
+/** Opens what `file` holds if it is a picture, or says that it holds nothing; false: it is none, and nothing was done. */
+async function bringPicture(page: Page, file: File): Promise<boolean> {
+  if (!(await isPicture(file))) return false;
+  await whileBusy(page.store, async () => {
+    const run = runIn(new Uint8Array(await file.slice(0, READ_MAX).arrayBuffer()));
+    if (run === null) page.notify('info', (await loadWords('asked')).pictures.noRun);
+    else await openAddress(page, run);
+  });
+  return true;
+}
+
+async function isPicture(file: File): Promise<boolean> {
+  if (file.type.startsWith('image/')) return true;
+  const head = await file.slice(0, PICTURE_HEAD).arrayBuffer();
+  return isPng(new Uint8Array(head)) || /^\s*(<[?!][^>]*>\s*)*<svg\b/.test(new TextDecoder().decode(head));
+}
+
+// Takes in a file of answers to homework, as a course's own system or a spreadsheet saves it.
+
+/** Bytes in which the first answer stands, if there is one. */
+const ANSWERS_HEAD = 100_000;
+
+/** Judges the answers in `file`, beside the form for a task; false: there is none, and nothing was done. */
+async function bringAnswers(file: File): Promise<boolean> {
+  const head = await fileText(file.slice(0, ANSWERS_HEAD));
+  // Findable at a glance: logs are long, and mostly have none.
+  if (!/(#|%23)v\d/i.test(head) || findAnswers(head).handed.every(({ link }) => link === null)) return false;
+  showOverRun('homework');
+  await judgeFile(file);
+  return true;
+}
+
+export async function judgeFile(file: File): Promise<void> {
+  await judgeText(await fileText(file), null);
+}
+
+export { filesIn } from './foreign/bringLogs.ts';
+export { fileText } from '../../session/foreign/decodeBytes.ts';
+
+/** Opens the first picture, kept run or file of answers, or all logs; false: there are none, and nothing was done. */
+export async function bringOthers(page: Page, files: readonly File[]): Promise<boolean> {
+  const [first] = files;
+  if (first !== undefined && ((await bringPicture(page, first)) || (await bringKept(page, first)) || (await bringAnswers(first))))
+    return true;
+  return bringLogs(files);
+}

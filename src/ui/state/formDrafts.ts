@@ -1,0 +1,117 @@
+// Forms as somebody types them: half-typed numbers and options, and what is wrong with them.
+
+import { printable } from '../../base/quote.ts';
+import type { RaftOptions } from '../../raft/types.ts';
+import { optionBook, type OptionEntry } from '../../session/facts/optionBook.ts';
+import type { AskedWords, Words } from '../../words/catalogue.ts';
+
+// Checks half-typed numbers, and says in a sentence what was expected and what was found.
+
+/** A lowest and a highest value, as typed. */
+export interface TextRange {
+  readonly low: string;
+  readonly high: string;
+}
+
+export interface FormRemark<F extends string = string> {
+  readonly field: F;
+  readonly text: string;
+}
+
+export interface NumberBounds {
+  readonly low: number;
+  readonly high: number;
+  readonly whole: boolean;
+  /** After the numbers in a sentence, with a space before it. */
+  readonly unit: string;
+}
+
+const LIMIT_MAX = 10_000;
+
+/** Gathers what is wrong with a form's fields. */
+export class FormRemarks<F extends string> {
+  readonly errors: FormRemark<F>[] = [];
+  readonly #words: Words['forms'];
+
+  constructor(words: Words['forms']) {
+    this.#words = words;
+  }
+
+  /** The number in `text`, or NaN and an error. `where` begins the sentence. */
+  number(field: F, where: string, text: string, bounds: NumberBounds): number {
+    const { low, high, whole, unit } = bounds;
+    const value = /^[+-]?(\d+\.?\d*|\.\d+)$/.test(text.trim()) ? Number(text) : Number.NaN;
+    if (value >= low && value <= high && (!whole || Number.isInteger(value))) return value;
+    const found = text.trim() === '' ? null : printable(text.trim(), 24);
+    const top = high === Number.MAX_SAFE_INTEGER ? null : high;
+    this.errors.push({ field, text: this.#words.number({ where, low, high: top, whole, unit, found }) });
+    return Number.NaN;
+  }
+
+  range(field: F, where: string, text: TextRange, bounds: NumberBounds): [number, number] {
+    const low = this.number(field, this.#words.lowest(where), text.low, bounds);
+    const high = this.number(field, this.#words.highest(where), text.high, bounds);
+    if (low > high) this.errors.push({ field, text: this.#words.lowAboveHigh(where, low, high) });
+    return [low, high];
+  }
+
+  /** Nothing is no limit: null. `none` says what nothing means. */
+  limit(field: F, where: string, text: string, none: string): number | null {
+    if (text.trim() === '') return null;
+    return this.number(field, where, text, { low: 1, high: LIMIT_MAX, whole: true, unit: this.#words.orNothing(none) });
+  }
+}
+
+// A cluster's options as somebody types them: switches, and texts that may be half-typed numbers.
+
+export type OptionKey = OptionEntry['key'];
+/** By option; a switch is a boolean, everything else text. */
+export type OptionDraft = Readonly<Record<OptionKey, boolean | string>>;
+
+const DRIFT = { low: 0, high: 90, whole: false, unit: ' %' };
+
+/** One option's value as its field shows it. */
+export function draftValue(entry: OptionEntry, options: RaftOptions): boolean | string {
+  switch (entry.kind) {
+    case 'switch':
+      return options[entry.key];
+    case 'count': {
+      const count = options[entry.key];
+      return count === null ? '' : String(count);
+    }
+    case 'choice':
+      return options[entry.key];
+    case 'share':
+      return String(Math.round(options[entry.key] * 1000) / 10);
+  }
+}
+
+/** All fields, filled in with `options`. */
+export function draftOf(options: RaftOptions): OptionDraft {
+  return Object.fromEntries(optionBook.map((entry) => [entry.key, draftValue(entry, options)])) as OptionDraft;
+}
+
+/** The options of a draft; what isn't valid is told to `remarks`, and is NaN. */
+export function optionsOfDraft(
+  draft: OptionDraft,
+  remarks: Pick<FormRemarks<OptionKey>, 'number' | 'limit'>,
+  words: AskedWords['options'],
+): Omit<RaftOptions, 'electionTimeoutMs' | 'heartbeatMs'> {
+  const values = optionBook.map((entry) => {
+    const { key } = entry;
+    const { label } = words.book[key];
+    const typed = draft[key];
+    const text = String(typed);
+    switch (entry.kind) {
+      case 'switch':
+        return [key, typed === true];
+      case 'count':
+        return [key, remarks.limit(key, label, text, words.none[entry.none])];
+      case 'choice':
+        return [key, entry.choices.find((choice) => choice === typed) ?? 'joint'];
+      case 'share':
+        return [key, Math.round(remarks.number(key, label, text, DRIFT) * 10) / 1000];
+    }
+  });
+  return Object.fromEntries(values) as Omit<RaftOptions, 'electionTimeoutMs' | 'heartbeatMs'>;
+}

@@ -1,0 +1,119 @@
+// Points, segments and upright boxes of the plane; y grows downward, as on the screen.
+
+/** Points and segments of the plane; y grows downward, as on the screen. */
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+export interface Segment {
+  readonly a: Point;
+  readonly b: Point;
+}
+
+export function distance(a: Point, b: Point): number {
+  return Math.hypot(b.x - a.x, b.y - a.y);
+}
+
+/** The point at share `t` of the way from `a` to `b`. */
+export function between(a: Point, b: Point, t: number): Point {
+  return { x: a.x + (b.x - a.x) * t, y: a.y + (b.y - a.y) * t };
+}
+
+/** Where two segments cross, as a point and its share of the way along `first`; null when they don't, or are parallel. */
+export function crossing(first: Segment, second: Segment): { readonly at: Point; readonly t: number } | null {
+  const dx = first.b.x - first.a.x;
+  const dy = first.b.y - first.a.y;
+  const ex = second.b.x - second.a.x;
+  const ey = second.b.y - second.a.y;
+  const area = dx * ey - dy * ex;
+  if (Math.abs(area) < 1e-9) return null;
+  const fx = second.a.x - first.a.x;
+  const fy = second.a.y - first.a.y;
+  const t = (fx * ey - fy * ex) / area;
+  const u = (fx * dy - fy * dx) / area;
+  if (t < 0 || t > 1 || u < 0 || u > 1) return null;
+  return { at: between(first.a, first.b, t), t };
+}
+
+/** `point` seen from `line`: share of the way along it (unbounded) and distance from it, positive on its right. */
+export function project(point: Point, line: Segment): { readonly t: number; readonly off: number } {
+  const dx = line.b.x - line.a.x;
+  const dy = line.b.y - line.a.y;
+  const length = Math.hypot(dx, dy);
+  if (length === 0) return { t: 0, off: distance(point, line.a) };
+  const px = point.x - line.a.x;
+  const py = point.y - line.a.y;
+  return { t: (px * dx + py * dy) / (length * length), off: (dx * py - dy * px) / length };
+}
+
+/** The segment without `fromA` at its beginning and `fromB` at its end; never less than nothing. */
+export function shortened({ a, b }: Segment, fromA: number, fromB: number): Segment {
+  const length = distance(a, b);
+  if (length === 0) return { a, b };
+  const start = Math.min(1, fromA / length);
+  return { a: between(a, b, start), b: between(a, b, Math.max(start, 1 - fromB / length)) };
+}
+
+// Upright boxes of the plane, and what they have in common with each other and with lines.
+
+export interface Box {
+  readonly left: number;
+  readonly top: number;
+  readonly right: number;
+  readonly bottom: number;
+}
+
+export function overlap(a: Box, b: Box): boolean {
+  return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+}
+
+/** The area that both cover. */
+export function shared(a: Box, b: Box): number {
+  if (!overlap(a, b)) return 0;
+  return (Math.min(a.right, b.right) - Math.max(a.left, b.left)) * (Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top));
+}
+
+export function around({ x, y }: Point, reach: number): Box {
+  return { left: x - reach, top: y - reach, right: x + reach, bottom: y + reach };
+}
+
+/** The area of `box` outside of `whole`. */
+export function outside(box: Box, whole: Box): number {
+  return (box.right - box.left) * (box.bottom - box.top) - shared(box, whole);
+}
+
+/** How long `line` runs inside of `box`. */
+export function lengthIn({ a, b }: Segment, { left, top, right, bottom }: Box): number {
+  let from = 0;
+  let to = 1;
+  for (const [start, way, low, high] of [
+    [a.x, b.x - a.x, left, right],
+    [a.y, b.y - a.y, top, bottom],
+  ] as const) {
+    if (way === 0) {
+      if (start < low || start > high) return 0;
+      continue;
+    }
+    const [t0, t1] = [(low - start) / way, (high - start) / way];
+    from = Math.max(from, Math.min(t0, t1));
+    to = Math.min(to, Math.max(t0, t1));
+  }
+  return to <= from ? 0 : distance(between(a, b, from), between(a, b, to));
+}
+
+// Finds the mark under the pointer where there are too many for elements of their own.
+
+/** The key of the mark nearest to `point`, if it is within `reach`; null otherwise. */
+export function markAt<K>(point: Point, marks: Iterable<readonly [K, Point]>, reach: number): K | null {
+  let best: K | null = null;
+  let nearest = reach;
+  for (const [key, at] of marks) {
+    const away = distance(point, at);
+    if (away <= nearest) {
+      nearest = away;
+      best = key;
+    }
+  }
+  return best;
+}

@@ -1,0 +1,373 @@
+// What the page says of itself: its bars and parts, the engine, long work, forms and files.
+
+import { grouped } from '../../base/numberText.ts';
+import type { NodeId } from '../../raft/types.ts';
+import type { WorkUnderWay } from '../../session/contract/pageState.ts';
+import type { Failure } from '../../session/contract/refused.ts';
+import type { DocumentTitle } from '../../session/facts/clusterFacts.ts';
+import type { EventId } from '../../trace/names.ts';
+import type { WorkProgress } from '../../trace/workProgress.ts';
+import { plain } from '../text.ts';
+import { agree, capital, inWords, nodes, placeText } from './nouns.ts';
+import { failed } from './refusals.ts';
+
+// The page around its features: bars, layouts, panels, and what floats above them.
+
+const name = 'Raft Playground';
+
+export const app = {
+  name,
+  documentTitle,
+  starting: 'Starting the cluster: one worker per node.',
+  drop: 'Drop a scenario, a picture of a run, or the logs of a real cluster.',
+  why: 'Why',
+  /** What is on show in place of the run. */
+  loading: 'Loading…',
+  over: { library: 'Library', course: 'Course', foreign: 'Logs of a cluster', homework: 'Homework' },
+  facts: {
+    label: 'Facts',
+    term: 'term',
+    leader: 'leader',
+    nobody: 'none',
+    /** After the leader’s name. */
+    hindered: 'can’t commit',
+    /** `believer`: whose it is, where it isn’t the cluster’s. */
+    commitIndex: (believer: NodeId | null) => (believer === null ? 'commit index' : `${believer}’s commitIndex`),
+    commitIndexShort: 'commit',
+  },
+  /** The bar at the top, and a phone's menu. */
+  bar: {
+    label: 'Run and page',
+    run: 'Run',
+    buttons: {
+      newRun: { label: 'New run', title: 'New run (N)' },
+      course: { label: 'Course', title: 'Lessons that ask before they show (U)' },
+      open: { label: 'Library', title: 'Stories, the bug zoo, comparisons, files (O)' },
+      compare: { label: 'Compare', title: 'Compare with a second cluster (V)' },
+      share: { label: 'Share', title: 'A link to this run at this moment (Shift S)' },
+    },
+    back: 'Back to the run',
+    present: 'Present to a room',
+    export: 'Export',
+    help: 'Keys and help',
+    more: 'More',
+  },
+  /** What menus call an action, where that is shorter than its name. */
+  menu: {
+    newRun: 'New run…',
+    course: 'Course',
+    open: 'Library',
+    share: 'Share…',
+    homework: 'Set as homework…',
+    export: 'Download the scenario',
+    compare: 'Compare…',
+    addNode: 'Add node',
+    addClient: 'Add client…',
+    members: 'Members…',
+    partition: 'Partition…',
+    heal: 'Heal all links',
+    palette: 'All actions…',
+  },
+  noNodeAdded: {
+    starting: (id: NodeId) => `${id} is starting.`,
+    full: (most: number) => `A cluster has at most ${most} nodes.`,
+  },
+  theme: {
+    label: 'Theme',
+    choices: { system: 'As the system', light: 'Light', dark: 'Dark' },
+    /** Among other things. */
+    named: { system: 'Theme: as the system', light: 'Theme: light', dark: 'Theme: dark' },
+  },
+  /** Regions of the page, for who can't see them. */
+  regions: {
+    left: 'At the left',
+    leftTabs: 'What the left side shows',
+    right: 'Logs, events and console',
+    rightTabs: 'What the right side shows',
+    time: 'Time',
+    views: 'Views',
+    bothTimes: 'Time of both clusters',
+    comparison: 'Comparison',
+    cluster: (side: 'A' | 'B', title: string) => `Cluster ${side}, ${title}`,
+  },
+  whichCluster: 'Which cluster',
+  downloadB: 'Download B',
+  /** Lines between panels, by what they size. */
+  split: {
+    stageShare: { label: 'Width of the stage', title: 'Drag to resize, double-click to reset' },
+    inspector: { label: 'Width of the inspector', title: 'Drag to resize, double-click to reset' },
+    timeline: { label: 'Height of the timeline', title: 'Drag to resize, double-click to reset' },
+  },
+  /** Panels that are put away, and brought back. */
+  fold: {
+    right: 'Fold logs, events and console',
+    rightBack: 'Unfold logs, events and console',
+    timeline: 'Fold the timeline',
+    timelineBack: 'Unfold the timeline',
+  },
+  /** How large the page’s type is. */
+  textSize: {
+    label: 'Text size',
+    choices: { 100: '100 %', 125: '125 %', 150: '150 %' },
+    /** Among other things. */
+    named: { 100: 'Text size: 100 %', 125: 'Text size: 125 %', 150: 'Text size: 150 %' },
+  },
+  /** A panel's tab or region, how the sentence begins that says that it failed, and what a phone calls it if not the same. */
+  panels: {
+    story: { label: 'Story', part: 'The story' },
+    lesson: { label: 'Lesson', part: 'The lesson' },
+    task: { label: 'Homework', part: 'The task' },
+    stage: { label: 'Cluster', part: 'The stage', phone: { label: 'Stage', name: 'Cluster' } },
+    logs: { label: 'Logs', part: 'The logs', phone: { label: 'Logs', name: 'Logs and dictionary' } },
+    events: { label: 'Events', part: 'The feed' },
+    console: { label: 'Console', part: 'The console' },
+    clients: { label: 'Clients', part: 'The clients' },
+    figure2: { label: 'Figure 2', part: 'Figure 2' },
+    timeline: { label: 'Timeline', part: 'The timeline' },
+    inspector: { label: 'Inspector', part: 'The inspector', phone: { label: 'Why', name: 'Why' } },
+    figures: { label: 'Comparison', part: 'The comparison', phone: { label: 'Figures', name: 'Comparison' } },
+  },
+  /** Other parts of the page that can fail by themselves. */
+  parts: {
+    transport: 'The transport',
+    comparison: 'The comparison',
+    view: 'This view',
+    library: 'The library',
+    course: 'The course',
+    foreign: 'The view of these logs',
+    homework: 'Homework',
+    window: 'The window',
+    presentation: 'The presentation',
+  },
+};
+
+/** What is said first can be read in a narrow tab. */
+function documentTitle(title: DocumentTitle): string {
+  switch (title.is) {
+    case 'starting':
+      return name;
+    case 'stopped':
+      return `Stopped · ${name}`;
+    case 'violated':
+      return `${title.property} violated · ${name}`;
+    case 'leads':
+      return `${plain(nodes(title.leaders))} ${agree(title.leaders.length, 'leads', 'lead')} term ${title.term}${title.hindered ? ', can’t commit' : ''} · ${name}`;
+    case 'leaderless':
+      return `No node leads ${title.term === 0 ? 'yet' : `term ${title.term}`} · ${name}`;
+  }
+}
+
+// Words that many places of the page share.
+
+export const ui = {
+  copy: 'Copy',
+  download: 'Download',
+  /** A place on the axis of time: `12.480 s`, `event 12`. */
+  place: placeText,
+  cancel: 'Cancel',
+  close: 'Close',
+  /** Of a choice in a menu. */
+  inForce: 'in force',
+  messages: {
+    label: 'Messages on the timeline',
+    filters: {
+      causes: { label: 'Causes', title: 'Highlight the messages that led to what you selected' },
+      all: { label: 'All messages', title: 'Every message' },
+      noHeartbeats: { label: 'No heartbeats', title: 'Without heartbeats and their answers' },
+    },
+  },
+  markKey: 'Key of the timeline',
+  /** By the timeline's marks. */
+  marks: {
+    follower: 'follower',
+    learner: 'learner',
+    preCandidate: 'pre-candidate',
+    candidate: 'candidate',
+    leader: 'leader',
+    oldLeader: 'old leader',
+    paused: 'paused',
+    election: 'election timeout',
+    commit: 'entry committed',
+    preVote: 'pre-vote',
+    snapshot: 'snapshot',
+    members: 'members',
+    handover: 'TimeoutNow',
+    restart: 'restart',
+    crash: 'crash',
+    lost: 'lost',
+    violation: 'violation',
+  },
+};
+
+// What is wrong with the engine, and what one can do.
+
+export const engine = {
+  label: 'Engine',
+  silent: (seconds: number) => `The engine hasn’t answered for ${seconds} seconds.`,
+  maybe: 'It may be busy, or it may have crashed.',
+  died: 'The engine stopped.',
+  kept: (event: EventId) => `Your run is saved up to what you see, event ${event}.`,
+  details: 'Details',
+  wait: 'Keep waiting',
+  goBack: 'Go back to the last moment',
+  newRun: 'New run',
+};
+
+// What takes long, how far it is, and calling it off.
+
+const titles: Readonly<Partial<Record<WorkUnderWay['op'], string>>> = {
+  scenario: 'Opening the scenario',
+  seekTime: 'Going to that moment',
+  seekEvent: 'Going to that moment',
+  branch: 'Going to the other branch',
+  step: 'Going to the next event',
+  twin: 'Replaying the run with the change',
+  follow: 'Bringing the second cluster to this moment',
+};
+
+/** `step 3 of 18, 120,000 events, 4,500 ms of virtual time` */
+export function progressWords({ step, events, time }: WorkProgress): string {
+  const at = step === null ? '' : `step ${grouped(step.number)} of ${grouped(step.of)}, `;
+  return `${at}${grouped(events)} ${events === 1 ? 'event' : 'events'}, ${grouped(Math.round(time))} ms of virtual time`;
+}
+
+export const work = {
+  label: 'Under way',
+  title: (op: WorkUnderWay['op']) => titles[op] ?? 'Working',
+  percent: (share: number) => `${Math.floor(share * 100)} %`,
+  progress: progressWords,
+  /** Said aloud now and then. */
+  spoken: (title: string, share: number | null) =>
+    `${title}${share === null ? '' : `: ${Math.floor(share * 100)} percent`}. Escape cancels it.`,
+  cancel: 'Cancel',
+  cancelling: 'Cancelling…',
+};
+
+/** Moments at which a reader has to choose how to go on. */
+export const moments = {
+  /** The speed that was asked for can't be held. */
+  slower: {
+    short: (reached: string) => `(${reached})`,
+    long: (reached: string) => `It runs at ${reached}. This machine can’t go faster right now.`,
+  },
+  newRun: {
+    label: 'Begin from',
+    defaults: 'Defaults',
+    present: 'The present run, without bugs',
+  },
+  violation: {
+    label: 'After the violation',
+    why: 'Why',
+    playOn: 'Play on',
+    without: (bugs: number) => (bugs === 1 ? 'Without the bug' : 'Without the bugs'),
+    sideBySide: 'Side by side',
+  },
+};
+
+/** What is wrong with a field of a form: where, what was expected and what was found. `where` is the field's name. */
+export interface ExpectedNumber {
+  readonly where: string;
+  readonly low: number;
+  /** Null: as high as a number goes. */
+  readonly high: number | null;
+  readonly whole: boolean;
+  /** After the numbers, with a space before it. */
+  readonly unit: string;
+  /** As typed; null: nothing. */
+  readonly found: string | null;
+}
+
+export const forms = {
+  number: ({ where, low, high, whole, unit, found }: ExpectedNumber) => {
+    const upTo = high === null ? `of at least ${low}` : `from ${low} to ${high}`;
+    return `${where}: expected ${whole ? 'a whole number' : 'a number'} ${upTo}${unit}, found ${found === null ? 'nothing' : `“${found}”`}.`;
+  },
+  /** Of a range, in ms. */
+  lowAboveHigh: (where: string, low: number, high: number) =>
+    `${where}: the lowest (${low} ms) is above the highest (${high} ms). Swap them, or raise the highest.`,
+  orNothing: (meaning: string) => ` (or nothing for ${meaning})`,
+  /** The two fields or handles of a range, and what stands between the fields. */
+  lowest: (where: string) => `${where}, lowest`,
+  highest: (where: string) => `${where}, highest`,
+  to: 'to',
+};
+
+// Opening scenarios, and saving the run as one.
+
+export const files = {
+  pasted: 'Pasted text',
+  tooLarge: (name: string, bytes: number) => `${name}: expected a scenario of at most 5 MB, found ${Math.round(bytes / 1e6)} MB.`,
+  notOpened: (name: string, why: Failure) => `${name} couldn’t be opened: ${failed(why)}`,
+  notHanded: 'The files from the command line can’t be opened. Start raft-playground with them again.',
+  notExported: (why: Failure) => `The run couldn’t be exported: ${failed(why)}`,
+  cancelled: 'Cancelled. Nothing was written.',
+  copied: {
+    scenario: 'The scenario is on the clipboard.',
+    test: 'The test is on the clipboard. Run it with the package raft-playground.',
+  },
+  notCopied: 'Your browser blocked the clipboard. Download the scenario instead.',
+};
+
+// A run as a schedule: every delivery, loss, timer and write by hand.
+
+export const schedule = {
+  ledTo: 'Only what led to this',
+  ledToTitle: 'Download a scenario with only the steps that lead to this event',
+  /** What the file is called, before it becomes a file's name. */
+  fileTitle: (title: string | null, seed: number, event: EventId | null) =>
+    `${title ?? `run seed ${seed}`} ${event === null ? 'by hand' : `event ${event}`}`,
+  failed: (why: Failure) => `The schedule couldn’t be written: ${failed(why)}`,
+};
+
+// The calm page: a few words beside the stage, and the names of what isn't on show yet.
+
+export const calm = {
+  /** The column of words, for a screen reader. */
+  now: 'Now',
+  everything: { label: 'Show everything', on: 'Everything is shown. Show less (Shift E)', off: 'Show everything (Shift E)' },
+  find: 'Find anything',
+  start: 'Start',
+  again: 'Again',
+  startTitle: 'Start (Space)',
+  first: {
+    sentence: (computers: number) =>
+      computers === 1 ? 'One computer is about to elect itself.' : `${capital(inWords(computers))} computers are about to choose a leader.`,
+    then: 'After that it’s your turn: store something, then try to make them lose it.',
+  },
+  logs: {
+    open: 'Logs',
+    title: 'Logs',
+    detail: 'what each node has on disk',
+    openTitle: 'Show the logs (Shift L)',
+    close: 'Close the logs',
+  },
+  knows: { label: 'What the leader knows', detail: 'Copies, matchIndex and nextIndex' },
+  views: 'More views',
+  timeline: {
+    open: 'Timeline',
+    openTitle: 'Show the timeline (Shift T)',
+    close: 'Close the timeline',
+    kinds: 'Kinds of message and of step',
+  },
+};
+
+/** The line between stage and time: what has just happened; at the beginning, three ways in. */
+export const statusLine = {
+  label: 'What just happened',
+  /** A lesson asks what comes next. */
+  asked: 'Paused for your answer. Or press play and just watch.',
+  nothingYet: 'Nothing has happened yet.',
+  causedBy: 'caused by:',
+  whyTitle: 'Why? (W)',
+  invitation: {
+    label: 'Three ways in',
+    or: 'or just press play',
+    putAway: 'Hide these suggestions',
+    ways: {
+      election: { name: 'First election', sentence: 'See who asks first, and who votes.', length: '10 seconds' },
+      oldLeader: { name: 'The old leader returns', sentence: 'Two nodes lead, and an entry is lost.', length: 'a story' },
+      breakIt: { name: 'Break it yourself', sentence: 'Crash the leader, cut links, write.', length: 'free play' },
+    },
+  },
+  skip: { label: 'Skip to the next event', title: 'Nothing happens for a while. Skip to the next event (J)' },
+};

@@ -1,0 +1,105 @@
+/** Clients that act by themselves: in their lanes, and the form that adds one. P8, T6.3 */
+import type { ClientId, NodeId } from '../../raft/types.ts';
+import type { RequestAttempt } from '../../session/facts/requestAttempts.ts';
+import type { ClientOperation, ClientSettings } from '../../trace/client.ts';
+import { labels, operation } from './clientWords.ts';
+import { counted, milliseconds } from './nouns.ts';
+import { plain } from '../text.ts';
+import { replyReason } from './refusals.ts';
+
+export const clients = {
+  labels,
+  add: 'Add client',
+  stopAll: 'Stop all',
+  timeShown: 'Time shown',
+  span: (ms: number) => ({ label: `${ms / 1000} s`, title: `Show the last ${ms / 1000} s` }),
+  nobody:
+    'There are no automatic clients yet. An automatic client sends one request after another, follows redirects, and tries another node when ' +
+    'no answer comes. Each request is a bar here, from when it was first sent to its answer.',
+  lanes: 'Operations as intervals',
+  laneTitle: (id: ClientId, { does, key }: Pick<ClientSettings, 'does' | 'key'>) => `${id}: ${does} on ${key}`,
+  stopped: 'stopped',
+  session: (on: boolean) => (on ? 'session' : 'no session'),
+  stop: (id: ClientId) => `Stop ${id}`,
+  interval,
+  choose: 'Each bar runs from the first request to the final answer. Choose a bar to see its tries.',
+  chosen: 'Chosen operation',
+  operation,
+  story,
+  tries: 'Tries',
+  took: milliseconds,
+  try: tryClause,
+  openEvent: 'Why? Open the event',
+  form: {
+    title: 'Add a client',
+    detail: 'An automatic client sends one request after another, follows redirects, and tries another node when no answer comes.',
+    manual: 'In a manual run nothing happens on its own.',
+    invalid: 'Some fields aren’t valid yet.',
+    cancel: 'Cancel',
+    name: { label: 'Name', sentence: 'Shown on the stage and in the values that it writes.' },
+    writes: 'Writes',
+    does: {
+      append: { label: 'appends', sentence: 'Adds its next value to the end of a list, so you can see when a command ran twice.' },
+      set: { label: 'sets', sentence: 'Gives a key its next value.' },
+      mixed: { label: 'all', sentence: 'Appends to a list, sets a key and deletes it, in random order.' },
+    },
+    key: { label: 'Key', sentence: 'Several clients can use the same key.' },
+    reads: 'Reads',
+    readings: { never: 'never', log: 'log', readIndex: 'ReadIndex', lease: 'lease', local: 'local' },
+    onlyWrites: 'It only writes.',
+    everySecond: 'Every second operation reads.',
+    session: {
+      label: 'Session',
+      sentence: 'Its commands are numbered, so that a retry takes effect only once. Without a session a retry is a new command.',
+    },
+    think: { label: 'Rest', sentence: 'How long it rests between an answer and its next request.' },
+    timeout: { label: 'Timeout', sentence: 'How long it waits for an answer before it asks another node.' },
+    latency: { label: 'Latency', sentence: 'How long its messages take, one way.' },
+    loss: { label: 'Loss', sentence: 'How many of its requests, and of their answers, never arrive.' },
+    length: (where: string, most: number, found: number) =>
+      `${where}: expected 1 to ${most} characters, found ${found === 0 ? 'nothing' : found}.`,
+    standsStill: 'Rest: expected a rest, or messages that take time, of 0.001 ms at least; with neither, time would stand still.',
+    alwaysLate: (ms: number) => `An answer can take ${ms} ms or more, so requests will time out even when all is well.`,
+    actsAlready: (name: string) => `${name} is already running, and continues with these settings.`,
+  },
+};
+
+/** What became of a try: `S2 is not the leader; ask S5`. */
+function tryClause({ outcome, endedAt, reason }: Pick<RequestAttempt, 'outcome' | 'endedAt' | 'reason'>): string {
+  switch (outcome) {
+    case 'waits':
+      return 'waiting';
+    case 'lost':
+      return endedAt === null ? 'the request is lost' : 'the request is lost: timed out';
+    case 'timesOut':
+      return 'no answer: timed out';
+    case 'ok':
+      return 'done';
+    case 'redirect':
+    case 'refused':
+    case 'unknown':
+      return reason === null ? 'no' : plain(replyReason(reason));
+  }
+}
+
+const outcomes: Record<ClientOperation['outcome'], string> = { open: 'still waiting', ok: 'done', gaveUp: 'given up' };
+
+function interval(of: ClientOperation): string {
+  const { client, number, outcome, attempts } = of;
+  return `${client} #${number}: ${operation(of)}, ${outcomes[outcome]}, ${counted(attempts, 'try', 'tries')}`;
+}
+
+/** `nodes`: those that were asked. */
+function story({ begunAt, endedAt, outcome, attempts, requests }: ClientOperation, nodes: readonly NodeId[]): string {
+  const tries = attempts === 1 ? 'one try' : `${attempts} tries`;
+  const arrived = `${requests.length === 1 ? 'one request' : `${requests.length} requests`} reached a node`;
+  const asked = nodes.length === 0 ? '' : `, ${nodes.join(', ')} asked`;
+  const told = `${tries}${asked}, ${arrived}`;
+  if (endedAt === null) return `Since ${seconds(begunAt)}, not answered yet: ${told}. It may or may not have taken effect.`;
+  const took = `${seconds(begunAt)} to ${seconds(endedAt)}, ${milliseconds(endedAt - begunAt)}`;
+  return outcome === 'ok' ? `Done, ${took}: ${told}.` : `Given up, ${took}: ${told}. The client never learned whether it took effect.`;
+}
+
+function seconds(time: number): string {
+  return `${(time / 1000).toFixed(3)} s`;
+}

@@ -1,0 +1,107 @@
+/** Two clusters side by side. */
+import { grouped, seconds } from '../../base/numberText.ts';
+import type { ComparedFigure, Differences, FigureId, FigureValue } from '../../session/facts/comparedFigures.ts';
+import type { Refused } from '../../session/contract/refused.ts';
+import type { RunCommand } from '../../trace/command.ts';
+import { app } from './appWords.ts';
+import { describeRunCommand } from './commandWords.ts';
+import type { RunSetup } from '../../trace/run.ts';
+import { plain } from '../text.ts';
+import { options as optionWords } from './runWords.ts';
+import { refused } from './refusals.ts';
+
+export const compare = {
+  dialog: {
+    title: 'Compare with a second cluster',
+    detail: 'It runs beside this one, with the same seed and the same commands. Which option should differ?',
+    cancel: 'Cancel',
+    start: 'Compare',
+    notValid: 'A field isn’t valid yet.',
+    nothingDiffers: 'Switch an option first.',
+    differs,
+    bug: (name: string) => `Bug: ${name}`,
+    bugDetail: 'When it’s off, the second cluster follows the paper’s rule instead.',
+    here: (value: string) => `This cluster: ${value}.`,
+    leave: 'Leave it as it is',
+    ready: 'Or open a ready comparison',
+  },
+  panel: {
+    close: 'Close the comparison',
+    note: 'Both clusters have the same seed, the same nodes and the same commands. Each node runs in its own worker.',
+    change: 'Change…',
+    onlyInA: 'Only in A',
+    command: (command: RunCommand) => describeRunCommand(command),
+    refused: (time: number, reason: Refused) => `at ${seconds(time)} s. ${plain(refused(reason))}`,
+    before: (count: number) => `and ${count} before.`,
+  },
+  subject,
+  side,
+  figures: {
+    caption: 'Figures of both clusters',
+    /** What a row counts, and what exactly. */
+    rows: {
+      term: { label: 'Highest term', title: 'The highest term that any node has seen' },
+      leader: { label: 'Leader', title: 'Who leads now, and whether it can commit' },
+      elections: { label: 'Elections held', title: 'How often a node raised its term and asked for votes' },
+      leaders: { label: 'Leaders elected', title: 'How often a candidate won' },
+      leaderless: { label: 'Without a majority', title: 'Virtual time in which no leader was followed by a majority' },
+      messages: { label: 'Messages sent', title: 'All messages, the lost ones included' },
+      refusals: { label: 'Appends refused', title: 'AppendEntries that a follower refused' },
+      rollbacks: { label: 'Steps back', title: 'How often a leader moved a nextIndex back' },
+      committed: { label: 'Entries committed', title: 'The highest index that was ever committed' },
+    } satisfies Record<FigureId, { label: string; title: string }>,
+    value: figureText,
+    spoken,
+  },
+  key: {
+    label: 'Key of the timeline',
+    leader: 'a leader',
+    nobody: 'no leader',
+    election: 'election',
+    commit: 'commit',
+    crash: 'crash',
+  },
+  playhead: 'Playhead of both clusters',
+};
+
+/** `PreVote`, or several. */
+function subject({ options, bugs }: Differences): string {
+  const all = [...options.map(({ key }) => optionWords.book[key].label), ...(bugs ? ['Bugs'] : [])];
+  return all.length === 0 ? 'nothing' : all.join(', ');
+}
+
+/** What one side is called: its values of what differs. `which`: 0 is the first. */
+function side({ options, bugs }: Differences, { cluster }: RunSetup, which: 0 | 1): string {
+  const values = options.map((entry) => `${optionWords.book[entry.key].label} ${optionWords.value(entry, cluster.options)}`);
+  if (bugs) values.push(cluster.bugs.length === 0 ? 'no bug' : cluster.bugs.join(', '));
+  return values.length === 0 ? (which === 0 ? 'first cluster' : 'second cluster') : values.join(', ');
+}
+
+function differs(names: readonly string[]): string {
+  const [first, ...more] = names;
+  if (first === undefined) return 'The same so far.';
+  return more.length === 0 ? `Differs in ${first}.` : `Differs in ${names.length} options. With only one, it’s easier to see what it does.`;
+}
+
+function figureText(value: FigureValue): string {
+  switch (value.kind) {
+    case 'count':
+      return grouped(value.count);
+    case 'ms':
+      return `${grouped(value.ms)} ms`;
+    case 'term':
+      return String(value.term);
+    case 'leader':
+      return `${value.leaders.join(', ')}${value.hindered ? `, ${app.facts.hindered}` : ''}`;
+    case 'nobody':
+      return 'none';
+  }
+}
+
+/** The figures that differ, as one sentence for somebody who listens. */
+function spoken(figures: readonly ComparedFigure[]): string {
+  const told = figures
+    .filter((figure) => figure.differs)
+    .map(({ id, a, b }) => `${compare.figures.rows[id].label}: ${figureText(a)} and ${figureText(b)}`);
+  return told.length === 0 ? 'No figure differs so far.' : `${told.join('; ')}.`;
+}

@@ -1,0 +1,293 @@
+// The consoles and the feed: a line for each thing that a node did.
+
+import type { Note } from '../../raft/notes.ts';
+import type { NodeId } from '../../raft/types.ts';
+import type { NodeFrame } from '../../session/contract/frame.ts';
+import type { ConsoleFact, FileRemark, NodeFile } from '../../session/facts/console/consoleLines.ts';
+import { say, type Text } from '../text.ts';
+import { formatCommand } from './commandWords.ts';
+import {
+  characters,
+  clip,
+  configClause,
+  configNodes,
+  counted,
+  entry,
+  index,
+  indexRange,
+  node,
+  nodes,
+  readModeWord,
+  requestNouns,
+  roleWord,
+  term,
+} from './nouns.ts';
+import { replyReason } from './refusals.ts';
+
+// The console's line for each note that has one.
+
+/** The line for a note that has one. */
+function noteLine(note: Note): Text {
+  return voteLine(note) ?? logLine(note) ?? electionLine(note) ?? snapshotLine(note) ?? membersLine(note) ?? clientLine(note) ?? [];
+}
+
+function voteLine(note: Note): Text | null {
+  switch (note.what) {
+    case 'becameLeader':
+      return say`Leader of ${term(note.values.term)}, with ${counted(note.values.votes, 'vote')}`;
+    case 'steppedDown': {
+      const { from, currentTerm, messageTerm } = note.values;
+      if (note.rule === 'removedLeader') return say`Follower in ${term(currentTerm)}: removed from the members`;
+      if (from !== 'leader' && from !== 'candidate') return say`Term is now ${messageTerm}`;
+      return say`Follower in ${term(messageTerm)}, was ${from} in ${term(currentTerm)}`;
+    }
+    case 'voteGranted':
+      return say`Vote for ${node(note.values.candidate)} in ${term(note.values.messageTerm)}`;
+    case 'voteRefused':
+      return say`No vote for ${node(note.values.candidate)} in ${term(note.values.messageTerm)}`;
+    default:
+      return null;
+  }
+}
+
+function logLine(note: Note): Text | null {
+  switch (note.what) {
+    case 'appendRefused': {
+      const { leader, messageTerm, prevLogIndex } = note.values;
+      return note.rule === 'isStale'
+        ? say`Refused ${node(leader)}: ${term(messageTerm)} is over`
+        : say`Refused ${node(leader)}: no match at ${index(prevLogIndex)}`;
+    }
+    case 'rolledBack':
+      return say`Rebuilding ${node(note.values.peer)}’s log: nextIndex ${note.values.from} → ${note.values.to}, step ${note.values.rollbacks}`;
+    case 'truncated':
+      return say`Deleted ${indexRange(note.values.from, note.values.to)}`;
+    case 'commitAdvanced':
+      return say`Committed ${indexRange(note.values.from + 1, note.values.to)}`;
+    case 'proposalRefused':
+      return say`Not a leader: ${note.values.leader === null ? 'no leader known' : say`client sent to ${node(note.values.leader)}`}`;
+    case 'proposalLost':
+      return say`Lost the client of ${entry(note.values.index)}`;
+    default:
+      return null;
+  }
+}
+
+function electionLine(note: Note): Text | null {
+  switch (note.what) {
+    case 'preVoteStarted':
+      return say`Election timeout: pre-vote for ${term(note.values.proposedTerm)}, still in ${term(note.values.term)}`;
+    case 'preVoteGranted':
+      return say`Would vote for ${node(note.values.candidate)} in ${term(note.values.proposedTerm)}`;
+    case 'preVoteRefused':
+      return say`Would not vote for ${node(note.values.candidate)} in ${term(note.values.proposedTerm)}`;
+    case 'preVoteDropped':
+      return say`Dropped ${node(note.values.candidate)}’s pre-vote for ${term(note.values.proposedTerm)}`;
+    case 'voteIgnored':
+      return say`Ignored ${node(note.values.candidate)} in ${term(note.values.messageTerm)}: a leader may still be active`;
+    case 'quorumLost':
+      return say`Follower in ${term(note.values.term)}: heard no majority for ${note.values.timeoutMs} ms`;
+    case 'transferStarted':
+      return say`Handing over to ${node(note.values.target)}`;
+    case 'timeoutNowSent':
+      return say`Told ${node(note.values.target)} to take over`;
+    case 'timeoutNowTaken':
+      return say`${node(note.values.leader)} hands over`;
+    case 'timeoutNowIgnored':
+      return say`Ignored ${node(note.values.leader)}’s TimeoutNow`;
+    case 'transferDone':
+      return say`Handed over to ${node(note.values.target)}`;
+    case 'transferGivenUp':
+    case 'transferTargetLeft':
+      return say`Gave up handing over to ${node(note.values.target)}`;
+    case 'changeRests':
+      return say`Change of members put on hold`;
+    default:
+      return null;
+  }
+}
+
+function snapshotLine(note: Note): Text | null {
+  switch (note.what) {
+    case 'snapshotTaken':
+      return say`Snapshot up to ${note.values.to}, ${note.values.bytes} characters`;
+    case 'compactRefused':
+      return say`No snapshot up to ${note.values.upTo}`;
+    case 'snapshotSent': {
+      const { peer, lastIncludedIndex, offset, bytes, total } = note.values;
+      return say`Sent ${node(peer)} the snapshot up to ${lastIncludedIndex}${bytes < total ? `, ${characters(offset, bytes)} of ${total}` : ''}`;
+    }
+    case 'chunkTaken':
+      return say`Got ${characters(note.values.offset, note.values.bytes)} of ${node(note.values.leader)}’s snapshot`;
+    case 'chunkRefused':
+      return say`Refused ${node(note.values.leader)}’s snapshot`;
+    case 'snapshotInstalled': {
+      const { lastIncludedIndex, kept, dropped } = note.values;
+      const tail = kept > 0 ? `, kept ${kept} after it` : dropped > 0 ? `, dropped ${dropped} after it` : '';
+      return say`Installed the snapshot up to ${lastIncludedIndex}${tail}`;
+    }
+    default:
+      return null;
+  }
+}
+
+function membersLine(note: Note): Text | null {
+  switch (note.what) {
+    case 'configInForce':
+      return say`Members now: ${configNodes(note.values.config)}`;
+    case 'configReverted':
+      return say`Members again: ${configNodes(note.values.config)}`;
+    case 'catchUpStarted':
+      return say`${nodes(note.values.peers)} to catch up to ${note.values.target}, round ${note.values.round}`;
+    case 'catchUpGivenUp':
+      return say`Gave up on ${node(note.values.peer)}: the members stay`;
+    case 'changeDone':
+      return say`Members changed: ${configClause(note.values.config)}`;
+    default:
+      return null;
+  }
+}
+
+function clientLine(note: Note): Text | null {
+  switch (note.what) {
+    case 'readServed':
+      return say`Read ${clip(note.values.key, 40)} (${readModeWord(note.values.mode)}${note.values.mode === 'local' ? ', perhaps stale' : ''})`;
+    case 'leaseMissing':
+      return ['No lease: asking a majority'];
+    case 'sessionExpired':
+      return say`Session of ${clip(note.values.client, 40)} expired`;
+    case 'commandRepeated':
+      return say`Not applied again: command ${note.values.seq} of ${clip(note.values.client, 40)}`;
+    case 'sessionRefused':
+      return say`Refused ${entry(note.values.index)}: ${replyReason(note.values.reason)}`;
+    case 'requestRefused':
+      return say`Refused the ${requestNouns[note.values.op]}: ${replyReason(note.values.reason)}`;
+    case 'requestLost':
+      return say`Lost the client of a ${requestNouns[note.values.op]}`;
+    default:
+      return null;
+  }
+}
+
+// A node's console, line by line: the tone of a terminal, as the lab's own tails had it.
+
+export const console = {
+  line,
+  /** What parts memory from disk, on screen and in downloads. */
+  notOnDisk: '— not yet on disk —',
+  inMemory: 'in memory',
+  remark,
+  durability,
+  status,
+  fileLabel: (file: string, parted: boolean) => `${file}${parted ? ', on disk and in memory' : ''}`,
+  downDisk: (id: NodeId) => `${id} is down: this is its disk`,
+  copied: (file: string) => `Copied ${file}.`,
+  notCopied: (file: string) => `${file} can’t be copied: the browser doesn’t allow it here. Download it instead.`,
+  panel: 'Consoles and files',
+  open: 'What to open',
+  node: 'Node',
+  all: 'All',
+  nothingYet: 'Nothing yet.',
+  consoleOf: (id: NodeId) => `Console of ${id}`,
+  /** What the views show, as their tooltips. */
+  views: {
+    tail: 'What the node says while it runs',
+    '.log': 'Its log, one entry per line',
+    '.storage': 'Its term and vote',
+    '.state_machine': 'Its dictionary, as JSON',
+  },
+};
+
+/** More of a command than this doesn't help on a line. */
+const COMMAND_LENGTH = 120;
+
+const process: Record<Extract<ConsoleFact, { kind: 'process' }>['did'], string> = {
+  crashes: 'Crashed',
+  restarts: 'Started from disk, as follower',
+  isAdded: 'Started with an empty disk',
+  pauses: 'Paused',
+  resumes: 'Resumed',
+};
+
+const elections: Record<Extract<ConsoleFact, { kind: 'election' }>['because'], string> = {
+  timeout: 'Election timeout',
+  preVote: 'Pre-vote won',
+  transfer: 'Told to take over',
+};
+
+function line(fact: ConsoleFact): Text {
+  switch (fact.kind) {
+    case 'leader':
+      return say`Leader is now: ${fact.leader === null ? 'None' : node(fact.leader)}`;
+    case 'process':
+      return [process[fact.did]];
+    case 'failed':
+      return say`Stopped: ${fact.error}`;
+    case 'begins':
+      return say`… earlier lines aren’t shown`;
+    case 'election':
+      return say`${elections[fact.because]}: candidate for ${term(fact.note.values.term)}`;
+    case 'entries':
+      return entries(fact);
+    case 'note':
+      return noteLine(fact.note);
+  }
+}
+
+/** `Appended 16–18: set x=9, set z=1, …` */
+function entries({ did, from, to, commands, more }: Extract<ConsoleFact, { kind: 'entries' }>): Text {
+  const which = `${did === 'append' ? 'Appended' : 'Applied'} ${indexRange(from, to)}`;
+  if (commands.length === 0) return [which];
+  return say`${which}: ${commands.map((command) => clip(formatCommand(command), COMMAND_LENGTH)).join(', ')}${more ? ', …' : ''}`;
+}
+
+/** Why a file is empty, or what lies outside of it. */
+function remark(fact: FileRemark): string {
+  switch (fact.kind) {
+    case 'snapshot':
+      return `Entries up to ${fact.upTo} are in the snapshot.`;
+    case 'noEntries':
+      return 'No entries yet.';
+    case 'dictDown':
+      return `${fact.node} is down. It will rebuild its dictionary from ${sources(fact.snapshot)} when it starts.`;
+    case 'dict':
+      return `This is the result of the entries up to ${fact.lastApplied}. After a crash the node rebuilds it from ${sources(fact.snapshot)}.`;
+  }
+}
+
+function durability({ name, volatile }: NodeFile): string {
+  if (name === '.state_machine') return 'The dictionary is only in memory. The node builds it from its committed entries.';
+  return volatile.length === 0
+    ? 'The whole file is on disk, so it survives a crash.'
+    : 'Everything below the line would be lost in a crash.';
+}
+
+/** Beside a console's name. */
+function status(node: Pick<NodeFrame, 'status' | 'role' | 'currentTerm'>, oldLeader: boolean): string {
+  return node.status === 'up' ? `${oldLeader ? 'old leader' : roleWord(node.role)}, term ${node.currentTerm}` : node.status;
+}
+
+function sources(snapshot: boolean): string {
+  return snapshot ? 'the snapshot and the log' : 'the log';
+}
+
+// The list of events: what stands around their sentences.
+
+export const feed = {
+  label: 'Events',
+  ofNode: 'Events of one node',
+  all: 'All',
+  which: 'Which events',
+  decisions: 'Only decisions',
+  decisionsTitle: 'Show only what the nodes decided, and what was done to them',
+  heartbeats: 'Heartbeats',
+  heartbeatsTitle: 'Show every heartbeat instead of folding them',
+  unfold: 'Show every heartbeat',
+  nothingYet: 'Nothing has happened yet. Press play.',
+  nothingFits: 'No event matches these filters.',
+  toCursor: 'To the cursor',
+  /** Beats where a leader sent some; else the messages of a beat that began before. */
+  fold: ({ beats, events }: { beats: number; events: number }) =>
+    beats > 0 ? counted(beats, 'heartbeat') : counted(events, 'heartbeat message'),
+  lost: (count: number) => `, ${count} lost`,
+};

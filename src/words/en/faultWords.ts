@@ -1,0 +1,140 @@
+// What can go wrong in a run: faults, bugs, and whether the invariants hold.
+
+import type { NodeId } from '../../raft/types.ts';
+import type { AutopilotPace } from '../../session/contract/pageState.ts';
+import type { PillStatus } from '../../session/facts/invariantsPill.ts';
+import type { NoShape, PartitionShape } from '../../session/facts/partitionShapes.ts';
+import { agree } from './nouns.ts';
+
+// Crashing, partitions, and the dials of network and disks.
+
+export const faults = {
+  /** While nobody leads. */
+  crash: 'Crash',
+  crashLeader: (leader: NodeId | null) => `Crash ${leader ?? 'leader'}`,
+  crashLeaderTitle: (leader: NodeId | null) => `Crash ${leader ?? 'the leader'}: it loses what isn’t on its disk (C)`,
+  noLeaderToCrash: 'No node leads right now, so there is no leader to crash.',
+  autopilot: {
+    label: 'Autopilot',
+    /** Among other things. */
+    named: {
+      off: 'Autopilot: off',
+      calm: 'Autopilot: calm',
+      lively: 'Autopilot: lively',
+      wild: 'Autopilot: wild',
+    } satisfies Record<AutopilotPace | 'off', string>,
+    on: (pace: AutopilotPace) =>
+      `The autopilot is on (${pace}): it writes values, crashes nodes and cuts links on its own, and repairs them again.`,
+    stop: 'Stop it',
+  },
+  network: {
+    label: 'Network and disks',
+    title: 'Change the network and the disks',
+    summary: (latency: string, loss: string) => `Network: latency ${latency}, loss ${loss}`,
+    latency: 'latency',
+    loss: 'loss',
+    links: 'Every link, from now on',
+    disks: 'Every disk, from now on',
+    /** The name of a dial and what it sets. */
+    dials: {
+      latency: { label: 'Latency', sentence: 'How long a message takes.' },
+      loss: { label: 'Loss', sentence: 'How many messages never arrive.' },
+      duplicate: { label: 'Duplication', sentence: 'How many arrive twice.' },
+      reorder: { label: 'Reordering', sentence: 'A later message may overtake an earlier one.' },
+      fsync: { label: 'Disk write', sentence: 'How long it takes until a write is safe on disk.' },
+    },
+  },
+  partition: {
+    open: 'Partition',
+    openTitle: 'Divide the cluster: in one click, or into groups of your own (G)',
+    choose: 'Choose groups…',
+    shapes: {
+      halves: 'Halves',
+      third: 'A third',
+      leaderAlone: 'Leader alone',
+      ring: 'Ring',
+      bridge: 'Bridge',
+      deafLeader: 'Deaf leader',
+    } satisfies Record<PartitionShape, string>,
+    /** What it does, whatever the size of the cluster. */
+    shapeDoes: {
+      halves: 'Two sides that can’t reach each other, with the leader on the first',
+      third: 'The same, with fewer nodes on the leader’s side',
+      leaderAlone: 'The others reach each other, but not the leader',
+      ring: 'Each node reaches only its two neighbours',
+      bridge: 'Two sides, and one node that reaches both',
+      deafLeader: 'Every node hears the leader, but the leader hears none of them',
+    } satisfies Record<PartitionShape, string>,
+    noShape: {
+      nobodyLeads: 'no node leads now',
+      tooFew: 'too few nodes',
+      sameAsHalves: 'same as halves here',
+    } satisfies Record<NoShape | 'sameAsHalves', string>,
+    healAll: 'Heal all',
+    noneCut: 'no link is cut',
+    title: 'Partition',
+    detail: 'Nodes in different groups can’t reach each other. This replaces all earlier cuts.',
+    apply: 'Apply',
+    groupOf: (node: NodeId) => `Group of ${node}`,
+    groups: 'Groups',
+    leader: 'leader',
+    nobodyLeads: 'No node leads now.',
+    oneNode: 'A single node can’t be partitioned.',
+    leaderInMinority: 'Leader in the minority',
+    leaderInMajority: 'Leader in the majority',
+    isolateLeader: 'Isolate the leader',
+    everybodyAlone: 'All nodes alone',
+    verdict: ({ have, of, majority }: { have: number; of: number; majority: boolean }) =>
+      `${have} of ${of}, ${majority ? 'a majority' : 'no majority'}`,
+  },
+};
+
+// Mistakes of real implementations: what is said of each, and of a run that has them.
+
+export const zoo = {
+  node: (does: string) => `A node ${does}`,
+  seenIn: (implementations: string) => `Seen in ${implementations}`,
+  label: 'Bugs of this run',
+  /** Before their names, where there is room for them. */
+  on: (count: number) => `${agree(count, 'bug', 'bugs')} on`,
+  without: (count: number) => `Same run without ${agree(count, 'the bug', 'the bugs')}`,
+  sideBySide: 'Side by side',
+  rule: (sentence: string) => `The rule: ${sentence}`,
+  /** Some break no invariant. */
+  breaksSentence: (property: string) =>
+    property === 'Liveness'
+      ? 'Breaks liveness: no property is violated, but no node leads, although a majority could elect one.'
+      : `Breaks ${property}.`,
+  titleWithout: (title: string) => `${title}, by the paper’s rule`,
+  isWithout: (names: readonly string[]) =>
+    `The same run without ${names.join(', ')}: the same seed and the same commands, by the paper’s rules.`,
+  putBack: (count: number) => agree(count, 'Put the bug back', 'Put the bugs back'),
+};
+
+// The invariants' pill and list.
+
+export const invariants = {
+  label: 'Invariants',
+  title: 'The properties that Raft promises, checked after every event',
+  pill,
+  spokenViolated: ' violated',
+  list: 'List of invariants',
+  none: 'Nothing has been checked yet.',
+  holds: 'holds',
+  isViolated: 'violated',
+  goTo: (seconds: string) => `Go to ${seconds} s`,
+  groups: {
+    violated: 'Violated',
+    figure3: 'The paper’s five, Figure 3',
+    others: 'What else is checked after every event',
+  },
+};
+
+/** `5/5 properties hold`, `Log Matching +1` */
+function pill({ state, first, more, holding, of }: PillStatus, short: boolean): string {
+  if (state === 'checking') return 'checking';
+  if (state === 'stuck') return short ? 'stuck' : 'no leader';
+  if (first !== null) return more > 0 ? `${first} +${more}` : first;
+  const count = `${holding}/${of}`;
+  return short ? count : `${count} properties hold`;
+}

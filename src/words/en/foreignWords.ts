@@ -1,0 +1,325 @@
+// Logs of another system on the page: their views, their events, their clients' history.
+
+import { grouped } from '../../base/numberText.ts';
+import { printable } from '../../base/quote.ts';
+import type { DictCall } from '../../checking/linearizability/objectModel.ts';
+import type { CheckId } from '../../importers/checks/checkVerdict.ts';
+import type { ForeignEvent, ForeignFile, ForeignMessage, ForeignMessageType, ForeignOperation } from '../../importers/foreignTrace.ts';
+import type { Known } from '../../importers/known.ts';
+import type { Role } from '../../raft/types.ts';
+import { played } from './foreignPlayed.ts';
+import { importers, reading } from './importerWords.ts';
+import { lostLeader } from './lostLeader.ts';
+import { counted } from './nouns.ts';
+
+// What a line of another system's log tells, as a sentence. Nodes are called as `label` has it.
+
+/** An event with what is needed to speak of it. */
+export interface SpokenEvent {
+  readonly event: ForeignEvent;
+  readonly message: ForeignMessage | null;
+  readonly node: string;
+  readonly known: Known | null;
+  readonly label: (node: string) => string;
+}
+
+const becomes: Readonly<Record<Role, string>> = {
+  follower: 'follows',
+  preCandidate: 'asks whether it could win',
+  candidate: 'becomes a candidate',
+  leader: 'leads',
+  learner: 'learns',
+};
+
+function told({ event, message, node, known, label }: SpokenEvent): string {
+  const { says, kind } = event;
+  const inTerm = known?.term === null || known === null ? '' : ` in term ${known.term}`;
+  if (says.tally !== undefined) return `${node} counts ${says.tally.granted} for it and ${says.tally.refused} against${inTerm}.`;
+  switch (kind) {
+    case 'start':
+      return `${node} starts${inTerm}.`;
+    case 'stop':
+      return `${node} stops.`;
+    case 'role':
+      return says.role === undefined ? `${node} changes its role.` : `${node} ${becomes[says.role]}${inTerm}.`;
+    case 'timeout':
+      return `${node} begins an election.`;
+    case 'vote':
+      return typeof says.vote === 'string'
+        ? `${node} votes for ${label(says.vote) === node ? 'itself' : label(says.vote)}${inTerm}.`
+        : `${node} says yes${inTerm}.`;
+    case 'log':
+      return says.log === undefined ? `${node} mentions its log.` : `The log of ${node} ends at ${says.log.last}.`;
+    case 'commit':
+      return says.commit === undefined ? `${node} commits.` : `${node} has committed up to ${says.commit}.`;
+    case 'snapshot':
+      return `${node} mentions a snapshot.`;
+    case 'members':
+      return says.voters === undefined || says.voters.length === 0
+        ? `${node} mentions its configuration.`
+        : `In ${node}’s configuration, ${new Intl.ListFormat('en-GB').format(says.voters.map(label))} vote.`;
+    case 'leader':
+      return typeof says.leader === 'string'
+        ? `${node} thinks ${label(says.leader) === node ? 'it' : label(says.leader)} is the leader${inTerm}.`
+        : `${node} knows of no leader${inTerm}.`;
+    case 'transfer':
+      return message === null ? `${node} hands leadership over.` : letter(message, event.receives !== null, label);
+    case 'send':
+    case 'receive':
+    case 'refusal':
+      return message === null ? `${node} refuses something${inTerm}.` : letter(message, kind === 'receive', label);
+    case 'tally':
+    case 'note':
+      return `${node} says something else.`;
+  }
+}
+
+/** `hasCome`: the line is the receiver’s. */
+function letter({ type, from, to, term, granted }: ForeignMessage, hasCome: boolean, label: (node: string) => string): string {
+  const [a, b] = [label(from), label(to)];
+  const inTerm = term === null ? '' : ` in term ${term}`;
+  switch (type) {
+    case 'RequestVote':
+      return hasCome ? `${b} is asked by ${a} for its vote${inTerm}.` : `${a} asks ${b} for its vote${inTerm}.`;
+    case 'PreVote':
+      return hasCome ? `${b} is asked by ${a} whether it would vote for it.` : `${a} asks ${b} whether it would vote for it.`;
+    case 'RequestVoteReply':
+      if (granted === false) return `${a} refuses ${b} its vote${inTerm}.`;
+      return hasCome ? `${b} has the vote of ${a}${inTerm}.` : `${a} gives ${b} its vote${inTerm}.`;
+    case 'PreVoteReply':
+      return `${a} ${granted === false ? 'wouldn’t' : 'would'} vote for ${b}.`;
+    case 'TimeoutNow':
+      return hasCome ? `${b} is told by ${a} to start an election now.` : `${a} tells ${b} to start an election now.`;
+    case 'AppendEntries':
+      return hasCome ? `${b} hears from its leader ${a}${inTerm}.` : `${a} sends ${b} entries or a heartbeat${inTerm}.`;
+    case 'AppendEntriesReply':
+      return `${a} ${granted === false ? 'refuses what' : 'has what'} ${b} sent${inTerm}.`;
+    case 'InstallSnapshot':
+      return hasCome ? `${b} gets a snapshot from ${a}.` : `${a} sends ${b} a snapshot.`;
+    case 'InstallSnapshotReply':
+      return `${a} answers the snapshot of ${b}.`;
+    case 'other':
+      return hasCome ? `${b} gets a message from ${a}.` : `${a} sends ${b} a message.`;
+  }
+}
+
+// Histories of clients, as other systems' tests write them.
+
+const SHOWN = 24;
+
+function value(text: string | null): string {
+  return text === null ? 'nil' : printable(text, SHOWN);
+}
+
+/** Jepsen’s processes are numbers. */
+function client(name: string): string {
+  return /^\d+$/.test(name) ? `P${name}` : printable(name, SHOWN);
+}
+
+/** `write 3`, `read 4`, `cas 1→2 ×` */
+function operation({ what, answer, outcome }: ForeignOperation): string {
+  const end = outcome === 'refused' || answer === false ? ' ×' : outcome === 'unknown' ? ' ?' : '';
+  const heard = outcome === 'ok' ? ` ${value(answer === null ? null : String(answer))}` : '';
+  if (what.of === 'unread') return `${printable(what.words, SHOWN)}${end}`;
+  if (what.of === 'dict') return `${dictCall(what.call)}${'read' in what.call ? heard : ''}${end}`;
+  if (what.call.op === 'read') return `read${heard}${end}`;
+  return what.call.op === 'write'
+    ? `write ${value(what.call.value)}${end}`
+    : `cas ${value(what.call.expected)}→${value(what.call.next)}${end}`;
+}
+
+function dictCall(call: DictCall): string {
+  if ('read' in call) return 'read';
+  if ('delete' in call) return 'delete';
+  if ('set' in call) return `set ${value(call.set[1])}`;
+  return 'append' in call ? `append ${value(call.append[1])}` : `cas ${value(call.cas[1])}→${value(call.cas[2])}`;
+}
+
+const outcomes = { ok: 'asked to answered', refused: 'refused ×', unknown: 'no answer ?' } as const;
+
+const history = {
+  label: 'What clients asked and heard',
+  intervals: 'Operations as intervals',
+  explained: 'No answer is wrong.',
+  explainedDetail: 'There is an order of the operations that explains every answer that could be checked.',
+  unjudged: 'The answers aren’t judged.',
+  falseDetail: 'No order of the operations explains that answer.',
+  key: 'About which key',
+  named: (key: string, isFalse: boolean) => `${key === '' ? 'the register' : printable(key, SHOWN)}${isFalse ? ', not linearizable' : ''}`,
+  places: 'The axis shows line numbers.',
+  outcomes,
+  client,
+  operation,
+  value,
+  spoken: (told: ForeignOperation) =>
+    `${client(told.client)}: ${operation(told)}, asked in line ${told.asked.line}, ${told.answered === null ? 'never answered' : `answered in line ${told.answered.line}`}`,
+  register: 'Could hold',
+  line: (line: number) => `line ${line}`,
+  lines: (asked: number, answered: number | null) => (answered === null ? `${asked}–` : `${asked}–${answered}`),
+  smallest: 'The smallest part that can’t be explained',
+  small: 'A part that can’t be explained',
+  partOf: (part: number, all: number) => `${part} of ${counted(all, 'operation')}`,
+  wholeHistory: 'Verdict',
+  upTo: (line: number) => `Up to line ${grouped(line)}`,
+  theLine: (line: number) => `Line ${grouped(line)}`,
+  linesFrom: (from: number, to: number) => `Lines ${grouped(from)}–${grouped(to)}`,
+  ordered: 'can be put in order',
+  notOrdered: 'can’t',
+  notJudged: 'not judged: nothing after a false answer counts',
+  answers: 'Answered',
+  counts: (ok: number, refused: number, unknown: number) => `${grouped(ok)} ok, ${grouped(refused)} refused, ${grouped(unknown)} unknown`,
+  whole: 'Whole history',
+  wholeDetail: (operations: number, clients: number, lines: number) =>
+    `${counted(operations, 'operation')} of ${counted(clients, 'client')} in ${counted(lines, 'line')}`,
+};
+
+// Other systems' logs on the page. What is said of the logs themselves is in importerWords.ts, which the command line has too.
+
+const roles: Readonly<Record<Role, string>> = {
+  follower: 'follower',
+  preCandidate: 'pre-candidate',
+  candidate: 'candidate',
+  leader: 'leader',
+  learner: 'learner',
+};
+
+const types: Readonly<Record<ForeignMessageType, string>> = {
+  RequestVote: 'request for a vote',
+  RequestVoteReply: 'answer to a request for a vote',
+  PreVote: 'request for a pre-vote',
+  PreVoteReply: 'answer to a request for a pre-vote',
+  AppendEntries: 'AppendEntries',
+  AppendEntriesReply: 'answer to AppendEntries',
+  InstallSnapshot: 'snapshot',
+  InstallSnapshotReply: 'answer to a snapshot',
+  TimeoutNow: 'TimeoutNow',
+  other: 'message',
+};
+
+/** `3 logs of etcd Raft`, or the one file’s name. */
+function title(files: readonly ForeignFile[]): string {
+  const read = files.filter(({ told, isServerLog }) => told > 0 || isServerLog);
+  const [first] = read;
+  if (first === undefined) return 'Nothing';
+  const format = first.format === null ? '' : importers.formats[first.format];
+  if (read.length === 1) return `${printable(first.name, 60)}, ${format}`;
+  return first.format !== 'expression' && read.every((file) => file.format === first.format)
+    ? `${read.length} logs of ${format}`
+    : `${read.length} logs`;
+}
+
+/** What came of all that could be asked. */
+function pill(asked: number, violated: readonly CheckId[], undecided: number, short: boolean): string {
+  const [first] = violated;
+  if (violated.length === 1 && first !== undefined)
+    return first === 'linearizability' ? 'Not linearizable' : `${importers.checks[first]} violated`;
+  if (violated.length > 1) return `${violated.length} of ${asked} violated`;
+  if (asked === 0) return 'No rule to check';
+  return undecided > 0
+    ? `${asked - undecided} of ${asked} hold, ${undecided} undecided`
+    : `${asked} of ${asked}${short ? '' : ' checked rules'} hold`;
+}
+
+export const foreign = {
+  ...importers,
+  history,
+  lostLeader,
+  played,
+  told,
+  roles,
+  types,
+  title,
+  observed: 'observed, not simulated',
+  role: (role: Role | null) => (role === null ? 'role unknown' : roles[role]),
+  term: (term: number | null) => (term === null ? 'term unknown' : `term ${term}`),
+  unknownTerm: '?',
+  /** Of a node on the picture, for who can’t see it. */
+  node: (label: string, { role, term }: Pick<Known, 'role' | 'term'>) =>
+    `${label}, ${role === null ? 'role unknown' : roles[role]}, ${term === null ? 'term unknown' : `term ${term}`}`,
+  noEvent: 'Nothing has happened yet.',
+  votedFor: (label: string) => `voted for ${label}`,
+  votes: (granted: number, refused: number) => `${counted(granted, 'vote')}${refused === 0 ? '' : `, ${refused} refused`}`,
+  picture: 'The nodes at the selected line',
+  dotted: 'Dotted means that no line says it. These logs don’t show timers.',
+  facts: {
+    term: 'term',
+    leader: 'leader',
+    none: 'none known',
+    commit: 'commit index',
+    atLeast: (index: number) => `≥ ${index}`,
+    unknown: 'unknown',
+  },
+  pill,
+  text: {
+    label: 'The logs’ text',
+    files: 'Files',
+    lines: 'Lines of the file',
+    find: (lines: number) => `Find in ${grouped(lines)} lines`,
+    findLabel: 'Find in the text of all files',
+    notFound: 'Nowhere',
+    finding: 'Searching',
+    shown: 'Which lines',
+    all: 'All lines',
+    told: 'Raft only',
+    toldOf: (told: number, lines: number) => `${grouped(told)} of ${grouped(lines)} lines are Raft’s`,
+    nothing: 'This line says nothing about Raft.',
+    sentAt: (type: ForeignMessageType) => `The ${types[type]} was sent at`,
+    arrivedAt: (type: ForeignMessageType) => `The ${types[type]} arrived at`,
+    notArrived: ({ type }: ForeignMessage, to: string) => `No line says that ${to} got the ${types[type]}.`,
+    notSent: ({ type }: ForeignMessage, from: string) => `No line says when ${from} sent the ${types[type]}.`,
+  },
+  asked: {
+    title: 'Rules checked in these logs',
+    detail: 'after every line',
+    unasked: 'Can’t be checked',
+    unaskedDetail: 'no verdict',
+    violated: 'violated',
+    holds: 'holds',
+    undecided: 'not decided',
+    more: (count: number) => `and ${grouped(count)} more`,
+  },
+  logs: {
+    title: 'Raft logs, from what the lines say',
+    none: 'No line says how long a log is.',
+    node: 'Node',
+    there: 'there, its term unknown',
+    entry: (index: number, term: number | null) =>
+      term === null ? `Entry ${index} is there; no line names its term` : `Entry ${index}, term ${term}`,
+    key: 'Numbers are terms. A dotted entry exists, but no line gives its term. Entries up to the bar are committed.',
+  },
+  steps: {
+    back: 'Previous event',
+    on: 'Next event',
+    event: (event: number, of: number) => `event ${grouped(event)} of ${grouped(of)}`,
+  },
+  again: {
+    closed: (names: readonly string[]) =>
+      names.length === 1
+        ? `${printable(names[0] ?? '', 60)} is closed: it’s too large to stay open when the page is reloaded. Choose it again to go on.`
+        : `Your ${names.length} logs are closed: they’re too large to stay open when the page is reloaded. Choose them again to go on.`,
+    choose: 'Choose files…',
+  },
+  troubles: 'About the text',
+  showLine: 'Show the line',
+  lanes: {
+    label: 'The nodes over time',
+    order: 'Some times can’t be compared, so the axis shows only the order.',
+    seconds: 'These lines give only whole seconds. Inside a shaded second, the axis shows only their order.',
+    keys: 'Drag to move, turn the wheel or press + and − to zoom, 0 shows all.',
+    cluster: 'Which cluster',
+  },
+  cluster: (number: number, title: string | null, passed: boolean | null) =>
+    `${title === null ? `Cluster ${number}` : printable(title, 60)}${passed === null ? '' : passed ? ', passed' : ', failed'}`,
+  tabs: {
+    label: 'Views',
+    leader: 'Leader',
+    stage: 'Stage and lines',
+    text: 'Text',
+    picture: 'Nodes',
+    lanes: 'Timeline',
+    history: 'Operations',
+    verdicts: 'Verdicts',
+    run: played.tab,
+  },
+  reading,
+};

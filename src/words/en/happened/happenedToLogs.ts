@@ -1,0 +1,316 @@
+// What happens to logs, snapshots and requests, in sentences.
+
+import type { NoteValues } from '../../../raft/notes.ts';
+import { say } from '../../text.ts';
+import { formatCommand } from '../commandWords.ts';
+import {
+  agree,
+  characters,
+  clip,
+  counted,
+  entries,
+  entry,
+  index,
+  indexRange,
+  milliseconds,
+  node,
+  nodes,
+  readModeWord,
+  requestNouns,
+  roleWord,
+  term,
+} from '../nouns.ts';
+import { replyReason } from '../refusals.ts';
+import { because, compared, type EventSentence, fires, type NoteSite, reached, sentBy, tell, type Tellers } from './eventSentences.ts';
+
+// Replication: heartbeats, appending, committing, applying. P5.3, P5.4.2
+
+export const log = {
+  heartbeatSent: ({ peers }, place) => {
+    const { event, who } = place;
+    const fired = event.kind === 'timer' || event.command?.type === 'heartbeat';
+    if (peers === 0) return because(fires(place, 'heartbeat'), 'there is no other node to send to');
+    // Each once: the network may copy a message at once.
+    const to = new Set(event.sent.flatMap(({ message }) => (message.type === 'AppendEntries' ? [message.to] : [])));
+    const sends = say`sends AppendEntries to ${to.size > 0 ? nodes([...to]) : counted(peers, 'other node')}`;
+    return fired ? because(fires(place, 'heartbeat'), say`it ${sends}`) : tell(say`${who} ${sends}`);
+  },
+  heartbeatAccepted: ({ leader, term: of }, place) =>
+    tell(say`${place.who} accepts ${sentBy(leader, 'heartbeat', place)} from ${term(of)}`),
+  appendRefused,
+  truncated: ({ from, to, haveTerm, newTerm }, { who }) =>
+    because(
+      say`${who} deletes ${entries(from, to)}`,
+      say`its ${entry(from)} is from ${term(haveTerm)}, and the leader’s is from ${term(newTerm)}`,
+      `t${haveTerm} ≠ t${newTerm}`,
+    ),
+  appended: ({ from, to, already }, { who }) => {
+    if (to < from) return because(say`${who} already has ${already === 1 ? 'that entry' : `all ${already} entries`}`, 'nothing to append');
+    return tell(
+      say`${who} appends ${entries(from, to)}`,
+      already > 0 ? `: it already had the ${already === 1 ? 'one' : already} before` : '',
+      indexRange(from, to),
+    );
+  },
+  ackedLess: ({ leader, acked, lastLogIndex }, place) =>
+    because(
+      say`${place.who} acknowledges ${acked === 0 ? 'nothing' : say`only up to ${entry(acked)}`}`,
+      say`its log ends at ${entry(lastLogIndex)}, but ${sentBy(leader, 'AppendEntries', place)} doesn’t cover the rest`,
+      compared(acked, lastLogIndex),
+    ),
+  durable: ({ lastIndex }, { who }) =>
+    tell(lastIndex === 0 ? say`${who}’s write is on disk` : say`${who}’s disk has its log up to ${entry(lastIndex)}`),
+  proposed: (values, place) =>
+    tell(say`${place.who} appends ${whatIsAppended(values, place)} at index ${index(values.index)} in ${term(values.term)}`),
+  proposalRefused: ({ leader, role }, { who }) =>
+    because(
+      say`${who} refuses the client`,
+      say`it is ${role === 'leader' ? 'no longer able to lead' : `a ${roleWord(role)}`} and ${leader === null ? 'knows no leader' : say`names ${node(leader)}`}`,
+    ),
+  proposalLost: ({ index: at }, { who }) =>
+    because(say`${who} can’t tell its client what will happen to ${entry(at)}`, 'it no longer leads'),
+  matchAdvanced: ({ peer, from, to }, { who }) =>
+    because(say`${who} learns that ${node(peer)} has its log up to ${entry(to)}`, `matchIndex was ${from}`, `${from} → ${to}`),
+  ackStale: ({ peer, acked, matchIndex }, place) => {
+    const numbers = `${acked} ≤ ${matchIndex}`;
+    if (place.rule !== 'backtrack') {
+      return because(
+        say`${place.who} learns nothing new`,
+        say`${node(peer)} acknowledges ${entry(acked)}, and matchIndex is already ${matchIndex}`,
+        numbers,
+      );
+    }
+    const done = say`${place.who} ignores ${sentBy(peer, 'refusal', place)}`;
+    return matchIndex === 0 || acked > matchIndex
+      ? because(done, say`it’s no longer waiting for an answer about ${entry(acked)}`)
+      : because(done, say`${node(peer)} has acknowledged its log up to ${index(matchIndex)}, and ${place.who} relies on that`, numbers);
+  },
+  rolledBack: ({ peer, from, to, conflictTerm, conflictIndex }, { who }) => {
+    const theirs =
+      conflictTerm === null
+        ? say`${node(peer)} answered that its log ${conflictIndex === 1 ? 'is empty' : say`ends at ${entry(conflictIndex - 1)}`}`
+        : say`${node(peer)} answered that it has entries from ${term(conflictTerm)} there, starting at ${index(conflictIndex)}`;
+    return because(say`${who} goes back to ${entry(to)} for ${node(peer)}`, theirs, `${from} → ${to}`);
+  },
+  sentAgain: ({ peer, to, silentMs, timeoutMs }, { who }) => ({
+    brief: say`${who} sends ${node(peer)} the unacknowledged entries again`,
+    full: say`${who} hasn’t heard from ${node(peer)} for ${milliseconds(silentMs)}, so it sends its log again, starting with ${entry(to)}.`,
+    numbers: `${milliseconds(silentMs)} ≥ ${milliseconds(timeoutMs)}`,
+  }),
+  commitAdvanced: ({ from, to, copies, needed, leaderCommit, proven }, { who }) => {
+    const which = entries(from + 1, to);
+    if (copies !== null && needed !== null) {
+      const held = say`${counted(copies, 'node has', 'nodes have')} ${to === from + 1 ? 'it' : 'them'}, and ${needed} ${needed === 1 ? 'is' : 'are'} needed`;
+      return because(say`${who} commits ${which}`, held, `${copies} ≥ ${needed}`);
+    }
+    const [told, agreed] = [leaderCommit ?? to, proven ?? to];
+    return because(
+      say`${who} learns that ${which} ${to === from + 1 ? 'is' : 'are'} committed`,
+      say`the leader has committed up to ${index(told)}, and the logs agree up to ${index(agreed)}`,
+      `min(${told}, ${agreed}) = ${to}`,
+    );
+  },
+  commitHeld: ({ index: at, entryTerm, currentTerm }, { who }) =>
+    because(
+      say`${who} may not commit ${entry(at)} by counting copies`,
+      say`the entry is from ${term(entryTerm)}, and ${who} leads ${term(currentTerm)}`,
+      `t${entryTerm} ≠ t${currentTerm}`,
+    ),
+  applied: ({ from, to }, { who }) => tell(say`${who} applies ${entries(from, to)} to its dictionary`, '', indexRange(from, to)),
+} satisfies Partial<Tellers<keyof NoteValues>>;
+
+function appendRefused(values: NoteValues['appendRefused'], place: NoteSite): EventSentence {
+  const { leader, messageTerm, currentTerm, prevLogIndex, prevLogTerm, haveTerm, lastLogIndex } = values;
+  const { rule, who } = place;
+  const done = say`${who} refuses ${sentBy(leader, 'AppendEntries', place)}`;
+  if (rule === 'isStale' || messageTerm < currentTerm) {
+    return because(
+      done,
+      say`the message is from ${term(messageTerm)}, and ${who} is already in ${term(currentTerm)}`,
+      compared(messageTerm, currentTerm),
+    );
+  }
+  const builds = say`it builds on ${entry(prevLogIndex)}`;
+  if (haveTerm !== null) {
+    return because(
+      done,
+      say`${builds} from ${term(prevLogTerm)}, and ${who} has ${term(haveTerm)} there`,
+      `t${prevLogTerm} ≠ t${haveTerm}`,
+    );
+  }
+  const ends = lastLogIndex === 0 ? 'is empty' : say`ends at ${index(lastLogIndex)}`;
+  return because(done, say`${builds}, and ${who}’s log ${ends}`, compared(prevLogIndex, lastLogIndex));
+}
+
+/** The entry itself goes to the disk in the same event. */
+function whatIsAppended(values: NoteValues['proposed'], { event, rule }: NoteSite): string {
+  const written = event.persist.flatMap(({ append }) => append).find((each) => each.index === values.index);
+  if (written !== undefined && written.command !== null) return clip(formatCommand(written.command));
+  if (rule === 'configTakesEffect') return 'a configuration';
+  if (values.request === null) return 'a no-op';
+  if (event.command?.type === 'propose') return clip(formatCommand(event.command.command));
+  return event.command?.type === 'read' ? 'the read' : 'the client’s command';
+}
+
+// Snapshots: taking, sending and installing them. P7, T5
+
+export const snapshots = {
+  snapshotTaken: ({ from, to, bytes }, { who }) =>
+    because(
+      say`${who} takes a snapshot up to ${index(to)}`,
+      say`the snapshot has ${counted(bytes, 'character')}, and ${entries(from + 1, to)} ${agree(to - from, 'is', 'are')} discarded`,
+      `${from} → ${to}`,
+    ),
+  compactRefused: ({ upTo, lastApplied, snapshotIndex }, { who }) => {
+    if (upTo === 0) return because(say`${who} takes no snapshot`, 'nothing is applied yet', `${upTo} ≤ ${snapshotIndex}`);
+    const done = say`${who} takes no snapshot up to ${index(upTo)}`;
+    return upTo > lastApplied
+      ? because(
+          done,
+          say`it has applied ${lastApplied === 0 ? 'nothing yet' : say`entries up to ${index(lastApplied)} only`}`,
+          compared(upTo, lastApplied),
+        )
+      : because(done, say`its last one already goes up to ${index(snapshotIndex)}`, `${upTo} ≤ ${snapshotIndex}`);
+  },
+  snapshotSent: ({ peer, lastIncludedIndex, nextIndex, offset, bytes, total }, { who }) => {
+    const compacted = nextIndex <= lastIncludedIndex;
+    const numbers = compacted ? `${nextIndex} ≤ ${lastIncludedIndex}` : null;
+    const chunk = `${characters(offset, bytes)} of ${total}`;
+    if (offset > 0)
+      return because(say`${who} sends ${node(peer)} the next chunk of its snapshot up to ${index(lastIncludedIndex)}`, chunk, numbers);
+    const why = compacted ? say`needs ${entry(nextIndex)}, which is no longer in the log` : 'hasn’t answered it yet';
+    return because(
+      say`${who} sends ${node(peer)} its snapshot up to ${index(lastIncludedIndex)}`,
+      say`${node(peer)} ${why}${bytes < total ? `; this is ${chunk}` : ''}`,
+      numbers,
+    );
+  },
+  chunkTaken: ({ leader, lastIncludedIndex, offset, bytes, done }, place) => {
+    const snapshot = say`${sentBy(leader, 'snapshot', place)} up to ${index(lastIncludedIndex)}`;
+    return done
+      ? because(say`${place.who} has all of ${snapshot}`, counted(offset + bytes, 'character'))
+      : tell(say`${place.who} keeps ${characters(offset, bytes)} of ${snapshot}`, ', and asks for the next');
+  },
+  chunkRefused: ({ leader, messageTerm, currentTerm, lastIncludedIndex, offset, expected }, place) => {
+    const { rule, who } = place;
+    const snapshot = sentBy(leader, 'snapshot', place);
+    return rule === 'isStale'
+      ? because(
+          say`${who} refuses ${snapshot}`,
+          say`the message is from ${term(messageTerm)}, and ${who} is already in ${term(currentTerm)}`,
+          compared(messageTerm, currentTerm),
+        )
+      : because(
+          say`${who} can’t use this chunk of ${snapshot} up to ${index(lastIncludedIndex)}`,
+          say`it begins with character ${offset + 1}, and ${who} waits for character ${expected + 1}`,
+          `${offset} ≠ ${expected}`,
+        );
+  },
+  snapshotInstalled,
+  snapshotStale: ({ lastIncludedIndex, commitIndex }, { who }) =>
+    because(
+      say`${who} doesn’t need the snapshot up to ${index(lastIncludedIndex)}`,
+      say`it has committed up to ${index(commitIndex)} already`,
+      `${lastIncludedIndex} ≤ ${commitIndex}`,
+    ),
+} satisfies Partial<Tellers<keyof NoteValues>>;
+
+function snapshotInstalled(values: NoteValues['snapshotInstalled'], { who }: NoteSite): EventSentence {
+  const { lastIncludedIndex, lastIncludedTerm, haveTerm, kept, dropped } = values;
+  const done = say`${who} installs the snapshot up to ${index(lastIncludedIndex)}`;
+  const after = (count: number, one: string, many: string) =>
+    `the ${count === 1 ? 'entry' : `${count} entries`} after it ${agree(count, one, many)}`;
+  if (haveTerm === null) {
+    if (dropped === 0) return because(done, 'its log ended before that, and its dictionary now comes from the snapshot');
+    return because(done, `its log has nothing there, and ${after(dropped, 'is deleted', 'are deleted')} as well`);
+  }
+  const has = say`its log has ${term(haveTerm)} there`;
+  if (haveTerm === lastIncludedTerm) {
+    const numbers = `t${haveTerm} = t${lastIncludedTerm}`;
+    if (dropped > 0) return because(done, say`though ${has} as well, ${after(dropped, 'is deleted', 'are deleted')}`, numbers);
+    return because(done, say`${has} as well, and ${kept === 0 ? 'nothing comes after it' : after(kept, 'stays', 'stay')}`, numbers);
+  }
+  const rest =
+    kept > 0
+      ? `yet ${after(kept, 'stays', 'stay')}`
+      : dropped === 0
+        ? 'so the whole log is deleted'
+        : `and ${after(dropped, 'is deleted', 'are deleted')} as well`;
+  return because(done, say`${has}, not ${lastIncludedTerm}, ${rest}`, `t${haveTerm} ≠ t${lastIncludedTerm}`);
+}
+
+// What clients ask for: reads, sessions, and requests that are refused or lost. P8, T6.3, T6.4
+
+/** Most characters of a key or a client's name inside a sentence. */
+const NAME = 24;
+
+export const requests = {
+  requestRefused: ({ op, reason }, { who }) => because(say`${who} refuses the ${requestNouns[op]}`, replyReason(reason)),
+  requestLost: ({ op }, { who }) =>
+    op === 'read'
+      ? because(say`${who} drops its client’s read`, 'it no longer leads, so it can’t confirm the value')
+      : because(say`${who} can’t tell what will happen to the ${requestNouns[op]}`, 'it no longer leads'),
+  readStarted: ({ key, mode, readIndex, round }, { who }) => {
+    const done = say`${who} takes a ${readModeWord(mode)} read of ${clip(key, NAME)}`;
+    if (readIndex === null) return because(done, 'it waits until an entry from its own term is committed');
+    const applied = readIndex === 0 ? '' : say`${entry(readIndex)} is applied and `;
+    return because(done, say`it answers when ${applied}a majority has confirmed in round ${round} that it still leads`);
+  },
+  readWaits: ({ commitTerm, currentTerm }, { who }) => {
+    const last = commitTerm === 0 ? 'it has committed nothing yet' : say`its last committed entry is from ${term(commitTerm)}`;
+    return because(
+      say`${who} may not answer reads yet`,
+      say`${last}, and it leads ${term(currentTerm)}`,
+      `t${commitTerm} ≠ t${currentTerm}`,
+    );
+  },
+  leaseMissing: ({ leaseMs, sinceMs }, { who }) => {
+    const asks = '. It asks a majority instead';
+    const done = say`${who} holds no lease`;
+    if (sinceMs === null) return because(done, `none of its heartbeat rounds gives it one${asks}`);
+    const [since, lasts] = [milliseconds(sinceMs), milliseconds(leaseMs)];
+    return because(
+      done,
+      `the last round that a majority answered began ${since} ago, and a lease lasts ${lasts}${asks}`,
+      `${since} ≥ ${lasts}`,
+    );
+  },
+  readServed,
+  sessionOpened: ({ client, index: at }, { who }) =>
+    because(say`${who} opens a session for ${clip(client, NAME)}`, say`${entry(at)} is its first command`),
+  sessionExpired: ({ client, usedAt }, { who }) =>
+    because(
+      say`${who} lets the session of ${clip(client, NAME)} expire`,
+      say`it was used last at ${entry(usedAt)}, longer ago than any other`,
+    ),
+  commandRepeated: ({ client, seq, lastSeq, index: at }, { who }) =>
+    because(
+      say`${who} doesn’t apply ${entry(at)} again`,
+      `it is command ${seq} of ${clip(client, NAME)}, whose session has had command ${lastSeq}. The client gets the same answer again`,
+      `${seq} ≤ ${lastSeq}`,
+    ),
+  sessionRefused: ({ index: at, reason }, { who }) => because(say`${who} doesn’t apply ${entry(at)}`, replyReason(reason)),
+} satisfies Partial<Tellers<keyof NoteValues>>;
+
+function readServed(
+  { key, mode, lastApplied, confirmed, needed, sinceMs, leaseMs }: NoteValues['readServed'],
+  { who }: NoteSite,
+): EventSentence {
+  const done = say`${who} reads ${clip(key, NAME)} from its dictionary`;
+  const state = lastApplied === 0 ? 'nothing is applied yet' : say`it has applied up to ${index(lastApplied)}`;
+  if (confirmed !== null && needed !== null) {
+    const still = `${counted(confirmed, 'voter says', 'voters say')} that it still leads, ${needed} ${needed === 1 ? 'is' : 'are'} needed`;
+    return because(done, say`${still}, and ${state}`, reached(confirmed, needed));
+  }
+  if (sinceMs !== null && leaseMs !== null) {
+    const [since, lasts] = [milliseconds(sinceMs), milliseconds(leaseMs)];
+    return because(
+      say`${done} by its lease`,
+      `the last round that a majority answered began ${since} ago, and the lease lasts ${lasts}`,
+      `${since} < ${lasts}`,
+    );
+  }
+  return mode === 'local'
+    ? because(say`${done} without asking another node`, say`${state}, and the value may be stale`)
+    : because(done, state);
+}

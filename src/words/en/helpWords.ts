@@ -1,0 +1,156 @@
+// Finding one's way: the help and the command palette.
+
+import type { SearchVocabulary } from '../../base/search.ts';
+import type { NodeId } from '../../raft/types.ts';
+import type { RunCommand } from '../../trace/command.ts';
+import type { EventId, VirtualMs } from '../../trace/names.ts';
+import { describeRunCommand } from './commandWords.ts';
+import { capital } from './nouns.ts';
+
+/** How the page is worked, and how its pictures are read; the keys are in `actionWords.ts`. */
+export const help = {
+  title: 'How this page works',
+  detail: 'Every node runs all of Raft in its own worker. The same seed, cluster and actions always give the same run.',
+  marksTitle: 'What the marks mean',
+  allKeys: 'All keys',
+  close: 'Close',
+  /** What a mark is, and what to know about it. */
+  marks: {
+    computer: ['Each disc is a computer.', 'Raft calls it a node. Click one to ask what it’s doing.'],
+    term: ['The number is the term.', 'It goes up with every election.'],
+    leader: ['A filled disc is the leader.', 'It takes your writes and copies them to the others.'],
+    oldLeader: ['Stripes mark an old leader.', 'It thinks it leads, but it can’t commit anything new.'],
+    candidate: ['Dashes mark a candidate.', 'It asks for votes. Each tick beside it is a yes.'],
+    crashed: ['This node has crashed.', 'Its disk is still there, and you can restart it.'],
+    timer: ['The ring is a timer.', 'If it runs out before the next heartbeat, the node asks for votes.'],
+    squares: ['The squares are a node’s log.', 'Each is one entry. The filled ones are committed.'],
+    entries: ['This message carries entries.', 'The leader is copying its log to another node.'],
+    request: ['A diamond asks for a vote.', 'The answer comes back with a tick or a cross.'],
+    heartbeat: ['A dot is a heartbeat.', 'It says that the leader is still there. A hollow dot is the answer.'],
+    cut: ['This line is a cut.', 'Messages can’t cross it. Drag its end to move it.'],
+    link: ['A line is a network link.', 'Click it to cut it.'],
+    cell: ['A box is an entry in a log.', 'It has the colour of the term in which it was written.'],
+    time: ['This is the run so far.', 'Drag it to go back in time.'],
+  },
+  pointer: 'Pointer',
+  /** What the pointer does, and what comes of it. */
+  gestures: [
+    { what: 'Click', sentence: 'Select a node, message, link, entry or event to have it explained.' },
+    { what: 'Right-click', sentence: 'See what you can do with a node, a message or a link. A long press works too.' },
+    { what: 'Drag a message', sentence: 'Move it back along its link to delay it, or off the link to drop it. Alt-click duplicates it.' },
+    { what: 'Alt-drag', sentence: 'Draw a line across the stage to cut the links that it crosses.' },
+    {
+      what: 'Drag the time axis',
+      sentence: 'Go to any moment. The wheel zooms. If you act in the past, a branch starts and the old future is kept.',
+    },
+  ],
+  version: (version: string) => `This is version ${version}.`,
+  offline: 'Using it offline',
+  kept: 'This browser has the whole page, so it also works offline.',
+  reading: 'Reading the picture',
+  readings: [
+    'A node’s shape shows its role. Its number and its colour show its term.',
+    'A filled entry is committed. An outlined one is on disk, and a dashed one is only in memory. Stripes mark an entry or a leader that will be replaced. Red marks a lost message, a crash or a broken property.',
+  ],
+};
+
+// Finding anything: the palette, and the words that it and the library's search know.
+
+/** What students type, and the runs and lessons that they're looking for, mostly by the names of their files. */
+const vocabulary: SearchVocabulary = {
+  fillers: ['a', 'an', 'the', 'what', 'how', 'is', 'are', 'does', 'do', 'i', 'my', 'to', 'of', 'if', 'when', 'happens', 'mean'],
+  synonyms: [
+    {
+      typed: ['split brain', 'two leaders', 'multiple leaders', 'zombie', 'stale leader'],
+      means: ['partition-minority', 'old-leader-returns', 'cut-in-two', 'half-is-enough', 'three-leaders', 'paused-leader'],
+    },
+    {
+      typed: ['partition', 'netsplit', 'network split', 'network fail', 'isolat', 'disconnect', 'unreachable', 'cut off'],
+      means: ['partition-minority', 'cut-in-two', 'one-way-cut', 'old-leader-returns', 'check-quorum'],
+    },
+    {
+      typed: [
+        'failover',
+        'fail over',
+        'leader die',
+        'leader dead',
+        'leader fail',
+        'leader crash',
+        'leader down',
+        'kill',
+        'outage',
+        'reelect',
+      ],
+      means: ['raftos-lab', 'the-lab', 'crash the leader', 'old-leader-returns', 'paused-leader', 'who-may-win'],
+    },
+    {
+      typed: ['lost data', 'lose data', 'losing data', 'data loss', 'lost write', 'lose write', 'vanish', 'disappear', 'entry gone'],
+      means: [
+        'old-leader-returns',
+        'figure-8-overwritten',
+        'lose-a-write',
+        'commits-old-term',
+        'crash-before-fsync',
+        'returns-with-empty-disk',
+      ],
+    },
+    {
+      typed: ['rollback', 'roll back', 'truncat', 'diverg', 'inconsistent', 'log repair'],
+      means: ['append-replaces', 'figure-7', 'rebuild-slow', 'rebuild-fast', 'backtracking', 'old-leader-returns'],
+    },
+    { typed: ['quorum', 'fault toleran', 'how many nodes'], means: ['majority', 'why-agree-at-all', 'half-is-enough'] },
+    { typed: ['tie', 'deadlock', 'livelock', 'stalemate'], means: ['split-vote', 'random-timeouts'] },
+    {
+      typed: ['flapping', 'election storm', 'disrupt', 'unstable'],
+      means: ['rejoin-without-prevote', 'keeping-a-leader', 'removed-node-disturbs', 'stickiness'],
+    },
+    { typed: ['replicat'], means: ['a-write', 'append-extends', 'sent-again', 'flow-control'] },
+    { typed: ['compaction', 'log grow', 'checkpoint'], means: ['snapshots', 'snapshot'] },
+    {
+      typed: ['reconfig', 'membership', 'scale', 'add server', 'remove server'],
+      means: ['new-members', 'add-node', 'joint-consensus', 'single-server-change', 'removed-leader'],
+    },
+    { typed: ['idempoten', 'dedup', 'duplicate'], means: ['exactly-once', 'clients-retry', 'no-deduplication'] },
+    { typed: ['lineariz', 'linearis', 'dirty read', 'old value', 'consistency'], means: ['local-read', 'read-index', 'lease-broken'] },
+    { typed: ['persist', 'durab', 'power', 'reboot'], means: ['the-disk', 'crash-before-fsync', 'vote-once', 'forgets-its-vote'] },
+    { typed: ['freeze', 'frozen', 'hang', 'garbage collect', 'gc'], means: ['paused-leader'] },
+    { typed: ['skew', 'ntp'], means: ['lease-drift', 'lease-broken'] },
+    { typed: ['packet', 'flaky'], means: ['sent-again', 'lost-vote', 'duplicate-and-reordered'] },
+  ],
+};
+
+export const find = {
+  vocabulary,
+  title: 'Find anything',
+  hint: 'crash, split brain, 12.4 s, set x=1 …',
+  list: 'Results',
+  looking: 'Looking through lessons and stories…',
+  nearest: 'Nothing matches. These come closest',
+  groups: { show: 'Show', do: 'Do', open: 'Open', page: 'Page', more: 'Everything else' },
+  /** An action's name as its label, and what follows in grey. */
+  split: (name: string) => {
+    const [label = '', ...rest] = name.split(': ');
+    return { label, detail: rest.join(': ') };
+  },
+  parts: {
+    logs: { label: 'Logs', detail: 'what each node has on disk' },
+    timeline: { label: 'Timeline', detail: 'who led when, and every message' },
+    events: { label: 'Events', detail: 'one line each' },
+    console: { label: 'Consoles', detail: 'as in a terminal' },
+    clients: { label: 'Clients', detail: 'every request and its answer' },
+    figure2: { label: 'Figure 2', detail: 'the paper’s rules as they fire' },
+  },
+  knows: { label: 'What the leader knows', detail: 'matchIndex, nextIndex' },
+  properties: { label: 'Properties', detail: 'Raft’s invariants, and whether they hold' },
+  network: { label: 'Network and disks', detail: 'latency, loss, delays' },
+  ownLogs: { label: 'Logs of your own cluster', detail: 'etcd, hashicorp/raft, Jepsen' },
+  file: { label: 'A saved run', detail: 'from a file' },
+  meaning: (word: string) => `What “${word}” means`,
+  select: (node: NodeId) => `Select ${node}`,
+  command: (command: RunCommand) => capital(describeRunCommand(command)),
+  partition: (shape: string, sides: readonly number[]) => `Partition: ${shape}${sides.length === 0 ? '' : `, ${sides.join(' | ')}`}`,
+  open: (name: string) => `Open “${name}”`,
+  lesson: (name: string) => `Lesson “${name}”`,
+  toTime: (time: VirtualMs) => `Go to ${time / 1000} s`,
+  toEvent: (event: EventId) => `Go to event ${event}`,
+};

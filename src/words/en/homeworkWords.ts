@@ -1,0 +1,219 @@
+/** Homework: the task and its goals, what is said of an answer, and the table of many. */
+import { grouped, seconds } from '../../base/numberText.ts';
+import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { Judged, NoVerdict } from '../../session/homework/batch.ts';
+import type { ActionKind, TaskGoal } from '../../session/homework/task.ts';
+import type { GoalReached, Reached, TaskVerdict } from '../../session/homework/judgeAnswer.ts';
+import { plain, say, type Sentences, type Text, told } from '../text.ts';
+import { clip, counted, entry, inWords, node, term } from './nouns.ts';
+import { linkTrouble } from './linkTrouble.ts';
+
+const actionNames: Readonly<Record<ActionKind, string>> = {
+  request: 'send requests',
+  crash: 'crash',
+  restart: 'restart',
+  pause: 'pause',
+  cut: 'cut and heal',
+  timeout: 'fire timers',
+  message: 'touch messages',
+  members: 'change members',
+  clients: 'start clients',
+  conditions: 'network, disk, clocks',
+};
+
+const goals: Sentences<TaskGoal> = {
+  leader: ({ node: id }) => say`${node(id)} is leader`,
+  leaders: ({ count }) =>
+    count === 0 ? ['no node is leader'] : [`${inWords(count)} ${count === 1 ? 'node is leader' : 'nodes are leader at once'}`],
+  down: ({ node: id }) => say`${node(id)} is down`,
+  term: (goal) => say`a node has reached ${term(goal.term)}`,
+  committed: ({ node: id, index }) => say`${node(id)}’s commitIndex has reached ${index}`,
+  committedByAll: ({ index }) => say`every node’s commitIndex has reached ${index}`,
+  entry: (goal) => say`${node(goal.node)} holds ${entry(goal.index)} from ${term(goal.term)}`,
+  gone: (goal) => say`no node holds ${entry(goal.index)} from ${term(goal.term)}`,
+  value: ({ node: id, key, value }) => say`${clip(key, 30)} is ${clip(value, 30)} on ${node(id)}`,
+  broken: ({ property }) => say`${property} is violated`,
+};
+
+function goal(of: TaskGoal): Text {
+  return told(goals, of);
+}
+
+const missing = ({ goals: all }: Reached): GoalReached | undefined => all.find(({ holds }) => !holds);
+const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+/** Of a name in a sentence. */
+const called = (name: string): string => clip(name, 40);
+
+/** What there is to look at, without a full stop; empty: nothing. */
+const notes: Sentences<TaskVerdict | NoVerdict> = {
+  passed: () => [],
+  notYet: (reached) => {
+    const lacks = missing(reached);
+    return lacks === undefined ? [] : say`${lacks.first === null ? 'not reached' : 'reached, but undone later'}: ${goal(lacks.goal)}`;
+  },
+  overLimit: ({ of, most }) => (of === 'actions' ? say`more than ${counted(most, 'action')}` : say`longer than ${seconds(most)} s`),
+  notAllowed: ({ number, action }) => say`action ${number}, “${actionNames[action]}”, isn’t allowed`,
+  otherTask: ({ title }) => say`an answer to another task, “${clip(title, 60)}”`,
+  otherSeed: ({ of }) => (of === null ? say`the seed doesn’t belong to this name` : say`made with ${called(of)}’s seed`),
+  otherStart: () => say`the run was changed before the task begins`,
+  otherCore: ({ core }) => say`made by version ${core} of the core, which plays it differently`,
+  tooLong: ({ most }) => say`more than ${grouped(most)} events`,
+  unreadable: ({ trouble }) => [trouble === null ? 'not a link to an answer' : linkTrouble(trouble).replace(/\.$/, '')],
+  missing: () => say`no link`,
+};
+
+function sameNote({ same, verdict }: Pick<Judged, 'same' | 'verdict'>): string | null {
+  if (same === null) return null;
+  const count = 'actions' in verdict ? counted(verdict.actions, 'action') : 'actions';
+  return same.times ? `same ${count} at the same times as ${called(same.as)}` : `same ${count} as ${called(same.as)}`;
+}
+
+const verdicts: Readonly<Record<(TaskVerdict | NoVerdict)['kind'], string>> = {
+  passed: 'passed',
+  notYet: 'not yet',
+  overLimit: 'over the limit',
+  notAllowed: 'not allowed',
+  otherTask: 'other task',
+  otherSeed: 'other seed',
+  otherStart: 'other start',
+  otherCore: 'other version',
+  tooLong: 'too long',
+  unreadable: 'unreadable',
+  missing: 'missing',
+};
+
+const columns = { name: 'name', verdict: 'verdict', actions: 'actions', time: 'virtual s', note: 'to look at' };
+
+/** Of an answer whose name nobody knows. */
+const nameless = (row: number): string => `row ${row}`;
+
+/** What there is to look at in one answer; empty: nothing. */
+function note(judged: Pick<Judged, 'verdict' | 'same' | 'linkNames'>): string {
+  const { verdict, linkNames } = judged;
+  return [plain(told(notes, verdict)), linkNames === null ? null : `the link is ${called(linkNames)}’s`, sameNote(judged)]
+    .filter(Boolean)
+    .join('; ');
+}
+
+const quoted = (kinds: readonly ActionKind[]): string => kinds.map((kind) => `“${actionNames[kind]}”`).join(', ');
+
+export const homework = {
+  title: 'Homework',
+  goal,
+  actionNames,
+  verdict: verdicts,
+  note,
+  columns,
+  /** For other programs, with the names of its columns first. */
+  table: (rows: readonly Judged[]): (string | number | null)[][] => [
+    Object.values(columns),
+    ...rows.map((judged) => {
+      const { verdict, name, row } = judged;
+      const counted = 'actions' in verdict ? [verdict.actions, Number(seconds(verdict.ms))] : [null, null];
+      return [name ?? nameless(row), verdicts[verdict.kind], ...counted, note(judged)];
+    }),
+  ],
+  nameless,
+  time: (ms: VirtualMs) => seconds(ms),
+
+  /** The task as a form. */
+  form: {
+    title: 'Task',
+    detail: 'The task starts from the open run. It’s all in the link, and nothing is uploaded.',
+    another: 'New task',
+    name: 'title',
+    text: 'what to do',
+    start: 'starts at',
+    at: (ms: VirtualMs, event: EventId) => (event === 0 ? 'the beginning of the run' : `${seconds(ms)} s, event ${event}`),
+    startHere: 'Start where the run stands now',
+    goals: 'passed when, all at once',
+    add: 'Add a goal…',
+    holdsNow: 'Holds now',
+    notYet: 'Doesn’t hold now',
+    remove: (text: string) => `Remove: ${text}`,
+    holds: 'holds now',
+    allowed: 'may be used',
+    most: 'at most',
+    mostActions: 'actions',
+    mostSeconds: 'virtual seconds',
+    ownSeeds: 'Another seed for each name',
+    ownSeedsDetail: 'Each student’s cluster starts the same and then runs differently, so a copied answer won’t work.',
+    noOwnSeeds: 'No other seed leads to this moment, so all students would get the same one. Start earlier to change that.',
+    tryIt: 'Try it',
+    copy: 'Copy the task’s link',
+    copied: 'Copied',
+    needs: {
+      title: 'Give the task a title first.',
+      goal: 'Add a goal first.',
+      node: 'A goal names a node that isn’t there at the start. Remove that goal, or start at another moment.',
+      done: 'All goals are already reached at the start. Start earlier, or add another goal.',
+      long: (most: number) => `A task can begin at most ${grouped(most)} events into a run. Start earlier.`,
+      number: 'Enter a limit above 0, or leave the field empty.',
+    },
+  },
+
+  /** Many answers. */
+  answers: {
+    title: 'Answers',
+    detail:
+      'Paste one link per line, or a table with a column of links. Include the task’s link to choose the task. Otherwise the task with the most answers counts.',
+    judged: (count: number, title: string | null, real: string) =>
+      `${counted(count, 'answer')}${title === null ? '' : ` to “${title}”`}, judged in ${real} s on this device`,
+    judging: (done: number, of: number) => `Judging ${done} of ${of}`,
+    field: 'Links or a table',
+    judge: 'Judge answers',
+    file: 'From a file…',
+    other: 'Paste others',
+    save: 'Save as CSV',
+    none: 'This text has no link to an answer. Such a link begins with the page’s address and has #v1.a. in it.',
+    nothing: 'Paste something first.',
+    passed: 'passed',
+    notYet: 'not yet',
+    notCounted: 'not counted',
+    figures: (fewest: number, median: number) => `fewest actions ${fewest}, median ${median}`,
+    open: (name: string) => `Open the run of ${name}`,
+    openShort: 'Open run',
+    fileName: 'homework.csv',
+  },
+
+  /** Beside the run, for who does it. */
+  task: {
+    label: 'Homework',
+    reset: 'Begin the task again',
+    yourName: 'Your name',
+    nameWhy: 'Your name goes into your answer’s link, and nowhere else.',
+    begin: 'Begin',
+    nameFirst: 'Write your name first.',
+    goals: 'Goals',
+    of: 'of',
+    /** Of a goal whose tick came off again. */
+    was: 'This was done, but it has been undone since.',
+    actions: (count: number, most: number | null) => (most === null ? `your actions ${count}` : `your actions ${count} of ${most}`),
+    time: (ms: VirtualMs, most: VirtualMs | null) => (most === null ? `${seconds(ms)} s` : `${seconds(ms)} of ${seconds(most)} s`),
+    allowed: (kinds: readonly ActionKind[], others: readonly ActionKind[]) => {
+      if (others.length === 0) return 'You may use everything.';
+      return others.length < kinds.length
+        ? `You may not use ${quoted(others)}.`
+        : `You may only ${kinds.length === 0 ? 'let time run' : `use ${quoted(kinds)}`}.`;
+    },
+    notAllowed: (kind: ActionKind) => `“${actionNames[kind]}” isn’t allowed here. Undo takes it back.`,
+    before: 'The task begins later in this run. What you do here doesn’t count.',
+    done: 'You’ve reached all goals. Hand in your answer.',
+    handIn: 'Hand in',
+    handInAgain: 'Hand in again',
+    handed: 'Send this link to your teacher. It contains your name and what you did.',
+    notMade: 'The run isn’t ready yet. Try again in a moment.',
+    answerOf: (name: string) => `${name}’s answer`,
+    judging: 'Judging…',
+    firstAt: (ms: VirtualMs) => `${seconds(ms)} s`,
+    goTo: (text: string) => `Go to when this first held: ${text}`,
+    all: 'All answers',
+  },
+  /** One answer, as a sentence. */
+  said: (verdict: TaskVerdict) => {
+    const about = plain(told(notes, verdict));
+    if (verdict.kind === 'passed') return `Passed with ${counted(verdict.actions, 'action')}, ${seconds(verdict.ms)} s after the start.`;
+    return verdict.kind === 'notYet' ? `Not yet. ${capital(about)}.` : `This doesn’t count: ${about}.`;
+  },
+  noTask: 'The task in this link can’t be started. Ask your teacher for the link again.',
+};

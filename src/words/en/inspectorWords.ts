@@ -1,0 +1,334 @@
+// The panel about what is selected: its heads, its tables and what can be done. The answers to Why stand elsewhere.
+
+import type { Progress } from '../../raft/state.ts';
+import type { ClientId, LogIndex, NodeId, RequestId, Term } from '../../raft/types.ts';
+import type { Frame, NodeFrame } from '../../session/contract/frame.ts';
+import { isOldLeader, lastLogIndex } from '../../session/facts/clusterFacts.ts';
+import { halvesOf } from '../../session/facts/members/memberFacts.ts';
+import type { Slowness } from '../../trace/command.ts';
+import type { MessageId } from '../../trace/names.ts';
+import { formatCommand, formatMsRange } from './commandWords.ts';
+import { slownessText } from './happened/acts.ts';
+import { configLabel, counted, indexRange, inTime, readModeWord } from './nouns.ts';
+
+// Nodes and moments, as the inspector names them.
+
+/** Virtual time in seconds, to the millisecond: `12.480`. */
+function seconds(time: number): string {
+  return (time / 1000).toFixed(3);
+}
+
+/** How long until `at`, for a line that is written every frame: `in 42 ms`, `now`. */
+export function until(at: number, now: number): string {
+  const left = at - now;
+  if (left <= 0) return 'now';
+  return inTime(left);
+}
+
+/** `follower`, `old leader`, `crashed`, `paused leader`. */
+function roleWord(node: NodeFrame, frame: Frame): string {
+  if (node.status === 'down') return node.error === null ? 'crashed' : 'stopped';
+  const role = isOldLeader(node, frame) ? 'old leader' : node.role === 'preCandidate' ? 'pre-candidate' : node.role;
+  return node.status === 'paused' ? `paused ${role}` : role;
+}
+
+/** `S5, leader of term 4`. */
+export function nodeTitle(node: NodeFrame, frame: Frame): string {
+  const word = roleWord(node, frame);
+  return node.role === 'leader' || node.role === 'candidate'
+    ? `${node.id}, ${word} ${node.role === 'leader' ? 'of' : 'for'} term ${node.currentTerm}`
+    : `${node.id}, ${word} in term ${node.currentTerm}`;
+}
+
+/** The part of the log that is on disk: `≤12, 13–18`, `none`. */
+export function logOnDisk(node: NodeFrame): string {
+  return ranges(node.snapshotIndex, node.snapshotIndex + 1, Math.min(node.durableIndex, lastLogIndex(node)));
+}
+
+/** The part of the log that is in memory only. */
+export function logInMemory(node: NodeFrame): string {
+  return ranges(0, Math.max(node.durableIndex, node.snapshotIndex) + 1, lastLogIndex(node));
+}
+
+function ranges(snapshot: number, from: number, to: number): string {
+  const words = [snapshot > 0 ? `≤${snapshot}` : null, to >= from ? indexRange(from, to) : null].filter((each) => each !== null);
+  return words.length === 0 ? 'none' : words.join(', ');
+}
+
+/** How many voters have answered heartbeat round `round`, per half: `2 of 3`, `2 of 3 and 1 of 2`. T6.4 */
+export function confirmations(node: NodeFrame, round: number): string {
+  const has = (id: string) => id === node.id || (node.progress[id]?.ackedRound ?? 0) >= round;
+  return halvesOf(node.config)
+    .map(({ voters, majority }) => `${voters.filter(has).length} of ${majority}`)
+    .join(' and ');
+}
+
+/** 10240 as `10,240`, the same in every locale. */
+export function grouped(count: number): string {
+  return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
+}
+
+export const inspector = {
+  close: 'Close',
+  seconds,
+  until,
+  expected: 'Expected: ',
+  howItCame: 'How it came about',
+  followed: 'What followed',
+  sameMoment: 'At the same moment',
+  /** Spoken before a rule that was looked at. */
+  rules: { decides: 'This rule decides. ', passes: '', moot: 'Not reached. ', fact: '' },
+  latest: {
+    kicker: (time: number) => `Latest decision, at ${seconds(time)} s`,
+    none: {
+      kicker: 'Why?',
+      title: 'Nothing has been decided yet',
+      text: 'Press play, or select a node, a message or an entry to ask about it.',
+    },
+  },
+  event: {
+    kicker: (id: number, time: number, happened: boolean) => `Event ${id} at ${seconds(time)} s${happened ? '' : ', not yet'}`,
+    gone: (id: number) => ({
+      kicker: `Event ${id}`,
+      title: 'Out of reach',
+      text: 'This event is too far from the moment on screen. Go closer to it on the timeline.',
+    }),
+    sentLabel: 'Messages sent',
+    sent: 'Sent',
+    lost: 'lost ',
+  },
+  entry: {
+    kicker: (index: LogIndex, node: NodeId) => `Entry ${index} of ${node}`,
+    gone: (index: LogIndex, node: NodeId) => ({ title: `Nothing at ${index}`, text: `${node} has no entry ${index} at this moment.` }),
+    inSnapshot: (index: LogIndex) => `Entry ${index}, in the snapshot`,
+    title: (command: string, term: Term) => `${command} from term ${term}`,
+    fates: {
+      committed: 'committed',
+      believed: 'believed committed',
+      durable: 'on disk, not committed',
+      memory: 'not yet on disk',
+      doomed: 'will be overwritten',
+    },
+    index: (index: LogIndex) => `Index ${index}`,
+    there: 'there',
+    term: 'term',
+    /** What a node has at the index. */
+    holds: { disk: 'on disk', memory: 'in memory', snapshot: 'snapshot', other: 'another', none: 'none' },
+    client: 'Its client is waiting.',
+    inFull: 'The command in full',
+    command: formatCommand,
+  },
+  incoming: {
+    title: (node: NodeId, count: number) => `On the way to ${node}: ${count}`,
+    /** `afterMs`: until it arrives; null: it waits until somebody delivers it. */
+    when: (from: NodeId, afterMs: number | null) =>
+      `${from}, ${afterMs === null ? 'by hand' : `in ${Math.max(0, Math.round(afterMs))} ms`}`,
+    more: (count: number) => `and ${count} more`,
+  },
+  link: {
+    kicker: 'Link',
+    title: (a: NodeId, b: NodeId, state: 'cut' | 'half' | 'open') =>
+      `${a} – ${b}, ${{ cut: 'cut', half: 'one way only', open: 'open' }[state]}`,
+    direction: 'Direction',
+    state: 'state',
+    states: { cut: 'cut', open: 'open' },
+    onTheWay: 'on the way',
+    latency: 'latency',
+    range: formatMsRange,
+    latencyHint: 'This is the whole network’s latency. A single link may differ.',
+    lostInCut: 'A message on a cut link is lost, and its sender isn’t told.',
+    cutBoth: 'Cut both ways',
+    healBoth: 'Heal both ways',
+    act: (cut: boolean, from: NodeId, to: NodeId) => `${cut ? 'Heal' : 'Cut'} ${from} → ${to}`,
+    messages: 'Messages on this link',
+    messagesTitle: 'On the way',
+  },
+  message: {
+    gone: (id: MessageId) => ({
+      kicker: 'Message',
+      title: `Message ${id}`,
+      text: 'This message is too far from the moment on screen. Go closer to it on the timeline.',
+    }),
+    way: (from: NodeId, to: NodeId, copy: boolean) => `Message ${from} → ${to}${copy ? ' (a duplicate)' : ''}`,
+    leaves: (way: string, at: number) => `${way}, leaves at ${seconds(at)}`,
+    waits: (way: string) => `${way}, waits to be delivered`,
+    arrives: (way: string, left: string) => `${way}, arrives ${left}`,
+    inInbox: (way: string, to: NodeId) => `${way}, waits in ${to}’s inbox`,
+    arrived: (way: string, at: number) => `${way}, arrived at ${seconds(at)}`,
+    lost: 'lost',
+    dropped: 'dropped',
+    at: (time: number) => ` at ${seconds(time)}`,
+    asOfNow: (then: number) => `This shows both nodes as they are now, not as they were at ${seconds(then)}.`,
+    goThen: 'Go to that moment',
+    fields: 'Fields',
+    drop: 'Drop',
+    delay: 'Delay',
+    delayTitle: (ms: number) => `It arrives ${ms} ms later`,
+    noArrival: 'This message has no arrival time, so it can’t be delayed.',
+    duplicate: 'Duplicate',
+    deliver: 'Deliver',
+    deliverNow: 'Deliver now',
+    deliverTitle: 'The message arrives now instead of later',
+    hold: 'Hold',
+    holdTitle: 'It waits until you deliver it',
+    waitsAlready: 'This message is already waiting.',
+  },
+  node: {
+    kicker: 'Node',
+    gone: 'This run has no such node.',
+    title: nodeTitle,
+    role: roleWord,
+    diskIntact: 'its disk is intact',
+    paused: 'paused: it does nothing until you resume it',
+    noTimer: 'no timer runs',
+    nextHeartbeat: (left: string) => `next heartbeat ${left}`,
+    electionTimeout: (left: string) => `election timeout ${left}`,
+    stalled: {
+      disk: 'paused: it waits for its disk',
+      pause: 'paused: it will resume on its own',
+      busy: 'paused: it waits for the processor',
+    },
+    slowAs: (settings: Slowness) => (slownessText(settings) === '' ? '' : ` · slow: ${slownessText(settings)}`),
+    clockAt: (rate: number) => ` · clock at ${rate}×`,
+    restart: 'Restart',
+    crash: 'Crash',
+    pause: 'Pause',
+    resume: 'Resume',
+    timersStand: (node: NodeId) => `${node} is paused: its timers can’t fire before it resumes.`,
+    heartbeat: 'Trigger heartbeat',
+    heartbeatTitle: 'Its heartbeat timer fires now',
+    timeout: 'Trigger timeout',
+    timeoutTitle: 'Its election timer fires now',
+    noVote: (node: NodeId) => `${node} has no vote, so it can’t start an election.`,
+  },
+  /** Tables under the headings of the paper’s Figure 2. Names of its variables are no words. */
+  state: {
+    persistent: 'Persistent',
+    onDisk: 'on disk',
+    notFsynced: 'not fsynced',
+    logOnDisk: 'log[] on disk',
+    logNotFsynced: 'log[] not fsynced',
+    diskLog: logOnDisk,
+    memoryLog: logInMemory,
+    volatile: 'Volatile',
+    knownLeader: 'leader it knows',
+    leader: 'Leader',
+    leaderFor: (peer: NodeId) => `Leader for ${peer}`,
+    nextHint: 'The entry that the leader sends next',
+    matchHint: 'The leader knows that this node has its log up to here',
+    state: 'state',
+    stateShort: 'p / s / sn',
+    stateHint:
+      'probe: the leader looks for where the logs agree, one message at a time. stream: the logs agree, so it sends without waiting. ' +
+      'snapshot: the leader no longer has the entries that this node needs, so it sends its snapshot.',
+    peerState,
+    chunkAt: 'chunk at',
+    chunkHint: 'Where the latest chunk begins in the snapshot',
+    heard: 'heard, ms ago',
+    heardHint: 'When this node last answered in this term',
+    rollbacks: 'steps back',
+    rollbacksHint: 'How often a refusal has moved nextIndex back in this term',
+    candidate: 'Candidate',
+    preCandidate: 'Pre-candidate',
+    needs: (votes: number) => `needs ${votes}`,
+    voteOf: (node: NodeId) => `vote of ${node}`,
+    /** `undefined`: no answer came. */
+    vote: (granted: boolean | undefined) => (granted === undefined ? 'no answer' : granted ? 'yes' : 'no'),
+  },
+  config: {
+    title: 'Configuration',
+    since: (index: LogIndex, committed: boolean) =>
+      index === 0 ? 'from the start' : `entry ${index}, ${committed ? 'committed' : 'not committed'}`,
+    inForceHint: 'A node uses a configuration as soon as it’s in its log, committed or not (P6)',
+    half: (voters: readonly NodeId[], majority: number) => `${voters.join(' ')} · ${majority} of ${voters.length}`,
+    learners: 'learners',
+    learnersHint: 'Learners get every entry, but have no vote (T4.2.1)',
+    inIt: (node: NodeId) => `${node} in it`,
+  },
+  duties: {
+    title: 'Under way',
+    lease: 'lease',
+    leaseHint: 'Until its lease ends, the leader answers reads without asking the others (T6.4.1)',
+    ends: (left: string) => `ends ${left}`,
+    none: 'none',
+    majorityCheck: 'majority check',
+    majorityHint: 'The leader steps down if it hasn’t heard from a majority by then (T6.2)',
+    transfer: 'transfer',
+    transferHint: 'The leader takes no commands while it hands over, and gives up after a timeout (T3.10)',
+    /** `left`: until it is given up; null: it isn’t. */
+    transferTo: (target: NodeId, told: boolean, left: string | null) =>
+      `to ${target}, ${told ? 'told to ask for votes' : 'catches up'}${left === null ? '' : `, ends ${left}`}`,
+    change: 'change',
+    changeHint: 'Only one change of members runs at a time (P6, T4.1)',
+    catchUp: 'catch-up',
+    catchUpHint: 'New voters get the log in rounds before they count (T4.2.1)',
+    round: (round: number, target: LogIndex, left: string | null) =>
+      `round ${round}, up to ${target}${left === null ? '' : `, ends ${left}`}`,
+    inLog: 'in the log, waits for its commit',
+    voteRequests: 'vote requests',
+    loyalHint: 'A node that has just heard a leader ignores vote requests, so a removed node can’t disturb it (P6, T4.2.3)',
+    ignored: (left: string) => `ignored, ends ${left}`,
+    lookedAt: 'looked at',
+    handedOver: (target: NodeId) => `to ${target}`,
+    handedOverHint: 'This node has handed over, and is waiting to hear who leads (T3.10)',
+  },
+  reads: {
+    title: 'Reads that wait',
+    mode: readModeWord,
+    atIndex: 'at index',
+    confirmed: 'confirmed',
+    hint: (request: RequestId, round: number, index: LogIndex | null) =>
+      `Request ${request} will be answered once heartbeat round ${round} is confirmed and index ${index ?? '?'} is applied (T6.4)`,
+    waitsForTerm: 'waits for own term',
+    confirmations,
+  },
+  sessions: {
+    title: 'Sessions',
+    last: 'last',
+    returned: 'returned',
+    entry: 'entry',
+    hint: (client: ClientId) => `${client}’s latest applied command, and what it returned. A retry gets the same answer (T6.3)`,
+    expired: 'expired',
+    ok: 'ok',
+    more: (count: number) => `and ${count} more`,
+  },
+  snapshot: {
+    title: 'Snapshot',
+    lastEntry: 'last entry',
+    lastEntryHint: 'lastIncludedIndex and lastIncludedTerm',
+    indexAndTerm: (index: LogIndex) => `${index}, term `,
+    size: 'size',
+    characters: (count: number) => `${grouped(count)} ${count === 1 ? 'character' : 'characters'}`,
+    onDisk: 'on disk',
+    durable: (yes: boolean) => (yes ? 'yes' : 'not yet'),
+    holds: 'holds',
+    contents: (keys: number, sessions: number) => `${counted(keys, 'key')}, ${counted(sessions, 'session')}`,
+    configuration: 'configuration',
+    members: configLabel,
+    incoming: 'Incoming snapshot',
+    from: (leader: NodeId) => `from ${leader}`,
+    received: 'received',
+    receivedHint: 'The chunks are only in memory. After a crash the node needs them all again',
+    bytes: (bytes: number, total: number | null) => `${grouped(bytes)}${total === null ? '' : ` of ${grouped(total)}`}`,
+    receivedLabel: 'Received',
+  },
+};
+
+/** How a leader sends to a peer, as much of it as a column holds. */
+function peerState(state: Progress['state'], short: boolean): string {
+  if (short) return { probe: 'p', stream: 's', snapshot: 'sn' }[state];
+  return state === 'snapshot' ? 'snapsh.' : state;
+}
+
+// Asking what would become of a node.
+
+export const whatIf = {
+  region: (node: NodeId) => `What if something happened to ${node} now`,
+  lead: 'What if it …',
+  label: 'What if it',
+  steps: { crash: 'crashed', restart: 'restarted', campaign: 'timed out', heartbeat: 'sent heartbeats', hear: 'heard a message' },
+  coming: 'On the way to it',
+  nothingComes: 'Nothing is on its way to it.',
+  from: (node: NodeId) => `from ${node}`,
+  more: (count: number) => `and ${count} more`,
+};

@@ -1,0 +1,123 @@
+// The library: the runs that come with the page, and those that this browser keeps.
+
+import { grouped } from '../../base/numberText.ts';
+import type { RunFacts } from '../../session/page/keeping/keptRow.ts';
+import type { StoryLevel } from '../../trace/scenario.ts';
+import { capital, counted } from './nouns.ts';
+
+// The library: all runs that come with the page, in the order of a course.
+
+const ago = new Intl.RelativeTimeFormat('en-GB', { numeric: 'auto' });
+
+const library = {
+  title: 'Library',
+  detail: 'Each step builds on the ones before it.',
+  search: 'Search titles, texts, §',
+  searchLabel: 'Search the library',
+  clear: 'Clear the search',
+  course: 'Steps',
+  more: 'To break and compare',
+  own: 'Yours',
+  zoo: 'Bug zoo',
+  zooDetail:
+    'Each bug replaces one rule with a mistake from a real implementation. Open one and watch which property breaks. Then open the same run without the bug.',
+  sideBySide: 'Side by side',
+  sideBySideDetail: 'Two clusters play the same run, with one option changed.',
+  fromFile: 'From a file…',
+  readLogs: 'The logs you opened',
+  fromFileTitle:
+    'Open a saved run, or logs from etcd, hashicorp/raft, Jepsen and others. You can also paste them, or drop them on the page.',
+  seenOf: (seen: number, all: number) => `${seen}/${all}`,
+  seenOfSpoken: (seen: number, all: number) => `${seen} of ${all} seen`,
+  filter: { label: 'Which', all: 'All', notSeen: 'Not seen' },
+  level: {
+    label: 'Level',
+    any: 'Any level',
+    named: { 1: 'first steps', 2: 'with the paper', 3: 'subtle' } satisfies Record<StoryLevel, string>,
+  },
+  minutes: (minutes: number) => `${minutes} min`,
+  minutesTitle: 'How long it takes to watch and read',
+  seen: 'seen',
+  chapter: (chapter: number, of: number) => `chapter ${chapter} of ${of}`,
+  breaks: (property: string) => `breaks ${property === 'Liveness' ? 'liveness' : property}`,
+  /** A schedule of the zoo is called `Zoo 3: writes term and vote apart`. */
+  bugName: (name: string) => capital(name.replace(/^Zoo \d+: /, '')),
+  goOn: {
+    title: 'Go on',
+    stopped: (chapter: number, of: number, days: number) => `You stopped at chapter ${chapter} of ${of}, ${ago.format(-days, 'day')}.`,
+    resume: 'Continue',
+    again: 'From the start',
+    first: 'Begin here',
+    next: 'Next',
+    open: 'Open',
+  },
+  mistakes: (count: number) => counted(count, 'mistake from real code', 'mistakes from real code'),
+  all: (count: number) => `All ${count}`,
+  found: (count: number, query: string) => `${counted(count, 'run')} for “${query}”`,
+  nearest: (query: string) => `No run matches “${query}”. These come closest`,
+  nothingLeft: 'No run matches these filters.',
+  noRecent: 'Your earlier runs will appear here.',
+  showAll: 'Show all',
+};
+
+// The library's first room: runs that this browser has kept by itself.
+
+const shortAgo = new Intl.RelativeTimeFormat('en-GB', { numeric: 'auto', style: 'short' });
+const day = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short' });
+
+const recent = {
+  title: 'Recent',
+  detail: 'saved in this browser, on this device only',
+  /** `place`: where it stands. */
+  facts: ({ nodes, branches, events, atEnd, compared }: RunFacts, place: string) =>
+    [
+      counted(nodes, 'node', 'nodes'),
+      ...(branches === 1 ? [] : [`${branches} branches`]),
+      ...(compared ? ['side by side'] : []),
+      `${grouped(events)} ${events === 1 ? 'event' : 'events'}`,
+      atEnd ? 'at the end' : `at ${place}`,
+    ].join(', '),
+  open: 'open',
+  pinned: 'pinned',
+  /** When it was used last; `days`: midnights since. */
+  used: (minutes: number, days: number, at: number) => {
+    if (minutes < 1) return 'just now';
+    if (days === 0) return minutes < 60 ? shortAgo.format(-minutes, 'minute') : shortAgo.format(-Math.floor(minutes / 60), 'hour');
+    return days === 1 ? 'yesterday' : day.format(at);
+  },
+  size,
+  pin: 'Pin',
+  unpin: 'Unpin',
+  pinTitle: 'Pinned runs stay when there is no more room',
+  rename: 'Rename',
+  newName: 'New name',
+  delete: 'Delete',
+  deleted: (name: string) => `Deleted “${name}”.`,
+  undo: 'Undo',
+  all: (count: number) => `All ${count}`,
+  room: (used: number, most: number) =>
+    `${size(used)} of ${size(most)}. When that’s full, the page deletes the run that you haven’t opened for longest. Pinned runs stay.`,
+  refused: {
+    noPlace: 'This browser saves nothing for this page. Files still work.',
+    full: 'This device is full, so nothing new is saved. Files still work.',
+  },
+  earlier: 'An earlier version of this page made this run, so it may play differently now.',
+  broken: (reason: string) => `This run can’t be opened. ${capital(reason)}`,
+  gone: 'This run is no longer saved.',
+  /** A run of which not even the name can be read. */
+  unnamed: 'A run',
+  newer: 'A newer version of this page saved it. Reload the page to open it.',
+  unread: 'This version of the page can’t read it.',
+  save: 'Save its file',
+};
+
+/** `3.1 kB`, `1.2 MB` */
+function size(characters: number): string {
+  const kb = characters / 1000;
+  if (kb >= 1000) return `${Number((kb / 1000).toFixed(1))} MB`;
+  return `${kb >= 10 ? Math.round(kb) : Math.max(0.1, Number(kb.toFixed(1)))} kB`;
+}
+
+// What is said in the library alone, which comes in files of its own.
+
+export const inLibrary = { library, recent };

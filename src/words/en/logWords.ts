@@ -1,0 +1,216 @@
+// What the logs say: their cells, heads, notes and key.
+
+import { unreachable } from '../../base/assert.ts';
+import type { Command, Configuration, Entry, LogIndex, NodeId, Term } from '../../raft/types.ts';
+import type { NodeFrame } from '../../session/contract/frame.ts';
+import type { CellFate } from '../../session/facts/clusterFacts.ts';
+import type { CommitNeed } from '../../session/facts/entryCopies.ts';
+import type { DoomedRun } from '../../session/facts/logFacts.ts';
+import type { Half, Membership } from '../../session/facts/members/memberFacts.ts';
+import { plain } from '../text.ts';
+import { formatCommand } from './commandWords.ts';
+import { agree, counted, nodes } from './nouns.ts';
+
+// What a cell of the log matrix says.
+
+// A cell shows some five characters; the rest of a long value need not be laid out.
+const SHOWN = 24;
+
+/** The command in the few characters of a cell: `x←7`, `no-op`, `del x`, `x:7→8`, `l+v`, `?x`; `3v`, `3v+1` and `3▸4v` for members. */
+export function cellText(command: Command): string {
+  return longText(command).slice(0, SHOWN);
+}
+
+function longText(command: Command): string {
+  if (command === null) return 'no-op';
+  if ('read' in command) return `?${command.read}`;
+  if ('config' in command) return configText(command.config);
+  if ('set' in command) return `${shortKey(command.set[0])}←${command.set[1]}`;
+  if ('delete' in command) return `del ${command.delete}`;
+  if ('cas' in command) {
+    const [key, expected, next] = command.cas;
+    return `${shortKey(key)}:${(expected ?? '∅').slice(0, SHOWN)}→${next}`;
+  }
+  if ('append' in command) return `${shortKey(command.append[0])}+${command.append[1]}`;
+  return unreachable(command);
+}
+
+/** How many vote, from how many while joint; `+1` for a learner. Who they are is in the title. */
+function configText({ voters, votersOutgoing, learners }: Configuration): string {
+  const learn = learners.length === 0 ? '' : `+${learners.length}`;
+  return `${votersOutgoing.length === 0 ? '' : `${votersOutgoing.length}▸`}${voters.length}v${learn}`;
+}
+
+/** What stands in a cell's corner: the session stamp `#2`, `cfg` for members; null: nothing. */
+export function cellStamp(command: Command): string | null {
+  if (command !== null && 'config' in command) return 'cfg';
+  if (command === null || 'read' in command || command.seq === undefined) return null;
+  return `#${command.seq}`;
+}
+
+function shortKey(key: string): string {
+  return key.length > 8 ? `${key.slice(0, 7)}…` : key;
+}
+
+const fateWords: Record<CellFate, string> = {
+  committed: 'committed',
+  committedHere: 'committed, though not yet on this node’s disk',
+  believed: 'believed committed: with a bug on, nothing is promised',
+  durable: 'on disk, not committed',
+  memory: 'not yet on disk',
+  doomed: 'will be overwritten',
+};
+
+/** The whole entry for a pointer that rests on it, values unclipped. */
+export function cellTitle(node: NodeId, entry: Entry, fate: CellFate, down: boolean): string {
+  const where = down ? `${node} (crashed)` : node;
+  return `${where}, index ${entry.index}, term ${entry.term}: ${formatCommand(entry.command)}\n${fateWords[fate]}`;
+}
+
+// The log matrix: every node’s log, and what is known of it.
+
+export const logs = {
+  title: 'Logs',
+  grid: 'Logs: arrow keys go from entry to entry',
+  views: 'Whose knowledge is shown',
+  asLeaderSees: (leader: NodeId, short: boolean) => (short ? `as ${leader} sees them` : `as leader ${leader} sees them`),
+  onDisks: (nobodyLeads: boolean, short: boolean) => `${nobodyLeads ? 'no leader: ' : ''}${short ? 'on each disk' : 'what’s on each disk'}`,
+  majority,
+  /** Beside the majority: how many nodes may still fail; negative: too few are left already. */
+  spare: (count: number) => (count < 0 ? 'too few left' : count === 0 ? 'none can fail' : `${count} can fail`),
+  spareTitle: (count: number) => {
+    if (count < 0) return 'No majority is up and connected, so no node can be elected and nothing commits.';
+    if (count === 0) return 'If one more voter fails, no node can be elected and nothing commits.';
+    return `Whichever ${counted(count, 'voter fails', 'voters fail')} now, the others can still elect a leader and commit.`;
+  },
+  follow: 'follow',
+  followTitle: 'Follow the commit line again',
+  noEntries: (led: boolean) => `Entries appear here once ${led ? 'a client writes something' : 'there’s a leader'}.`,
+  /** At the commit line; `believers` where it is no more than a belief. */
+  committed,
+  index: 'index',
+  /** Over the pips: `knower` is the leader by whose matchIndexes they are, null: they are what the disks hold. */
+  copies: (knower: NodeId | null) => (knower === null ? 'copies on disk' : `copies ${knower} knows`),
+  copiesTitle,
+  noEntry: (index: LogIndex) => `index ${index}: no entry yet`,
+  need,
+  doomCopies: ({ copies, voters }: Pick<DoomedRun, 'copies' | 'voters'>) => `${copies} of ${voters} copies:`,
+  doom,
+  role,
+  rowLabel: (node: Pick<NodeFrame, 'id' | 'currentTerm'>, role: string) => `${node.id}, ${role}, term ${node.currentTerm}`,
+  applied: (node: NodeId, upTo: LogIndex) => `${node} has applied everything up to index ${upTo}`,
+  snapshotShort: 'snap',
+  snapshot: (term: Term) => `snapshot, term ${term}`,
+  snapshotTitle,
+  matchTitle: (leader: NodeId, peer: NodeId, match: LogIndex) =>
+    match === 0
+      ? `${leader}’s matchIndex[${peer}] = 0. ${leader} hasn’t heard that ${peer} has any of its entries.`
+      : `${leader}’s matchIndex[${peer}] = ${match}. ${leader} knows that ${peer} has saved everything up to this entry.`,
+  nextTitle: (leader: NodeId, peer: NodeId, next: LogIndex) =>
+    `${leader}’s nextIndex[${peer}] = ${next}. ${leader} will send ${peer} this entry next.`,
+  cellText,
+  cellStamp,
+  cellTitle,
+  /** Beside a log that somebody expects. */
+  drawing: 'your drawing',
+  cellTerm: (term: Term) => `t${term}`,
+  key: 'Key',
+  /** What the key explains. */
+  keys: {
+    committed: 'committed',
+    committedHere: 'committed, not yet on this disk',
+    believed: 'believed committed',
+    durable: 'on disk, not committed',
+    memory: 'not yet on disk',
+    doomed: 'will be overwritten',
+    down: 'crashed',
+    applied: 'applied',
+    noOp: 'no-op',
+    matchIndex: 'matchIndex',
+    nextIndex: 'nextIndex',
+  },
+};
+
+/** `majority = 3 of 5`; of a joint configuration both, the old half first. P6 */
+function majority(halves: readonly Half[]): string {
+  const parts = halves.map(({ voters, majority }) => `${majority} of ${voters.length}`);
+  return halves.length > 1 ? `joint: ${parts.join(' and ')}` : `majority = ${parts.join('')}`;
+}
+
+/** `S1, S2, S5 of 5 hold index 18; 3 are needed`, and how that is known. */
+function copiesTitle({
+  index,
+  knower,
+  holders,
+  voters,
+  needed,
+}: {
+  index: LogIndex;
+  knower: NodeId | null;
+  holders: readonly NodeId[];
+  voters: number;
+  /** Null: that is kept back. */
+  needed: number | null;
+}): string {
+  const who = holders.length === 0 ? 'no node' : holders.join(', ');
+  const how = knower === null ? 'on disk at' : `as ${knower} knows by matchIndex:`;
+  return `index ${index}, ${how} ${who}\n${holders.length} of ${voters} copies${needed === null ? '' : `, ${needed} are a majority`}`;
+}
+
+function committed(believers: readonly NodeId[] | null): string {
+  if (believers === null) return 'committed';
+  const [first] = believers;
+  if (first === undefined) return 'was believed committed';
+  return believers.length === 1 ? `${first} believes committed` : `${believers.length} nodes believe committed`;
+}
+
+/** What stands right of the commit line. */
+function need(fact: CommitNeed): string {
+  switch (fact.kind) {
+    case 'none':
+      return '';
+    case 'asked':
+      return 'not yet';
+    case 'leader':
+      return 'needs a leader';
+    case 'ownTerm':
+      return `needs an entry from term ${fact.term}`;
+    case 'copies':
+      return (fact.of === undefined ? '' : `entry ${fact.of} `) + (fact.missing === 0 ? 'has enough copies' : `needs ${fact.missing} more`);
+  }
+}
+
+/** Beside doomed entries: `never a majority`, and the cases in which that would not be true. */
+function doom({ why, leader, believers }: Pick<DoomedRun, 'why' | 'leader' | 'believers'>): string {
+  switch (why) {
+    case 'never':
+      return 'never a majority';
+    case 'many':
+      return 'but not committed';
+    case 'believed':
+      return `${plain(nodes(believers))} ${agree(believers.length, 'thinks', 'think')} another entry is committed`;
+    case 'leader':
+      return leader === null ? 'another log differs' : `${leader} has other entries here`;
+  }
+}
+
+/** What stands under a node's name. */
+function role(node: Pick<NodeFrame, 'status' | 'error' | 'role'>, oldLeader: boolean, membership: Membership): string {
+  if (node.status === 'down') return node.error === null ? 'crashed' : 'stopped';
+  if (node.status === 'paused') return 'paused';
+  if (oldLeader) return 'old leader';
+  if (node.role === 'preCandidate') return 'pre-candidate';
+  // Who isn't a plain voter is told apart, unless something livelier is to be said.
+  return membership !== 'voter' && (node.role === 'follower' || node.role === 'learner') ? membership : node.role;
+}
+
+function snapshotTitle({
+  id,
+  snapshotIndex,
+  snapshotTerm,
+  snapshot,
+}: Pick<NodeFrame, 'id' | 'snapshotIndex' | 'snapshotTerm' | 'snapshot'>): string {
+  const size =
+    snapshot === null ? '' : `; ${snapshot.bytes} characters: ${snapshot.keys} keys, ${snapshot.sessions} sessions, the configuration`;
+  return `${id}’s snapshot: every entry up to index ${snapshotIndex}, the last one from term ${snapshotTerm}${size}`;
+}

@@ -1,0 +1,218 @@
+/** Messages in words, with the field names of the paper's Figure 2. */
+import { unreachable } from '../../base/assert.ts';
+import type { InstallSnapshot, InstallSnapshotReply, Message } from '../../raft/messages.ts';
+import { formatCommand } from './commandWords.ts';
+import type { Entry, LogIndex } from '../../raft/types.ts';
+import type { Envelope } from '../../trace/event.ts';
+import { say, type Text } from '../text.ts';
+import { clip, counted, indexRange, node } from './nouns.ts';
+
+export const messages = { title: messageTitle, fields: messageFields };
+
+/** Snapshots can be long; nobody reads more of one than this many characters. */
+const DATA_SHOWN = 2000;
+
+/** One field of a message, ready to be read. */
+export interface MessageField {
+  readonly name: string;
+  readonly value: string;
+  /** The field is not in Figure 2; this says what it is for. */
+  readonly hint?: string;
+}
+
+/** What a message is, as a heading: `AppendEntries reply: refused`. */
+export function messageTitle(message: Message): string {
+  switch (message.type) {
+    case 'RequestVote':
+      return 'RequestVote';
+    case 'RequestVoteReply':
+      return `RequestVote reply: ${message.voteGranted ? 'granted' : 'refused'}`;
+    case 'AppendEntries':
+      return message.entries.length === 0
+        ? 'AppendEntries: heartbeat'
+        : `AppendEntries: ${counted(message.entries.length, 'entry', 'entries')}`;
+    case 'AppendEntriesReply':
+      return `AppendEntries reply: ${message.success ? 'accepted' : 'refused'}`;
+    case 'PreVote':
+      return 'PreVote';
+    case 'PreVoteReply':
+      return `PreVote reply: ${message.voteGranted ? 'granted' : 'refused'}`;
+    case 'InstallSnapshot':
+      return `InstallSnapshot: ${chunkName(message)}`;
+    case 'InstallSnapshotReply':
+      return `InstallSnapshot reply: ${message.installed ? 'installed' : `continue at ${message.nextOffset}`}`;
+    case 'TimeoutNow':
+      return 'TimeoutNow: start an election';
+    default:
+      return unreachable(message);
+  }
+}
+
+/** The same inside a sentence: `heartbeat`, `AppendEntries 16–18`, `vote request`, `vote`, `refusal`. */
+export function messageNoun(message: Message): string {
+  switch (message.type) {
+    case 'RequestVote':
+      return 'vote request';
+    case 'RequestVoteReply':
+      return message.voteGranted ? 'vote' : 'refusal of a vote';
+    case 'AppendEntries': {
+      const span = spanOf(message.entries);
+      return span === null ? 'heartbeat' : `AppendEntries ${indexRange(span.from, span.to)}`;
+    }
+    case 'AppendEntriesReply':
+      return message.success ? 'acknowledgement' : 'refusal';
+    case 'PreVote':
+      return 'pre-vote request';
+    case 'PreVoteReply':
+      return message.voteGranted ? 'pre-vote' : 'refusal of a pre-vote';
+    case 'InstallSnapshot':
+      return isWhole(message) ? `snapshot up to ${message.lastIncludedIndex}` : `chunk of the snapshot up to ${message.lastIncludedIndex}`;
+    case 'InstallSnapshotReply':
+      return message.installed ? 'acknowledgement of a snapshot' : 'answer to a chunk';
+    case 'TimeoutNow':
+      return 'TimeoutNow';
+    default:
+      return unreachable(message);
+  }
+}
+
+/** `S3’s heartbeat`, to be clicked. */
+export function messageWithSender({ id, message }: Envelope): Text {
+  return say`${node(message.from)}’s ${{ text: messageNoun(message), names: { message: id } }}`;
+}
+
+/** `S3’s heartbeat to S2` */
+export function messageOnItsWay(envelope: Envelope): Text {
+  return say`${messageWithSender(envelope)} to ${node(envelope.message.to)}`;
+}
+
+/** Where `entries` begin and end, or null when there are none. */
+export function spanOf(entries: readonly Entry[]): { from: LogIndex; to: LogIndex } | null {
+  const first = entries[0];
+  const last = entries.at(-1);
+  return first === undefined || last === undefined ? null : { from: first.index, to: last.index };
+}
+
+/** Every field that is on the wire, in Figure 2's order; sender and receiver are the envelope's. */
+export function messageFields(message: Message): MessageField[] {
+  switch (message.type) {
+    case 'RequestVote':
+      return [
+        field('term', message.term),
+        field('candidateId', message.from),
+        field('lastLogIndex', message.lastLogIndex),
+        field('lastLogTerm', message.lastLogTerm),
+        hinted('transfer', message.transfer, 'the leader itself asked for this election, so no node ignores it'),
+      ];
+    case 'RequestVoteReply':
+      return [field('term', message.term), askedField(message.forTerm), field('voteGranted', message.voteGranted)];
+    case 'AppendEntries':
+      return [
+        field('term', message.term),
+        field('leaderId', message.from),
+        field('prevLogIndex', message.prevLogIndex),
+        field('prevLogTerm', message.prevLogTerm),
+        field('entries[]', formatEntries(message)),
+        field('leaderCommit', message.leaderCommit),
+        roundField(message.round),
+      ];
+    case 'AppendEntriesReply':
+      return [
+        field('term', message.term),
+        askedField(message.forTerm),
+        field('success', message.success),
+        ...(message.success ? [hinted('matchIndex', message.matchIndex, 'both logs match up to this index')] : refusalHints(message)),
+        roundField(message.round),
+      ];
+    case 'PreVote':
+      return [
+        hinted('term', message.term, 'the term that the sender asks about. No node switches to it yet'),
+        preVoteRoundField(message.round),
+        field('candidateId', message.from),
+        field('lastLogIndex', message.lastLogIndex),
+        field('lastLogTerm', message.lastLogTerm),
+      ];
+    case 'PreVoteReply':
+      return [
+        hinted('term', message.term, 'the sender’s own term, so that a node that is behind can catch up'),
+        askedField(message.forTerm),
+        preVoteRoundField(message.round),
+        field('voteGranted', message.voteGranted),
+      ];
+    case 'InstallSnapshot':
+    case 'InstallSnapshotReply':
+      return snapshotFields(message);
+    case 'TimeoutNow':
+      return [field('term', message.term), field('leaderId', message.from)];
+    default:
+      return unreachable(message);
+  }
+}
+
+/** Figure 13's order. */
+function snapshotFields(message: InstallSnapshot | InstallSnapshotReply): MessageField[] {
+  if (message.type === 'InstallSnapshot') {
+    return [
+      field('term', message.term),
+      field('leaderId', message.from),
+      field('lastIncludedIndex', message.lastIncludedIndex),
+      field('lastIncludedTerm', message.lastIncludedTerm),
+      field('offset', message.offset),
+      field('data[]', message.data === '' ? 'none' : clip(message.data, DATA_SHOWN)),
+      field('done', message.done),
+      roundField(message.round),
+    ];
+  }
+  return [
+    field('term', message.term),
+    askedField(message.forTerm),
+    hinted('lastIncludedIndex', message.lastIncludedIndex, 'which snapshot this answers'),
+    hinted('installed', message.installed, 'whether the sender now has everything up to that index'),
+    ...(message.installed ? [] : [hinted('nextOffset', message.nextOffset, 'where the next chunk should begin')]),
+    roundField(message.round),
+  ];
+}
+
+function isWhole({ offset, done }: InstallSnapshot): boolean {
+  return offset === 0 && done;
+}
+
+/** `whole, through 12`, `through 12, from 40 on`, `through 12, last chunk`. */
+function chunkName(message: InstallSnapshot): string {
+  const { lastIncludedIndex, offset, done } = message;
+  if (isWhole(message)) return `whole, up to ${lastIncludedIndex}`;
+  return `up to ${lastIncludedIndex}, ${done ? 'last chunk' : offset === 0 ? 'first chunk' : `from ${offset} on`}`;
+}
+
+function askedField(forTerm: number): MessageField {
+  return hinted('forTerm', forTerm, 'the term of the request. An answer to an earlier term’s request doesn’t count');
+}
+
+function preVoteRoundField(round: number): MessageField {
+  return hinted('round', round, 'how many times the node has asked. Only answers to its latest request count');
+}
+
+function roundField(round: number): MessageField {
+  return hinted('round', round, 'the leader’s heartbeat round: answers confirm that it still led when the round began');
+}
+
+function refusalHints(message: Extract<Message, { type: 'AppendEntriesReply' }>): MessageField[] {
+  return [
+    hinted('prevLogIndex', message.prevLogIndex, 'which AppendEntries this answers'),
+    hinted('conflictTerm', message.conflictTerm ?? 'none', 'the follower’s term at that index, or none if its log is shorter'),
+    hinted('conflictIndex', message.conflictIndex, 'where that term begins in the follower’s log, or the index after its last entry'),
+  ];
+}
+
+function formatEntries(message: Extract<Message, { type: 'AppendEntries' }>): string {
+  if (message.entries.length === 0) return 'none';
+  return message.entries.map((entry) => `${entry.index}: t${entry.term} ${formatCommand(entry.command)}`).join('\n');
+}
+
+function field(name: string, value: string | number | boolean): MessageField {
+  return { name, value: String(value) };
+}
+
+function hinted(name: string, value: string | number | boolean, hint: string): MessageField {
+  return { name, value: String(value), hint };
+}

@@ -1,0 +1,160 @@
+/** Short messages to the user, and what their buttons say. */
+import type { NodeId } from '../../raft/types.ts';
+import type { KeptFact, NoticeFact, NoticeLabel, RunName, RunPlace } from '../../session/contract/notice.ts';
+import { plain } from '../text.ts';
+import { describeRunCommand } from './commandWords.ts';
+import { memberActions } from './actionWords.ts';
+import { capital, listed, nodes, placeText } from './nouns.ts';
+import { failed, refused, replyReason, requestRefused, stepFault } from './refusals.ts';
+import { transport } from './transportWords.ts';
+
+export const notices = {
+  label: 'Messages',
+  close: 'Close this message',
+  text,
+  actionLabel,
+  runName,
+  runPlace,
+  failed,
+};
+
+function text(fact: NoticeFact): string {
+  switch (fact.kind) {
+    case 'opened':
+      return `Opened ${fact.name === null ? 'the scenario' : `“${fact.name}”`}: ${fact.events} events. Play it, or go through it with the arrow keys.`;
+    case 'mismatch':
+      return `Step ${fact.step} expected ${fact.path} to be ${fact.expected}, but it is ${fact.got}.`;
+    case 'stepFailed':
+      return `Step ${fact.step} ${plain(stepFault(fact.reason))}`;
+    case 'stepBroke':
+      return `In step ${fact.step} ${fact.node} stopped: ${fact.reason}`;
+    case 'documentRefused':
+      return `${fact.document}: ${plain(refused(fact.reason))}`;
+    case 'refused':
+      return plain(refused(fact.reason));
+    case 'refusedByA':
+      return `Commands go to both clusters, and A can’t do this one. ${plain(refused(fact.reason))}`;
+    case 'onlyInA':
+      return `Only A did it: ${describeRunCommand(fact.command)}. In B: ${plain(refused(fact.reason))}`;
+    case 'leftOut':
+      return `With this code ${fact.count === 1 ? 'one step doesn’t fit' : `${fact.count} steps don’t fit. The first is`}: ${describeRunCommand(fact.command)}. ${plain(refused(fact.reason))}`;
+    case 'noLeaderToCrash':
+      return `No node leads ${fact.inB ? 'in B ' : ''}right now, so there is no leader to crash.`;
+    case 'crashesFollowerInB': {
+      const there = fact.leader === null ? 'no node leads' : `${fact.leader} leads`;
+      return `${fact.crashed} crashes in both clusters. In B ${there}, so B doesn’t lose its leader.`;
+    }
+    case 'branched':
+      return 'You changed the past, so this is a new branch. The old future is still there.';
+    case 'undone':
+    case 'redone':
+      return `${fact.kind === 'undone' ? 'Undone' : 'Redone'}: ${fact.commands.map(describeRunCommand).join(', ')}`;
+    case 'whereYouWere':
+    case 'backIn':
+    case 'keptNotOpened':
+    case 'playsDifferently':
+    case 'notKept':
+    case 'runsLetGo':
+      return kept(fact);
+    case 'nothingToUndo':
+      return 'Nothing was done before this moment, so there is nothing to undo.';
+    case 'nothingToRedo':
+      return 'There is nothing to redo. You can only redo right after an undo.';
+    case 'autopilotNeedsTime':
+      return 'Nothing happens on its own in this run, so the autopilot can’t do anything.';
+    case 'cancelled':
+      return 'Cancelled. The run is as it was.';
+    case 'freshEngine':
+      return 'The engine was started again. You’re at the last moment that it showed.';
+    case 'processLost':
+      return `${fact.node} stopped: ${fact.reason}. The run goes on without it.`;
+    case 'processNotStarted':
+      return `${fact.node} didn’t start: ${fact.reason}.`;
+    case 'twinNotStarted':
+    case 'twinLost':
+    case 'twinSilent':
+      return ofTwin(fact);
+    case 'outside':
+      return outside(fact.nodes);
+    case 'notNow':
+      return `Not now, ${fact.node}: ${memberActions.whyNot[fact.reason]}.`;
+    case 'onBranch':
+      return `This is now the branch “${transport.branch(fact)}”.`;
+    case 'outcomeUnknown':
+      return `${fact.node} can’t say what happened to the request: ${fact.reason === null ? 'it stopped leading' : plain(replyReason(fact.reason))}.`;
+    case 'requestRefused':
+      return plain(requestRefused(fact));
+    case 'noClientActs':
+      return 'No automatic client is running.';
+    case 'newerVersion':
+      return 'A new version of this page is ready.';
+  }
+}
+
+function ofTwin(fact: Extract<NoticeFact, { kind: 'twinNotStarted' | 'twinLost' | 'twinSilent' }>): string {
+  switch (fact.kind) {
+    case 'twinNotStarted':
+      return `The second cluster couldn’t start: ${failed(fact.reason)}`;
+    case 'twinLost':
+      return `The second cluster stopped, and the comparison with it: ${failed(fact.reason)}`;
+    case 'twinSilent':
+      return `The second cluster’s engine hasn’t answered for ${fact.seconds} seconds.`;
+  }
+}
+
+function outside(ids: readonly NodeId[]): string {
+  const several = ids.length > 1;
+  return `${plain(nodes(ids))} ${several ? 'are' : 'is'} outside the configuration: make ${several ? 'them learners or voters' : 'it a learner or a voter'}.`;
+}
+
+function actionLabel(of: NoticeLabel): string {
+  switch (of.kind) {
+    case 'undo':
+      return 'Undo';
+    case 'share':
+      return 'Share';
+    case 'startAfresh':
+      return 'Start afresh';
+    case 'takeNewer':
+      return 'Update';
+    case 'endComparison':
+      return 'End the comparison';
+    case 'members':
+      return 'Members…';
+    case 'restart':
+      return `Restart ${of.node}`;
+    case 'makeLearner':
+      return `Make ${of.node} a learner`;
+  }
+}
+
+// Runs that this browser keeps.
+
+/** What a kept run is called: `Figure 7`, `Untitled run (2)`. */
+function runName({ name, title, copy }: RunName): string {
+  const called = name ?? title ?? 'Untitled run';
+  return copy === 1 ? called : `${called} (${copy})`;
+}
+
+function runPlace(at: RunPlace): string {
+  return 'time' in at ? placeText('time', at.time) : placeText('events', at.event);
+}
+
+function kept(fact: KeptFact): string {
+  switch (fact.kind) {
+    case 'whereYouWere': {
+      const futures = fact.branches === 1 ? '' : ` ${fact.branches === 2 ? 'Both' : `All ${fact.branches}`} futures are here.`;
+      return `Here’s your last run, paused at ${runPlace(fact.at)}.${futures}`;
+    }
+    case 'backIn':
+      return `Back in ${fact.title === null ? 'the run that was open' : `“${fact.title}”`}, where you left it.`;
+    case 'keptNotOpened':
+      return `Your last run can’t be opened again. It’s saved in the library. ${capital(failed(fact.reason))}`;
+    case 'playsDifferently':
+      return `This run plays differently now than when it was saved. The first difference is between events ${fact.after + 1} and ${fact.by}.`;
+    case 'notKept':
+      return `${fact.why === 'full' ? 'This device is full, so your run isn’t saved.' : 'This browser doesn’t save your run.'} If you reload the page, it’s lost. Share gives you a link to it.`;
+    case 'runsLetGo':
+      return `There was no more room, so this page deleted your oldest ${fact.runs.length === 1 ? 'run' : 'runs'}: ${plain(listed(fact.runs.map((run) => `“${runName(run)}”`)))}.`;
+  }
+}

@@ -1,0 +1,246 @@
+// The dialogs that set a cluster up: a new run, its options, its members.
+
+import type { NodeId, RaftOptions } from '../../raft/types.ts';
+import type { Failure } from '../../session/contract/refused.ts';
+import type { ActiveConfiguration, Consequences, Plan } from '../../session/facts/members/memberFacts.ts';
+import type { OptionEntry } from '../../session/facts/optionBook.ts';
+import { joined, say, type Text } from '../text.ts';
+import { agree, capital, configClause, counted, inWords, node, nodes } from './nouns.ts';
+import { failed, requestRefused } from './refusals.ts';
+
+// A new run's form.
+
+export const run = {
+  title: 'New run',
+  howMany: 'How many nodes?',
+  gives,
+  more: 'More settings',
+  changed: (settings: number) => `${settings} changed`,
+  stays: 'Your current run stays in the Library, under Recent.',
+  /** In place of the logs, until they have an entry. */
+  emptyLogs: {
+    sentence: (noOp: boolean) => `The logs are empty. The first entry will come with the first ${noOp ? 'leader' : 'write'}.`,
+    settings: 'This run',
+    change: 'Change',
+    ms: (low: number, high = low) => (low === high ? `${low} ms` : `${low}–${high} ms`),
+    percent: (share: number) => `${Math.round(share * 10_000) / 100} %`,
+  },
+  start: 'Start',
+  notValid: 'Some fields aren’t valid yet.',
+  broken: (fields: number) => (fields === 1 ? 'One field needs a look.' : `${fields} fields need a look.`),
+  notStarted: (why: Failure) => `The new run didn’t start: ${failed(why)}`,
+  timing: 'Timing',
+  timingPreset: 'Timing preset',
+  network: 'Network',
+  raft: 'Raft',
+  anotherSeed: 'Another seed',
+  /** What a field is called, and what it sets. */
+  fields: {
+    size: { label: 'Nodes' },
+    seed: { label: 'Seed', sentence: 'The same seed and the same actions give the same run, event by event.' },
+    election: {
+      label: 'Election timeout',
+      sentence:
+        'How long a follower waits to hear from a leader. Each wait has a new, random length, so one node usually asks first. Slow links make split votes more likely (§5.2).',
+    },
+    heartbeat: { label: 'Heartbeat', sentence: 'How often the leader tells the others that it’s still there.' },
+    latency: { label: 'Latency', sentence: 'How long a message takes, one way.' },
+    fsync: { label: 'Disk write', sentence: 'How long it takes until a write is safe on disk. A crash loses what isn’t there yet.' },
+    loss: { label: 'Loss', sentence: 'How many messages never arrive.' },
+    duplicate: { label: 'Duplication', sentence: 'How many messages arrive twice.' },
+    reorder: { label: 'Reordering', sentence: 'A later message may overtake an earlier one on the same link.' },
+  },
+  presets: {
+    playground: { label: 'Playground', sentence: 'The links are slow enough to follow every message.' },
+    paper: {
+      label: 'Paper',
+      sentence: 'As measured in §9.3: 15 ms for a round trip, and heartbeats twice in the shortest election timeout.',
+    },
+    raftos: {
+      label: 'raftos',
+      sentence: 'The lab’s Python library on one machine: a node takes seconds to notice that its leader is gone.',
+    },
+    custom: { label: 'Custom', sentence: 'Your own timings.' },
+  },
+  /** What is allowed and yet likely not meant. Times in ms. */
+  warnings: {
+    rareHeartbeat: (heartbeat: number, shortest: number) =>
+      `Followers will time out between heartbeats: ${heartbeat} ms is at least as long as the shortest election timeout, ${shortest} ms.`,
+    lateHeartbeat: (heartbeat: number, latency: number, shortest: number) =>
+      `A slow heartbeat can come too late: ${heartbeat} ms between heartbeats plus ${latency} ms on the way can use up the shortest election timeout, ${shortest} ms.`,
+    sameTimeouts: 'All nodes will time out at the same moment, so votes will split again and again.',
+    slowVotes: (round: number, longest: number) =>
+      `Asking for a vote can take ${round} ms, longer than any election timeout (${longest} ms): most elections will fail (§5.6).`,
+    nothingArrives: 'No message will ever arrive, so no node can be elected.',
+  },
+  bugs: {
+    title: 'Bugs',
+    on: (count: number) => (count === 0 ? 'none on: the paper’s rules' : `${count} on`),
+    sentence: 'Each one replaces a rule, in every node, with a mistake that real implementations have made.',
+    detail: (does: string, breaks: string) => `A node that ${does}. Can break ${breaks}.`,
+  },
+};
+
+/** What this many nodes give you. */
+function gives(nodes: number): string {
+  if (nodes === 1) return 'One node decides alone. When it’s down, everything stops.';
+  if (nodes === 2) return 'Two nodes stop working as soon as one is down.';
+  const spare = Math.floor((nodes - 1) / 2);
+  const like = nodes % 2 === 0 ? `, just like ${inWords(nodes - 1)}` : '';
+  return `${capital(inWords(nodes))} nodes keep working while ${inWords(spare)} ${agree(spare, 'is', 'are')} down${like}.`;
+}
+
+// The options of a cluster in a reader's words: as fields of a form, and as what two clusters can differ in.
+
+const none = { noLimit: 'no limit', never: 'never' };
+const choices: Record<RaftOptions['membership'], string> = { joint: 'joint', single: 'one by one' };
+
+export const options = {
+  /** What each is called, and what it does in one plain sentence. */
+  book: {
+    preVote: {
+      label: 'PreVote',
+      sentence:
+        'A node first asks whether it could win, without raising its term. So a node that was cut off doesn’t disturb the others when it comes back.',
+    },
+    checkQuorum: {
+      label: 'CheckQuorum',
+      sentence: 'A leader that no longer hears a majority steps down. A node that hears a leader ignores requests for its vote.',
+    },
+    noOpOnElection: {
+      label: 'No-op on election',
+      sentence: 'A new leader writes an empty entry, so older entries can be committed right away, without waiting for a client.',
+    },
+    fastBacktracking: {
+      label: 'Fast backtracking',
+      sentence:
+        'When a follower refuses, the leader goes back a whole term at a time instead of one entry, and finds where the logs agree in fewer rounds.',
+    },
+    probeWithEntries: {
+      label: 'Probe with entries',
+      sentence:
+        'The leader sends entries even while it’s still looking for where the logs agree. Without this, those messages are empty and cost less.',
+    },
+    membership: {
+      label: 'Membership changes',
+      sentence:
+        'How voters are added and removed: any number at once, with a majority of both the old and the new list, or one node at a time.',
+    },
+    maxEntriesPerAppend: { label: 'Entries per message', sentence: 'The most entries that one AppendEntries may carry.' },
+    maxInflightAppends: {
+      label: 'Messages in flight',
+      sentence: 'How many AppendEntries a leader may send to a follower before the first is answered. With 1 it waits for every answer.',
+    },
+    snapshotThreshold: {
+      label: 'Snapshot every',
+      sentence: 'After this many applied entries a node takes a snapshot and drops the log before it.',
+    },
+    snapshotChunkBytes: {
+      label: 'Snapshot chunk',
+      sentence: 'A snapshot is sent in pieces of at most this size. A lost piece is sent again.',
+    },
+    maxSessions: {
+      label: 'Client sessions',
+      sentence:
+        'How many clients the cluster remembers, so that a retry isn’t carried out twice. Beyond that it forgets the one that has been quiet the longest.',
+    },
+    clockDriftBound: {
+      label: 'Clock drift bound',
+      sentence: 'How far apart the nodes’ clocks may run. A leader’s lease for reads ends earlier by this share.',
+    },
+  } satisfies Record<OptionEntry['key'], { label: string; sentence: string }>,
+  choices,
+  /** What it means when there is no number. */
+  none,
+  /** Beside a field. */
+  units: { entries: 'entries', characters: 'characters' },
+  value: optionValue,
+};
+
+/** `on`, `8 entries`, `never`, `one by one`, `10 %`. */
+function optionValue(entry: OptionEntry, values: RaftOptions): string {
+  switch (entry.kind) {
+    case 'switch':
+      return values[entry.key] ? 'on' : 'off';
+    case 'count': {
+      const count = values[entry.key];
+      if (count === null) return none[entry.none];
+      if (entry.unit === null) return String(count);
+      return entry.unit === 'entries' ? counted(count, 'entry', 'entries') : counted(count, 'character');
+    }
+    case 'choice':
+      return choices[values[entry.key]];
+    case 'share':
+      return `${Math.round(values[entry.key] * 1000) / 10} %`;
+  }
+}
+
+// Who is in the cluster, and what a change of that will do.
+
+export const members = {
+  title: 'Members',
+  now,
+  propose: 'Propose',
+  nobodyToAsk: 'Only a leader can change the members, and there’s none right now.',
+  nothingChanges: 'Nothing changes yet.',
+  placeOf: (id: NodeId) => `Place of ${id}`,
+  seats: {
+    voter: { label: 'Voter', title: 'Votes, and counts for majorities' },
+    learner: { label: 'Learner', title: 'Gets every entry, but has no vote (T4.2.1)' },
+    out: { label: 'Out', title: 'Isn’t a member' },
+  },
+  leader: 'leader',
+  crashed: ', crashed',
+  /** What a configuration makes of a node. */
+  memberships: { voter: 'voter', learner: 'learner', joining: 'joining', leaving: 'leaving', outside: 'outside' },
+  /** Halves of a configuration. */
+  halves: { voters: 'voters', 'old half': 'old half', 'new half': 'new half' },
+  majority: (majority: number, voters: number) => `${majority} of ${voters}`,
+  willHappen: 'What will happen',
+  /** Headings of plans; of one that changes nothing it is that of how the cluster changes its members. */
+  refused: requestRefused,
+  plans: { learners: 'One entry', single: 'One voter at a time', joint: 'Joint consensus', refused: 'Not allowed' },
+  plan,
+};
+
+/** `Now S1, S2 and S3 vote; S4 listens. In force since entry 7, not committed yet.` */
+function now({ config, index, committed }: ActiveConfiguration): Text {
+  if (config.voters.length === 0) return say`No configuration yet.`;
+  const since =
+    index === 0
+      ? 'That hasn’t changed since the run began.'
+      : `That comes from entry ${index}${committed ? '' : ', which isn’t committed yet'}.`;
+  return say`Now ${configClause(config)}. ${since}`;
+}
+
+function plan(fact: Plan): Text {
+  switch (fact.kind) {
+    case 'none':
+      return say`Nothing changes yet. Make a node a voter or a learner, or take it out.`;
+    case 'learners':
+      return say`The leader writes one entry. No node gains or loses a vote, so the majorities stay as they are (T4.2.1).`;
+    case 'single':
+      return joined([
+        say`The leader writes one entry, and uses the new list at once. Every new majority overlaps every old one (T4.1).`,
+        ...consequences(fact.consequences),
+      ]);
+    case 'joint':
+      return joined([
+        say`The leader writes two entries. The first needs a majority of the old voters and a majority of the new ones. The second has only the new list (P6).`,
+        ...consequences(fact.consequences),
+      ]);
+    case 'refused': {
+      const { because } = fact;
+      if (because.is === 'noVoter') return say`A leader refuses this: a cluster needs at least one voter (P6).`;
+      const { moved } = because;
+      return say`A leader refuses this. Without joint consensus only one voter can change at a time, and this changes ${moved.length}: ${nodes(moved)} (T4.1).`;
+    }
+  }
+}
+
+function consequences({ catchUp, stepsDown }: Consequences): Text[] {
+  return [
+    catchUp.length === 0 ? [] : say`${nodes(catchUp)} ${agree(catchUp.length, 'catches', 'catch')} up first (T4.2.1).`,
+    stepsDown === null ? [] : say`${node(stepsDown)} leads, but won’t be a voter. It will step down when the change is committed (T4.2.2).`,
+  ];
+}

@@ -1,0 +1,113 @@
+// Sharing a run: as a link, and as a picture.
+
+import { grouped, seconds } from '../../base/numberText.ts';
+import type { NodeId } from '../../raft/types.ts';
+import type { BranchInfo } from '../../session/contract/frame.ts';
+import type { AuthorView } from '../../session/links/linkContents.ts';
+import type { EventId, VirtualMs } from '../../trace/names.ts';
+import { linkTrouble } from './linkTrouble.ts';
+import { counted } from './nouns.ts';
+import { failed } from './refusals.ts';
+import { transport } from './transportWords.ts';
+
+// A run as a link: what it holds, and why another one can't be opened.
+
+export const share = {
+  title: 'Share',
+  detail: 'Anyone who opens this link sees your run at this moment, and can continue from here.',
+  link: 'Link',
+  copied: 'Copied',
+  copy: 'Copy',
+  /** Where nothing can be copied, the text is selected. */
+  select: 'Select',
+  send: 'Send…',
+  length: {
+    label: 'Length of the link',
+    of: (most: number) => `of ${grouped(most)} characters`,
+    fits: 'fits a QR code',
+    tooLong: 'too long for some chats',
+    without: (length: number) => `without branches ${grouped(length)}`,
+    noCode: (length: number) => `A QR code has room for 2,953 characters, and this link has ${grouped(length)}. Send the link instead.`,
+  },
+  code: {
+    label: 'QR code of the link',
+    title: 'Scan to open this run',
+    scan: 'scan to open',
+    larger: 'Larger',
+  },
+  holds: 'What it holds',
+  characters: 'characters',
+  parts: { run: 'Run', branches: 'Branches', moment: 'Moment', view: 'View' },
+  always: 'A link always holds the run',
+  run: (seed: number, nodes: number, acts: number) => `seed ${seed}, ${counted(nodes, 'node')}, ${counted(acts, 'command')}`,
+  offered: (title: string) => `“${title}”, which comes with the page`,
+  branches: (branches: readonly BranchInfo[], shown: number) =>
+    branches.map((branch) => `${transport.branch(branch)}${branch.id === shown ? ' (open)' : ''}`).join(' · '),
+  /** `time`: null where events are counted instead. */
+  moment: (event: EventId, time: VirtualMs | null) => {
+    if (event === 0 && (time ?? 0) === 0) return 'the beginning';
+    return `${time === null ? '' : `${seconds(time)} s, `}event ${event}`;
+  },
+  view: (panel: string | null, selected: string | null, speed: number, compared: boolean) =>
+    [panel, selected === null ? null : `${selected} selected`, transport.speedText(speed), compared ? 'second cluster' : null]
+      .filter((part) => part !== null)
+      .join(', '),
+  selected: {
+    node: (id: NodeId) => id,
+    message: 'a message',
+    entry: (index: number) => `entry ${index}`,
+    event: (event: EventId) => `event ${event}`,
+    link: (a: NodeId, b: NodeId) => `link ${a}–${b}`,
+  },
+  core: (version: number) => `Made by version ${version} of the core. If another version plays this run differently, it will say so.`,
+
+  trouble: linkTrouble,
+  notOpened: failed,
+  gone: 'This browser no longer has the run that was here. The runs that it saved are in the library.',
+  noLesson: (name: string) => `This version of the page has no lesson named ${name}.`,
+  noChapter: (at: string) => `This run has no chapter and no event ${at}, so it opened at the beginning.`,
+  /** `core`: by which the link was made; `here`: this one. */
+  playsDifferently: (core: number, here: number, { term, leader, commitIndex }: AuthorView) => {
+    const why =
+      core === here
+        ? 'This run plays differently here than where its link was made.'
+        : `This link was made by version ${core} of the core; version ${here} plays its run differently.`;
+    const led = leader === null ? `no leader in term ${term}` : `${leader} lead term ${term}`;
+    return `${why} Its author saw ${led}, with ${commitIndex === 0 ? 'nothing' : `entries up to ${commitIndex}`} committed.`;
+  },
+};
+
+// Pictures of a run: how they are made, what stands on them, and what is said when one is opened.
+
+export const pictures = {
+  title: 'Picture',
+  detail: 'The picture contains the run. Drop it on this page to open it.',
+  shows: 'Shows',
+  parts: { stage: 'Stage', logs: 'Logs', timeline: 'Timeline', whole: 'Whole' },
+  theme: 'Theme',
+  themes: { light: 'Light', dark: 'Dark' },
+  width: 'Width',
+  /** Beside the width. */
+  height: (height: number) => `× ${grouped(height)} px`,
+  wrongWidth: (least: number, most: number) => `Expected ${grouped(least)} to ${grouped(most)} px.`,
+  format: 'Format',
+  code: 'QR code',
+  noCode: 'This link’s QR code needs a wider picture.',
+  save: 'Save',
+  copy: 'Copy picture',
+  copied: 'Copied. A pasted picture may lose its run. Save the picture to keep the run in it.',
+  notCopied: 'Your browser blocked the clipboard. Save the picture instead.',
+  notMade: 'This browser can’t make a picture that large. Choose a smaller width, or SVG.',
+  /** The picture for those who don't see it. */
+  alt: (headline: string, name: string, time: string) => `${name}, at ${time}. ${headline}`,
+  untitled: 'A Raft cluster',
+  /** On the picture; one that was copied or sent may be no more than a picture, so it is the file that opens. */
+  opensAt: (address: string) => `This picture’s file opens the run at ${address}`,
+  /** Under logs: entries before and after those in the picture. */
+  cut: (before: number, after: number) => {
+    const earlier = before === 0 ? [] : [`… ${counted(before, 'earlier entry', 'earlier entries')}`];
+    const later = after === 0 ? [] : [`… ${after} more after these`];
+    return [...earlier, ...later].join('   ');
+  },
+  noRun: 'This picture contains no run. Some programs remove the run when they send pictures. Ask for the file or the link.',
+};

@@ -1,0 +1,139 @@
+// What stands beside the stage: the dicts, a story as it is told and printed, and what the reader can do next.
+
+import type { DictValue, LogIndex, NodeId, Role } from '../../raft/types.ts';
+import { type DictColumn, type DictSummary, formatDictValue } from '../../session/facts/logFacts.ts';
+import type { OfferedQuestion, TurnOffer } from '../../session/facts/yourTurn.ts';
+import { say, type Text } from '../text.ts';
+import { agree, assignment, clip, nodes, placeText, roleWord } from './nouns.ts';
+
+// The dicts of all nodes, side by side.
+
+export const dict = {
+  title: 'Dictionary',
+  subtitle: 'applied entries only',
+  plainTitle: 'Data',
+  plainSubtitle: 'what each node has stored',
+  key: 'key',
+  applied: 'applied',
+  down: 'down',
+  appliedUpTo: (index: LogIndex) => `applied ${index}`,
+  empty: (coming: string | null) => `${coming === null ? 'A value' : clip(coming, 24)} appears here once it’s committed.`,
+  summary,
+  foot,
+  restoredTitle: (node: NodeId, index: LogIndex) =>
+    `${node} restored its data from the snapshot up to entry ${index}, and hasn’t applied anything since.`,
+};
+
+/** The line over the table: who is behind, or that something is wrong. */
+function summary(fact: DictSummary): Text {
+  switch (fact.kind) {
+    case 'nothing':
+      return [];
+    case 'wrong':
+      return say`${nodes(fact.nodes)} applied as many entries, but their data differs: State Machine Safety is broken`;
+    case 'behind':
+      return say`${nodes(fact.nodes)} ${agree(fact.nodes.length, 'is', 'are')} behind`;
+    case 'agree':
+      return [fact.all ? 'all nodes agree' : 'all running nodes agree'];
+  }
+}
+
+/** Under a column: how far it is behind, whether a snapshot has just made it (`restored` up to there), or why it is empty. */
+function foot(column: Pick<DictColumn, 'down' | 'wrong' | 'behind'>, restored: LogIndex | null): string {
+  if (column.down) return 'memory lost';
+  if (column.wrong) return 'differs';
+  const behind = column.behind > 0 ? `${column.behind} behind` : '';
+  if (restored === null) return behind;
+  return behind === '' ? `restored ≤${restored}` : `restored ≤${restored}, ${behind}`;
+}
+
+// What is on paper when the page is printed.
+
+export const handout = {
+  untitled: 'A Raft cluster',
+  now: (time: number, event: number) => `The logs at ${placeText('time', time)}, after event ${event}`,
+  role: (role: Role, old: boolean) => (old ? 'old leader' : roleWord(role)),
+  status: { down: 'crashed', paused: 'paused' },
+  marks: 'Marks',
+  committed: 'committed by at least one node',
+  onDisk: 'on disk, not committed',
+  numbers: 'The number in an entry is its term.',
+  notes: 'Notes',
+  from: 'Raft Playground',
+};
+
+// The calm page around a lesson, a story or a task.
+
+export const told = {
+  place: (at: number, of: number) => `${at} of ${of}`,
+  leave: 'Leave',
+  leaveTitle: 'Leave, and play on your own',
+  allTools: 'Show all tools',
+  write: 'Write or read',
+  nodes: 'Nodes',
+  show: (panel: string) => `Show the ${panel.toLowerCase()}`,
+  closeSide: (panel: string) => `Close the ${panel.toLowerCase()}`,
+  acts: {
+    label: 'What you can do',
+    choose: 'Choose a node or a message. Play lets time run.',
+    message: 'Message',
+    more: 'More actions',
+    why: 'Why?',
+  },
+  /** Two nodes have run the same number of entries, and hold different values. */
+  differs: (key: string, sides: readonly { readonly node: NodeId; readonly value: DictValue | undefined }[]) =>
+    `${key} is ${sides.map(({ node, value }) => `${value === undefined ? 'missing' : formatDictValue(value)} on ${node}`).join(' and ')}.`,
+};
+
+// The calm page's column, once something has happened: what the reader can do and ask.
+
+export const yourTurn = {
+  label: 'Your turn',
+  /** For a screen reader, when the buttons come. */
+  announced: 'You can write now.',
+  offer,
+  titles: {
+    write: 'Ask the leader to store this value',
+    crash: 'Switch the leader off. It keeps what’s on its disk',
+    restart: 'Switch this node on again',
+    cut: 'Split the nodes into two groups that can’t reach each other',
+    heal: 'Let all nodes reach each other again',
+  } satisfies Record<TurnOffer['kind'], string>,
+  noLeader: 'There’s no leader right now.',
+  otherRequest: 'Send another request',
+  request: { title: 'Your request', close: 'Close the request' },
+  slice: { hint: 'Drag a line across the links to cut them.', stop: 'Cancel' },
+  question,
+  justNow: 'Just now',
+  whyEvent: 'Why did this happen?',
+  back: (headline: string) => `Back: ${headline}`,
+  showFigure2: 'Show Figure 2 of the paper',
+  more: 'More',
+  allFields: (node: NodeId) => `Everything that ${node} stores`,
+};
+
+function offer(what: TurnOffer): string {
+  switch (what.kind) {
+    case 'write':
+      return `Write ${assignment(what)}`;
+    case 'crash':
+    case 'restart':
+      return `${what.kind === 'crash' ? 'Crash' : 'Restart'} ${what.node ?? 'the leader'}`;
+    case 'cut':
+      return 'Cut the network';
+    case 'heal':
+      return 'Heal the cut';
+  }
+}
+
+function question({ kind, about: { node }, hopeless = false, write }: OfferedQuestion): string {
+  const entry = write === undefined ? 'this entry' : assignment(write);
+  return {
+    thinksItLeads: `Why does ${node} still think it leads?`,
+    notElected: hopeless ? `Why can’t ${node} win?` : `Why isn’t ${node} the leader yet?`,
+    waits: `Why isn’t ${entry} committed yet?`,
+    committed: `Why is ${entry} committed?`,
+    leads: `Why did ${node} win?`,
+    down: `What’s left of ${node}?`,
+  }[kind];
+}

@@ -1,0 +1,411 @@
+// What the stage says: of itself, of a node, of a message.
+
+import { seconds } from '../../base/numberText.ts';
+import type { InstallSnapshot, Message } from '../../raft/messages.ts';
+import type { ClientId, NodeId } from '../../raft/types.ts';
+import type { ClientDoing, ClientView } from '../../session/facts/clientFacts.ts';
+import type { VoteCount } from '../../session/facts/entryCopies.ts';
+import { type LegendMark, messageKind } from '../../session/facts/messageKind.ts';
+import type { MessageDetail, NodeDoing, NodeForm, NodeView } from '../../session/facts/stageFacts.ts';
+import type { Envelope, RequestRecord } from '../../trace/event.ts';
+import type { VirtualMs } from '../../trace/names.ts';
+import { asked, asks as askedFor, resultMark } from './clientWords.ts';
+import { spanOf } from './messageWords.ts';
+import { agree, characters, counted, indexRange, inTime, timeLeft } from './nouns.ts';
+
+// What the stage says of a node.
+
+export const stageNodes = {
+  role,
+  doing,
+  /** For a screen reader. */
+  spoken: (view: NodeView) => `${view.id}, ${role(view)}, term ${view.term}, log up to ${view.lastIndex}`,
+  /** Where there is room for no more than a name. */
+  title: (view: NodeView) => `${view.id}, ${role(view)}`,
+  answer,
+  half: { joining: 'votes in the new half only', leaving: 'votes in the old half only' },
+  restart: 'Restart',
+  emptyLog: 'log empty',
+  starts: 'starting up',
+  startsLabel: (id: NodeId) => `${id}: starting up`,
+};
+
+const forms: Record<Exclude<NodeForm, 'crashed'>, string> = {
+  follower: 'follower',
+  preCandidate: 'pre-candidate',
+  candidate: 'candidate',
+  leader: 'leader',
+  oldLeader: 'old leader',
+  learner: 'learner',
+};
+
+/** A voter is the usual case; what isn't one is told, in place of the follower's word where that says nothing more. */
+function role({ form, membership, paused, stopped, clockRate, slow }: NodeView): string {
+  if (form === 'crashed') return stopped ? 'stopped' : 'crashed';
+  const told = form === 'follower' || form === 'learner';
+  const plain = membership === 'voter' || membership === form;
+  const is = plain ? forms[form] : told ? membership : `${forms[form]}, ${membership}`;
+  const rate = clockRate === 1 ? '' : `, clock ${rateText(clockRate)}`;
+  return `${paused ? 'paused ' : slow ? 'slow ' : ''}${is}${rate}`;
+}
+
+/** `½×`, `2×`. */
+function rateText(rate: number): string {
+  return `${rate === 0.5 ? '½' : rate}×`;
+}
+
+/** The line below the name, at virtual time `now`. `plain`: for a beginner. */
+function doing(what: NodeDoing, now: VirtualMs, plain = false): string {
+  switch (what.kind) {
+    case 'crashed':
+      return 'disk intact';
+    case 'stopped':
+      return 'it stopped on its own';
+    case 'paused':
+      return 'frozen until resumed';
+    case 'stalled':
+      if (what.by === 'pause' && what.until !== null) return countdown('resumes', what.until - now);
+      return what.by === 'disk' ? 'waits for its disk' : 'machine is busy';
+    case 'snapshot':
+      return what.share === null ? `gets snapshot ≤${what.through}` : `gets snapshot, ${Math.floor(100 * what.share)} %`;
+    case 'transfer':
+      return `hands over to ${what.target}`;
+    case 'catchUp':
+      return `catch-up, round ${what.round}`;
+    case 'heartbeat':
+      return what.at === null ? 'no heartbeat due' : countdown('heartbeat', what.at - now);
+    case 'replaced':
+      return what.by === null ? 'was replaced' : `${what.by} leads now`;
+    case 'powerless':
+      return 'can’t commit';
+    case 'votes':
+      return votes(what);
+    case 'preVotes':
+      return preVotes(what);
+    case 'listens':
+      return 'listens, has no vote';
+    case 'votesUntold':
+      return 'a voter, not told yet';
+    case 'outside':
+      return 'not a member';
+    case 'untold':
+      return 'not told yet';
+    case 'timeout':
+      if (plain && what.at !== null) return `waits ${timeLeft(what.at - now)}`;
+      return what.at === null ? 'no timer running' : countdown('timeout', what.at - now);
+  }
+}
+
+/** `timeout in 131 ms`, `timeout now`. */
+function countdown(what: string, left: VirtualMs): string {
+  if (left <= 0) return `${what} now`;
+  return `${what} ${inTime(left)}`;
+}
+
+type VotesDoing = Extract<NodeDoing, { kind: 'votes' | 'preVotes' }>;
+
+/** `1 vote, needs 3`; in a joint configuration, how many of each list of members: `still needs 1 old, 2 new`. P6 */
+function votes({ given, tally }: VotesDoing): string {
+  if (tally === null) return `${given} ${agree(given, 'vote', 'votes')}`;
+  const { halves } = tally;
+  const [only] = halves;
+  if (only === undefined || halves.length > 1) return shares(halves);
+  return `${only.have} ${agree(only.have, 'vote', 'votes')}, needs ${only.majority}`;
+}
+
+function preVotes({ given, tally }: VotesDoing): string {
+  if (tally === null) return `${given} would vote`;
+  const { halves } = tally;
+  const [only] = halves;
+  if (only === undefined || halves.length > 1) return shares(halves);
+  return `${only.have} would vote, needs ${only.majority}`;
+}
+
+function shares(halves: VoteCount['halves']): string {
+  const missing = halves.flatMap(({ have, majority }, i) => (have < majority ? [`${majority - have} ${i === 0 ? 'old' : 'new'}`] : []));
+  return missing.length === 0 ? 'has both majorities' : `still needs ${missing.join(', ')}`;
+}
+
+/** What a voter has answered a candidate, or one that asks first (`ahead`). */
+function answer(voter: NodeId, granted: boolean | null, ahead: boolean): string {
+  if (granted === null) return `${voter}: no answer yet`;
+  const yes = ahead ? 'would vote for it' : 'granted';
+  const no = ahead ? 'wouldn’t vote for it' : 'refused';
+  return `${voter}: ${granted ? yes : no}`;
+}
+
+// What the stage says of messages.
+
+const stageMessages = {
+  name,
+  detail,
+  spoken,
+  lost: ({ type, from, to }: Message) => `${type} from ${from} to ${to}: lost`,
+  /** The key of glyphs. */
+  legend: {
+    request: 'vote request',
+    granted: 'vote granted',
+    denied: 'vote refused',
+    preRequest: 'pre-vote asked',
+    preGranted: 'pre-vote yes',
+    preDenied: 'pre-vote no',
+    timeoutNow: 'TimeoutNow',
+    snapshot: 'snapshot',
+    chunk: 'snapshot chunk',
+    entries: 'entries',
+    heartbeat: 'heartbeat',
+    ack: 'answer',
+    refusal: 'refusal',
+    lost: 'lost',
+  } satisfies Record<LegendMark, string>,
+  /** What letting go of a message in hand does. */
+  drag: (outcome: { readonly kind: 'none' | 'drop' } | { readonly kind: 'delay'; readonly byMs: number }) =>
+    outcome.kind === 'drop'
+      ? 'drop'
+      : outcome.kind === 'delay'
+        ? `delay by ${outcome.byMs} ms`
+        : 'drag back to delay, or off the link to drop',
+};
+
+/** A few words beside a glyph. */
+function name(message: Message): string {
+  switch (messageKind(message)) {
+    case 'request':
+      return 'asks for a vote';
+    case 'granted':
+      return 'granted';
+    case 'denied':
+    case 'refusal':
+      return 'refused';
+    case 'preRequest':
+      return 'asks if it could win';
+    case 'preGranted':
+      return 'would vote for it';
+    case 'preDenied':
+      return 'wouldn’t vote for it';
+    case 'snapshot':
+      return message.type === 'InstallSnapshot' ? `snapshot through ${message.lastIncludedIndex}` : 'snapshot';
+    case 'chunk':
+      return 'snapshot chunk';
+    case 'timeoutNow':
+      return 'start an election';
+    case 'entries':
+      return entriesName(message);
+    case 'heartbeat':
+      return 'heartbeat';
+    case 'ack':
+      return ackName(message);
+  }
+}
+
+function ackName(message: Message): string {
+  if (message.type === 'AppendEntriesReply') return `has up to ${message.matchIndex}`;
+  if (message.type !== 'InstallSnapshotReply') return 'answer';
+  return message.installed ? `has up to ${message.lastIncludedIndex}` : `has ${counted(message.nextOffset, 'character')}`;
+}
+
+function entriesName(message: Message): string {
+  const span = message.type === 'AppendEntries' ? spanOf(message.entries) : null;
+  if (span === null) return 'entries';
+  return span.from === span.to ? `entry ${span.from}` : `entries ${indexRange(span.from, span.to)}`;
+}
+
+/** The line below it. */
+function detail(fact: MessageDetail): string {
+  switch (fact.kind) {
+    case 'aboutTerm':
+      return `about term ${fact.term}`;
+    case 'carriesTerm':
+      return `carries term ${fact.term}`;
+    case 'chunk':
+      return chunk(fact.message);
+    case 'noMatch':
+      return `no match at ${fact.at}`;
+  }
+}
+
+/** `AppendEntries S5 to S1, 1 entry, arrives in 14 ms`. Without `now` the time is left out. */
+function spoken({ message, deliverAt }: Envelope, now: VirtualMs | null): string {
+  const told = `${types[message.type]} ${message.from} to ${message.to}, ${contents(message)}`;
+  if (deliverAt === null) return `${told}, waits to be delivered`;
+  return now === null ? told : `${told}, arrives in ${Math.max(0, Math.ceil(deliverAt - now))} ms`;
+}
+
+const types: Record<Message['type'], string> = {
+  RequestVote: 'RequestVote',
+  RequestVoteReply: 'RequestVote reply',
+  AppendEntries: 'AppendEntries',
+  AppendEntriesReply: 'AppendEntries reply',
+  PreVote: 'PreVote',
+  PreVoteReply: 'PreVote reply',
+  InstallSnapshot: 'InstallSnapshot',
+  InstallSnapshotReply: 'InstallSnapshot reply',
+  TimeoutNow: 'TimeoutNow',
+};
+
+function contents(message: Message): string {
+  switch (message.type) {
+    case 'RequestVote':
+      return `term ${message.term}`;
+    case 'RequestVoteReply':
+      return message.voteGranted ? 'granted' : 'refused';
+    case 'AppendEntries':
+      return message.entries.length === 0 ? 'heartbeat' : counted(message.entries.length, 'entry', 'entries');
+    case 'AppendEntriesReply':
+      return message.success ? 'accepted' : 'refused';
+    case 'PreVote':
+      return `about term ${message.term}`;
+    case 'PreVoteReply':
+      return message.voteGranted ? 'would vote' : 'would not vote';
+    case 'InstallSnapshot':
+      return `through ${message.lastIncludedIndex}, ${chunk(message)}`;
+    case 'InstallSnapshotReply':
+      return message.installed ? 'installed' : `waits for character ${message.nextOffset + 1}`;
+    case 'TimeoutNow':
+      return 'start an election now';
+  }
+}
+
+/** Which part of the snapshot it is. */
+function chunk({ offset, data, done }: InstallSnapshot): string {
+  return `${characters(offset, data.length)}${done ? ', the last' : ''}`;
+}
+
+// The stage: the ring of nodes, links and messages, and what can be done to them.
+
+export const stage = {
+  cluster: (size: number) => `Cluster of ${counted(size, 'node')}`,
+  nodes: 'Nodes',
+  messages: 'Messages',
+  node: stageNodes,
+  message: stageMessages,
+  toolbar: 'Stage tools',
+  moreTools: 'More tools',
+  /** What the pointer does. */
+  tools: {
+    select: { name: 'Select', title: 'Click to select. Right-click, or press and hold, for actions' },
+    slice: { name: 'Slice', title: 'Drag a line over links to cut them (X, or Alt-drag)' },
+    client: { name: 'Client', title: 'Send a command as a client (S)' },
+  },
+  cut: {
+    drag: 'Drag to change the cut',
+    since: (at: VirtualMs) => `cut at ${seconds(at)}`,
+    /** How many of the links that a line crosses are cut. */
+    links: (cut: number, crossed: number) => (cut === crossed ? counted(cut, 'link') : `${cut} of ${crossed} links`),
+  },
+  /** A request that somebody sent by hand, beside the node that was asked. */
+  request: { asked, outcome },
+  client: { label: clientLabel, asks, doing: clientDoing },
+  menu: {
+    ofNode: (id: NodeId) => `Actions on ${id}`,
+    ofClient: (id: ClientId) => `Actions on ${id}`,
+    ofMessage: 'Actions on this message',
+    ofLink: (a: NodeId, b: NodeId) => `Link ${a}–${b}`,
+    ofCut: 'This cut',
+    crash: 'Crash',
+    restart: 'Restart',
+    pause: 'Pause',
+    resume: 'Resume',
+    heartbeat: 'Send heartbeats now',
+    campaign: 'Trigger timeout',
+    isolate: 'Isolate',
+    reconnect: 'Reconnect',
+    send: 'Send a command…',
+    clock: (rate: number) => (rate === 1 ? 'Clock at normal speed' : `Clock at ${rateText(rate)}`),
+    slow: 'Make it slow…',
+    slowOf: (id: NodeId) => `How slow ${id} is`,
+    slowKinds: { none: 'Normal speed', disk: 'Slow disk', pauses: 'Process that pauses', busy: 'Busy machine' },
+    handOver: 'Hand over leadership…',
+    deliver: 'Deliver now',
+    hold: 'Hold',
+    delay: (byMs: number) => `Delay by ${byMs} ms`,
+    duplicate: 'Duplicate',
+    drop: 'Drop',
+    altClick: 'Alt click',
+    cutBoth: 'Cut both ways',
+    cutOnly: (from: NodeId, to: NodeId) => `Cut ${from} → ${to} only`,
+    heal: 'Heal',
+    healThese: 'Heal these links',
+    inspect: 'Inspect',
+    history: 'Show its history',
+    stop: 'Stop',
+  },
+  /** Why something can't be done now. */
+  reasons: {
+    down: 'it’s down',
+    paused: 'it’s paused',
+    noVote: 'it has no vote',
+    alone: 'it’s the only node',
+    noSuccessor: 'no other voter',
+    waits: 'it’s already held',
+    cut: 'cut',
+    whole: 'it isn’t cut',
+    stopped: 'it has stopped',
+  },
+};
+
+/** A read tells its value, no more of it than `short` leaves; one that asked nobody says so. T6.4 */
+function outcome(request: RequestRecord, short: (value: string) => string, plain = false): string {
+  switch (request.status) {
+    case 'pending':
+      return 'waiting';
+    case 'refused':
+      return request.leader === null || request.leader === request.to ? 'refused' : `refused: ask ${request.leader}`;
+    case 'unknown':
+      return 'outcome unknown';
+    case 'ok':
+      break;
+  }
+  switch (request.op) {
+    case 'propose':
+    case 'change':
+      return plain ? 'heard OK' : 'committed';
+    case 'transfer':
+      return `${request.target} leads`;
+    case 'read': {
+      const { result } = request;
+      const value = result === null ? 'not there' : `= ${short(Array.isArray(result) ? `[${result.join(', ')}]` : String(result))}`;
+      return request.mode === 'local' ? `${value}, may be stale` : value;
+    }
+  }
+}
+
+function clientLabel(view: ClientView): string {
+  return `Client ${view.id}: ${[asks(view), clientDoing(view)].filter((part) => part !== '').join(', ')}`;
+}
+
+/** `append list←c1.3`; empty: nothing yet. */
+function asks({ operation }: ClientView): string {
+  return operation === null ? '' : askedFor(operation.asks);
+}
+
+/** A few words: `asks S2, try 3`. */
+function clientDoing({ doing: what, operation }: ClientView): string {
+  switch (what.kind) {
+    case 'begins':
+      return 'begins';
+    case 'done':
+      if (operation?.outcome === 'gaveUp') return 'gave up';
+      return ['done', operation === null ? '' : resultMark(operation)].filter((part) => part !== '').join(' ');
+    case 'stopped':
+      return 'stopped';
+    case 'sessionExpired':
+      return 'session expired';
+    case 'next':
+      return `${what.late ? 'timed out; ' : ''}${what.node} next`;
+    case 'asks':
+      return `${what.redirected ? 'redirected to' : 'asks'} ${what.node}${nth(what)}`;
+    case 'waits':
+      return `waits for ${what.node}${nth(what)}`;
+    case 'requestLost':
+      return `request lost${nth(what)}`;
+    case 'answerLost':
+      return `answer lost${nth(what)}`;
+    case 'hears':
+      return `${what.node} ${what.good ? 'answers' : 'says no'}`;
+  }
+}
+
+function nth({ attempt }: Extract<ClientDoing, { attempt: number }>): string {
+  return attempt > 1 ? `, try ${attempt}` : '';
+}

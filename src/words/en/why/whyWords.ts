@@ -1,0 +1,416 @@
+// Answers to "why?" in sentences.
+
+import type { NoteKind } from '../../../raft/notes.ts';
+import { ruleBook, type RuleEntry } from '../../../raft/ruleBook.ts';
+import type { Command } from '../../../raft/types.ts';
+import type { Foresight } from '../../../session/contract/foresight.ts';
+import type { Check, FactCheck, FactName, RuleCheck, Value } from '../../../session/facts/why/check.ts';
+import type {
+  CauseLink,
+  Copies,
+  CopyState,
+  EntryQuestions,
+  MemberQuestions,
+  OfEntry,
+  Remark,
+  Unsure,
+  Why,
+  WhyQuestion,
+  WhyQuestions,
+} from '../../../session/facts/why/whyQuestions.ts';
+import { joined, say, type Text } from '../../text.ts';
+import { briefly, decided, followed, happened, type SideEffect } from '../happened/happened.ts';
+import { messageNoun } from '../messageWords.ts';
+import {
+  agree,
+  capital,
+  clip,
+  configClause,
+  configLabel,
+  counted,
+  entries,
+  entry,
+  index,
+  listed,
+  node,
+  nodes,
+  tallyClause,
+  term,
+} from '../nouns.ts';
+import { type AnswerSentences, ofEvents, ofNodes, type Sayings, sendersMessage, valueText } from './whyNodes.ts';
+
+// Why an entry is committed, isn't yet, or never will be.
+
+/** A command inside a sentence: `x←7`, `the no-op`. */
+function commandLabel(command: Command): string {
+  if (command === null) return 'the no-op';
+  const short = (text: string): string => clip(text, 16);
+  if ('config' in command) return `the configuration ${configLabel(command.config)}`;
+  if ('read' in command) return `the read of ${short(command.read)}`;
+  if ('set' in command) return `${short(command.set[0])}←${short(command.set[1])}`;
+  if ('delete' in command) return `delete ${short(command.delete)}`;
+  return 'cas' in command ? `cas ${short(command.cas[0])}` : `append to ${short(command.append[0])}`;
+}
+
+const named = ({ command, index: at }: OfEntry): Text => say`${commandLabel(command)} (${entry(at)})`;
+
+const ofEntries: Sayings<EntryQuestions> = {
+  compacted: ({ node: id, index: at, through }) => ({
+    question: say`Where is ${entry(at)}?`,
+    answer: say`${node(id)} has compacted its log up to ${entry(through)}. ${capital(entry(at).text)} was committed, and its effect is in the snapshot.`,
+  }),
+  waits: ({ command, leader, copies, older, paused, stuck }) => ({
+    question: say`Why isn’t ${commandLabel(command)} committed yet?`,
+    answer:
+      older !== null && copies.tally.reached
+        ? say`${counts(leader, copies)} But it is from ${term(older.term)}, and ${node(leader)} leads ${term(older.leaderTerm)}: it can only be committed together with ${older.later ? 'a later entry' : 'an entry'} from ${term(older.leaderTerm)}.`
+        : joined([counts(leader, copies), missing(copies)]),
+    promise: paused
+      ? say`${node(leader)} is paused, so nothing is committed until it resumes.`
+      : stuck === null
+        ? []
+        : say`Only ${stuck.left} of ${stuck.voters} ${stuck.half === 'voters' ? '' : 'voters of the '}${stuck.half} can answer, so ${node(leader)} can’t commit it now.`,
+  }),
+  committed: ({ node: id, holders, majority, commitIndex, together, ...of }) => ({
+    question: say`Why is ${named({ node: id, ...of })} committed?`,
+    answer: say`${
+      majority === null
+        ? say`A majority had it on disk when it was committed.`
+        : say`${nodes(holders)} ${agree(holders.length, 'has', 'have')} it on disk, and ${majority} ${agree(majority, 'is', 'are')} enough for a majority. So no node can be elected leader without it.`
+    }${commitIndex === null ? '' : say` ${node(id)} itself doesn’t know yet: its commitIndex is ${commitIndex}.`}`,
+    ...(together === null
+      ? {}
+      : { remark: say`${node(together.by)} committed it in one step with the entries up to ${index(together.to)}.` }),
+  }),
+  doomed: ({ node: id, command, from, last, mine, theirs, by }) => ({
+    question: say`Why will ${commandLabel(command)} be overwritten?`,
+    answer: say`At index ${index(from)} ${theirs === null ? 'another entry' : say`an entry from ${term(theirs)}`} is committed, but ${node(id)} has one from ${term(mine)} there. ${
+      by === null ? 'The next leader' : node(by)
+    } will make ${node(id)} replace ${entries(from, last)}.`,
+    remark: say`No client was told that it’s done, so no promise is broken.`,
+  }),
+  undecided: ({ holders, leader, majority, everyone, ...of }) => ({
+    question: say`What happens to ${named(of)}?`,
+    answer: say`${holders.length === 1 ? 'Only ' : ''}${nodes(holders)} ${agree(holders.length, 'has', 'have')} it. ${
+      leader === null
+        ? everyone
+          ? 'So the next leader has it too, and commits it with its own first entry.'
+          : say`It can stay if ${holders.length === 1 ? nodes(holders) : 'one of them'} wins the next election. If another node wins, it can be overwritten.`
+        : say`${node(leader.node)}, the leader of ${term(leader.term)}, ${leader.another ? 'has another entry there' : 'doesn’t'}. If ${node(leader.node)} gets to send ${
+            leader.another ? 'that one' : 'an entry of its own for that place'
+          }, this one is overwritten.`
+    }`,
+    ...(majority && !everyone && leader === null
+      ? { remark: say`A majority has it, but no leader has counted the copies. That alone doesn’t make it safe.` }
+      : {}),
+  }),
+  outrun: ({ committed, ...of }) => ({
+    question: say`What happens to ${named(of)}?`,
+    answer: say`The log is committed up to ${entry(committed)}, and the nodes that know it have compacted this part. So a leader will send its snapshot, which replaces this entry.`,
+  }),
+  unsure: ({ same, other, ...of }) => {
+    const treat = (ids: readonly string[], what: string): Text =>
+      ids.length === 0 ? [] : say`${nodes(ids)} ${agree(ids.length, 'treats', 'treat')} ${what} as committed.`;
+    const beliefs = joined([treat(same, 'it'), treat(other, `another entry at ${of.index}`)]);
+    return {
+      question: say`What happens to ${named(of)}?`,
+      answer: say`${beliefs.length === 0 ? `No node treats any entry at ${of.index} as committed yet.` : beliefs}`,
+      promise: [],
+    };
+  },
+};
+
+/** What the leader knows, which is less than what is so: `S5 knows of its own copy only: 1 of the 3 copies it needs.` */
+function counts(leader: string, copies: Copies): Text {
+  const have = among(copies, 'counted');
+  if (copies.tally.reached) return say`${node(leader)} knows of copies on ${nodes(have)}, a majority.`;
+  const of = tallyClause(copies.tally, 'copies');
+  if (have.length === 0) return say`${node(leader)} knows of no copy on a disk yet: ${of}.`;
+  if (have.length === 1 && have[0] === leader) return say`${node(leader)} knows of its own copy only: ${of}.`;
+  return say`${node(leader)} knows of copies on ${nodes(have)}: ${of}.`;
+}
+
+/** What the copies that don't count yet wait for: of one node, of several. */
+const waiting: Record<Exclude<CopyState, 'counted'>, readonly [one: string, many: string]> = {
+  answering: ['has it on disk and has answered', 'have it on disk and have answered'],
+  unheard: ['has it on disk but hasn’t said so yet', 'have it on disk but haven’t said so yet'],
+  writing: ['is still writing it to disk', 'are still writing it to disk'],
+  inFlight: ['has a copy on its way', 'have copies on their way'],
+  missing: ['doesn’t have it yet', 'don’t have it yet'],
+  beyond: ['is in a later term and refuses it', 'are in a later term and refuse it'],
+  cut: ['can’t be reached', 'can’t be reached'],
+  down: ['is down', 'are down'],
+  paused: ['is paused', 'are paused'],
+};
+
+/** A short sentence for each. */
+function missing(copies: Copies): Text {
+  return joined(
+    Object.entries(waiting).map(([state, [one, many]]) => {
+      const ids = among(copies, state as CopyState);
+      return ids.length === 0 ? [] : say`${nodes(ids)} ${agree(ids.length, one, many)}.`;
+    }),
+  );
+}
+
+function among({ states }: Copies, wanted: CopyState): string[] {
+  return [...states].filter(([, state]) => state === wanted).map(([id]) => id);
+}
+
+// Why a node has no vote, and why two majorities are needed. P6, T4
+
+const ofMembers: Sayings<MemberQuestions> = {
+  joint: ({ node: id, index, config, tally }) => ({
+    question: say`Why does ${node(id)} need two majorities?`,
+    answer: say`The members are changing. Since ${entry(index)} is in the log, ${configClause(config)}. ${
+      tally === null
+        ? say`That entry is committed, so ${node(id)} moves on to the new members alone.`
+        : say`That entry has ${tallyClause(tally, 'copies')}.`
+    }`,
+    promise: say`Neither half decides without the other, so the old and the new members can’t elect a leader each.`,
+  }),
+  catchesUp: ({ joining, round, target }) => {
+    const behind = joining.filter(({ match }) => match < target);
+    const matches = (behind.length > 0 ? behind : joining).map((each) => say`${node(each.node)} has ${each.match}`);
+    return {
+      question: say`Why ${agree(joining.length, 'doesn’t', 'don’t')} ${nodes(joining.map((each) => each.node))} vote yet?`,
+      answer: say`${agree(joining.length, 'It has', 'They have')} to catch up first. Round ${round} goes up to ${entry(target)}, and as far as the leader knows, ${listed(matches)}.`,
+      remark: say`A voter with an empty log would hold up every commit that needs it.`,
+    };
+  },
+  new: ({ node: id }) => ({
+    question: say`Why does ${node(id)} do nothing?`,
+    answer: say`${node(id)} isn’t a member yet, so no leader sends it anything, and it starts no election. Ask the leader to add it.`,
+  }),
+  removed: ({ node: id, index, campaigns }) => ({
+    question: say`Why does ${node(id)} take no part?`,
+    answer: say`${removed(id, index)}, and knows it. ${
+      campaigns
+        ? 'But it doesn’t know yet that this is committed, so it still starts an election if it hears from no leader.'
+        : 'It starts no election and counts in no majority.'
+    }`,
+  }),
+  mistaken: ({ node: id, index, leader }) => ({
+    question: say`Why isn’t ${node(id)} a member?`,
+    answer: say`Only its own log says that it is: ${entry(index)} there adds it, but that entry was never committed. ${leader === null ? 'The others use' : say`${node(leader)}, the leader, uses`} another list of members.`,
+  }),
+  notTold: ({ node: id, index, sends, campaigns }) => ({
+    question: say`Why is ${node(id)} no longer a member?`,
+    answer: say`${removed(id, index)}, but that hasn’t reached it yet. ${
+      sends === null
+        ? say`No leader sends it anything any more${campaigns ? ', so it starts an election when its timer fires' : ''}.`
+        : say`${node(sends)} still sends to it until the change is committed.`
+    }`,
+    ...(sends === null ? { remark: say`With CheckQuorum the others ignore its vote requests while they hear a leader.` } : {}),
+  }),
+};
+
+function removed(id: string, index: number | null): Text {
+  return say`${node(id)} was removed${index === null ? '' : say` with ${entry(index)}`}`;
+}
+
+// Rules that were looked at, and facts beside them, by name.
+
+interface CheckSaid {
+  readonly text: Text;
+  /** In the rule book's notation; null: a fact. */
+  readonly section: string | null;
+  /** The numbers compared, or the fact's value; empty: none. */
+  readonly value: Text;
+  readonly state: RuleCheck['state'] | 'fact';
+  /** What the paper's rule says instead; empty: the same. */
+  readonly paper: Text;
+}
+
+function checkSaid(check: Check): CheckSaid {
+  if ('fact' in check) return { text: nameOf(check), section: null, value: valueText(check.value), state: 'fact', paper: [] };
+  const { state, value, paper } = check;
+  const { sentence, section } = check.rule === 'commits' ? commits : ruleBook[check.rule];
+  return {
+    text: [sentence],
+    section,
+    value: value === null ? [] : valueText(value, state === 'moot'),
+    state,
+    paper: paper === undefined ? [] : paperSays(paper.says),
+  };
+}
+
+/** Both halves of Figure 2's last rule for leaders; the book has them apart. */
+const commits: RuleEntry = {
+  section: 'P5.3, P5.4.2',
+  sentence: 'An entry commits once a majority has it on disk and it’s from the leader’s own term.',
+};
+
+function paperSays(says: boolean | Value | null): Text {
+  if (typeof says === 'boolean') return [`The paper says ${says ? 'yes' : 'no'}.`];
+  return says === null ? ['The paper changes nothing here.'] : say`By the paper: ${valueText(says)}.`;
+}
+
+function nameOf({ fact, of }: FactCheck): Text {
+  const name = names[fact];
+  return [typeof name === 'string' ? name : name(of ?? '')];
+}
+
+/** Names of the paper's variables are no words. What is counted is compared with what is needed. */
+const names: Record<FactName, string | ((of: number | string) => string)> = {
+  role: 'role',
+  currentTerm: 'currentTerm',
+  votedFor: 'votedFor',
+  logEnd: 'its log ends at',
+  commitIndex: 'commitIndex',
+  reached: (node) => `voters that ${node} reaches, itself included`,
+  notBeyond: 'voters that aren’t in a later term',
+  wouldVote: (node) => `votes that ${node} would get`,
+  commitIndexes: 'commitIndex here, at the leader',
+  nextIndex: (node) => `nextIndex[${node}]`,
+  matchIndex: (node) => `matchIndex[${node}]`,
+  copies: (index) => `copies of index ${index}`,
+  copiesThen: 'copies when it was committed',
+  entryTerm: (index) => `log[${index}].term, currentTerm`,
+  members: 'members',
+  goesBy: 'it still uses',
+  inForceOn: 'used by',
+  unsent: 'messages that wait for its disk, never sent',
+  unknown: 'requests that would end with “outcome unknown”',
+  unread: 'reads never answered',
+  leadsThen: 'would lead then',
+};
+
+/** An answer as the inspector lays it out. */
+export interface WhySaid {
+  readonly question: Text;
+  readonly answer: Text;
+  readonly checks: readonly CheckSaid[];
+  /** Of the rules that settled it, each once, for the heading; of all when none did. */
+  readonly sections: readonly string[];
+  readonly remark: Text;
+  /** What else followed from the same event. */
+  readonly also: readonly SideEffect[];
+}
+
+export const why = { told: whySaid, question, link, command: commandLabel, others: 'Other questions' };
+
+const sayings: Sayings<WhyQuestions> = { ...ofNodes, ...ofMembers, ...ofEntries, ...ofEvents };
+
+function sentencesOf(question: WhyQuestion): AnswerSentences {
+  return (sayings[question.kind] as (question: WhyQuestion) => AnswerSentences)(question);
+}
+
+function question({ about }: Why): Text {
+  return sentencesOf(about).question;
+}
+
+function whySaid(answer: Why): WhySaid {
+  const { about, unsure } = answer;
+  const { question, answer: text, remark = [], promise } = sentencesOf(about);
+  const checks = answer.checks.length === 0 ? ownRule(about) : answer.checks.map(checkSaid);
+  const expected = promise === undefined ? [] : unsure === null ? promise : [unsureOf[unsure]];
+  return {
+    question,
+    answer: text,
+    checks,
+    sections: sectionsOf(checks),
+    remark: joined([...answer.remarks.map(remarkText), remark, expected]),
+    also: alsoOf(about),
+  };
+}
+
+const unsureOf: Record<Unsure, string> = {
+  bug: 'A bug is on, so Raft’s promises may not hold.',
+  broken: 'A property is broken, so Raft’s promises no longer hold.',
+};
+
+/** An event's sentence names the rule that decided. */
+function ownRule(about: WhyQuestion): readonly CheckSaid[] {
+  if (about.kind !== 'event') return [];
+  const { rule, numbers } = decided(about.only === undefined ? about.event : { ...about.event, notes: [about.only] });
+  if (rule === null) return [];
+  const { sentence, section } = ruleBook[rule];
+  return [{ text: [sentence], section, value: numbers === null ? [] : [numbers], state: 'decides', paper: [] }];
+}
+
+function sectionsOf(checks: readonly CheckSaid[]): string[] {
+  const decided = checks.filter(({ state }) => state === 'decides');
+  return [...new Set((decided.length > 0 ? decided : checks).flatMap(({ section }) => section ?? []))];
+}
+
+function alsoOf(about: WhyQuestion): readonly SideEffect[] {
+  if (about.kind === 'event') return about.only === undefined ? followed(about.event) : [];
+  return about.kind === 'arrives' || about.kind === 'whatIf' ? followed(about.foresight.event) : [];
+}
+
+function remarkText(remark: Remark): Text {
+  switch (remark.kind) {
+    case 'inForce':
+      return say`${nodes(remark.nodes)} ${agree(remark.nodes.length, 'uses', 'use')} this list of members: it counts as soon as it’s in the log, even before it’s committed.`;
+    case 'read':
+      return say`A read changes nothing. Its place in the log says which writes it has to see.`;
+    case 'repeats':
+      if (remark.again)
+        return say`It repeats a command that ${entry(remark.index)} has already carried out, and with this bug it is applied again.`;
+      return remark.later === null
+        ? say`It repeats ${entry(remark.index)}, so nothing is applied twice: the client gets the same answer again.`
+        : say`Command ${remark.later} of ${remark.client} came before it, in ${entry(remark.index)}, so it is refused.`;
+    case 'foreseen':
+      return besides(remark);
+  }
+}
+
+/** One line of the chain of causes. */
+function link(of: CauseLink): Text {
+  switch (of.kind) {
+    case 'event':
+    case 'foreseen':
+      return briefly(of.event);
+    case 'sent': {
+      const { message } = of.envelope;
+      return say`${capital(messageNoun(message))}, ${node(message.from)} to ${node(message.to)}`;
+    }
+    case 'arrives':
+      return say`${sendersMessage(of.envelope)}${of.brings === undefined ? '' : say` from ${term(of.brings)}`} reaches ${node(of.envelope.message.to)}`;
+    case 'lostOnItsWay':
+      return say`It is lost on its way`;
+    case 'campaigns':
+      return of.unlessHeard
+        ? say`Unless it hears a leader, ${node(of.node)} starts an election`
+        : say`${node(of.node)} becomes a candidate`;
+  }
+}
+
+// What follows from something foreseen, besides its own sentence.
+
+function besides({ foresight, spared }: Extract<Remark, { kind: 'foreseen' }>): Text {
+  const { event, paper, waits, before } = foresight;
+  const byTerm = event.notes.some(({ what, rule }) => what === 'appendRefused' && rule === 'isStale');
+  return joined([
+    waits ? say`${node(before.node)} is paused: the message waits in its inbox until it resumes.` : [],
+    spared === 0
+      ? ofMessage(foresight)
+      : say`${byTerm ? 'The term alone' : 'This check'} keeps ${counted(spared, 'committed entry', 'committed entries')} safe here.`,
+    paper === null ? [] : say`By the paper’s rules: ${happened(paper)}`,
+  ]);
+}
+
+/** What the kind of message means, whatever becomes of this one. */
+function ofMessage({ event, after }: Foresight): Text {
+  const message = event.kind === 'deliver' ? event.message?.message : undefined;
+  const has = (what: NoteKind): boolean => event.notes.some((note) => note.what === what);
+  switch (message?.type) {
+    case 'RequestVote':
+      return message.transfer ? say`The leader itself asked for this election, so no node ignores the request.` : [];
+    case 'PreVote':
+      return say`A pre-vote is only a question, so terms and votes stay as they are.`;
+    case 'PreVoteReply':
+      return has('preVoteCounted') && !has('electionStarted')
+        ? say`Until then its term stays ${after.term}, so it disturbs no leader.`
+        : [];
+    case 'TimeoutNow':
+      return has('timeoutNowTaken') ? say`It skips the pre-vote, and its requests say that the leader wants this election.` : [];
+    case 'InstallSnapshot':
+      return has('snapshotInstalled') ? say`It takes its dictionary, its client sessions and its configuration from the snapshot.` : [];
+    case 'InstallSnapshotReply':
+      return message.installed && after.role === 'leader' ? say`From now on ${node(message.from)} gets entries again.` : [];
+    default:
+      return [];
+  }
+}
