@@ -106,6 +106,12 @@ export class RaftCluster {
     return this.step({ run: ms });
   }
 
+  /** Makes the run again with this text as the nodes' code: the same seed and steps, up to the same moment. */
+  async changeCode(text: string | null): Promise<ClusterNow> {
+    await this.#show();
+    return this.page.evaluate(async (code) => (await window.playground).changeCode(code), text);
+  }
+
   crash(node: string): Promise<ClusterNow> {
     return this.step({ crash: node });
   }

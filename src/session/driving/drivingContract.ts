@@ -5,6 +5,7 @@
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { NodeState, ScenarioDocument, ScenarioState, StepDocument } from '../../trace/scenario.ts';
+import type { HandlerRun } from '../contract/pageCode.ts';
 
 /** A node in the words of the scenario format. */
 export interface DrivenNode extends Omit<NodeState, 'sessions'> {
@@ -34,8 +35,8 @@ export interface NewCluster
   readonly nodes?: number | ScenarioDocument['cluster']['nodes'];
 }
 
-/** Where a run comes from. */
-export type RunSource = NewCluster | { readonly scenario: ScenarioDocument | string } | { readonly link: string };
+/** Where a run comes from. Code that a test hands in runs at once. A link's code runs only with `runCode`; without it the link is refused. */
+export type RunSource = NewCluster | { readonly scenario: ScenarioDocument | string } | { readonly link: string; readonly runCode?: boolean };
 
 export interface PlaygroundDriver {
   readonly version: 1;
@@ -46,6 +47,10 @@ export interface PlaygroundDriver {
   step(step: StepDocument): Promise<ClusterNow>;
   /** Plays event by event until `condition` holds, for at most `withinMs` of virtual time. Only that moment is drawn. */
   until(condition: (now: ClusterNow) => boolean | Promise<boolean>, withinMs?: VirtualMs): Promise<ClusterNow>;
+  /** Makes the run again with this text as its code (null: with the core), and stays at this moment. */
+  changeCode(text: string | null): Promise<ClusterNow>;
+  /** The lines of the run's own code that ran in an event; null: none did. */
+  handlerRun(event: EventId): Promise<HandlerRun | null>;
   /** The run up to this moment as a link: what follows the `#` of the page's address. */
   link(): Promise<string>;
   /** The run up to this moment as a scenario document. */

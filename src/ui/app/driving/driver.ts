@@ -115,7 +115,7 @@ export function driverOf(page: Page): PlaygroundDriver {
     version: 1,
     async open(source) {
       await settled(page);
-      await said(page, () => opened(page, source));
+      await said(page, () => answering(page, !('link' in source) || source.runCode === true, () => opened(page, source)));
       return now();
     },
     async now() {
@@ -124,7 +124,7 @@ export function driverOf(page: Page): PlaygroundDriver {
     },
     async step(step) {
       await settled(page);
-      await said(page, () => done(page, step));
+      await said(page, () => answering(page, true, () => done(page, step)));
       return now();
     },
     async until(condition, withinMs = WITHIN_MS) {
@@ -144,6 +144,17 @@ export function driverOf(page: Page): PlaygroundDriver {
       };
       await said(page, () => unseen(page, comesToIt));
       return now();
+    },
+    async changeCode(text) {
+      await settled(page);
+      const { code } = page.first.store.getState().setup.cluster;
+      const remake = async (): Promise<boolean> => (await (await page.code()).remake(text === null ? null : { ...code, text })) === 'done';
+      await said(page, () => answering(page, true, remake));
+      return now();
+    },
+    async handlerRun(event) {
+      await settled(page);
+      return page.first.handlerRun({ event });
     },
     async link() {
       await settled(page);
@@ -178,6 +189,16 @@ async function said(page: Page, act: () => Promise<unknown>): Promise<void> {
   const { notices } = await loadWords('first');
   const [why] = page.store.getState().notices.filter(({ id }) => !before.has(id));
   throw new Error(why === undefined ? 'The page refused, and gave no reason.' : noticeText(why, notices));
+}
+
+/** A program can't be asked whether code may run, so it has said that beforehand. */
+async function answering<T>({ store }: Page, runs: boolean, act: () => Promise<T>): Promise<T> {
+  const stop = store.subscribe(({ heldCode }) => (runs ? heldCode?.run() : heldCode?.drop()));
+  try {
+    return await act();
+  } finally {
+    stop();
+  }
 }
 
 function opened(page: Page, source: RunSource): Promise<boolean> {
