@@ -22,6 +22,15 @@ const runCode: Parameters<typeof allowCode>[0] = () => {
 };
 const now = (): number => performance.now();
 
+const NodeWorker = Worker;
+const script = self.location.href;
+
+// What the frame and its policy leave open. WebKit gives even a worker without an origin a cache, and further workers would have it again.
+// Messages to the frame would keep its thread busy, which in some browsers is the page's.
+for (let scope: object | null = self; scope !== null; scope = Reflect.getPrototypeOf(scope)) {
+  for (const name of ['caches', 'Worker', 'postMessage']) Reflect.deleteProperty(scope, name);
+}
+
 // Browsers slow down the timers of frames that nobody sees, but not their messages.
 const turns = new MessageChannel();
 const breathe = (): Promise<void> =>
@@ -55,7 +64,7 @@ function runsCode(port: MessagePort): () => void {
 function beEngine(port: MessagePort): void {
   const alive = runsCode(port);
   const say = (answer: EngineAnswer): void => port.postMessage(answer);
-  const start = (name: string): Worker => new Worker(self.location.href, { name });
+  const start = (name: string): Worker => new NodeWorker(script, { name });
   // One host for all runs, so that the nodes' workers are warm when the code changes.
   const host = new WorkerHost([], () => say({ lost: true }), { start, stepBeats: STEP_BEATS });
   const engine = new Engine((bugs) => host.reusedFor(bugs), now, breathe);

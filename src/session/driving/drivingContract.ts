@@ -36,7 +36,10 @@ export interface NewCluster
 }
 
 /** Where a run comes from. Code that a test hands in runs at once. A link's code runs only with `runCode`; without it the link is refused. */
-export type RunSource = NewCluster | { readonly scenario: ScenarioDocument | string } | { readonly link: string; readonly runCode?: boolean };
+export type RunSource =
+  | NewCluster
+  | { readonly scenario: ScenarioDocument | string }
+  | { readonly link: string; readonly runCode?: boolean };
 
 export interface PlaygroundDriver {
   readonly version: 1;

@@ -6,6 +6,7 @@ import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import type { ClusterCode } from '../../../trace/run.ts';
 import type { ClusterState, Selection } from '../../contract/cluster.ts';
 import type { EngineUpdate, KeptRun, UpdateRequest } from '../../contract/engineProtocol.ts';
+import type { NoticeFact } from '../../contract/notice.ts';
 import type { Page } from '../../contract/page.ts';
 import type { BranchPlan } from '../../contract/pageCode.ts';
 import type { EngineCare } from '../firstCluster.ts';
@@ -61,20 +62,24 @@ export class Remakes {
     await taken;
   }
 
-  /** One notice for what was left out, which goes when all fits again. */
+  /** One notice for what was left out, which goes when all fits again. What went wrong with the code before is over. */
   #tell(plan: BranchPlan | undefined): void {
     const left = (plan?.commands ?? []).flatMap(({ command, leftOut: reason }) =>
       reason === null || reason.kind === 'ofOldCode' ? [] : [{ command, reason }],
     );
     const told = JSON.stringify(left);
-    if (told === this.#told) return;
+    const isNews = told !== this.#told;
     this.#told = told;
-    for (const notice of this.#page.store.getState().notices) {
-      if (typeof notice.told === 'object' && notice.told.kind === 'leftOut') this.#page.dismissNotice(notice.id);
+    for (const { id, told: fact } of this.#page.store.getState().notices) {
+      if (typeof fact === 'object' && (fact.kind === 'leftOut' ? isNews : isOfOldCode(fact))) this.#page.dismissNotice(id);
     }
     const [first] = left;
-    if (first !== undefined) this.#page.notify('info', { kind: 'leftOut', ...first, count: left.length });
+    if (isNews && first !== undefined) this.#page.notify('info', { kind: 'leftOut', ...first, count: left.length });
   }
+}
+
+function isOfOldCode(fact: NoticeFact): boolean {
+  return fact.kind === 'processLost' || (fact.kind === 'refused' && ['codeStuck', 'sandboxFailed', 'notMade'].includes(fact.reason.kind));
 }
 
 function commandsOf({ branches }: KeptRun): string {
