@@ -7,10 +7,16 @@ import { callOf } from './terminal.ts';
 import { fuzzActs } from './acts/actsProgram.ts';
 import { defaultEvents, parseArgs, type FuzzArgs } from './fuzz/args.ts';
 import { fuzz, type FuzzResult } from '../hunt/fuzzRun.ts';
-import { shrink } from '../hunt/shrink.ts';
+import { finish } from '../base/pieces.ts';
+import { beginInline, runEvents } from '../hosts/inline/inlineHost.ts';
+import { quarryOf } from '../hunt/quarry.ts';
+import { runFor, shrink } from '../hunt/shrink.ts';
+import { play } from '../hunt/trial.ts';
+import type { TraceEvent } from '../trace/event.ts';
+import type { EventId } from '../trace/names.ts';
+import type { Run } from '../trace/run.ts';
 import { huntZoo } from './fuzz/huntFailure.ts';
 import { fuzzSchedules, type ToldFuzzResult } from './fuzz/schedules.ts';
-import { eventsOfRun } from './fuzz/eventsOfRun.ts';
 import { en } from '../words/en/en.ts';
 import { harmText } from '../words/en/huntWords.ts';
 import { plain } from '../words/text.ts';
@@ -61,21 +67,30 @@ function tell(result: FuzzResult | ToldFuzzResult, args: FuzzArgs): void {
   console.log(`\nseed ${seed} (${result.arm}): ${finding.property}, event ${finding.event} at ${finding.time} ms\n  ${detail}`);
   console.log(`  ${callOf('fuzz')} --seed ${seed}${optionsOf(args)}`);
   if (args.first !== args.last || !('harm' in finding)) return;
-  const rules = rulesWith(args.bugs);
+  const quarry = quarryOf({ bugs: args.bugs });
   console.error(`leaving out commands of ${run.commands.length} …`);
-  const shrunk = shrink(run, finding, rules);
-  if (shrunk === null) {
-    console.log(`  It shows only after the repair, so its ${run.commands.length} commands can't be reduced.`);
-    return;
-  }
-  console.log(
-    `\n${shrunk.run.commands.length} of ${run.commands.length} commands are enough (${shrunk.tries} tries), event ${shrunk.finding.event}:`,
-  );
-  console.log(`  ${plain(harmText(shrunk.finding.harm))}\n`);
-  for (const event of eventsOfRun(shrunk.run, shrunk.finding.event, rules)) {
+  const trial = 'waiting' in result && finding.harm.kind !== 'overlong' ? finish(shrink(quarry, { ...result, finding })) : null;
+  const small = trial && runFor(quarry, trial.setup, finding.harm);
+  if (trial !== null && small !== null) play(small, trial);
+  if (!small?.finding) return console.log(`  Its ${run.commands.length} commands can't be reduced.`);
+  const shrunk = small.simulation.run();
+  console.log(`\n${shrunk.commands.length} of ${run.commands.length} commands are enough, event ${small.finding.event}:`);
+  console.log(`  ${plain(harmText(small.finding.harm))}\n`);
+  for (const event of eventsOfRun(shrunk, small.finding.event)) {
     console.log(`${String(event.id).padStart(6)} ${event.time.toFixed(3).padStart(10)} ms  ${plain(en.happened(event))}`);
   }
-  console.log(`\n${JSON.stringify(shrunk.run)}`);
+  console.log(`\n${JSON.stringify(shrunk)}`);
+}
+
+/** Events 1 to `last` of `run`; of a long run only commands and the end. */
+function eventsOfRun(run: Run, last: EventId): TraceEvent[] {
+  const { simulation, host } = beginInline(run, run.commands);
+  const events: TraceEvent[] = [];
+  simulation.onEvent((event) => {
+    if (event.kind === 'command' || event.id > last - 60) events.push(event);
+  });
+  runEvents(simulation, host, last);
+  return events;
 }
 
 /** What else the same run needs to be told. */

@@ -16,26 +16,44 @@ export const TIMEOUTS_TO_AGREE = 200;
 /** Ends what clients do by themselves and mends whatever is broken: links, processes, clocks, disks. Held messages are delivered, late as they are. */
 export function healAll(run: WatchedRun): void {
   const { simulation } = run;
-  run.try({ type: 'heal', links: null });
+  run.mend({ type: 'heal', links: null }, simulation.conditions.cuts.length > 0);
   quicken(run);
-  for (const { id } of simulation.clients) run.try({ type: 'stopClient', client: id });
-  for (const { id, status } of [...simulation.observed]) {
-    run.try({ type: 'clockRate', node: id, rate: 1 });
-    if (status === 'down') run.try({ type: 'restart', node: id });
-    if (status === 'paused') run.try({ type: 'resume', node: id });
+  stopClients(run);
+  for (const { id, status, clockRate } of [...simulation.observed]) {
+    run.mend({ type: 'clockRate', node: id, rate: 1 }, clockRate !== 1);
+    if (status === 'down') run.give({ type: 'restart', node: id });
+    if (status === 'paused') run.give({ type: 'resume', node: id });
     // One that went on and left its inbox as it was.
-    while (run.try({ type: 'take', node: id, nth: 1 }));
+    while (run.give({ type: 'take', node: id, nth: 1 }));
   }
-  for (const { id } of simulation.inFlight()) run.try({ type: 'deliver', message: id });
+  const soon = simulation.now + quickMs(run);
+  for (const { id, deliverAt } of simulation.inFlight()) run.mend({ type: 'deliver', message: id }, deliverAt === null || deliverAt > soon);
+}
+
+export function stopClients(run: WatchedRun): void {
+  for (const { id } of run.simulation.clients) run.give({ type: 'stopClient', client: id });
+}
+
+/** A message or a write that takes no longer than this needs no repair. */
+function quickMs({ simulation }: WatchedRun): number {
+  return simulation.setup.cluster.options.electionTimeoutMs[0] / 10;
+}
+
+/** Does every link deliver each message once? A link with settings of its own may not. */
+export function isReliable({ simulation }: WatchedRun): boolean {
+  const { loss, duplicate } = simulation.conditions.network;
+  const last = simulation.run().commands.findLast(({ command }) => command.type === 'network')?.command;
+  return loss === 0 && duplicate === 0 && (last?.type !== 'network' || last.link === null);
 }
 
 /** A message and its answer have to be quick against an election timeout, or nobody could ever lead. */
 export function quicken(run: WatchedRun): void {
-  const { simulation } = run;
-  const [low] = simulation.setup.cluster.options.electionTimeoutMs;
-  run.try({ type: 'network', link: null, settings: { loss: 0, duplicate: 0, latencyMs: [0, low / 20] } });
-  run.try({ type: 'disk', settings: { fsyncMs: [0, low / 20] } });
-  for (const { id, slow } of simulation.observed) if (slow) run.try({ type: 'slow', node: id, settings: {} });
+  const { network, disk } = run.simulation.conditions;
+  const quick = quickMs(run);
+  const settings = { loss: 0, duplicate: 0, latencyMs: [0, quick / 2] } as const;
+  run.mend({ type: 'network', link: null, settings }, network.latencyMs[1] > quick || !isReliable(run));
+  run.mend({ type: 'disk', settings: { fsyncMs: [0, quick / 2] } }, disk.fsyncMs[1] > quick || disk.mode === 'manual');
+  for (const { id, slow } of run.simulation.observed) if (slow) run.give({ type: 'slow', node: id, settings: {} });
 }
 
 /**
@@ -51,8 +69,8 @@ function shutOutsidersDown(run: WatchedRun): void {
   if (furthest === null || newest === null) return;
   const committed = furthest.configIndex <= furthest.commitIndex;
   for (const { id, status } of [...observed]) {
-    if (status !== 'down' && committed && !isMember(furthest, id) && !isMember(newest, id)) run.try({ type: 'crash', node: id });
-    if (status === 'down' && (isMember(furthest, id) || isMember(newest, id))) run.try({ type: 'restart', node: id });
+    if (status !== 'down' && committed && !isMember(furthest, id) && !isMember(newest, id)) run.give({ type: 'crash', node: id });
+    if (status === 'down' && (isMember(furthest, id) || isMember(newest, id))) run.give({ type: 'restart', node: id });
   }
 }
 
@@ -67,8 +85,10 @@ function isMember({ config }: SeenNode, id: NodeId): boolean {
 
 /** Lets the repaired run go on and reports what isn't as it has to become. */
 export function converge(run: WatchedRun): void {
+  if (run.terms.safetyOnly === true) return;
   const { simulation } = run;
   const [, high] = simulation.setup.cluster.options.electionTimeoutMs;
+  run.waitFor({ for: 'agreement' });
   // Writes that were under way take the old disk's time; only then does the bound count.
   run.to(simulation.now + 400);
   if (!until(run, TIMEOUTS_TO_LEAD, () => newestLeader(run) !== null)) {
@@ -76,8 +96,9 @@ export function converge(run: WatchedRun): void {
   }
   // An old leader may still have to hear of its end.
   run.to(simulation.now + 4 * high);
+  if (run.isForeign && !restsUnasked(run)) return;
   propose(run);
-  until(run, TIMEOUTS_TO_AGREE, () => {
+  until(run, patience(run), () => {
     const waits = newestLeader(run)?.node;
     // Without a no-op only a new command commits the old ones, in every term anew.
     if (waits && waits.commitIndex < lastIndex(waits.log) && lastTerm(waits.log) < waits.currentTerm) propose(run);
@@ -88,19 +109,64 @@ export function converge(run: WatchedRun): void {
   if (run.finding === null) checkRequests(run);
 }
 
+/** In election timeouts. Code may go back by one entry a heartbeat and forward by one again, and a timeout has five heartbeats or more. */
+function patience(run: WatchedRun): number {
+  if (!run.isForeign) return TIMEOUTS_TO_AGREE;
+  return 10 + Math.max(...run.simulation.observed.map(({ disk }) => lastIndex(disk.log)));
+}
+
+/** In a network without faults, nobody has a reason to campaign this often. */
+const RESTLESS = { elections: 3, timeouts: 8 };
+
+/** New commands would hide a Raft that repairs logs only when it has something new to send. Says whether all got done without one. */
+function restsUnasked(run: WatchedRun): boolean {
+  const latest = (): number => Math.max(...run.simulation.observed.map(({ node }) => node?.currentTerm ?? 0));
+  if (!until(run, patience(run), () => behind(run) === null)) run.report({ kind: 'unequal', lag: behind(run) ?? { kind: 'leaderless' } });
+  const before = latest();
+  const restless = (): boolean => latest() - before >= RESTLESS.elections;
+  if (until(run, RESTLESS.timeouts, restless)) run.report({ kind: 'restless', elections: latest() - before });
+  return run.finding === null;
+}
+
+/** What is missing of all that can be done without a new command. Entries from earlier terms may have to wait for one. P5.4.2 */
+function behind(run: WatchedRun): ClusterLag | null {
+  const leader = newestLeader(run)?.node ?? null;
+  if (leader === null) return { kind: 'leaderless' };
+  const last = lastIndex(leader.log);
+  const due = lastTerm(leader.log) === leader.currentTerm ? last : leader.commitIndex;
+  const nodes = run.simulation.observed.flatMap(({ node }) => (node === null ? [] : [node]));
+  for (const { id, log } of nodes) {
+    const holds = last <= log.snapshotIndex || log.entries[last - log.snapshotIndex - 1]?.term === lastTerm(leader.log);
+    if (!holds) return { kind: 'differs', node: id, leader: leader.id, part: 'log' };
+  }
+  for (const { id, commitIndex, lastApplied } of [leader, ...nodes]) {
+    if (commitIndex < due) return { kind: 'uncommitted', node: id, index: commitIndex, last: due };
+    if (lastApplied < due) return { kind: 'unapplied', node: id, index: lastApplied, last: due };
+  }
+  return null;
+}
+
 /** A client's last word, to whoever leads. */
 function propose(run: WatchedRun): void {
   const leader = newestLeader(run);
   if (leader !== null) run.try({ type: 'propose', to: leader.id, command: { set: ['end', 'last'] } });
 }
 
+/** Events for each node in a quarter of an election timeout: heartbeats make 20 at most, and one message after the other 60. */
+const STORM = 400;
+
 /** Runs until `done`, for so many of the longest election timeouts; says whether it came to that. */
 function until(run: WatchedRun, timeouts: number, done: () => boolean): boolean {
   const [, high] = run.simulation.setup.cluster.options.electionTimeoutMs;
+  let busy = 0;
   for (let quarter = 0; quarter < 4 * timeouts && run.finding === null; quarter += 1) {
     shutOutsidersDown(run);
     if (done()) return true;
+    const before = run.simulation.eventCount;
     run.to(run.simulation.now + high / 4);
+    const events = run.simulation.eventCount - before;
+    busy = events > STORM * run.simulation.observed.length ? busy + 1 : 0;
+    if (busy >= 8 && run.isForeign) run.report({ kind: 'storm', events });
   }
   return run.finding !== null || done();
 }
@@ -117,6 +183,11 @@ function newestLeader(run: WatchedRun): ObservedNode | null {
   return observed.find(leads) ?? null;
 }
 
+/** Code may keep its leader under any name, or not at all. */
+export function follows(run: Pick<WatchedRun, 'isForeign'>, node: SeenNode | null, leader: SeenNode): boolean {
+  return node?.currentTerm === leader.currentTerm && (run.isForeign || node.leaderId === leader.id);
+}
+
 /** The first thing that keeps the members from being equal, committed and durable; null when nothing does. */
 function difference(run: WatchedRun): ClusterLag | null {
   const { observed } = run.simulation;
@@ -130,10 +201,11 @@ function difference(run: WatchedRun): ClusterLag | null {
     const last = node.log.snapshotIndex + node.log.entries.length;
     if (node.commitIndex !== last) return { kind: 'uncommitted', node: id, index: node.commitIndex, last };
     if (node.lastApplied !== last) return { kind: 'unapplied', node: id, index: node.lastApplied, last };
-    if (node.currentTerm !== first.currentTerm || node.leaderId !== first.leaderId) {
+    if (!follows(run, node, first)) {
       return { kind: 'astray', node: id, leader: first.id };
     }
-    if (disk.currentTerm !== node.currentTerm || JSON.stringify(disk.log) !== JSON.stringify(node.log)) {
+    // Code that saves by hand need only have saved what it has promised.
+    if (!run.isForeign && (disk.currentTerm !== node.currentTerm || JSON.stringify(disk.log) !== JSON.stringify(node.log))) {
       return { kind: 'unsaved', node: id };
     }
     if (node === first) continue;
@@ -149,7 +221,7 @@ function difference(run: WatchedRun): ClusterLag | null {
 
 /** The entries after `from`, as text. */
 function tail({ log }: NonNullable<ObservedNode['node']>, from: LogIndex): string {
-  return JSON.stringify(log.entries.slice(from - log.snapshotIndex));
+  return JSON.stringify(log.entries.slice(from - log.snapshotIndex).map(({ term, command }) => [term, command]));
 }
 
 // What clients were told, against the log that all nodes agree on in the end. P8

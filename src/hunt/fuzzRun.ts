@@ -3,6 +3,7 @@ import { createPrng, nextBelow, type Prng } from '../base/prng.ts';
 import { rulesWith } from '../bugs/registry.ts';
 import type { Rules } from '../raft/rules.ts';
 import type { Simulation } from '../simulation/simulation.ts';
+import type { EventId } from '../trace/names.ts';
 import type { Run, RunSetup } from '../trace/run.ts';
 import { converge, healAll } from './converge.ts';
 import { requireLeader } from './liveness.ts';
@@ -11,7 +12,7 @@ import { chance, pick, randomSetup } from './randomSetup.ts';
 import { earlyCampaign, stories } from './stories.ts';
 import { FEW_NODES, randomMixture, someOf, swarm } from './swarm.ts';
 import { Teller } from './teller.ts';
-import { MOST_EVENTS, WatchedRun, type FuzzFinding } from './watchedRun.ts';
+import { type FuzzFinding, type RunTerms, type WaitMark, WatchedRun } from './watchedRun.ts';
 
 /**
  * `broad`: everything at once, long, up to seven nodes. `swarm`: short, few nodes, whole kinds of commands left out.
@@ -22,7 +23,7 @@ import { MOST_EVENTS, WatchedRun, type FuzzFinding } from './watchedRun.ts';
 export const ARMS = ['broad', 'swarm', 'liveness', 'stories', 'hands', 'slow'] as const;
 export type Arm = (typeof ARMS)[number];
 
-export interface FuzzOptions {
+export interface FuzzOptions extends RunTerms {
   readonly rules?: Rules;
   /** Bugs of the zoo that are switched on, unless `rules` says otherwise. */
   readonly bugs?: readonly string[];
@@ -30,8 +31,8 @@ export interface FuzzOptions {
   readonly events?: number;
   /** The arm, whichever the seed would draw. */
   readonly arm?: Arm | null;
-  /** Most events of one run in all. */
-  readonly mostEvents?: number;
+  /** Makes the setup of a run from the one that chance has drawn. */
+  readonly adapt?: (drawn: RunSetup) => RunSetup;
   /** Gets the simulation before its first event, to listen to it. */
   readonly watch?: (simulation: Simulation) => void;
 }
@@ -44,6 +45,7 @@ export interface FuzzResult {
   readonly finding: FuzzFinding | null;
   /** All that happened, to be replayed. */
   readonly run: Run;
+  readonly waiting: WaitMark | null;
 }
 
 /** Keeps the generators of one seed apart. */
@@ -74,13 +76,14 @@ export function fuzz(seed: number, options: FuzzOptions = {}): FuzzResult {
   let events = run.simulation.eventCount;
   const first = run;
   for (let again = 0; again < MOST_AGAIN && run.finding === null && first.infected.length > 0; again += 1) {
-    run = goOn(first, createPrng(seed, STREAM.again + again), options);
+    run = goOnFromInfection(first, createPrng(seed, STREAM.again + again), options);
     events += run.simulation.eventCount;
   }
-  return { seed, arm, events, finding: run.finding, run: run.simulation.run() };
+  return { seed, arm, events, finding: run.finding, run: run.simulation.run(), waiting: run.waiting };
 }
 
-function beginning(seed: number, arm: Arm, options: FuzzOptions): WatchedRun {
+/** The run of `seed` in this arm, with its end. */
+export function beginning(seed: number, arm: Arm, options: FuzzOptions): WatchedRun {
   if (arm === 'broad') {
     const run = trouble(seed, options);
     if (run.finding === null) repair(run);
@@ -93,7 +96,7 @@ function beginning(seed: number, arm: Arm, options: FuzzOptions): WatchedRun {
   }
   const prng = createPrng(seed, arm === 'stories' ? STREAM.stories : STREAM.swarm);
   const run = started(arm === 'stories' ? storySetup(prng, seed) : randomSetup(prng, seed, FEW_NODES), options);
-  if (arm === 'stories') tellStories(run, prng);
+  if (arm === 'stories') tellStories(run, prng, 2, 9);
   else swarm(run, prng, randomMixture(prng), arm === 'swarm' ? someOf(prng, 150, 600) : someOf(prng, 60, 260));
   end(run, prng, arm === 'liveness' ? 1 : 0.4);
   return run;
@@ -107,7 +110,7 @@ export function byHand(seed: number, options: FuzzOptions): WatchedRun {
   const mixture = { ...randomMixture(prng), hands: pick(prng, [0.05, 0.2, 0.4]) };
   for (let left = 3; left > 0 && run.finding === null; left -= 1) {
     const leader = chance(prng, 0.5) ? teller.leader() : null;
-    if (leader !== null) earlyCampaign(teller, leader);
+    if (leader !== null && teller.ids.length > 1) earlyCampaign(teller, leader);
     swarm(run, prng, mixture, someOf(prng, 50, 300));
   }
   return run;
@@ -138,20 +141,28 @@ function repair(run: WatchedRun): void {
 }
 
 /** `before`, up to an event in which a rule differed from the paper's, and from there on with other chance. */
-function goOn(before: WatchedRun, prng: Prng, options: FuzzOptions): WatchedRun {
-  const { setup } = before.simulation;
+function goOnFromInfection(before: WatchedRun, prng: Prng, options: FuzzOptions): WatchedRun {
   const [first = 0] = before.infected;
   const from = chance(prng, 0.5) ? first : pick(prng, before.infected);
-  const commands = before.simulation.run().commands.filter(({ afterEvents }) => afterEvents < from);
-  const run = new WatchedRun(setup, before.rules, commands, options.mostEvents);
+  return goOn(before.simulation.run(), from, prng, { ...options, rules: before.rules });
+}
+
+/** `before` up to event `from`, and from there on with other chance: random commands, or a story if `tells`. */
+export function goOn(before: Run, from: EventId, prng: Prng, options: FuzzOptions, tells = false): WatchedRun {
+  const { commands, version: _version, ...setup } = before;
+  const given = commands.filter(({ afterEvents }) => afterEvents < from);
+  const run = new WatchedRun(setup, options.rules ?? rulesWith(setup.cluster.bugs), given, options);
   while (run.simulation.eventCount < from && run.finding === null) if (!run.one(Infinity)) break;
-  swarm(run, prng, randomMixture(prng), someOf(prng, 0, 150));
+  options.watch?.(run.simulation);
+  if (tells) tellStories(run, prng, 1, 2);
+  else swarm(run, prng, randomMixture(prng), someOf(prng, 0, 150));
   end(run, prng, 0.5);
   return run;
 }
 
-function started(setup: RunSetup, { bugs = [], rules = rulesWith(bugs), mostEvents = MOST_EVENTS, watch }: FuzzOptions): WatchedRun {
-  const run = new WatchedRun({ ...setup, cluster: { ...setup.cluster, bugs } }, rules, [], mostEvents);
+function started(drawn: RunSetup, options: FuzzOptions): WatchedRun {
+  const { bugs = [], rules = rulesWith(bugs), adapt, watch } = options;
+  const run = new WatchedRun(adapt?.(drawn) ?? { ...drawn, cluster: { ...drawn.cluster, bugs } }, rules, [], options);
   watch?.(run.simulation);
   return run;
 }
@@ -174,8 +185,6 @@ export function trouble(seed: number, options: FuzzOptions = {}): WatchedRun {
 }
 
 // A run that is told: a cluster in which stories can come about, and a few of them one after the other.
-
-const [LEAST_STORIES, MOST_STORIES] = [2, 9] as const;
 
 /** A random cluster of three to five whose messages are quick against its timeouts, as somebody has to lead it first. */
 function storySetup(prng: Prng, seed: number): RunSetup {
@@ -214,12 +223,12 @@ function storySetup(prng: Prng, seed: number): RunSetup {
 }
 
 /** A few stories, each while somebody leads; sometimes with other trouble after it, or a core that needs a leader. */
-function tellStories(run: WatchedRun, prng: Prng): void {
+function tellStories(run: WatchedRun, prng: Prng, least: number, most: number): void {
   const teller = new Teller(run, prng);
   const mixture = randomMixture(prng);
-  for (let left = someOf(prng, LEAST_STORIES, MOST_STORIES); left > 0 && run.finding === null; left -= 1) {
+  for (let left = someOf(prng, least, most); left > 0 && run.finding === null; left -= 1) {
     const leader = teller.leader();
-    if (leader !== null) pick(prng, stories)(teller, leader);
+    if (leader !== null && teller.ids.length >= 3) pick(prng, stories)(teller, leader);
     if (chance(prng, 0.2)) swarm(run, prng, mixture, someOf(prng, 5, 40));
     if (run.finding === null && chance(prng, 0.5)) requireLeader(run, prng);
     if (run.finding === null && chance(prng, 0.7)) healAll(run);

@@ -1,5 +1,6 @@
 /** What a hunt is asked for and what it comes back with. All of it is plain data, so it can cross to another thread. */
 import type { LogIndex, NodeId, RequestId } from '../raft/types.ts';
+import type { TraceEvent } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
 import type { ClusterCode, Run, RunSetup } from '../trace/run.ts';
 import type { ScenarioDocument } from '../trace/scenario.ts';
@@ -31,45 +32,95 @@ export interface HuntBudget {
   readonly polish?: number;
 }
 
+/** The kinds of runs that share a hunt's time. `again` goes on from a promising moment of an earlier run. */
+export type HuntArm = 'stories' | 'again' | 'swarm' | 'liveness' | 'hands' | 'broad' | 'slow';
+
 /** How far a hunt is, and in the end its result. */
 export interface HuntProgress {
+  /** `shrinking`: something is broken, and its run is being made small. `polishing`: it looks for a worse or a shorter one. */
+  readonly phase: 'searching' | 'shrinking' | 'polishing' | 'done';
   readonly runs: number;
   readonly events: number;
+  /** `departed`: runs in which a node decided otherwise than the paper's. */
+  readonly arms: readonly { readonly arm: HuntArm; readonly runs: number; readonly events: number; readonly departed: number }[];
   /** The best so far, already made small; null: nothing is broken. */
   readonly find: HuntFind | null;
 }
 
+/** What is kept of a find, to try other code on it. Plain JSON. */
+export interface KeptFind {
+  /** An invariant's name, or one of those of `propertyOf`. */
+  readonly property: string;
+  /** Its steps, without the code. */
+  readonly scenario: ScenarioDocument;
+  /** What has to come about after the steps; null: the steps show it. */
+  readonly wait: FindWait | null;
+}
+
+/** A leader among `core`, which is left alone; or equal logs, once everything is repaired. */
+export type FindWait = { readonly for: 'leader'; readonly core: readonly NodeId[] } | { readonly for: 'agreement' };
+
 /** A short run that shows something wrong. */
 export interface HuntFind {
-  /** An invariant's name, or one of those of `propertyOf`. */
   readonly property: string;
   readonly harm: Harm;
   /** It has the target's code and bugs, and plays by itself. */
   readonly run: Run;
-  /** The event that shows the harm. */
+  /** The event that shows the harm, and the time. A wait may end long after its last event. */
   readonly event: EventId;
   readonly time: VirtualMs;
-  /** The same run as steps, without the code: what is kept as a scenario or a test. */
+  /** The same run as a scenario file, code and waiting included. */
   readonly scenario: ScenarioDocument;
-  /** At most three, oldest first. The last one is the harm. */
+  readonly kept: KeptFind;
+  /** At most three, oldest first. */
   readonly moments: readonly FindMoment[];
   /** Of code; null: there is none, or no line can be named. */
   readonly blame: FindBlame | null;
+  /** The random run that it was made from: its number in the hunt, and its events. */
+  readonly origin: { readonly run: number; readonly events: number };
 }
 
 export interface FindMoment {
-  readonly event: EventId;
-  readonly time: VirtualMs;
-  readonly node: NodeId | null;
+  readonly event: TraceEvent;
   /** `mistake`: a node does what the paper's wouldn't. `before`, `effect`: what made that matter, earlier or later. */
   readonly part: 'before' | 'mistake' | 'effect' | 'harm';
+  readonly departure: Departure | null;
   /** The line of code that decided here, from 1. */
   readonly line: number | null;
 }
 
+/** `timer`: whether the election timer was started again. `writes`, `replies`, `sends`: to the disk, to clients, to nodes. */
+export type StepAspect =
+  | 'term'
+  | 'grants'
+  | 'vote'
+  | 'accepts'
+  | 'role'
+  | 'lastIndex'
+  | 'lastTerm'
+  | 'acknowledges'
+  | 'matchIndex'
+  | 'commitIndex'
+  | 'lastApplied'
+  | 'writes'
+  | 'replies'
+  | 'sends'
+  | 'timer';
+
+/** The first thing in which a step came out otherwise than by the paper. */
+export interface Departure {
+  readonly aspect: StepAspect;
+  readonly is: string | number | boolean | null;
+  readonly paper: string | number | boolean | null;
+}
+
 export interface FindBlame {
-  /** The line that did it. */
   readonly line: number;
+  /**
+   * `change`: with this line as a right text has it, the find is mended. `gap`: the same with what a right text has after
+   * it. `trace`: it decided in the mistaken step, though the mistake may be in what it was given.
+   */
+  readonly by: 'change' | 'gap' | 'trace';
   /** Where it took effect, if that is another line. */
   readonly effectLine: number | null;
 }
@@ -78,8 +129,11 @@ export type Harm =
   | { readonly kind: 'violated'; readonly violation: Violation }
   /** A node threw: for code, a slip of the pen. */
   | { readonly kind: 'stopped'; readonly node: NodeId; readonly error: string }
-  /** Nodes answer each other without end. */
-  | { readonly kind: 'endless'; readonly events: number }
+  /** The run was given up. That tells nothing of code, which may only be wasteful. */
+  | { readonly kind: 'overlong'; readonly events: number }
+  /** Nodes answer each other without end: this many events in a quarter of an election timeout, long after the repair. */
+  | { readonly kind: 'storm'; readonly events: number }
+  | { readonly kind: 'restless'; readonly elections: number }
   /** `core`: the majority that was left alone; null: everything was repaired. */
   | { readonly kind: 'noLeader'; readonly core: readonly NodeId[] | null; readonly timeouts: number }
   | { readonly kind: 'unequal'; readonly lag: ClusterLag }
@@ -105,8 +159,12 @@ export function propertyOf(harm: Harm): string {
       return harm.violation.property;
     case 'stopped':
       return 'No node stops by itself';
-    case 'endless':
+    case 'overlong':
       return 'A run ends';
+    case 'storm':
+      return 'Nodes come to rest';
+    case 'restless':
+      return 'A leader stays';
     case 'noLeader':
       return harm.core === null ? 'A leader emerges' : 'Liveness';
     case 'unequal':

@@ -6,12 +6,10 @@ import type { Prng } from '../base/prng.ts';
 import type { SeenNode } from '../checking/logView.ts';
 import { InlineHost, restoreInline, runOne } from '../hosts/inline/inlineHost.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
-import { paperRules } from '../raft/rules.ts';
 import type { NodeId } from '../raft/types.ts';
-import type { Simulation } from '../simulation/simulation.ts';
 import type { SimulationState } from '../simulation/simulationState.ts';
 import type { ObservedNode } from '../trace/event.ts';
-import { quicken } from './converge.ts';
+import { follows, isReliable, quicken, stopClients } from './converge.ts';
 import { chance, pick, shuffled } from './randomSetup.ts';
 import type { WatchedRun } from './watchedRun.ts';
 
@@ -28,27 +26,64 @@ const PAPER_EVENTS = 50_000;
  */
 export function requireLeader(run: WatchedRun, prng: Prng): void {
   const { simulation } = run;
-  const asItIs = chance(prng, 0.5) && run.rules !== paperRules;
-  for (const { id, status } of [...simulation.observed]) {
-    if (status === 'down') run.try({ type: 'restart', node: id });
-    if (status === 'paused') run.try({ type: 'resume', node: id });
-  }
+  // A whole Raft in another style may be slower than the paper's, and still right.
+  const asItIs = chance(prng, 0.5) && !run.isPaper && !run.isForeign;
+  if (run.terms.safetyOnly === true) return;
+  for (const { id } of [...simulation.observed]) bringBack(run, id);
   // What waited for a paused process may be a change of members: the core is one of those that are in force after it (seed 102639).
   while (run.finding === null && simulation.nextEventAt() === simulation.now && run.one(simulation.now));
   const core = chooseCore(prng, simulation.observed);
-  if (core === null || run.finding !== null) return;
-  isolate(run, prng, core);
+  if (core === null || run.finding !== null || !run.try({ type: 'partition', groups: [core] })) return;
+  stopLosses(run);
+  for (const { id } of [...simulation.observed]) {
+    if (!core.includes(id) && chance(prng, 0.5)) run.try({ type: 'crash', node: id });
+  }
+  awaitLeader(run, core, asItIs);
+}
+
+/** The same for a core that is given, after other trouble than it was chosen for. Nothing is asked of one that isn't a majority any more. */
+export function requireLeaderOf(run: WatchedRun, core: readonly NodeId[]): void {
+  const { simulation } = run;
+  for (const id of core) bringBack(run, id);
+  const nodes = simulation.observed.flatMap(({ node }) => (node === null ? [] : [node]));
+  const members = nodes.filter(({ id }) => core.includes(id));
+  const hasNewest = members.some((node) => nodes.every((other) => compareLogs(node, other) >= 0));
+  if (members.length < core.length || !hasNewest || !members.every((node) => hasQuorum(node, core))) return;
+  const { cuts } = simulation.conditions;
+  const isCut = (from: NodeId, to: NodeId): boolean => cuts.some((cut) => cut.from === from && cut.to === to);
+  const isAlone = core.every((to) => nodes.every(({ id }) => isCut(id, to) !== core.includes(id)));
+  run.mend({ type: 'partition', groups: [core] }, !isAlone);
+  stopLosses(run);
+  awaitLeader(run, core, !run.isPaper && !run.isForeign);
+}
+
+function bringBack(run: WatchedRun, node: NodeId): void {
+  if (!run.give({ type: 'restart', node })) run.give({ type: 'resume', node });
+}
+
+function stopLosses(run: WatchedRun): void {
+  run.mend({ type: 'network', link: null, settings: { loss: 0, duplicate: 0 } }, !isReliable(run));
+  stopClients(run);
+}
+
+function awaitLeader(run: WatchedRun, core: readonly NodeId[], asItIs: boolean): void {
+  const { simulation } = run;
+  for (const { id, message, deliverAt } of simulation.inFlight()) {
+    if (deliverAt === null && core.includes(message.from) && core.includes(message.to)) run.give({ type: 'deliver', message: id });
+  }
   if (!asItIs) {
     quicken(run);
-    for (const node of core) run.try({ type: 'clockRate', node, rate: 1 });
+    for (const node of core) {
+      const isTrue = simulation.observed.some(({ id, clockRate }) => id === node && clockRate === 1);
+      run.mend({ type: 'clockRate', node, rate: 1 }, !isTrue);
+    }
   }
-  const start = run.rules === paperRules ? null : simulation.checkpoint();
+  run.waitFor({ for: 'leader', core });
+  const start = run.isPaper || run.isForeign ? null : simulation.checkpoint();
   const [, high] = simulation.setup.cluster.options.electionTimeoutMs;
   const until = simulation.now + TIMEOUTS * high;
-  while (run.finding === null && run.one(until)) if (isLed(simulation, core)) return;
-  if (run.finding === null && (start === null || paperElects(start, core))) {
-    run.report({ kind: 'noLeader', core, timeouts: TIMEOUTS });
-  }
+  while (run.finding === null && run.one(until)) if (isLed(run, core)) return;
+  if (run.finding === null && (start === null || paperElects(start, core))) run.report({ kind: 'noLeader', core, timeouts: TIMEOUTS });
 }
 
 /** A random majority of the newest log's configuration, and whoever it takes until each of its members' configurations has one; null: there is none. */
@@ -92,25 +127,12 @@ function isMajority(half: readonly NodeId[], ids: readonly NodeId[]): boolean {
   return half.length === 0 || half.filter((id) => ids.includes(id)).length > half.length / 2;
 }
 
-/** Whole links within `core`, none to anybody else, no loss, and what was held there is delivered. */
-function isolate(run: WatchedRun, prng: Prng, core: readonly NodeId[]): void {
-  const { simulation } = run;
-  run.try({ type: 'partition', groups: [core] });
-  run.try({ type: 'network', link: null, settings: { loss: 0, duplicate: 0 } });
-  for (const { id } of simulation.clients) run.try({ type: 'stopClient', client: id });
-  for (const { id } of [...simulation.observed]) {
-    if (!core.includes(id) && chance(prng, 0.5)) run.try({ type: 'crash', node: id });
-  }
-  for (const { id, message, deliverAt } of simulation.inFlight()) {
-    if (deliverAt === null && core.includes(message.from) && core.includes(message.to)) run.try({ type: 'deliver', message: id });
-  }
-}
-
 /** Does one of `core` lead, followed there by a quorum of its own configuration? */
-function isLed({ observed }: Pick<Simulation, 'observed'>, core: readonly NodeId[]): boolean {
+function isLed(run: Pick<WatchedRun, 'simulation' | 'isForeign'>, core: readonly NodeId[]): boolean {
+  const { observed } = run.simulation;
   return observed.some(({ id, node }) => {
     if (node?.role !== 'leader' || !core.includes(id)) return false;
-    const followers = observed.filter((o) => core.includes(o.id) && o.node?.leaderId === id && o.node.currentTerm === node.currentTerm);
+    const followers = observed.filter((o) => core.includes(o.id) && follows(run, o.node, node));
     return hasQuorum(
       node,
       followers.map((o) => o.id),
@@ -126,7 +148,7 @@ function paperElects(start: SimulationState, core: readonly NodeId[]): boolean {
   const until = simulation.now + PAPER_TIMEOUTS * high;
   for (let left = PAPER_EVENTS; left > 0; left -= 1) {
     if (!runOne(simulation, host, until)) return false;
-    if (isLed(simulation, core)) return true;
+    if (isLed({ simulation, isForeign: false }, core)) return true;
   }
   return false;
 }

@@ -4,6 +4,7 @@ import type { Message } from '../raft/messages.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { Envelope, ObservedNode } from '../trace/event.ts';
+import { follows } from './converge.ts';
 import { chance, pick, shuffled } from './randomSetup.ts';
 import { believers, readFrom, write } from './swarm.ts';
 import type { WatchedRun } from './watchedRun.ts';
@@ -59,10 +60,11 @@ export class Teller {
     const { simulation } = this.run;
     const found = believers(simulation).find((id) => {
       const leader = this.node(id);
-      const follows = (voter: NodeId): boolean =>
-        this.node(voter)?.leaderId === id && this.node(voter)?.currentTerm === leader?.currentTerm;
       const voters = leader?.config.voters ?? [];
-      return !but.includes(id) && voters.filter(follows).length > voters.length / 2;
+      return (
+        !but.includes(id) &&
+        voters.filter((voter) => leader !== null && follows(this.run, this.node(voter), leader)).length > voters.length / 2
+      );
     });
     return found ?? null;
   }

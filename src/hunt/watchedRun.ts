@@ -1,12 +1,16 @@
 /** A simulation on this thread with every invariant checked after every event. */
 import { createChecker } from '../checking/checker.ts';
-import { beginInline, commandNow, type InlineHost, runOne } from '../hosts/inline/inlineHost.ts';
-import { type Rules, paperRules } from '../raft/rules.ts';
-import type { Simulation } from '../simulation/simulation.ts';
+import { InlineHost, runOne } from '../hosts/inline/inlineHost.ts';
+import { CoreProgram, type NodeProgram, programOf } from '../hosts/nodeProgram.ts';
+import { paperRules, type Rules } from '../raft/rules.ts';
+import type { ScenarioWorld } from '../scenarios/world.ts';
+import { LimitReached } from '../simulation/limits.ts';
+import { Simulation } from '../simulation/simulation.ts';
 import type { RecordedCommand, RunCommand } from '../trace/command.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
 import type { RunSetup } from '../trace/run.ts';
-import { type Harm, propertyOf } from './huntFind.ts';
+import { besideFigure2, besideTheCore, comparedRules } from './departure.ts';
+import { type Departure, type FindWait, type Harm, propertyOf } from './huntFind.ts';
 
 /** Something that must not be, and when; `property` tells failures of one kind. */
 export interface FuzzFinding {
@@ -17,53 +21,122 @@ export interface FuzzFinding {
 }
 
 /**
- * A run has at most so many events in all, about two seconds of work: the longest of thousands by the paper's rules has
+ * A run has at most this many events in all, about two seconds of work: the longest of thousands by the paper's rules has
  * a sixth. One that goes round in circles would otherwise be busy for minutes and look like a fuzz that hangs.
  */
 export const MOST_EVENTS = 200_000;
 
+/** What may be done to a run, and what counts in it. */
+export interface RunTerms {
+  readonly mostEvents?: number;
+  /** What is done in place of a command of trouble; null: nothing. */
+  readonly instead?: (command: RunCommand) => RunCommand | null;
+  /** The run goes on past a harm that doesn't count. */
+  readonly counts?: (harm: Harm) => boolean;
+  /** Nobody waits for a leader or for agreement. */
+  readonly safetyOnly?: boolean;
+  /** Repairs that nothing needs are left out, for a run that somebody will read. */
+  readonly spares?: boolean;
+  /** Each step is held against the paper's, for `departures`; null: none is. Left out: as far as guidance needs it. */
+  readonly compares?: true | null;
+}
+
+/** Where the trouble ended and the waiting began. */
+export interface WaitMark {
+  readonly wait: FindWait;
+  readonly commands: number;
+  readonly events: EventId;
+  readonly time: VirtualMs;
+}
+
 export class WatchedRun {
   readonly simulation: Simulation;
   readonly rules: Rules;
+  readonly terms: RunTerms;
+  /** Somebody's whole Raft runs here: only what Figure 2 names can be read from its nodes. */
+  readonly isForeign: boolean;
+  /** The core, with no rule changed. */
+  readonly isPaper: boolean;
   /** The first thing found; the run need not go on after it. */
   finding: FuzzFinding | null = null;
-  /** The events in which a rule answered otherwise than the paper's would have. */
+  /** What came before it and didn't count. */
+  readonly passed: FuzzFinding[] = [];
+  /** The events in which a node decided otherwise than the paper's would have. */
   readonly infected: EventId[] = [];
+  /** How, where that is known. */
+  readonly departures = new Map<EventId, Departure>();
+  waiting: WaitMark | null = null;
   readonly #host: InlineHost;
-  readonly #mostEvents: number;
+  #differed: Departure | boolean = false;
 
-  constructor(setup: RunSetup, rules: Rules, commands: readonly RecordedCommand[] = [], mostEvents = MOST_EVENTS) {
+  constructor(setup: RunSetup, rules: Rules, commands: readonly RecordedCommand[] = [], terms: RunTerms = {}) {
+    const { code } = setup.cluster;
     this.rules = rules;
-    this.#mostEvents = mostEvents;
-    let differed = false;
-    ({ simulation: this.simulation, host: this.#host } = beginInline(
-      setup,
-      commands,
-      comparedRules(rules, () => (differed = true)),
-    ));
-    const checker = createChecker(setup.cluster, this.simulation.observed);
-    this.simulation.onEvent((event, observed) => {
-      if (differed) this.infected.push(event.id);
-      differed = false;
-      const [violation] = checker.afterEvent(event, observed, this.simulation.requests);
-      if (violation !== undefined) this.report({ kind: 'violated', violation });
+    this.terms = terms;
+    this.isForeign = code !== undefined && code.rule === undefined;
+    this.isPaper = code === undefined && rules === paperRules;
+    const simulation = Simulation.create(setup, commands);
+    this.simulation = simulation;
+    this.#host = new InlineHost(this.#program(setup));
+    for (const start of simulation.boot()) simulation.booted(start.id, this.#host.start(start));
+    const checker = createChecker(setup.cluster, simulation.observed);
+    for (const violation of checker.violations) this.report({ kind: 'violated', violation });
+    simulation.onEvent((event, observed) => {
+      if (this.#differed !== false) this.infected.push(event.id);
+      if (typeof this.#differed === 'object') this.departures.set(event.id, this.#differed);
+      this.#differed = false;
+      for (const violation of checker.afterEvent(event, observed, simulation.requests)) this.report({ kind: 'violated', violation });
       if (event.error !== null) this.report({ kind: 'stopped', node: event.node ?? '', error: event.error });
     });
   }
 
+  #program({ cluster }: RunSetup): NodeProgram {
+    const { code } = cluster;
+    const { compares } = this.terms;
+    const departed = (departure: Departure): void => void (this.#differed = departure);
+    if (code === undefined) {
+      if (compares === null || this.isPaper) return new CoreProgram(this.rules);
+      const program = new CoreProgram(comparedRules(this.rules, () => (this.#differed ||= true)));
+      return compares === true ? besideTheCore(program, departed) : program;
+    }
+    const program = programOf(cluster);
+    if (compares === null) return program;
+    return this.isForeign ? besideFigure2(program, code.nodes, departed) : besideTheCore(program, departed);
+  }
+
   /** Keeps the first finding. */
   report(harm: Harm): void {
+    if (this.finding !== null) return;
     const { eventCount: event, now: time } = this.simulation;
-    this.finding ??= { property: propertyOf(harm), harm, event, time };
+    const finding = { property: propertyOf(harm), harm, event, time };
+    // Nothing can follow a run that is over.
+    if (harm.kind === 'overlong' || (this.terms.counts?.(harm) ?? true)) this.finding = finding;
+    else this.passed.push(finding);
+  }
+
+  /** From here on the run only waits for this. */
+  waitFor(wait: FindWait): void {
+    const { commandsDone: commands, eventCount: events, now: time } = this.simulation;
+    this.waiting = { wait, commands, events, time };
   }
 
   /** The next event, if one is due by `until`. */
   one(until: VirtualMs): boolean {
-    if (this.simulation.eventCount >= this.#mostEvents) {
-      this.report({ kind: 'endless', events: this.#mostEvents });
-      return false;
+    return this.simulation.eventCount < (this.terms.mostEvents ?? MOST_EVENTS) ? this.#next(until) : this.#giveUp();
+  }
+
+  #next(until: VirtualMs): boolean {
+    try {
+      return runOne(this.simulation, this.#host, until);
+    } catch (error) {
+      if (error instanceof LimitReached) return this.#giveUp();
+      throw error;
     }
-    return runOne(this.simulation, this.#host, until);
+  }
+
+  #giveUp(): false {
+    this.report({ kind: 'overlong', events: this.simulation.eventCount });
+    return false;
   }
 
   /** Events up to `until`, or the first finding. */
@@ -71,33 +144,33 @@ export class WatchedRun {
     while (this.finding === null && this.one(until));
   }
 
-  /** Carries out `command` if that is possible now; says whether it was. */
+  /** Makes trouble by `command`, if the terms allow it and it's possible now; says whether it was. */
   try(command: RunCommand): boolean {
+    const allowed = this.terms.instead === undefined ? command : this.terms.instead(command);
+    return allowed !== null && this.give(allowed);
+  }
+
+  /** A repair, which no terms forbid. */
+  mend(command: RunCommand, isNeeded: boolean): void {
+    if (isNeeded || this.terms.spares !== true) this.give(command);
+  }
+
+  /** Carries out `command` if that is possible now; says whether it was. */
+  give(command: RunCommand): boolean {
     if (this.simulation.whyNot(command) !== null) return false;
-    commandNow(this.simulation, this.#host, command);
+    this.simulation.command(command);
+    this.#next(this.simulation.now);
     return true;
   }
-}
 
-// Where a wrong rule has mattered. It is asked side by side with the paper's: a run in which both have always answered
-// alike is a run of the paper's rules, however long. From the event where they first differ a mistake can show.
-
-type AnyRule = (...facts: readonly unknown[]) => unknown;
-
-/** `rules`, which call `differed` whenever one of them answers otherwise than the paper's; the paper's own as they are. */
-function comparedRules(rules: Rules, differed: () => void): Rules {
-  const compared: Record<string, AnyRule> = {};
-  for (const name of Object.keys(paperRules) as (keyof Rules)[]) {
-    if (rules[name] !== paperRules[name]) compared[name] = comparedRule(rules[name] as AnyRule, paperRules[name] as AnyRule, differed);
+  /** This run for the steps of a scenario. */
+  get world(): ScenarioWorld {
+    return {
+      simulation: this.simulation,
+      runOne: (until) => runOne(this.simulation, this.#host, until),
+      violations: () => [...this.passed, this.finding].flatMap((each) => (each?.harm.kind === 'violated' ? [each.harm.violation] : [])),
+      linearizable: () => null,
+      traceHash: () => '',
+    };
   }
-  return { ...rules, ...compared };
-}
-
-function comparedRule(wrong: AnyRule, right: AnyRule, differed: () => void): AnyRule {
-  return (...facts) => {
-    const answer = wrong(...facts);
-    // Some answers are lists of small records.
-    if (JSON.stringify(answer) !== JSON.stringify(right(...facts))) differed();
-    return answer;
-  };
 }

@@ -18,7 +18,7 @@ import { byHand, slowly, type FuzzOptions, type FuzzResult, trouble } from '../.
 const makeWorld: MakeWorld = (setup, commands) => createInlineWorld(setup, { commands });
 
 /** A result whose finding is a sentence already. */
-export interface ToldFuzzResult extends Omit<FuzzResult, 'finding'> {
+export interface ToldFuzzResult extends Omit<FuzzResult, 'finding' | 'waiting'> {
   readonly finding: (Omit<FuzzFinding, 'harm'> & { readonly detail: string }) | null;
 }
 

@@ -26,7 +26,7 @@ import { writeSteps } from './write.ts';
 // delivered in time needn't be mentioned.
 
 /** Those of `happenings`, which are events 1, 2, 3 and so on, that the events `roots` depend on, and these themselves. */
-function coneOf(happenings: readonly Happening[], roots: readonly EventId[]): Happening[] {
+export function coneOf(happenings: readonly Happening[], roots: readonly EventId[]): Happening[] {
   const chosen = new Set<number>(roots.map((id) => id - 1));
   const before = predecessors(happenings);
   for (let at = Math.max(...roots) - 1; at >= 0; at -= 1) {

@@ -82,7 +82,7 @@ export interface Manner {
 }
 
 /** Does the happening leave anything behind that a schedule has to bring about? */
-function isCarriedOver({ event, before, stops }: Happening, { timed, led }: Manner): boolean {
+export function isCarriedOver({ event, before, stops }: Happening, { timed, led }: Manner): boolean {
   const { kind, command, error, notes } = event;
   if (kind === 'client') return false;
   if (kind !== 'command') return true;

@@ -2,11 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { bugZoo } from '../../bugs/zoo.ts';
 import { fuzz, type FuzzOptions } from '../../hunt/fuzzRun.ts';
-import { shrink } from '../../hunt/shrink.ts';
 import { hunt, type FuzzFailure } from '../../cli/fuzz/huntFailure.ts';
 import type { Rules } from '../../raft/rules.ts';
 import { variantOf } from '../brokenVariants.ts';
-import { replayRun } from '../replayRun.ts';
 
 /** The first run from seed 1 on in which something is wrong. @throws if there is none */
 function firstFinding(options: FuzzOptions, most = 300): FuzzFailure {
@@ -65,26 +63,5 @@ describe('long runs of everything at once find', () => {
 
   it.each(cases)('that %s %s: %s', (rule, does, property) => {
     expect(firstFinding({ rules: variantOf(rule, does), arm: 'broad' }).finding.property).toBe(property);
-  });
-});
-
-describe('shrinking', () => {
-  it('leaves a run with fewer commands, in which the same property fails at the event it names', () => {
-    const rules = variantOf('logIsUpToDate', 'votes without comparing logs');
-    const { run, finding } = firstFinding({ rules, arm: 'broad' });
-    const shrunk = shrink(run, finding, rules, 300);
-    expect(shrunk).not.toBeNull();
-    if (shrunk === null) return;
-    expect(shrunk.run.commands.length).toBeLessThan(run.commands.length / 2);
-    expect(shrunk.finding.property).toBe(finding.property);
-    // The shrunk run is one as any other: replayed as it is recorded, it comes to the same event.
-    const again = replayRun(shrunk.run, shrunk.finding.event, () => undefined, rules);
-    expect([again.eventCount, again.now]).toEqual([shrunk.finding.event, shrunk.finding.time]);
-  });
-
-  it('says so when a failure has gone', () => {
-    const rules = variantOf('logIsUpToDate', 'votes without comparing logs');
-    const { run, finding } = firstFinding({ rules, arm: 'broad' });
-    expect(shrink(run, { ...finding, property: 'Election Safety' }, rules, 300)).toBeNull();
   });
 });

@@ -30,7 +30,9 @@ function lagText(lag: ClusterLag): Text {
 const harms: Sentences<Harm> = {
   violated: (of) => violation(of.violation.detail),
   stopped: (of) => say`${node(of.node)} stopped: ${of.error}`,
-  endless: (of) => say`The nodes never come to rest: after ${of.events.toLocaleString('en-GB')} events they still answer each other.`,
+  overlong: (of) => say`After ${of.events.toLocaleString('en-GB')} events the run still goes on.`,
+  storm: () => say`Everything works again, but the nodes keep answering each other, faster and faster.`,
+  restless: (of) => say`No node is down and every message arrives, but there were ${of.elections} new elections in a row.`,
   noLeader: ({ core, timeouts }) =>
     core === null
       ? say`Everything works again, but after ${timeouts} election timeouts there’s still no leader.`

@@ -1,0 +1,235 @@
+/**
+ * Where a node does what the paper's wouldn't. A run without such a step is a run of the paper's rules, however long,
+ * so the search goes on from these steps, and the first of them in a find is its mistake. A departure alone is never
+ * a find: a right Raft in another style has many.
+ */
+import type { NodeProgram } from '../hosts/nodeProgram.ts';
+import { cloneNode } from '../raft/clone.ts';
+import type { NodeInput, Outcome } from '../raft/contract.ts';
+import { lastIndex, lastTerm } from '../raft/log.ts';
+import type { AppendEntries, AppendEntriesReply, Message, RequestVote } from '../raft/messages.ts';
+import { step } from '../raft/node.ts';
+import { paperRules, type Rules } from '../raft/rules.ts';
+import type { RaftNode } from '../raft/state.ts';
+import type { LogIndex, NodeId, Term } from '../raft/types.ts';
+import type { Departure, StepAspect } from './huntFind.ts';
+
+type AnyRule = (...facts: readonly unknown[]) => unknown;
+
+/** `rules`, which call `differed` whenever one of them answers otherwise than the paper's. It costs far less than a second step. */
+export function comparedRules(rules: Rules, differed: () => void): Rules {
+  const compared: Record<string, AnyRule> = {};
+  for (const name of Object.keys(paperRules) as (keyof Rules)[]) {
+    if (rules[name] !== paperRules[name]) compared[name] = comparedRule(rules[name] as AnyRule, paperRules[name] as AnyRule, differed);
+  }
+  return { ...rules, ...compared };
+}
+
+function comparedRule(wrong: AnyRule, right: AnyRule, differed: () => void): AnyRule {
+  return (...facts) => {
+    const [answer, paper] = [wrong(...facts), right(...facts)];
+    // Some answers are lists of small records.
+    if (answer !== paper && JSON.stringify(answer) !== JSON.stringify(paper)) differed();
+    return answer;
+  };
+}
+
+/** What a step came to. Where the paper leaves something open, its side lacks that aspect. */
+type StepResult = Partial<Record<StepAspect, Departure['is'] | undefined>>;
+
+/** Causes before their effects: a wrong term makes the vote wrong too, and not the other way round. */
+const ASPECTS: readonly StepAspect[] = [
+  'term',
+  'grants',
+  'vote',
+  'accepts',
+  'role',
+  'lastIndex',
+  'lastTerm',
+  'acknowledges',
+  'matchIndex',
+  'commitIndex',
+  'lastApplied',
+  'writes',
+  'replies',
+  'sends',
+  'timer',
+];
+
+function firstDifference(is: StepResult, paper: StepResult): Departure | null {
+  for (const aspect of ASPECTS) {
+    const [theirs, ours] = [is[aspect], paper[aspect]];
+    if (theirs !== undefined && ours !== undefined && theirs !== ours) return { aspect, is: theirs, paper: ours };
+  }
+  return null;
+}
+
+function resultOf(node: RaftNode, input: NodeInput, outcome: Outcome, deadlineBefore: number | null): StepResult {
+  const from = input.kind === 'message' ? input.message.from : null;
+  const isAnswer = ({ to, type }: Message): boolean => to === from && type.endsWith('Reply');
+  const answer = outcome.sendAfterPersist.find(isAnswer) ?? outcome.sendNow.find(isAnswer);
+  const acknowledgement = answer?.type === 'AppendEntriesReply' ? answer : undefined;
+  return {
+    term: node.currentTerm,
+    grants: answer !== undefined && 'voteGranted' in answer ? answer.voteGranted : undefined,
+    vote: node.votedFor,
+    accepts: acknowledgement?.success,
+    role: node.role,
+    lastIndex: lastIndex(node.log),
+    lastTerm: lastTerm(node.log),
+    acknowledges: acknowledgement?.success === true ? acknowledgement.matchIndex : undefined,
+    matchIndex: from === null ? undefined : node.progress[from]?.matchIndex,
+    commitIndex: node.commitIndex,
+    lastApplied: node.lastApplied,
+    timer: node.electionDeadline !== null && node.electionDeadline !== deadlineBefore,
+  };
+}
+
+/** For the core with a wrong rule: each step is done by the paper's rules too, on a copy of the node. */
+export function besideTheCore(program: NodeProgram, departed: (departure: Departure) => void): NodeProgram {
+  const whole = (node: RaftNode, input: NodeInput, outcome: Outcome, deadline: number | null): StepResult => ({
+    ...resultOf(node, input, outcome, deadline),
+    writes: outcome.persist.map(({ hardState }) => `${hardState?.currentTerm} ${hardState?.votedFor}`).join(),
+    replies: outcome.replies.map(({ status, result }) => `${status} ${String(result)}`).join(),
+    sends: outcome.sendNow.length + outcome.sendAfterPersist.length,
+  });
+  return {
+    create: (start) => program.create(start),
+    step(node, input) {
+      const { electionDeadline } = node;
+      const copy = cloneNode(node);
+      const outcome = program.step(node, input);
+      const paper = paperStep(copy, input);
+      const departure =
+        paper && firstDifference(whole(node, input, outcome, electionDeadline), whole(copy, input, paper, electionDeadline));
+      if (departure !== null) departed(departure);
+      return outcome;
+    },
+  };
+}
+
+/** null: the wrong rule has brought the node to a state in which the paper's rules can't go on. */
+function paperStep(node: RaftNode, input: NodeInput): Outcome | null {
+  try {
+    return step(node, input, paperRules);
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * For a whole Raft of somebody's: each step is held against Figure 2. The core is no measure here, since it knows more
+ * than the figure and waits for its own disk.
+ */
+export function besideFigure2(
+  program: NodeProgram,
+  theirs: readonly NodeId[] | undefined,
+  departed: (departure: Departure) => void,
+): NodeProgram {
+  const ballots = new Map<NodeId, Tally>();
+  return {
+    create: (start) => program.create(start),
+    step(node, input) {
+      if (input.kind === 'persisted' || theirs?.includes(node.id) === false) return program.step(node, input);
+      const { electionDeadline } = node;
+      const paper = byFigure2(node, input, ballots);
+      const outcome = program.step(node, input);
+      const departure = firstDifference(resultOf(node, input, outcome, electionDeadline), paper);
+      if (departure !== null) departed(departure);
+      return outcome;
+    },
+  };
+}
+
+/** Votes are counted here, as code may keep them under any name. */
+interface Tally {
+  readonly term: Term;
+  readonly voters: Set<NodeId>;
+}
+
+function byFigure2(node: RaftNode, input: NodeInput, ballots: Map<NodeId, Tally>): StepResult {
+  const { id, currentTerm, votedFor, role, electionDeadline } = node;
+  if (input.kind === 'message') return onMessage(node, input.message, ballots);
+  const due = input.kind === 'timer' && electionDeadline !== null && electionDeadline <= input.now;
+  if (role !== 'leader' && (due || input.kind === 'campaign' || input.kind === 'election')) {
+    return { term: currentTerm + 1, vote: id, role: 'candidate', timer: true };
+  }
+  const appends = role === 'leader' && input.kind === 'propose' ? { lastIndex: lastIndex(node.log) + 1, lastTerm: currentTerm } : {};
+  return { term: currentTerm, vote: votedFor, role, ...appends };
+}
+
+function onMessage(node: RaftNode, message: Message, ballots: Map<NodeId, Tally>): StepResult {
+  const later = message.term > node.currentTerm;
+  const stale = message.term < node.currentTerm;
+  const heard: StepResult = {
+    term: later ? message.term : node.currentTerm,
+    vote: later ? null : node.votedFor,
+    role: later ? 'follower' : node.role,
+  };
+  switch (message.type) {
+    case 'RequestVote':
+      return { ...heard, ...onRequestVote(node, message, stale, later) };
+    case 'RequestVoteReply':
+      if (later || stale || node.role !== 'candidate' || !message.voteGranted) return heard;
+      return wins(node, message.from, ballots) ? { ...heard, role: 'leader', matchIndex: 0 } : heard;
+    case 'AppendEntries':
+      if (stale) return { ...heard, accepts: false, lastIndex: lastIndex(node.log), timer: false };
+      return { ...heard, role: 'follower', timer: true, ...onEntries(node, message) };
+    case 'AppendEntriesReply':
+      return later || node.role !== 'leader' ? heard : { ...heard, ...onAcknowledgement(node, message, stale) };
+    case 'InstallSnapshot':
+      return stale ? heard : { ...heard, role: 'follower' };
+    case 'InstallSnapshotReply':
+    case 'PreVote':
+    case 'PreVoteReply':
+    case 'TimeoutNow':
+      return {};
+  }
+}
+
+function onRequestVote(node: RaftNode, { from, lastLogIndex, lastLogTerm }: RequestVote, stale: boolean, later: boolean): StepResult {
+  const free = later || paperRules.mayVoteFor(node.votedFor, from);
+  if (!stale && free && paperRules.logIsUpToDate(lastLogTerm, lastLogIndex, lastTerm(node.log), lastIndex(node.log))) {
+    return { grants: true, vote: from, timer: true };
+  }
+  // A leader that steps down needs a timer.
+  return { grants: false, timer: node.role === 'leader' ? undefined : false };
+}
+
+function wins({ id, currentTerm, config }: RaftNode, voter: NodeId, ballots: Map<NodeId, Tally>): boolean {
+  const known = ballots.get(id);
+  const tally = known?.term === currentTerm ? known : { term: currentTerm, voters: new Set([id]) };
+  ballots.set(id, tally);
+  return tally.voters.add(voter).size > config.voters.length / 2;
+}
+
+function termAt({ log }: RaftNode, index: LogIndex): Term | undefined {
+  return index === log.snapshotIndex ? log.snapshotTerm : log.entries[index - log.snapshotIndex - 1]?.term;
+}
+
+function onEntries(node: RaftNode, { prevLogIndex, prevLogTerm, entries, leaderCommit }: AppendEntries): StepResult {
+  // Figure 2 knows of no snapshot.
+  if (prevLogIndex < node.log.snapshotIndex) return {};
+  if (termAt(node, prevLogIndex) !== prevLogTerm) return { accepts: false, commitIndex: node.commitIndex };
+  const proven = prevLogIndex + entries.length;
+  const changes = entries.some(({ term }, i) => termAt(node, prevLogIndex + 1 + i) !== term);
+  const commitIndex = Math.max(node.commitIndex, Math.min(leaderCommit, proven));
+  return {
+    accepts: true,
+    lastIndex: changes ? proven : lastIndex(node.log),
+    lastTerm: changes ? entries.at(-1)?.term : lastTerm(node.log),
+    acknowledges: proven,
+    commitIndex,
+    lastApplied: commitIndex,
+  };
+}
+
+function onAcknowledgement(node: RaftNode, { from, success, matchIndex }: AppendEntriesReply, stale: boolean): StepResult {
+  const known = node.progress[from]?.matchIndex;
+  if (known === undefined) return {};
+  if (stale || !success) return { matchIndex: known };
+  const now = Math.max(known, matchIndex);
+  const copies = node.config.voters.map((id) => (id === node.id ? lastIndex(node.log) : id === from ? now : node.progress[id]?.matchIndex));
+  const held = copies.map((index) => index ?? 0).sort((a, b) => b - a)[Math.floor(copies.length / 2)] ?? 0;
+  return { matchIndex: now, commitIndex: held > node.commitIndex && termAt(node, held) === node.currentTerm ? held : node.commitIndex };
+}

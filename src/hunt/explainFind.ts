@@ -1,0 +1,159 @@
+/** From the steps that show a harm to a find: its run, and the three moments that tell it. */
+import { present } from '../base/assert.ts';
+import { lastIndex, lastTerm } from '../raft/log.ts';
+import type { NodeId } from '../raft/types.ts';
+import { exportScenario } from '../scenarios/export/export.ts';
+import { exportedRun } from '../scenarios/export/exportedRun.ts';
+import { setupDocument } from '../scenarios/export/writeRun.ts';
+import type { ObservedNode, TraceEvent } from '../trace/event.ts';
+import type { RunSetup } from '../trace/run.ts';
+import { blameByChange, type CodeLens, lineOf } from './blame.ts';
+import type { Departure, FindBlame, FindMoment, Harm, HuntFind, KeptFind, StepAspect } from './huntFind.ts';
+import type { Quarry } from './quarry.ts';
+import { playKept } from './replayFind.ts';
+import { runFor } from './shrink.ts';
+import type { WatchedRun } from './watchedRun.ts';
+
+type NodeValues = Partial<Record<StepAspect, Departure['is']>>;
+
+/** An event, and its node after it and before. A node that is down keeps the values that it had. */
+interface SeenEvent {
+  readonly event: TraceEvent;
+  readonly is: NodeValues;
+  readonly was: NodeValues;
+  readonly departure: Departure | null;
+}
+
+/** `steps` have to show `wanted` on a cluster that begins as `setup`. */
+export function explained(
+  quarry: Quarry,
+  setup: RunSetup,
+  steps: Omit<KeptFind, 'property'>,
+  wanted: Harm,
+  lens?: CodeLens,
+): Omit<HuntFind, 'origin'> {
+  const watched = runFor(quarry, setup, wanted, { compares: true });
+  const seen = watch(watched);
+  const { finding, simulation, passed } = playKept(steps, watched);
+  const { property, harm, event, time } = present(finding, 'the harm of a find');
+  const whole = simulation.run();
+  const run = { ...whole, commands: whole.commands.filter(({ afterEvents }) => afterEvents < event) };
+  const kept = { property, ...steps };
+  const { code } = setup.cluster;
+  const changed = code === undefined || lens === undefined ? null : blameByChange(kept, code, lens.rightTexts);
+  const ranThere = ({ event: { id } }: SeenEvent): boolean =>
+    lens?.trace(run, id)?.lines.some(({ line }) => line === changed?.line) === true;
+  const upTo = seen.slice(0, event);
+  const mistake = mistakeIn(upTo, harm, changed === null ? null : ranThere) ?? upTo[(passed[0]?.event ?? 0) - 1] ?? null;
+  const moments = momentsOf(upTo, harm, mistake).map((moment): FindMoment => {
+    const trace = code === undefined ? null : (lens?.trace(run, moment.event.id) ?? null);
+    const isBlamed = moment.part === 'mistake' && trace?.lines.some(({ line }) => line === changed?.line) === true;
+    return { ...moment, line: isBlamed ? (changed?.line ?? null) : trace && lineOf(trace, moment.departure, mistake?.departure ?? null) };
+  });
+  const scenario =
+    steps.wait === null ? { ...steps.scenario, cluster: setupDocument(setup).cluster } : exportScenario(exportedRun(simulation, null));
+  return { property, harm, run, event, time, scenario, kept, moments, blame: blameOf(changed, moments, harm) };
+}
+
+function blameOf(changed: Omit<FindBlame, 'effectLine'> | null, moments: readonly FindMoment[], harm: Harm): FindBlame | null {
+  const last = moments.at(-1)?.line ?? null;
+  const traced = (harm.kind === 'stopped' ? last : moments.find(({ part }) => part === 'mistake')?.line) ?? last;
+  const blame = changed ?? (traced === null ? null : ({ line: traced, by: 'trace' } as const));
+  return blame && { ...blame, effectLine: last === blame.line ? null : last };
+}
+
+function valuesOf({ node }: ObservedNode): NodeValues | null {
+  if (node === null) return null;
+  const { currentTerm: term, votedFor: vote, role, log, commitIndex } = node;
+  return { term, vote, role, lastIndex: lastIndex(log), lastTerm: lastTerm(log), commitIndex };
+}
+
+function watch({ simulation, departures }: WatchedRun): SeenEvent[] {
+  const seen: SeenEvent[] = [];
+  const values = new Map<NodeId | null, NodeValues>(simulation.observed.map((each) => [each.id, valuesOf(each) ?? {}]));
+  const writing = new Set<NodeId>();
+  simulation.onEvent((event, observed) => {
+    const own = observed.find(({ id }) => id === event.node);
+    const was = values.get(event.node) ?? {};
+    const is = (own && valuesOf(own)) ?? was;
+    const lost = event.command?.type === 'restart' && !writing.has(event.command.node) ? forgotten(was, is) : null;
+    seen.push({ event, is, was, departure: lost ?? departures.get(event.id) ?? null });
+    values.set(event.node, is);
+    if (own?.node?.writes.length === 0) writing.delete(own.id);
+    else if (own?.node) writing.add(own.id);
+  });
+  return seen;
+}
+
+/** What a node comes back without, though no write was under way when it crashed. */
+function forgotten(was: NodeValues, is: NodeValues): Departure | null {
+  const aspect = (['term', 'vote', 'lastIndex'] as const).find((each) => was[each] !== undefined && was[each] !== is[each]);
+  return aspect === undefined ? null : { aspect, is: is[aspect] ?? null, paper: was[aspect] ?? null };
+}
+
+/** A node that is only later than the paper's, or that has another timer, can't do harm by that. It can only get nothing done. */
+function isCautious({ aspect, is, paper }: Departure): boolean {
+  if (aspect === 'commitIndex' || aspect === 'lastApplied') return Number(is) < Number(paper);
+  return aspect === 'timer' || ((aspect === 'grants' || aspect === 'accepts') && is === false);
+}
+
+/** The most events whose lines are looked at for the blamed one: each look plays the run again. */
+const MOST_TRACED = 8;
+
+/** The first step that differs from the paper's; better, the first such step in which the blamed line ran. */
+function mistakeIn(seen: readonly SeenEvent[], harm: Harm, ranBlamed: ((seen: SeenEvent) => boolean) | null): SeenEvent | undefined {
+  const all = seen.filter(({ departure }) => departure !== null);
+  const bold = all.filter(({ departure }) => departure !== null && !isCautious(departure));
+  const likely = isEvent(harm) && bold.length > 0 ? bold : all;
+  // A crash tells more than the write that was missing before it.
+  const restart = likely.find(({ event }) => event.command?.type === 'restart');
+  return restart ?? (ranBlamed === null ? undefined : likely.slice(0, MOST_TRACED).find(ranBlamed)) ?? likely[0];
+}
+
+function isEvent(harm: Harm): boolean {
+  return harm.kind === 'violated' || harm.kind === 'stopped';
+}
+
+function momentsOf(seen: readonly SeenEvent[], harm: Harm, mistake: SeenEvent | null): Omit<FindMoment, 'line'>[] {
+  const end = isEvent(harm) ? seen.at(-1) : undefined;
+  const first = mistake ?? end;
+  if (first === undefined) return [];
+  const effect = end && mistake ? effectOf(seen, mistake, end) : undefined;
+  const witness = end && witnessOf(seen, harm, first);
+  const parts = new Map<SeenEvent | undefined, FindMoment['part']>();
+  parts.set(witness, (witness?.event.id ?? 0) < first.event.id ? 'before' : 'effect');
+  parts.set(effect, 'effect').set(end, 'harm');
+  if (mistake !== null) parts.set(mistake, 'mistake');
+  parts.delete(undefined);
+  // What is forgotten shows only in the next answer, and the harm has the title anyway.
+  if (parts.size > 3) parts.delete(mistake?.departure?.aspect === 'vote' ? end : effect);
+  return [...parts]
+    .flatMap(([each, part]) => (each ? [{ event: each.event, part, departure: part === 'mistake' ? each.departure : null }] : []))
+    .sort((a, b) => a.event.id - b.event.id);
+}
+
+/** The answer by which the mistaken node has brought the harm about at another. */
+function effectOf(seen: readonly SeenEvent[], mistake: SeenEvent, end: SeenEvent): SeenEvent | undefined {
+  const causeOf = ({ event: { cause } }: SeenEvent): SeenEvent | undefined => seen[(cause ?? 0) - 1];
+  for (let at = causeOf(end); at !== undefined && at.event.id > mistake.event.id; at = causeOf(at)) {
+    if (at.event.node === mistake.event.node && at.event.kind === 'deliver') return at;
+  }
+  return undefined;
+}
+
+/** The promise that is broken: the first vote, the first leader, the commit. Else what the mistake has undone or built on. */
+function witnessOf(seen: readonly SeenEvent[], harm: Harm, { event: { id, node }, departure }: SeenEvent): SeenEvent | undefined {
+  const changes = (aspect: StepAspect): SeenEvent[] => seen.filter(({ is, was }) => is[aspect] !== was[aspect]);
+  const own = (aspect: StepAspect): SeenEvent | undefined => changes(aspect).findLast(({ event }) => event.node === node && event.id < id);
+  const violation = harm.kind === 'violated' ? harm.violation : null;
+  if (departure?.aspect === 'vote' || violation?.property === 'One Vote') return own('vote');
+  const breach = violation?.detail;
+  if (breach?.kind === 'secondLeader') return changes('role').find(({ is }) => is.role === 'leader' && is.term === breach.term);
+  const index = violation?.index ?? Infinity;
+  const commit = changes('commitIndex').find(({ is }) => Number(is.commitIndex) >= index);
+  if (commit !== undefined && commit !== seen.at(-1)) return commit;
+  return (
+    (departure === null ? undefined : own(departure.aspect)) ??
+    changes('role').findLast(({ is, event }) => is.role === 'leader' && event.id < id)
+  );
+}

@@ -1,0 +1,155 @@
+/** One hunt, for code, a bug of the zoo, somebody's options, or the core. It follows from its target, seed and budget. */
+import type { Pieces } from '../base/pieces.ts';
+import { createPrng, nextBelow, type Prng } from '../base/prng.ts';
+import type { CodeLens } from './blame.ts';
+import { explained } from './explainFind.ts';
+import { beginning, type FuzzOptions, goOn } from './fuzzRun.ts';
+import { Bandit, Leads, Novelty } from './guidance.ts';
+import type { Harm, HuntBudget, HuntFind, HuntProgress, HuntTarget } from './huntFind.ts';
+import { gravity, GRAVEST, type Quarry, quarryOf } from './quarry.ts';
+import { chance, pick } from './randomSetup.ts';
+import { keptOf } from './replayFind.ts';
+import { shrink } from './shrink.ts';
+import type { FailedRun } from './trial.ts';
+import type { FuzzFinding } from './watchedRun.ts';
+
+/** About half a minute of one core, and a second and a half after the first find. */
+const USUAL = { runs: Infinity, events: 4_000_000, polish: 200_000 };
+/** While polishing, the best of the runs that failed is made small after this many events. */
+const ROUND_EVENTS = 12_000;
+/** Of one run. It's given up after that, so that a piece stays short. */
+const RUN_EVENTS = 40_000;
+const STREAM = 0x68756e74;
+
+/**
+ * Looks for a run in which something goes wrong, and then for a while for a worse or a shorter one. It yields after each run.
+ * With a `lens`, a find in code names its lines.
+ *
+ * @throws RangeError for a bug that isn't in the zoo
+ */
+export function* hunt(target: HuntTarget, seed: number, budget: HuntBudget = {}, lens?: CodeLens): Pieces<HuntProgress, HuntProgress> {
+  const { runs, events, polish } = { ...USUAL, ...(budget.runs !== undefined && { events: Infinity }), ...budget };
+  const search = new Search(quarryOf(target), createPrng(seed, STREAM), lens);
+  while (search.find === null && search.runs < runs && search.events < events) {
+    const failure = search.once();
+    if (failure !== null) yield* search.consider(failure);
+    yield search.progress(search.find === null ? 'searching' : 'polishing');
+  }
+  for (const end = search.events + polish; search.find !== null && search.events < end;) {
+    let best: Failure | null = null;
+    for (const round = Math.min(end, search.events + ROUND_EVENTS); search.events < round;) {
+      const failure = search.once();
+      if (failure !== null && (best === null || isAhead(failure.finding, best.finding))) best = failure;
+      yield search.progress('polishing');
+    }
+    if (best !== null) yield* search.consider(best);
+  }
+  return search.progress('done');
+}
+
+interface Failure extends FailedRun {
+  /** Its place among the runs of the hunt. */
+  readonly number: number;
+}
+
+function isAhead(one: FuzzFinding, other: FuzzFinding): boolean {
+  return (gravity(one.harm) - gravity(other.harm) || other.event - one.event) > 0;
+}
+
+function isBetter(one: HuntFind, other: HuntFind): boolean {
+  const steps = ({ scenario }: HuntFind): number => scenario.steps?.length ?? 0;
+  const nodes = ({ run }: HuntFind): number => run.cluster.nodes.length;
+  return (gravity(one.harm) - gravity(other.harm) || steps(other) - steps(one) || nodes(other) - nodes(one) || other.event - one.event) > 0;
+}
+
+class Search {
+  runs = 0;
+  events = 0;
+  find: HuntFind | null = null;
+  readonly #quarry: Quarry;
+  readonly #prng: Prng;
+  readonly #lens: CodeLens | undefined;
+  readonly #bandit = new Bandit();
+  readonly #leads = new Leads();
+  readonly #novelty = new Novelty();
+  /** Some node has departed from the paper: from then on that guides the hunt, which is a far better guide than novelty. */
+  #hasDeparted = false;
+
+  constructor(quarry: Quarry, prng: Prng, lens: CodeLens | undefined) {
+    this.#quarry = quarry;
+    this.#prng = prng;
+    this.#lens = lens;
+  }
+
+  progress(phase: HuntProgress['phase']): HuntProgress {
+    return { phase, runs: this.runs, events: this.events, arms: this.#bandit.records, find: this.find };
+  }
+
+  /** One run more; gives it if it failed in a way that may be better than the find so far. */
+  once(): Failure | null {
+    const prng = this.#prng;
+    const arm = this.#bandit.next(this.#leads.any);
+    const options = this.#options();
+    const lead = arm === 'again' ? this.#leads.take(prng) : null;
+    const run =
+      lead === null
+        ? beginning(1 + nextBelow(prng, 999_999_999), arm === 'again' ? 'swarm' : arm, options)
+        : goOn(lead.run, lead.event, prng, options, chance(prng, 0.25));
+    const { simulation, finding } = run;
+    const fresh = (event: number): boolean => event > (lead?.event ?? 0);
+    const departed = run.infected.filter(fresh);
+    this.#hasDeparted ||= departed.length > 0;
+    const passed = run.passed.filter(({ harm }) => this.#quarry.counts(harm)).map(({ event }) => event);
+    const news = this.#hasDeparted ? [] : this.#novelty.news;
+    const marks = [passed.filter(fresh), departed, news.slice(-1)].find((events) => events.length > 0) ?? [];
+    const [first] = marks;
+    if (first !== undefined) this.#leads.add(prng, simulation.run(), chance(prng, 0.5) ? first : pick(prng, marks));
+    // A run without an event costs something too, and a hunt of nothing but those has to end.
+    const events = Math.max(10, simulation.eventCount);
+    // Of the core, a run without end is a find for `npm run fuzz`, which can wait for it.
+    const failed = finding !== null && finding.harm.kind !== 'overlong';
+    // Going on from a lead departs again nearly always, so that is no merit.
+    this.#bandit.paid(arm, events, departed.length > 0, (failed ? 3 : 0) + (first === undefined ? 0 : lead === null ? 1 : 0.5));
+    this.runs += 1;
+    this.events += events;
+    const least = this.find === null ? 0 : gravity(this.find.harm);
+    return failed && gravity(finding.harm) >= least ? { run: simulation.run(), finding, waiting: run.waiting, number: this.runs } : null;
+  }
+
+  #options(): FuzzOptions {
+    const { rules, adapt, instead, counts, safetyOnly } = this.#quarry;
+    const known = this.find === null ? 0 : gravity(this.find.harm);
+    // After a mild find, most runs go on past what is mild, to see what comes of it.
+    const least = known > 0 && (known === GRAVEST || chance(this.#prng, 0.7)) ? GRAVEST : 0;
+    return {
+      rules,
+      adapt,
+      instead,
+      counts: (harm: Harm) => counts(harm) && gravity(harm) >= least,
+      safetyOnly: safetyOnly || known > 0,
+      mostEvents: known > 0 ? RUN_EVENTS / 10 : RUN_EVENTS,
+      ...(this.#hasDeparted ? {} : { watch: this.#novelty.watch }),
+    };
+  }
+
+  /** Makes a failure small, and keeps it if it's the best so far. */
+  *consider(failure: Failure): Pieces<HuntProgress, void> {
+    const { finding, number } = failure;
+    const phase = this.find === null ? 'shrinking' : 'polishing';
+    yield this.progress(phase);
+    const pieces = shrink(this.#quarry, failure);
+    let next = pieces.next();
+    for (; next.done !== true; next = pieces.next()) {
+      this.events += next.value;
+      yield this.progress(phase);
+    }
+    const trial = next.value;
+    const kept = trial && keptOf(this.#quarry, trial, finding.harm);
+    if (trial === null || kept === null) return;
+    yield this.progress(phase);
+    const origin = { run: number, events: finding.event };
+    const explain = (lens?: CodeLens): HuntFind => ({ ...explained(this.#quarry, trial.setup, kept, finding.harm, lens), origin });
+    const find = explain();
+    if (this.find === null || isBetter(find, this.find)) this.find = this.#lens === undefined ? find : explain(this.#lens);
+  }
+}

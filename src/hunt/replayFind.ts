@@ -1,0 +1,109 @@
+/** A shrunk trial as a scenario that people read, and that scenario played again: with the same code, or with other code. */
+import { decodeScenario } from '../scenarios/decode/decode.ts';
+import { exportScenario } from '../scenarios/export/export.ts';
+import { exportedRun } from '../scenarios/export/exportedRun.ts';
+import { scenarioPieces } from '../scenarios/runner.ts';
+import { kindsOnly, type Scenario } from '../scenarios/decodedScenario.ts';
+import { scheduleOf } from '../scenarios/schedule/schedule.ts';
+import type { EventId, VirtualMs } from '../trace/names.ts';
+import type { ClusterCode, Run, RunSetup } from '../trace/run.ts';
+import type { ScenarioDocument, StepDocument } from '../trace/scenario.ts';
+import type { Harm, KeptFind } from './huntFind.ts';
+import { type Quarry, quarryOf } from './quarry.ts';
+import { isLike, runFor } from './shrink.ts';
+import { awaitEnd, play, type Trial } from './trial.ts';
+import { WatchedRun } from './watchedRun.ts';
+
+/** What the steps of a kept find come to now. */
+export interface ReplayedFind {
+  /** The same property if that still breaks, else the first other one; null: it's mended. */
+  readonly harm: Harm | null;
+  readonly run: Run;
+  /** Of the harm, or the end. */
+  readonly event: EventId;
+  readonly time: VirtualMs;
+}
+
+/** Plays a kept find with `code`; without it, with the core and the find's own bugs. */
+export function replayFind(kept: KeptFind, code?: ClusterCode): ReplayedFind {
+  const { finding, simulation } = playKeptWith(kept, code);
+  return {
+    harm: finding?.harm ?? null,
+    run: simulation.run(),
+    event: finding?.event ?? simulation.eventCount,
+    time: finding?.time ?? simulation.now,
+  };
+}
+
+function playKeptWith(kept: KeptFind, code?: ClusterCode): WatchedRun {
+  const { setup } = scenarioOf(kept.scenario);
+  const quarry = quarryOf({ setup, ...(code && { code }) });
+  const cluster = { ...setup.cluster, ...(code && { code }) };
+  const played = (counts: Quarry['counts']): WatchedRun =>
+    playKept(kept, new WatchedRun({ ...setup, cluster }, quarry.rules, [], { counts, spares: true, compares: null, mostEvents: 60_000 }));
+  const first = played(quarry.counts);
+  if (first.finding === null || first.finding.property === kept.property || kept.wait !== null) return first;
+  const same = played((harm) => harm.kind === 'violated' && harm.violation.property === kept.property);
+  return same.finding === null ? first : same;
+}
+
+function scenarioOf(document: ScenarioDocument): Scenario {
+  return decodeScenario(JSON.stringify(document));
+}
+
+/** Wrong code may answer itself for ever, and a step that delivers everything would never end. */
+const MOST_EVENTS_OF_STEPS = 60_000;
+
+/** The steps of `kept` on a fresh `run`, up to its first finding, and then the wait. */
+export function playKept({ scenario, wait }: Omit<KeptFind, 'property'>, run: WatchedRun): WatchedRun {
+  const steps = scenarioPieces(scenarioOf(scenario), run.world, kindsOnly);
+  while (steps.next().done !== true && run.finding === null && run.simulation.eventCount < MOST_EVENTS_OF_STEPS);
+  if (wait !== null && run.finding === null) awaitEnd(run, wait);
+  return run;
+}
+
+/** The steps of `trial`, as few as still show `wanted`; null: as a scenario it doesn't. */
+export function keptOf(quarry: Quarry, trial: Trial, wanted: Harm): Omit<KeptFind, 'property'> | null {
+  const { wait, setup } = trial;
+  const run = runFor(quarry, setup, wanted);
+  play(run, { ...trial, wait: null });
+  const exported = exportedRun(run.simulation, null);
+  /** The event at which a document shows it. */
+  const shownAt = (scenario: ScenarioDocument): number => {
+    const { finding } = playKept({ scenario, wait }, runFor(quarry, setup, wanted));
+    return finding !== null && isLike(finding.harm, wanted) ? finding.event : Infinity;
+  };
+  const makeWorld = (start: RunSetup, commands: Run['commands']): WatchedRun['world'] =>
+    new WatchedRun(start, quarry.rules, commands, { compares: null }).world;
+  const byHand = setup.network.mode === 'manual' ? [scheduleOf(exported, makeWorld).document] : [];
+  const scenario = [...byHand, exportScenario(exported)].map(withoutCode).find((document) => shownAt(document) < Infinity);
+  if (scenario === undefined) return null;
+  return { scenario: byHand.length === 0 ? scenario : terser(scenario, shownAt), wait };
+}
+
+function withoutCode({ description: _description, cluster: { code: _code, ...cluster }, ...rest }: ScenarioDocument): ScenarioDocument {
+  return { ...rest, cluster };
+}
+
+/** Steps that deliver one message after the other become one step that delivers all, if few events come on top by that. */
+function terser(document: ScenarioDocument, shownAt: (document: ScenarioDocument) => number): ScenarioDocument {
+  const mostEvents = 2 * shownAt(document) + 10;
+  let steps = document.steps ?? [];
+  const takes = (from: number, count: number, ...instead: StepDocument[]): boolean => {
+    const fewer = steps.toSpliced(from, count, ...instead);
+    if (shownAt({ ...document, steps: fewer }) > mostEvents) return false;
+    steps = fewer;
+    return true;
+  };
+  if (steps.length > 80) return document;
+  for (let from = 0; from < steps.length; from += 1) {
+    const at = steps[from]?.at;
+    const end = steps.findIndex((step, i) => i >= from && (!('deliver' in step || 'heartbeat' in step) || (i > from && 'at' in step)));
+    for (let count = (end < 0 ? steps.length : end) - from; count >= 3; count -= 1) {
+      const when = at === undefined ? {} : { at };
+      if (takes(from, count, { quiesce: true, ...when }) || takes(from, count, { settle: true, ...when })) break;
+    }
+  }
+  for (let at = steps.length - 1; at >= 0; at -= 1) takes(at, 1);
+  return { ...document, steps };
+}

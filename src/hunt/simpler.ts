@@ -1,0 +1,300 @@
+/** Trials that are like a given one, and simpler in one respect. Whether one of them still fails is for shrink.ts to find out. */
+import { lastTerm } from '../raft/log.ts';
+import type { Entry, NodeId, RaftOptions } from '../raft/types.ts';
+import type { RunCommand } from '../trace/command.ts';
+import { defaultDisk, defaultNetwork, defaultOptions, type PreparedNode, type RunSetup } from '../trace/run.ts';
+import { play, type Trial, type TrialMove } from './trial.ts';
+import type { WatchedRun } from './watchedRun.ts';
+
+/** Makes candidates, the boldest first. */
+export type Simplifier = (trial: Trial) => Iterable<Trial>;
+
+const isByHand = ({ setup }: Trial): boolean => setup.network.mode === 'manual';
+const typeOf = (move: TrialMove): RunCommand['type'] => ('command' in move ? move.command.type : 'deliver');
+const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
+
+function withCluster(trial: Trial, change: Partial<RunSetup['cluster']>): Trial {
+  return { ...trial, setup: { ...trial.setup, cluster: { ...trial.setup.cluster, ...change } } };
+}
+
+/** Every write is durable at once; or all but those of one stretch. */
+export function* quickDisks(trial: Trial): Iterable<Trial> {
+  if (!isByHand(trial) || trial.setup.disk.mode !== 'manual') return;
+  const setup = { ...trial.setup, disk: defaultDisk };
+  const withoutWrites = (moves: readonly TrialMove[]): TrialMove[] => moves.filter((move) => typeOf(move) !== 'write');
+  const { moves } = trial;
+  yield { ...trial, setup, moves: withoutWrites(moves) };
+  if (moves.length > 60) return;
+  for (let from = moves.length - 1; from > 0; from -= 1) {
+    const slow: TrialMove = { at: moves[from]?.at ?? 0, command: { type: 'disk', settings: { ...defaultDisk, mode: 'manual' } } };
+    const [before, rest] = [withoutWrites(moves.slice(0, from)), moves.slice(from)];
+    if (from - before.length < 2) return;
+    const crash = rest.findIndex((move) => typeOf(move) === 'crash') + 1;
+    const quick: TrialMove = { at: rest[crash - 1]?.at ?? 0, command: { type: 'disk', settings: defaultDisk } };
+    if (crash > 0) yield { ...trial, setup, moves: [...before, slow, ...rest.slice(0, crash), quick, ...withoutWrites(rest.slice(crash))] };
+    yield { ...trial, setup, moves: [...before, slow, ...rest] };
+  }
+}
+
+/** Options, network and disk as a new run has them. For a whole Raft of somebody's, ours keep to Figure 2. */
+export function* plainOptions(trial: Trial): Iterable<Trial> {
+  const { setup } = trial;
+  const { options, code } = setup.cluster;
+  const foreign = code !== undefined && code.rule === undefined;
+  const plain: RaftOptions = foreign ? { ...defaultOptions, noOpOnElection: false, snapshotChunkBytes: null } : defaultOptions;
+  const { electionTimeoutMs, heartbeatMs, ...others } = plain;
+  if (!same(options.electionTimeoutMs, electionTimeoutMs) || options.heartbeatMs !== heartbeatMs) {
+    const usual = scaled(trial, electionTimeoutMs[0] / options.electionTimeoutMs[0]);
+    yield withCluster(usual, { options: { ...options, electionTimeoutMs, heartbeatMs } });
+  }
+  const odd = (Object.keys(others) as (keyof typeof others)[]).filter((key) => options[key] !== plain[key]);
+  if (odd.length > 1) yield withCluster(trial, { options: { ...options, ...others } });
+  for (const key of odd) yield withCluster(trial, { options: { ...options, [key]: plain[key] } });
+  if (isByHand(trial)) return;
+  for (const key of ['loss', 'duplicate', 'reorder', 'latencyMs'] as const) {
+    const network = { ...setup.network, [key]: defaultNetwork[key] };
+    if (!same(network, setup.network)) yield { ...trial, setup: { ...setup, network } };
+  }
+  if (!same(setup.disk, defaultDisk)) yield { ...trial, setup: { ...setup, disk: defaultDisk } };
+}
+
+function scaled(trial: Trial, factor: number): Trial {
+  const by = (ms: number): number => Math.round(ms * factor * 1000) / 1000;
+  const range = ([low, high]: readonly [number, number]): [number, number] => [by(low), by(high)];
+  const { network, disk } = trial.setup;
+  const timed = { network: { ...network, latencyMs: range(network.latencyMs) }, disk: { fsyncMs: range(disk.fsyncMs) } };
+  const setup = isByHand(trial) ? trial.setup : { ...trial.setup, ...timed };
+  return { ...trial, setup, until: by(trial.until), moves: trial.moves.map((move) => ({ ...move, at: by(move.at) })) };
+}
+
+/** No time passes at all, or none between two moves, or a round number of milliseconds. */
+export function* roundTimes(trial: Trial): Iterable<Trial> {
+  const times = [...new Set([0, ...trial.moves.map(({ at }) => at), ...(isByHand(trial) ? [] : [trial.until])])];
+  const mapped = (to: (at: number) => number): Trial => ({
+    ...trial,
+    until: to(trial.until),
+    moves: trial.moves.map((move) => ('command' in move ? { at: to(move.at), command: move.command } : { ...move, at: to(move.at) })),
+  });
+  if (times.length > 1) yield mapped(() => 0);
+  if (times.length > 40) return;
+  for (const [i, time] of times.entries()) {
+    const before = times[i - 1];
+    if (before === undefined) continue;
+    const shifted = (to: number): Trial => mapped((at) => (at >= time ? Math.round((at - time + to) * 1000) / 1000 : at));
+    yield shifted(before);
+    if (i < times.length - 1) yield mapped((at) => (at === time ? before : at));
+    for (const unit of [100, 10, 1]) {
+      if ((time - before) % unit === 0) break;
+      yield shifted(before + Math.ceil((time - before) / unit) * unit);
+    }
+  }
+}
+
+/** Messages come once, requests are plain writes of x, and a timer is named by what it does. */
+export function* plainMoves(trial: Trial): Iterable<Trial> {
+  const replaced = (at: number, move: TrialMove): Trial => ({ ...trial, moves: trial.moves.with(at, move) });
+  let writes = trial.setup.cluster.nodes.reduce((most, { log }) => Math.max(most, log.length), 0);
+  for (const [at, move] of trial.moves.entries()) {
+    if ('message' in move) {
+      if (move.again) yield replaced(at, { ...move, again: false });
+      continue;
+    }
+    const { command } = move;
+    if (command.type === 'timer') yield replaced(at, { ...move, command: { type: 'campaign', node: command.node } });
+    if (command.type !== 'propose') continue;
+    writes += 1;
+    const plain: RunCommand = { ...command, command: { set: ['x', String(writes)] } };
+    if (!same(plain, command)) yield replaced(at, { ...move, command: plain });
+  }
+}
+
+/** One node less, or two, since it takes two to change a majority. The last nodes take the names that come free. */
+export function* fewerNodes(trial: Trial): Iterable<Trial> {
+  const { nodes, code } = trial.setup.cluster;
+  const busy = (id: NodeId): number => JSON.stringify(trial.moves).split(`"${id}"`).length;
+  const ours = nodes.map(({ id }) => id).filter((id) => code?.nodes?.includes(id) !== true);
+  const idle = ours.toSorted((a, b) => busy(a) - busy(b));
+  const pairs = idle.flatMap((id, i) => idle.slice(i + 1, 4).map((other) => [id, other]));
+  // Three is the cluster that everybody knows.
+  for (const gone of [...pairs, ...idle.map((id) => [id])]) {
+    const fewer = nodes.length - gone.length >= 3 ? without(trial, gone) : null;
+    if (fewer !== null) yield fewer;
+  }
+}
+
+function without(trial: Trial, gone: readonly NodeId[]): Trial | null {
+  const { code, ...cluster } = trial.setup.cluster;
+  const ids = cluster.nodes.map(({ id }) => id);
+  const size = ids.length - gone.length;
+  const free = ids.slice(0, size).filter((id) => gone.includes(id));
+  const names = new Map(
+    ids
+      .slice(size)
+      .filter((id) => !gone.includes(id))
+      .map((id, i) => [id, free[i] ?? id]),
+  );
+  if (code?.nodes?.some((id) => names.has(id)) === true) return null;
+  const isGone = (value: unknown): boolean => typeof value === 'string' && gone.includes(value);
+  const isAboutGone = (value: unknown): boolean =>
+    typeof value === 'object' && value !== null && ['id', 'node', 'from', 'to', 'via'].some((key) => isGone(Reflect.get(value, key)));
+  const renamed = <T>(value: T): T =>
+    JSON.parse(JSON.stringify(value), (key, part: unknown) => {
+      // Inner values come first, so they still have to have their old names when a list is looked at.
+      if (Array.isArray(part)) return part.filter((each) => !isGone(each) && !isAboutGone(each));
+      return key === 'votedFor' && isGone(part) ? null : part;
+    }) as T;
+  const moves = trial.moves.filter((move) => !isAboutGone('command' in move ? move.command : move.message));
+  const text = JSON.stringify(renamed({ cluster, moves, wait: trial.wait })).replace(/"(\w+)"/g, (word, id: string) =>
+    names.has(id) ? `"${names.get(id)}"` : word,
+  );
+  const left = JSON.parse(text) as Pick<Trial, 'moves' | 'wait'> & Pick<RunSetup, 'cluster'>;
+  if (left.cluster.voters.length === 0) return null;
+  const nodes = left.cluster.nodes.toSorted((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id));
+  const inOrder = (some: readonly NodeId[]): NodeId[] => ids.filter((id) => some.includes(id));
+  const members = { nodes, voters: inOrder(left.cluster.voters), learners: inOrder(left.cluster.learners) };
+  return { ...withCluster(trial, members), moves: left.moves, wait: left.wait };
+}
+
+// A prepared start: the disks as they were at some moment, in place of the moves that led there.
+
+/** The most entries in a prepared log that is still read at a glance. */
+const LONGEST_LOG = 12;
+
+/** Latest first. Only moments before anything was violated are taken, so no start has the harm in it already. */
+export function* preparedStarts(trial: Trial, run: WatchedRun): Iterable<Trial> {
+  const starts: (Trial | null)[] = [];
+  const logs = new WholeLogs();
+  const { simulation } = run;
+  logs.note(run);
+  const startNow = (made: number, at: number): Trial | null => {
+    const nodes = run.passed.length > 0 || run.finding !== null ? null : logs.prepared(run);
+    if (nodes === null || simulation.observed.length > trial.setup.cluster.nodes.length) return null;
+    const rest = trial.moves.slice(made).map((move) => ({ ...move, at: Math.max(0, move.at - at) }));
+    const moves = [...standingOf(run).map((command) => ({ at: 0, command })), ...rest];
+    const { network, disk } = simulation.conditions;
+    const setup = { ...trial.setup, network, disk, cluster: { ...trial.setup.cluster, nodes } };
+    return { setup, moves, until: Math.max(0, trial.until - at), wait: trial.wait };
+  };
+  simulation.onEvent(({ persist }) => persist.length > 0 && logs.note(run));
+  let made = 0;
+  play(run, { ...trial, wait: null }, () => {
+    made += 1;
+    const next = trial.moves[made];
+    // Who leads can't be prepared, so what follows has to begin with an election.
+    if (next !== undefined && isByHand(trial) && ['campaign', 'timer', 'restart'].includes(typeOf(next)))
+      starts.push(startNow(made, next.at));
+    if (isByHand(trial) && trial.moves.length <= 80) starts.push(...reelected(startNow(made, simulation.now), run));
+  });
+  if (trial.wait !== null && (made > 0 || trial.until > 0)) starts.push(...otherSeeds(startNow(trial.moves.length, simulation.now)));
+  for (const start of starts.toReversed()) if (start !== null && (start.moves.length < trial.moves.length || trial.until > 0)) yield start;
+}
+
+/** Timers are drawn again at a start, and what they bring about may hang on the draw. */
+function otherSeeds(start: Trial | null): Trial[] {
+  return start === null ? [] : [4, 3, 2, 1].map((seed) => ({ ...start, setup: { ...start.setup, seed } }));
+}
+
+/** `start`, in which the latest leader of `run` is elected once more, by those that follow it. */
+function reelected(start: Trial | null, { simulation }: WatchedRun): Trial[] {
+  const leaders = simulation.observed.flatMap(({ node }) => (node?.role === 'leader' ? [node] : []));
+  const [leader] = leaders.sort((a, b) => b.currentTerm - a.currentTerm);
+  if (start === null || leader === undefined) return [];
+  const { id, currentTerm: term, config, log, options } = leader;
+  if (options.preVote) return [];
+  const voters = simulation.observed.filter((each) => each.id !== id && each.node?.currentTerm === term && config.voters.includes(each.id));
+  const election = voters.slice(0, Math.floor(config.voters.length / 2)).flatMap(({ id: voter }): TrialMove[] => [
+    {
+      at: 0,
+      again: false,
+      message: { type: 'RequestVote', from: id, to: voter, term: term + 1, lastLogIndex: 0, lastLogTerm: lastTerm(log), transfer: false },
+    },
+    {
+      at: 0,
+      again: false,
+      message: { type: 'RequestVoteReply', from: voter, to: id, term: term + 1, forTerm: term + 1, voteGranted: true },
+    },
+  ]);
+  const standing = standingOf({ simulation }).length;
+  const moves = start.moves.toSpliced(standing, 0, { at: 0, command: { type: 'campaign', node: id } }, ...election);
+  return [{ ...start, moves }];
+}
+
+/** What a start can't say: snapshots, clocks, cuts. */
+function standingOf({ simulation }: Pick<WatchedRun, 'simulation'>): RunCommand[] {
+  const { cuts } = simulation.conditions;
+  const ofNodes = simulation.observed.flatMap(({ id: node, disk, clockRate: rate }): RunCommand[] => [
+    ...(disk.log.snapshotIndex > 0 ? [{ type: 'compact', node, upTo: disk.log.snapshotIndex } as const] : []),
+    ...(rate === 1 ? [] : [{ type: 'clockRate', node, rate } as const]),
+  ]);
+  return cuts.length === 0 ? ofNodes : [...ofNodes, { type: 'cut', links: cuts }];
+}
+
+/** Remembers what snapshots stand for. By Log Matching, an index and a term name all entries up to there. */
+class WholeLogs {
+  readonly #upTo = new Map<string, readonly Entry[]>([['0 0', []]]);
+
+  note({ simulation }: WatchedRun): void {
+    for (const { node, disk } of simulation.observed) {
+      const whole = this.#whole((node ?? disk).log) ?? [];
+      for (let length = Math.min(whole.length, LONGEST_LOG); length > 0; length -= 1) {
+        const key = `${length} ${whole[length - 1]?.term}`;
+        if (this.#upTo.has(key)) break;
+        this.#upTo.set(key, whole.slice(0, length));
+      }
+    }
+  }
+
+  prepared({ simulation }: WatchedRun): PreparedNode[] | null {
+    const nodes: PreparedNode[] = [];
+    for (const { id, node, disk } of simulation.observed) {
+      const log = this.#whole(disk.log)?.map(({ index, term, command }) => ({ index, term, command }));
+      if (log === undefined || log.length > LONGEST_LOG) return null;
+      // What is committed in memory may not be on this disk yet.
+      const isSaved = node !== null && node.writes.length === 0;
+      const commitIndex = Math.max(disk.log.snapshotIndex, isSaved ? node.commitIndex : 0);
+      nodes.push({ id, term: disk.currentTerm, votedFor: disk.votedFor, log, commitIndex, up: node !== null });
+    }
+    return nodes;
+  }
+
+  #whole({ snapshotIndex, snapshotTerm, entries }: WatchedRun['simulation']['observed'][number]['disk']['log']): readonly Entry[] | null {
+    const before = this.#upTo.get(`${snapshotIndex} ${snapshotTerm}`);
+    return before === undefined ? null : [...before, ...(entries as readonly Entry[])];
+  }
+}
+
+/** A prepared start with less in it: an index less in every log, lower terms, plain commands. */
+export function* plainerStart(trial: Trial): Iterable<Trial> {
+  const { nodes } = trial.setup.cluster;
+  const changed = (change: (node: PreparedNode) => PreparedNode): Trial => withCluster(trial, { nodes: nodes.map(change) });
+  const longest = Math.max(...nodes.map(({ log }) => log.length));
+  for (let gone = longest; gone > 0; gone -= 1) {
+    const lower = (index: number): number => (index >= gone ? index - 1 : index);
+    // Without this index, what follows may look as if it came after other entries. The checker and the paper's run tell.
+    const shorter = changed((node) => ({
+      ...node,
+      log: node.log.filter(({ index }) => index !== gone).map((entry) => ({ ...entry, index: lower(entry.index) })),
+      commitIndex: lower(node.commitIndex),
+    }));
+    const moves = trial.moves.map((move) =>
+      'command' in move && move.command.type === 'compact' && move.command.upTo !== null
+        ? { ...move, command: { ...move.command, upTo: lower(move.command.upTo) } }
+        : move,
+    );
+    yield { ...shorter, moves };
+  }
+  const terms = [...new Set([0, ...nodes.flatMap(({ term, log }) => [term, ...log.map((entry) => entry.term)])])].sort((a, b) => a - b);
+  const rank = (term: number): number => terms.indexOf(term);
+  const plain = ({ index, term, command }: Entry): Entry => ({
+    index,
+    term,
+    command: command === null || 'config' in command ? command : { set: ['x', String(index)] },
+  });
+  const changes: ((node: PreparedNode) => PreparedNode)[] = [
+    (node) => ({ ...node, term: rank(node.term), log: node.log.map((entry) => ({ ...entry, term: rank(entry.term) })) }),
+    (node) => ({ ...node, log: node.log.map(plain) }),
+    (node) => ({ ...node, up: true }),
+  ];
+  for (const candidate of changes.map(changed)) if (!same(candidate.setup.cluster.nodes, nodes)) yield candidate;
+  if (trial.setup.seed !== 1 && isByHand(trial)) yield { ...trial, setup: { ...trial.setup, seed: 1 } };
+}

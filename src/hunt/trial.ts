@@ -1,0 +1,170 @@
+/**
+ * A failing run in a form that parts can be taken out of. By hand, a delivery names its message by what it says, not by
+ * its number, and takes the most similar one if that is gone (as in DEMi, Scott et al. 2016): so the rest of a run keeps
+ * its meaning when a step before it is left out.
+ */
+import type { Message } from '../raft/messages.ts';
+import type { Rules } from '../raft/rules.ts';
+import { coneOf } from '../scenarios/schedule/schedule.ts';
+import { type Happening, originsOf, record } from '../scenarios/schedule/record.ts';
+import { isCarriedOver } from '../scenarios/schedule/write.ts';
+import type { RunCommand } from '../trace/command.ts';
+import type { Envelope } from '../trace/event.ts';
+import type { EventId, VirtualMs } from '../trace/names.ts';
+import { defaultDisk, defaultNetwork, type Run, type RunSetup } from '../trace/run.ts';
+import { converge, healAll } from './converge.ts';
+import type { FindWait } from './huntFind.ts';
+import { requireLeaderOf } from './liveness.ts';
+import { type FuzzFinding, type WaitMark, WatchedRun } from './watchedRun.ts';
+
+export type TrialMove =
+  /** `afterEvents`: while time runs, its place among the events of its instant. */
+  | { readonly at: VirtualMs; readonly command: RunCommand; readonly afterEvents?: EventId }
+  /** `again`: the network keeps a copy. */
+  | { readonly at: VirtualMs; readonly message: Message; readonly again: boolean };
+
+export interface Trial {
+  readonly setup: RunSetup;
+  readonly moves: readonly TrialMove[];
+  /** While time runs: how long it does before the wait, or before the trial is over. */
+  readonly until: VirtualMs;
+  readonly wait: FindWait | null;
+}
+
+export interface FailedRun {
+  readonly run: Run;
+  readonly finding: FuzzFinding;
+  readonly waiting: WaitMark | null;
+}
+
+/** The commands of a run that has found something, with time running as it did. */
+export function timedTrial({ run: { commands: all, version: _version, ...setup }, finding, waiting }: FailedRun): Trial {
+  const mark = finding.harm.kind === 'violated' || finding.harm.kind === 'stopped' ? null : waiting;
+  const commands = all.slice(0, mark?.commands);
+  const moves = commands.filter(({ afterEvents }) => afterEvents < finding.event).map(({ time, ...rest }) => ({ at: time, ...rest }));
+  return { setup, moves, until: mark?.time ?? finding.time, wait: mark?.wait ?? null };
+}
+
+/** The same run by hand, without chance: first only what led to the harm, then with what the other nodes did meanwhile. */
+export function trialsByHand({ run, finding: { event, harm } }: FailedRun, rules: Rules): Trial[] {
+  const { commands, version: _version, ...setup } = run;
+  const happenings = record(new WatchedRun(setup, rules, commands, { compares: null }).world, event);
+  const named = harm.kind === 'violated' ? harm.violation.nodes : [];
+  const latest = named.flatMap((id) => happenings.findLast((each) => each.event.node === id)?.event.id ?? []);
+  const origins = originsOf(happenings);
+  const byHand = { ...setup, network: { ...defaultNetwork, mode: 'manual' as const }, disk: { ...defaultDisk, mode: 'manual' as const } };
+  return [coneOf(happenings, [event, ...latest]), happenings].map((part) => {
+    const lastOf = new Map<number, Happening>();
+    const originOf = ({ id }: Envelope): number => origins.get(id) ?? id;
+    for (const each of part)
+      if (each.event.kind === 'deliver' && each.event.message !== null) lastOf.set(originOf(each.event.message), each);
+    const moves = part.flatMap((each): TrialMove[] => {
+      const { kind, message, time: at } = each.event;
+      if (kind === 'deliver' && message !== null) return [{ at, message: message.message, again: lastOf.get(originOf(message)) !== each }];
+      const command = commandFor(each);
+      return command === null ? [] : [{ at, command }];
+    });
+    return { setup: byHand, moves, until: 0, wait: null };
+  });
+}
+
+const WITH_CLOCKS = { led: null, timed: true, fromManual: false, gathers: false };
+/** A message that isn't delivered needs no cut and no loss, and a node that is given nothing needs no pause. */
+const NEEDLESS: ReadonlySet<RunCommand['type']> = new Set(['partition', 'cut', 'heal', 'drop', 'pause', 'resume', 'slow']);
+
+function commandFor(happening: Happening): RunCommand | null {
+  const { event, before, completesWrite, clockDue } = happening;
+  const { kind, command, node } = event;
+  if (node === null) return null;
+  if (kind === 'disk') return completesWrite ? { type: 'write', node } : null;
+  if (kind === 'timer') {
+    if (clockDue) return { type: 'timer', node, which: 'clock' };
+    if (before?.leads === true) return { type: 'heartbeat', node };
+    return before?.mayCampaign === true ? { type: 'campaign', node } : { type: 'timer', node, which: 'election' };
+  }
+  if (kind !== 'command' || command === null || NEEDLESS.has(command.type) || !isCarriedOver(happening, WITH_CLOCKS)) return null;
+  // A request waits in the inbox of a paused node, and comes again when it's handled.
+  if (before?.status === 'paused' && happening.opensRequest !== null) return null;
+  return command.type === 'advance' ? { ...command, look: false } : command;
+}
+
+/**
+ * Plays `trial` on a fresh run of its setup, until the first finding. Gives the moves that were made, as they came out.
+ * `afterMove` may look at the run between them.
+ */
+export function play(run: WatchedRun, trial: Trial, afterMove?: () => void): TrialMove[] {
+  const made = trial.setup.network.mode === 'manual' ? playByHand(run, trial.moves, afterMove) : playTimed(run, trial, afterMove);
+  if (trial.wait !== null && run.finding === null) awaitEnd(run, trial.wait);
+  return made;
+}
+
+export function awaitEnd(run: WatchedRun, wait: FindWait): void {
+  if (wait.for === 'leader') return requireLeaderOf(run, wait.core);
+  healAll(run);
+  converge(run);
+}
+
+/** Each command comes at its time and, among the events of one time, as nearly at its place as what was left out before allows. */
+function playTimed(run: WatchedRun, { moves, until }: Trial, afterMove?: () => void): TrialMove[] {
+  const { simulation } = run;
+  const made: TrialMove[] = [];
+  let shift = 0;
+  for (const move of moves) {
+    if (!('command' in move)) continue;
+    const { at, afterEvents, command } = move;
+    for (let next = simulation.nextEventAt(); run.finding === null; next = simulation.nextEventAt()) {
+      if (next === null || next > at || (next === at && simulation.eventCount >= (afterEvents ?? Infinity) + shift)) break;
+      run.one(at);
+    }
+    if (run.finding !== null) break;
+    if (simulation.now < at && (simulation.nextEventAt() ?? Infinity) > at) run.one(at);
+    const before = simulation.eventCount;
+    if (!run.give(command)) continue;
+    made.push(afterEvents === undefined ? move : { ...move, afterEvents: before });
+    shift = before - (afterEvents ?? before);
+    afterMove?.();
+  }
+  run.to(until);
+  return made;
+}
+
+function playByHand(run: WatchedRun, moves: readonly TrialMove[], afterMove?: () => void): TrialMove[] {
+  const { simulation } = run;
+  const made: TrialMove[] = [];
+  const flying: Envelope[] = [];
+  simulation.onEvent(({ sent, removed }) => {
+    if (removed.length === 0) flying.push(...sent);
+  });
+  for (const move of moves) {
+    if (run.finding !== null) break;
+    simulation.passTo(move.at);
+    if ('command' in move) {
+      if (!run.give(move.command)) continue;
+      made.push(move);
+    } else {
+      const [envelope] = flying.splice(mostLike(flying, move.message), 1);
+      if (envelope === undefined) continue;
+      if (move.again) run.give({ type: 'duplicate', message: envelope.id });
+      run.give({ type: 'deliver', message: envelope.id });
+      made.push({ ...move, message: envelope.message });
+    }
+    run.to(simulation.now);
+    afterMove?.();
+  }
+  return made;
+}
+
+/** The place of the message of the same kind on the same link that has most fields in common with `wanted`; past the end: there is none. */
+function mostLike(flying: readonly Envelope[], wanted: Message): number {
+  let [best, most] = [flying.length, -1];
+  flying.forEach(({ message }, at) => {
+    if (message.type !== wanted.type || message.from !== wanted.from || message.to !== wanted.to) return;
+    let same = 0;
+    for (const [field, value] of Object.entries(wanted)) {
+      const other: unknown = Reflect.get(message, field);
+      if (Array.isArray(value) ? Array.isArray(other) && other.length === value.length : other === value) same += 1;
+    }
+    if (same >= most) [best, most] = [at, same];
+  });
+  return best;
+}
