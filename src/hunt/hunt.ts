@@ -1,6 +1,7 @@
 /** One hunt, for code, a bug of the zoo, somebody's options, or the core. It follows from its target, seed and budget. */
 import type { Pieces } from '../base/pieces.ts';
 import { createPrng, nextBelow, type Prng } from '../base/prng.ts';
+import type { EventId } from '../trace/names.ts';
 import type { CodeLens } from './blame.ts';
 import { explained } from './explainFind.ts';
 import { beginning, type FuzzOptions, goOn } from './fuzzRun.ts';
@@ -14,7 +15,7 @@ import type { FailedRun } from './trial.ts';
 import type { FuzzFinding } from './watchedRun.ts';
 
 /** About half a minute of one core, and a second and a half after the first find. */
-const USUAL = { runs: Infinity, events: 4_000_000, polish: 200_000 };
+const USUAL = { runs: Infinity, events: 4_000_000, polish: 120_000 };
 /** While polishing, the best of the runs that failed is made small after this many events. */
 const ROUND_EVENTS = 12_000;
 /** Of one run. It's given up after that, so that a piece stays short. */
@@ -72,6 +73,7 @@ class Search {
   readonly #bandit = new Bandit();
   readonly #leads = new Leads();
   readonly #novelty = new Novelty();
+  readonly #passed = new Map<string, number>();
   /** Some node has departed from the paper: from then on that guides the hunt, which is a far better guide than novelty. */
   #hasDeparted = false;
 
@@ -99,9 +101,9 @@ class Search {
     const fresh = (event: number): boolean => event > (lead?.event ?? 0);
     const departed = run.infected.filter(fresh);
     this.#hasDeparted ||= departed.length > 0;
-    const passed = run.passed.filter(({ harm }) => this.#quarry.counts(harm)).map(({ event }) => event);
+    const passed = this.#rarest(run.passed.filter(({ harm, event }) => fresh(event) && this.#quarry.counts(harm)));
     const news = this.#hasDeparted ? [] : this.#novelty.news;
-    const marks = [passed.filter(fresh), departed, news.slice(-1)].find((events) => events.length > 0) ?? [];
+    const marks = [passed, departed, news.slice(-1)].find((events) => events.length > 0) ?? [];
     const [first] = marks;
     if (first !== undefined) this.#leads.add(prng, simulation.run(), chance(prng, 0.5) ? first : pick(prng, marks));
     // A run without an event costs something too, and a hunt of nothing but those has to end.
@@ -114,6 +116,15 @@ class Search {
     this.events += events;
     const least = this.find === null ? 0 : gravity(this.find.harm);
     return failed && gravity(finding.harm) >= least ? { run: simulation.run(), finding, waiting: run.waiting, number: this.runs } : null;
+  }
+
+  /** The events of that kind of harm which the hunt has gone past least often: it's the closest to a worse one. */
+  #rarest(passed: readonly FuzzFinding[]): EventId[] {
+    const kinds = passed.map(({ harm }) => (harm.kind === 'violated' ? harm.violation.detail.kind : harm.kind));
+    const times = (kind: string): number => this.#passed.get(kind) ?? 0;
+    for (const kind of new Set(kinds)) this.#passed.set(kind, times(kind) + 1);
+    const [rarest] = kinds.toSorted((a, b) => times(a) - times(b));
+    return passed.filter((_, i) => kinds[i] === rarest).map(({ event }) => event);
   }
 
   #options(): FuzzOptions {

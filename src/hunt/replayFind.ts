@@ -104,6 +104,9 @@ function terser(document: ScenarioDocument, shownAt: (document: ScenarioDocument
       if (takes(from, count, { quiesce: true, ...when }) || takes(from, count, { settle: true, ...when })) break;
     }
   }
-  for (let at = steps.length - 1; at >= 0; at -= 1) takes(at, 1);
+  for (let before = Infinity; steps.length < before;) {
+    before = steps.length;
+    for (let at = steps.length - 1; at >= 0; at -= 1) takes(at, 1);
+  }
   return { ...document, steps };
 }

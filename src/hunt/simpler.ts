@@ -2,7 +2,7 @@
 import { lastTerm } from '../raft/log.ts';
 import type { Entry, NodeId, RaftOptions } from '../raft/types.ts';
 import type { RunCommand } from '../trace/command.ts';
-import { defaultDisk, defaultNetwork, defaultOptions, type PreparedNode, type RunSetup } from '../trace/run.ts';
+import { defaultDisk, defaultNetwork, defaultOptions, freshNode, type PreparedNode, type RunSetup } from '../trace/run.ts';
 import { play, type Trial, type TrialMove } from './trial.ts';
 import type { WatchedRun } from './watchedRun.ts';
 
@@ -50,6 +50,8 @@ export function* plainOptions(trial: Trial): Iterable<Trial> {
   const odd = (Object.keys(others) as (keyof typeof others)[]).filter((key) => options[key] !== plain[key]);
   if (odd.length > 1) yield withCluster(trial, { options: { ...options, ...others } });
   for (const key of odd) yield withCluster(trial, { options: { ...options, [key]: plain[key] } });
+  const ids = setup.cluster.nodes.map(({ id }) => id);
+  if (setup.cluster.voters.length < ids.length) yield withCluster(trial, { voters: ids, learners: [] });
   if (isByHand(trial)) return;
   for (const key of ['loss', 'duplicate', 'reorder', 'latencyMs'] as const) {
     const network = { ...setup.network, [key]: defaultNetwork[key] };
@@ -283,6 +285,7 @@ export function* plainerStart(trial: Trial): Iterable<Trial> {
     );
     yield { ...shorter, moves };
   }
+  const least = Math.min(...nodes.map(({ term }) => term));
   const terms = [...new Set([0, ...nodes.flatMap(({ term, log }) => [term, ...log.map((entry) => entry.term)])])].sort((a, b) => a - b);
   const rank = (term: number): number => terms.indexOf(term);
   const plain = ({ index, term, command }: Entry): Entry => ({
@@ -291,6 +294,8 @@ export function* plainerStart(trial: Trial): Iterable<Trial> {
     command: command === null || 'config' in command ? command : { set: ['x', String(index)] },
   });
   const changes: ((node: PreparedNode) => PreparedNode)[] = [
+    ({ id }) => freshNode(id),
+    (node) => (longest > 0 ? node : { ...node, term: node.term - least, votedFor: node.term === least ? null : node.votedFor }),
     (node) => ({ ...node, term: rank(node.term), log: node.log.map((entry) => ({ ...entry, term: rank(entry.term) })) }),
     (node) => ({ ...node, log: node.log.map(plain) }),
     (node) => ({ ...node, up: true }),
