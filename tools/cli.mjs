@@ -13,6 +13,7 @@ const programs = {
   hunt: 'src/cli/hunt.ts',
   documents: 'src/cli/documents.ts',
   explore: 'src/cli/explore.ts',
+  ask: 'src/cli/ask.ts',
   judge: 'src/cli/judge.ts',
   lesson: 'src/cli/lesson.ts',
   homework: 'src/cli/homework.ts',

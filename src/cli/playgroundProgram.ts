@@ -12,6 +12,7 @@ import { filesBelow } from './fileSlices.ts';
 const programs: Readonly<Record<string, { readonly what: string; run(): Promise<unknown> }>> = {
   judge: { what: 'checks logs of etcd, hashicorp/raft, Jepsen and others', run: () => import('./judge.ts') },
   scenario: { what: 'runs a scenario file and prints how it ends', run: () => import('./scenario.ts') },
+  ask: { what: 'which election timeout? and other questions with numbers', run: () => import('./ask.ts') },
   homework: { what: 'judges students’ answers', run: () => import('./homework.ts') },
   hunt: { what: 'looks for a run that shows a bug', run: () => import('./hunt.ts') },
   fuzz: { what: 'random clusters and faults, with every property checked', run: () => import('./fuzz.ts') },

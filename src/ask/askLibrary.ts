@@ -1,0 +1,30 @@
+/** The questions that come with the page. A new one is a file in ../scenarios/questions and two lines here. */
+import commandsASecond from '../scenarios/questions/commands-a-second.json' with { type: 'json' };
+import electionTimeout from '../scenarios/questions/election-timeout.json' with { type: 'json' };
+import electionsADay from '../scenarios/questions/elections-a-day.json' with { type: 'json' };
+import paperRandomness from '../scenarios/questions/paper-randomness.json' with { type: 'json' };
+import paperTimeouts from '../scenarios/questions/paper-timeouts.json' with { type: 'json' };
+import rollingRestart from '../scenarios/questions/rolling-restart.json' with { type: 'json' };
+import slowNodes from '../scenarios/questions/slow-nodes.json' with { type: 'json' };
+import staleReads from '../scenarios/questions/stale-reads.json' with { type: 'json' };
+import wideArea from '../scenarios/questions/wide-area.json' with { type: 'json' };
+import type { Json } from '../trace/scenario.ts';
+import { type AskQuestion, readAskQuestion } from './askQuestion.ts';
+
+/** By the names of their files, in the order in which they are offered. */
+export const questionDocuments: Readonly<Record<string, unknown>> = {
+  'election-timeout': electionTimeout,
+  'elections-a-day': electionsADay,
+  'slow-nodes': slowNodes,
+  'rolling-restart': rollingRestart,
+  'commands-a-second': commandsASecond,
+  'stale-reads': staleReads,
+  'paper-randomness': paperRandomness,
+  'paper-timeouts': paperTimeouts,
+  'wide-area': wideArea,
+};
+
+/** Null: there is none of that name. */
+export function builtInQuestion(id: string): AskQuestion | null {
+  return Object.hasOwn(questionDocuments, id) ? readAskQuestion(questionDocuments[id] as Json) : null;
+}

@@ -1,0 +1,272 @@
+/** A question as its file says it: fields, what varies, what is measured and how often. docs/numbers.md is the contract. */
+import { quoteList } from '../base/quote.ts';
+import {
+  COUNT_MAX,
+  type DocumentFields,
+  type DocumentValue,
+  onlyKey,
+  optional,
+  readFields,
+  readFilled,
+  readInteger,
+  readList,
+  readNumber,
+  readWord,
+  refuse,
+  ROOT,
+  ScenarioDefect,
+} from '../scenarios/decode/reader.ts';
+import { parseJson } from '../scenarios/decode/json.ts';
+import type { Json } from '../trace/scenario.ts';
+import {
+  askSettingNames,
+  askSettings,
+  type AskSettingName,
+  type AskValue,
+  type AskValueKind,
+  type AskValues,
+  readAskValue,
+  typedValue,
+} from './askSettings.ts';
+
+const CLUSTER: readonly AskSettingName[] = [
+  'nodes',
+  'roundTripMs',
+  'lossPercent',
+  'writeMs',
+  'waitsForDisk',
+  'timeoutMs',
+  'heartbeatShare',
+  'preVote',
+  'checkQuorum',
+  'entriesPerAppend',
+  'appendsInFlight',
+  'slowNodes',
+  'slowBy',
+  'slowMs',
+  'slowFirst',
+];
+
+/** What one dot can be, with the settings that only it looks at and the advice that can be drawn from it. */
+const MEASURES = {
+  failover: { settings: ['failing', 'logs', 'begin', 'until', 'stallMs'], advice: ['timeout'] },
+  stall: { settings: ['stallMs', 'stallsPerDay', 'writeEveryMs'], advice: ['fewElections'] },
+  write: { settings: ['clients'], advice: ['slowNodes'] },
+  rollingRestart: { settings: ['handOver', 'downMs', 'unreachableMs'], advice: [] },
+  read: { settings: ['read', 'readAt', 'writeEveryMs', 'cutOffMs', 'clockPercent'], advice: ['freshRead'] },
+} as const;
+
+export type AskMeasure = keyof typeof MEASURES;
+export type AdviceRule = 'compare' | 'best' | (typeof MEASURES)[AskMeasure]['advice'][number];
+
+/** The setting that has to vary, alone, for this advice to mean anything. */
+const ADVISED: Partial<Record<AdviceRule, AskSettingName>> = { timeout: 'timeoutMs', fewElections: 'timeoutMs', slowNodes: 'slowNodes' };
+
+export type AskField = AskValueKind & { readonly name: AskSettingName; readonly label: string; readonly value: AskValue };
+
+const PRINTED = ['half', 'mean', 'p999', 'longest'] as const;
+/** What a publication says of a column, in ms. */
+export type PrintedFigures = Partial<Record<(typeof PRINTED)[number], number>>;
+
+export interface AskColumn {
+  /** Null: it goes by its values. */
+  readonly label: string | null;
+  readonly values: AskValues;
+  readonly printed: PrintedFigures;
+}
+
+export interface AskQuestion {
+  readonly name: string;
+  readonly description: string | null;
+  readonly measure: AskMeasure;
+  readonly fields: readonly AskField[];
+  readonly given: AskValues;
+  /** The settings whose values make the columns, the last one changing fastest; empty: the columns are listed by name. */
+  readonly varies: readonly AskSettingName[];
+  readonly columns: readonly AskColumn[];
+  /** Of a long list of timeouts, this many are tried: those that suit the fields. */
+  readonly atMost: number;
+  /** The column that people have unless they choose. */
+  readonly usual: { readonly label: string; readonly values: AskValues } | null;
+  /** Dots in a column. */
+  readonly times: number;
+  readonly seed: number;
+  readonly advice: AdviceRule;
+  readonly scale: 'linear' | 'log';
+  readonly leavesOut: readonly string[];
+}
+
+const FIELDS_MAX = 5;
+const COLUMNS_MAX = 40;
+export const TIMES = { low: 1, high: 100_000 };
+const KEYS = ['version', 'name', 'description', 'measure', 'fields', 'given', 'vary', 'columns'].concat([
+  'atMost',
+  'usual',
+  'times',
+  'seed',
+  'advice',
+  'scale',
+  'leavesOut',
+]);
+
+/** A question from the text of its file, which may be a Markdown code block. @throws ScenarioDefect */
+export function decodeQuestion(text: string): AskQuestion {
+  // The fence's lines stay as empty ones, so that an error names the right line.
+  return readAskQuestion(parseJson(text.replace(/^\uFEFF?[ \t]*(?:```|~~~).*$/gm, '')));
+}
+
+/** @throws ScenarioDefect */
+export function readAskQuestion(value: Json): AskQuestion {
+  const place = { path: ROOT, value };
+  const loose = readFields(place, null, 'a question (an object)');
+  if (loose.at('version').value !== 1) refuse(loose.at('version'), 'the version 1');
+  if (loose.has('cluster')) refuse(place, 'a question', 'a scenario');
+  const document = readFields(place, KEYS);
+  const measure = readWord(document.at('measure'), Object.keys(MEASURES) as AskMeasure[]);
+  const names = new SettingNames(measure);
+  const fields = optional(document.at('fields'), [], (at) => readAskFields(at, names));
+  const given = optional(document.at('given'), {}, (at) => readValues(names.claim(at)));
+  const { varies, columns } =
+    onlyKey(document, ['vary', 'columns']) === 'vary' ? readVary(document.at('vary'), names) : readColumns(document.at('columns'), names);
+  const advice = optional(document.at('advice'), 'compare', (at) =>
+    readWord<AdviceRule>(at, ['compare', 'best', ...MEASURES[measure].advice]),
+  );
+  const advised = ADVISED[advice];
+  if (advised !== undefined && varies.join() !== advised)
+    refuse(document.at('advice'), `"vary" to have "${advised}" and nothing else for this advice`, quoteList(varies) || '"columns"');
+  if (document.has('atMost') && varies.join() !== 'timeoutMs')
+    refuse(document.at('atMost'), '"vary" to have "timeoutMs" and nothing else', quoteList(varies) || '"columns"');
+  return {
+    name: readFilled(document.at('name'), 'a name', 200),
+    description: optional<string | null>(document.at('description'), null, (at) => readFilled(at, 'a description', 1000)),
+    measure,
+    fields,
+    given,
+    varies,
+    columns,
+    atMost: optional(document.at('atMost'), COLUMNS_MAX, (at) => readInteger(at, 'a count', { low: 5, high: COLUMNS_MAX })),
+    usual: optional<AskQuestion['usual']>(document.at('usual'), null, (at) => {
+      const usual = readFields(at, ['label', ...new Set(columns.flatMap(({ values }) => Object.keys(values)))]);
+      return { label: readLabel(usual), values: readValues(usual) };
+    }),
+    times: optional(document.at('times'), 1000, (at) => readInteger(at, 'a count', TIMES)),
+    seed: optional(document.at('seed'), 1, (at) => readInteger(at, 'a seed', { low: 0, high: COUNT_MAX })),
+    advice,
+    scale: optional(document.at('scale'), 'linear', (at) => readWord(at, ['linear', 'log'])),
+    leavesOut: optional(document.at('leavesOut'), [], (at) =>
+      readList(at, 'a list of sentences', 8).map((each) => readFilled(each, 'a sentence', 300)),
+    ),
+  };
+}
+
+/** A setting that its measure ignores, or that stands in two places, would silently answer another question. */
+class SettingNames {
+  readonly #measure: AskMeasure;
+  readonly #claimed = new Map<string, string>();
+
+  constructor(measure: AskMeasure) {
+    this.#measure = measure;
+  }
+
+  /** An object of settings that no other part has, and of `others`. */
+  check(place: DocumentValue, others: readonly string[] = []): DocumentFields {
+    const fields = readFields(place, [...others, ...askSettingNames], 'an object of settings');
+    const known: readonly string[] = [...others, ...CLUSTER, ...MEASURES[this.#measure].settings];
+    for (const key of fields.keys) {
+      const before = this.#claimed.get(key);
+      if (!known.includes(key)) refuse(fields.at(key), `a setting that the measure "${this.#measure}" looks at`, `"${key}"`);
+      if (before !== undefined) refuse(fields.at(key), 'each setting in one place', `"${key}" in "${before}" too`);
+    }
+    return fields;
+  }
+
+  claim(place: DocumentValue): DocumentFields {
+    const fields = this.check(place);
+    for (const key of fields.keys) this.#claimed.set(key, place.path);
+    return fields;
+  }
+}
+
+function settingsIn({ keys }: DocumentFields): AskSettingName[] {
+  return keys.filter((key): key is AskSettingName => Object.hasOwn(askSettings, key));
+}
+
+function readValues(fields: DocumentFields): AskValues {
+  return Object.fromEntries(settingsIn(fields).map((name) => [name, readAskValue(fields.at(name), askSettings[name][0])]));
+}
+
+function readLabel(fields: DocumentFields): string {
+  return readFilled(fields.at('label'), 'a label', 60);
+}
+
+function readAskFields(place: DocumentValue, names: SettingNames): AskField[] {
+  const fields = names.claim(place);
+  if (fields.keys.length > FIELDS_MAX) refuse(place, `at most ${FIELDS_MAX} fields`, String(fields.keys.length));
+  return settingsIn(fields).map((name) => {
+    const [whole] = askSettings[name];
+    const field = readFields(fields.at(name), ['label', 'value', ...('range' in whole ? ['range'] : [])], 'a field as {label, value}');
+    const kind = 'range' in whole && field.has('range') ? narrowed(field.at('range'), whole) : whole;
+    return { ...kind, name, label: readLabel(field), value: readAskValue(field.at('value'), kind) };
+  });
+}
+
+function narrowed(place: DocumentValue, whole: Extract<AskValueKind, { readonly range: unknown }>): AskValueKind {
+  const [low, high, more] = readList(place, 'a range as [least, most]').map((end) => readNumber(end, 'an end', whole.range));
+  if (low === undefined || high === undefined || more !== undefined || low > high) return refuse(place, 'a range as [least, most]');
+  return { ...whole, range: { low, high } };
+}
+
+type ReadColumns = Pick<AskQuestion, 'varies' | 'columns'>;
+
+function readVary(place: DocumentValue, names: SettingNames): ReadColumns {
+  const fields = names.claim(place);
+  const varies = settingsIn(fields);
+  if (varies.length < 1 || varies.length > 2) refuse(place, 'one or two settings, each with a list of values');
+  let all: AskValues[] = [{}];
+  for (const name of varies) {
+    const values = readSome(fields.at(name), 'a list of values').map((at) => readAskValue(at, askSettings[name][0]));
+    const sizes = values.flatMap((value) => (typeof value === 'number' ? [value] : []));
+    if (sizes.some((size, i) => size <= (sizes[i - 1] ?? -1))) refuse(fields.at(name), 'numbers that rise');
+    all = all.flatMap((before) => values.map((value) => ({ ...before, [name]: value })));
+  }
+  if (all.length > COLUMNS_MAX) refuse(place, `at most ${COLUMNS_MAX} columns`, String(all.length));
+  return { varies, columns: all.map((values) => ({ label: null, values, printed: {} })) };
+}
+
+function readColumns(place: DocumentValue, names: SettingNames): ReadColumns {
+  const columns = readSome(place, 'a list of columns').map((at): AskColumn => {
+    const column = names.check(at, ['label', 'printed']);
+    const printed = optional(column.at('printed'), {}, (figures) => {
+      const said = readFields(figures, PRINTED);
+      return Object.fromEntries(said.keys.map((key) => [key, readNumber(said.at(key), 'a time in ms', { low: 0, high: COUNT_MAX })]));
+    });
+    return { label: readLabel(column), values: readValues(column), printed };
+  });
+  return { varies: [], columns };
+}
+
+function readSome(place: DocumentValue, what: string): DocumentValue[] {
+  const list = readList(place, what, COLUMNS_MAX);
+  return list.length > 0 ? list : refuse(place, `${what} that is not empty`);
+}
+
+/** What somebody has typed into a field; null: it is no value of that field, or out of its range. */
+export function typedInto(field: AskField, text: string): AskValue | null {
+  try {
+    return readAskValue({ path: field.name, value: typedValue(text) }, field);
+  } catch (error) {
+    if (error instanceof ScenarioDefect) return null;
+    throw error;
+  }
+}
+
+/** Values for a question's fields, as a link holds them. @throws ScenarioDefect */
+export function readFieldValues({ fields }: AskQuestion, place: DocumentValue): AskValues {
+  const said = readFields(
+    place,
+    fields.map(({ name }) => name),
+  );
+  return Object.fromEntries(
+    fields.filter(({ name }) => said.has(name)).map((field) => [field.name, readAskValue(said.at(field.name), field)]),
+  );
+}

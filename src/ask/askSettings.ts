@@ -1,0 +1,173 @@
+/** Everything that a question can fix, vary or leave to its reader. docs/numbers.md says what each means. */
+import type { ReadMode } from '../raft/types.ts';
+import {
+  type DocumentValue,
+  type NumberRange,
+  readBoolean,
+  readInteger,
+  readMsRange,
+  readNumber,
+  readWord,
+} from '../scenarios/decode/reader.ts';
+import type { Json } from '../trace/scenario.ts';
+
+export type MsSpan = readonly [low: number, high: number];
+
+export interface AskSettings {
+  readonly nodes: number;
+  /** One number: within a tenth of it. */
+  readonly roundTripMs: number | MsSpan;
+  readonly lossPercent: number;
+  readonly writeMs: number | MsSpan;
+  readonly waitsForDisk: boolean;
+  /** One number: from it to twice as much. */
+  readonly timeoutMs: number | MsSpan;
+  /** The heartbeat interval, as a share of the least election timeout. */
+  readonly heartbeatShare: number;
+  readonly preVote: boolean;
+  readonly checkQuorum: boolean;
+  readonly stallMs: number | MsSpan;
+  readonly stallsPerDay: number;
+  readonly failing: number;
+  readonly logs: 'same' | 'different';
+  readonly begin: 'crash' | 'freshTimers';
+  readonly until: 'elected' | 'heard' | 'committed';
+  readonly clients: number;
+  readonly entriesPerAppend: number;
+  readonly appendsInFlight: number;
+  readonly slowNodes: number;
+  readonly slowBy: 'disk' | 'pauses' | 'busy';
+  readonly slowMs: number;
+  readonly slowFirst: 'followers' | 'leader';
+  readonly handOver: boolean;
+  readonly downMs: number;
+  readonly unreachableMs: number;
+  readonly read: ReadMode;
+  readonly readAt: 'leader' | 'follower';
+  readonly writeEveryMs: number;
+  readonly cutOffMs: number;
+  readonly clockPercent: number;
+}
+
+export type AskSettingName = keyof AskSettings;
+export type AskValue = AskSettings[AskSettingName];
+/** Some of the settings, such as what somebody has put into a question's fields. */
+export type AskValues = Partial<AskSettings>;
+
+/** What a value may be. A `span` is one number or `[low, high]`. */
+export type AskValueKind =
+  | { readonly kind: 'count' | 'number' | 'span'; readonly unit: '' | 'ms' | '%'; readonly range: NumberRange }
+  | { readonly kind: 'switch' }
+  | { readonly kind: 'choice'; readonly choices: readonly string[] };
+
+const count = (low: number, high: number): AskValueKind => ({ kind: 'count', unit: '', range: { low, high } });
+const number = (low: number, high: number, unit: '' | 'ms' | '%'): AskValueKind => ({ kind: 'number', unit, range: { low, high } });
+const span = (low: number, high: number): AskValueKind => ({ kind: 'span', unit: 'ms', range: { low, high } });
+const choice = (...choices: string[]): AskValueKind => ({ kind: 'choice', choices });
+const SWITCH: AskValueKind = { kind: 'switch' };
+
+/** Each setting's kind, and what it is where a question doesn't say. Questions of version 1 rely on these for ever. */
+export const askSettings: { readonly [Name in AskSettingName]: readonly [AskValueKind, AskSettings[Name]] } = {
+  nodes: [count(2, 15), 3],
+  roundTripMs: [span(0.01, 5000), 20],
+  lossPercent: [number(0, 90, '%'), 0],
+  writeMs: [span(0, 10_000), 0],
+  waitsForDisk: [SWITCH, false],
+  timeoutMs: [span(1, 120_000), 1000],
+  heartbeatShare: [number(0.02, 0.5, ''), 0.1],
+  preVote: [SWITCH, false],
+  checkQuorum: [SWITCH, false],
+  stallMs: [span(0, 60_000), 0],
+  stallsPerDay: [number(0, 10_000, ''), 0],
+  failing: [count(0, 14), 1],
+  logs: [choice('same', 'different'), 'same'],
+  begin: [choice('crash', 'freshTimers'), 'crash'],
+  until: [choice('elected', 'heard', 'committed'), 'elected'],
+  clients: [count(0, 256), 0],
+  entriesPerAppend: [count(1, 10_000), 10_000],
+  appendsInFlight: [count(1, 10_000), 10_000],
+  slowNodes: [count(0, 15), 0],
+  slowBy: [choice('disk', 'pauses', 'busy'), 'disk'],
+  slowMs: [number(2, 10_000, 'ms'), 200],
+  slowFirst: [choice('followers', 'leader'), 'followers'],
+  handOver: [SWITCH, false],
+  downMs: [number(0, 60_000, 'ms'), 2000],
+  unreachableMs: [number(0, 60_000, 'ms'), 0],
+  read: [choice('log', 'readIndex', 'lease', 'local'), 'readIndex'],
+  readAt: [choice('leader', 'follower'), 'leader'],
+  writeEveryMs: [number(1, 10_000, 'ms'), 100],
+  cutOffMs: [number(0, 60_000, 'ms'), 0],
+  clockPercent: [number(1, 200, '%'), 100],
+};
+
+export const askSettingNames = Object.keys(askSettings) as AskSettingName[];
+
+export const usualSettings = Object.fromEntries(askSettingNames.map((name) => [name, askSettings[name][1]])) as unknown as AskSettings;
+
+/** @throws ScenarioDefect */
+export function readAskValue(place: DocumentValue, of: AskValueKind): AskValue {
+  if (of.kind === 'switch') return readBoolean(place);
+  if (of.kind === 'choice') return readWord(place, of.choices) as AskValue;
+  if (of.kind === 'count') return readInteger(place, 'a count', of.range);
+  if (of.kind === 'span' && Array.isArray(place.value)) return readMsRange(place, of.range);
+  return readNumber(place, { ms: 'a time in ms', '%': 'a percentage', '': 'a value' }[of.unit], of.range);
+}
+
+const TYPED = /^([\d.]+)\s*(ms|s|%)?(?:\s*(?:[-–—]|\.\.|to)\s*([\d.]+)\s*(ms|s)?)?$/;
+const SWITCH_WORDS = new Map(Object.entries({ on: true, yes: true, true: true, off: false, no: false, false: false }));
+
+/** What somebody has typed (`20`, `5–95 ms`, `1.5 s`, `1,000`, `on`), as a document would say it. Anything else stays text. */
+export function typedValue(text: string): Json {
+  const plain = text
+    .trim()
+    .toLowerCase()
+    .replace(/(?<=[1-9]\d*),(?=\d{3}(?!\d))/g, '')
+    .replaceAll(',', '.');
+  const [, first, firstUnit, second, secondUnit] = TYPED.exec(plain) ?? [];
+  const inMs = (digits: string, unit: string | undefined): number => Number(`${digits}${unit === 's' ? 'e3' : ''}`);
+  if (first === undefined) return SWITCH_WORDS.get(plain) ?? text.trim();
+  const numbers = [inMs(first, firstUnit ?? secondUnit), ...(second === undefined ? [] : [inMs(second, secondUnit ?? firstUnit)])];
+  if (numbers.some(Number.isNaN)) return text.trim();
+  return numbers.length === 1 ? (numbers[0] ?? 0) : numbers;
+}
+
+/** What the settings that may be one number come to. */
+export interface AskTiming {
+  readonly roundTrip: MsSpan;
+  readonly write: MsSpan;
+  readonly timeout: MsSpan;
+  readonly stall: MsSpan;
+  readonly heartbeatMs: number;
+}
+
+export function timingOf({ roundTripMs, writeMs, timeoutMs, stallMs, heartbeatShare }: AskSettings): AskTiming {
+  const spanOf = (value: number | MsSpan, low = 1, high = 1): MsSpan =>
+    typeof value === 'number' ? [micros(low * value), micros(high * value)] : value;
+  const timeout = spanOf(timeoutMs, 1, 2);
+  return {
+    roundTrip: spanOf(roundTripMs, 0.9, 1.1),
+    write: spanOf(writeMs),
+    timeout,
+    stall: spanOf(stallMs),
+    heartbeatMs: Math.max(1, micros(heartbeatShare * timeout[0])),
+  };
+}
+
+function micros(ms: number): number {
+  return Math.round(ms * 1000) / 1000;
+}
+
+/** The longest that a leader which is up may send nothing, beyond its heartbeat interval. */
+export function longestStall(settings: AskSettings): number {
+  const { stall, write } = timingOf(settings);
+  return Math.max(stall[1], settings.waitsForDisk ? write[1] : 0);
+}
+
+/**
+ * An election timeout has to be longer than this, or the cluster's own stalls depose its leader: the last heartbeat was
+ * quick and left a whole interval before the longest stall, and the next one is slow.
+ */
+export function stallProofMs(settings: AskSettings): number {
+  const [quick, slow] = timingOf(settings).roundTrip;
+  return (longestStall(settings) + (slow - quick) / 2) / (1 - settings.heartbeatShare);
+}

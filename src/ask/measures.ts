@@ -1,0 +1,265 @@
+/** What is done to a cluster for one dot, and what is measured. Everything goes through commands, so each is a run like any other. */
+import { present } from '../base/assert.ts';
+import { nextBelow } from '../base/prng.ts';
+import type { NodeId } from '../raft/types.ts';
+import { type ClientSettings, defaultClient } from '../trace/client.ts';
+import type { LinkEnd } from '../trace/command.ts';
+import type { RequestRecord } from '../trace/event.ts';
+import type { AskMeasure } from './askQuestion.ts';
+import type { MsSpan } from './askSettings.ts';
+import type { ElectionStory, TrialRun } from './trialRun.ts';
+
+/** Why a dot is where it is. */
+export type DotReason =
+  /** `up` of `nodes` are no majority. */
+  | { readonly kind: 'noMajority'; readonly up: number; readonly nodes: number }
+  | { readonly kind: 'failover'; readonly elections: ElectionStory }
+  /** `node` led, and stood still for `stallMs`. */
+  | { readonly kind: 'stall'; readonly node: NodeId; readonly stallMs: number; readonly elections: ElectionStory }
+  /** `last`: whose copy made the majority; null: the write was never committed. `stalledMs`: the leader itself stood still. */
+  | {
+      readonly kind: 'write';
+      readonly leader: NodeId;
+      readonly last: NodeId | null;
+      readonly lastIsSlow: boolean;
+      readonly stalledMs: number;
+      readonly elections: ElectionStory;
+    }
+  /** How often the leader was stopped, handed over first, or was deposed by a node that came back. */
+  | { readonly kind: 'rollingRestart'; readonly stopped: number; readonly handedOver: number; readonly disturbedBy: readonly NodeId[] }
+  /** `missed`: writes that had been acknowledged, and that the answer lacks. `cutOffMs`: since when the node was; null: it wasn't. */
+  | { readonly kind: 'read'; readonly node: NodeId; readonly missed: number; readonly cutOffMs: number | null }
+  /** The cluster had no leader to begin with, or lost it for good, without any failure. */
+  | { readonly kind: 'neverLed' }
+  /** It needs more events than a dot may have. */
+  | { readonly kind: 'tooLong' };
+
+export interface Measured {
+  /** The stretches of virtual time whose lengths add up to the dot. */
+  readonly spans: readonly MsSpan[];
+  /** False: no leader, commit or answer ever came, and the spans only say how long that was waited for. */
+  readonly ended: boolean;
+  readonly reason: DotReason;
+  /** Terms that began during what was measured. */
+  readonly elections: number;
+  /** What was counted beside it, and in how many ms: elections without a stall, writes of all clients, one answered read. */
+  readonly tally?: readonly [count: number, ms: number];
+}
+
+export const measures: Readonly<Record<AskMeasure, (trial: TrialRun) => Measured>> = { failover, stall, write, rollingRestart, read };
+
+const NEVER_LED: Measured = { spans: [], ended: false, reason: { kind: 'neverLed' }, elections: 0 };
+
+/** The leader crashes at any moment between two heartbeats, and `failing − 1` others with it. P9.3, T9.4 */
+function failover(trial: TrialRun): Measured {
+  const { settings, timing, ids, simulation } = trial;
+  const differ = settings.logs === 'different';
+  if (settings.begin === 'crash' || differ) trial.beginLed(differ ? () => staggerLogs(trial) : undefined);
+  else trial.slowDown();
+  if (settings.begin === 'crash') trial.pass(timing.heartbeatMs + trial.between([0, timing.heartbeatMs - 0.001]));
+  const down = ids.slice(0, settings.failing);
+  for (const node of down) trial.give({ type: 'crash', node });
+  if (differ) trial.give({ type: 'heal', links: null });
+  // Where the leader doesn't fail, it has only served to fill the logs.
+  if (differ && down.length === 0) for (const type of ['crash', 'restart'] as const) trial.give({ type, node: 'S1' });
+  const from = trial.now;
+  const before = trial.term;
+  const up = simulation.observed.slice(down.length);
+  if (2 * up.length <= ids.length) {
+    trial.pass(3 * timing.timeout[1]);
+    return { spans: [[from, trial.now]], ended: false, reason: { kind: 'noMajority', up: up.length, nodes: ids.length }, elections: 0 };
+  }
+  const story = trial.watchElections();
+  const ended = trial.until(() => {
+    const leader = trial.leader()?.node;
+    if (!leader || settings.until === 'elected') return Boolean(leader);
+    if (settings.until === 'committed') return leader.commitIndex === leader.log.entries.length;
+    return up.every(({ node }) => node?.leaderId === leader.id && node.currentTerm === leader.currentTerm);
+  });
+  return { spans: [[from, trial.now]], ended, reason: { kind: 'failover', elections: story() }, elections: trial.term - before };
+}
+
+/** Each node gets one entry fewer than the one before it. The leader hears no answer any more, so it can't repair that. */
+function staggerLogs(trial: TrialRun): void {
+  const followers = trial.ids.slice(1);
+  for (const to of followers.toReversed()) {
+    trial.give({ type: 'cut', links: [{ from: 'S1', to }] });
+    trial.give({ type: 'propose', to: 'S1', command: null });
+    trial.pass(0);
+  }
+  trial.give({ type: 'heal', links: null });
+  trial.give({ type: 'cut', links: linksTo(trial, 'S1') });
+}
+
+function linksTo({ ids }: TrialRun, to: NodeId): LinkEnd[] {
+  return ids.filter((from) => from !== to).map((from) => ({ from, to }));
+}
+
+/** Clients are next to whichever node they ask, so that only the cluster's own time is measured. */
+function clientOf({ timing }: TrialRun, thinkMs: MsSpan): ClientSettings {
+  const { roundTrip, write, timeout } = timing;
+  const timeoutMs = Math.max(timeout[0], 4 * (roundTrip[1] + write[1]));
+  return { ...defaultClient, does: 'set', key: 'x', thinkMs, latencyMs: [0.01, 0.01], timeoutMs };
+}
+
+/** Election timeouts for which a cluster is watched before its leader stalls. */
+const QUIET_TIMEOUTS = 5;
+
+/** A cluster takes writes for a while, and then its leader stands still once. */
+function stall(trial: TrialRun): Measured {
+  const { settings, timing } = trial;
+  trial.beginLed();
+  // More than one write in a heartbeat interval would cost events and change nothing.
+  const everyMs = Math.max(settings.writeEveryMs, timing.heartbeatMs);
+  trial.give({ type: 'startClient', client: 'c1', settings: clientOf(trial, [everyMs, 3 * everyMs]) });
+  trial.pass(QUIET_TIMEOUTS * timing.timeout[0] + trial.between([0, timing.heartbeatMs]));
+  const tally = [trial.term - 1, trial.now] as const;
+  trial.give({ type: 'stopClient', client: 'c1' });
+  const node = awaitLeader(trial);
+  if (node === null) return { ...NEVER_LED, tally };
+  const before = trial.term;
+  const stallMs = trial.between(timing.stall);
+  const [gaps, story] = [trial.watchGaps(), trial.watchElections()];
+  trial.give({ type: 'pause', node });
+  // A node that was replaced long ago comes back as a follower, and changes nothing.
+  const replaced = trial.until(() => trial.leader() !== null, stallMs);
+  if (!replaced) {
+    trial.give({ type: 'resume', node });
+    // A vote request may be on its way to it.
+    trial.pass(timing.roundTrip[1] + 2 * timing.write[1]);
+  }
+  const ended = awaitLeader(trial) !== null;
+  return { spans: gaps(), ended, reason: { kind: 'stall', node, stallMs, elections: story() }, elections: trial.term - before, tally };
+}
+
+function awaitLeader(trial: TrialRun): NodeId | null {
+  trial.until(() => trial.leader() !== null);
+  return trial.leader()?.id ?? null;
+}
+
+/** The fate of the request that was given last. */
+function answerTo(trial: TrialRun, ms?: number): RequestRecord {
+  const { requests } = trial.simulation;
+  const at = requests.length - 1;
+  trial.until(() => requests[at]?.status !== 'pending', ms);
+  return present(requests[at], 'the request');
+}
+
+/** One write comes to the leader at any moment, while `clients` others each send theirs as fast as they are answered. */
+function write(trial: TrialRun): Measured {
+  const { settings, simulation } = trial;
+  trial.beginLed();
+  if (settings.slowNodes > 0) trial.pass(trial.between([settings.slowMs, 3 * settings.slowMs]));
+  const tally = settings.clients > 0 ? loadWithClients(trial) : undefined;
+  const [from, before, story] = [trial.now, trial.term, trial.watchElections()];
+  let leader: NodeId | null = null;
+  let request = 0;
+  let last: NodeId | null = null;
+  let stalledMs = 0;
+  let lookedAt = from;
+  let isStalled = false;
+  simulation.onEvent(({ time, node, message, replies }, observed) => {
+    if (isStalled) stalledMs += time - lookedAt;
+    lookedAt = time;
+    isStalled = observed.some(({ id, status }) => id === leader && status === 'paused');
+    if (replies.some((reply) => reply.request === request && reply.status === 'ok')) last = message?.message.from ?? node;
+  });
+  let ended = false;
+  while (!ended && trial.now - from < trial.patienceMs) {
+    const next = awaitLeader(trial);
+    if (next === null) break;
+    leader = next;
+    request = simulation.requests.length + 1;
+    trial.give({ type: 'propose', to: leader, command: { set: ['y', 'measured'] } });
+    ended = answerTo(trial).status === 'ok';
+  }
+  if (leader === null) return NEVER_LED;
+  const lastIsSlow = trial.slowIds.some((id) => id === last);
+  const reason = { kind: 'write', leader, last, lastIsSlow, stalledMs, elections: story() } as const;
+  return { spans: [[from, trial.now]], ended, reason, elections: trial.term - before, ...(tally && { tally }) };
+}
+
+/** Starts the clients, lets each find the leader, and counts two rounds of their writes. */
+function loadWithClients(trial: TrialRun): readonly [count: number, ms: number] {
+  const { clients } = trial.settings;
+  let done = 0;
+  trial.simulation.onEvent(({ client }) => {
+    if (client?.reply?.status === 'ok') done += 1;
+  });
+  const settings = { ...clientOf(trial, [0, 0]), timeoutMs: trial.patienceMs / 10 };
+  for (let number = 1; number <= clients; number += 1) trial.give({ type: 'startClient', client: `c${number}`, settings });
+  trial.until(() => done >= 2 * clients);
+  const [since, before] = [trial.now, done];
+  trial.until(() => done >= 4 * clients);
+  const tally = [done - before, trial.now - since] as const;
+  trial.pass(trial.between([0, tally[1] / 2]));
+  return tally;
+}
+
+/** Every node is stopped and started again, one after the other, each as soon as the one before follows a leader. */
+function rollingRestart(trial: TrialRun): Measured {
+  const { settings, timing, ids, simulation } = trial;
+  trial.beginLed();
+  const gaps = trial.watchGaps();
+  const first = nextBelow(trial.prng, ids.length);
+  const order = [...ids.slice(first), ...ids.slice(0, first)];
+  const reason = { kind: 'rollingRestart' as const, stopped: 0, handedOver: 0, disturbedBy: [] as NodeId[] };
+  const isSettled = (): boolean => {
+    const leader = trial.leader()?.node;
+    return (
+      Boolean(leader) &&
+      simulation.observed.every(({ node }) => node?.leaderId === leader?.id && node?.commitIndex === leader?.log.entries.length)
+    );
+  };
+  let ended = true;
+  for (const [at, node] of order.entries()) {
+    trial.pass(trial.between([timing.heartbeatMs, 2 * timing.heartbeatMs]));
+    if (settings.handOver && trial.leader()?.id === node) {
+      // To the node that was restarted last, so that it needn't hand over again.
+      trial.give({ type: 'transfer', from: node, to: present(order.at(at - 1), 'another node') });
+      if (answerTo(trial).status === 'ok') reason.handedOver += 1;
+    }
+    if (trial.leader()?.id === node) reason.stopped += 1;
+    trial.give({ type: 'crash', node });
+    trial.pass(settings.downMs);
+    const ledTerm = trial.leader()?.node?.currentTerm;
+    if (settings.unreachableMs > 0) trial.give({ type: 'cut', links: linksTo(trial, node) });
+    trial.give({ type: 'restart', node });
+    trial.pass(settings.unreachableMs);
+    if (settings.unreachableMs > 0) trial.give({ type: 'heal', links: null });
+    ended = trial.until(isSettled);
+    if (ledTerm !== undefined && trial.term > ledTerm) reason.disturbedBy.push(node);
+    if (!ended) break;
+  }
+  return { spans: gaps(), ended, reason, elections: trial.term - 1 };
+}
+
+/**
+ * One client keeps writing, and one read comes at any moment; for every second dot the node has been cut off by then. It is
+ * stale by the time since a newer write than the one it returns was acknowledged.
+ */
+function read(trial: TrialRun): Measured {
+  const { settings, timing, simulation } = trial;
+  const { writeEveryMs, cutOffMs, clockPercent } = settings;
+  trial.beginLed();
+  const node = settings.readAt === 'leader' ? 'S1' : 'S2';
+  if (clockPercent !== 100) trial.give({ type: 'clockRate', node, rate: clockPercent / 100 });
+  trial.give({ type: 'startClient', client: 'c1', settings: clientOf(trial, [writeEveryMs / 2, 1.5 * writeEveryMs]) });
+  if (!trial.until(() => simulation.operations.length > 2)) return NEVER_LED;
+  trial.pass(trial.between([0, 2 * (writeEveryMs + timing.heartbeatMs)]));
+  const cutFor = cutOffMs > 0 && nextBelow(trial.prng, 2) === 0 ? trial.between([0, cutOffMs]) : null;
+  if (cutFor !== null) {
+    trial.give({ type: 'partition', groups: [trial.ids.filter((id) => id !== node), [node]] });
+    trial.pass(cutFor);
+  }
+  const asked = trial.now;
+  const acknowledged = simulation.operations.filter(({ outcome }) => outcome === 'ok');
+  trial.give({ type: 'read', to: node, key: 'x', mode: settings.read });
+  const { status, result } = answerTo(trial, 2 * timing.timeout[1] + 4 * (timing.roundTrip[1] + timing.write[1]));
+  const seen = typeof result === 'string' ? Number(result.split('.')[1]) : 0;
+  const missed = status === 'ok' ? acknowledged.filter(({ number }) => number > seen) : [];
+  const reason = { kind: 'read', node, missed: missed.length, cutOffMs: cutFor } as const;
+  const elections = trial.term - 1;
+  if (status !== 'ok') return { spans: [[asked, trial.now]], ended: false, reason, elections };
+  return { spans: [[missed[0]?.endedAt ?? asked, asked]], ended: true, reason, elections, tally: [1, trial.now - asked] };
+}

@@ -1,0 +1,226 @@
+/** One cluster of a question, run by the real core and simulation, with an eye on who leads and why nobody does. */
+import { createPrng, nextMs, type Prng } from '../base/prng.ts';
+import { beginInline, commandNow, type InlineRun, runOne } from '../hosts/inline/inlineHost.ts';
+import type { NodeId, Term } from '../raft/types.ts';
+import { LimitReached } from '../simulation/limits.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import type { RunCommand, Slowness } from '../trace/command.ts';
+import type { ObservedNode, TraceEvent } from '../trace/event.ts';
+import type { VirtualMs } from '../trace/names.ts';
+import { defaultNetwork, freshCluster, type RunSetup } from '../trace/run.ts';
+import { askSettings, type AskSettings, type AskTiming, type MsSpan, timingOf } from './askSettings.ts';
+
+/** An election that made no leader. `split`: several asked. `behind`: their logs were too old. `late`: the votes came too late. */
+export interface LostElection {
+  readonly term: Term;
+  readonly candidates: readonly NodeId[];
+  readonly by: 'split' | 'behind' | 'late';
+}
+
+/** The elections since some moment. */
+export interface ElectionStory {
+  /** Until the first node asked for votes; null: none did. */
+  readonly waitedMs: number | null;
+  readonly lost: readonly LostElection[];
+  /** Every node that won, oldest first. */
+  readonly won: readonly { readonly node: NodeId; readonly term: Term }[];
+  /** The longest write of a term and vote. */
+  readonly slowestWrite: { readonly node: NodeId; readonly ms: number } | null;
+}
+
+/** Thrown when a run has cost more than one dot may. */
+export class TrialTooLong extends Error {
+  override readonly name = 'TrialTooLong';
+}
+
+const EVENTS_MAX = 200_000;
+/** A cluster that has elected no leader within this many of its longest timeouts counts as one that never does. */
+const TIMEOUTS_MAX = 100;
+const TRIAL_STREAM = 0x61736b;
+
+export class TrialRun {
+  readonly settings: AskSettings;
+  readonly timing: AskTiming;
+  readonly simulation: Simulation;
+  readonly ids: readonly NodeId[];
+  /** For what the question leaves to chance, such as when the leader crashes. */
+  readonly prng: Prng;
+  readonly #run: InlineRun;
+
+  constructor(settings: AskSettings, seed: number) {
+    this.settings = settings;
+    this.timing = timingOf(settings);
+    this.prng = createPrng(seed, TRIAL_STREAM);
+    this.#run = beginInline(setupOf(settings, this.timing, seed));
+    this.simulation = this.#run.simulation;
+    this.ids = this.simulation.setup.cluster.voters;
+  }
+
+  get now(): VirtualMs {
+    return this.simulation.now;
+  }
+
+  /** How long anything is waited for. */
+  get patienceMs(): number {
+    return TIMEOUTS_MAX * this.timing.timeout[1];
+  }
+
+  between([low, high]: MsSpan): number {
+    return nextMs(this.prng, low, high);
+  }
+
+  give(command: RunCommand): void {
+    commandNow(this.simulation, this.#run.host, command);
+  }
+
+  pass(ms: number): void {
+    this.until(() => false, ms);
+  }
+
+  /** Goes on to the first event after which `holds`; false: that didn't come within `ms`. @throws TrialTooLong */
+  until(holds: () => boolean, ms = this.patienceMs): boolean {
+    const end = Math.round((this.now + ms) * 1000) / 1000;
+    try {
+      while (!holds()) {
+        if (this.simulation.eventCount >= EVENTS_MAX) throw new TrialTooLong();
+        if (!runOne(this.simulation, this.#run.host, end)) return false;
+      }
+    } catch (error) {
+      throw error instanceof LimitReached ? new TrialTooLong() : error;
+    }
+    return true;
+  }
+
+  /**
+   * S1 leads from time 0. It is elected while network and disks take no time, since a question may well be about settings
+   * with which no election is ever won. `prepare` runs before they get their real speed.
+   */
+  beginLed(prepare?: () => void): void {
+    const { network, disk } = this.simulation.setup;
+    const hasDisk = disk.fsyncMs[1] > 0;
+    this.give({ type: 'network', link: null, settings: { latencyMs: [0, 0], loss: 0 } });
+    if (hasDisk) this.give({ type: 'disk', settings: { fsyncMs: [0, 0] } });
+    this.give({ type: 'campaign', node: 'S1' });
+    this.pass(0);
+    prepare?.();
+    this.give({ type: 'network', link: null, settings: { latencyMs: network.latencyMs, loss: network.loss } });
+    if (hasDisk) this.give({ type: 'disk', settings: disk });
+    this.slowDown();
+  }
+
+  /** The nodes that are slow. S1 is the first or the last of them. */
+  get slowIds(): readonly NodeId[] {
+    const { slowFirst, slowNodes } = this.settings;
+    return (slowFirst === 'leader' ? this.ids : this.ids.toReversed()).slice(0, slowNodes);
+  }
+
+  slowDown(): void {
+    const { slowIds } = this;
+    for (const node of this.ids) {
+      const settings = {
+        ...(this.settings.waitsForDisk && { waitsForDisk: true }),
+        ...(slowIds.includes(node) && slownessOf(this.settings)),
+      };
+      if (Object.keys(settings).length > 0) this.give({ type: 'slow', node, settings });
+    }
+  }
+
+  /**
+   * The node that takes writes: it leads, isn't handing over, wasn't stopped, and no majority has left its term. The short
+   * stalls of a slow node don't count against it.
+   */
+  leader(): ObservedNode | null {
+    const { observed } = this.simulation;
+    for (const one of observed) {
+      const { node } = one;
+      if (node?.role !== 'leader' || node.transfer !== null || (one.status !== 'up' && !one.slow?.stall)) continue;
+      let behind = 0;
+      for (const other of observed) if (other.node !== null && other.node.currentTerm <= node.currentTerm) behind += 1;
+      if (2 * behind > observed.length) return one;
+    }
+    return null;
+  }
+
+  /** The highest term so far. */
+  get term(): Term {
+    return Math.max(...this.simulation.observed.map(({ node, disk }) => (node ?? disk).currentTerm));
+  }
+
+  /** Watches the elections from now on; what it gives tells them as far as they have got. */
+  watchElections(): () => ElectionStory {
+    const since = this.now;
+    const terms = new Map<Term, { candidates: NodeId[]; behind: Set<NodeId> }>();
+    const won: ElectionStory['won'][number][] = [];
+    const writes = new Map<number, VirtualMs>();
+    let waitedMs: number | null = null;
+    let slowestWrite: ElectionStory['slowestWrite'] = null;
+    this.simulation.onEvent(({ id, kind, cause, node, notes, persist, time }: TraceEvent) => {
+      if (node === null) return;
+      if (persist[0]?.hardState) writes.set(id, time);
+      if (kind === 'disk' && cause !== null) {
+        const ms = time - (writes.get(cause) ?? time);
+        writes.delete(cause);
+        if (ms > (slowestWrite?.ms ?? 0)) slowestWrite = { node, ms };
+      }
+      for (const note of notes) {
+        if (note.what === 'electionStarted') {
+          waitedMs ??= time - since;
+          const election = terms.get(note.values.term) ?? { candidates: [], behind: new Set() };
+          election.candidates.push(node);
+          terms.set(note.values.term, election);
+        } else if (note.what === 'becameLeader') won.push({ node, term: note.values.term });
+        else if (note.what === 'voteRefused' && note.rule === 'logIsUpToDate')
+          terms.get(note.values.messageTerm)?.behind.add(note.values.candidate);
+      }
+    });
+    return () => {
+      const last = won.at(-1)?.term ?? Infinity;
+      const lost = [...terms]
+        .filter(([term]) => term < last && !won.some((each) => each.term === term))
+        .map(([term, { candidates, behind }]): LostElection => {
+          const by = candidates.every((id) => behind.has(id)) ? 'behind' : candidates.length > 1 ? 'split' : 'late';
+          return { term, candidates: candidates.toSorted(), by };
+        });
+      return { waitedMs, lost: lost.sort((a, b) => a.term - b.term), won: won.slice(), slowestWrite };
+    };
+  }
+
+  /** Notes from now on when there is no leader; what it gives has those stretches, the last one up to then. */
+  watchGaps(): () => MsSpan[] {
+    const gaps: MsSpan[] = [];
+    let since: VirtualMs | null = this.leader() === null ? this.now : null;
+    this.simulation.onEvent(({ time }) => {
+      const isLed = this.leader() !== null;
+      if (isLed && since !== null && time > since) gaps.push([since, time]);
+      since = isLed ? null : (since ?? time);
+    });
+    return () => (since === null ? gaps.slice() : [...gaps, [since, this.now]]);
+  }
+}
+
+function setupOf(settings: AskSettings, { roundTrip, write, timeout, heartbeatMs }: AskTiming, seed: number): RunSetup {
+  const { nodes, preVote, checkQuorum, lossPercent } = settings;
+  // The most that can be set stands for no limit.
+  const limit = (name: 'entriesPerAppend' | 'appendsInFlight'): number | null =>
+    settings[name] === askSettings[name][1] ? null : settings[name];
+  return {
+    seed,
+    cluster: freshCluster(nodes, {
+      electionTimeoutMs: timeout,
+      heartbeatMs,
+      preVote,
+      checkQuorum,
+      maxEntriesPerAppend: limit('entriesPerAppend'),
+      maxInflightAppends: limit('appendsInFlight'),
+    }),
+    // In order, as over TCP.
+    network: { ...defaultNetwork, latencyMs: [roundTrip[0] / 2, roundTrip[1] / 2], loss: lossPercent / 100, reorder: false },
+    disk: { fsyncMs: write },
+  };
+}
+
+function slownessOf({ slowBy, slowMs }: AskSettings): Slowness {
+  if (slowBy === 'busy') return { busy: 0.9 };
+  const long: MsSpan = [slowMs / 2, slowMs];
+  return slowBy === 'disk' ? { fsyncMs: long } : { pauses: { everyMs: [1, slowMs], forMs: long } };
+}

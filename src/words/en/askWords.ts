@@ -1,0 +1,440 @@
+/** Ask with numbers: advice, why a dot is where it is, fields, columns and tables. */
+import type { AskAdvice, AskAnswer, ColumnSummary } from '../../ask/askAnswer.ts';
+import type { AskDot, AskPlan, DotCause, PlayedDot } from '../../ask/askDots.ts';
+import type { AskField, AskMeasure } from '../../ask/askQuestion.ts';
+import { askSettings, type AskSettingName, type AskValue, timingOf } from '../../ask/askSettings.ts';
+import type { DotReason } from '../../ask/measures.ts';
+import type { SystemFlags } from '../../ask/systemFlags.ts';
+import type { ElectionStory, LostElection } from '../../ask/trialRun.ts';
+import { present, unreachable } from '../../base/assert.ts';
+import { grouped } from '../../base/numberText.ts';
+import { joined, plain, say, type Text } from '../text.ts';
+import { agree, capital, counted, listed, node, nodes, term } from './nouns.ts';
+
+/** A measured time, no more exactly than it is known: `4.2 ms`, `547 ms`, `1.65 s`. */
+function time(ms: number | null): string {
+  if (ms === null) return 'never';
+  if (ms >= 999.5) return `${Number((ms / 1000).toPrecision(3))} s`;
+  return `${ms >= 10 ? Math.round(ms) : Number(ms.toPrecision(2))} ms`;
+}
+
+/** An estimate: `5,300`, `23`, `0.4`. */
+function about(value: number): string {
+  return figure(Number(value.toPrecision(2)));
+}
+
+function figure(value: number): string {
+  const [whole = '', fraction] = String(value).split('.');
+  return grouped(Number(whole)) + (fraction === undefined ? '' : `.${fraction}`);
+}
+
+/** A setting's value as a field shows it, and as it can be typed: `5–95 ms`, `on`. */
+function value(name: AskSettingName, is: AskValue): string {
+  const [kind] = askSettings[name];
+  if (typeof is === 'boolean') return is ? 'on' : 'off';
+  if (typeof is === 'string') return is;
+  const unit = 'unit' in kind && kind.unit !== '' ? ` ${kind.unit}` : '';
+  return (typeof is === 'number' ? figure(is) : is.map(figure).join('–')) + unit;
+}
+
+/** What a field takes, for whoever has typed something else. */
+function fieldTakes(field: AskField): string {
+  if (field.kind === 'switch') return 'on or off';
+  if (field.kind === 'choice') return field.choices.join(', ').replace(/, (?!.*, )/, ' or ');
+  const range = `from ${figure(field.range.low)} to ${value(field.name, field.range.high)}`;
+  return field.kind === 'count' ? `a whole number ${range}` : field.kind === 'span' ? `a time or two times ${range}` : `a number ${range}`;
+}
+
+const SETTINGS: Record<AskSettingName, string> = {
+  nodes: 'nodes',
+  roundTripMs: 'round trip',
+  lossPercent: 'messages lost',
+  writeMs: 'write to disk',
+  waitsForDisk: 'waiting for the disk',
+  timeoutMs: 'election timeout',
+  heartbeatShare: 'heartbeat, as a share of the timeout',
+  preVote: 'PreVote',
+  checkQuorum: 'CheckQuorum',
+  stallMs: 'stall',
+  stallsPerDay: 'stalls a day',
+  failing: 'nodes that fail',
+  logs: 'logs',
+  begin: 'beginning',
+  until: 'end',
+  clients: 'clients',
+  entriesPerAppend: 'entries in a message',
+  appendsInFlight: 'messages under way',
+  slowNodes: 'slow nodes',
+  slowBy: 'what is slow',
+  slowMs: 'slow write or pause',
+  slowFirst: 'slow first',
+  handOver: 'hand-over',
+  downMs: 'time down',
+  unreachableMs: 'time out of reach',
+  read: 'kind of read',
+  readAt: 'node that is read',
+  writeEveryMs: 'time between writes',
+  cutOffMs: 'time cut off',
+  clockPercent: 'clock rate',
+};
+
+/** A column under its dots: `300 ms`, `5 nodes, 20 ms`. */
+function column({ columns, question: { varies } }: AskPlan, place: number): string {
+  const { label, settings } = present(columns[place], 'the column');
+  const one = (name: AskSettingName): string => {
+    const is = settings[name];
+    if (name === 'nodes' || name === 'clients') return counted(settings[name], name.slice(0, -1));
+    return typeof is === 'boolean' ? `${SETTINGS[name]} ${value(name, is)}` : value(name, is);
+  };
+  return label ?? varies.map(one).join(', ');
+}
+
+/** A column inside a sentence. */
+function columnNamed(plan: AskPlan, place: number): string {
+  const { varies } = plan.question;
+  if (varies.length === 0) return `“${column(plan, place)}”`;
+  const { settings } = present(plan.columns[place], 'the column');
+  const one = (name: AskSettingName): string => {
+    const is = value(name, settings[name]);
+    if (name === 'nodes' || name === 'clients' || name === 'slowNodes') return counted(settings[name], SETTINGS[name].slice(0, -1));
+    return name === 'roundTripMs' || name === 'timeoutMs'
+      ? `${name === 'timeoutMs' ? 'a timeout' : 'a round trip'} of ${is}`
+      : `${SETTINGS[name]}: ${is}`;
+  };
+  return varies.map(one).join(' and ');
+}
+
+interface MeasureWords {
+  /** One dot, and several. */
+  readonly dot: string;
+  readonly dots: string;
+  readonly axis: string;
+  /** Of dots that never ended. */
+  readonly never: string;
+  /** What `ColumnSummary.figure` is. */
+  readonly figure: string | null;
+}
+
+const MEASURES: Record<AskMeasure, MeasureWords> = {
+  failover: { dot: 'failure', dots: 'failures', axis: 'Time without a leader', never: 'never elected', figure: null },
+  stall: { dot: 'stall', dots: 'stalls', axis: 'Time without a working leader', never: 'never elected', figure: 'elections a day' },
+  write: { dot: 'write', dots: 'writes', axis: 'Time until a write is committed', never: 'never committed', figure: 'commands a second' },
+  rollingRestart: { dot: 'restart', dots: 'restarts', axis: 'Time without a leader, in all', never: 'never elected', figure: null },
+  read: { dot: 'read', dots: 'reads', axis: 'Time since the value was overwritten', never: 'no answer', figure: 'ms to answer' },
+};
+
+const CAUSES: Record<DotCause, string> = {
+  firstTry: 'won at the first try',
+  splitVote: 'split vote',
+  oldLog: 'a candidate’s log was too old',
+  lateVotes: 'votes came too late',
+  waitedOut: 'the stall was waited out',
+  replaced: 'the stall caused an election',
+  majority: 'waited for a majority',
+  slowNode: 'waited for a slow node',
+  leaderLost: 'the leader was lost',
+  handedOver: 'the leader handed over',
+  leaderStopped: 'the leader was stopped',
+  disturbed: 'a restarted node deposed the leader',
+  fresh: 'fresh',
+  behind: 'the node was behind',
+  cutOff: 'the node was cut off',
+  noAnswer: 'no answer',
+  noMajority: 'no majority is up',
+  neverLed: 'no leader lasts',
+  tooLong: 'too long to simulate',
+};
+
+/** One sentence of advice, and the figures behind it. */
+export interface AdviceText {
+  readonly headline: string;
+  readonly detail: string;
+}
+
+function advice(plan: AskPlan, answer: AskAnswer): AdviceText {
+  const given: AskAdvice = answer.advice;
+  const { measure, usual } = plan.question;
+  const { dots } = MEASURES[measure];
+  const at = (place: number): ColumnSummary => present(answer.columns[place], 'the column');
+  const name = (place: number): string => column(plan, place);
+  const figures = (place: number): string =>
+    `half of the ${dots} are over in ${time(at(place).half)}, and 95 of 100 in ${time(at(place).p95)}`;
+  const withUsual = plan.usual === null ? '' : `With ${usual?.label ?? ''} of ${name(plan.usual)}`;
+  switch (given.kind) {
+    case 'counting':
+      return { headline: `Counting ${dots}…`, detail: '' };
+    case 'noMajority':
+      return { headline: 'No setting helps: too many nodes fail.', detail: 'A leader needs the votes of more than half of all nodes.' };
+    case 'noAnswer':
+      return {
+        headline: 'None of these settings works reliably.',
+        detail: whyNever(plan, plan.columns.length - 1, at(plan.columns.length - 1)),
+      };
+    case 'stallsTooLong':
+      return {
+        headline: `Every one of these timeouts is too short for a stall of ${time(given.stallMs)}.`,
+        detail: `It would take more than ${time(given.neededMs)}. Find the cause of the stalls instead.`,
+      };
+    case 'timeout': {
+      const shorter = {
+        gainsLittle: ' A shorter timeout gains almost nothing.',
+        stalls: ` A much shorter timeout wouldn’t outlast a stall of ${time(given.stallMs)}.`,
+      };
+      const other = plan.usual === null || plan.usual === given.column ? null : at(plan.usual);
+      const against = other?.trippedByStalls
+        ? ' a stall can cost the leader its lead.'
+        : ` it’s ${time(other?.half ?? null)} and ${time(other?.p95 ?? null)}.`;
+      return {
+        headline: `Take ${name(given.column)}.${given.shorter === null ? '' : shorter[given.shorter]}`,
+        detail: `Then ${figures(given.column)}.${other === null ? '' : ` ${withUsual}${against}`}`,
+      };
+    }
+    case 'fewElections': {
+      const place = plan.usual ?? 0;
+      const perDay = at(place).figure ?? 0;
+      const count =
+        perDay === 0
+          ? 'no elections'
+          : perDay < 1
+            ? 'less than one election a day'
+            : `about ${about(perDay)} ${agree(Number(about(perDay)), 'election', 'elections')} a day`;
+      const calm =
+        given.column === 0
+          ? 'None of these timeouts leads to an election.'
+          : `From ${given.column === null ? '' : name(given.column)} on there are none.`;
+      return {
+        headline: `${withUsual || `With ${name(place)}`}, expect ${at(place).never > 0 ? 'long times without a leader' : count}.`,
+        detail:
+          given.column === null
+            ? 'Even the longest of these timeouts doesn’t prevent them all.'
+            : `${calm} A longer timeout also takes longer to notice a real crash.`,
+      };
+    }
+    case 'slowNodes': {
+      const { slowNodes, nodes: all, slowFirst } = present(plan.columns[given.column], 'the column').settings;
+      const none = slowFirst === 'leader' ? 'A slow leader slows down every write.' : 'No node may be slow.';
+      const more =
+        given.next === null
+          ? ''
+          : ` With ${columnNamed(plan, given.next)} it’s ${time(at(given.next).half)} and ${time(at(given.next).p95)}.`;
+      return {
+        headline:
+          slowNodes === 0
+            ? none
+            : given.next === null
+              ? 'This much slowness makes little difference.'
+              : `${slowNodes} of ${all} nodes may be slow${slowFirst === 'leader' ? '' : ', as long as the leader isn’t'}.`,
+        detail: `With ${columnNamed(plan, given.column)}, ${figures(given.column)}.${more}`,
+      };
+    }
+    case 'best':
+      return given.column === 0
+        ? { headline: `Nothing here does much better than ${columnNamed(plan, 0)}.`, detail: `${capital(figures(0))}.` }
+        : {
+            headline: `Take ${plan.question.varies.length === 0 ? name(given.column) : columnNamed(plan, given.column)}.`,
+            detail: `Half of the ${dots} then cost ${time(at(given.column).half)} or less, and 95 of 100 ${time(at(given.column).p95)}. With ${columnNamed(plan, 0)} it’s ${time(at(0).half)} and ${time(at(0).p95)}.`,
+          };
+    case 'freshRead': {
+      const { column: fresh, stalest } = given;
+      const lease = fresh !== null && plan.columns[fresh]?.settings.read === 'lease' ? ' A lease is only as good as your clocks.' : '';
+      return {
+        headline:
+          fresh === null
+            ? 'None of these reads can be relied on.'
+            : `Of the reads that are never stale here, ${columnNamed(plan, fresh)} is the quickest.`,
+        detail:
+          (stalest === null
+            ? 'No read was stale in these runs, but a local read can be.'
+            : `With ${columnNamed(plan, stalest)}, ${grouped(at(stalest).aboveZero)} of ${grouped(at(stalest).dots)} reads were stale, by up to ${time(at(stalest).longest)}.`) +
+          lease,
+      };
+    }
+    case 'compare': {
+      const [quick, slow] = [at(given.column), at(given.slowest)];
+      const factors = given.factors.map(({ setting, times }) => `${SETTINGS[setting]} ${about(times)}×`).join(', ');
+      const growth = factors === '' ? '' : ` From the first value to the last, the time grows by: ${factors}.`;
+      if (measure === 'write' && quick.figure !== null && slow.figure !== null)
+        return {
+          headline: `At most ${about(quick.figure)} commands a second, with ${columnNamed(plan, given.column)}.`,
+          detail: `One takes about ${time(quick.half)}. With ${columnNamed(plan, given.slowest)} it’s ${about(slow.figure)} a second and ${time(slow.half)}.${growth}`,
+        };
+      return {
+        headline: `${capital(columnNamed(plan, given.column))} is the quickest: half of the ${dots} are over in ${time(quick.half)}.`,
+        detail: `With ${columnNamed(plan, given.slowest)} ${slow.half === null ? 'most never end' : `it’s ${time(slow.half)}`}.${growth}`,
+      };
+    }
+    default:
+      return unreachable(given);
+  }
+}
+
+/** Why the dots of a column never end. */
+function whyNever(plan: AskPlan, place: number, { causes, dots }: ColumnSummary): string {
+  const { roundTrip, write, timeout } = timingOf(present(plan.columns[place], 'the column').settings);
+  if (causes.noMajority === dots) return 'Too few nodes are up to elect a leader.';
+  if (2 * (causes.tooLong ?? 0) > dots) return 'These runs need too many events to simulate.';
+  if (plan.question.measure === 'read') return 'The node can’t confirm that it leads, so it doesn’t answer.';
+  if (roundTrip[0] >= timeout[1]) return `A round trip of ${time(roundTrip[0])} doesn’t fit into a timeout of at most ${time(timeout[1])}.`;
+  if (roundTrip[1] + 2 * write[1] >= timeout[0])
+    return `A vote needs a round trip and two writes, up to ${time(roundTrip[1] + 2 * write[1])}. That rarely fits into a timeout of ${time(timeout[0])}.`;
+  if (timeout[1] - timeout[0] <= roundTrip[1] + write[1])
+    return 'The timeouts are so much alike that the nodes keep asking at the same time.';
+  return 'Too many messages are lost or late for a leader to last.';
+}
+
+/** `terms 2, 3 and 4`; of many, their number. */
+function terms(lost: readonly LostElection[]): Text {
+  return lost.length > 4
+    ? say`${lost.length} terms`
+    : say`${agree(lost.length, 'term', 'terms')} ${listed(lost.map((each) => ({ ...term(each.term), text: String(each.term) })))}`;
+}
+
+function elections({ waitedMs, lost, won, slowestWrite }: ElectionStory, ms: number | null): Text {
+  if (waitedMs === null) return say`No node got as far as an election.`;
+  const told = (by: LostElection['by'], sentence: (who: Text, when: Text) => Text): Text => {
+    const some = lost.filter((each) => each.by === by);
+    return some.length === 0 ? [] : sentence(nodes([...new Set(some.flatMap(({ candidates }) => candidates))].sort()), terms(some));
+  };
+  const last = won.at(-1);
+  // A write is worth a word where it made up much of an election.
+  const perElection = ((ms ?? Infinity) - waitedMs) / (lost.length + 1);
+  const isSlow =
+    slowestWrite !== null && slowestWrite.ms >= 1 && (4 * slowestWrite.ms > perElection || lost.some(({ by }) => by === 'late'));
+  return joined([
+    lost.length === 0 || 2 * waitedMs > (ms ?? Infinity) ? say`The first election began after ${time(waitedMs)}.` : [],
+    told('behind', (who, when) => say`${who} asked in ${when} with a log that was too old.`),
+    told('split', (who, when) => say`${who} asked for votes at the same time in ${when}.`),
+    told('late', (who, when) => say`The votes for ${who} didn’t come in time in ${when}.`),
+    ...won
+      .slice(0, -1)
+      .slice(-1)
+      .map((each) => say`${node(each.node)} won ${term(each.term)}, but lost the lead again.`),
+    last === undefined
+      ? say`No node won.`
+      : say`${node(last.node)} won ${term(last.term)}${lost.length + won.length === 1 ? ' at the first try' : ''}.`,
+    isSlow ? say`One write to ${node(slowestWrite.node)}’s disk took ${time(slowestWrite.ms)}.` : [],
+  ]);
+}
+
+function reasonText(reason: DotReason, ms: number | null): Text {
+  switch (reason.kind) {
+    case 'noMajority':
+      return say`Only ${reason.up} of ${reason.nodes} nodes ${agree(reason.up, 'is', 'are')} up, and a leader needs more than half.`;
+    case 'neverLed':
+      return say`No leader lasts with these settings, even without a failure.`;
+    case 'tooLong':
+      return say`This run was stopped, because it needs too many events.`;
+    case 'failover':
+      return elections(reason.elections, ms);
+    case 'stall': {
+      const stood = say`${node(reason.node)} stalled for ${time(reason.stallMs)}.`;
+      return joined([
+        stood,
+        reason.elections.waitedMs === null ? say`No election began, so it still leads.` : elections(reason.elections, ms),
+      ]);
+    }
+    case 'write': {
+      const { leader, last, lastIsSlow, stalledMs } = reason;
+      if (reason.elections.waitedMs !== null) return joined([say`The write had to wait for an election.`, elections(reason.elections, ms)]);
+      if (last === null) return say`${node(leader)} never got a majority for the write.`;
+      const whose = last === leader ? say`its own copy` : say`${node(last)}’s copy`;
+      return joined([
+        say`${node(leader)} needed ${whose} for a majority${lastIsSlow ? say`, and ${node(last)} is slow` : ''}.`,
+        2 * stalledMs > (ms ?? 0) ? say`${node(leader)} itself stood still for ${time(stalledMs)}.` : [],
+      ]);
+    }
+    case 'rollingRestart': {
+      const times = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`);
+      const { stopped, handedOver, disturbedBy } = reason;
+      return joined([
+        handedOver > 0 ? say`The leader handed over ${times(handedOver)} before it was stopped.` : [],
+        stopped > 0 ? say`The leader was stopped ${times(stopped)}, and the others had to wait for a timeout.` : [],
+        disturbedBy.length > 0 ? say`${nodes(disturbedBy)} heard no leader after the restart, raised the term and deposed the leader.` : [],
+        stopped + handedOver + disturbedBy.length === 0 ? say`No node led at the moment when it was stopped.` : [],
+      ]);
+    }
+    case 'read': {
+      const who = node(reason.node);
+      const cut = reason.cutOffMs === null ? [] : say`${who} hadn’t reached the others for ${time(reason.cutOffMs)}.`;
+      if (ms === null) return joined([cut, say`${who} couldn’t confirm that it leads, so it gave no value.`]);
+      const lacks = say`${who} answered without ${reason.missed === 1 ? 'a write that was' : `${reason.missed} writes that were`} already committed.`;
+      return joined([cut, reason.missed === 0 ? say`${who} answered with the newest value.` : lacks]);
+    }
+    default:
+      return unreachable(reason);
+  }
+}
+
+/** What a system makes of a timeout; null: exactly what was asked for. */
+function flagsNote({ system, differs, timeoutMs }: SystemFlags): string | null {
+  const gives = `${figure(timeoutMs)} ms`;
+  if (differs === 'most') return `${system} allows no more than ${gives}, which is too little here.`;
+  if (differs === 'lease')
+    return `This gives ${gives}. ${system}’s leader steps down after half the timeout without answers, and a stall has to fit into that.`;
+  return differs === null ? null : `This gives ${gives}, the next timeout that ${system} can have.`;
+}
+
+/** A row for each column, with a heading, for people. */
+function summaryTable(plan: AskPlan, { columns }: AskAnswer): string[][] {
+  const words = MEASURES[plan.question.measure];
+  const hasFigure = columns.some((each) => each.figure !== null);
+  const printed = plan.columns.map((each) => {
+    const names = { half: 'half', mean: 'mean', p999: '999 of 1,000', longest: 'longest' };
+    return (Object.keys(names) as (keyof typeof names)[])
+      .flatMap((key) => (each.printed[key] === undefined ? [] : `${names[key]} ${time(each.printed[key])}`))
+      .join(', ');
+  });
+  const isPrinted = printed.some((text) => text !== '');
+  const heads = ['half', '95 of 100', ...(isPrinted ? ['999 of 1,000'] : []), 'longest', 'mean', words.never];
+  return [
+    [varied(plan), ...heads, ...(hasFigure ? [words.figure ?? ''] : []), ...(isPrinted ? ['as published'] : [])],
+    ...columns.map((each, place) => [
+      column(plan, place),
+      ...[each.half, each.p95, ...(isPrinted ? [each.p999] : []), each.longest, each.mean].map(time),
+      grouped(each.never),
+      ...(hasFigure ? [each.figure === null ? '' : about(each.figure)] : []),
+      ...(isPrinted ? [printed[place] ?? ''] : []),
+    ]),
+  ];
+}
+
+/** What differs from column to column; empty if they go by their labels. */
+function varied({ question }: AskPlan): string {
+  return plain(listed(question.varies.map((name) => SETTINGS[name])));
+}
+
+/** A row for each dot, with a heading, for a spreadsheet: plain numbers, and `ms` empty where it never ended. */
+function dotTable(plan: AskPlan, dots: readonly AskDot[]): string[][] {
+  const { varies } = plan.question;
+  const keys = plan.columns.map(({ label, settings }) =>
+    label === null ? varies.map((name) => [settings[name]].flat().join('–')) : [label],
+  );
+  return [
+    [...(varies.length === 0 ? ['column'] : varies), 'number', 'ms', 'elections', 'why'],
+    ...dots
+      .toSorted((a, b) => a.column - b.column || a.number - b.number)
+      .map((dot) => [...(keys[dot.column] ?? []), String(dot.number), String(dot.ms ?? ''), String(dot.elections), CAUSES[dot.cause]]),
+  ];
+}
+
+export const askWords = {
+  time,
+  about,
+  value,
+  fieldTakes,
+  column,
+  varied,
+  measures: MEASURES,
+  causes: CAUSES,
+  advice,
+  whyNever,
+  /** Why a dot is where it is. */
+  why: ({ reason, dot }: Pick<PlayedDot, 'reason' | 'dot'>): Text => reasonText(reason, dot.ms),
+  /** `failure 841 of 1,000 at 300 ms`. */
+  whichDot: (plan: AskPlan, dot: Pick<AskDot, 'column' | 'number'>): string =>
+    `${MEASURES[plan.question.measure].dot} ${grouped(dot.number)} of ${grouped(plan.question.times)} at ${column(plan, dot.column)}`,
+  flagsNote,
+  summaryTable,
+  dotTable,
+  leavesOut: 'What this leaves out',
+};
