@@ -1,4 +1,4 @@
-// * Checks the invariants of docs/raft.md after every event: all 16 (the list is in
+// Checks the invariants of docs/raft.md after every event: all 16 (the list is in
 // invariants.ts). It looks at nodes only from outside and remembers by
 // itself what it needs: the ghost (history) and a shadow of each node (its last
 // state). A step is judged by what changed, so the cost of an event doesn't
@@ -36,148 +36,6 @@ import type { LinearizabilityVerdict } from './linearizability/linearizability.t
 import { entryAt, sameEntry, type SeenNode } from './logView.ts';
 import { prepareGhost } from './prepared.ts';
 import { noteCrash, noteDisk, noteMemory, noteStart, sameDisk, sameMemory, type Scene, Shadow } from './shadow.ts';
-
-// What thorough mode compares besides whole logs: too slow to run with a simulation, so it proves the quick way in tests.
-
-/** A dict as it was at some lastApplied, and whose it was. */
-export interface SeenDict {
-  readonly node: NodeId;
-  readonly text: string;
-}
-
-/** Every leader against every commit, every leader's match, all that `n` committed, and its dict against the others' at the same index. */
-function checkThoroughly(scene: Scene, n: SeenNode | null, dicts: Map<LogIndex, SeenDict>): void {
-  checkEveryLeader(scene);
-  for (let peer = 0; peer < scene.ids.length; peer += 1) checkLeadersOf(scene, peer);
-  if (n === null) return;
-  checkAllCommitted(scene, n);
-  checkDict(scene, n, dicts);
-}
-
-function checkAllCommitted(scene: Scene, n: SeenNode): void {
-  for (let index = n.log.snapshotIndex + 1; index <= n.commitIndex; index += 1) {
-    const entry = entryAt(n.log, index);
-    const committed = scene.ghost.committed.get(index);
-    if (entry === undefined || committed === undefined) return;
-    if (sameEntry(entry, committed.entry)) continue;
-    scene.report(
-      'State Machine Safety',
-      { kind: 'commitsOther', node: n.id, entry, other: committed.node, otherEntry: committed.entry, commitTerm: committed.commitTerm },
-      [...new Set([committed.node, n.id])],
-      index,
-    );
-    return;
-  }
-}
-
-function checkDict(scene: Scene, n: SeenNode, dicts: Map<LogIndex, SeenDict>): void {
-  const text = JSON.stringify([...n.dict].sort(([a], [b]) => (a < b ? -1 : 1)));
-  const before = dicts.get(n.lastApplied);
-  if (before === undefined) dicts.set(n.lastApplied, { node: n.id, text });
-  else if (before.text !== text) {
-    scene.report(
-      'State Machine Safety',
-      { kind: 'dictsDiffer', node: n.id, lastApplied: n.lastApplied, dict: text, other: before.node, otherDict: before.text },
-      [before.node, n.id],
-      n.lastApplied,
-    );
-  }
-}
-
-// The order in which one step of one node is judged: the log first, as the rest builds on it.
-
-/** A process has started: it is judged as a step from what its disk held. */
-function stepStart(scene: Scene, at: number, s: Shadow, n: SeenNode, event: TraceEvent | null): void {
-  noteStart(s);
-  stepMemory(scene, at, s, n, event);
-}
-
-/** Something in memory may have changed from `s`, which is brought up to date. */
-function stepMemory(scene: Scene, at: number, s: Shadow, n: SeenNode, event: TraceEvent | null): void {
-  const compacted = n.log.snapshotIndex !== s.snapshotIndex;
-  const restored = (compacted && installs(event)) || isStart(s);
-  const configures = checkLog(scene, s, n, event === null ? NO_WRITES : event.persist);
-  checkMonotone(scene, s, n);
-  checkOrder(scene, n);
-  if (isStart(s) || n.currentTerm !== s.currentTerm || n.votedFor !== s.votedFor || n.role !== s.role) {
-    checkVoteInMemory(scene, at, s, n);
-    if (event !== null && !isStart(s)) checkPreVote(scene, s, n, event);
-    if (n.role !== s.role || n.currentTerm !== s.currentTerm) s.match.fill(0);
-    if (checkLeadership(scene, s, n)) checkElected(scene, n);
-  }
-  if (n.commitIndex > s.commitIndex) {
-    checkCommitRule(scene, s, n);
-    checkCommitted(scene, s, n, restored);
-  }
-  if (compacted) checkSnapshot(scene, n.id, n.log, n.snapshot);
-  if (restored) checkRestored(scene, n);
-  if (n.lastApplied !== s.lastApplied) {
-    checkApplied(scene, s, n, event);
-    if (n.lastApplied > s.lastApplied) checkEffects(scene, n, Math.max(s.lastApplied, restored ? n.log.snapshotIndex : 0));
-  }
-  if (configures || compacted || n.configIndex !== s.configIndex || n.config !== s.config) checkConfigurations(scene, s, n);
-  noteMemory(s, n, scene.ghost.kept(n.log));
-}
-
-/** Before its first step a process goes by no configuration. */
-function isStart(s: Shadow): boolean {
-  return s.config === null;
-}
-
-/** Does the node take a snapshot over, rather than take one of its own state? */
-function installs(event: TraceEvent | null): boolean {
-  return event?.kind === 'deliver' && event.message?.message.type === 'InstallSnapshot';
-}
-
-const NO_WRITES: readonly DiskWrite[] = [];
-
-/** True when a configuration may have come into the log, or gone from it. */
-function checkLog(scene: Scene, s: Shadow, n: SeenNode, persist: readonly DiskWrite[]): boolean {
-  const { ghost, thorough } = scene;
-  const { log, id } = n;
-  const appended = lowestAppended(persist);
-  const replaced = firstReplaced(ghost, log, s, thorough ? 0 : appended);
-  // A cut that was filled up again with the same entries shows only in what went to the disk.
-  const cut = Math.min(replaced, lowestCut(persist));
-  if (cut <= s.lastIndex) {
-    checkAppendOnly(scene, s, n, cut);
-    checkTruncation(scene, id, s, cut, Math.max(s.currentTerm, n.currentTerm), 'log');
-  }
-  return checkLogMatching(scene, id, log, thorough ? 1 : Math.min(cut, appended)) || cut <= s.configIndex;
-}
-
-function lowestCut(persist: readonly DiskWrite[]): LogIndex {
-  let lowest = Infinity;
-  for (const { truncateFrom } of persist) {
-    if (truncateFrom !== null && truncateFrom < lowest) lowest = truncateFrom;
-  }
-  return lowest;
-}
-
-function lowestAppended(persist: readonly DiskWrite[]): LogIndex {
-  let lowest = Infinity;
-  for (const { append } of persist) lowest = Math.min(lowest, append[0]?.index ?? Infinity);
-  return lowest;
-}
-
-/** Something on disk may have changed from `s`, which is brought up to date. */
-function stepDisk(scene: Scene, at: number, s: Shadow, o: ObservedNode): void {
-  const { ghost, thorough } = scene;
-  const { disk, id } = o;
-  const { log } = disk;
-  checkDiskMonotone(scene, s, id, disk);
-  if (disk.votedFor !== null) bindVote(scene, at, disk.currentTerm, disk.votedFor, 'disk');
-  const old = { lastIndex: s.diskLastIndex, lastTerm: s.diskLastTerm, log: s.diskLog, snapshotIndex: s.diskSnapshotIndex, commitIndex: 0 };
-  const replaced = firstReplaced(ghost, log, old, thorough ? 0 : Infinity);
-  const lost = replaced <= s.diskLastIndex;
-  if (lost) checkTruncation(scene, id, old, replaced, Math.max(s.diskTerm, disk.currentTerm), 'disk');
-  checkLogMatching(scene, id, log, thorough ? 1 : replaced);
-  if (log.snapshotIndex !== s.diskSnapshotIndex && disk.snapshot !== o.node?.snapshot) {
-    checkSnapshot(scene, id, log, disk.snapshot);
-  }
-  noteDisk(s, disk, ghost.kept(log));
-  if (lost) checkLeadersOf(scene, at);
-}
 
 export interface CheckerOptions {
   /** Compare whole logs after every event, and the dicts too. For tests. */
@@ -353,4 +211,146 @@ class RunChecker implements Checker, Scene {
     copy.#dicts = new Map(this.#dicts);
     return copy;
   }
+}
+
+// What thorough mode compares besides whole logs: too slow to run with a simulation, so it proves the quick way in tests.
+
+/** A dict as it was at some lastApplied, and whose it was. */
+export interface SeenDict {
+  readonly node: NodeId;
+  readonly text: string;
+}
+
+/** Every leader against every commit, every leader's match, all that `n` committed, and its dict against the others' at the same index. */
+function checkThoroughly(scene: Scene, n: SeenNode | null, dicts: Map<LogIndex, SeenDict>): void {
+  checkEveryLeader(scene);
+  for (let peer = 0; peer < scene.ids.length; peer += 1) checkLeadersOf(scene, peer);
+  if (n === null) return;
+  checkAllCommitted(scene, n);
+  checkDict(scene, n, dicts);
+}
+
+function checkAllCommitted(scene: Scene, n: SeenNode): void {
+  for (let index = n.log.snapshotIndex + 1; index <= n.commitIndex; index += 1) {
+    const entry = entryAt(n.log, index);
+    const committed = scene.ghost.committed.get(index);
+    if (entry === undefined || committed === undefined) return;
+    if (sameEntry(entry, committed.entry)) continue;
+    scene.report(
+      'State Machine Safety',
+      { kind: 'commitsOther', node: n.id, entry, other: committed.node, otherEntry: committed.entry, commitTerm: committed.commitTerm },
+      [...new Set([committed.node, n.id])],
+      index,
+    );
+    return;
+  }
+}
+
+function checkDict(scene: Scene, n: SeenNode, dicts: Map<LogIndex, SeenDict>): void {
+  const text = JSON.stringify([...n.dict].sort(([a], [b]) => (a < b ? -1 : 1)));
+  const before = dicts.get(n.lastApplied);
+  if (before === undefined) dicts.set(n.lastApplied, { node: n.id, text });
+  else if (before.text !== text) {
+    scene.report(
+      'State Machine Safety',
+      { kind: 'dictsDiffer', node: n.id, lastApplied: n.lastApplied, dict: text, other: before.node, otherDict: before.text },
+      [before.node, n.id],
+      n.lastApplied,
+    );
+  }
+}
+
+// The order in which one step of one node is judged: the log first, as the rest builds on it.
+
+/** A process has started: it is judged as a step from what its disk held. */
+function stepStart(scene: Scene, at: number, s: Shadow, n: SeenNode, event: TraceEvent | null): void {
+  noteStart(s);
+  stepMemory(scene, at, s, n, event);
+}
+
+/** Something in memory may have changed from `s`, which is brought up to date. */
+function stepMemory(scene: Scene, at: number, s: Shadow, n: SeenNode, event: TraceEvent | null): void {
+  const compacted = n.log.snapshotIndex !== s.snapshotIndex;
+  const restored = (compacted && installs(event)) || isStart(s);
+  const configures = checkLog(scene, s, n, event === null ? NO_WRITES : event.persist);
+  checkMonotone(scene, s, n);
+  checkOrder(scene, n);
+  if (isStart(s) || n.currentTerm !== s.currentTerm || n.votedFor !== s.votedFor || n.role !== s.role) {
+    checkVoteInMemory(scene, at, s, n);
+    if (event !== null && !isStart(s)) checkPreVote(scene, s, n, event);
+    if (n.role !== s.role || n.currentTerm !== s.currentTerm) s.match.fill(0);
+    if (checkLeadership(scene, s, n)) checkElected(scene, n);
+  }
+  if (n.commitIndex > s.commitIndex) {
+    checkCommitRule(scene, s, n);
+    checkCommitted(scene, s, n, restored);
+  }
+  if (compacted) checkSnapshot(scene, n.id, n.log, n.snapshot);
+  if (restored) checkRestored(scene, n);
+  if (n.lastApplied !== s.lastApplied) {
+    checkApplied(scene, s, n, event);
+    if (n.lastApplied > s.lastApplied) checkEffects(scene, n, Math.max(s.lastApplied, restored ? n.log.snapshotIndex : 0));
+  }
+  if (configures || compacted || n.configIndex !== s.configIndex || n.config !== s.config) checkConfigurations(scene, s, n);
+  noteMemory(s, n, scene.ghost.kept(n.log));
+}
+
+/** Before its first step a process goes by no configuration. */
+function isStart(s: Shadow): boolean {
+  return s.config === null;
+}
+
+/** Does the node take a snapshot over, rather than take one of its own state? */
+function installs(event: TraceEvent | null): boolean {
+  return event?.kind === 'deliver' && event.message?.message.type === 'InstallSnapshot';
+}
+
+const NO_WRITES: readonly DiskWrite[] = [];
+
+/** True when a configuration may have come into the log, or gone from it. */
+function checkLog(scene: Scene, s: Shadow, n: SeenNode, persist: readonly DiskWrite[]): boolean {
+  const { ghost, thorough } = scene;
+  const { log, id } = n;
+  const appended = lowestAppended(persist);
+  const replaced = firstReplaced(ghost, log, s, thorough ? 0 : appended);
+  // A cut that was filled up again with the same entries shows only in what went to the disk.
+  const cut = Math.min(replaced, lowestCut(persist));
+  if (cut <= s.lastIndex) {
+    checkAppendOnly(scene, s, n, cut);
+    checkTruncation(scene, id, s, cut, Math.max(s.currentTerm, n.currentTerm), 'log');
+  }
+  return checkLogMatching(scene, id, log, thorough ? 1 : Math.min(cut, appended)) || cut <= s.configIndex;
+}
+
+function lowestCut(persist: readonly DiskWrite[]): LogIndex {
+  let lowest = Infinity;
+  for (const { truncateFrom } of persist) {
+    if (truncateFrom !== null && truncateFrom < lowest) lowest = truncateFrom;
+  }
+  return lowest;
+}
+
+function lowestAppended(persist: readonly DiskWrite[]): LogIndex {
+  let lowest = Infinity;
+  for (const { append } of persist) lowest = Math.min(lowest, append[0]?.index ?? Infinity);
+  return lowest;
+}
+
+/** Something on disk may have changed from `s`, which is brought up to date. */
+function stepDisk(scene: Scene, at: number, s: Shadow, o: ObservedNode): void {
+  const { ghost, thorough } = scene;
+  const { disk, id } = o;
+  const { log } = disk;
+  checkDiskMonotone(scene, s, id, disk);
+  if (disk.votedFor !== null) bindVote(scene, at, disk.currentTerm, disk.votedFor, 'disk');
+  const old = { lastIndex: s.diskLastIndex, lastTerm: s.diskLastTerm, log: s.diskLog, snapshotIndex: s.diskSnapshotIndex, commitIndex: 0 };
+  const replaced = firstReplaced(ghost, log, old, thorough ? 0 : Infinity);
+  const lost = replaced <= s.diskLastIndex;
+  if (lost) checkTruncation(scene, id, old, replaced, Math.max(s.diskTerm, disk.currentTerm), 'disk');
+  checkLogMatching(scene, id, log, thorough ? 1 : replaced);
+  if (log.snapshotIndex !== s.diskSnapshotIndex && disk.snapshot !== o.node?.snapshot) {
+    checkSnapshot(scene, id, log, disk.snapshot);
+  }
+  noteDisk(s, disk, ghost.kept(log));
+  if (lost) checkLeadersOf(scene, at);
 }

@@ -3,8 +3,7 @@
 import type { LogIndex, NodeId, Term } from '../raft/types.ts';
 import type { ObservedNode } from '../trace/event.ts';
 
-// * Reading a log from outside. The protocol's own lookups are not used on
-// purpose: a mistake in them must not hide itself.
+// Reading a log from outside. The protocol's own lookups are not used on purpose: a mistake in them must not hide itself.
 
 export type SeenNode = NonNullable<ObservedNode['node']>;
 export type SeenDisk = ObservedNode['disk'];

@@ -1,4 +1,4 @@
-// * `npm run documents`: hostile scenario documents, read and run. Nothing but a
+// `npm run documents`: hostile scenario documents, read and run. Nothing but a
 // short sentence may come of a bad one, and nothing of a long one may be such
 // that it can't be called off.
 

@@ -19,88 +19,11 @@ import { type NamedFile, unpack } from '../session/foreign/archives.ts';
 import { decodeBytes } from '../session/foreign/decodeBytes.ts';
 import { type LogRange, rangeIn, readable, textOfTime, type TooMuch, wholeOf } from '../session/foreign/fileRanges.ts';
 import { lookAt, type LookedAt, take } from '../session/foreign/sources.ts';
-import { importers, importers as words, reading } from '../words/en/importerWords.ts';
+import { importers as words, importers, reading } from '../words/en/importerWords.ts';
 import { lostLeader as leaderWords } from '../words/en/lostLeader.ts';
 import { filesBelow, fileSlices } from './fileSlices.ts';
 import type { Terminal } from './scenarioProgram.ts';
 import { callersFile, callOf } from './terminal.ts';
-
-// What `judge` says of lost leaders: `"why"` in its JSON, and the same in words.
-
-/** More changes than this are grouped by cause. */
-const LISTED_MAX = 8;
-
-function whyJson(trace: ForeignTrace): object {
-  const main = mainReport(trace.why);
-  return {
-    cause: main?.changes[main.main]?.cause ?? 'none',
-    ...(main === undefined ? {} : { says: leaderWords.headline(main) }),
-    changes: trace.why.flatMap((report) => report.changes.map((change) => changeJson(trace, report, change))),
-  };
-}
-
-function changeJson(trace: ForeignTrace, report: LeaderReport, change: LeaderChange): object {
-  const { from, to, withoutLeaderMs, cause, certain, wanted, went, wasnt } = change;
-  const labelOf = (member: string | null): string | null => report.members.find(({ name }) => name === member)?.label ?? member;
-  return {
-    ...(trace.clusters.length > 1 ? { cluster: trace.clusters[report.cluster]?.title ?? null } : {}),
-    at: timeOf(report, change),
-    from: labelOf(from),
-    to: labelOf(to),
-    withoutLeaderMs,
-    cause,
-    certain,
-    wanted,
-    evidence: placesOf(trace, [...went, ...wasnt]),
-  };
-}
-
-function timeOf({ isTimed }: LeaderReport, { at }: LeaderChange): string | number | null {
-  if (!isTimed) return null;
-  return clockOf(at) === 'date' ? new Date(at).toJSON() : clockOf(at) === 'day' ? new Date(at).toJSON().slice(11, -1) : at;
-}
-
-function placesOf(trace: ForeignTrace, statements: readonly LogStatement[]): string[] {
-  return [...new Set(statements.flatMap(({ lines }) => lines.map((line) => importers.place(trace, line))))];
-}
-
-/** The proof comes first and the answer last, where a terminal leaves it in sight. */
-function whyLines(trace: ForeignTrace): string[] {
-  const report = mainReport(trace.why);
-  if (report === undefined) return [];
-  const change = report.changes[report.main];
-  const section = (title: string, lines: readonly string[]): string[] =>
-    lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)];
-  const told = (statements: readonly LogStatement[]): string[] =>
-    statements.map((each) => `${leaderWords.statement(each)}${each.count === 0 ? '' : ` (${placesOf(trace, [each]).join(', ')})`}`);
-  const open = leaderWords.open(report, change);
-  const title = trace.why.length > 1 ? trace.clusters[report.cluster]?.title : null;
-  return [
-    ...(report.clocksApartMs === null ? [] : [leaderWords.clocksApart(report.clocksApartMs)]),
-    ...section(leaderWords.table.label, report.changes.length > 1 ? changeRows(report) : []),
-    ...section(leaderWords.sections.went, told(change?.went ?? [])),
-    ...section(leaderWords.sections.wasnt, told(change?.wasnt ?? [])),
-    ...section(
-      leaderWords.sections.close,
-      report.closeCalls.length === 0 ? [] : [leaderWords.closeness(report), ...told(report.closeCalls)],
-    ),
-    ...section(leaderWords.sections.looked, told(report.remarks)),
-    ...section(
-      leaderWords.sections.open,
-      [open?.text ?? '', open?.command === undefined ? '' : `$ ${open.command}`, leaderWords.absent(report)].filter((line) => line !== ''),
-    ),
-    `${typeof title === 'string' ? `${printable(title, 60)}: ` : ''}${leaderWords.headline(report)} ${leaderWords.summary(report)}`.trim(),
-  ];
-}
-
-function changeRows(report: LeaderReport): string[] {
-  const { changes } = report;
-  if (changes.length <= LISTED_MAX)
-    return changes.map(
-      (change) => `${timeOf(report, change) ?? ''}  ${leaderWords.fromTo(change)}  ${leaderWords.why(change)} (${leaderWords.gap(change)})`,
-    );
-  return changesByCause(changes).map(leaderWords.group);
-}
 
 const USAGE = `usage: ${callOf('judge')} [--format FORMAT | --expression EXPRESSION] [--from WHEN] [--to WHEN] FILE…
 
@@ -281,4 +204,81 @@ function linesOf(trace: ForeignTrace, found: Extract<CheckVerdict, { result: 'vi
     .flatMap((id) => trace.operations[id] ?? [])
     .flatMap(({ asked, answered }) => [asked, answered ?? asked])
     .map((at) => words.place(trace, at));
+}
+
+// What `judge` says of lost leaders: `"why"` in its JSON, and the same in words.
+
+/** More changes than this are grouped by cause. */
+const LISTED_MAX = 8;
+
+function whyJson(trace: ForeignTrace): object {
+  const main = mainReport(trace.why);
+  return {
+    cause: main?.changes[main.main]?.cause ?? 'none',
+    ...(main === undefined ? {} : { says: leaderWords.headline(main) }),
+    changes: trace.why.flatMap((report) => report.changes.map((change) => changeJson(trace, report, change))),
+  };
+}
+
+function changeJson(trace: ForeignTrace, report: LeaderReport, change: LeaderChange): object {
+  const { from, to, withoutLeaderMs, cause, certain, wanted, went, wasnt } = change;
+  const labelOf = (member: string | null): string | null => report.members.find(({ name }) => name === member)?.label ?? member;
+  return {
+    ...(trace.clusters.length > 1 ? { cluster: trace.clusters[report.cluster]?.title ?? null } : {}),
+    at: timeOf(report, change),
+    from: labelOf(from),
+    to: labelOf(to),
+    withoutLeaderMs,
+    cause,
+    certain,
+    wanted,
+    evidence: placesOf(trace, [...went, ...wasnt]),
+  };
+}
+
+function timeOf({ isTimed }: LeaderReport, { at }: LeaderChange): string | number | null {
+  if (!isTimed) return null;
+  return clockOf(at) === 'date' ? new Date(at).toJSON() : clockOf(at) === 'day' ? new Date(at).toJSON().slice(11, -1) : at;
+}
+
+function placesOf(trace: ForeignTrace, statements: readonly LogStatement[]): string[] {
+  return [...new Set(statements.flatMap(({ lines }) => lines.map((line) => importers.place(trace, line))))];
+}
+
+/** The proof comes first and the answer last, where a terminal leaves it in sight. */
+function whyLines(trace: ForeignTrace): string[] {
+  const report = mainReport(trace.why);
+  if (report === undefined) return [];
+  const change = report.changes[report.main];
+  const section = (title: string, lines: readonly string[]): string[] =>
+    lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)];
+  const told = (statements: readonly LogStatement[]): string[] =>
+    statements.map((each) => `${leaderWords.statement(each)}${each.count === 0 ? '' : ` (${placesOf(trace, [each]).join(', ')})`}`);
+  const open = leaderWords.open(report, change);
+  const title = trace.why.length > 1 ? trace.clusters[report.cluster]?.title : null;
+  return [
+    ...(report.clocksApartMs === null ? [] : [leaderWords.clocksApart(report.clocksApartMs)]),
+    ...section(leaderWords.table.label, report.changes.length > 1 ? changeRows(report) : []),
+    ...section(leaderWords.sections.went, told(change?.went ?? [])),
+    ...section(leaderWords.sections.wasnt, told(change?.wasnt ?? [])),
+    ...section(
+      leaderWords.sections.close,
+      report.closeCalls.length === 0 ? [] : [leaderWords.closeness(report), ...told(report.closeCalls)],
+    ),
+    ...section(leaderWords.sections.looked, told(report.remarks)),
+    ...section(
+      leaderWords.sections.open,
+      [open?.text ?? '', open?.command === undefined ? '' : `$ ${open.command}`, leaderWords.absent(report)].filter((line) => line !== ''),
+    ),
+    `${typeof title === 'string' ? `${printable(title, 60)}: ` : ''}${leaderWords.headline(report)} ${leaderWords.summary(report)}`.trim(),
+  ];
+}
+
+function changeRows(report: LeaderReport): string[] {
+  const { changes } = report;
+  if (changes.length <= LISTED_MAX)
+    return changes.map(
+      (change) => `${timeOf(report, change) ?? ''}  ${leaderWords.fromTo(change)}  ${leaderWords.why(change)} (${leaderWords.gap(change)})`,
+    );
+  return changesByCause(changes).map(leaderWords.group);
 }

@@ -18,33 +18,6 @@ import { plain } from '../words/text.ts';
 import { allPieces, CalledOff, callersFile, callOf, Misuse, type Pace } from './terminal.ts';
 import { openTrace, printJson, type TraceFile } from './traceFile.ts';
 
-// What a scenario's outcome comes to, in lines for standard error.
-
-/** Most characters of a line. What is violated is told in full, but for keys and values of thousands of characters. */
-const LINE_MAX = 1500;
-
-export function reportLines({ steps }: Scenario, { reports, state }: ScenarioOutcome): string[] {
-  const lines = reports.flatMap((report) => stepLines(report, steps.length));
-  for (const { property, time, event, detail } of state.violations) {
-    lines.push(`violated: ${property}, at ${time} ms in event ${event}: ${detail}`);
-  }
-  return lines.map((line) => printable(line, LINE_MAX));
-}
-
-function stepLines(report: StepReport, steps: number): string[] {
-  const place = `step ${report.step} of ${steps} (steps[${report.step - 1}])`;
-  switch (report.kind) {
-    case 'mismatch':
-      return report.differences.map(({ path, expected, got }) => `${place}: ${path}: expected ${expected}, got ${got}`);
-    case 'failed':
-      return [`${place} ${plain(stepFault(report.reason))}`];
-    case 'broken':
-      return [`${report.node} stopped by itself: ${report.reason}`];
-    case 'idle':
-      return [`note: ${place} had nothing to do: ${wording.idle(report.reason)}`];
-  }
-}
-
 const USAGE = `usage: ${callOf('scenario')} FILE [--trace OUT.ndjson] [--full] [--schedule OUT.json] [--event N]
 
   FILE     a scenario document; - reads standard input
@@ -193,4 +166,31 @@ function openTraceAt(file: string, full: boolean): TraceFile {
 
 function sentenceOf(error: unknown): string {
   return printable(error instanceof Error ? error.message : String(error), 2 * NAME_SHOWN);
+}
+
+// What a scenario's outcome comes to, in lines for standard error.
+
+/** Most characters of a line. What is violated is told in full, but for keys and values of thousands of characters. */
+const LINE_MAX = 1500;
+
+export function reportLines({ steps }: Scenario, { reports, state }: ScenarioOutcome): string[] {
+  const lines = reports.flatMap((report) => stepLines(report, steps.length));
+  for (const { property, time, event, detail } of state.violations) {
+    lines.push(`violated: ${property}, at ${time} ms in event ${event}: ${detail}`);
+  }
+  return lines.map((line) => printable(line, LINE_MAX));
+}
+
+function stepLines(report: StepReport, steps: number): string[] {
+  const place = `step ${report.step} of ${steps} (steps[${report.step - 1}])`;
+  switch (report.kind) {
+    case 'mismatch':
+      return report.differences.map(({ path, expected, got }) => `${place}: ${path}: expected ${expected}, got ${got}`);
+    case 'failed':
+      return [`${place} ${plain(stepFault(report.reason))}`];
+    case 'broken':
+      return [`${report.node} stopped by itself: ${report.reason}`];
+    case 'idle':
+      return [`note: ${place} had nothing to do: ${wording.idle(report.reason)}`];
+  }
 }

@@ -10,8 +10,50 @@ import type { MessageId } from '../trace/names.ts';
 import { RUN_VERSION, type RunSetup } from '../trace/run.ts';
 import type { NodeState } from '../trace/scenario.ts';
 
-// * What one line of a full trace says: the event, and everything that somebody
-// who has only the text needs to check it. docs/trace-format.md is its contract.
+export interface TraceFile {
+  /** Says what the run begins with. To be called once, before its first event. */
+  begin(simulation: Simulation): void;
+  add(event: TraceEvent): void;
+  /** Writes what is left. */
+  close(): void;
+}
+
+const BUFFERED = 1 << 20;
+
+/** Starts `file` anew. Its first line says the format. With `withStates`, that is a line for the start, and all have `nodes` and `inFlight`. @throws when it can't be written */
+export function openTrace(file: string, withStates: boolean): TraceFile {
+  const handle = openSync(file, 'w');
+  let full: { readonly lines: TraceLines; readonly simulation: Simulation } | null = null;
+  let buffer = '';
+  const flush = (): void => {
+    const bytes = Buffer.from(buffer);
+    for (let at = 0; at < bytes.length;) at += writeSync(handle, bytes, at);
+    buffer = '';
+  };
+  const write = (line: unknown): void => {
+    const ids = full === null ? [] : full.simulation.observed.map(({ id }) => id);
+    buffer += `${printJson(line, ids)}\n`;
+    if (buffer.length > BUFFERED) flush();
+  };
+  return {
+    begin(simulation) {
+      if (!withStates) return;
+      full = { lines: new TraceLines(simulation), simulation };
+      write(full.lines.start());
+    },
+    add(event) {
+      if (full !== null) write(full.lines.of(event));
+      else write(event.id === 1 ? { ...event, format: TRACE_FORMAT } : event);
+    },
+    close() {
+      flush();
+      closeSync(handle);
+    },
+  };
+}
+
+// What one line of a full trace says: the event, and everything that somebody who has only the text needs to check it.
+// docs/trace-format.md is its contract.
 
 /** Raised when a field changes its meaning or goes; a new field doesn't raise it. */
 const TRACE_FORMAT = 2;
@@ -209,46 +251,4 @@ function enclosed(brackets: string, parts: readonly string[], { indent }: JsonSt
 
 function inOrder(keys: readonly string[], ids: readonly NodeId[]): string[] {
   return [...ids.filter((id) => keys.includes(id)), ...keys.filter((key) => !ids.includes(key))];
-}
-
-export interface TraceFile {
-  /** Says what the run begins with. To be called once, before its first event. */
-  begin(simulation: Simulation): void;
-  add(event: TraceEvent): void;
-  /** Writes what is left. */
-  close(): void;
-}
-
-const BUFFERED = 1 << 20;
-
-/** Starts `file` anew. Its first line says the format. With `withStates`, that is a line for the start, and all have `nodes` and `inFlight`. @throws when it can't be written */
-export function openTrace(file: string, withStates: boolean): TraceFile {
-  const handle = openSync(file, 'w');
-  let full: { readonly lines: TraceLines; readonly simulation: Simulation } | null = null;
-  let buffer = '';
-  const flush = (): void => {
-    const bytes = Buffer.from(buffer);
-    for (let at = 0; at < bytes.length;) at += writeSync(handle, bytes, at);
-    buffer = '';
-  };
-  const write = (line: unknown): void => {
-    const ids = full === null ? [] : full.simulation.observed.map(({ id }) => id);
-    buffer += `${printJson(line, ids)}\n`;
-    if (buffer.length > BUFFERED) flush();
-  };
-  return {
-    begin(simulation) {
-      if (!withStates) return;
-      full = { lines: new TraceLines(simulation), simulation };
-      write(full.lines.start());
-    },
-    add(event) {
-      if (full !== null) write(full.lines.of(event));
-      else write(event.id === 1 ? { ...event, format: TRACE_FORMAT } : event);
-    },
-    close() {
-      flush();
-      closeSync(handle);
-    },
-  };
 }

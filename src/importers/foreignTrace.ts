@@ -1,4 +1,4 @@
-// * A foreign trace: what the log of another system tells of its cluster, as
+// A foreign trace: what the log of another system tells of its cluster, as
 // plain data that survives structured cloning. It is an observation, no run:
 // what no line says is null or absent, and never guessed. Everything keeps the
 // line that said it, so that a mark can show its line and a line its mark.
@@ -11,33 +11,6 @@ import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
 import type { Clock, FormatId, LineRef, LogMs } from './stamps.ts';
 import type { Trouble } from './trouble.ts';
 import type { LeaderReport } from './why/leaderReport.ts';
-
-// What clients asked and heard, as logs of other systems tell it.
-
-export type ClientCall =
-  | { readonly of: 'register'; readonly call: RegisterCall }
-  | { readonly of: 'dict'; readonly call: DictCall }
-  /** Something that no model here knows: shown, and not judged. */
-  | { readonly of: 'unread'; readonly words: string };
-
-export interface Instant extends LineRef {
-  readonly time: LogMs | null;
-}
-
-export interface ForeignOperation {
-  /** Jepsen's process: one client that does one thing at a time. */
-  readonly client: string;
-  /** What it is about; empty where there is only one thing. */
-  readonly key: string;
-  readonly what: ClientCall;
-  readonly asked: Instant;
-  /** null: no line tells of an answer. */
-  readonly answered: Instant | null;
-  /** `refused`: it took no effect; `unknown`: it may have, at any time from `asked` on. */
-  readonly outcome: 'ok' | 'refused' | 'unknown';
-  /** Of `ok`: what it was told. */
-  readonly answer: CallAnswer;
-}
 
 export interface ForeignFile {
   readonly name: string;
@@ -192,4 +165,31 @@ export interface ForeignTrace {
   readonly troubles: readonly Trouble[];
   /** Why leaders changed, for each cluster. */
   readonly why: readonly LeaderReport[];
+}
+
+// What clients asked and heard, as logs of other systems tell it.
+
+export type ClientCall =
+  | { readonly of: 'register'; readonly call: RegisterCall }
+  | { readonly of: 'dict'; readonly call: DictCall }
+  /** Something that no model here knows: shown, and not judged. */
+  | { readonly of: 'unread'; readonly words: string };
+
+export interface Instant extends LineRef {
+  readonly time: LogMs | null;
+}
+
+export interface ForeignOperation {
+  /** Jepsen's process: one client that does one thing at a time. */
+  readonly client: string;
+  /** What it is about; empty where there is only one thing. */
+  readonly key: string;
+  readonly what: ClientCall;
+  readonly asked: Instant;
+  /** null: no line tells of an answer. */
+  readonly answered: Instant | null;
+  /** `refused`: it took no effect; `unknown`: it may have, at any time from `asked` on. */
+  readonly outcome: 'ok' | 'refused' | 'unknown';
+  /** Of `ok`: what it was told. */
+  readonly answer: CallAnswer;
 }

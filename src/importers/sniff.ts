@@ -13,10 +13,6 @@ import type { LogFormat } from './recorder.ts';
 import type { FormatId } from './stamps.ts';
 import { columnsOf, unwrap } from './wrappers/unwrap.ts';
 
-// Every format that can be read, the most particular first: a line belongs to the first whose sign it has.
-
-export const formats: readonly LogFormat[] = [raftLine, playground, etcdTla, jepsen, hashicorp, lab, etcd];
-
 export interface Recognised {
   readonly format: FormatId;
   /** The line that gave it away, without its wrapper, and which of its characters did. */
@@ -68,3 +64,7 @@ export function recognise(bytes: Uint8Array, decode: Decode): Recognised | null 
   const [{ id }, { line, text, from, to }] = best;
   return { format: id, line, text, from, to, also: second === undefined ? null : { format: second[0].id, line: second[1].line } };
 }
+
+// Every format that can be read, the most particular first: a line belongs to the first whose sign it has.
+
+export const formats: readonly LogFormat[] = [raftLine, playground, etcdTla, jepsen, hashicorp, lab, etcd];

@@ -1,21 +1,5 @@
 // Where something stands in the logs and when: places of lines, and times as logs write them.
 
-// Where something stands in the logs: in which text, on which line, when.
-
-export type FormatId = 'playground' | 'raftLine' | 'etcd' | 'etcdTla' | 'hashicorp' | 'lab' | 'jepsen' | 'expression';
-
-/** Milliseconds: since 1970 where lines carry dates (read as UTC where no zone stands), else since the clock of the log began. */
-export type LogMs = number;
-
-/** A line of a text. */
-export interface LineRef {
-  readonly file: number;
-  /** From 1. */
-  readonly line: number;
-}
-
-// Times as logs write them.
-
 export interface Stamp {
   readonly ms: LogMs;
   /** What two such stamps have to be apart to tell which was earlier, in ms. */
@@ -115,4 +99,18 @@ function daysSince1970(year: number, month: number, day: number): number {
   const y = month <= 2 ? year - 1 : year;
   const dayOfYear = Math.floor((153 * (month > 2 ? month - 3 : month + 9) + 2) / 5) + day - 1;
   return y * 365 + Math.floor(y / 4) - Math.floor(y / 100) + Math.floor(y / 400) + dayOfYear - 719_468;
+}
+
+// Where something stands in the logs: in which text, on which line, when.
+
+export type FormatId = 'playground' | 'raftLine' | 'etcd' | 'etcdTla' | 'hashicorp' | 'lab' | 'jepsen' | 'expression';
+
+/** Milliseconds: since 1970 where lines carry dates (read as UTC where no zone stands), else since the clock of the log began. */
+export type LogMs = number;
+
+/** A line of a text. */
+export interface LineRef {
+  readonly file: number;
+  /** From 1. */
+  readonly line: number;
 }

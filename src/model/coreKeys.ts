@@ -1,4 +1,4 @@
-// * When two states of a real node, or two messages, are the same for the
+// When two states of a real node, or two messages, are the same for the
 // search: when everything that decides what happens next is the same. What
 // stands beside that (clocks, random numbers, names of requests and writes,
 // counters of rounds, what only clients are told) is left out, and listed in
@@ -10,21 +10,6 @@ import type { DiskWrite } from '../raft/contract.ts';
 import type { Message, MessageType } from '../raft/messages.ts';
 import type { DurableState, RaftNode } from '../raft/state.ts';
 import type { Entry, Log } from '../raft/types.ts';
-
-// A node of the real core in the search, with its disk.
-
-/** A write that is handed out and not durable, with what may leave only when it is. */
-export interface WaitingWrite {
-  readonly write: DiskWrite;
-  readonly gated: readonly Message[];
-}
-
-/** A node of the real core with its disk. Nothing in it is changed once it is made: a step works on a copy. */
-export interface CoreNode {
-  readonly memory: Readonly<RaftNode>;
-  readonly disk: DurableState;
-  readonly writes: readonly WaitingWrite[];
-}
 
 /** Fields that decide what a node does. */
 export const decisive: readonly (keyof RaftNode)[] = [
@@ -138,4 +123,19 @@ function logKey({ snapshotIndex, entries }: Log): string {
 
 function entriesKey(entries: readonly Entry[]): string {
   return entries.map(({ index, term, command }) => `${index}.${term}${JSON.stringify(command)}`).join();
+}
+
+// A node of the real core in the search, with its disk.
+
+/** A write that is handed out and not durable, with what may leave only when it is. */
+export interface WaitingWrite {
+  readonly write: DiskWrite;
+  readonly gated: readonly Message[];
+}
+
+/** A node of the real core with its disk. Nothing in it is changed once it is made: a step works on a copy. */
+export interface CoreNode {
+  readonly memory: Readonly<RaftNode>;
+  readonly disk: DurableState;
+  readonly writes: readonly WaitingWrite[];
 }

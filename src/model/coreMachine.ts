@@ -1,4 +1,4 @@
-// * The real core as the search wants it: `step` of src/raft/node.ts, a disk,
+// The real core as the search wants it: `step` of src/raft/node.ts, a disk,
 // and nothing else. Time stands still and timers fire whenever the search
 // likes, so every order of events that any timing could bring about is there.
 
@@ -25,65 +25,6 @@ import {
   type Spent,
 } from './machine.ts';
 import type { ModelBounds } from './modelMachine.ts';
-
-// How the invariants see a real node and its messages, and how either is renamed.
-
-/** The place of the node with this name. */
-function indexOfId(id: NodeId): NodeIndex {
-  return Number(id.slice(1)) - 1;
-}
-
-export function coreNodeView({ memory, disk }: CoreNode): ModelNodeView {
-  const { id, role, currentTerm, votedFor, log, commitIndex, progress, durableIndex, config } = memory;
-  return {
-    place: indexOfId(id),
-    role: role === 'leader' || role === 'candidate' ? role : 'follower',
-    term: currentTerm,
-    votedFor: votedFor === null ? null : indexOfId(votedFor),
-    log: seenLog(log),
-    commitIndex,
-    match: role === 'leader' ? config.voters.map((_, place) => progress[nameOf(place)]?.matchIndex ?? durableIndex) : null,
-    disk: {
-      term: disk.currentTerm,
-      votedFor: disk.votedFor === null ? null : indexOfId(disk.votedFor),
-      log: seenLog(disk.log),
-    },
-  };
-}
-
-export function coreMessageView(message: Message): ModelMessageView {
-  const view = { from: indexOfId(message.from), to: indexOfId(message.to), term: message.term, match: 0 };
-  switch (message.type) {
-    case 'RequestVote':
-      return { ...view, says: 'asks' };
-    case 'RequestVoteReply':
-      return { ...view, says: message.voteGranted ? 'grants' : 'nothing' };
-    case 'AppendEntries':
-      return { ...view, says: 'leads' };
-    case 'AppendEntriesReply':
-      return { ...view, says: message.success ? 'holds' : 'nothing', match: message.matchIndex };
-    default:
-      return { ...view, says: 'nothing' };
-  }
-}
-
-/** The entries as texts to compare; nothing is compacted within the bounds. */
-export function seenLog({ entries }: Log): ModelEntry[] {
-  return entries.map(({ term, command }) => ({ term, command: JSON.stringify(command) }));
-}
-
-/** A copy in which every node's name is another one's, wherever it stands, in keys and in values. */
-function renameIds<T>(value: T, renaming: Renaming): T {
-  const name = (text: string): string => (/^S[1-9]$/.test(text) ? nameOf(renaming[indexOfId(text)] ?? indexOfId(text)) : text);
-  const walk = (part: unknown): unknown => {
-    if (typeof part === 'string') return name(part);
-    if (typeof part !== 'object' || part === null) return part;
-    if (Array.isArray(part)) return part.map(walk);
-    if (part instanceof Map) return new Map([...part].map(([key, held]) => [walk(key), walk(held)]));
-    return Object.fromEntries(Object.entries(part).map(([key, held]) => [name(key), walk(held)]));
-  };
-  return walk(value) as T;
-}
 
 /** How far the search goes, and which core it drives. */
 export interface CoreBounds extends ModelBounds {
@@ -348,4 +289,63 @@ function saysOf(message: Message): string {
     default:
       return `receives ${type} of ${from}, term ${term}`;
   }
+}
+
+// How the invariants see a real node and its messages, and how either is renamed.
+
+/** The place of the node with this name. */
+function indexOfId(id: NodeId): NodeIndex {
+  return Number(id.slice(1)) - 1;
+}
+
+export function coreNodeView({ memory, disk }: CoreNode): ModelNodeView {
+  const { id, role, currentTerm, votedFor, log, commitIndex, progress, durableIndex, config } = memory;
+  return {
+    place: indexOfId(id),
+    role: role === 'leader' || role === 'candidate' ? role : 'follower',
+    term: currentTerm,
+    votedFor: votedFor === null ? null : indexOfId(votedFor),
+    log: seenLog(log),
+    commitIndex,
+    match: role === 'leader' ? config.voters.map((_, place) => progress[nameOf(place)]?.matchIndex ?? durableIndex) : null,
+    disk: {
+      term: disk.currentTerm,
+      votedFor: disk.votedFor === null ? null : indexOfId(disk.votedFor),
+      log: seenLog(disk.log),
+    },
+  };
+}
+
+export function coreMessageView(message: Message): ModelMessageView {
+  const view = { from: indexOfId(message.from), to: indexOfId(message.to), term: message.term, match: 0 };
+  switch (message.type) {
+    case 'RequestVote':
+      return { ...view, says: 'asks' };
+    case 'RequestVoteReply':
+      return { ...view, says: message.voteGranted ? 'grants' : 'nothing' };
+    case 'AppendEntries':
+      return { ...view, says: 'leads' };
+    case 'AppendEntriesReply':
+      return { ...view, says: message.success ? 'holds' : 'nothing', match: message.matchIndex };
+    default:
+      return { ...view, says: 'nothing' };
+  }
+}
+
+/** The entries as texts to compare; nothing is compacted within the bounds. */
+export function seenLog({ entries }: Log): ModelEntry[] {
+  return entries.map(({ term, command }) => ({ term, command: JSON.stringify(command) }));
+}
+
+/** A copy in which every node's name is another one's, wherever it stands, in keys and in values. */
+function renameIds<T>(value: T, renaming: Renaming): T {
+  const name = (text: string): string => (/^S[1-9]$/.test(text) ? nameOf(renaming[indexOfId(text)] ?? indexOfId(text)) : text);
+  const walk = (part: unknown): unknown => {
+    if (typeof part === 'string') return name(part);
+    if (typeof part !== 'object' || part === null) return part;
+    if (Array.isArray(part)) return part.map(walk);
+    if (part instanceof Map) return new Map([...part].map(([key, held]) => [walk(key), walk(held)]));
+    return Object.fromEntries(Object.entries(part).map(([key, held]) => [name(key), walk(held)]));
+  };
+  return walk(value) as T;
 }

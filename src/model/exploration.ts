@@ -15,14 +15,59 @@ import {
   modelMessageKey,
   type ModelNode,
   modelNodeKey,
-  modelRules,
   type ModelRules,
+  modelRules,
   ownActs,
   receive,
 } from './modelMachine.ts';
 import { search, type SearchLimits, type SearchResult } from './stateSearch.ts';
 
-// * Does every step of the real core have its counterpart in the abstract model?
+/** What `npm test` explores to its end: the bounds of the model, its own messages and more, disks that write at once. */
+export const testedBounds: CoreBounds = {
+  nodes: 3,
+  terms: 2,
+  entries: 2,
+  crashes: 1,
+  slowDisks: false,
+  noOp: false,
+  anyAppends: true,
+};
+
+export interface ExploreOptions extends SearchLimits {
+  /** Count states that differ only in names once; on unless told. */
+  readonly symmetry?: boolean;
+  /** Answer at once and forget what can't matter any more (clusterSpace.ts); on unless told. */
+  readonly reduced?: boolean;
+  /** Hold every step of the core against the model; on unless told, where disks write at once. */
+  readonly refine?: boolean;
+}
+
+export interface Explored extends SearchResult {
+  /** Different states of a single node. */
+  readonly nodeStates: number;
+  /** Different steps of a single node; each was taken by the machine once. */
+  readonly steps: number;
+}
+
+/** Drives the real core through everything within `bounds`. */
+export function exploreCore(bounds: CoreBounds, rules?: Rules, options: ExploreOptions = {}): Explored {
+  const { symmetry = true, reduced = true, refine = true } = options;
+  const space = new ClusterSpace(coreMachine(bounds, rules), {
+    symmetry,
+    reduced,
+    ...(refine && !bounds.slowDisks ? { onStep: (before, message, act) => unmatchedStep(bounds, before, message, act) } : {}),
+  });
+  return { ...search(space, options), nodeStates: space.nodeStates, steps: space.steps };
+}
+
+/** Drives the model through everything within `bounds`. */
+export function exploreModel(bounds: ModelBounds, rules?: ModelRules, options: ExploreOptions = {}): Explored {
+  const { symmetry = true, reduced = true } = options;
+  const space = new ClusterSpace(modelMachine(bounds, rules), { symmetry, reduced });
+  return { ...search(space, options), nodeStates: space.nodeStates, steps: space.steps };
+}
+
+// Does every step of the real core have its counterpart in the abstract model?
 // Each different step of a single node that a search meets is compared once:
 // the node before and after as the model sees it, and what was sent. The core
 // may do in one step what the model does in a few (count the last vote, lead,
@@ -91,49 +136,4 @@ function messageToModel(message: Message): ModelMessage {
     default:
       throw new Error(`the model has no ${message.type} of ${nameOf(from)}`);
   }
-}
-
-/** What `npm test` explores to its end: the bounds of the model, its own messages and more, disks that write at once. */
-export const testedBounds: CoreBounds = {
-  nodes: 3,
-  terms: 2,
-  entries: 2,
-  crashes: 1,
-  slowDisks: false,
-  noOp: false,
-  anyAppends: true,
-};
-
-export interface ExploreOptions extends SearchLimits {
-  /** Count states that differ only in names once; on unless told. */
-  readonly symmetry?: boolean;
-  /** Answer at once and forget what can't matter any more (clusterSpace.ts); on unless told. */
-  readonly reduced?: boolean;
-  /** Hold every step of the core against the model; on unless told, where disks write at once. */
-  readonly refine?: boolean;
-}
-
-export interface Explored extends SearchResult {
-  /** Different states of a single node. */
-  readonly nodeStates: number;
-  /** Different steps of a single node; each was taken by the machine once. */
-  readonly steps: number;
-}
-
-/** Drives the real core through everything within `bounds`. */
-export function exploreCore(bounds: CoreBounds, rules?: Rules, options: ExploreOptions = {}): Explored {
-  const { symmetry = true, reduced = true, refine = true } = options;
-  const space = new ClusterSpace(coreMachine(bounds, rules), {
-    symmetry,
-    reduced,
-    ...(refine && !bounds.slowDisks ? { onStep: (before, message, act) => unmatchedStep(bounds, before, message, act) } : {}),
-  });
-  return { ...search(space, options), nodeStates: space.nodeStates, steps: space.steps };
-}
-
-/** Drives the model through everything within `bounds`. */
-export function exploreModel(bounds: ModelBounds, rules?: ModelRules, options: ExploreOptions = {}): Explored {
-  const { symmetry = true, reduced = true } = options;
-  const space = new ClusterSpace(modelMachine(bounds, rules), { symmetry, reduced });
-  return { ...search(space, options), nodeStates: space.nodeStates, steps: space.steps };
 }

@@ -2,10 +2,9 @@
 
 import type { LogIndex, Term } from '../raft/types.ts';
 
-// * What the search needs of a node, be it the abstract one (modelMachine.ts) or the
-// real one (coreMachine.ts): what it may do by itself, what it does with a
-// message, and how it looks from outside. Nodes are numbered from 0 here and
-// called S1, S2, … where people read. Values are never changed once made.
+// What the search needs of a node, be it the abstract one (modelMachine.ts) or the real one (coreMachine.ts): what it may do by itself, what it
+// does with a message, and how it looks from outside. Nodes are numbered from 0 here and called S1, S2, … where people read. Values are
+// never changed once made.
 
 /** A node's place in the cluster, from 0. */
 export type NodeIndex = number;
@@ -90,7 +89,7 @@ export function nameOf(place: NodeIndex): string {
   return `S${place + 1}`;
 }
 
-// * The invariants of docs/raft.md that elections and replication can break, over
+// The invariants of docs/raft.md that elections and replication can break, over
 // views: the same for the model and the real core. Each function looks at as
 // little of a state as the invariant needs (one step, two logs, a log and what
 // is committed), so that its answer can be kept: a search meets the same pair

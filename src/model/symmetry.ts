@@ -3,86 +3,9 @@
 import { type ModelMessageView, type ModelNodeView, nameOf, type NodeIndex, type NodeMachine, type Renaming } from './machine.ts';
 import { Interner } from './numbering.ts';
 
-// * Invariant 2, One Vote, over a run: beside each node stands the candidate to
-// whom it is bound in the term on its disk. In a correct node that is what its
-// disk says, so remembering it makes no new states; a node that forgets its
-// vote can't hide it.
-
-/** A node's state, and the candidate that it has promised its vote of the term on its disk. */
-export interface Voter<Node> {
-  readonly value: Node;
-  readonly bound: NodeIndex | null;
-}
-
-/** To whom a node is bound after a step, `before` being the vote it was bound to; a sentence when that is two. */
-export function bindVote(
-  a: ModelNodeView,
-  before: NodeIndex | null,
-  b: ModelNodeView,
-  sent: readonly ModelMessageView[],
-): NodeIndex | null | string {
-  let bound = a.disk.term === b.disk.term ? before : null;
-  const given = sent.filter(({ term, says }) => term === b.disk.term && (says === 'grants' || says === 'asks'));
-  const votes = given.map(({ says, from, to }) => (says === 'grants' ? to : from));
-  if (b.disk.votedFor !== null) votes.push(b.disk.votedFor);
-  for (const vote of votes) {
-    if (bound !== null && bound !== vote) {
-      return `One Vote: ${nameOf(b.place)} voted for ${nameOf(bound)} and for ${nameOf(vote)} in term ${b.disk.term}`;
-    }
-    bound = vote;
-  }
-  return bound;
-}
-
-// * What has been sent to one node so far. A message is never taken out: it may
-// arrive at any later time, again and again, or never. So one set stands for
-// every delay, overtaking, loss and duplication there is, without a bound on
-// any of them; and sending the same message again changes nothing.
-
-export class Inboxes {
-  readonly #all = new Interner<Inbox>(({ messages }) => messages.join());
-  readonly #bundles = new Interner<readonly number[]>((messages) => messages.join());
-
-  /** The messages of `inbox`, by their numbers in rising order. */
-  messagesOf(inbox: number): readonly number[] {
-    return this.#all.get(inbox).messages;
-  }
-
-  /** The number of the inbox that holds `messages`. */
-  of(messages: readonly number[]): number {
-    return this.#all.numberOf({ messages: inOrder(messages), withBundle: new Map() });
-  }
-
-  /** The number under which some messages to one node are sent together. */
-  bundle(messages: readonly number[]): number {
-    return this.#bundles.numberOf(inOrder(messages));
-  }
-
-  /** The inbox that `inbox` becomes when `bundle` is sent. */
-  add(inbox: number, bundle: number): number {
-    const { withBundle, messages } = this.#all.get(inbox);
-    const known = withBundle.get(bundle);
-    if (known !== undefined) return known;
-    const added = this.of([...messages, ...this.#bundles.get(bundle)]);
-    withBundle.set(bundle, added);
-    return added;
-  }
-}
-
-interface Inbox {
-  readonly messages: readonly number[];
-  /** The inbox with a bundle added, by the bundle's number. */
-  readonly withBundle: Map<number, number>;
-}
-
-function inOrder(messages: readonly number[]): number[] {
-  return [...new Set(messages)].sort((a, b) => a - b);
-}
-
-// * Nodes differ in nothing but their names, so of the states that a renaming
-// turns into each other one is enough: up to n! times fewer. The stored one is
-// the least row of numbers. That nodes really don't differ is tested: with and
-// without symmetry the same number of states is found (clusterSpace.test.ts).
+// Nodes differ in nothing but their names, so of the states that a renaming turns into each other one is enough: up to n! times fewer. The
+// stored one is the least row of numbers. That nodes really don't differ is tested: with and without symmetry the same number of states is
+// found (clusterSpace.test.ts).
 
 /** One renaming, and to which number it sends each node state, message and inbox; −1 where nobody has asked yet. */
 interface Renamer {
@@ -183,4 +106,77 @@ function permutations(count: number): number[][] {
   return permutations(count - 1)
     .flatMap((shorter) => Array.from({ length: count }, (_, at) => [...shorter.slice(0, at), count - 1, ...shorter.slice(at)]))
     .sort((a, b) => (a.join() < b.join() ? -1 : 1));
+}
+
+// Invariant 2, One Vote, over a run: beside each node stands the candidate to whom it is bound in the term on its disk. In a correct node
+// that is what its disk says, so remembering it makes no new states; a node that forgets its vote can't hide it.
+
+/** A node's state, and the candidate that it has promised its vote of the term on its disk. */
+export interface Voter<Node> {
+  readonly value: Node;
+  readonly bound: NodeIndex | null;
+}
+
+/** To whom a node is bound after a step, `before` being the vote it was bound to; a sentence when that is two. */
+export function bindVote(
+  a: ModelNodeView,
+  before: NodeIndex | null,
+  b: ModelNodeView,
+  sent: readonly ModelMessageView[],
+): NodeIndex | null | string {
+  let bound = a.disk.term === b.disk.term ? before : null;
+  const given = sent.filter(({ term, says }) => term === b.disk.term && (says === 'grants' || says === 'asks'));
+  const votes = given.map(({ says, from, to }) => (says === 'grants' ? to : from));
+  if (b.disk.votedFor !== null) votes.push(b.disk.votedFor);
+  for (const vote of votes) {
+    if (bound !== null && bound !== vote) {
+      return `One Vote: ${nameOf(b.place)} voted for ${nameOf(bound)} and for ${nameOf(vote)} in term ${b.disk.term}`;
+    }
+    bound = vote;
+  }
+  return bound;
+}
+
+// What has been sent to one node so far. A message is never taken out: it may arrive at any later time, again and again, or never. So one
+// set stands for every delay, overtaking, loss and duplication there is, without a bound on any of them; and sending the same message
+// again changes nothing.
+
+export class Inboxes {
+  readonly #all = new Interner<Inbox>(({ messages }) => messages.join());
+  readonly #bundles = new Interner<readonly number[]>((messages) => messages.join());
+
+  /** The messages of `inbox`, by their numbers in rising order. */
+  messagesOf(inbox: number): readonly number[] {
+    return this.#all.get(inbox).messages;
+  }
+
+  /** The number of the inbox that holds `messages`. */
+  of(messages: readonly number[]): number {
+    return this.#all.numberOf({ messages: inOrder(messages), withBundle: new Map() });
+  }
+
+  /** The number under which some messages to one node are sent together. */
+  bundle(messages: readonly number[]): number {
+    return this.#bundles.numberOf(inOrder(messages));
+  }
+
+  /** The inbox that `inbox` becomes when `bundle` is sent. */
+  add(inbox: number, bundle: number): number {
+    const { withBundle, messages } = this.#all.get(inbox);
+    const known = withBundle.get(bundle);
+    if (known !== undefined) return known;
+    const added = this.of([...messages, ...this.#bundles.get(bundle)]);
+    withBundle.set(bundle, added);
+    return added;
+  }
+}
+
+interface Inbox {
+  readonly messages: readonly number[];
+  /** The inbox with a bundle added, by the bundle's number. */
+  readonly withBundle: Map<number, number>;
+}
+
+function inOrder(messages: readonly number[]): number[] {
+  return [...new Set(messages)].sort((a, b) => a - b);
 }

@@ -9,6 +9,20 @@ import type { RaftNode } from './state.ts';
 import { addNote, type Step } from './step.ts';
 import type { ClientId, DictCommand, DictValue, Entry, LogIndex } from './types.ts';
 
+/** What an entry returned; `refused`: why its session didn't let it take effect. */
+export interface AppliedEntry {
+  readonly result: ApplyResult;
+  readonly refused: SessionReason | null;
+}
+
+/** What entries are applied to. */
+export type StateMachine = Pick<RaftNode, 'dict' | 'sessions' | 'options'>;
+
+/** A machine, the rules it goes by, and where its reasons are kept: a step, or a replay of what was applied. */
+export interface Applying extends Pick<Step, 'rules' | 'notes'> {
+  readonly node: StateMachine;
+}
+
 // The replicated dict: the state machine that committed entries are applied to, in log order. P5.3
 
 /** What a command returns to its client. set: null; delete: was it there; cas: did it swap; append: the new length. */
@@ -45,23 +59,7 @@ function append(dict: Map<string, DictValue>, key: string, value: string): numbe
   return list.length;
 }
 
-// The state machine, as applying an entry sees it.
-
-/** What an entry returned; `refused`: why its session didn't let it take effect. */
-export interface AppliedEntry {
-  readonly result: ApplyResult;
-  readonly refused: SessionReason | null;
-}
-
-/** What entries are applied to. */
-export type StateMachine = Pick<RaftNode, 'dict' | 'sessions' | 'options'>;
-
-/** A machine, the rules it goes by, and where its reasons are kept: a step, or a replay of what was applied. */
-export interface Applying extends Pick<Step, 'rules' | 'notes'> {
-  readonly node: StateMachine;
-}
-
-// * Client sessions: each command of a client takes effect once, however often it
+// Client sessions: each command of a client takes effect once, however often it
 // is sent. The table is part of the replicated state, and so of snapshots. T6.3
 //
 // The dissertation hands out client ids by an entry of their own. Here clients

@@ -11,55 +11,6 @@ import { addNote, sendNow, type Step } from './step.ts';
 import { ignoreAnswer, refuse, refuseUnlessLeader } from './turnDown.ts';
 import type { Command, DictCommand, Entry, NodeId, RequestId } from './types.ts';
 
-// The leader's side of snapshots: a follower that needs what is compacted away gets the snapshot, chunk by chunk. P7, Figure 13
-
-/** Sends the chunk that `peer` waits for, the first one if it doesn't get this snapshot yet. Serves as the heartbeat, too. */
-export function sendSnapshotChunk(step: Step, peer: NodeId, progress: Progress): void {
-  const { node } = step;
-  const { lastIncludedIndex, lastIncludedTerm, data: whole } = present(node.snapshot, `${node.id}'s snapshot`);
-  if (progress.state !== 'snapshot' || progress.snapshotIndex !== lastIncludedIndex) {
-    progress.state = 'snapshot';
-    progress.snapshotIndex = lastIncludedIndex;
-    progress.snapshotOffset = 0;
-    progress.inflight = [];
-  }
-  const offset = progress.snapshotOffset;
-  const data = whole.slice(offset, offset + (node.options.snapshotChunkBytes ?? whole.length));
-  sendNow(step, {
-    type: 'InstallSnapshot',
-    from: node.id,
-    to: peer,
-    term: node.currentTerm,
-    lastIncludedIndex,
-    lastIncludedTerm,
-    offset,
-    data,
-    done: offset + data.length >= whole.length,
-    round: node.round,
-  });
-  addNote(
-    step,
-    note('snapshotSent', 'sendsSnapshot', {
-      peer,
-      lastIncludedIndex,
-      nextIndex: progress.nextIndex,
-      offset,
-      bytes: data.length,
-      total: whole.length,
-    }),
-  );
-}
-
-/** Is somebody being sent a snapshot, and answering? Another one now would make it begin anew. */
-export function isSendingSnapshot({ node, now }: Step): boolean {
-  const [leastTimeoutMs] = node.options.electionTimeoutMs;
-  for (const peer in node.progress) {
-    const progress = node.progress[peer];
-    if (progress?.state === 'snapshot' && progress.heardAt + leastTimeoutMs > now) return true;
-  }
-  return false;
-}
-
 const NO_ENTRIES: readonly Entry[] = [];
 
 /** What a leader does first: a no-op of its own term, so that older entries can commit. P8 */
@@ -288,4 +239,53 @@ function onRefused(step: Step, message: AppendEntriesReply, progress: Progress):
 
 function progressOf(step: Step, peer: NodeId): Progress {
   return step.node.progress[peer] ?? broken(`${step.node.id} keeps no progress for ${peer}`);
+}
+
+// The leader's side of snapshots: a follower that needs what is compacted away gets the snapshot, chunk by chunk. P7, Figure 13
+
+/** Sends the chunk that `peer` waits for, the first one if it doesn't get this snapshot yet. Serves as the heartbeat, too. */
+export function sendSnapshotChunk(step: Step, peer: NodeId, progress: Progress): void {
+  const { node } = step;
+  const { lastIncludedIndex, lastIncludedTerm, data: whole } = present(node.snapshot, `${node.id}'s snapshot`);
+  if (progress.state !== 'snapshot' || progress.snapshotIndex !== lastIncludedIndex) {
+    progress.state = 'snapshot';
+    progress.snapshotIndex = lastIncludedIndex;
+    progress.snapshotOffset = 0;
+    progress.inflight = [];
+  }
+  const offset = progress.snapshotOffset;
+  const data = whole.slice(offset, offset + (node.options.snapshotChunkBytes ?? whole.length));
+  sendNow(step, {
+    type: 'InstallSnapshot',
+    from: node.id,
+    to: peer,
+    term: node.currentTerm,
+    lastIncludedIndex,
+    lastIncludedTerm,
+    offset,
+    data,
+    done: offset + data.length >= whole.length,
+    round: node.round,
+  });
+  addNote(
+    step,
+    note('snapshotSent', 'sendsSnapshot', {
+      peer,
+      lastIncludedIndex,
+      nextIndex: progress.nextIndex,
+      offset,
+      bytes: data.length,
+      total: whole.length,
+    }),
+  );
+}
+
+/** Is somebody being sent a snapshot, and answering? Another one now would make it begin anew. */
+export function isSendingSnapshot({ node, now }: Step): boolean {
+  const [leastTimeoutMs] = node.options.electionTimeoutMs;
+  for (const peer in node.progress) {
+    const progress = node.progress[peer];
+    if (progress?.state === 'snapshot' && progress.heardAt + leastTimeoutMs > now) return true;
+  }
+  return false;
 }

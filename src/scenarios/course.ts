@@ -64,7 +64,8 @@ export type CourseLesson = NamedLesson;
 
 export const course: readonly CourseLesson[] = readLessons(lessonDocuments);
 
-// Challenges: something to reach by hand, with a question or two at most. Each is a lesson's document, a file in `challenges/` and two lines here.
+// Challenges: something to reach by hand, with a question or two at most. Each is a lesson's document, a file in `challenges/` and two
+// lines here.
 
 const challengeDocuments = {
   'elect-s4': electS4,
@@ -82,7 +83,8 @@ const challengeDocuments = {
 /** In the order of their numbers, which are their own. */
 export const challenges: readonly NamedLesson[] = readLessons(challengeDocuments);
 
-// Lessons in an order that fits a lecture, with the minutes that each takes in front of a class. `docs/teaching.md` has the rest of the hour.
+// Lessons in an order that fits a lecture, with the minutes that each takes in front of a class. `docs/teaching.md` has the rest of the
+// hour.
 
 export interface TalkPart {
   /** A lesson of the course, by its name in links. */

@@ -62,7 +62,7 @@ export function advanceClock(clock: NodeClock, ms: number): void {
   clock.localBase = toMicros(clock.localBase + ms);
 }
 
-// * A node's disk: outside the node, so that it survives it. A write becomes
+// A node's disk: outside the node, so that it survives it. A write becomes
 // durable after its fsync; a crash loses the writes that were not. P Figure 2
 
 /** A write under way, with the messages that may leave only when it is durable. */

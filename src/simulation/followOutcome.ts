@@ -18,38 +18,6 @@ import type { SimulationState } from './simulationState.ts';
 import type { Slot } from './slots.ts';
 import { stallDue } from './slowness.ts';
 
-// The life of a node's process: when its timer wakes it, and what goes with it when it dies.
-
-/** Sets when the slot's timer fires, or its slowness stops it, after its deadline, clock, writes or status changed. */
-export function wake(state: SimulationState, slot: Slot): void {
-  const timer = timerDue(state, slot);
-  const at = slot.slow === null ? timer : Math.min(timer, stallDue(slot, slot.slow));
-  slot.wakeAt = at > state.now ? at : state.now;
-}
-
-/** When the slot's timer runs out; Infinity: it doesn't. May be in the past. */
-export function timerDue(state: SimulationState, { deadline, status, clock }: Slot): VirtualMs {
-  return deadline === null || status !== 'up' || state.setup.network.mode === 'manual' ? Infinity : virtualTime(clock, deadline);
-}
-
-/**
- * The process of `slot` is gone, and with it its memory, its inbox and the
- * writes that were not durable. Gives the answers for the requests it had.
- */
-export function stopProcess(state: SimulationState, slot: Slot, reason: LostReason): ClientReply[] {
-  slot.status = 'down';
-  slot.node = null;
-  slot.writes = [];
-  slot.inbox = [];
-  slot.deadline = null;
-  slot.deadlineCause = null;
-  slot.wakeAt = Infinity;
-  slot.life += 1;
-  if (slot.slow !== null) slot.slow.stall = null;
-  heapRemove(state.queue, (item) => item.position === slot.position && (item.kind !== 'message' || item.arrived));
-  return abandonRequests(state, slot.id, reason);
-}
-
 // What follows from a node's step: messages on their way, writes to the disk, the next deadline.
 
 /**
@@ -100,6 +68,38 @@ function placeSent(state: SimulationState, event: EventDraft['event'], envelope:
   if (event.sent === NOTHING) event.sent = [envelope];
   else event.sent.push(envelope);
   if (envelope.lost === null) placeInFlight(state, envelope);
+}
+
+// The life of a node's process: when its timer wakes it, and what goes with it when it dies.
+
+/** Sets when the slot's timer fires, or its slowness stops it, after its deadline, clock, writes or status changed. */
+export function wake(state: SimulationState, slot: Slot): void {
+  const timer = timerDue(state, slot);
+  const at = slot.slow === null ? timer : Math.min(timer, stallDue(slot, slot.slow));
+  slot.wakeAt = at > state.now ? at : state.now;
+}
+
+/** When the slot's timer runs out; Infinity: it doesn't. May be in the past. */
+export function timerDue(state: SimulationState, { deadline, status, clock }: Slot): VirtualMs {
+  return deadline === null || status !== 'up' || state.setup.network.mode === 'manual' ? Infinity : virtualTime(clock, deadline);
+}
+
+/**
+ * The process of `slot` is gone, and with it its memory, its inbox and the
+ * writes that were not durable. Gives the answers for the requests it had.
+ */
+export function stopProcess(state: SimulationState, slot: Slot, reason: LostReason): ClientReply[] {
+  slot.status = 'down';
+  slot.node = null;
+  slot.writes = [];
+  slot.inbox = [];
+  slot.deadline = null;
+  slot.deadlineCause = null;
+  slot.wakeAt = Infinity;
+  slot.life += 1;
+  if (slot.slow !== null) slot.slow.stall = null;
+  heapRemove(state.queue, (item) => item.position === slot.position && (item.kind !== 'message' || item.arrived));
+  return abandonRequests(state, slot.id, reason);
 }
 
 // A message comes to its receiver: handled, left in the inbox of a paused process, or lost.

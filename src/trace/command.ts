@@ -4,8 +4,6 @@ import type { ClientId, DictCommand, LogIndex, NodeId, ReadMode } from '../raft/
 import type { ClientSettings } from './client.ts';
 import type { EventId, MessageId, VirtualMs } from './names.ts';
 
-// What a person (or a scenario step) does to a run. Commands are recorded; a run is replayed from them.
-
 /** One direction of one link. */
 export interface LinkEnd {
   readonly from: NodeId;
@@ -116,8 +114,8 @@ export interface RecordedCommand {
   readonly command: RunCommand;
 }
 
-// * Why a command can't be carried out, and why a run can't go on, as data: each kind with the values compared. Sentences
-// are made in `words/en/refusals.ts`.
+// Why a command can't be carried out, and why a run can't go on, as data: each kind with the values compared. Sentences are made in
+// `words/en/refusals.ts`.
 
 /** Why a command can't be carried out now. */
 export type CommandRefusal = NodeRefusal | ClientRefusal | NetworkRefusal | SettingRefusal | DictRefusal | InFlightLimit;

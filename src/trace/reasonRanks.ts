@@ -7,8 +7,6 @@ import type { RunCommand } from './command.ts';
 import type { TraceEvent } from './event.ts';
 import type { EventId, VirtualMs } from './names.ts';
 
-// Which of an event's reasons a reader wants to hear first.
-
 /** The note that says what `event` is about; null: its kind, its message or its command says it. */
 export function noteOnTop({ kind, error, refused, command, notes }: TraceEvent): Note | null {
   if (error !== null || refused !== undefined || kind === 'lost' || kind === 'inbox' || kind === 'client') return null;

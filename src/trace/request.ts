@@ -6,8 +6,6 @@ import type { DictRefusal, RequestCommand, RunCommand } from './command.ts';
 import type { RequestRecord } from './event.ts';
 import { KEY_MAX, VALUE_MAX } from './inputLimits.ts';
 
-// Requests as commands that send them, and back.
-
 /** Whether a command asks a node for something, and so becomes a request. */
 export function isRequest(command: RunCommand): command is RequestCommand {
   return command.type === 'propose' || command.type === 'read' || command.type === 'change' || command.type === 'transfer';

@@ -3,8 +3,31 @@
 import type { ClientId, Configuration, DictCommand, DictValue, Entry, LogIndex, NodeId, RequestId, Term } from '../raft/types.ts';
 import type { EventId, VirtualMs } from './names.ts';
 
-// * How a property was broken, as data: each kind with the values compared, `node` being the one that broke it unless
-// said otherwise. Sentences are made in `words/en/violations.ts`.
+/** A property that did not hold, and the moment. */
+export interface Violation {
+  /** The invariant's name, such as `Election Safety`. */
+  readonly property: string;
+  readonly time: VirtualMs;
+  readonly event: EventId;
+  /** How, with the values compared. */
+  readonly detail: Breach;
+  readonly nodes: readonly NodeId[];
+  readonly index: LogIndex | null;
+}
+
+/** One line of the list of invariants. */
+export interface Invariant {
+  /** Its number in the list of docs/raft.md. */
+  readonly number: number;
+  readonly property: string;
+  readonly section: string;
+  readonly sentence: string;
+  /** One of the five properties of the paper's Figure 3. */
+  readonly figure3: boolean;
+}
+
+// How a property was broken, as data: each kind with the values compared, `node` being the one that broke it unless said otherwise.
+// Sentences are made in `words/en/violations.ts`.
 
 /** Of each kind, what it tells. */
 interface BreachValues
@@ -285,28 +308,3 @@ export interface AskedOperation {
 export type KeyState = { readonly absent: true } | { readonly text: string } | { readonly items: number };
 
 type BreachEntry = Pick<Entry, 'index' | 'term' | 'command'>;
-
-// What a checker says.
-
-/** A property that did not hold, and the moment. */
-export interface Violation {
-  /** The invariant's name, such as `Election Safety`. */
-  readonly property: string;
-  readonly time: VirtualMs;
-  readonly event: EventId;
-  /** How, with the values compared. */
-  readonly detail: Breach;
-  readonly nodes: readonly NodeId[];
-  readonly index: LogIndex | null;
-}
-
-/** One line of the list of invariants. */
-export interface Invariant {
-  /** Its number in the list of docs/raft.md. */
-  readonly number: number;
-  readonly property: string;
-  readonly section: string;
-  readonly sentence: string;
-  /** One of the five properties of the paper's Figure 3. */
-  readonly figure3: boolean;
-}

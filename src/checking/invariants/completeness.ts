@@ -5,7 +5,7 @@ import type { CommittedEntry, Ghost, LedTerm } from '../ghost.ts';
 import { hasQuorum, type SeenLog, type SeenNode, termAt } from '../logView.ts';
 import type { Scene, Shadow } from '../shadow.ts';
 
-// * Invariant 5: Leader Completeness. P5.4.3, Figure 3
+// Invariant 5: Leader Completeness. P5.4.3, Figure 3
 //
 // By Log Matching a log that holds a committed entry holds all before it, so
 // of several only the last is looked for (all of them in thorough mode).
@@ -84,7 +84,7 @@ function reportMissing(scene: Scene, leader: NodeId, term: Term, missing: Commit
   );
 }
 
-// * Invariant 9: the commit rule. P5.4.2
+// Invariant 9: the commit rule. P5.4.2
 //
 // Majorities are counted from what the disks hold, and not by the rules under
 // test. A leader that is not in its configuration isn't among its voters. What a prepared start or a follower commits is another matter.

@@ -55,7 +55,7 @@ function noteLeader(scene: Scene, n: SeenNode): void {
   ghost.highestLedTerm = Math.max(ghost.highestLedTerm, term);
 }
 
-// * Invariant 2: One Vote. P5.2
+// Invariant 2: One Vote. P5.2
 //
 // A vote is kept for the rest of its term, in memory as well: a node that has taken it back may give it to another.
 // A vote binds once it is durable or has left the node (as a granted reply, or
@@ -97,9 +97,8 @@ function reportSecondVote(scene: Scene, voter: NodeId, term: Term, first: NodeId
   scene.report('One Vote', { kind: 'secondVote', node: voter, term, first, second, shown }, nodes, null);
 }
 
-// * The second half of invariant 12: asking for and giving pre-votes changes
-// neither term nor vote, and with PreVote on nobody campaigns who could not
-// win. T9.6
+// The second half of invariant 12: asking for and giving pre-votes changes neither term nor vote, and with PreVote on nobody campaigns who
+// could not win. T9.6
 
 /** `s`'s node asks anew: what was said before counts no more. */
 export function notePreVoteRound(s: Shadow | undefined, round: number): void {
@@ -147,7 +146,7 @@ function reportChanged(scene: Scene, s: Shadow, n: SeenNode, did: 'answers' | 'h
   scene.report('Votes For Oneself', { kind: 'preVoteBinds', node: n.id, did, before, after }, [n.id], null);
 }
 
-// * Invariant 16: Won Elections. P5.2
+// Invariant 16: Won Elections. P5.2
 //
 // Who has been given the votes of a majority leads. What was given is counted
 // here by what was delivered, and the candidate's own vote by its disk, once

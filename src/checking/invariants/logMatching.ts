@@ -5,7 +5,7 @@ import type { Ghost, KnownEntry, PastLog } from '../ghost.ts';
 import { entryAt, lastIndexOf, sameEntry, type SeenEntry, type SeenLog, type SeenNode, termAt } from '../logView.ts';
 import type { Scene, Shadow } from '../shadow.ts';
 
-// * Invariant 4: Log Matching, over all time. P5.3, Figure 3
+// Invariant 4: Log Matching, over all time. P5.3, Figure 3
 //
 // Every (index, term) that ever stood in a log has one command and one term
 // before it. If that holds for all entries, two logs that agree in one entry

@@ -1,4 +1,4 @@
-// * Invariant 6: State Machine Safety. P5.4.3, Figure 3
+// Invariant 6: State Machine Safety. P5.4.3, Figure 3
 //
 // What is committed at an index is written once, and a node applies exactly
 // that, in order. With both, no two nodes apply different commands.
@@ -106,9 +106,8 @@ function checkInOrder(scene: Scene, s: Shadow, n: SeenNode, event: TraceEvent): 
   }
 }
 
-// * The second half of invariants 6 and 15: what an entry did to a node's dict is
-// what it does after the same entries everywhere, and a client's command that
-// comes again does nothing. P5.3, T6.3
+// The second half of invariants 6 and 15: what an entry did to a node's dict is what it does after the same entries everywhere, and a
+// client's command that comes again does nothing. P5.3, T6.3
 
 /** `n` has applied the entries after `from` in this step. Of several on one key only the last can be seen. */
 export function checkEffects(scene: Scene, n: SeenNode, from: LogIndex): void {

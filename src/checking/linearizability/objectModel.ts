@@ -5,6 +5,20 @@ import { createHash, hashDigest, hashText } from '../../base/hash.ts';
 import type { DictCommand, DictValue } from '../../raft/types.ts';
 import type { KeyState } from '../../trace/verdict.ts';
 
+/** How much one key's history may cost. Where a limit is reached, the verdict can only be "linearizable" or "unknown". */
+export interface HistoryLimits {
+  /** Configurations that one search for an order may look at. */
+  readonly search: number;
+  /** Configurations between two returns when the history before is to be forgotten. */
+  readonly frontier: number;
+  /** Operations that have returned and can't be forgotten yet; beyond it only one possible past is kept. */
+  readonly window: number;
+  /** Operations of unknown outcome that may still take effect. */
+  readonly unknown: number;
+}
+
+export const defaultLimits: HistoryLimits = { search: 100_000, frontier: 2_000, window: 4_096, unknown: 64 };
+
 // What a linearizability check has to know of the object whose history it judges.
 
 /** An answer, as far as answers are compared: by `===`. */
@@ -31,20 +45,6 @@ export interface CallEffect {
   readonly next: string | null;
   readonly answer: CallAnswer;
 }
-
-/** How much one key's history may cost. Where a limit is reached, the verdict can only be "linearizable" or "unknown". */
-export interface HistoryLimits {
-  /** Configurations that one search for an order may look at. */
-  readonly search: number;
-  /** Configurations between two returns when the history before is to be forgotten. */
-  readonly frontier: number;
-  /** Operations that have returned and can't be forgotten yet; beyond it only one possible past is kept. */
-  readonly window: number;
-  /** Operations of unknown outcome that may still take effect. */
-  readonly unknown: number;
-}
-
-export const defaultLimits: HistoryLimits = { search: 100_000, frontier: 2_000, window: 4_096, unknown: 64 };
 
 // A single register with read, write and compare-and-set, as Jepsen's tests use it. It starts as nil.
 
@@ -78,10 +78,8 @@ function applyToRegister(state: string | null, call: RegisterCall): CallEffect {
   }
 }
 
-// * One key of the replicated dict, with the answers of `raft/replicatedState.ts`. A key
-// holds nothing, text, or a list; as a state that is null, `s` and the text, or
-// `l`, the length, and a hash of 64 bits over the items, so that an append costs
-// the same however long the list is.
+// One key of the replicated dict, with the answers of `raft/replicatedState.ts`. A key holds nothing, text, or a list; as a state that is null, `s`
+// and the text, or `l`, the length, and a hash of 64 bits over the items, so that an append costs the same however long the list is.
 
 /** What is asked of one key. A read isn't a log entry; everything else is a command of the dict. */
 export type DictCall = DictCommand | { readonly read: string };

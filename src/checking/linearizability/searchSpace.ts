@@ -69,8 +69,8 @@ function isSubset(a: SmallSet, b: SmallSet): boolean {
   return true;
 }
 
-// * The numbers that one key's search calculates with: states, calls and answers
-// by number, and what each call does in each state, found out once.
+// The numbers that one key's search calculates with: states, calls and answers by number, and what each call does in each state, found out
+// once.
 
 /** What a call does in a state; both are numbers of the space. */
 export interface Transition {

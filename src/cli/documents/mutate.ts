@@ -5,6 +5,153 @@ import { comparisons } from '../../scenarios/comparisons.ts';
 import { library } from '../../scenarios/library.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 
+/** A number of its own, so that other programs' seeds draw other numbers. */
+const STREAM = 0x646f63;
+
+const originals: readonly string[] = [...library, ...zooScenarios, ...comparisons].map(({ text }) => text);
+
+/** A place of a document that can be written to. */
+interface MutablePlace {
+  readonly get: () => MutableJson;
+  readonly set: (value: MutableJson) => void;
+}
+
+/** The text of document `number`. */
+export function hostileDocument(number: number): string {
+  const prng = createPrng(number, STREAM);
+  const document = JSON.parse(pick(prng, originals)) as MutableJson;
+  // Most documents keep to the format, so that runs are tried and not only the reader.
+  const lawful = nextUnit(prng) < 0.4;
+  for (let changes = 1 + nextBelow(prng, 4); changes > 0; changes -= 1) {
+    if (lawful || nextUnit(prng) < 0.3) changeSteps(prng, document);
+    else changeValue(prng, document);
+  }
+  const text = JSON.stringify(document);
+  return !lawful && nextUnit(prng) < 0.4 ? changeText(prng, text) : text;
+}
+
+/** More steps, repeated steps, steps elsewhere, numbers of steps made large. */
+function changeSteps(prng: Prng, document: MutableJson): void {
+  if (!isObject(document)) return;
+  const before = document['steps'];
+  const steps: MutableJson[] = Array.isArray(before) ? before : [];
+  document['steps'] = steps;
+  const at = nextBelow(prng, steps.length + 1);
+  const step = steps[at] ?? hostileStep(prng);
+  switch (nextBelow(prng, 5)) {
+    case 0:
+      steps.splice(at, 0, ...Array.from({ length: pick(prng, [2, 5, 20, 300]) }, () => structuredClone(step)));
+      break;
+    case 1:
+      steps.splice(at, 1);
+      break;
+    case 2:
+      steps.splice(nextBelow(prng, steps.length + 1), 0, ...steps.splice(at, 1));
+      break;
+    case 3: {
+      const large = spotsOf(step).filter(({ get }) => typeof get() === 'number');
+      if (large.length > 0) pick(prng, large).set(pick(prng, [0, 0.001, 1e3, 1e6, 1e9]));
+      break;
+    }
+    default: {
+      const hostile = hostileStep(prng);
+      const copies = pick(prng, [1, 1, 1, 3, 18, 60]);
+      steps.splice(at, 0, ...Array.from({ length: copies }, () => structuredClone(hostile)));
+    }
+  }
+}
+
+/** One value, key or field somewhere becomes another. */
+function changeValue(prng: Prng, document: MutableJson): void {
+  const spots = spotsOf(document);
+  if (spots.length === 0) return;
+  const spot = pick(prng, spots);
+  const value = spot.get();
+  switch (nextBelow(prng, 6)) {
+    case 0:
+      spot.set(typeof value === 'number' ? hostileNumber(prng) : typeof value === 'string' ? hostileText(prng) : hostileValue(prng));
+      break;
+    case 1:
+      spot.set(hostileValue(prng));
+      break;
+    case 2: {
+      const other = pick(prng, spots);
+      const there = structuredClone(other.get());
+      other.set(structuredClone(value));
+      spot.set(there);
+      break;
+    }
+    case 3:
+      if (typeof value === 'string') spot.set(misspelt(prng, value));
+      else if (Array.isArray(value)) spot.set(Array.from({ length: pick(prng, [2, 70, 3000]) }, () => structuredClone(value[0] ?? 0)));
+      break;
+    default:
+      if (isObject(value)) changeKey(prng, value);
+      else spot.set(hostileValue(prng));
+  }
+}
+
+function changeKey(prng: Prng, object: { [key: string]: MutableJson }): void {
+  const keys = Object.keys(object);
+  if (keys.length === 0) return;
+  const key = pick(prng, keys);
+  const value = object[key] ?? null;
+  if (nextUnit(prng) < 0.7) Reflect.deleteProperty(object, key);
+  if (nextUnit(prng) < 0.8) object[nextUnit(prng) < 0.6 ? misspelt(prng, key) : hostileText(prng)] = value;
+}
+
+function misspelt(prng: Prng, word: string): string {
+  const at = nextBelow(prng, word.length + 1);
+  const letter = pick(prng, ['x', 'S', ' ', '\u202E', '\u0000', word[at] ?? 'e']);
+  return pick(prng, [word.slice(0, at) + word.slice(at + 1), word.slice(0, at) + letter + word.slice(at), word.toUpperCase()]);
+}
+
+/** What JSON.stringify would never write. */
+function changeText(prng: Prng, text: string): string {
+  const at = nextBelow(prng, text.length + 1);
+  const [before, after] = [text.slice(0, at), text.slice(at)];
+  switch (nextBelow(prng, 8)) {
+    case 0:
+      return before;
+    case 1:
+      return before + String.fromCharCode(nextBelow(prng, 0x1_0000)) + after;
+    case 2:
+      return before + after.slice(1 + nextBelow(prng, 5));
+    case 3:
+      return text.replace('"version"', '"version":1,"version"');
+    case 4:
+      return pick(prng, ['\uFEFF', '\uFEFF\uFEFF', '\uFFFD\uFFFD', '\u0000', '\u202E']) + text;
+    case 5:
+      return Array.from(text, (letter) => `${letter}\u0000`).join('');
+    case 6:
+      return (
+        before +
+        pick(prng, ['1'.repeat(100_000), '['.repeat(10_000), '"'.padEnd(100_000, '\u0007'), '\u001B]0;title\u0007', '/* */']) +
+        after
+      );
+    default:
+      return text.replace(/\d+/, () => pick(prng, ['1e999', '01', '-', '0x10', 'NaN', '9'.repeat(400), '1'.repeat(50_000)]));
+  }
+}
+
+function spotsOf(value: MutableJson): MutablePlace[] {
+  const spots: MutablePlace[] = [];
+  const visit = (holder: MutableJson): void => {
+    if (typeof holder !== 'object' || holder === null) return;
+    const parent = holder as Record<string, MutableJson>;
+    for (const key of Object.keys(parent)) {
+      spots.push({ get: () => parent[key] ?? null, set: (one) => (parent[key] = one) });
+      visit(parent[key] ?? null);
+    }
+  };
+  visit(value);
+  return spots;
+}
+
+function isObject(value: MutableJson): value is { [key: string]: MutableJson } {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
 // What a hostile or careless hand puts into a scenario document.
 
 /** JSON that can be written to. */
@@ -151,151 +298,4 @@ function hostileStep(prng: Prng): MutableJson {
     () => ({ change: { via: node, voters: pick<MutableJson>(prng, [[], ['S1'], ['S1', 'S1'], ['S1', 'S2', 'S3', 'S4']]) } }),
     () => ({ expect: { nodes: { [node]: { log: [hostileNumber(prng)], state: { k: hostileText(prng) } } } } }),
   ])();
-}
-
-/** A number of its own, so that other programs' seeds draw other numbers. */
-const STREAM = 0x646f63;
-
-const originals: readonly string[] = [...library, ...zooScenarios, ...comparisons].map(({ text }) => text);
-
-/** A place of a document that can be written to. */
-interface MutablePlace {
-  readonly get: () => MutableJson;
-  readonly set: (value: MutableJson) => void;
-}
-
-/** The text of document `number`. */
-export function hostileDocument(number: number): string {
-  const prng = createPrng(number, STREAM);
-  const document = JSON.parse(pick(prng, originals)) as MutableJson;
-  // Most documents keep to the format, so that runs are tried and not only the reader.
-  const lawful = nextUnit(prng) < 0.4;
-  for (let changes = 1 + nextBelow(prng, 4); changes > 0; changes -= 1) {
-    if (lawful || nextUnit(prng) < 0.3) changeSteps(prng, document);
-    else changeValue(prng, document);
-  }
-  const text = JSON.stringify(document);
-  return !lawful && nextUnit(prng) < 0.4 ? changeText(prng, text) : text;
-}
-
-/** More steps, repeated steps, steps elsewhere, numbers of steps made large. */
-function changeSteps(prng: Prng, document: MutableJson): void {
-  if (!isObject(document)) return;
-  const before = document['steps'];
-  const steps: MutableJson[] = Array.isArray(before) ? before : [];
-  document['steps'] = steps;
-  const at = nextBelow(prng, steps.length + 1);
-  const step = steps[at] ?? hostileStep(prng);
-  switch (nextBelow(prng, 5)) {
-    case 0:
-      steps.splice(at, 0, ...Array.from({ length: pick(prng, [2, 5, 20, 300]) }, () => structuredClone(step)));
-      break;
-    case 1:
-      steps.splice(at, 1);
-      break;
-    case 2:
-      steps.splice(nextBelow(prng, steps.length + 1), 0, ...steps.splice(at, 1));
-      break;
-    case 3: {
-      const large = spotsOf(step).filter(({ get }) => typeof get() === 'number');
-      if (large.length > 0) pick(prng, large).set(pick(prng, [0, 0.001, 1e3, 1e6, 1e9]));
-      break;
-    }
-    default: {
-      const hostile = hostileStep(prng);
-      const copies = pick(prng, [1, 1, 1, 3, 18, 60]);
-      steps.splice(at, 0, ...Array.from({ length: copies }, () => structuredClone(hostile)));
-    }
-  }
-}
-
-/** One value, key or field somewhere becomes another. */
-function changeValue(prng: Prng, document: MutableJson): void {
-  const spots = spotsOf(document);
-  if (spots.length === 0) return;
-  const spot = pick(prng, spots);
-  const value = spot.get();
-  switch (nextBelow(prng, 6)) {
-    case 0:
-      spot.set(typeof value === 'number' ? hostileNumber(prng) : typeof value === 'string' ? hostileText(prng) : hostileValue(prng));
-      break;
-    case 1:
-      spot.set(hostileValue(prng));
-      break;
-    case 2: {
-      const other = pick(prng, spots);
-      const there = structuredClone(other.get());
-      other.set(structuredClone(value));
-      spot.set(there);
-      break;
-    }
-    case 3:
-      if (typeof value === 'string') spot.set(misspelt(prng, value));
-      else if (Array.isArray(value)) spot.set(Array.from({ length: pick(prng, [2, 70, 3000]) }, () => structuredClone(value[0] ?? 0)));
-      break;
-    default:
-      if (isObject(value)) changeKey(prng, value);
-      else spot.set(hostileValue(prng));
-  }
-}
-
-function changeKey(prng: Prng, object: { [key: string]: MutableJson }): void {
-  const keys = Object.keys(object);
-  if (keys.length === 0) return;
-  const key = pick(prng, keys);
-  const value = object[key] ?? null;
-  if (nextUnit(prng) < 0.7) Reflect.deleteProperty(object, key);
-  if (nextUnit(prng) < 0.8) object[nextUnit(prng) < 0.6 ? misspelt(prng, key) : hostileText(prng)] = value;
-}
-
-function misspelt(prng: Prng, word: string): string {
-  const at = nextBelow(prng, word.length + 1);
-  const letter = pick(prng, ['x', 'S', ' ', '\u202E', '\u0000', word[at] ?? 'e']);
-  return pick(prng, [word.slice(0, at) + word.slice(at + 1), word.slice(0, at) + letter + word.slice(at), word.toUpperCase()]);
-}
-
-/** What JSON.stringify would never write. */
-function changeText(prng: Prng, text: string): string {
-  const at = nextBelow(prng, text.length + 1);
-  const [before, after] = [text.slice(0, at), text.slice(at)];
-  switch (nextBelow(prng, 8)) {
-    case 0:
-      return before;
-    case 1:
-      return before + String.fromCharCode(nextBelow(prng, 0x1_0000)) + after;
-    case 2:
-      return before + after.slice(1 + nextBelow(prng, 5));
-    case 3:
-      return text.replace('"version"', '"version":1,"version"');
-    case 4:
-      return pick(prng, ['\uFEFF', '\uFEFF\uFEFF', '\uFFFD\uFFFD', '\u0000', '\u202E']) + text;
-    case 5:
-      return Array.from(text, (letter) => `${letter}\u0000`).join('');
-    case 6:
-      return (
-        before +
-        pick(prng, ['1'.repeat(100_000), '['.repeat(10_000), '"'.padEnd(100_000, '\u0007'), '\u001B]0;title\u0007', '/* */']) +
-        after
-      );
-    default:
-      return text.replace(/\d+/, () => pick(prng, ['1e999', '01', '-', '0x10', 'NaN', '9'.repeat(400), '1'.repeat(50_000)]));
-  }
-}
-
-function spotsOf(value: MutableJson): MutablePlace[] {
-  const spots: MutablePlace[] = [];
-  const visit = (holder: MutableJson): void => {
-    if (typeof holder !== 'object' || holder === null) return;
-    const parent = holder as Record<string, MutableJson>;
-    for (const key of Object.keys(parent)) {
-      spots.push({ get: () => parent[key] ?? null, set: (one) => (parent[key] = one) });
-      visit(parent[key] ?? null);
-    }
-  };
-  visit(value);
-  return spots;
-}
-
-function isObject(value: MutableJson): value is { [key: string]: MutableJson } {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -6,115 +6,6 @@ import { dictModel, type Model, type RegisterCall, registerModel } from '../../c
 import type { ForeignFile, ForeignOperation, ForeignTrace } from '../foreignTrace.ts';
 import type { CheckVerdict, FalseHistory, LogViolation } from './checkVerdict.ts';
 
-// A history as the linearizability checker takes it: line after line.
-
-/** An operation with its place in the trace. */
-export interface Numbered<Call> {
-  readonly id: number;
-  readonly call: Call;
-  readonly operation: ForeignOperation;
-}
-
-/** One line of a history: an operation begins, or ends. */
-export interface HistoryStep<Call> {
-  readonly line: number;
-  readonly of: Numbered<Call>;
-  readonly isAnswer: boolean;
-}
-
-/** In the order of the lines. */
-function stepsOf<Call>(numbered: readonly Numbered<Call>[]): HistoryStep<Call>[] {
-  const steps = numbered.flatMap((of): HistoryStep<Call>[] => {
-    const { asked, answered } = of.operation;
-    const begins = { line: asked.line, of, isAnswer: false };
-    return answered === null ? [begins] : [begins, { line: answered.line, of, isAnswer: true }];
-  });
-  // All that was under way when the history was cut begins at its first line, before the answer that may stand there.
-  const isCut = ({ isAnswer, of, line }: HistoryStep<Call>): number => Number(isAnswer && of.operation.asked.line === line);
-  return steps.toSorted((a, b) => a.line - b.line || isCut(a) - isCut(b));
-}
-
-/** Whether the answer fits no order. */
-function take<Call>(check: Linearizability<Call>, { of: { id, call, operation }, isAnswer }: HistoryStep<Call>): boolean {
-  if (!isAnswer) {
-    check.invoke(id, 'it', call);
-    return false;
-  }
-  const { outcome, answer } = operation;
-  return check.return(id, outcome === 'ok' ? { status: outcome, answer } : { status: outcome }) !== null;
-}
-
-// The fewest operations of a false history that still show it to be false.
-
-/** Operations that may be looked at in all before it stops. */
-const LOOKED_AT = 400_000;
-
-export interface HistoryPart<Call> {
-  readonly part: readonly Numbered<Call>[];
-  readonly isSmallest: boolean;
-}
-
-/**
- * Leaves out as much of `history` as it can while everything but `misfit` can
- * be explained and `misfit` can't. What could explain `misfit` stays: a read of
- * 3 without any write of 3 would be false, and mean nothing.
- */
-function* smallestPart<Call>(
-  model: Model<Call>,
-  history: readonly Numbered<Call>[],
-  misfit: Numbered<Call>,
-): Pieces<number, HistoryPart<Call>> {
-  const kept = new Set<Numbered<Call>>([misfit, ...explainers(model, history, misfit)]);
-  let part = history;
-  let looked = 0;
-  for (let size = Math.ceil(history.length / 2); ; size = Math.ceil(size / 2)) {
-    let isShorter = false;
-    // From the oldest on: what happened long before matters least.
-    for (let from = 0; from < part.length;) {
-      const without = part.filter((each, i) => i < from || i >= from + size || kept.has(each));
-      looked += without.length;
-      if (looked > LOOKED_AT) return { part, isSmallest: false };
-      yield 0;
-      if (without.length < part.length && isFalse(model, without, misfit)) {
-        part = without;
-        isShorter = true;
-      } else from += size;
-    }
-    if (size === 1 && !isShorter) return { part, isSmallest: true };
-  }
-}
-
-function isFalse<Call>(model: Model<Call>, part: readonly Numbered<Call>[], misfit: Numbered<Call>): boolean {
-  const check = createLinearizability(model);
-  const wrong = stepsOf(part).find((step) => take(check, step));
-  return wrong?.of === misfit;
-}
-
-/** Operations after which `misfit` would have had its answer, without those that one of them has certainly overwritten. */
-function explainers<Call>(model: Model<Call>, history: readonly Numbered<Call>[], misfit: Numbered<Call>): Numbered<Call>[] {
-  const { answer, outcome, asked } = misfit.operation;
-  if (outcome !== 'ok') return [];
-  const able = history.filter(({ call, operation }) => {
-    if (operation === misfit.operation || operation.outcome === 'refused' || operation.answer === false || model.readsOnly(call))
-      return false;
-    const { next } = model.apply(stateBefore(model, call), call);
-    return model.apply(next, misfit.call).answer === answer;
-  });
-  const certain = able.filter(
-    ({ operation }) => operation.outcome === 'ok' && operation.answered !== null && operation.answered.line < asked.line,
-  );
-  const latest = certain.reduce((line, { operation }) => Math.max(line, operation.asked.line), 0);
-  return able.filter(
-    ({ operation }) => operation.answered === null || operation.outcome === 'unknown' || operation.answered.line >= latest,
-  );
-}
-
-/** A state in which the call does what it is there for: of a compare-and-set the one that it expects. */
-function stateBefore<Call>(model: Model<Call>, call: Call): string | null {
-  const expected = typeof call === 'object' && call !== null && 'expected' in call ? call.expected : null;
-  return typeof expected === 'string' ? expected : model.start;
-}
-
 // Are the answers that clients had those of one register, or one dict, that does one thing after another?
 
 /** Operations between two pieces. */
@@ -236,4 +127,113 @@ function couldRead(check: Linearizability<RegisterCall>, answer: string | null):
   const probe = check.clone();
   probe.invoke(-1, 'it', { op: 'read' });
   return probe.return(-1, { status: 'ok', answer }) === null;
+}
+
+// A history as the linearizability checker takes it: line after line.
+
+/** An operation with its place in the trace. */
+export interface Numbered<Call> {
+  readonly id: number;
+  readonly call: Call;
+  readonly operation: ForeignOperation;
+}
+
+/** One line of a history: an operation begins, or ends. */
+export interface HistoryStep<Call> {
+  readonly line: number;
+  readonly of: Numbered<Call>;
+  readonly isAnswer: boolean;
+}
+
+/** In the order of the lines. */
+function stepsOf<Call>(numbered: readonly Numbered<Call>[]): HistoryStep<Call>[] {
+  const steps = numbered.flatMap((of): HistoryStep<Call>[] => {
+    const { asked, answered } = of.operation;
+    const begins = { line: asked.line, of, isAnswer: false };
+    return answered === null ? [begins] : [begins, { line: answered.line, of, isAnswer: true }];
+  });
+  // All that was under way when the history was cut begins at its first line, before the answer that may stand there.
+  const isCut = ({ isAnswer, of, line }: HistoryStep<Call>): number => Number(isAnswer && of.operation.asked.line === line);
+  return steps.toSorted((a, b) => a.line - b.line || isCut(a) - isCut(b));
+}
+
+/** Whether the answer fits no order. */
+function take<Call>(check: Linearizability<Call>, { of: { id, call, operation }, isAnswer }: HistoryStep<Call>): boolean {
+  if (!isAnswer) {
+    check.invoke(id, 'it', call);
+    return false;
+  }
+  const { outcome, answer } = operation;
+  return check.return(id, outcome === 'ok' ? { status: outcome, answer } : { status: outcome }) !== null;
+}
+
+// The fewest operations of a false history that still show it to be false.
+
+/** Operations that may be looked at in all before it stops. */
+const LOOKED_AT = 400_000;
+
+export interface HistoryPart<Call> {
+  readonly part: readonly Numbered<Call>[];
+  readonly isSmallest: boolean;
+}
+
+/**
+ * Leaves out as much of `history` as it can while everything but `misfit` can
+ * be explained and `misfit` can't. What could explain `misfit` stays: a read of
+ * 3 without any write of 3 would be false, and mean nothing.
+ */
+function* smallestPart<Call>(
+  model: Model<Call>,
+  history: readonly Numbered<Call>[],
+  misfit: Numbered<Call>,
+): Pieces<number, HistoryPart<Call>> {
+  const kept = new Set<Numbered<Call>>([misfit, ...explainers(model, history, misfit)]);
+  let part = history;
+  let looked = 0;
+  for (let size = Math.ceil(history.length / 2); ; size = Math.ceil(size / 2)) {
+    let isShorter = false;
+    // From the oldest on: what happened long before matters least.
+    for (let from = 0; from < part.length;) {
+      const without = part.filter((each, i) => i < from || i >= from + size || kept.has(each));
+      looked += without.length;
+      if (looked > LOOKED_AT) return { part, isSmallest: false };
+      yield 0;
+      if (without.length < part.length && isFalse(model, without, misfit)) {
+        part = without;
+        isShorter = true;
+      } else from += size;
+    }
+    if (size === 1 && !isShorter) return { part, isSmallest: true };
+  }
+}
+
+function isFalse<Call>(model: Model<Call>, part: readonly Numbered<Call>[], misfit: Numbered<Call>): boolean {
+  const check = createLinearizability(model);
+  const wrong = stepsOf(part).find((step) => take(check, step));
+  return wrong?.of === misfit;
+}
+
+/** Operations after which `misfit` would have had its answer, without those that one of them has certainly overwritten. */
+function explainers<Call>(model: Model<Call>, history: readonly Numbered<Call>[], misfit: Numbered<Call>): Numbered<Call>[] {
+  const { answer, outcome, asked } = misfit.operation;
+  if (outcome !== 'ok') return [];
+  const able = history.filter(({ call, operation }) => {
+    if (operation === misfit.operation || operation.outcome === 'refused' || operation.answer === false || model.readsOnly(call))
+      return false;
+    const { next } = model.apply(stateBefore(model, call), call);
+    return model.apply(next, misfit.call).answer === answer;
+  });
+  const certain = able.filter(
+    ({ operation }) => operation.outcome === 'ok' && operation.answered !== null && operation.answered.line < asked.line,
+  );
+  const latest = certain.reduce((line, { operation }) => Math.max(line, operation.asked.line), 0);
+  return able.filter(
+    ({ operation }) => operation.answered === null || operation.outcome === 'unknown' || operation.answered.line >= latest,
+  );
+}
+
+/** A state in which the call does what it is there for: of a compare-and-set the one that it expects. */
+function stateBefore<Call>(model: Model<Call>, call: Call): string | null {
+  const expected = typeof call === 'object' && call !== null && 'expected' in call ? call.expected : null;
+  return typeof expected === 'string' ? expected : model.start;
 }

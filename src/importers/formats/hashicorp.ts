@@ -1,4 +1,4 @@
-// * The log of hashicorp/raft, as Consul, Nomad and Vault print it. Who wrote a line, and whether a candidate only asks for
+// The log of hashicorp/raft, as Consul, Nomad and Vault print it. Who wrote a line, and whether a candidate only asks for
 // pre-votes, often stands further down or in another file. So lines are kept, and told once all files are read.
 
 import type { NodeId, Term } from '../../raft/types.ts';

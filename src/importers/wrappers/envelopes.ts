@@ -2,8 +2,6 @@
 
 import { fieldsOf, type JsonFields, listOf, nameOf, parseFields } from '../jsonFields.ts';
 
-// Lines that Docker, the journal or a log store has put into a field of a record, as JSON or as a row of a table.
-
 export interface Unwrapped {
   /** As the program wrote it. */
   text: string;

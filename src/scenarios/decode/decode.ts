@@ -41,6 +41,44 @@ import {
 import { readSetup, SETUP_KEYS } from './readSetup.ts';
 import { readStep } from './readStep.ts';
 
+/** Most characters of a document. */
+export const DOCUMENT_MAX = 5_000_000;
+const NAME_MAX = 200;
+const DESCRIPTION_MAX = 10_000;
+
+/** @throws ScenarioDefect */
+export function decodeScenario(text: string): Scenario {
+  if (text.length > DOCUMENT_MAX) {
+    throw new ScenarioDefect(ROOT, `at most ${DOCUMENT_MAX} characters`, String(text.length));
+  }
+  return readScenario({ path: ROOT, value: parseJson(text) });
+}
+
+/** @throws ScenarioDefect */
+export function readScenario(place: DocumentValue): Scenario {
+  const version = readFields(place, null, 'a scenario (an object)').at('version');
+  if (version.value !== SCENARIO_VERSION) refuse(version, `the version ${SCENARIO_VERSION}`);
+  const fields = readFields(place, ['version', 'name', 'description', ...SETUP_KEYS, 'exact', 'steps', ...STORY_KEYS, '$schema']);
+  const text = (key: string, max: number): string | null =>
+    optional<string | null>(fields.at(key), null, (at) => readText(at, `a ${key}`, max));
+  const name = text('name', NAME_MAX);
+  const description = text('description', DESCRIPTION_MAX);
+  const setup = readSetup(fields);
+  const { cluster, network } = setup;
+  const context = { ids: cluster.nodes.map(({ id }) => id), mode: network.mode, time: 0 };
+  const exact = optional(fields.at('exact'), false, readBoolean);
+  const steps = optional(fields.at('steps'), [], (at) => readList(at, 'a list of steps')).map((at) => readStep(at, context));
+  return {
+    name,
+    description,
+    setup,
+    exact,
+    steps,
+    // After the steps, which may add nodes that it speaks of.
+    story: readStory(fields, { ids: context.ids, steps: steps.length, bugs: cluster.bugs.length > 0 }),
+  };
+}
+
 // `cites`, `level`, `speed`, `chapters` and `ending`: what is told beside the run.
 
 const STORY_KEYS = allOf<keyof StoryDocument>({ cites: true, level: true, speed: true, chapters: true, ending: true });
@@ -172,42 +210,4 @@ function readTry(place: DocumentValue, hasBug: boolean): NextRun {
 
 function readLinks<T>(place: DocumentValue, read: (place: DocumentValue) => T): T[] {
   return optional(place, [], (at) => readList(at, 'a list', LINKS_MAX)).map(read);
-}
-
-/** Most characters of a document. */
-export const DOCUMENT_MAX = 5_000_000;
-const NAME_MAX = 200;
-const DESCRIPTION_MAX = 10_000;
-
-/** @throws ScenarioDefect */
-export function decodeScenario(text: string): Scenario {
-  if (text.length > DOCUMENT_MAX) {
-    throw new ScenarioDefect(ROOT, `at most ${DOCUMENT_MAX} characters`, String(text.length));
-  }
-  return readScenario({ path: ROOT, value: parseJson(text) });
-}
-
-/** @throws ScenarioDefect */
-export function readScenario(place: DocumentValue): Scenario {
-  const version = readFields(place, null, 'a scenario (an object)').at('version');
-  if (version.value !== SCENARIO_VERSION) refuse(version, `the version ${SCENARIO_VERSION}`);
-  const fields = readFields(place, ['version', 'name', 'description', ...SETUP_KEYS, 'exact', 'steps', ...STORY_KEYS, '$schema']);
-  const text = (key: string, max: number): string | null =>
-    optional<string | null>(fields.at(key), null, (at) => readText(at, `a ${key}`, max));
-  const name = text('name', NAME_MAX);
-  const description = text('description', DESCRIPTION_MAX);
-  const setup = readSetup(fields);
-  const { cluster, network } = setup;
-  const context = { ids: cluster.nodes.map(({ id }) => id), mode: network.mode, time: 0 };
-  const exact = optional(fields.at('exact'), false, readBoolean);
-  const steps = optional(fields.at('steps'), [], (at) => readList(at, 'a list of steps')).map((at) => readStep(at, context));
-  return {
-    name,
-    description,
-    setup,
-    exact,
-    steps,
-    // After the steps, which may add nodes that it speaks of.
-    story: readStory(fields, { ids: context.ids, steps: steps.length, bugs: cluster.bugs.length > 0 }),
-  };
 }

@@ -49,6 +49,97 @@ import {
   SESSION_KEYS,
 } from './readSetup.ts';
 
+// `startClient`: a client that asks by itself. What isn't said is as in `client1`.
+
+const DOES = allOf<ClientSettings['does']>({ append: true, set: true, mixed: true });
+
+function readStartClient(place: DocumentValue): RunCommand {
+  const fields = readFields(place, ['client', ...Object.keys(client1), 'remembers'], 'a client (an object)');
+  const client = readClientName(fields.at('client'));
+  const read = <K extends keyof ClientSettings>(key: K, by: (at: DocumentValue) => ClientSettings[K]): ClientSettings[K] =>
+    optional(fields.at(key), client1[key], by);
+  const settings = inDocumentOrder<ClientSettings>(fields, {
+    does: read('does', (at) => readWord(at, DOES)),
+    key: read('key', readKey),
+    reads: read('reads', (at) => nullable(at, (mode) => readWord(mode, READ_MODES))),
+    session: read('session', readBoolean),
+    thinkMs: read('thinkMs', (at) => readMsRange(at, MS)),
+    latencyMs: read('latencyMs', (at) => readMsRange(at, MS)),
+    loss: read('loss', (at) => readNumber(at, 'a probability', PROBABILITY)),
+    timeoutMs: read('timeoutMs', (at) => readNumber(at, 'a number of milliseconds', { low: 1, high: COUNT_MAX })),
+    ...(optional(fields.at('remembers'), false, readBoolean) && { remembers: true }),
+  });
+  if (!timePasses(settings)) {
+    refuse(place, 'a client that rests, or whose messages take time, for 0.001 ms at least', 'one for whom no time would pass');
+  }
+  return { type: 'startClient', client, settings };
+}
+
+function readClientName(place: DocumentValue): string {
+  const name = readText(place, "a client's name", NODE_ID_MAX);
+  return name === '' ? refuse(place, "a client's name that is not empty") : name;
+}
+
+// `expect`: its keys are looked over here, so that a typo is a broken document and not a failed run.
+
+const STATE_KEYS = allOf<keyof ScenarioState>({
+  time: true,
+  nodes: true,
+  inFlight: true,
+  requests: true,
+  refusals: true,
+  violations: true,
+  linearizable: true,
+  core: true,
+  traceHash: true,
+});
+const NODE_KEYS = allOf<keyof NodeState>({
+  up: true,
+  role: true,
+  term: true,
+  votedFor: true,
+  leader: true,
+  log: true,
+  logTerms: true,
+  firstIndex: true,
+  snapshotIndex: true,
+  snapshotTerm: true,
+  commitIndex: true,
+  lastApplied: true,
+  durableIndex: true,
+  config: true,
+  state: true,
+  sessions: true,
+  votesGranted: true,
+  nextIndex: true,
+  matchIndex: true,
+});
+const CONFIG_KEYS = allOf<keyof Configuration>({ voters: true, votersOutgoing: true, learners: true });
+
+/** `place` as it is, once its keys are known ones. */
+function checkExpectation(place: DocumentValue, ids: readonly NodeId[]): Json {
+  const state = readFields(place, STATE_KEYS, 'a part of the state (an object)');
+  if (state.has('nodes')) {
+    const nodes = readFields(state.at('nodes'), null);
+    for (const id of nodes.keys) {
+      readKnownId({ path: nodes.at(id).path, value: id }, ids);
+      checkNode(nodes.at(id), ids);
+    }
+  }
+  return place.value as Json;
+}
+
+function checkNode(place: DocumentValue, ids: readonly NodeId[]): void {
+  const node = readFields(place, NODE_KEYS);
+  if (node.has('config')) readFields(node.at('config'), CONFIG_KEYS);
+  for (const key of ['state', 'sessions']) {
+    if (node.has(key)) readFields(node.at(key), null);
+  }
+  for (const key of ['nextIndex', 'matchIndex']) {
+    if (node.has(key)) readFields(node.at(key), ids);
+  }
+}
+
 // Steps about the world around the nodes: links, groups, clocks.
 
 const RATE = { low: 0.01, high: 100 };
@@ -120,66 +211,6 @@ function readSlow(place: DocumentValue, ids: readonly NodeId[]): RunCommand {
   return { type: 'slow', node: readKnownId(fields.at('node'), ids), settings };
 }
 
-// `expect`: its keys are looked over here, so that a typo is a broken document and not a failed run.
-
-const STATE_KEYS = allOf<keyof ScenarioState>({
-  time: true,
-  nodes: true,
-  inFlight: true,
-  requests: true,
-  refusals: true,
-  violations: true,
-  linearizable: true,
-  core: true,
-  traceHash: true,
-});
-const NODE_KEYS = allOf<keyof NodeState>({
-  up: true,
-  role: true,
-  term: true,
-  votedFor: true,
-  leader: true,
-  log: true,
-  logTerms: true,
-  firstIndex: true,
-  snapshotIndex: true,
-  snapshotTerm: true,
-  commitIndex: true,
-  lastApplied: true,
-  durableIndex: true,
-  config: true,
-  state: true,
-  sessions: true,
-  votesGranted: true,
-  nextIndex: true,
-  matchIndex: true,
-});
-const CONFIG_KEYS = allOf<keyof Configuration>({ voters: true, votersOutgoing: true, learners: true });
-
-/** `place` as it is, once its keys are known ones. */
-function checkExpectation(place: DocumentValue, ids: readonly NodeId[]): Json {
-  const state = readFields(place, STATE_KEYS, 'a part of the state (an object)');
-  if (state.has('nodes')) {
-    const nodes = readFields(state.at('nodes'), null);
-    for (const id of nodes.keys) {
-      readKnownId({ path: nodes.at(id).path, value: id }, ids);
-      checkNode(nodes.at(id), ids);
-    }
-  }
-  return place.value as Json;
-}
-
-function checkNode(place: DocumentValue, ids: readonly NodeId[]): void {
-  const node = readFields(place, NODE_KEYS);
-  if (node.has('config')) readFields(node.at('config'), CONFIG_KEYS);
-  for (const key of ['state', 'sessions']) {
-    if (node.has(key)) readFields(node.at(key), null);
-  }
-  for (const key of ['nextIndex', 'matchIndex']) {
-    if (node.has(key)) readFields(node.at(key), ids);
-  }
-}
-
 // Steps that ask a node for something: proposals, reads, changes of the configuration, transfers, snapshots; and new nodes.
 
 function readPropose(place: DocumentValue, ids: readonly NodeId[]): RunCommand {
@@ -236,37 +267,6 @@ function readAddNode(place: DocumentValue, ids: readonly NodeId[]): NodeId {
   if (ids.includes(id)) refuse(place, 'a node that is not there yet', `${describe(id)}, which is`);
   if (ids.length >= NODES_MAX) refuse(place, `at most ${NODES_MAX} nodes`, `${describe(id)}, which would be one more`);
   return id;
-}
-
-// `startClient`: a client that asks by itself. What isn't said is as in `client1`.
-
-const DOES = allOf<ClientSettings['does']>({ append: true, set: true, mixed: true });
-
-function readStartClient(place: DocumentValue): RunCommand {
-  const fields = readFields(place, ['client', ...Object.keys(client1), 'remembers'], 'a client (an object)');
-  const client = readClientName(fields.at('client'));
-  const read = <K extends keyof ClientSettings>(key: K, by: (at: DocumentValue) => ClientSettings[K]): ClientSettings[K] =>
-    optional(fields.at(key), client1[key], by);
-  const settings = inDocumentOrder<ClientSettings>(fields, {
-    does: read('does', (at) => readWord(at, DOES)),
-    key: read('key', readKey),
-    reads: read('reads', (at) => nullable(at, (mode) => readWord(mode, READ_MODES))),
-    session: read('session', readBoolean),
-    thinkMs: read('thinkMs', (at) => readMsRange(at, MS)),
-    latencyMs: read('latencyMs', (at) => readMsRange(at, MS)),
-    loss: read('loss', (at) => readNumber(at, 'a probability', PROBABILITY)),
-    timeoutMs: read('timeoutMs', (at) => readNumber(at, 'a number of milliseconds', { low: 1, high: COUNT_MAX })),
-    ...(optional(fields.at('remembers'), false, readBoolean) && { remembers: true }),
-  });
-  if (!timePasses(settings)) {
-    refuse(place, 'a client that rests, or whose messages take time, for 0.001 ms at least', 'one for whom no time would pass');
-  }
-  return { type: 'startClient', client, settings };
-}
-
-function readClientName(place: DocumentValue): string {
-  const name = readText(place, "a client's name", NODE_ID_MAX);
-  return name === '' ? refuse(place, "a client's name that is not empty") : name;
 }
 
 /** What a step may refer to. */

@@ -1,4 +1,4 @@
-// * Readers for one place of a document each. They take nothing on trust and
+// Readers for one place of a document each. They take nothing on trust and
 // refuse with the path, so the decoders above them read like the format.
 //
 // By hand rather than with a schema library: half of the format is about
@@ -10,52 +10,6 @@ import { printable, quote, quoteList } from '../../base/quote.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { NODE_ID_MAX } from '../../trace/inputLimits.ts';
 import type { Json } from '../../trace/scenario.ts';
-
-/** Most characters of each part of the sentence, so that all of it can be read at a glance. */
-const PATH_MAX = 60;
-const EXPECTED_MAX = 140;
-const FOUND_MAX = 100;
-
-/** Thrown for a document that is no valid scenario. One sentence: where, what was expected, what was found. */
-export class ScenarioDefect extends Error {
-  override readonly name = 'ScenarioDefect';
-
-  constructor(
-    /** Where in the document, such as `cluster.nodes[1].log[3]`, or `line 3, column 7` when it isn't JSON. */
-    readonly path: string,
-    readonly expected: string,
-    readonly found: string,
-  ) {
-    super(`${shortPath(path)}: expected ${printable(expected, EXPECTED_MAX)}, found ${printable(found, FOUND_MAX)}`);
-  }
-}
-
-/** Of a deep place, its beginning and its end. */
-function shortPath(path: string): string {
-  if (path.length <= PATH_MAX) return printable(path, PATH_MAX);
-  const half = PATH_MAX / 2;
-  return `${printable(path.slice(0, half), half)}…${printable(path.slice(-half), half)}`;
-}
-
-const TEXT_SHOWN = 60;
-
-/** A value as a message quotes it: short, on one line. */
-export function describe(value: unknown): string {
-  if (value === undefined) return 'nothing';
-  if (typeof value === 'string') {
-    return quote(value, TEXT_SHOWN);
-  }
-  if (Array.isArray(value)) {
-    // A list of more than this many elements is too long to be shown, whatever they are.
-    const text = value.length > TEXT_SHOWN / 2 ? null : JSON.stringify(value);
-    return text === null || text.length > TEXT_SHOWN ? `a list of ${value.length}` : printable(text, 2 * TEXT_SHOWN);
-  }
-  if (typeof value === 'object' && value !== null) {
-    const keys = Object.keys(value);
-    return keys.length === 0 ? '{}' : `an object with ${quoteList(keys)}`;
-  }
-  return String(value);
-}
 
 /** A value and where it stands. `value` is undefined where an object lacks a key. */
 export interface DocumentValue {
@@ -213,6 +167,52 @@ export function onlyKey<K extends string>(fields: DocumentFields, keys: readonly
   const [key] = given;
   if (given.length === 1 && key !== undefined) return key;
   return refuse({ path: fields.path, value: null }, `one of ${quoteList(keys, 'or')}`, given.length === 0 ? 'none' : quoteList(given));
+}
+
+/** Most characters of each part of the sentence, so that all of it can be read at a glance. */
+const PATH_MAX = 60;
+const EXPECTED_MAX = 140;
+const FOUND_MAX = 100;
+
+/** Thrown for a document that is no valid scenario. One sentence: where, what was expected, what was found. */
+export class ScenarioDefect extends Error {
+  override readonly name = 'ScenarioDefect';
+
+  constructor(
+    /** Where in the document, such as `cluster.nodes[1].log[3]`, or `line 3, column 7` when it isn't JSON. */
+    readonly path: string,
+    readonly expected: string,
+    readonly found: string,
+  ) {
+    super(`${shortPath(path)}: expected ${printable(expected, EXPECTED_MAX)}, found ${printable(found, FOUND_MAX)}`);
+  }
+}
+
+/** Of a deep place, its beginning and its end. */
+function shortPath(path: string): string {
+  if (path.length <= PATH_MAX) return printable(path, PATH_MAX);
+  const half = PATH_MAX / 2;
+  return `${printable(path.slice(0, half), half)}…${printable(path.slice(-half), half)}`;
+}
+
+const TEXT_SHOWN = 60;
+
+/** A value as a message quotes it: short, on one line. */
+export function describe(value: unknown): string {
+  if (value === undefined) return 'nothing';
+  if (typeof value === 'string') {
+    return quote(value, TEXT_SHOWN);
+  }
+  if (Array.isArray(value)) {
+    // A list of more than this many elements is too long to be shown, whatever they are.
+    const text = value.length > TEXT_SHOWN / 2 ? null : JSON.stringify(value);
+    return text === null || text.length > TEXT_SHOWN ? `a list of ${value.length}` : printable(text, 2 * TEXT_SHOWN);
+  }
+  if (typeof value === 'object' && value !== null) {
+    const keys = Object.keys(value);
+    return keys.length === 0 ? '{}' : `an object with ${quoteList(keys)}`;
+  }
+  return String(value);
 }
 
 // Node ids: what one may look like, and who is known.

@@ -19,6 +19,110 @@ import {
 import { MESSAGE_TYPES } from '../decode/readFilter.ts';
 import type { ConditionClause, EventPattern, ExpectedValue, LessonCondition, MeasuredNumber, NodeSight } from './lessonDocument.ts';
 
+const WORDS = ['some', 'every', 'none', 'count', 'did', 'never', 'request', 'broken', 'any', 'not'] as const;
+const FACT_MAX = 60;
+
+/** All that the object names has to hold: what is so of a node, of some or every one, and what has happened. */
+export function readCondition(place: DocumentValue, ids: readonly NodeId[]): LessonCondition {
+  const fields = readFields(place, [...WORDS, ...ids], 'a condition, such as {"S1": {"role": "leader"}}');
+  if (fields.keys.length === 0) refuse(place, 'a condition that asks for something');
+  return fields.keys.flatMap((key): ConditionClause[] => {
+    const at = fields.at(key);
+    const word = WORDS.find((each) => each === key);
+    switch (word) {
+      case undefined:
+        return [{ is: 'node', node: key, facts: readFacts(at) }];
+      case 'some':
+        return [{ is: 'count', facts: readFacts(at), nodes: { least: 1 } }];
+      case 'none':
+        return [{ is: 'count', facts: readFacts(at), nodes: 0 }];
+      case 'every':
+        return [{ is: 'every', facts: readFacts(at) }];
+      case 'count': {
+        const { at: part } = readFields(at, ['nodes', 'of'], 'a count, such as {"nodes": 2, "of": {"role": "leader"}}');
+        return [{ is: 'count', facts: readFacts(part('of')), nodes: readWanted(part('nodes')) }];
+      }
+      case 'did':
+        return readOneOrMore(at, (each) => {
+          const { event, times } = readEvent(each, ids);
+          return { is: 'did', event, times };
+        });
+      case 'never':
+        return readOneOrMore(at, (each) => ({ is: 'did', event: readEvent(each, ids).event, times: 0 }));
+      case 'request':
+        return [{ is: 'request', facts: readRequest(at) }];
+      case 'broken':
+        return [
+          {
+            is: 'broken',
+            property: readWord(
+              at,
+              invariants.map(({ property }) => property),
+            ),
+          },
+        ];
+      case 'any':
+        return [{ is: 'any', of: readList(at, 'a list of conditions').map((each) => readCondition(each, ids)) }];
+      case 'not':
+        return [{ is: 'not', of: readCondition(at, ids) }];
+    }
+  });
+}
+
+/** `{"role": "leader", "term": {"least": 2}}` */
+export function readFacts(place: DocumentValue): ExpectedValue {
+  readFields(place, factNames, 'what a node is like, such as {"role": "leader"}');
+  return readWanted(place);
+}
+
+/** `{"to": "S1", "status": "ok"}` */
+function readRequest(place: DocumentValue): ExpectedValue {
+  readFields(place, requestFacts, 'what a request is like, such as {"status": "ok"}');
+  return readWanted(place);
+}
+
+export function readEvent(place: DocumentValue, ids: readonly NodeId[]): { readonly event: EventPattern; readonly times: ExpectedValue } {
+  const fields = readFields(
+    place,
+    ['node', 'note', 'command', 'message', 'with', 'times'],
+    'an event, such as {"note": "voteRefused", "node": "S2"}',
+  );
+  if (!['note', 'command', 'message'].some((key) => fields.has(key))) refuse(place, 'an event with "note", "command" or "message"');
+  if (typeof fields.at('node').value === 'string') readKnownId(fields.at('node'), ids);
+  const event = {
+    node: optional<ExpectedValue>(fields.at('node'), null, readWanted),
+    note: optional<EventPattern['note']>(fields.at('note'), null, (at) => readWord(at, noteKinds)),
+    command: optional<EventPattern['command']>(fields.at('command'), null, (at) => readWord(at, commandTypes)),
+    message: optional<EventPattern['message']>(fields.at('message'), null, (at) => readWord(at, MESSAGE_TYPES)),
+    with: optional<EventPattern['with']>(fields.at('with'), {}, readNamed),
+  };
+  return { event, times: optional<ExpectedValue>(fields.at('times'), { least: 1 }, readWanted) };
+}
+
+/** A number, `{"S1": "commitIndex"}`, `{"S1": "nextIndex.S3"}`, `{"nodes": {"role": "leader"}}` or `{"times": {"note": "appendRefused"}}`. */
+export function readReading(place: DocumentValue, ids: readonly NodeId[]): MeasuredNumber {
+  if (typeof place.value === 'number') return { is: 'number', number: place.value };
+  const fields = readFields(place, ['nodes', 'requests', 'times', ...ids], 'a number, or where it is read, such as {"S1": "commitIndex"}');
+  const [key, ...more] = fields.keys;
+  if (key === undefined || more.length > 0) return refuse(place, 'one thing to read', String(fields.keys.length));
+  const at = fields.at(key);
+  if (key === 'nodes') return { is: 'nodes', facts: readFacts(at) };
+  if (key === 'requests') return { is: 'requests', facts: readRequest(at) };
+  if (key === 'times') return { is: 'times', event: readEvent(at, ids).event };
+  const path = readText(at, 'a fact, such as "commitIndex"', FACT_MAX).split('.');
+  readWord({ path: at.path, value: path[0] }, factNames);
+  return { is: 'field', node: key, path };
+}
+
+function readNamed(place: DocumentValue): Readonly<Record<string, ExpectedValue>> {
+  const fields = readFields(place, null, 'fields of the event, such as {"candidate": "S1"}');
+  return Object.fromEntries(fields.keys.map((key) => [key, readWanted(fields.at(key))]));
+}
+
+function readWanted(place: DocumentValue): ExpectedValue {
+  return place.value === undefined ? refuse(place, 'what it has to be') : place.value;
+}
+
 // The names that a condition may use. A typo must not pass for something that never happened.
 
 const noteKinds = allOf<NoteKind>({
@@ -149,107 +253,3 @@ const factNames = allOf<keyof NodeSight>({
 
 /** Of a client's request. */
 const requestFacts = ['op', 'to', 'status', 'result', 'leader', 'key', 'mode', 'command', 'submittedAt', 'resolvedAt'] as const;
-
-const WORDS = ['some', 'every', 'none', 'count', 'did', 'never', 'request', 'broken', 'any', 'not'] as const;
-const FACT_MAX = 60;
-
-/** All that the object names has to hold: what is so of a node, of some or every one, and what has happened. */
-export function readCondition(place: DocumentValue, ids: readonly NodeId[]): LessonCondition {
-  const fields = readFields(place, [...WORDS, ...ids], 'a condition, such as {"S1": {"role": "leader"}}');
-  if (fields.keys.length === 0) refuse(place, 'a condition that asks for something');
-  return fields.keys.flatMap((key): ConditionClause[] => {
-    const at = fields.at(key);
-    const word = WORDS.find((each) => each === key);
-    switch (word) {
-      case undefined:
-        return [{ is: 'node', node: key, facts: readFacts(at) }];
-      case 'some':
-        return [{ is: 'count', facts: readFacts(at), nodes: { least: 1 } }];
-      case 'none':
-        return [{ is: 'count', facts: readFacts(at), nodes: 0 }];
-      case 'every':
-        return [{ is: 'every', facts: readFacts(at) }];
-      case 'count': {
-        const { at: part } = readFields(at, ['nodes', 'of'], 'a count, such as {"nodes": 2, "of": {"role": "leader"}}');
-        return [{ is: 'count', facts: readFacts(part('of')), nodes: readWanted(part('nodes')) }];
-      }
-      case 'did':
-        return readOneOrMore(at, (each) => {
-          const { event, times } = readEvent(each, ids);
-          return { is: 'did', event, times };
-        });
-      case 'never':
-        return readOneOrMore(at, (each) => ({ is: 'did', event: readEvent(each, ids).event, times: 0 }));
-      case 'request':
-        return [{ is: 'request', facts: readRequest(at) }];
-      case 'broken':
-        return [
-          {
-            is: 'broken',
-            property: readWord(
-              at,
-              invariants.map(({ property }) => property),
-            ),
-          },
-        ];
-      case 'any':
-        return [{ is: 'any', of: readList(at, 'a list of conditions').map((each) => readCondition(each, ids)) }];
-      case 'not':
-        return [{ is: 'not', of: readCondition(at, ids) }];
-    }
-  });
-}
-
-/** `{"role": "leader", "term": {"least": 2}}` */
-export function readFacts(place: DocumentValue): ExpectedValue {
-  readFields(place, factNames, 'what a node is like, such as {"role": "leader"}');
-  return readWanted(place);
-}
-
-/** `{"to": "S1", "status": "ok"}` */
-function readRequest(place: DocumentValue): ExpectedValue {
-  readFields(place, requestFacts, 'what a request is like, such as {"status": "ok"}');
-  return readWanted(place);
-}
-
-export function readEvent(place: DocumentValue, ids: readonly NodeId[]): { readonly event: EventPattern; readonly times: ExpectedValue } {
-  const fields = readFields(
-    place,
-    ['node', 'note', 'command', 'message', 'with', 'times'],
-    'an event, such as {"note": "voteRefused", "node": "S2"}',
-  );
-  if (!['note', 'command', 'message'].some((key) => fields.has(key))) refuse(place, 'an event with "note", "command" or "message"');
-  if (typeof fields.at('node').value === 'string') readKnownId(fields.at('node'), ids);
-  const event = {
-    node: optional<ExpectedValue>(fields.at('node'), null, readWanted),
-    note: optional<EventPattern['note']>(fields.at('note'), null, (at) => readWord(at, noteKinds)),
-    command: optional<EventPattern['command']>(fields.at('command'), null, (at) => readWord(at, commandTypes)),
-    message: optional<EventPattern['message']>(fields.at('message'), null, (at) => readWord(at, MESSAGE_TYPES)),
-    with: optional<EventPattern['with']>(fields.at('with'), {}, readNamed),
-  };
-  return { event, times: optional<ExpectedValue>(fields.at('times'), { least: 1 }, readWanted) };
-}
-
-/** A number, `{"S1": "commitIndex"}`, `{"S1": "nextIndex.S3"}`, `{"nodes": {"role": "leader"}}` or `{"times": {"note": "appendRefused"}}`. */
-export function readReading(place: DocumentValue, ids: readonly NodeId[]): MeasuredNumber {
-  if (typeof place.value === 'number') return { is: 'number', number: place.value };
-  const fields = readFields(place, ['nodes', 'requests', 'times', ...ids], 'a number, or where it is read, such as {"S1": "commitIndex"}');
-  const [key, ...more] = fields.keys;
-  if (key === undefined || more.length > 0) return refuse(place, 'one thing to read', String(fields.keys.length));
-  const at = fields.at(key);
-  if (key === 'nodes') return { is: 'nodes', facts: readFacts(at) };
-  if (key === 'requests') return { is: 'requests', facts: readRequest(at) };
-  if (key === 'times') return { is: 'times', event: readEvent(at, ids).event };
-  const path = readText(at, 'a fact, such as "commitIndex"', FACT_MAX).split('.');
-  readWord({ path: at.path, value: path[0] }, factNames);
-  return { is: 'field', node: key, path };
-}
-
-function readNamed(place: DocumentValue): Readonly<Record<string, ExpectedValue>> {
-  const fields = readFields(place, null, 'fields of the event, such as {"candidate": "S1"}');
-  return Object.fromEntries(fields.keys.map((key) => [key, readWanted(fields.at(key))]));
-}
-
-function readWanted(place: DocumentValue): ExpectedValue {
-  return place.value === undefined ? refuse(place, 'what it has to be') : place.value;
-}

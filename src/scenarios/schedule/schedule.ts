@@ -1,4 +1,4 @@
-// * A run as a schedule: an equivalent scenario of manual mode in which every
+// A run as a schedule: an equivalent scenario of manual mode in which every
 // delivery, loss, timer and write is a step, so that chance plays no part.
 // docs/scenario-format.md says what "equivalent" means.
 
@@ -18,7 +18,7 @@ import type { ScenarioWorld } from '../world.ts';
 import { type Happening, type Origins, originsOf, record } from './record.ts';
 import { writeSteps } from './write.ts';
 
-// * What of a run matters for some of its events: their causal past. A node's
+// What of a run matters for some of its events: their causal past. A node's
 // event depends on everything that the node went through before, and a
 // delivery on the event that sent the message (Lamport 1978). So each node's
 // part is its history from the start, and the random numbers that it draws are

@@ -12,40 +12,6 @@ import type { Violation } from '../../trace/verdict.ts';
 import type { Figures, Moment } from './comparing.ts';
 import type { OperationsFrame } from './operations.ts';
 
-// Parts of a node as the screen shows it. Times are virtual.
-
-/** What a snapshot holds, counted. `bytes`: characters of its text. P7, T5 */
-export interface SnapshotFrame {
-  readonly bytes: number;
-  readonly keys: number;
-  readonly sessions: number;
-  readonly config: Configuration;
-}
-
-/** A snapshot as far as it is there. `total`: how long it is, where some node of the cluster holds it whole; else null. */
-export interface IncomingFrame {
-  readonly leader: NodeId;
-  readonly lastIncludedIndex: LogIndex;
-  readonly lastIncludedTerm: Term;
-  readonly bytes: number;
-  readonly total: number | null;
-}
-
-/** A leadership transfer; `until` is when it is given up, null in manual mode. */
-export interface TransferFrame extends Pick<PendingTransfer, 'request' | 'target' | 'told'> {
-  readonly until: VirtualMs | null;
-}
-
-/** A change under way; `catchUp` null: its entry is in the log. */
-export interface ChangeFrame extends Pick<PendingChange, 'request' | 'voters' | 'learners'> {
-  readonly catchUp: {
-    readonly round: number;
-    readonly target: LogIndex;
-    readonly beganAt: VirtualMs;
-    readonly until: VirtualMs | null;
-  } | null;
-}
-
 /**
  * One node as the screen shows it. Immutable: an unchanged node is the same
  * object from frame to frame. A node that is down shows what is on its disk,
@@ -196,6 +162,40 @@ export interface Frame {
   readonly moment: Moment;
   readonly branches: readonly BranchInfo[];
   readonly branch: number;
+}
+
+// Parts of a node as the screen shows it. Times are virtual.
+
+/** What a snapshot holds, counted. `bytes`: characters of its text. P7, T5 */
+export interface SnapshotFrame {
+  readonly bytes: number;
+  readonly keys: number;
+  readonly sessions: number;
+  readonly config: Configuration;
+}
+
+/** A snapshot as far as it is there. `total`: how long it is, where some node of the cluster holds it whole; else null. */
+export interface IncomingFrame {
+  readonly leader: NodeId;
+  readonly lastIncludedIndex: LogIndex;
+  readonly lastIncludedTerm: Term;
+  readonly bytes: number;
+  readonly total: number | null;
+}
+
+/** A leadership transfer; `until` is when it is given up, null in manual mode. */
+export interface TransferFrame extends Pick<PendingTransfer, 'request' | 'target' | 'told'> {
+  readonly until: VirtualMs | null;
+}
+
+/** A change under way; `catchUp` null: its entry is in the log. */
+export interface ChangeFrame extends Pick<PendingChange, 'request' | 'voters' | 'learners'> {
+  readonly catchUp: {
+    readonly round: number;
+    readonly target: LogIndex;
+    readonly beganAt: VirtualMs;
+    readonly until: VirtualMs | null;
+  } | null;
 }
 
 // The story of the run on show: what its document tells, and when in this run each of its moments comes.

@@ -9,33 +9,6 @@ import type { Parting } from '../../trace/traceMarks.ts';
 import type { BranchInfo } from './frame.ts';
 import type { Failure, MemberObstacle, Refused, RequestRefusal } from './refused.ts';
 
-// What is told of runs that this browser keeps.
-
-export interface RunName {
-  /** As its user calls it; null: as it calls itself. */
-  readonly name: string | null;
-  /** Null: it has none. */
-  readonly title: string | null;
-  /** 2 for the second of that name, which another tab has gone on with, and so on. */
-  readonly copy: number;
-}
-
-/** By the axis that suits the run. */
-export type RunPlace = { readonly time: VirtualMs } | { readonly event: EventId };
-
-export type KeptFact =
-  /** The page has opened with the run that it was left with. */
-  | { readonly kind: 'whereYouWere'; readonly at: RunPlace; readonly branches: number }
-  /** Undo has opened a run again that another had taken the place of. */
-  | { readonly kind: 'backIn'; readonly title: string | null }
-  | { readonly kind: 'keptNotOpened'; readonly reason: Failure }
-  /** The core that kept the run played it in another way. */
-  | ({ readonly kind: 'playsDifferently' } & Parting)
-  /** Nothing is kept; `why`: the browser gives the page no place, or has no more room. */
-  | { readonly kind: 'notKept'; readonly why: 'noPlace' | 'full' }
-  /** There is no more room for these runs. */
-  | { readonly kind: 'runsLetGo'; readonly runs: readonly RunName[] };
-
 /** A `reason` in text is that of an error. */
 export type NoticeFact =
   /** A scenario is open; `name`: as it calls itself. */
@@ -80,3 +53,30 @@ export type NoticeFact =
 export type NoticeLabel =
   | { readonly kind: 'undo' | 'share' | 'endComparison' | 'members' | 'startAfresh' | 'takeNewer' }
   | { readonly kind: 'restart' | 'makeLearner'; readonly node: NodeId };
+
+// What is told of runs that this browser keeps.
+
+export interface RunName {
+  /** As its user calls it; null: as it calls itself. */
+  readonly name: string | null;
+  /** Null: it has none. */
+  readonly title: string | null;
+  /** 2 for the second of that name, which another tab has gone on with, and so on. */
+  readonly copy: number;
+}
+
+/** By the axis that suits the run. */
+export type RunPlace = { readonly time: VirtualMs } | { readonly event: EventId };
+
+export type KeptFact =
+  /** The page has opened with the run that it was left with. */
+  | { readonly kind: 'whereYouWere'; readonly at: RunPlace; readonly branches: number }
+  /** Undo has opened a run again that another had taken the place of. */
+  | { readonly kind: 'backIn'; readonly title: string | null }
+  | { readonly kind: 'keptNotOpened'; readonly reason: Failure }
+  /** The core that kept the run played it in another way. */
+  | ({ readonly kind: 'playsDifferently' } & Parting)
+  /** Nothing is kept; `why`: the browser gives the page no place, or has no more room. */
+  | { readonly kind: 'notKept'; readonly why: 'noPlace' | 'full' }
+  /** There is no more room for these runs. */
+  | { readonly kind: 'runsLetGo'; readonly runs: readonly RunName[] };

@@ -1,4 +1,4 @@
-// * The network worker's inside: everything that can be asked of a run, each answered with what changed on the screen. Which
+// The network worker's inside: everything that can be asked of a run, each answered with what changed on the screen. Which
 // moment is shown, and of which branch, is in shownRun.ts; the nodes on which it goes on are in shownRun.ts.
 
 import { present } from '../../base/assert.ts';
@@ -23,28 +23,6 @@ import { LongWork, Refusal } from './longWork.ts';
 import { isAhead, playKnown, prepare, type PreparedRun, resultOf, type RunToOpen, walkTo } from './prepare.ts';
 import { progressOf, replayPieces, type World } from './replay.ts';
 import { LiveNodes, ShownRun } from './shownRun.ts';
-
-// Whether a command can be carried out at a moment of a run, tried on a copy where that moment lies ahead.
-
-/** The run as it will be at virtual time `time`: a copy on this thread, when anything happens until then. */
-function ahead(simulation: Simulation, time: VirtualMs, commands: readonly RecordedCommand[]): Simulation {
-  if ((simulation.nextEventAt() ?? Infinity) > time) return simulation;
-  const host = InlineHost.of(simulation.setup.cluster);
-  const copy = restoreInline(simulation.checkpoint(), host, commands);
-  finish(replayPieces(copy, host, { events: Infinity, time }));
-  return copy;
-}
-
-/** Why `command` can't be carried out at the simulation's moment, or no document could hold it; null: it can. */
-async function whyImpossible(simulation: Simulation, command: RunCommand): Promise<Refused | null> {
-  const refused = simulation.whyNot(command);
-  if (refused !== null) return refused;
-  const { whyUntellable } = await import('../../scenarios/tellable.ts');
-  const { setup, observed } = simulation;
-  const ids = observed.map(({ id }) => id);
-  const defect = whyUntellable(command, ids, setup.network.mode);
-  return defect === null ? null : { kind: 'document', defect };
-}
 
 /** How many events a request to find one looks on. */
 const STEP_LIMIT = 20_000;
@@ -319,4 +297,26 @@ export class Engine {
   }
 
   readonly #progress = (): WorkProgress => progressOf(this.#shown.simulation);
+}
+
+// Whether a command can be carried out at a moment of a run, tried on a copy where that moment lies ahead.
+
+/** The run as it will be at virtual time `time`: a copy on this thread, when anything happens until then. */
+function ahead(simulation: Simulation, time: VirtualMs, commands: readonly RecordedCommand[]): Simulation {
+  if ((simulation.nextEventAt() ?? Infinity) > time) return simulation;
+  const host = InlineHost.of(simulation.setup.cluster);
+  const copy = restoreInline(simulation.checkpoint(), host, commands);
+  finish(replayPieces(copy, host, { events: Infinity, time }));
+  return copy;
+}
+
+/** Why `command` can't be carried out at the simulation's moment, or no document could hold it; null: it can. */
+async function whyImpossible(simulation: Simulation, command: RunCommand): Promise<Refused | null> {
+  const refused = simulation.whyNot(command);
+  if (refused !== null) return refused;
+  const { whyUntellable } = await import('../../scenarios/tellable.ts');
+  const { setup, observed } = simulation;
+  const ids = observed.map(({ id }) => id);
+  const defect = whyUntellable(command, ids, setup.network.mode);
+  return defect === null ? null : { kind: 'document', defect };
 }

@@ -14,34 +14,6 @@ import type { Figures } from '../contract/comparing.ts';
 import { colouredAtStart, type ColouredTerms, withLeader } from '../facts/colouredTerms.ts';
 import { isMajority, leadershipOf, type LedCluster, type Ranked } from '../facts/whoLeads.ts';
 
-// A running simulation as facts/whoLeads.ts looks at it, so that engine and screen give one answer to who leads.
-
-/** Nobody asks a node that is down whom it would follow. */
-const NO_CONFIG: Configuration = { voters: [], votersOutgoing: [], learners: [] };
-
-/** A moment of a simulation, to be asked who leads and who is a majority. */
-export function ledNow({ observed, conditions, setup }: Pick<Simulation, 'observed' | 'conditions' | 'setup'>): LedCluster {
-  const enough = enoughFor(setup.cluster.bugs);
-  return { nodes: observed.map(ranked), cuts: conditions.cuts, ...(enough === null ? null : { enough }) };
-}
-
-function ranked({ id, status, node, disk }: ObservedNode): Ranked {
-  return {
-    id,
-    status,
-    role: node?.role ?? 'follower',
-    currentTerm: node?.currentTerm ?? disk.currentTerm,
-    config: node?.config ?? NO_CONFIG,
-  };
-}
-
-/** How many of so many voters nodes with these bugs take for a majority; null: as many as the paper. */
-export function enoughFor(bugs: readonly string[]): number[] | null {
-  const { quorumSize } = rulesWith(bugs);
-  if (quorumSize === paperRules.quorumSize) return null;
-  return Array.from({ length: NODES_MAX + 1 }, (_, voters) => quorumSize(voters));
-}
-
 export class FigureCounter {
   readonly #firings = new Map<RuleId, Mutable<Firing>>();
   #elections = 0;
@@ -195,4 +167,32 @@ function isFollowed(simulation: Simulation): boolean {
     ({ status, node }) => status === 'up' && node?.leaderId === id && node.currentTerm === currentTerm,
   );
   return isMajority(now, config, [id, ...followers.map((each) => each.id)]);
+}
+
+// A running simulation as facts/whoLeads.ts looks at it, so that engine and screen give one answer to who leads.
+
+/** Nobody asks a node that is down whom it would follow. */
+const NO_CONFIG: Configuration = { voters: [], votersOutgoing: [], learners: [] };
+
+/** A moment of a simulation, to be asked who leads and who is a majority. */
+export function ledNow({ observed, conditions, setup }: Pick<Simulation, 'observed' | 'conditions' | 'setup'>): LedCluster {
+  const enough = enoughFor(setup.cluster.bugs);
+  return { nodes: observed.map(ranked), cuts: conditions.cuts, ...(enough === null ? null : { enough }) };
+}
+
+function ranked({ id, status, node, disk }: ObservedNode): Ranked {
+  return {
+    id,
+    status,
+    role: node?.role ?? 'follower',
+    currentTerm: node?.currentTerm ?? disk.currentTerm,
+    config: node?.config ?? NO_CONFIG,
+  };
+}
+
+/** How many of so many voters nodes with these bugs take for a majority; null: as many as the paper. */
+export function enoughFor(bugs: readonly string[]): number[] | null {
+  const { quorumSize } = rulesWith(bugs);
+  if (quorumSize === paperRules.quorumSize) return null;
+  return Array.from({ length: NODES_MAX + 1 }, (_, voters) => quorumSize(voters));
 }

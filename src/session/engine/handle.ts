@@ -9,34 +9,6 @@ import { KnownRun } from '../contract/knownRun.ts';
 import type { Engine } from './engine.ts';
 import { Cancelled, Refusal } from './longWork.ts';
 
-// * What the engine doesn't need for the first picture comes in files of its own, so that the first run is there sooner. They are
-// fetched behind the first answer, before anybody asks: a run has to be saved even when the server is gone by then.
-
-/** What reads and writes scenario documents. */
-function documents(): Promise<typeof import('./scenarioRun.ts')> {
-  return import('./scenarioRun.ts');
-}
-
-/** What says whether a document could hold a command. */
-export function telling(): Promise<typeof import('../../scenarios/tellable.ts')> {
-  return import('../../scenarios/tellable.ts');
-}
-
-/** What says what would happen. */
-function foreseeing(): Promise<typeof import('./foreseeing.ts')> {
-  return import('./foreseeing.ts');
-}
-
-/** What makes the second cluster of a comparison. */
-function deriving(): Promise<typeof import('./deriveSecondRun.ts')> {
-  return import('./deriveSecondRun.ts');
-}
-
-/** Fetches all of it, and what the engine asks for by itself. */
-export async function fetchLateCode(): Promise<void> {
-  await Promise.all([documents(), telling(), foreseeing(), deriving(), import('./prepareKept.ts')]);
-}
-
 /** What scenarios' reasons read as is fetched when a document is opened. */
 export type FetchWording = () => Promise<Wording>;
 
@@ -134,4 +106,32 @@ async function openSecondRun(engine: Engine, { run, setup }: Extract<UpdateReque
   const { commands, results, refused, endEvents } = await (await deriving()).deriveSecondRun(run, setup, engine.work);
   const update = await engine.open({ setup, title: run.title, commands, until: { time: run.endTime, events: endEvents } });
   return { ...update, results, refused };
+}
+
+// What the engine doesn't need for the first picture comes in files of its own, so that the first run is there sooner. They are fetched
+// behind the first answer, before anybody asks: a run has to be saved even when the server is gone by then.
+
+/** What reads and writes scenario documents. */
+function documents(): Promise<typeof import('./scenarioRun.ts')> {
+  return import('./scenarioRun.ts');
+}
+
+/** What says whether a document could hold a command. */
+export function telling(): Promise<typeof import('../../scenarios/tellable.ts')> {
+  return import('../../scenarios/tellable.ts');
+}
+
+/** What says what would happen. */
+function foreseeing(): Promise<typeof import('./foreseeing.ts')> {
+  return import('./foreseeing.ts');
+}
+
+/** What makes the second cluster of a comparison. */
+function deriving(): Promise<typeof import('./deriveSecondRun.ts')> {
+  return import('./deriveSecondRun.ts');
+}
+
+/** Fetches all of it, and what the engine asks for by itself. */
+export async function fetchLateCode(): Promise<void> {
+  await Promise.all([documents(), telling(), foreseeing(), deriving(), import('./prepareKept.ts')]);
 }

@@ -1,4 +1,4 @@
-// * What is kept of a run so that any moment of it can be shown again: the
+// What is kept of a run so that any moment of it can be shown again: the
 // commands, checkpoints to go on from, and the newest events. All other events
 // are made again from a checkpoint (replay.ts): holding them would cost
 // more time, in garbage collection, than the simulation itself.
@@ -17,8 +17,8 @@ import type { NodeChange } from '../contract/foresight.ts';
 import { changesFrom, type RunSegment } from '../contract/runUpdates.ts';
 import type { FigureCounter } from './figureCounter.ts';
 
-// * The state of a checkpoint, with its long lists in pieces. Logs and requests grow at their end, and every node holds the same
-// entries: what stands in one list stands in most others, there and in the checkpoints before, and is kept once.
+// The state of a checkpoint, with its long lists in pieces. Logs and requests grow at their end, and every node holds the same entries:
+// what stands in one list stands in most others, there and in the checkpoints before, and is kept once.
 
 const PIECE = 128;
 

@@ -1,4 +1,4 @@
-// * Long work of the engine, done in pieces: in between the worker's event loop
+// Long work of the engine, done in pieces: in between the worker's event loop
 // turns, which is where a cancel comes in, and the page hears how far it is.
 
 import type { Pieces } from '../../base/pieces.ts';

@@ -15,6 +15,11 @@ import { History } from './history.ts';
 import { nodesNow } from './nodeChanges.ts';
 import { keepCheckpoint, replayPieces, watch, type World } from './replay.ts';
 
+/** What a command becomes that is given now: nothing comes between it and its event. */
+export function resultOf(simulation: Simulation, command: RunCommand): CommandResult {
+  return { event: simulation.eventCount + 1, request: isRequest(command) ? simulation.requests.length + 1 : null };
+}
+
 // A run that is made on this thread before anything of it is shown: until it is there, the run before stays.
 
 export interface RunToOpen {
@@ -105,9 +110,4 @@ export async function walkTo(walker: Walker, moment: Moment, commands: readonly 
   while (dueAt() === moment.time && !commandIsNext() && tally.inInstant(moment.time) < wanted && (await runOne(moment.time)));
   // Nothing else is due: only time moves.
   if (dueAt() > moment.time) await runOne(moment.time);
-}
-
-/** What a command becomes that is given now: nothing comes between it and its event. */
-export function resultOf(simulation: Simulation, command: RunCommand): CommandResult {
-  return { event: simulation.eventCount + 1, request: isRequest(command) ? simulation.requests.length + 1 : null };
 }

@@ -17,6 +17,24 @@ import { FigureCounter } from './figureCounter.ts';
 import type { Checkpoint, History } from './history.ts';
 import { NodeChangeWatch, nodesNow } from './nodeChanges.ts';
 
+export interface Replay extends World {
+  readonly host: InlineHost;
+}
+
+/** `earlier`: what led up to that moment, if it is at hand. */
+export function replayFrom(
+  { state, checker, tally }: Pick<Checkpoint, 'state' | 'checker' | 'tally'>,
+  history: () => History,
+  heard: (event: TraceEvent) => void,
+  earlier: ReplayedRun | null,
+): Replay {
+  const host = InlineHost.of(state.setup.cluster);
+  const simulation = restoreInline(state, host, history().commands);
+  const { events = [], changes = nodesNow(simulation) } = earlier ?? {};
+  const made: ReplayedRun = { simulation, events: events.slice(), changes: changes.slice() };
+  return { ...watch(simulation, checker.clone(), history, heard, tally.clone(), made), host };
+}
+
 // Segments of the past: at hand, or made again from a checkpoint. No event is made twice for one answer.
 
 /** What a replay has made so far, from a checkpoint up to the moment it shows. */
@@ -121,26 +139,6 @@ export function keepCheckpoint({ simulation, checker, tally }: World, history: H
     tally: tally.clone(),
     marker: history.endEvents === simulation.eventCount ? history.marker.clone() : null,
   });
-}
-
-// A moment of the past, made again on this thread.
-
-export interface Replay extends World {
-  readonly host: InlineHost;
-}
-
-/** `earlier`: what led up to that moment, if it is at hand. */
-export function replayFrom(
-  { state, checker, tally }: Pick<Checkpoint, 'state' | 'checker' | 'tally'>,
-  history: () => History,
-  heard: (event: TraceEvent) => void,
-  earlier: ReplayedRun | null,
-): Replay {
-  const host = InlineHost.of(state.setup.cluster);
-  const simulation = restoreInline(state, host, history().commands);
-  const { events = [], changes = nodesNow(simulation) } = earlier ?? {};
-  const made: ReplayedRun = { simulation, events: events.slice(), changes: changes.slice() };
-  return { ...watch(simulation, checker.clone(), history, heard, tally.clone(), made), host };
 }
 
 // Playing recorded events again on this thread, in pieces.

@@ -17,8 +17,8 @@ import { type Checkpoint, History } from './history.ts';
 import type { LongWork } from './longWork.ts';
 import { type Bound, markerUpTo, type Replay, type ReplayedRun, replayFrom, replayPieces, watch, type World } from './replay.ts';
 
-// * The moment of a run that is shown, and the way to every other one that was played: in this branch or another, made again
-// on this thread from the last checkpoint before it.
+// The moment of a run that is shown, and the way to every other one that was played: in this branch or another, made again on this thread
+// from the last checkpoint before it.
 
 /** From here on a seek from the moment at hand may take so long that somebody calls it off, and wants to be back there. */
 const FAR_EVENTS = 5000;
@@ -151,8 +151,8 @@ export class ShownRun {
   }
 }
 
-// * The nodes on the host, on which a run goes on: from the moment that is shown, which is handed to them. A process that is
-// lost is a crash of the run.
+// The nodes on the host, on which a run goes on: from the moment that is shown, which is handed to them. A process that is lost is a crash
+// of the run.
 
 export class LiveNodes {
   readonly #makeHost: (bugs: readonly string[]) => NodeHost;

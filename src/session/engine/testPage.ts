@@ -28,31 +28,6 @@ import { foresee } from './foreseeing.ts';
 import type { History } from './history.ts';
 import { replayPieces } from './replay.ts';
 
-// Proof that a run is a pure function of its seed, its cluster and its commands: what the workers made, made again on one thread.
-
-export interface Verified {
-  /** Of the trace as the node workers made it: the mark of all events, and the hash of the newest, of which every word is at hand. */
-  readonly workers: string;
-  /** Of the same run, replayed on one thread. */
-  readonly inline: string;
-  readonly events: EventId;
-}
-
-/** Looks at the whole history. */
-export function* compareTraces(setup: RunSetup, history: History): Pieces<WorkProgress, Verified> {
-  const events = history.endEvents;
-  const [marker, made, again] = [new TraceMarker(), createTraceHash(), createTraceHash()];
-  for (const event of history.newest) hashEvent(made, event);
-  const first = history.newest[0]?.id ?? Infinity;
-  const { simulation, host } = beginInline(setup, history.commands);
-  simulation.onEvent((event) => {
-    marker.add(event);
-    if (event.id >= first) hashEvent(again, event);
-  });
-  yield* replayPieces(simulation, host, { events, time: Infinity });
-  return { workers: `${history.marker.mark} ${traceDigest(made)}`, inline: `${marker.mark} ${traceDigest(again)}`, events };
-}
-
 // A host on this thread whose memory is a mirror, as with node workers: for tests in which steps are done ahead of their turn.
 
 export class MirrorHost implements NodeHost {
@@ -198,4 +173,29 @@ export class TestPage {
   get ids(): number[] {
     return this.state.events.map(({ id }) => id);
   }
+}
+
+// Proof that a run is a pure function of its seed, its cluster and its commands: what the workers made, made again on one thread.
+
+export interface Verified {
+  /** Of the trace as the node workers made it: the mark of all events, and the hash of the newest, of which every word is at hand. */
+  readonly workers: string;
+  /** Of the same run, replayed on one thread. */
+  readonly inline: string;
+  readonly events: EventId;
+}
+
+/** Looks at the whole history. */
+export function* compareTraces(setup: RunSetup, history: History): Pieces<WorkProgress, Verified> {
+  const events = history.endEvents;
+  const [marker, made, again] = [new TraceMarker(), createTraceHash(), createTraceHash()];
+  for (const event of history.newest) hashEvent(made, event);
+  const first = history.newest[0]?.id ?? Infinity;
+  const { simulation, host } = beginInline(setup, history.commands);
+  simulation.onEvent((event) => {
+    marker.add(event);
+    if (event.id >= first) hashEvent(again, event);
+  });
+  yield* replayPieces(simulation, host, { events, time: Infinity });
+  return { workers: `${history.marker.mark} ${traceDigest(made)}`, inline: `${marker.mark} ${traceDigest(again)}`, events };
 }

@@ -1,4 +1,4 @@
-// * What the cluster as a whole knows, read off one frame: who leads, how far
+// What the cluster as a whole knows, read off one frame: who leads, how far
 // the log is committed, and what will become of every entry. Facts are worked
 // out once per frame and kept with it, so that asking per cell is cheap.
 

@@ -5,8 +5,6 @@ import type { LogIndex, NodeId } from '../../raft/types.ts';
 import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 
-// Finding events in the window around the cursor. Events lie in it by id, without gaps.
-
 /** How far back a search goes: beyond, an answer would be history and not a reason for what is on screen. */
 const SEARCH_EVENTS = 4000;
 

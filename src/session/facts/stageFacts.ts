@@ -11,8 +11,6 @@ import { countVotes, type VoteCount } from './entryCopies.ts';
 import { clusterConfig, type Membership, membershipIn } from './members/memberFacts.ts';
 import { messageKind, type MessageKind } from './messageKind.ts';
 
-// One node as the stage draws it: everything its glyph and label need, and nothing else.
-
 export type NodeForm = 'follower' | 'preCandidate' | 'candidate' | 'leader' | 'oldLeader' | 'learner' | 'crashed';
 
 export interface LogSquare {

@@ -29,9 +29,26 @@ import {
   TITLE_MAX,
 } from './task.ts';
 
-// * Tasks and answers in version 1 of links, as JSON: `[title, text, start, allowed, goals, most actions, most microseconds,
-// own seeds]` and `[task, name, run]`, where what is missing at the end is null. Runs are as in links/version1.ts. This file
-// reads them for ever.
+export function writeTask(task: Task): string {
+  return packLink('t', writeTask1(task));
+}
+
+export function writeAnswer(answer: HomeworkAnswer): string {
+  return packLink('a', writeAnswer1(answer));
+}
+
+/** @throws LinkDefect */
+export function readTask(hash: string): Task {
+  return unpackLink(hash, 't', readTask1);
+}
+
+/** @throws LinkDefect */
+export function readAnswer(hash: string): HomeworkAnswer {
+  return unpackLink(hash, 'a', readAnswer1);
+}
+
+// Tasks and answers in version 1 of links, as JSON: `[title, text, start, allowed, goals, most actions, most microseconds, own seeds]` and
+// `[task, name, run]`, where what is missing at the end is null. Runs are as in links/version1.ts. This file reads them for ever.
 
 const COUNT = { low: 1, high: COUNT_MAX };
 
@@ -138,22 +155,4 @@ function readGoal(place: DocumentValue, ids: readonly string[]): TaskGoal {
         ),
       };
   }
-}
-
-export function writeTask(task: Task): string {
-  return packLink('t', writeTask1(task));
-}
-
-export function writeAnswer(answer: HomeworkAnswer): string {
-  return packLink('a', writeAnswer1(answer));
-}
-
-/** @throws LinkDefect */
-export function readTask(hash: string): Task {
-  return unpackLink(hash, 't', readTask1);
-}
-
-/** @throws LinkDefect */
-export function readAnswer(hash: string): HomeworkAnswer {
-  return unpackLink(hash, 'a', readAnswer1);
 }

@@ -17,8 +17,6 @@ import { eventAt } from '../facts/eventWindow.ts';
 import { eventsLike, holds, nodesLike, read, type SeenMoment, valuesOf } from './holds.ts';
 import { lessonSegment } from './lessonRun.ts';
 
-// What a prediction's answer is, found by running on; and what each answer hears.
-
 /** An answer, given or right. */
 export type LessonAnswer =
   | { readonly by: 'choice'; readonly option: number }

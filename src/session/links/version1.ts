@@ -1,4 +1,4 @@
-// * Version 1 of what a link holds, as JSON: `[core, title, setup, branches, moment, view, told]`, where what is missing at
+// Version 1 of what a link holds, as JSON: `[core, title, setup, branches, moment, view, told]`, where what is missing at
 // the end is null. Setup and commands are as in a scenario document, so one reader says what is wrong with either. This
 // file reads links for ever: a later version gets one of its own.
 
@@ -30,6 +30,57 @@ import type { SetupChange } from '../contract/comparing.ts';
 import type { KeptBranch, KeptRun } from '../contract/engineProtocol.ts';
 import { SPEED_MAX, SPEED_MIN } from '../contract/pageState.ts';
 import type { AuthorView, LinkContents, LinkView } from './linkContents.ts';
+
+const TEXT_MAX = 200;
+
+export function writeVersion1({ run, made, view, told }: LinkContents): readonly unknown[] {
+  const { setup, title, branches, branch, events, time } = run;
+  const { mark = null, term = null, leader = null, commitIndex = null } = made.seen ?? {};
+  const moment = trimmed([branch, events, Math.round(time * 1000), mark, term, commitIndex, leader], 0);
+  return trimmed(
+    [made.core, title, setupDocument(setup), writeBranches(branches), moment, view === null ? null : writeView(view), told],
+    null,
+  );
+}
+
+/** @throws ScenarioDefect whose path names the part */
+export function readVersion1(place: DocumentValue): LinkContents {
+  const { at } = elements(place, 'a run', 7);
+  const setup = readSetup(readFields(at(2, 'setup'), SETUP_KEYS));
+  const branches = readBranches(at(3, 'branches'), setup);
+  const moment = elements(at(4, 'moment'), 'a moment', 7);
+  const branch = readInteger(moment.at(0, 'moment, branch', 0), 'a branch', { low: 0, high: branches.length - 1 });
+  const shown = branches[branch];
+  if (shown === undefined) return refuse(at(3, 'branches'), 'at least one branch');
+  const ids = idsAfter(setup, shown.commands);
+  const events = readInteger(moment.at(1, 'moment, events', 0), 'a number of events (where its branch ends)', {
+    low: 0,
+    high: shown.endEvents,
+  });
+  const time =
+    readInteger(moment.at(2, 'moment, time', 0), 'microseconds (where its branch ends)', {
+      low: 0,
+      high: Math.round(shown.endTime * 1000),
+    }) / 1000;
+  const title = nullable(at(1, 'title'), (text) => readText(text, 'a title', TEXT_MAX));
+  const run: KeptRun = { setup, title, story: null, branches, branch, time, events };
+  const core = readInteger(at(0, 'core'), 'a version of the core', { low: 1, high: COUNT_MAX });
+  return {
+    run,
+    made: { core, seen: readSeen(moment, ids) },
+    view: nullable(at(5, 'view'), (view) => readView(view, ids)),
+    told: nullable(at(6, 'story'), (told) => readText(told, 'the name of a run', TEXT_MAX)),
+  };
+}
+
+function readSeen({ at }: Elements, ids: readonly NodeId[]): AuthorView | null {
+  return nullable(at(3, 'moment, mark'), (mark) => ({
+    mark: readText(mark, 'the mark of a trace', TEXT_MAX),
+    term: readInteger(at(4, 'moment, term', 0), 'a term', { low: 0, high: COUNT_MAX }),
+    commitIndex: readInteger(at(5, 'moment, commit index', 0), 'an index', { low: 0, high: COUNT_MAX }),
+    leader: nullable(at(6, 'moment, leader'), (id) => readKnownId(id, ids)),
+  }));
+}
 
 // Objects as lists, in version 1 of links: each part has a place, and what is missing at the end says nothing.
 
@@ -152,9 +203,9 @@ function isObject(value: Json | undefined): value is { readonly [key: string]: J
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-// * The branches of a run, in version 1 of links. Each is its commands and its end; one that parted from another names
-// that and how many commands they share. Times are in microseconds and, as the numbers of events and messages, counted
-// from the command before: so what a run does again and again is the same text.
+// The branches of a run, in version 1 of links. Each is its commands and its end; one that parted from another names that and how many
+// commands they share. Times are in microseconds and, as the numbers of events and messages, counted from the command before: so what a
+// run does again and again is the same text.
 
 /** More than anybody can tell apart. */
 const BRANCHES_MAX = 1000;
@@ -254,55 +305,4 @@ function readRow(place: DocumentValue, { micros, events, message }: Stand, conte
     afterEvents: events + readInteger(at(after), 'a number of events', { ...EVENTS, high: EVENTS_MAX - events }),
     command: readCommand(at(step), message, context),
   };
-}
-
-const TEXT_MAX = 200;
-
-export function writeVersion1({ run, made, view, told }: LinkContents): readonly unknown[] {
-  const { setup, title, branches, branch, events, time } = run;
-  const { mark = null, term = null, leader = null, commitIndex = null } = made.seen ?? {};
-  const moment = trimmed([branch, events, Math.round(time * 1000), mark, term, commitIndex, leader], 0);
-  return trimmed(
-    [made.core, title, setupDocument(setup), writeBranches(branches), moment, view === null ? null : writeView(view), told],
-    null,
-  );
-}
-
-/** @throws ScenarioDefect whose path names the part */
-export function readVersion1(place: DocumentValue): LinkContents {
-  const { at } = elements(place, 'a run', 7);
-  const setup = readSetup(readFields(at(2, 'setup'), SETUP_KEYS));
-  const branches = readBranches(at(3, 'branches'), setup);
-  const moment = elements(at(4, 'moment'), 'a moment', 7);
-  const branch = readInteger(moment.at(0, 'moment, branch', 0), 'a branch', { low: 0, high: branches.length - 1 });
-  const shown = branches[branch];
-  if (shown === undefined) return refuse(at(3, 'branches'), 'at least one branch');
-  const ids = idsAfter(setup, shown.commands);
-  const events = readInteger(moment.at(1, 'moment, events', 0), 'a number of events (where its branch ends)', {
-    low: 0,
-    high: shown.endEvents,
-  });
-  const time =
-    readInteger(moment.at(2, 'moment, time', 0), 'microseconds (where its branch ends)', {
-      low: 0,
-      high: Math.round(shown.endTime * 1000),
-    }) / 1000;
-  const title = nullable(at(1, 'title'), (text) => readText(text, 'a title', TEXT_MAX));
-  const run: KeptRun = { setup, title, story: null, branches, branch, time, events };
-  const core = readInteger(at(0, 'core'), 'a version of the core', { low: 1, high: COUNT_MAX });
-  return {
-    run,
-    made: { core, seen: readSeen(moment, ids) },
-    view: nullable(at(5, 'view'), (view) => readView(view, ids)),
-    told: nullable(at(6, 'story'), (told) => readText(told, 'the name of a run', TEXT_MAX)),
-  };
-}
-
-function readSeen({ at }: Elements, ids: readonly NodeId[]): AuthorView | null {
-  return nullable(at(3, 'moment, mark'), (mark) => ({
-    mark: readText(mark, 'the mark of a trace', TEXT_MAX),
-    term: readInteger(at(4, 'moment, term', 0), 'a term', { low: 0, high: COUNT_MAX }),
-    commitIndex: readInteger(at(5, 'moment, commit index', 0), 'an index', { low: 0, high: COUNT_MAX }),
-    leader: nullable(at(6, 'moment, leader'), (id) => readKnownId(id, ids)),
-  }));
 }

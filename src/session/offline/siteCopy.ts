@@ -1,4 +1,4 @@
-// * The copy of the site that this browser keeps: one cache for each version, whole before any page comes from it. The service
+// The copy of the site that this browser keeps: one cache for each version, whole before any page comes from it. The service
 // worker answers from it.
 
 /** What the build made (tools/sitePlugins.mjs). */

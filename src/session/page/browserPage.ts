@@ -8,6 +8,31 @@ import { frameLoop } from './frameLoop.ts';
 import { openFirst, type Source } from './opening.ts';
 import { createPageWith } from './playgroundPage.ts';
 
+/** A page with its workers, and no run yet. */
+export function browserPage(): Page {
+  return createPageWith({
+    engine: workerLine,
+    frames: frameLoop,
+    beats: (beat) => {
+      const pulse = new Pulse();
+      setInterval(() => {
+        const inTime = pulse.beat(performance.now());
+        beat(inTime && document.visibilityState === 'visible');
+      }, BEAT_MS);
+    },
+  });
+}
+
+/** The same with the run that it opens with: of the first source that has one. */
+export function createPage(sources: readonly Source[]): Page {
+  const page = browserPage();
+  void openFirst(page, sources).then(async () => {
+    // From now on what is done is kept; the first picture doesn't wait for it.
+    (await import('./keeping/keeping.ts')).keepingOf(page);
+  });
+  return page;
+}
+
 // The page's line to the network worker, which it starts.
 
 /** Starts a network worker of its own. @throws Error, a sentence for the user, where the browser can't */
@@ -35,29 +60,4 @@ function workerLine(): EngineLine {
       void death.then(listener);
     },
   };
-}
-
-/** A page with its workers, and no run yet. */
-export function browserPage(): Page {
-  return createPageWith({
-    engine: workerLine,
-    frames: frameLoop,
-    beats: (beat) => {
-      const pulse = new Pulse();
-      setInterval(() => {
-        const inTime = pulse.beat(performance.now());
-        beat(inTime && document.visibilityState === 'visible');
-      }, BEAT_MS);
-    },
-  });
-}
-
-/** The same with the run that it opens with: of the first source that has one. */
-export function createPage(sources: readonly Source[]): Page {
-  const page = browserPage();
-  void openFirst(page, sources).then(async () => {
-    // From now on what is done is kept; the first picture doesn't wait for it.
-    (await import('./keeping/keeping.ts')).keepingOf(page);
-  });
-  return page;
 }

@@ -33,133 +33,6 @@ import {
 import type { CodePort, CodeRuns } from './code/codeRuns.ts';
 import { EngineCluster } from './engineCluster.ts';
 
-// * Commands given faster than the engine answers go to it together. Each answer
-// is drawn, so a thousand given one by one would be drawn a thousand times.
-
-export interface CommandPort {
-  /** Has the engine carry these out, in order. Gives what each became; none when that failed. Never rejects. */
-  send(given: readonly GivenCommand[]): Promise<readonly (CommandResult | null)[]>;
-  /** Commands are given (1) or all of them are answered (-1). */
-  busy(change: 1 | -1): void;
-}
-
-interface QueuedCommand {
-  readonly given: GivenCommand;
-  readonly answer: (result: CommandResult | null) => void;
-}
-
-class CommandQueue {
-  readonly #port: CommandPort;
-  #waiting: QueuedCommand[] = [];
-  #underWay = 0;
-
-  constructor(port: CommandPort) {
-    this.#port = port;
-  }
-
-  /** Goes with the others given in this turn, or while those before are under way. */
-  add(given: GivenCommand): Promise<CommandResult | null> {
-    return new Promise((answer) => {
-      this.#waiting.push({ given, answer });
-      if (this.#waiting.length > 1 || this.#underWay > 0) return;
-      this.#port.busy(1);
-      queueMicrotask(() => this.flush());
-    });
-  }
-
-  /** Sends what waits: what is asked next was asked after it. */
-  flush(): void {
-    if (this.#waiting.length === 0) return;
-    const sent = this.#waiting;
-    this.#waiting = [];
-    this.#underWay += 1;
-    void this.#port.send(sent.map(({ given }) => given)).then((results) => {
-      for (const [at, { answer }] of sent.entries()) answer(results[at] ?? null);
-      this.#underWay -= 1;
-      if (this.#underWay > 0) return;
-      if (this.#waiting.length > 0) this.flush();
-      else this.#port.busy(-1);
-    });
-  }
-}
-
-// Looks after the page's engine: keeps what decides its run, says when it is silent or dead, replaces it by a fresh one.
-
-export class EngineCare {
-  readonly #store: StoreApi<PageState>;
-  #start: () => EngineLine;
-  readonly #takesLong: EngineEvents['takesLong'];
-  readonly #idleLoss: () => void;
-  readonly #keeper = new RunKeeper();
-  #engine: EngineClient;
-
-  /** `takesLong`: see EngineEvents. `idleLoss`: the engine says that a process was lost that nothing was asked of. */
-  constructor(store: StoreApi<PageState>, start: () => EngineLine, takesLong: EngineEvents['takesLong'], idleLoss: () => void) {
-    this.#store = store;
-    this.#start = start;
-    this.#takesLong = takesLong;
-    this.#idleLoss = idleLoss;
-    this.#engine = this.beside(start());
-  }
-
-  get engine(): EngineClient {
-    return this.#engine;
-  }
-
-  /** It is silent or dead, and nobody has said yet what to do. */
-  get isTroubled(): boolean {
-    return this.#store.getState().trouble !== null;
-  }
-
-  /** Takes in an update; `branch` is the one that is shown now. */
-  take(update: EngineUpdate, branch: number): void {
-    this.#keeper.take(update, branch);
-  }
-
-  /** The engine has opened this kept run. */
-  opened(run: KeptCommandsOfRun): void {
-    this.#keeper.opened(run);
-  }
-
-  /** The run with all its branches, after the event that is shown and at virtual time `now`; null: no run was opened yet. */
-  kept(shown: Pick<ClusterState, 'frame' | 'story'>, now: VirtualMs): KeptRun | null {
-    return this.#keeper.kept(shown, now);
-  }
-
-  died(reason: string): void {
-    // With no run there is nothing to go back to.
-    const isUp = this.#store.getState().phase === 'ready';
-    this.#store.setState({ playing: false, ...(isUp ? { trouble: { is: 'died', reason } } : { phase: 'failed', failure: reason }) });
-  }
-
-  /** Ends the engine, whatever it is doing, and starts another, which has no run yet. */
-  replace(): void {
-    this.use(this.beside(this.#start()), this.#start);
-  }
-
-  /** Ends the engine, and goes on with this one. `start` starts another of its kind. */
-  use(engine: EngineClient, start: () => EngineLine): void {
-    this.#engine.close();
-    this.#engine = engine;
-    this.#start = start;
-    this.#store.setState({ trouble: null });
-  }
-
-  /** Another engine, which may come to be used. */
-  beside(line: EngineLine): EngineClient {
-    return createEngineClient(line, {
-      silent: (beats) => {
-        this.#store.setState({ trouble: beats === null ? null : { is: 'silent', seconds: (beats * BEAT_MS) / 1000 } });
-      },
-      died: (reason) => {
-        this.died(reason);
-      },
-      lost: this.#idleLoss,
-      takesLong: this.#takesLong,
-    });
-  }
-}
-
 /** What it needs of its page besides what everybody can ask of it. */
 export interface FirstPort {
   /** Starts an engine. */
@@ -364,4 +237,131 @@ function tellLost(page: Page, { node, reason, wasUp }: LostProcess): void {
       },
     },
   );
+}
+
+// Commands given faster than the engine answers go to it together. Each answer is drawn, so a thousand given one by one would be drawn a
+// thousand times.
+
+export interface CommandPort {
+  /** Has the engine carry these out, in order. Gives what each became; none when that failed. Never rejects. */
+  send(given: readonly GivenCommand[]): Promise<readonly (CommandResult | null)[]>;
+  /** Commands are given (1) or all of them are answered (-1). */
+  busy(change: 1 | -1): void;
+}
+
+interface QueuedCommand {
+  readonly given: GivenCommand;
+  readonly answer: (result: CommandResult | null) => void;
+}
+
+class CommandQueue {
+  readonly #port: CommandPort;
+  #waiting: QueuedCommand[] = [];
+  #underWay = 0;
+
+  constructor(port: CommandPort) {
+    this.#port = port;
+  }
+
+  /** Goes with the others given in this turn, or while those before are under way. */
+  add(given: GivenCommand): Promise<CommandResult | null> {
+    return new Promise((answer) => {
+      this.#waiting.push({ given, answer });
+      if (this.#waiting.length > 1 || this.#underWay > 0) return;
+      this.#port.busy(1);
+      queueMicrotask(() => this.flush());
+    });
+  }
+
+  /** Sends what waits: what is asked next was asked after it. */
+  flush(): void {
+    if (this.#waiting.length === 0) return;
+    const sent = this.#waiting;
+    this.#waiting = [];
+    this.#underWay += 1;
+    void this.#port.send(sent.map(({ given }) => given)).then((results) => {
+      for (const [at, { answer }] of sent.entries()) answer(results[at] ?? null);
+      this.#underWay -= 1;
+      if (this.#underWay > 0) return;
+      if (this.#waiting.length > 0) this.flush();
+      else this.#port.busy(-1);
+    });
+  }
+}
+
+// Looks after the page's engine: keeps what decides its run, says when it is silent or dead, replaces it by a fresh one.
+
+export class EngineCare {
+  readonly #store: StoreApi<PageState>;
+  #start: () => EngineLine;
+  readonly #takesLong: EngineEvents['takesLong'];
+  readonly #idleLoss: () => void;
+  readonly #keeper = new RunKeeper();
+  #engine: EngineClient;
+
+  /** `takesLong`: see EngineEvents. `idleLoss`: the engine says that a process was lost that nothing was asked of. */
+  constructor(store: StoreApi<PageState>, start: () => EngineLine, takesLong: EngineEvents['takesLong'], idleLoss: () => void) {
+    this.#store = store;
+    this.#start = start;
+    this.#takesLong = takesLong;
+    this.#idleLoss = idleLoss;
+    this.#engine = this.beside(start());
+  }
+
+  get engine(): EngineClient {
+    return this.#engine;
+  }
+
+  /** It is silent or dead, and nobody has said yet what to do. */
+  get isTroubled(): boolean {
+    return this.#store.getState().trouble !== null;
+  }
+
+  /** Takes in an update; `branch` is the one that is shown now. */
+  take(update: EngineUpdate, branch: number): void {
+    this.#keeper.take(update, branch);
+  }
+
+  /** The engine has opened this kept run. */
+  opened(run: KeptCommandsOfRun): void {
+    this.#keeper.opened(run);
+  }
+
+  /** The run with all its branches, after the event that is shown and at virtual time `now`; null: no run was opened yet. */
+  kept(shown: Pick<ClusterState, 'frame' | 'story'>, now: VirtualMs): KeptRun | null {
+    return this.#keeper.kept(shown, now);
+  }
+
+  died(reason: string): void {
+    // With no run there is nothing to go back to.
+    const isUp = this.#store.getState().phase === 'ready';
+    this.#store.setState({ playing: false, ...(isUp ? { trouble: { is: 'died', reason } } : { phase: 'failed', failure: reason }) });
+  }
+
+  /** Ends the engine, whatever it is doing, and starts another, which has no run yet. */
+  replace(): void {
+    this.use(this.beside(this.#start()), this.#start);
+  }
+
+  /** Ends the engine, and goes on with this one. `start` starts another of its kind. */
+  use(engine: EngineClient, start: () => EngineLine): void {
+    this.#engine.close();
+    this.#engine = engine;
+    this.#start = start;
+    this.#store.setState({ trouble: null });
+  }
+
+  /** Another engine, which may come to be used. */
+  beside(line: EngineLine): EngineClient {
+    return createEngineClient(line, {
+      silent: (beats) => {
+        this.#store.setState({ trouble: beats === null ? null : { is: 'silent', seconds: (beats * BEAT_MS) / 1000 } });
+      },
+      died: (reason) => {
+        this.died(reason);
+      },
+      lost: this.#idleLoss,
+      takesLong: this.#takesLong,
+    });
+  }
 }

@@ -8,6 +8,24 @@ import type { Page } from '../contract/page.ts';
 import { emptyFrame } from '../contract/pageState.ts';
 import type { Failure } from '../contract/refused.ts';
 
+/**
+ * A place where somebody may have left a run to begin with, such as the page's address. Opens it and gives true; false:
+ * nothing is there, or it can't be opened, and the page says why. The engine starts meanwhile. A source that has nothing
+ * knows that without waiting for anything.
+ */
+export type Source = (page: Page) => Promise<boolean>;
+
+/** `sources` by their rank: one that comes later is asked only when those before have nothing. */
+export async function openFirst(page: Page, sources: readonly Source[]): Promise<void> {
+  for (const source of sources) {
+    // Whatever goes wrong there, a page has a run.
+    const isOpen = await source(page).catch(() => false);
+    // While a link's code waited for a click, the reader may have opened something else.
+    if (isOpen || page.store.getState().phase === 'ready') return;
+  }
+  await page.newRun(firstRun);
+}
+
 // The run that a newcomer sees: five nodes, timing that the eye can follow.
 
 export const firstRun: RunSetup = {
@@ -30,24 +48,6 @@ export const bootCluster: ClusterState = {
   selection: null,
   derived: null,
 };
-
-/**
- * A place where somebody may have left a run to begin with, such as the page's address. Opens it and gives true; false:
- * nothing is there, or it can't be opened, and the page says why. The engine starts meanwhile. A source that has nothing
- * knows that without waiting for anything.
- */
-export type Source = (page: Page) => Promise<boolean>;
-
-/** `sources` by their rank: one that comes later is asked only when those before have nothing. */
-export async function openFirst(page: Page, sources: readonly Source[]): Promise<void> {
-  for (const source of sources) {
-    // Whatever goes wrong there, a page has a run.
-    const isOpen = await source(page).catch(() => false);
-    // While a link's code waited for a click, the reader may have opened something else.
-    if (isOpen || page.store.getState().phase === 'ready') return;
-  }
-  await page.newRun(firstRun);
-}
 
 // How a run is looked at: kept with it, and so again when it is opened.
 

@@ -1,4 +1,4 @@
-// * The playback clock. Between two events virtual time runs on here by itself;
+// The playback clock. Between two events virtual time runs on here by itself;
 // the engine is asked only when the next event is due, and never twice at once.
 
 import type { VirtualMs } from '../../trace/names.ts';

@@ -110,6 +110,27 @@ function Half({ side, title, panels }: { side: 'A' | 'B'; title: string; panels:
   );
 }
 
+/** Which of the two clusters a phone shows, or a panel about both. */
+export function CompareSwitch({ second, panels }: { second: Cluster; panels: readonly Panel[] }) {
+  const words = useWords();
+  const side = useUi((state) => state.compareSide);
+  const { a, b } = useSides(second);
+  return (
+    <div className={styles.switch}>
+      <Segmented
+        label={words.app.whichCluster}
+        value={side}
+        options={[
+          { value: 'a', label: `A ${a}`, title: a },
+          { value: 'b', label: `B ${b}`, title: b },
+          ...phoneTabs(panels, 'comparison').map((panel) => ({ value: panel.id, label: phoneWords(panel, words).label })),
+        ]}
+        onChange={showCompareSide}
+      />
+    </div>
+  );
+}
+
 // Panels that show both clusters of a comparison; loaded when somebody compares.
 
 /** px for the names of the two rows. */
@@ -146,26 +167,5 @@ function ExportButton({ children }: { children: ReactNode }) {
     <Button icon={<Download size={15} />} onClick={files.download}>
       {children}
     </Button>
-  );
-}
-
-/** Which of the two clusters a phone shows, or a panel about both. */
-export function CompareSwitch({ second, panels }: { second: Cluster; panels: readonly Panel[] }) {
-  const words = useWords();
-  const side = useUi((state) => state.compareSide);
-  const { a, b } = useSides(second);
-  return (
-    <div className={styles.switch}>
-      <Segmented
-        label={words.app.whichCluster}
-        value={side}
-        options={[
-          { value: 'a', label: `A ${a}`, title: a },
-          { value: 'b', label: `B ${b}`, title: b },
-          ...phoneTabs(panels, 'comparison').map((panel) => ({ value: panel.id, label: phoneWords(panel, words).label })),
-        ]}
-        onChange={showCompareSide}
-      />
-    </div>
   );
 }

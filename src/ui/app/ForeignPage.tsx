@@ -1,3 +1,5 @@
+// The page for another system's logs, with the playground's run beside them if wanted.
+
 import { type ReactNode, useEffect, useMemo } from 'react';
 import { colouredByNumber, colouredForBoth, COLOURS } from '../../session/facts/colouredTerms.ts';
 import { ledTermsOf } from '../../session/foreign/logs.ts';

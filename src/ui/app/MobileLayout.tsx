@@ -1,3 +1,5 @@
+// The page on a phone: one view at a time, and the tabs between them.
+
 import { showsLesson, showsTask, tellsStory } from '../../session/facts/story/storyMoments.ts';
 import { Late } from '../components/lazyPart.tsx';
 import { MobileTransport } from '../features/transport/Transport.tsx';

@@ -1,3 +1,5 @@
+// The pages that stand in place of the run (library, course, logs, homework), and their frame.
+
 import { type ComponentType, Suspense, useEffect, useRef } from 'react';
 import { Button } from '../components/Button.tsx';
 import { Late, lazyPart } from '../components/lazyPart.tsx';
@@ -15,33 +17,6 @@ import type { RunBesideProps } from './ForeignPage.tsx';
 import type { Panel } from './panel.ts';
 import { TopBar } from './TopBar.tsx';
 import styles from './OverRunPage.module.css';
-
-// * What can be on show in place of the run, in one list. Another page is one more entry, and its name in
-// state/address/historyEntry.ts; the compiler then asks for its words.
-
-/** What a page is given to take from: the run, for who wants it in sight, and a way to open files. */
-interface OverRunProps extends RunBesideProps {
-  readonly onFile: () => void;
-}
-
-interface OverRunEntry {
-  readonly View: ComponentType<OverRunProps>;
-  /** Stands in the page's bar, in place of its name. */
-  readonly Bar?: ComponentType<{ short: boolean }>;
-}
-
-// With each come its runs and their texts.
-const foreign = () => import('./ForeignPage.tsx');
-
-const overRunPages: Readonly<Record<OverRun, OverRunEntry>> = {
-  library: { View: lazyPart(async () => (await import('../features/library/Library.tsx')).Library) },
-  course: { View: lazyPart(async () => (await import('../features/course/Course.tsx')).Course) },
-  homework: { View: lazyPart(async () => (await import('./homeworkParts.ts')).homeworkParts.page()) },
-  foreign: {
-    View: lazyPart(async () => (await foreign()).ForeignPage),
-    Bar: lazyPart(async () => (await foreign()).ForeignBar),
-  },
-};
 
 /** One of OverRunPage.tsx in place of the run, which waits. Whatever opens another run, or a second cluster, shows that. */
 export function OverRunPage({ shows, panels }: { shows: OverRun; panels: readonly Panel[] }) {
@@ -96,3 +71,30 @@ export function OverRunPage({ shows, panels }: { shows: OverRun; panels: readonl
     </div>
   );
 }
+
+// What can be on show in place of the run, in one list. Another page is one more entry, and its name in state/address/historyEntry.ts; the
+// compiler then asks for its words.
+
+/** What a page is given to take from: the run, for who wants it in sight, and a way to open files. */
+interface OverRunProps extends RunBesideProps {
+  readonly onFile: () => void;
+}
+
+interface OverRunEntry {
+  readonly View: ComponentType<OverRunProps>;
+  /** Stands in the page's bar, in place of its name. */
+  readonly Bar?: ComponentType<{ short: boolean }>;
+}
+
+// With each come its runs and their texts.
+const foreign = () => import('./ForeignPage.tsx');
+
+const overRunPages: Readonly<Record<OverRun, OverRunEntry>> = {
+  library: { View: lazyPart(async () => (await import('../features/library/Library.tsx')).Library) },
+  course: { View: lazyPart(async () => (await import('../features/course/Course.tsx')).Course) },
+  homework: { View: lazyPart(async () => (await import('./homeworkParts.ts')).homeworkParts.page()) },
+  foreign: {
+    View: lazyPart(async () => (await foreign()).ForeignPage),
+    Bar: lazyPart(async () => (await foreign()).ForeignBar),
+  },
+};

@@ -1,3 +1,5 @@
+// The page once the cluster runs: its layout, its dialogs, files that are dropped on it, and what it says when the engine fails.
+
 import { CircleAlert } from 'lucide-react';
 import { Activity, type ComponentType, type DragEvent, type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
 import type { EngineTrouble as Trouble } from '../../session/contract/pageState.ts';
@@ -57,35 +59,6 @@ function Card({ trouble }: { trouble: Trouble }) {
       </div>
     </section>
   );
-}
-
-// Errors outside of React's renders (in a handler, in a promise) are shown too, each sentence once.
-
-function useUncaughtErrors(): void {
-  const page = usePage();
-  const { failure: words } = useWords();
-  useEffect(() => {
-    const told = new Set<string>();
-    const tell = (thrown: unknown) => {
-      if (isMissingPart(thrown)) {
-        page.notify('bad', words.missing, { label: words.reload, run: () => location.reload() });
-        return;
-      }
-      const sentence = thrown instanceof Error ? thrown.message : String(thrown);
-      // The browser's own remark about slow observers is no error of the page.
-      if (told.has(sentence) || sentence.startsWith('ResizeObserver loop')) return;
-      told.add(sentence);
-      page.notify('bad', words.inPage(sentence));
-    };
-    const onError = (event: ErrorEvent) => tell(event.error ?? event.message);
-    const onRejection = (event: PromiseRejectionEvent) => tell(event.reason);
-    window.addEventListener('error', onError);
-    window.addEventListener('unhandledrejection', onRejection);
-    return () => {
-      window.removeEventListener('error', onError);
-      window.removeEventListener('unhandledrejection', onRejection);
-    };
-  }, [page, words]);
 }
 
 // Dialogs are loaded when first opened: the first load stays small.
@@ -250,4 +223,33 @@ export function Shell() {
       </ErrorBoundary>
     </DropZone>
   );
+}
+
+// Errors outside of React's renders (in a handler, in a promise) are shown too, each sentence once.
+
+function useUncaughtErrors(): void {
+  const page = usePage();
+  const { failure: words } = useWords();
+  useEffect(() => {
+    const told = new Set<string>();
+    const tell = (thrown: unknown) => {
+      if (isMissingPart(thrown)) {
+        page.notify('bad', words.missing, { label: words.reload, run: () => location.reload() });
+        return;
+      }
+      const sentence = thrown instanceof Error ? thrown.message : String(thrown);
+      // The browser's own remark about slow observers is no error of the page.
+      if (told.has(sentence) || sentence.startsWith('ResizeObserver loop')) return;
+      told.add(sentence);
+      page.notify('bad', words.inPage(sentence));
+    };
+    const onError = (event: ErrorEvent) => tell(event.error ?? event.message);
+    const onRejection = (event: PromiseRejectionEvent) => tell(event.reason);
+    window.addEventListener('error', onError);
+    window.addEventListener('unhandledrejection', onRejection);
+    return () => {
+      window.removeEventListener('error', onError);
+      window.removeEventListener('unhandledrejection', onRejection);
+    };
+  }, [page, words]);
 }

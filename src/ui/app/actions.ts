@@ -1,4 +1,4 @@
-// * Everything the page can be told to do, in one list: the keyboard, the help, the
+// Everything the page can be told to do, in one list: the keyboard, the help, the
 // command palette, the top bar and a phone's menu all read it, in its order. A new
 // action is one more entry.
 

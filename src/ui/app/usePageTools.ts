@@ -1,3 +1,5 @@
+// What the page's actions work with: the cluster that they are about, and the event that a reader would ask about.
+
 import { useMemo } from 'react';
 import type { Cluster, ClusterState } from '../../session/contract/cluster.ts';
 import type { Page } from '../../session/contract/page.ts';
@@ -10,25 +12,6 @@ import { usePage } from '../state/PageProvider.tsx';
 import { roomStore, setRoom } from '../state/roomStore.ts';
 import { openDialog, showTab } from '../state/uiStore.ts';
 import type { PageTools } from './actions.ts';
-
-/**
- * The event a reader would ask about: the selected one; the one that handled
- * or sent the selected message; else the last one before the cursor.
- */
-export function eventToExplain(state: Pick<ClusterState, 'selection' | 'events' | 'frame'>): TraceEvent | null {
-  const { selection, events, frame } = state;
-  const first = events[0]?.id ?? 1;
-  const at = (id: number): TraceEvent | null => events[id - first] ?? null;
-  if (selection?.kind === 'event') return at(selection.event);
-  if (selection?.kind === 'message') {
-    const { message } = selection;
-    const past = events.slice(0, Math.max(0, frame.eventCount - first + 1));
-    const handled = past.findLast((event) => event.message?.id === message);
-    const sent = past.findLast((event) => event.sent.some((envelope) => envelope.id === message));
-    return handled ?? sent ?? null;
-  }
-  return at(frame.eventCount);
-}
 
 function focusIn(region: string, selector: string): void {
   afterFrame(() => document.querySelector<HTMLElement>(`[data-region=${region}] ${selector}`)?.focus());
@@ -75,4 +58,23 @@ export function usePageTools(): PageTools {
     }),
     [page, words, files, schedule],
   );
+}
+
+/**
+ * The event a reader would ask about: the selected one; the one that handled
+ * or sent the selected message; else the last one before the cursor.
+ */
+export function eventToExplain(state: Pick<ClusterState, 'selection' | 'events' | 'frame'>): TraceEvent | null {
+  const { selection, events, frame } = state;
+  const first = events[0]?.id ?? 1;
+  const at = (id: number): TraceEvent | null => events[id - first] ?? null;
+  if (selection?.kind === 'event') return at(selection.event);
+  if (selection?.kind === 'message') {
+    const { message } = selection;
+    const past = events.slice(0, Math.max(0, frame.eventCount - first + 1));
+    const handled = past.findLast((event) => event.message?.id === message);
+    const sent = past.findLast((event) => event.sent.some((envelope) => envelope.id === message));
+    return handled ?? sent ?? null;
+  }
+  return at(frame.eventCount);
 }

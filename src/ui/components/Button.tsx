@@ -1,3 +1,5 @@
+// A button, and the key that does the same.
+
 import type { ButtonHTMLAttributes, ReactNode, Ref } from 'react';
 import styles from './Button.module.css';
 

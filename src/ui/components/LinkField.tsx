@@ -1,3 +1,5 @@
+// A link to copy.
+
 import { Check, Copy, Send } from 'lucide-react';
 import { type RefObject, useEffect, useRef, useState } from 'react';
 import { toClipboard } from '../state/files.ts';

@@ -1,3 +1,5 @@
+// The key of the timeline's marks, and the choice of the messages that it shows.
+
 import type { ReactNode } from 'react';
 import { useWords } from '../state/language.tsx';
 import { type MarkKind, messageFilters, setMessageFilter, useTimelineState } from '../state/timelineStore.ts';

@@ -1,3 +1,5 @@
+// What a word of Raft's means, with its picture.
+
 import type { ReactNode } from 'react';
 import type { Role } from '../../raft/types.ts';
 import { nodesThatAre } from '../../session/facts/bookFacts.ts';

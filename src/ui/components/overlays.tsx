@@ -1,4 +1,4 @@
-// * Menus and popovers are in a file of their own: nothing of them is seen before
+// Menus and popovers are in a file of their own: nothing of them is seen before
 // somebody clicks, and they are as large as everything else that opens.
 
 import { cloneElement, isValidElement, type ReactElement, type ReactNode, useState, useSyncExternalStore } from 'react';

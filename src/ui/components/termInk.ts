@@ -1,4 +1,4 @@
-// * A term's colours as custom properties. The numeral always stands beside the colour. Views only name the term, and one style sheet says
+// A term's colours as custom properties. The numeral always stands beside the colour. Views only name the term, and one style sheet says
 // which colour it has now (termInk.ts), so no view renders again when that changes.
 
 import { type CSSProperties, useLayoutEffect } from 'react';

@@ -7,8 +7,6 @@ import type { Cluster, ClusterState } from '../../session/contract/cluster.ts';
 import type { Page } from '../../session/contract/page.ts';
 import type { PageState } from '../../session/contract/pageState.ts';
 
-// Hands the page to every feature, and to each the cluster that it shows.
-
 const PageContext = createContext<Page | null>(null);
 const ClusterContext = createContext<Cluster | null>(null);
 

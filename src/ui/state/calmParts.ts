@@ -1,4 +1,4 @@
-// * Which parts the calm page has on show. They come with their use and by a click of the reader, never because time goes on. What the
+// Which parts the calm page has on show. They come with their use and by a click of the reader, never because time goes on. What the
 // reader opens or closes is remembered; what a link or a lesson opens isn't.
 
 import { createContext, useContext } from 'react';

@@ -9,6 +9,13 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { RequestRecord } from '../../trace/event.ts';
 import { openDialog, uiStore } from './uiStore.ts';
 
+/** Tells every client that asks by itself to stop; says so if there is none. */
+export function stopClients(page: Page, cluster: Cluster): void {
+  const acting = cluster.store.getState().frame.clients.filter(({ phase }) => phase !== 'stopped');
+  if (acting.length === 0) page.notify('info', { kind: 'noClientActs' });
+  for (const { id } of acting) void cluster.command({ type: 'stopClient', client: id });
+}
+
 // Asks the cluster something and hears what becomes of it.
 
 /** The request that a command became, once it isn't pending any more; null: somebody went back to before it. */
@@ -80,11 +87,4 @@ function makeLearner(page: Page, cluster: Cluster, id: NodeId): void {
   const change = changeOf(cluster.store.getState().frame, id, 'learner');
   if (typeof change === 'string') page.notify('info', { kind: 'notNow', node: id, reason: change });
   else void commandAndTell(page, cluster, change);
-}
-
-/** Tells every client that asks by itself to stop; says so if there is none. */
-export function stopClients(page: Page, cluster: Cluster): void {
-  const acting = cluster.store.getState().frame.clients.filter(({ phase }) => phase !== 'stopped');
-  if (acting.length === 0) page.notify('info', { kind: 'noClientActs' });
-  for (const { id } of acting) void cluster.command({ type: 'stopClient', client: id });
 }

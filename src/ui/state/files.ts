@@ -6,42 +6,6 @@ import type { EventId } from '../../trace/names.ts';
 import { useWords } from './language.tsx';
 import { useCluster, usePage } from './PageProvider.tsx';
 
-// Scenario documents, and what else a run becomes, as files that the browser saves.
-
-/** `the-old-leader-returns.raft.json`; without a title `run-seed-42.raft.json`. Letters of any script stay. */
-export function scenarioFileName(title: string | null, seed: number): string {
-  return runFileName(title, seed, 'json');
-}
-
-/** The same for a file of another format. */
-export function runFileName(title: string | null, seed: number, ending: string): string {
-  const words = (title ?? '')
-    .toLowerCase()
-    .replace(/[^\p{L}\p{N}]+/gu, '-')
-    .replace(/^-+|-+$/g, '')
-    .slice(0, 60);
-  return `${words === '' ? `run-seed-${seed}` : words}.raft.${ending}`;
-}
-
-/** Has the browser save `text` under `name`. */
-export function saveScenario(text: string, name: string): void {
-  saveText(text, name, 'application/json');
-}
-
-export function saveText(text: string, name: string, type: string): void {
-  saveFile(new Blob([text], { type }), name);
-}
-
-export function saveFile(content: Blob, name: string): void {
-  const url = URL.createObjectURL(content);
-  const link = document.createElement('a');
-  link.href = url;
-  link.download = name;
-  link.click();
-  // The download reads the blob after this turn.
-  setTimeout(() => URL.revokeObjectURL(url), 10_000);
-}
-
 /** Asks for files. The browser allows it while something is pressed; nothing comes when nobody chooses. */
 export function chooseFiles(take: (files: readonly File[]) => void): void {
   const input = document.createElement('input');
@@ -82,4 +46,40 @@ export function useSchedule(): (event: EventId | null) => void {
     },
     [page, cluster, words],
   );
+}
+
+// Scenario documents, and what else a run becomes, as files that the browser saves.
+
+/** `the-old-leader-returns.raft.json`; without a title `run-seed-42.raft.json`. Letters of any script stay. */
+export function scenarioFileName(title: string | null, seed: number): string {
+  return runFileName(title, seed, 'json');
+}
+
+/** The same for a file of another format. */
+export function runFileName(title: string | null, seed: number, ending: string): string {
+  const words = (title ?? '')
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}]+/gu, '-')
+    .replace(/^-+|-+$/g, '')
+    .slice(0, 60);
+  return `${words === '' ? `run-seed-${seed}` : words}.raft.${ending}`;
+}
+
+/** Has the browser save `text` under `name`. */
+export function saveScenario(text: string, name: string): void {
+  saveText(text, name, 'application/json');
+}
+
+export function saveText(text: string, name: string, type: string): void {
+  saveFile(new Blob([text], { type }), name);
+}
+
+export function saveFile(content: Blob, name: string): void {
+  const url = URL.createObjectURL(content);
+  const link = document.createElement('a');
+  link.href = url;
+  link.download = name;
+  link.click();
+  // The download reads the blob after this turn.
+  setTimeout(() => URL.revokeObjectURL(url), 10_000);
 }

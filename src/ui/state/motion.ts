@@ -6,6 +6,19 @@ import type { VirtualMs } from '../../trace/names.ts';
 import { usePage, usePageState } from './PageProvider.tsx';
 import { useReducedMotion } from './roomStore.ts';
 
+/** The gate for the cells under this component; open while `frame` may be reached with motion. */
+export function useMotionGate(frame: Frame): MotionGate {
+  const still = useReducedMotion();
+  const playing = usePageState((state) => state.playing);
+  const last = useRef(frame);
+  const gate = useRef<MotionGate>({ open: false });
+  if (last.current !== frame) {
+    gate.current.open = !still && mayMove(last.current, frame, playing);
+    last.current = frame;
+  }
+  return gate.current;
+}
+
 // Whether the change from one frame to the next may move, or has to cut: scrubbing never moves.
 
 /** The part of a frame that tells how it was reached. */
@@ -24,19 +37,6 @@ export function mayMove(before: Position, now: Position, playing: boolean): bool
 /** Read by cells when they change; written by the matrix before they render. */
 export interface MotionGate {
   open: boolean;
-}
-
-/** The gate for the cells under this component; open while `frame` may be reached with motion. */
-export function useMotionGate(frame: Frame): MotionGate {
-  const still = useReducedMotion();
-  const playing = usePageState((state) => state.playing);
-  const last = useRef(frame);
-  const gate = useRef<MotionGate>({ open: false });
-  if (last.current !== frame) {
-    gate.current.open = !still && mayMove(last.current, frame, playing);
-    last.current = frame;
-  }
-  return gate.current;
 }
 
 // Motion by the virtual clock, written into the DOM and never through React.

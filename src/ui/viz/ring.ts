@@ -1,4 +1,4 @@
-// * Where everything stands on the stage. The nodes stand on a ring, S1 on top,
+// Where everything stands on the stage. The nodes stand on a ring, S1 on top,
 // clockwise. The drawing is never scaled below 1, or its text would be too
 // small to read: with little height the ring becomes an ellipse instead, and
 // where words would meet, nodes have fewer of them.

@@ -12,8 +12,6 @@ import { formatCommand, formatMembers } from './commandWords.ts';
 import { clip, milliseconds, readModeWord } from './nouns.ts';
 import { refused, replyReason } from './refusals.ts';
 
-// Requests of clients: what is asked for, and what became of it. P8
-
 /** On one line: `set x=7`, `read x (lease)`, `members S1 S2 +S3`, `hand over to S3`. */
 export function asked(request: ClientRequest): string {
   switch (request.op) {

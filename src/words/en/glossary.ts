@@ -5,8 +5,8 @@ import type { Figure2Box, Figure2Rule } from '../../session/facts/bookFacts.ts';
 import { say, type Text } from '../text.ts';
 import { row } from './nouns.ts';
 
-// * Words of the page and its lessons that explain themselves: each in one sentence that is true in every case, with where
-// it is from and where it is to be seen. `forms`: as texts have it, where that says nothing else.
+// Words of the page and its lessons that explain themselves: each in one sentence that is true in every case, with where it is from and
+// where it is to be seen. `forms`: as texts have it, where that says nothing else.
 
 export interface Meaning {
   readonly name: string;

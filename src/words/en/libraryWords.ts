@@ -5,8 +5,6 @@ import type { RunFacts } from '../../session/page/keeping/keptRow.ts';
 import type { StoryLevel } from '../../trace/scenario.ts';
 import { capital, counted } from './nouns.ts';
 
-// The library: all runs that come with the page, in the order of a course.
-
 const ago = new Intl.RelativeTimeFormat('en-GB', { numeric: 'auto' });
 
 const library = {

@@ -8,8 +8,6 @@ import { joined, say, type Text } from '../text.ts';
 import { agree, capital, configClause, counted, inWords, node, nodes } from './nouns.ts';
 import { failed, requestRefused } from './refusals.ts';
 
-// A new run's form.
-
 export const run = {
   title: 'New run',
   howMany: 'How many nodes?',

@@ -13,8 +13,6 @@ import { asked, asks as askedFor, resultMark } from './clientWords.ts';
 import { spanOf } from './messageWords.ts';
 import { agree, characters, counted, indexRange, inTime, timeLeft } from './nouns.ts';
 
-// What the stage says of a node.
-
 export const stageNodes = {
   role,
   doing,

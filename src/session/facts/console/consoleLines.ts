@@ -7,10 +7,9 @@ import type { EventId, VirtualMs } from '../../../trace/names.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { entryAt } from '../clusterFacts.ts';
 
-// * One console per node, as the lab's `tail -f` showed it: a line for what the
-// node became, wrote, committed and applied, and one whenever its belief about
-// the leader changes. Read from events alone; entries' commands are looked up
-// in the logs of the frame. What a line reads as is `words`' matter.
+// One console per node, as the lab's `tail -f` showed it: a line for what the node became, wrote, committed and applied, and one whenever
+// its belief about the leader changes. Read from events alone; entries' commands are looked up in the logs of the frame. What a line reads
+// as is `words`' matter.
 
 export interface ConsoleLine {
   readonly event: EventId;

@@ -9,8 +9,6 @@ import { eventAt, type Events } from '../eventWindow.ts';
 import type { ChapterSpan } from '../story/chapterSpans.ts';
 import { type FlagMark, type LaneSegment, positionOf, type Timeline, type TimelineAxis, type TimelineMessage } from './timelineData.ts';
 
-// What the selection came from and what it leads to, as a path over the timeline's lanes.
-
 export interface CausePoint {
   readonly at: number;
   readonly lane: number;

@@ -10,6 +10,57 @@ import { eventAt, type Events, findBack } from '../eventWindow.ts';
 import { halvesOf } from '../members/memberFacts.ts';
 import type { CauseLink, EventQuestions, Why } from './whyQuestions.ts';
 
+/** An event as an answer: what it did, or what `only` says of it, and its causes. Its sentence names the rule that decided. */
+export function whyEvent(events: Events, event: TraceEvent, asks: EventQuestions['event']['asks'] = 'why', only?: Note): Why {
+  const about = { kind: 'event', asks, event, ...(only === undefined ? null : { only }) } as const;
+  return { about, checks: [], remarks: [], chain: chainOf(events, event), unsure: null };
+}
+
+// The chain of causes: each event names the one without which it would not be.
+
+/** Most lines of a chain: what fits beside its answer. */
+const CHAIN_LINES = 6;
+
+/**
+ * How `event` came about, oldest first, the event itself last and marked `now`.
+ * It goes back to what nothing else made happen at once: a timer that fired or
+ * somebody's command. Messages get a line of their own for the time they left.
+ */
+export function chainOf(events: Events, event: TraceEvent | null, lines = CHAIN_LINES): CauseLink[] {
+  const links: CauseLink[] = [];
+  for (let at = event; at !== null && links.length < lines;) {
+    links.unshift(happened(at, at === event ? 'now' : 'past'));
+    if (at.kind === 'timer' || at.kind === 'command') break;
+    const cause = causeOf(events, at);
+    if (at.message !== null && cause?.id === at.message.sentBy) links.unshift(sent(at.message));
+    at = cause;
+  }
+  return links.slice(-lines);
+}
+
+/** The event that brought `event` about; null: it isn't at hand. */
+export function causeOf(events: Events, event: TraceEvent): TraceEvent | null {
+  const cause = eventAt(events, event.cause);
+  // A cause that isn't older would be a fault of the trace, and must not hang the page.
+  return cause === null || cause.id >= event.id ? null : cause;
+}
+
+export function happened(event: TraceEvent, state: CauseLink['state']): CauseLink {
+  return { kind: 'event', state, time: event.time, event };
+}
+
+/** A message leaves. */
+export function sent(envelope: Envelope, state: CauseLink['state'] = 'past'): CauseLink {
+  return { kind: 'sent', state, time: envelope.sentAt, envelope };
+}
+
+/** Messages under way that matter and will arrive, the next first. */
+export function coming(frame: Frame, matters: (message: Message) => boolean, most = 3): Extract<CauseLink, { kind: 'arrives' }>[] {
+  return arriving(frame, matters)
+    .slice(0, most)
+    .map((envelope) => ({ kind: 'arrives', state: 'expected', time: envelope.deliverAt, envelope }));
+}
+
 // Messages on their way, as far as they will arrive: a cut link loses what is on it, and so does a node that is down.
 
 /** The next to arrive first. */
@@ -85,55 +136,4 @@ function waitingForDisk(frame: Frame, leader: NodeFrame, voter: NodeFrame): LogI
   let index = Math.min(last, lastLogIndex(leader));
   while (index > 0 && termAt(voter, index) !== termAt(leader, index)) index -= 1;
   return index;
-}
-
-// The chain of causes: each event names the one without which it would not be.
-
-/** Most lines of a chain: what fits beside its answer. */
-const CHAIN_LINES = 6;
-
-/**
- * How `event` came about, oldest first, the event itself last and marked `now`.
- * It goes back to what nothing else made happen at once: a timer that fired or
- * somebody's command. Messages get a line of their own for the time they left.
- */
-export function chainOf(events: Events, event: TraceEvent | null, lines = CHAIN_LINES): CauseLink[] {
-  const links: CauseLink[] = [];
-  for (let at = event; at !== null && links.length < lines;) {
-    links.unshift(happened(at, at === event ? 'now' : 'past'));
-    if (at.kind === 'timer' || at.kind === 'command') break;
-    const cause = causeOf(events, at);
-    if (at.message !== null && cause?.id === at.message.sentBy) links.unshift(sent(at.message));
-    at = cause;
-  }
-  return links.slice(-lines);
-}
-
-/** The event that brought `event` about; null: it isn't at hand. */
-export function causeOf(events: Events, event: TraceEvent): TraceEvent | null {
-  const cause = eventAt(events, event.cause);
-  // A cause that isn't older would be a fault of the trace, and must not hang the page.
-  return cause === null || cause.id >= event.id ? null : cause;
-}
-
-export function happened(event: TraceEvent, state: CauseLink['state']): CauseLink {
-  return { kind: 'event', state, time: event.time, event };
-}
-
-/** A message leaves. */
-export function sent(envelope: Envelope, state: CauseLink['state'] = 'past'): CauseLink {
-  return { kind: 'sent', state, time: envelope.sentAt, envelope };
-}
-
-/** Messages under way that matter and will arrive, the next first. */
-export function coming(frame: Frame, matters: (message: Message) => boolean, most = 3): Extract<CauseLink, { kind: 'arrives' }>[] {
-  return arriving(frame, matters)
-    .slice(0, most)
-    .map((envelope) => ({ kind: 'arrives', state: 'expected', time: envelope.deliverAt, envelope }));
-}
-
-/** An event as an answer: what it did, or what `only` says of it, and its causes. Its sentence names the rule that decided. */
-export function whyEvent(events: Events, event: TraceEvent, asks: EventQuestions['event']['asks'] = 'why', only?: Note): Why {
-  const about = { kind: 'event', asks, event, ...(only === undefined ? null : { only }) } as const;
-  return { about, checks: [], remarks: [], chain: chainOf(events, event), unsure: null };
 }

@@ -30,89 +30,6 @@ import { fact, order, rule } from './check.ts';
 import { answer } from './whatIf.ts';
 import type { CauseLink, Copies, CopyState, OfEntry, StuckHalf, Why } from './whyQuestions.ts';
 
-// What an entry's command adds to its story: members that are in force, a client's retry, a read. P6, T6.3, T6.4
-
-type More = Pick<Why, 'checks' | 'remarks'>;
-
-const NOTHING: More = { checks: [], remarks: [] };
-
-function aboutCommand(frame: Frame, node: NodeFrame, { index, command }: Entry): More {
-  if (command === null) return NOTHING;
-  if ('config' in command) return aboutMembers(frame, node, index);
-  if ('read' in command) return { checks: [], remarks: [{ kind: 'read' }] };
-  return command.client === undefined ? NOTHING : aboutSession(frame, node, index, command.client, command.seq ?? 0);
-}
-
-function aboutMembers(frame: Frame, node: NodeFrame, index: LogIndex): More {
-  const nodes = frame.nodes
-    .filter((each) => each.status !== 'down' && each.configIndex === index && termAt(each, index) === termAt(node, index))
-    .map(({ id }) => id);
-  const own = node.configIndex === index ? [rule('configTakesEffect', 'passes', { config: node.config })] : [];
-  return { checks: [...own, fact('inForceOn', { nodes })], remarks: nodes.length === 0 ? [] : [{ kind: 'inForce', nodes }] };
-}
-
-/** What a client's session makes of the command, by the rules of these nodes. T6.3 */
-function aboutSession({ bugs = [] }: Frame, { entries }: NodeFrame, index: LogIndex, client: ClientId, seq: number): More {
-  let [latest, had]: [LogIndex, number] = [0, 0];
-  for (const { index: at, command } of entries) {
-    if (at >= index) break;
-    const before = command !== null && 'client' in command && command.client === client ? (command.seq ?? 0) : 0;
-    if (before > had) [latest, had] = [at, before];
-  }
-  if (had < seq) return NOTHING;
-  const refused = rulesWith(bugs).isRepeated(seq, had);
-  const value = { left: seq, is: '≤', right: had } as const;
-  return {
-    checks: [rule('isRepeated', 'decides', value)],
-    remarks: [{ kind: 'repeats', client, index: latest, later: had > seq ? had : null, again: !refused }],
-  };
-}
-
-// Where one entry stands on its way to a majority, seen from the leader that replicates it. P5.3, P5.4.2
-
-/** The copies of the entry that `leader` holds at `index`, one state per voter. */
-export function copiesOf(frame: Frame, events: Events, leader: NodeFrame, index: LogIndex): Copies {
-  const voters = [...new Set([...leader.config.voters, ...leader.config.votersOutgoing])];
-  const states = new Map(voters.map((voter) => [voter, copyState(frame, events, leader, voter, index)]));
-  return { states, tally: countVotes(leader.config, (voter) => states.get(voter) === 'counted') };
-}
-
-function copyState(frame: Frame, events: Events, leader: NodeFrame, voter: NodeId, index: LogIndex): CopyState {
-  // Paused, it doesn’t know how far its own disk has got.
-  if (voter === leader.id) return leader.durableIndex >= index ? 'counted' : leader.status === 'paused' ? 'paused' : 'writing';
-  if ((leader.progress[voter]?.matchIndex ?? 0) >= index) return 'counted';
-  // What is on its way counts, whatever has become of its sender since.
-  const says = (message: Message) => message.from === voter && acknowledges(message, leader, index);
-  if (arriving(frame, says).length > 0 || waitsInInbox(frame, events, leader.id, says)) return 'answering';
-  const peer = nodeOf(frame, voter);
-  if (peer === null || peer.status !== 'up') return peer?.status === 'paused' ? 'paused' : 'down';
-  if (isCut(frame, leader.id, voter) || isCut(frame, voter, leader.id)) return 'cut';
-  const holds = termAt(peer, index) !== null && termAt(peer, index) === termAt(leader, index);
-  if (holds && peer.durableIndex < index) return 'writing';
-  if (peer.currentTerm > leader.currentTerm) return 'beyond';
-  if (holds) return 'unheard';
-  return arriving(frame, (message) => message.from === leader.id && message.to === voter && carries(message, index)).length > 0
-    ? 'inFlight'
-    : 'missing';
-}
-
-/** Does the message bring the entry at `index`? */
-export function carries(message: Message, index: LogIndex): boolean {
-  return message.type === 'AppendEntries' && message.entries.some((entry) => entry.index === index);
-}
-
-/** The half of the voters in which too few can answer; null: each has a majority. */
-function stuckAt({ states, tally }: Copies): StuckHalf | null {
-  const canAnswer = (voter: NodeId): boolean => !['down', 'paused', 'cut', 'beyond'].includes(states.get(voter) ?? 'down');
-  const halves = tally.halves.map(({ name, voters, majority }) => ({
-    half: name,
-    left: voters.filter(canAnswer).length,
-    voters: voters.length,
-    majority,
-  }));
-  return halves.find(({ left, majority }) => left < majority) ?? null;
-}
-
 /** What one node has where an entry stands. */
 export interface EntryPlace {
   readonly node: NodeId;
@@ -306,4 +223,87 @@ export function entryToAsk(frame: Frame, node: NodeFrame): LogIndex | null {
   const committed = committedIndex(frame);
   const waiting = node.entries.filter(({ index }) => index > (node.role === 'leader' ? node.commitIndex : committed));
   return (waiting.find(({ command }) => command !== null) ?? waiting[0])?.index ?? null;
+}
+
+// What an entry's command adds to its story: members that are in force, a client's retry, a read. P6, T6.3, T6.4
+
+type More = Pick<Why, 'checks' | 'remarks'>;
+
+const NOTHING: More = { checks: [], remarks: [] };
+
+function aboutCommand(frame: Frame, node: NodeFrame, { index, command }: Entry): More {
+  if (command === null) return NOTHING;
+  if ('config' in command) return aboutMembers(frame, node, index);
+  if ('read' in command) return { checks: [], remarks: [{ kind: 'read' }] };
+  return command.client === undefined ? NOTHING : aboutSession(frame, node, index, command.client, command.seq ?? 0);
+}
+
+function aboutMembers(frame: Frame, node: NodeFrame, index: LogIndex): More {
+  const nodes = frame.nodes
+    .filter((each) => each.status !== 'down' && each.configIndex === index && termAt(each, index) === termAt(node, index))
+    .map(({ id }) => id);
+  const own = node.configIndex === index ? [rule('configTakesEffect', 'passes', { config: node.config })] : [];
+  return { checks: [...own, fact('inForceOn', { nodes })], remarks: nodes.length === 0 ? [] : [{ kind: 'inForce', nodes }] };
+}
+
+/** What a client's session makes of the command, by the rules of these nodes. T6.3 */
+function aboutSession({ bugs = [] }: Frame, { entries }: NodeFrame, index: LogIndex, client: ClientId, seq: number): More {
+  let [latest, had]: [LogIndex, number] = [0, 0];
+  for (const { index: at, command } of entries) {
+    if (at >= index) break;
+    const before = command !== null && 'client' in command && command.client === client ? (command.seq ?? 0) : 0;
+    if (before > had) [latest, had] = [at, before];
+  }
+  if (had < seq) return NOTHING;
+  const refused = rulesWith(bugs).isRepeated(seq, had);
+  const value = { left: seq, is: '≤', right: had } as const;
+  return {
+    checks: [rule('isRepeated', 'decides', value)],
+    remarks: [{ kind: 'repeats', client, index: latest, later: had > seq ? had : null, again: !refused }],
+  };
+}
+
+// Where one entry stands on its way to a majority, seen from the leader that replicates it. P5.3, P5.4.2
+
+/** The copies of the entry that `leader` holds at `index`, one state per voter. */
+export function copiesOf(frame: Frame, events: Events, leader: NodeFrame, index: LogIndex): Copies {
+  const voters = [...new Set([...leader.config.voters, ...leader.config.votersOutgoing])];
+  const states = new Map(voters.map((voter) => [voter, copyState(frame, events, leader, voter, index)]));
+  return { states, tally: countVotes(leader.config, (voter) => states.get(voter) === 'counted') };
+}
+
+function copyState(frame: Frame, events: Events, leader: NodeFrame, voter: NodeId, index: LogIndex): CopyState {
+  // Paused, it doesn’t know how far its own disk has got.
+  if (voter === leader.id) return leader.durableIndex >= index ? 'counted' : leader.status === 'paused' ? 'paused' : 'writing';
+  if ((leader.progress[voter]?.matchIndex ?? 0) >= index) return 'counted';
+  // What is on its way counts, whatever has become of its sender since.
+  const says = (message: Message) => message.from === voter && acknowledges(message, leader, index);
+  if (arriving(frame, says).length > 0 || waitsInInbox(frame, events, leader.id, says)) return 'answering';
+  const peer = nodeOf(frame, voter);
+  if (peer === null || peer.status !== 'up') return peer?.status === 'paused' ? 'paused' : 'down';
+  if (isCut(frame, leader.id, voter) || isCut(frame, voter, leader.id)) return 'cut';
+  const holds = termAt(peer, index) !== null && termAt(peer, index) === termAt(leader, index);
+  if (holds && peer.durableIndex < index) return 'writing';
+  if (peer.currentTerm > leader.currentTerm) return 'beyond';
+  if (holds) return 'unheard';
+  return arriving(frame, (message) => message.from === leader.id && message.to === voter && carries(message, index)).length > 0
+    ? 'inFlight'
+    : 'missing';
+}
+
+/** Does the message bring the entry at `index`? */
+export function carries(message: Message, index: LogIndex): boolean {
+  return message.type === 'AppendEntries' && message.entries.some((entry) => entry.index === index);
+}
+
+/** The half of the voters in which too few can answer; null: each has a majority. */
+function stuckAt({ states, tally }: Copies): StuckHalf | null {
+  const canAnswer = (voter: NodeId): boolean => !['down', 'paused', 'cut', 'beyond'].includes(states.get(voter) ?? 'down');
+  const halves = tally.halves.map(({ name, voters, majority }) => ({
+    half: name,
+    left: voters.filter(canAnswer).length,
+    voters: voters.length,
+    majority,
+  }));
+  return halves.find(({ left, majority }) => left < majority) ?? null;
 }

@@ -18,175 +18,6 @@ import { copiesOf, entryToAsk, whyEntry } from './whyEntry.ts';
 import { whyListening, whyNotUp, whySnapshot } from './whyFollower.ts';
 import type { CauseLink, Missing, NodeQuestions, Why } from './whyQuestions.ts';
 
-// Why a node that stands for election doesn't lead yet, or asks first whether it could win. P5.2, T9.6
-
-/** A candidate, and what its votes are waiting for. */
-function whyNotElected(frame: Frame, events: Events, node: NodeFrame): Why {
-  const { id, currentTerm: term } = node;
-  const tally = votesOf(node);
-  const began = lastNote(events, frame.eventCount, id, 'electionStarted', (values) => values.term === term);
-  return answer(
-    frame,
-    { kind: 'notElected', node: id, term, tally, missing: missingVotes(frame, events, node), ownVote: ownVoteOf(frame, events, node) },
-    [rule('quorumSize', 'decides', tally)],
-    [...chainOf(events, began, 3), ...coming(frame, (message) => isAnswer(message, node, message.from))],
-  );
-}
-
-function ownVoteOf(frame: Frame, events: Events, { id, votes, currentTerm }: NodeFrame): NodeQuestions['notElected']['ownVote'] {
-  if (votes[id] === true) return 'counts';
-  return lastNote(events, frame.eventCount, id, 'ownVoteWaits', ({ term }) => term === currentTerm) === null ? 'isWritten' : 'isPromised';
-}
-
-/** A node that asks whether it could win, and doesn't campaign yet. T9.6 */
-function whyAsking(frame: Frame, events: Events, node: NodeFrame): Why {
-  const { id, currentTerm: term } = node;
-  const tally = votesOf(node);
-  const began = lastNote(events, frame.eventCount, id, 'preVoteStarted', (values) => values.term === term);
-  return answer(
-    frame,
-    { kind: 'asks', node: id, term: term + 1, tally, missing: missingVotes(frame, events, node) },
-    [rule('preVote', 'decides', tally)],
-    [...chainOf(events, began, 3), ...coming(frame, (message) => isAnswer(message, node, message.from))],
-  );
-}
-
-function votesOf({ config, votes }: NodeFrame): VoteCount {
-  return countVotes(config, (voter) => votes[voter] === true);
-}
-
-/** Does the message ask `voter` for what `asker` needs now? */
-function isRequest(message: Message, { id, role, currentTerm, preVoteRound }: NodeFrame, voter: NodeId): boolean {
-  if (message.from !== id || message.to !== voter) return false;
-  if (role === 'candidate') return message.type === 'RequestVote' && message.term === currentTerm;
-  return message.type === 'PreVote' && message.term === currentTerm + 1 && message.round === preVoteRound;
-}
-
-function isAnswer(message: Message, { id, role, currentTerm, preVoteRound }: NodeFrame, voter: NodeId): boolean {
-  if (message.to !== id || message.from !== voter) return false;
-  if (role === 'candidate') return message.type === 'RequestVoteReply' && message.forTerm === currentTerm;
-  return message.type === 'PreVoteReply' && message.forTerm === currentTerm + 1 && message.round === preVoteRound;
-}
-
-/** Who hasn't said yes, by the reason; each reason once. Nobody has been asked before the own vote is on disk. */
-function missingVotes(frame: Frame, events: Events, asker: NodeFrame): Missing[] {
-  const groups = new Map<Missing['because'], NodeId[]>();
-  for (const voter of allVoters(asker.config)) {
-    if (voter === asker.id || asker.votes[voter] === true) continue;
-    const because = asker.votes[voter] === false ? 'no' : whyNoAnswer(frame, events, asker, voter);
-    if (because !== null) groups.set(because, [...(groups.get(because) ?? []), voter]);
-  }
-  return [...groups].map(([because, nodes]) => ({ because, nodes }));
-}
-
-/** Null: it hasn't been asked yet. */
-function whyNoAnswer(frame: Frame, events: Events, asker: NodeFrame, voter: NodeId): Missing['because'] | null {
-  const { status } = nodeOf(frame, voter) ?? { status: 'down' };
-  const last = (fits: (event: Events[number]) => boolean) => findBack(events, frame.eventCount, fits);
-  const isHis = (message: Message) => isAnswer(message, asker, voter);
-  if (arriving(frame, isHis).length > 0 || waitsInInbox(frame, events, asker.id, isHis)) return 'answering';
-  if (status !== 'up') return status;
-  if (isCut(frame, asker.id, voter) || isCut(frame, voter, asker.id)) return 'cut';
-  if (arriving(frame, (message) => isRequest(message, asker, voter)).length > 0) return 'asked';
-  const came = last(
-    ({ kind, message }) => (kind === 'deliver' || kind === 'inbox') && message !== null && isRequest(message.message, asker, voter),
-  );
-  if (came === null) return last(({ sent }) => sent.some(({ message }) => isRequest(message, asker, voter))) === null ? null : 'lost';
-  // It waited while the node was paused, and is handled at once.
-  if (came.kind === 'inbox') return 'asked';
-  if (noteOf(came, 'voteIgnored') !== null || noteOf(came, 'preVoteDropped') !== null) return 'ignores';
-  const gone = last(
-    ({ id, node, command, sent }) =>
-      id >= came.id && ((node === voter && command?.type === 'crash') || sent.some(({ message }) => isAnswer(message, asker, voter))),
-  );
-  return gone === null ? 'writing' : 'lost';
-}
-
-// Why a node leads, still thinks that it leads, or hands over. P5.2, T3.10
-
-function whyLeading(frame: Frame, events: Events, node: NodeFrame): Why {
-  const { id, currentTerm: term } = node;
-  const event = lastNote(events, frame.eventCount, id, 'becameLeader', (values) => values.term === term);
-  const won = event === null ? null : noteOf(event, 'becameLeader');
-  const committed = lastLogIndex(node) > 0 && lastLogIndex(node) === committedIndex(frame) ? committedIndex(frame) : null;
-  const followers = frame.nodes.filter(
-    (each) => each.leaderId === id && each !== node && each.currentTerm === term && each.status === 'up' && !isCut(frame, id, each.id),
-  );
-  return answer(
-    frame,
-    {
-      kind: 'leads',
-      node: id,
-      term,
-      votes: won?.values.votes ?? null,
-      followers: followers.map((each) => each.id),
-      timed: frame.network.mode === 'timed',
-      latest: (frame.ledTerm ?? term) <= term,
-      enough: canReach(frame, node).majority,
-      committed,
-    },
-    [
-      rule('quorumSize', 'decides', won === null ? null : { left: won.values.votes, is: '≥', right: won.values.needed }),
-      rule('sendsHeartbeats', 'passes'),
-    ],
-    chainOf(events, event),
-  );
-}
-
-/** A leader whose time is over and who hasn't heard. */
-function whyOldLeader(frame: Frame, events: Events, node: NodeFrame): Why {
-  const { id, currentTerm: term, config } = node;
-  const newerTerm = highestTerm(frame);
-  const leader = newestLeader(frame);
-  const reached = countVotes(config, (voter) => voter === id || canTalk(frame, id, voter));
-  const believers = countVotes(config, (voter) => (nodeOf(frame, voter)?.currentTerm ?? Infinity) <= term);
-  const ignored = findBack(
-    events,
-    frame.eventCount,
-    (event) => event.node === id && (noteOf(event, 'voteIgnored')?.values.messageTerm ?? 0) > term,
-  );
-  return answer(
-    frame,
-    {
-      kind: 'thinksItLeads',
-      node: id,
-      term,
-      successor: leader === null || leader === node ? null : { node: leader.id, term: leader.currentTerm },
-      later: {
-        term: newerTerm,
-        up: frame.nodes.filter((each) => each.currentTerm > term && each.status !== 'down').map((each) => each.id),
-      },
-      passedOver: ignored?.message?.message.from ?? null,
-      commits: mayStillCommit(frame, node),
-    },
-    [rule('stepsDown', 'decides', order(newerTerm, term)), fact('reached', reached, id), fact('notBeyond', believers)],
-    // A pre-vote is about a term in which nobody is yet.
-    coming(frame, (message) => message.to === id && message.term > term && !message.type.startsWith('PreVote'), 2).map((link) => ({
-      ...link,
-      brings: link.envelope.message.term,
-    })),
-  );
-}
-
-/** A leader that takes no commands, since it hands over. T3.10 */
-function whyHandingOver(frame: Frame, events: Events, leader: NodeFrame, { target, told, until }: TransferFrame): Why {
-  const { id } = leader;
-  const last = lastLogIndex(leader);
-  const match = leader.progress[target]?.matchIndex ?? 0;
-  const began = lastNote(events, frame.eventCount, id, 'transferStarted', (values) => values.target === target);
-  return answer(
-    frame,
-    { kind: 'handsOver', node: id, target, told, match, last },
-    [
-      rule('transfersLeadership', 'decides', order(match, last)),
-      ...(until === null ? [] : [rule('givesUpTransfer', 'passes', { time: until })]),
-    ],
-    [...chainOf(events, began, 3), ...coming(frame, ({ type, from, to }) => type === 'TimeoutNow' && from === id && to === target)],
-  );
-}
-
-// The questions that a reader may have about one node now.
-
 /** How long a refusal or a lost leadership stays the first thing to ask about, in virtual ms. */
 const FRESH_MS = 250;
 
@@ -374,5 +205,172 @@ function inForceSince(frame: Frame, events: Events, node: NodeId, index: LogInde
     events,
     lastNote(events, frame.eventCount, node, 'configInForce', (values) => values.index === index),
     4,
+  );
+}
+
+// Why a node that stands for election doesn't lead yet, or asks first whether it could win. P5.2, T9.6
+
+/** A candidate, and what its votes are waiting for. */
+function whyNotElected(frame: Frame, events: Events, node: NodeFrame): Why {
+  const { id, currentTerm: term } = node;
+  const tally = votesOf(node);
+  const began = lastNote(events, frame.eventCount, id, 'electionStarted', (values) => values.term === term);
+  return answer(
+    frame,
+    { kind: 'notElected', node: id, term, tally, missing: missingVotes(frame, events, node), ownVote: ownVoteOf(frame, events, node) },
+    [rule('quorumSize', 'decides', tally)],
+    [...chainOf(events, began, 3), ...coming(frame, (message) => isAnswer(message, node, message.from))],
+  );
+}
+
+function ownVoteOf(frame: Frame, events: Events, { id, votes, currentTerm }: NodeFrame): NodeQuestions['notElected']['ownVote'] {
+  if (votes[id] === true) return 'counts';
+  return lastNote(events, frame.eventCount, id, 'ownVoteWaits', ({ term }) => term === currentTerm) === null ? 'isWritten' : 'isPromised';
+}
+
+/** A node that asks whether it could win, and doesn't campaign yet. T9.6 */
+function whyAsking(frame: Frame, events: Events, node: NodeFrame): Why {
+  const { id, currentTerm: term } = node;
+  const tally = votesOf(node);
+  const began = lastNote(events, frame.eventCount, id, 'preVoteStarted', (values) => values.term === term);
+  return answer(
+    frame,
+    { kind: 'asks', node: id, term: term + 1, tally, missing: missingVotes(frame, events, node) },
+    [rule('preVote', 'decides', tally)],
+    [...chainOf(events, began, 3), ...coming(frame, (message) => isAnswer(message, node, message.from))],
+  );
+}
+
+function votesOf({ config, votes }: NodeFrame): VoteCount {
+  return countVotes(config, (voter) => votes[voter] === true);
+}
+
+/** Does the message ask `voter` for what `asker` needs now? */
+function isRequest(message: Message, { id, role, currentTerm, preVoteRound }: NodeFrame, voter: NodeId): boolean {
+  if (message.from !== id || message.to !== voter) return false;
+  if (role === 'candidate') return message.type === 'RequestVote' && message.term === currentTerm;
+  return message.type === 'PreVote' && message.term === currentTerm + 1 && message.round === preVoteRound;
+}
+
+function isAnswer(message: Message, { id, role, currentTerm, preVoteRound }: NodeFrame, voter: NodeId): boolean {
+  if (message.to !== id || message.from !== voter) return false;
+  if (role === 'candidate') return message.type === 'RequestVoteReply' && message.forTerm === currentTerm;
+  return message.type === 'PreVoteReply' && message.forTerm === currentTerm + 1 && message.round === preVoteRound;
+}
+
+/** Who hasn't said yes, by the reason; each reason once. Nobody has been asked before the own vote is on disk. */
+function missingVotes(frame: Frame, events: Events, asker: NodeFrame): Missing[] {
+  const groups = new Map<Missing['because'], NodeId[]>();
+  for (const voter of allVoters(asker.config)) {
+    if (voter === asker.id || asker.votes[voter] === true) continue;
+    const because = asker.votes[voter] === false ? 'no' : whyNoAnswer(frame, events, asker, voter);
+    if (because !== null) groups.set(because, [...(groups.get(because) ?? []), voter]);
+  }
+  return [...groups].map(([because, nodes]) => ({ because, nodes }));
+}
+
+/** Null: it hasn't been asked yet. */
+function whyNoAnswer(frame: Frame, events: Events, asker: NodeFrame, voter: NodeId): Missing['because'] | null {
+  const { status } = nodeOf(frame, voter) ?? { status: 'down' };
+  const last = (fits: (event: Events[number]) => boolean) => findBack(events, frame.eventCount, fits);
+  const isHis = (message: Message) => isAnswer(message, asker, voter);
+  if (arriving(frame, isHis).length > 0 || waitsInInbox(frame, events, asker.id, isHis)) return 'answering';
+  if (status !== 'up') return status;
+  if (isCut(frame, asker.id, voter) || isCut(frame, voter, asker.id)) return 'cut';
+  if (arriving(frame, (message) => isRequest(message, asker, voter)).length > 0) return 'asked';
+  const came = last(
+    ({ kind, message }) => (kind === 'deliver' || kind === 'inbox') && message !== null && isRequest(message.message, asker, voter),
+  );
+  if (came === null) return last(({ sent }) => sent.some(({ message }) => isRequest(message, asker, voter))) === null ? null : 'lost';
+  // It waited while the node was paused, and is handled at once.
+  if (came.kind === 'inbox') return 'asked';
+  if (noteOf(came, 'voteIgnored') !== null || noteOf(came, 'preVoteDropped') !== null) return 'ignores';
+  const gone = last(
+    ({ id, node, command, sent }) =>
+      id >= came.id && ((node === voter && command?.type === 'crash') || sent.some(({ message }) => isAnswer(message, asker, voter))),
+  );
+  return gone === null ? 'writing' : 'lost';
+}
+
+// Why a node leads, still thinks that it leads, or hands over. P5.2, T3.10
+
+function whyLeading(frame: Frame, events: Events, node: NodeFrame): Why {
+  const { id, currentTerm: term } = node;
+  const event = lastNote(events, frame.eventCount, id, 'becameLeader', (values) => values.term === term);
+  const won = event === null ? null : noteOf(event, 'becameLeader');
+  const committed = lastLogIndex(node) > 0 && lastLogIndex(node) === committedIndex(frame) ? committedIndex(frame) : null;
+  const followers = frame.nodes.filter(
+    (each) => each.leaderId === id && each !== node && each.currentTerm === term && each.status === 'up' && !isCut(frame, id, each.id),
+  );
+  return answer(
+    frame,
+    {
+      kind: 'leads',
+      node: id,
+      term,
+      votes: won?.values.votes ?? null,
+      followers: followers.map((each) => each.id),
+      timed: frame.network.mode === 'timed',
+      latest: (frame.ledTerm ?? term) <= term,
+      enough: canReach(frame, node).majority,
+      committed,
+    },
+    [
+      rule('quorumSize', 'decides', won === null ? null : { left: won.values.votes, is: '≥', right: won.values.needed }),
+      rule('sendsHeartbeats', 'passes'),
+    ],
+    chainOf(events, event),
+  );
+}
+
+/** A leader whose time is over and who hasn't heard. */
+function whyOldLeader(frame: Frame, events: Events, node: NodeFrame): Why {
+  const { id, currentTerm: term, config } = node;
+  const newerTerm = highestTerm(frame);
+  const leader = newestLeader(frame);
+  const reached = countVotes(config, (voter) => voter === id || canTalk(frame, id, voter));
+  const believers = countVotes(config, (voter) => (nodeOf(frame, voter)?.currentTerm ?? Infinity) <= term);
+  const ignored = findBack(
+    events,
+    frame.eventCount,
+    (event) => event.node === id && (noteOf(event, 'voteIgnored')?.values.messageTerm ?? 0) > term,
+  );
+  return answer(
+    frame,
+    {
+      kind: 'thinksItLeads',
+      node: id,
+      term,
+      successor: leader === null || leader === node ? null : { node: leader.id, term: leader.currentTerm },
+      later: {
+        term: newerTerm,
+        up: frame.nodes.filter((each) => each.currentTerm > term && each.status !== 'down').map((each) => each.id),
+      },
+      passedOver: ignored?.message?.message.from ?? null,
+      commits: mayStillCommit(frame, node),
+    },
+    [rule('stepsDown', 'decides', order(newerTerm, term)), fact('reached', reached, id), fact('notBeyond', believers)],
+    // A pre-vote is about a term in which nobody is yet.
+    coming(frame, (message) => message.to === id && message.term > term && !message.type.startsWith('PreVote'), 2).map((link) => ({
+      ...link,
+      brings: link.envelope.message.term,
+    })),
+  );
+}
+
+/** A leader that takes no commands, since it hands over. T3.10 */
+function whyHandingOver(frame: Frame, events: Events, leader: NodeFrame, { target, told, until }: TransferFrame): Why {
+  const { id } = leader;
+  const last = lastLogIndex(leader);
+  const match = leader.progress[target]?.matchIndex ?? 0;
+  const began = lastNote(events, frame.eventCount, id, 'transferStarted', (values) => values.target === target);
+  return answer(
+    frame,
+    { kind: 'handsOver', node: id, target, told, match, last },
+    [
+      rule('transfersLeadership', 'decides', order(match, last)),
+      ...(until === null ? [] : [rule('givesUpTransfer', 'passes', { time: until })]),
+    ],
+    [...chainOf(events, began, 3), ...coming(frame, ({ type, from, to }) => type === 'TimeoutNow' && from === id && to === target)],
   );
 }

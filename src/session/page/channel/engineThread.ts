@@ -1,4 +1,4 @@
-// * The thread of the network worker. Its start takes as long as all the rest of the page's, so the first one begins with this
+// The thread of the network worker. Its start takes as long as all the rest of the page's, so the first one begins with this
 // module, which the built page loads before its own code (tools/chunks.mjs).
 
 import './ownScripts.ts';

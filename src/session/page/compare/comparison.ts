@@ -104,9 +104,8 @@ function secondEngineEvents(
   };
 }
 
-// * A run opened again with something changed. Commands that the changed run has
-// no use for aren't part of it, so a second change starts from the run that was
-// there first: what is put back is there again, whole.
+// A run opened again with something changed. Commands that the changed run has no use for aren't part of it, so a second change starts
+// from the run that was there first: what is put back is there again, whole.
 
 export class Reruns {
   #first: PlayedRun | null = null;

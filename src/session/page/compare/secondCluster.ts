@@ -1,4 +1,4 @@
-// * The second cluster of a comparison. It has an engine and node workers of its
+// The second cluster of a comparison. It has an engine and node workers of its
 // own, hears every command that the first one hears, and is always shown at the
 // first one's moment. What is asked of it is asked of both.
 

@@ -3,9 +3,6 @@
 
 import type { Source } from '../opening.ts';
 
-/** Whether this page is a part of another one: `?embed=1` in its address. */
-export const isEmbedded = typeof location !== 'undefined' && new URLSearchParams(location.search).get('embed') === '1';
-
 /** Without a place for it, a text lasts as long as the page. */
 export interface TextStorage {
   /** null: nothing is there. */
@@ -74,6 +71,9 @@ function tried<T>(work: () => T, otherwise: T): T {
     return otherwise;
   }
 }
+
+/** Whether this page is a part of another one: `?embed=1` in its address. */
+export const isEmbedded = typeof location !== 'undefined' && new URLSearchParams(location.search).get('embed') === '1';
 
 // Which kept run was open last. Read while the page starts, so it is a word that can be had at once.
 

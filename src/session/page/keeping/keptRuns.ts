@@ -7,115 +7,6 @@ import type { LeftRun } from '../opening.ts';
 import { deviceStorage } from './deviceStorage.ts';
 import { KEPT_VERSION, type KeptChange, type KeptRow, readRow, toLetGo, type UnreadRow } from './keptRow.ts';
 
-// Where kept runs lie: in this browser's IndexedDB, each as a row of facts and a text.
-
-/** As it lies there: whichever version of this page has written it. */
-export interface StoredRow {
-  readonly id: string;
-  readonly row: unknown;
-}
-
-/** Whatever it is asked rejects where the browser refuses storage or has no more room. */
-export interface RunStorage {
-  rows(): Promise<StoredRow[]>;
-  /** Null: it isn't there any more. */
-  text(id: string): Promise<string | null>;
-  /** `text` null: as it was. Done even if the page goes right after it has asked. */
-  put(row: StoredRow, text: string | null): Promise<void>;
-  /** Makes another row of the one that is there by now, which another tab may have written. */
-  change(id: string, change: (row: unknown) => unknown): Promise<void>;
-  remove(ids: readonly string[]): Promise<void>;
-}
-
-export function browserStorage(): RunStorage {
-  const inStore = createDatabase('raft-playground', 'runs');
-  const change = (work: (store: IDBObjectStore) => void): Promise<void> =>
-    inStore('readwrite', (store) => {
-      work(store);
-      const done = promisifyRequest(store.transaction);
-      // By itself it would wait for answers, which a page that goes doesn't hear.
-      store.transaction.commit();
-      return done;
-    });
-  return {
-    rows: () =>
-      inStore('readonly', async (store) => {
-        const all = IDBKeyRange.bound(['row'], ['row', []]);
-        const [keys, rows] = await Promise.all([promisifyRequest(store.getAllKeys(all)), promisifyRequest<unknown[]>(store.getAll(all))]);
-        return rows.map((row, i) => ({ id: String((keys[i] as IDBValidKey[])[1]), row }));
-      }),
-    text: async (id) => {
-      const text = await get<unknown>(['text', id], inStore);
-      return text === undefined || typeof text === 'string' ? (text ?? null) : JSON.stringify(text);
-    },
-    put: ({ id, row }, text) =>
-      change((store) => {
-        store.put(row, ['row', id]);
-        if (text !== null) store.put(text, ['text', id]);
-      }),
-    change: (id, make) => update(['row', id], make, inStore),
-    remove: (ids) =>
-      change((store) => {
-        for (const id of ids) for (const part of ['row', 'text']) store.delete([part, id]);
-      }),
-  };
-}
-
-// What tabs know of each other: one of them writes a kept run, and each has had one open last.
-
-/** The tab before a reload may still be about to go. */
-const PATIENCE_MS = 1000;
-
-/** As long as a tab lives, or has the run open, no other writes it. Gives how to let it go again; null: another tab has the run. Browsers without locks say nothing of other tabs. */
-export type Claim = (id: string) => Promise<(() => void) | null>;
-
-export const claimRun: Claim = (id) => {
-  if (!('locks' in navigator)) return Promise.resolve(() => undefined);
-  return new Promise((resolve) => {
-    const held = navigator.locks.request(
-      `raft-playground.run.${id}`,
-      { signal: AbortSignal.timeout(PATIENCE_MS) },
-      () => new Promise<void>((release) => resolve(release)),
-    );
-    held.catch(() => resolve(null));
-  });
-};
-
-/** What was done to a kept run in one tab, for the others: its name, its pin, or that it came or went. */
-export interface KeptNews {
-  readonly id: string;
-  readonly change: KeptChange;
-}
-
-export interface OtherTabs {
-  tell(news: KeptNews): void;
-  hear(listener: (news: KeptNews) => void): void;
-}
-
-const storage = deviceStorage('kept');
-
-/** What one tab stores, the others hear of. Where it can't be stored, they see it when they look at the list. */
-export const otherTabs: OtherTabs = {
-  // The same again is no news.
-  tell: (news) => void storage.write(JSON.stringify({ ...news, at: Date.now() })),
-  hear: (listener) =>
-    storage.hear((text) => {
-      const news = text === null ? null : readNews(text);
-      if (news !== null) listener(news);
-    }),
-};
-
-/** Null: another version's. */
-function readNews(text: string): KeptNews | null {
-  const { id, change } = JSON.parse(text) as Partial<Record<keyof KeptNews, unknown>>;
-  if (typeof id !== 'string' || typeof change !== 'object' || change === null) return null;
-  const { name, pinned } = change as Partial<Record<keyof KeptChange, unknown>>;
-  return {
-    id,
-    change: { ...(typeof name === 'string' || name === null ? { name } : {}), ...(typeof pinned === 'boolean' ? { pinned } : {}) },
-  };
-}
-
 export interface KeepingState {
   /** The one used last first. */
   readonly rows: readonly KeptRow[];
@@ -251,4 +142,113 @@ export class KeptRuns {
 
 function newestFirst(rows: readonly KeptRow[]): KeptRow[] {
   return rows.toSorted((a, b) => b.usedAt - a.usedAt);
+}
+
+// Where kept runs lie: in this browser's IndexedDB, each as a row of facts and a text.
+
+/** As it lies there: whichever version of this page has written it. */
+export interface StoredRow {
+  readonly id: string;
+  readonly row: unknown;
+}
+
+/** Whatever it is asked rejects where the browser refuses storage or has no more room. */
+export interface RunStorage {
+  rows(): Promise<StoredRow[]>;
+  /** Null: it isn't there any more. */
+  text(id: string): Promise<string | null>;
+  /** `text` null: as it was. Done even if the page goes right after it has asked. */
+  put(row: StoredRow, text: string | null): Promise<void>;
+  /** Makes another row of the one that is there by now, which another tab may have written. */
+  change(id: string, change: (row: unknown) => unknown): Promise<void>;
+  remove(ids: readonly string[]): Promise<void>;
+}
+
+export function browserStorage(): RunStorage {
+  const inStore = createDatabase('raft-playground', 'runs');
+  const change = (work: (store: IDBObjectStore) => void): Promise<void> =>
+    inStore('readwrite', (store) => {
+      work(store);
+      const done = promisifyRequest(store.transaction);
+      // By itself it would wait for answers, which a page that goes doesn't hear.
+      store.transaction.commit();
+      return done;
+    });
+  return {
+    rows: () =>
+      inStore('readonly', async (store) => {
+        const all = IDBKeyRange.bound(['row'], ['row', []]);
+        const [keys, rows] = await Promise.all([promisifyRequest(store.getAllKeys(all)), promisifyRequest<unknown[]>(store.getAll(all))]);
+        return rows.map((row, i) => ({ id: String((keys[i] as IDBValidKey[])[1]), row }));
+      }),
+    text: async (id) => {
+      const text = await get<unknown>(['text', id], inStore);
+      return text === undefined || typeof text === 'string' ? (text ?? null) : JSON.stringify(text);
+    },
+    put: ({ id, row }, text) =>
+      change((store) => {
+        store.put(row, ['row', id]);
+        if (text !== null) store.put(text, ['text', id]);
+      }),
+    change: (id, make) => update(['row', id], make, inStore),
+    remove: (ids) =>
+      change((store) => {
+        for (const id of ids) for (const part of ['row', 'text']) store.delete([part, id]);
+      }),
+  };
+}
+
+// What tabs know of each other: one of them writes a kept run, and each has had one open last.
+
+/** The tab before a reload may still be about to go. */
+const PATIENCE_MS = 1000;
+
+/** As long as a tab lives, or has the run open, no other writes it. Gives how to let it go again; null: another tab has the run. Browsers without locks say nothing of other tabs. */
+export type Claim = (id: string) => Promise<(() => void) | null>;
+
+export const claimRun: Claim = (id) => {
+  if (!('locks' in navigator)) return Promise.resolve(() => undefined);
+  return new Promise((resolve) => {
+    const held = navigator.locks.request(
+      `raft-playground.run.${id}`,
+      { signal: AbortSignal.timeout(PATIENCE_MS) },
+      () => new Promise<void>((release) => resolve(release)),
+    );
+    held.catch(() => resolve(null));
+  });
+};
+
+/** What was done to a kept run in one tab, for the others: its name, its pin, or that it came or went. */
+export interface KeptNews {
+  readonly id: string;
+  readonly change: KeptChange;
+}
+
+export interface OtherTabs {
+  tell(news: KeptNews): void;
+  hear(listener: (news: KeptNews) => void): void;
+}
+
+const storage = deviceStorage('kept');
+
+/** What one tab stores, the others hear of. Where it can't be stored, they see it when they look at the list. */
+export const otherTabs: OtherTabs = {
+  // The same again is no news.
+  tell: (news) => void storage.write(JSON.stringify({ ...news, at: Date.now() })),
+  hear: (listener) =>
+    storage.hear((text) => {
+      const news = text === null ? null : readNews(text);
+      if (news !== null) listener(news);
+    }),
+};
+
+/** Null: another version's. */
+function readNews(text: string): KeptNews | null {
+  const { id, change } = JSON.parse(text) as Partial<Record<keyof KeptNews, unknown>>;
+  if (typeof id !== 'string' || typeof change !== 'object' || change === null) return null;
+  const { name, pinned } = change as Partial<Record<keyof KeptChange, unknown>>;
+  return {
+    id,
+    change: { ...(typeof name === 'string' || name === null ? { name } : {}), ...(typeof pinned === 'boolean' ? { pinned } : {}) },
+  };
 }

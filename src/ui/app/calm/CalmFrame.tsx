@@ -1,3 +1,5 @@
+// The calm page's frame: words, stage and side, with time under them.
+
 import { type ReactNode, useLayoutEffect } from 'react';
 import { useWords } from '../../state/language.tsx';
 import type { LayoutName } from '../../state/roomStore.ts';

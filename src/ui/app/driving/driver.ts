@@ -22,89 +22,6 @@ import { loadWords } from '../../state/language.tsx';
 import { isIdle } from '../App.tsx';
 import { noticeText } from '../noticeText.ts';
 
-// The moment on show as programs read it.
-
-function nowOf(frame: Frame): ClusterNow {
-  const { hindrance } = leadership(frame);
-  return {
-    time: frame.time,
-    event: frame.eventCount,
-    nodes: Object.fromEntries(frame.nodes.map((node) => [node.id, nodeNow(node)])),
-    leader: hindrance === null ? (newestLeader(frame)?.id ?? null) : null,
-    leaders: frame.nodes.filter(({ role, status }) => role === 'leader' && status !== 'down').map(({ id }) => id),
-    term: termOnShow(frame),
-    inFlight: frame.inFlight.map(({ id, message: { type, from, to, term } }) => ({ id, type, from, to, term })),
-    requests: frame.requests.map(({ op, to, status, result, reason }) => ({
-      op,
-      to,
-      status,
-      result,
-      reason: reason === null ? null : wording.reply(reason),
-    })),
-    violations: frame.invariants.flatMap(({ violation }) =>
-      violation === null
-        ? []
-        : [{ property: violation.property, time: violation.time, event: violation.event, detail: wording.breach(violation.detail) }],
-    ),
-  };
-}
-
-function nodeNow(node: NodeFrame): DrivenNode {
-  const { voters, votersOutgoing, learners } = node.config;
-  const progress = Object.entries(node.progress);
-  return {
-    up: node.status !== 'down',
-    paused: node.status === 'paused',
-    role: node.role,
-    term: node.currentTerm,
-    votedFor: node.votedFor,
-    leader: node.leaderId,
-    log: node.entries.map(({ index, term, command }) => ({ index, term, command })),
-    logTerms: node.entries.map(({ term }) => term),
-    firstIndex: node.snapshotIndex + 1,
-    snapshotIndex: node.snapshotIndex,
-    snapshotTerm: node.snapshotTerm,
-    commitIndex: node.commitIndex,
-    lastApplied: node.lastApplied,
-    durableIndex: node.durableIndex,
-    config: { voters, votersOutgoing, learners },
-    state: Object.fromEntries(node.dict),
-    votesGranted: Object.keys(node.votes).filter((id) => node.votes[id] === true),
-    nextIndex: Object.fromEntries(progress.map(([id, { nextIndex }]) => [id, nextIndex])),
-    matchIndex: Object.fromEntries(progress.map(([id, { matchIndex }]) => [id, matchIndex])),
-  };
-}
-
-// Many steps, of which the page shows where they end: drawing each costs more than playing a hundred.
-
-function unseen<T>(page: Page, work: () => Promise<T>): Promise<T> {
-  return whileBusy(page.store, async () => {
-    frameLoop.hold(1);
-    try {
-      return await heardOnce(page.first.store, work);
-    } finally {
-      frameLoop.hold(-1);
-    }
-  });
-}
-
-/** Whoever listens to `store` hears of all changes in `work` as one, when it is done. Whoever asks it is told how it stands. */
-export async function heardOnce<State, Result>(store: StoreApi<State>, work: () => Promise<Result>): Promise<Result> {
-  const { getState, setState } = store;
-  let state = getState();
-  store.getState = () => state;
-  store.setState = (change: State | Partial<State> | ((state: State) => State | Partial<State>)) => {
-    const changed = typeof change === 'function' ? (change as (state: State) => State | Partial<State>)(state) : change;
-    state = { ...state, ...changed };
-  };
-  try {
-    return await work();
-  } finally {
-    Object.assign(store, { getState, setState });
-    if (state !== getState()) setState(state, true);
-  }
-}
-
 const NODES = 5;
 /** So long in virtual time a condition may take, unless its caller says otherwise: some thirty elections. */
 const WITHIN_MS = 10_000;
@@ -261,4 +178,87 @@ function summary({ time, event, term, leaders, nodes }: ClusterNow): string {
 
 function timeText(time: VirtualMs): string {
   return `${(time / 1000).toFixed(3)} s`;
+}
+
+// The moment on show as programs read it.
+
+function nowOf(frame: Frame): ClusterNow {
+  const { hindrance } = leadership(frame);
+  return {
+    time: frame.time,
+    event: frame.eventCount,
+    nodes: Object.fromEntries(frame.nodes.map((node) => [node.id, nodeNow(node)])),
+    leader: hindrance === null ? (newestLeader(frame)?.id ?? null) : null,
+    leaders: frame.nodes.filter(({ role, status }) => role === 'leader' && status !== 'down').map(({ id }) => id),
+    term: termOnShow(frame),
+    inFlight: frame.inFlight.map(({ id, message: { type, from, to, term } }) => ({ id, type, from, to, term })),
+    requests: frame.requests.map(({ op, to, status, result, reason }) => ({
+      op,
+      to,
+      status,
+      result,
+      reason: reason === null ? null : wording.reply(reason),
+    })),
+    violations: frame.invariants.flatMap(({ violation }) =>
+      violation === null
+        ? []
+        : [{ property: violation.property, time: violation.time, event: violation.event, detail: wording.breach(violation.detail) }],
+    ),
+  };
+}
+
+function nodeNow(node: NodeFrame): DrivenNode {
+  const { voters, votersOutgoing, learners } = node.config;
+  const progress = Object.entries(node.progress);
+  return {
+    up: node.status !== 'down',
+    paused: node.status === 'paused',
+    role: node.role,
+    term: node.currentTerm,
+    votedFor: node.votedFor,
+    leader: node.leaderId,
+    log: node.entries.map(({ index, term, command }) => ({ index, term, command })),
+    logTerms: node.entries.map(({ term }) => term),
+    firstIndex: node.snapshotIndex + 1,
+    snapshotIndex: node.snapshotIndex,
+    snapshotTerm: node.snapshotTerm,
+    commitIndex: node.commitIndex,
+    lastApplied: node.lastApplied,
+    durableIndex: node.durableIndex,
+    config: { voters, votersOutgoing, learners },
+    state: Object.fromEntries(node.dict),
+    votesGranted: Object.keys(node.votes).filter((id) => node.votes[id] === true),
+    nextIndex: Object.fromEntries(progress.map(([id, { nextIndex }]) => [id, nextIndex])),
+    matchIndex: Object.fromEntries(progress.map(([id, { matchIndex }]) => [id, matchIndex])),
+  };
+}
+
+// Many steps, of which the page shows where they end: drawing each costs more than playing a hundred.
+
+function unseen<T>(page: Page, work: () => Promise<T>): Promise<T> {
+  return whileBusy(page.store, async () => {
+    frameLoop.hold(1);
+    try {
+      return await heardOnce(page.first.store, work);
+    } finally {
+      frameLoop.hold(-1);
+    }
+  });
+}
+
+/** Whoever listens to `store` hears of all changes in `work` as one, when it is done. Whoever asks it is told how it stands. */
+export async function heardOnce<State, Result>(store: StoreApi<State>, work: () => Promise<Result>): Promise<Result> {
+  const { getState, setState } = store;
+  let state = getState();
+  store.getState = () => state;
+  store.setState = (change: State | Partial<State> | ((state: State) => State | Partial<State>)) => {
+    const changed = typeof change === 'function' ? (change as (state: State) => State | Partial<State>)(state) : change;
+    state = { ...state, ...changed };
+  };
+  try {
+    return await work();
+  } finally {
+    Object.assign(store, { getState, setState });
+    if (state !== getState()) setState(state, true);
+  }
 }

@@ -1,3 +1,5 @@
+// A run inside another page: how it starts, its panels and its controls.
+
 import { lazy, type MouseEvent, Suspense, type SyntheticEvent, use, useMemo, useRef } from 'react';
 import type { Root } from 'react-dom/client';
 import type { Page } from '../../../session/contract/page.ts';
@@ -213,8 +215,8 @@ function Unopened({ why }: { why: string }) {
   );
 }
 
-// * The page inside another one (`?embed=1`): its run and no more of it. It keeps nothing, hears no keys but on its
-// own controls, and starts its cluster when somebody comes to see it, so that a page can have many. docs/embedding.md
+// The page inside another one (`?embed=1`): its run and no more of it. It keeps nothing, hears no keys but on its own controls, and starts
+// its cluster when somebody comes to see it, so that a page can have many. docs/embedding.md
 
 export async function startEmbed(root: Root): Promise<void> {
   const page = browserPage();

@@ -1,3 +1,5 @@
+// What a slide shows under the stage, and the answers that hands are counted for.
+
 import { Check, Minus } from 'lucide-react';
 import { type CSSProperties, useMemo } from 'react';
 import type { DoStep, RevealStep } from '../../../scenarios/lesson/lessonDocument.ts';

@@ -13,8 +13,6 @@ import { choicesOf, type HandsChoice, rightChoice, type ShowOfHands, voteNow } f
 import type { NotedAnswer, Notes } from '../../state/presenting/notesLine.ts';
 import { isAsking } from '../../state/presenting/talk.ts';
 
-// What stands under the stage in front of a class: one thing at a time.
-
 export interface Slide {
   /** In the largest type; null: the text stands alone. */
   readonly title: string | null;

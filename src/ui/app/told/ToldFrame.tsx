@@ -1,3 +1,5 @@
+// The frame of a lesson, a story or a task: its bar, its text, and what the text needs beside it.
+
 import { CircleDot, Ellipsis, PanelBottom, PanelRight, X } from 'lucide-react';
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { StepNeeds } from '../../../session/lessons/practice.ts';

@@ -1,3 +1,5 @@
+// The client bar: its form, and what became of the newest request.
+
 import { ChevronUp, UserRoundPlus } from 'lucide-react';
 import { useState } from 'react';
 import { requestIndex, requestStory } from '../../../session/facts/eventWindow.ts';

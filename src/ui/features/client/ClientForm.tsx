@@ -1,3 +1,5 @@
+// The fields in which a request is written.
+
 import { UserRound } from 'lucide-react';
 import { type FormEvent, type KeyboardEvent, type RefObject, useEffect, useId, useRef, useState } from 'react';
 import type { ClientId, ClientRequest, NodeId } from '../../../raft/types.ts';

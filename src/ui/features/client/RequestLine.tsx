@@ -1,3 +1,5 @@
+// One request in a line: how it stands, whether it was answered from its session, and asking again.
+
 import { Check, CircleHelp, Hourglass, RotateCcw, X } from 'lucide-react';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import { newestLeader } from '../../../session/facts/clusterFacts.ts';

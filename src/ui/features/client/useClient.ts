@@ -12,26 +12,6 @@ import { bringPart } from '../../state/calmParts.ts';
 import { answerTo } from '../../state/clusterActs.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 
-// Following a redirect: a refused request goes on to the leader that was named. P8
-
-// Two nodes that each take the other for the leader must not play ball for ever.
-const MOST_HOPS = 4;
-
-/** Asks `to`, and as long as `follows` says so whoever it names instead. */
-export async function sendOn(cluster: Cluster, to: NodeId, asked: ClientRequest, follows: () => boolean): Promise<void> {
-  bringPart('logs');
-  let next: NodeId | null = to;
-  for (let hops = 0; next !== null && hops <= MOST_HOPS; hops += 1) {
-    const result = await cluster.command(commandOf(asked, next));
-    const answer = result === null ? null : await answerTo(cluster, result);
-    next = answer !== null && follows() ? leaderNamedIn(answer) : null;
-  }
-}
-
-function leaderNamedIn({ status, leader, to }: RequestRecord): NodeId | null {
-  return status === 'refused' && leader !== to ? leader : null;
-}
-
 // Sends requests, and sends refused ones on to the leader when asked to.
 
 export interface ClientBarState {
@@ -58,6 +38,26 @@ export function useClient(): ClientBarState {
 function withoutActing(requests: readonly RequestRecord[], operations: OperationsFrame): readonly RequestRecord[] {
   const acting = requestsOfClients(operations);
   return acting.size === 0 ? requests : requests.filter(({ id }) => !acting.has(id));
+}
+
+// Following a redirect: a refused request goes on to the leader that was named. P8
+
+// Two nodes that each take the other for the leader must not play ball for ever.
+const MOST_HOPS = 4;
+
+/** Asks `to`, and as long as `follows` says so whoever it names instead. */
+export async function sendOn(cluster: Cluster, to: NodeId, asked: ClientRequest, follows: () => boolean): Promise<void> {
+  bringPart('logs');
+  let next: NodeId | null = to;
+  for (let hops = 0; next !== null && hops <= MOST_HOPS; hops += 1) {
+    const result = await cluster.command(commandOf(asked, next));
+    const answer = result === null ? null : await answerTo(cluster, result);
+    next = answer !== null && follows() ? leaderNamedIn(answer) : null;
+  }
+}
+
+function leaderNamedIn({ status, leader, to }: RequestRecord): NodeId | null {
+  return status === 'refused' && leader !== to ? leader : null;
 }
 
 // What a client asks of the cluster, in its session.

@@ -1,3 +1,5 @@
+// The panel of the clients that act by themselves: their history, and one operation in full.
+
 import { UserRoundPlus } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { attemptsOf, type RequestAttempt } from '../../../session/facts/requestAttempts.ts';

@@ -1,3 +1,5 @@
+// The dialog that begins a comparison: by one option, or ready-made.
+
 import { useState } from 'react';
 import { comparisons } from '../../../scenarios/comparisons.ts';
 import { translatedText } from '../../../scenarios/translation.ts';

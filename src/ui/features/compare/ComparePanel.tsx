@@ -1,3 +1,5 @@
+// Two clusters side by side: what each is called, what differs, and their figures.
+
 import { SlidersHorizontal, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Cluster } from '../../../session/contract/cluster.ts';

@@ -1,3 +1,5 @@
+// Both runs of a comparison under one axis, and the key of its marks.
+
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef } from 'react';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';

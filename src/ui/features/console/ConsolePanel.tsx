@@ -1,3 +1,5 @@
+// The console and the files of each node, in lines that follow their end.
+
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { Copy, Download } from 'lucide-react';
 import { memo, type ReactNode, useEffect, useRef, useState } from 'react';

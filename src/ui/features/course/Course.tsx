@@ -1,3 +1,5 @@
+// The course page: lessons, challenges and bugs, and the rules that were seen at work.
+
 import { Check } from 'lucide-react';
 import { type KeyboardEvent, Suspense, useEffect, useRef, useState } from 'react';
 import { ruleBook, type RuleId } from '../../../raft/ruleBook.ts';

@@ -1,3 +1,5 @@
+// The dicts of all nodes side by side.
+
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { type CSSProperties, memo, type RefObject, useRef, useState } from 'react';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
@@ -15,33 +17,6 @@ import { useClusterState } from '../../state/PageProvider.tsx';
 import { useLayout } from '../../state/roomStore.ts';
 import { useNodesFrame } from '../../state/timelineStore.ts';
 import styles from './DictPanel.module.css';
-
-// Whose dict is as a snapshot has made it: nothing has been applied since it was restored. P7
-
-/** No mark is looked for further back than so many events. */
-const LOOKED_AT = 3000;
-
-/** The snapshot's last index by which the node's dict was restored, and nothing more done; null: otherwise. */
-export function restoredFrom(node: NodeFrame, events: readonly TraceEvent[], eventCount: number): LogIndex | null {
-  const { status, snapshotIndex, lastApplied } = node;
-  if (status === 'down' || snapshotIndex === 0 || lastApplied !== snapshotIndex) return null;
-  const newest = Math.min(events.length, eventCount - (events[0]?.id ?? 1) + 1) - 1;
-  for (let i = newest; i >= Math.max(0, newest - LOOKED_AT); i -= 1) {
-    const event = events[i];
-    if (event?.node !== node.id) continue;
-    if (event.command?.type === 'restart') return snapshotIndex;
-    for (const { what } of event.notes) {
-      if (what === 'snapshotInstalled') return snapshotIndex;
-      if (what === 'snapshotTaken') return null;
-    }
-  }
-  return null;
-}
-
-/** For every node in cluster order what `restoredFrom` says. */
-function restoredOf({ frame, events }: Pick<ClusterState, 'frame' | 'events'>): (LogIndex | null)[] {
-  return frame.nodes.map((node) => restoredFrom(node, events, frame.eventCount));
-}
 
 const ROW_PX = 20;
 /** Above this many keys only the rows in view are in the document. */
@@ -274,4 +249,31 @@ function DictCell({ name, cell, shared, gate }: { name: string; cell: DictCellVa
       <span className={styles.value}>{cell.value.slice(0, SHOWN)}</span>
     </span>
   );
+}
+
+// Whose dict is as a snapshot has made it: nothing has been applied since it was restored. P7
+
+/** No mark is looked for further back than so many events. */
+const LOOKED_AT = 3000;
+
+/** The snapshot's last index by which the node's dict was restored, and nothing more done; null: otherwise. */
+export function restoredFrom(node: NodeFrame, events: readonly TraceEvent[], eventCount: number): LogIndex | null {
+  const { status, snapshotIndex, lastApplied } = node;
+  if (status === 'down' || snapshotIndex === 0 || lastApplied !== snapshotIndex) return null;
+  const newest = Math.min(events.length, eventCount - (events[0]?.id ?? 1) + 1) - 1;
+  for (let i = newest; i >= Math.max(0, newest - LOOKED_AT); i -= 1) {
+    const event = events[i];
+    if (event?.node !== node.id) continue;
+    if (event.command?.type === 'restart') return snapshotIndex;
+    for (const { what } of event.notes) {
+      if (what === 'snapshotInstalled') return snapshotIndex;
+      if (what === 'snapshotTaken') return null;
+    }
+  }
+  return null;
+}
+
+/** For every node in cluster order what `restoredFrom` says. */
+function restoredOf({ frame, events }: Pick<ClusterState, 'frame' | 'events'>): (LogIndex | null)[] {
+  return frame.nodes.map((node) => restoredFrom(node, events, frame.eventCount));
 }

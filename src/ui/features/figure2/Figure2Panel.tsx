@@ -1,3 +1,5 @@
+// The paper's page of rules, and one rule in full.
+
 import { ArrowLeft, ArrowRight } from 'lucide-react';
 import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import { seconds } from '../../../base/numberText.ts';

@@ -1,3 +1,5 @@
+// The view of another system's logs: its bar, steps and keys, and the verdicts.
+
 import { Check, ChevronLeft, ChevronRight, CircleAlert, Columns2, Minus } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';
 import type { CheckVerdict, LogViolation } from '../../../importers/checks/checkVerdict.ts';

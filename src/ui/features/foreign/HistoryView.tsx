@@ -1,3 +1,5 @@
+// What clients heard in another system's logs: the whole history, and why it isn't linearizable.
+
 import { useMemo, useRef } from 'react';
 import {
   clientsOf,

@@ -1,3 +1,5 @@
+// The nodes of another system at the selected line: its headline, their roles, and their logs as far as lines tell them.
+
 import { useRef } from 'react';
 import type { ForeignMessage } from '../../../importers/foreignTrace.ts';
 import type { Known } from '../../../importers/known.ts';

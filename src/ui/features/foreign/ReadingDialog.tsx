@@ -1,3 +1,5 @@
+// The dialog about reading logs: what files are taken for, which part is read, and an expression for lines that no format knows.
+
 import { useEffect, useState } from 'react';
 import { expressionGroups, faultIn } from '../../../importers/formats/expression.ts';
 import type { FormatId } from '../../../importers/stamps.ts';

@@ -1,3 +1,5 @@
+// The teacher's page: writing a task, and judging what came back.
+
 import { Check, X } from 'lucide-react';
 import { useEffect, useId, useMemo, useState } from 'react';
 import { type Batch, type Judged, tableText } from '../../../session/homework/batch.ts';

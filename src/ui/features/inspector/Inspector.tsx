@@ -1,3 +1,5 @@
+// The inspector, and what it says of an entry, an event and a link.
+
 import { useLayoutEffect, useMemo, useRef } from 'react';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { Selection } from '../../../session/contract/cluster.ts';

@@ -1,3 +1,5 @@
+// What the inspector says of a node, and what would come if something happened to it.
+
 import { ChevronDown } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import type { NodeId } from '../../../raft/types.ts';

@@ -1,3 +1,5 @@
+// One node's state in tables: Figure 2's, and its duties.
+
 import type { ReactNode } from 'react';
 import { allVoters } from '../../../raft/quorum.ts';
 import type { NodeFrame } from '../../../session/contract/frame.ts';

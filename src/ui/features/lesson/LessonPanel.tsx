@@ -1,3 +1,5 @@
+// A lesson beside the stage: its head, the step on show, its foot, and the card that stays of it.
+
 import { ChevronLeft, ChevronRight, Presentation, RotateCcw } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useMemo } from 'react';
 import type { CourseLesson } from '../../../scenarios/course.ts';

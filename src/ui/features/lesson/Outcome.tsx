@@ -1,3 +1,5 @@
+// The answers to a lesson's question, and how the chosen one came out.
+
 import { type ReactNode, useId, useMemo } from 'react';
 import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { answerOf, heardBy, type LessonAnswer, sameAnswer } from '../../../session/lessons/lessonAnswers.ts';

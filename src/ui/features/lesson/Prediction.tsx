@@ -1,3 +1,5 @@
+// A lesson's question, answered by a choice, by numbers, or by drawing a log.
+
 import { type ReactNode, useEffect, useId, useState } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
 import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';

@@ -1,3 +1,5 @@
+// What a lesson shows after a question, moment by moment.
+
 import { type CSSProperties, useId, useMemo } from 'react';
 import { createPortal } from 'react-dom';
 import type { PredictStep, RevealStep } from '../../../scenarios/lesson/lessonDocument.ts';

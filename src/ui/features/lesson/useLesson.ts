@@ -1,3 +1,5 @@
+// The lesson on show, and the log that is drawn in answer to it.
+
 import { useEffect } from 'react';
 import type { CourseLesson } from '../../../scenarios/course.ts';
 import type { LessonStep } from '../../../scenarios/lesson/lessonDocument.ts';

@@ -1,3 +1,5 @@
+// A run's card in the library, with its picture and its level.
+
 import { Check, CircleAlert } from 'lucide-react';
 import { type CSSProperties, memo } from 'react';
 import { sketches } from 'virtual:sketches';

@@ -1,3 +1,5 @@
+// The runs that this browser has kept, a row each.
+
 import { Pencil, Pin, PinOff, Trash2 } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';

@@ -1,3 +1,5 @@
+// The logs of all nodes, one below the other: scrolling them, and walking through them by key.
+
 import { ArrowRightToLine } from 'lucide-react';
 import {
   type CSSProperties,
@@ -40,150 +42,6 @@ import { keyItems, keyTerms, matrixModel, rowFates, selectedColumns, showsNoOp }
 import { MatrixHeads, MatrixOverlay } from './MatrixOverlay.tsx';
 import { MatrixRow } from './MatrixRow.tsx';
 import styles from './LogMatrix.module.css';
-
-// Walking from entry to entry with the keyboard.
-
-export interface CellPosition {
-  readonly node: NodeId;
-  readonly index: LogIndex;
-}
-
-/** The entry a key leads to from `from`; null when the key isn't one of these, or there is no entry at all. */
-export function moveSelection(frame: Frame, from: CellPosition | null, key: string, page: number): CellPosition | null {
-  const step = stepOf(key, page);
-  if (step === null) return null;
-  const at = from === null ? -1 : frame.nodes.findIndex((node) => node.id === from.node);
-  if (from === null || at < 0) {
-    const start = startPlace(frame);
-    return start === null || Number.isFinite(step.columns) ? start : moveSelection(frame, start, key, page);
-  }
-  if (step.rows === 0) return placeOn(frame.nodes[at], from.index + step.columns);
-  for (let row = at + step.rows; row >= 0 && row < frame.nodes.length; row += step.rows) {
-    const place = placeOn(frame.nodes[row], from.index);
-    if (place !== null) return place;
-  }
-  return from;
-}
-
-function stepOf(key: string, page: number): { rows: number; columns: number } | null {
-  switch (key) {
-    case 'ArrowLeft':
-      return { rows: 0, columns: -1 };
-    case 'ArrowRight':
-      return { rows: 0, columns: 1 };
-    case 'ArrowUp':
-      return { rows: -1, columns: 0 };
-    case 'ArrowDown':
-      return { rows: 1, columns: 0 };
-    case 'PageUp':
-      return { rows: 0, columns: -page };
-    case 'PageDown':
-      return { rows: 0, columns: page };
-    case 'Home':
-      return { rows: 0, columns: -Infinity };
-    case 'End':
-      return { rows: 0, columns: Infinity };
-    default:
-      return null;
-  }
-}
-
-/** The leader's newest committed entry, or else the first node's that has any. */
-function startPlace(frame: Frame): CellPosition | null {
-  const leader = newestLeader(frame);
-  const index = Math.max(1, committedIndex(frame));
-  for (const node of leader === null ? frame.nodes : [leader, ...frame.nodes]) {
-    const place = placeOn(node, index);
-    if (place !== null) return place;
-  }
-  return null;
-}
-
-/** The node's entry nearest to `index`; null when it has none. */
-function placeOn(node: NodeFrame | undefined, index: number): CellPosition | null {
-  if (node === undefined || node.entries.length === 0) return null;
-  return { node: node.id, index: Math.min(lastLogIndex(node), Math.max(node.snapshotIndex + 1, index)) };
-}
-
-// Scrolling of the log matrix: which columns are in view, and following the commit line until the user scrolls.
-
-export interface MatrixScroll {
-  readonly scroller: RefObject<HTMLDivElement | null>;
-  readonly columns: ColumnWindow;
-  readonly following: boolean;
-  follow(): void;
-  onScroll(): void;
-  /** Brings a cell into view; that is scrolling by hand, so following ends. */
-  reveal(index: LogIndex): void;
-}
-
-// A position this near to the one that was set is not the user's doing but rounding.
-const ROUNDING_PX = 2;
-
-function useMatrixScroll(
-  axis: LogColumns,
-  sizes: MatrixSizes,
-  contentWidth: number,
-  commit: LogIndex,
-  /** px of the axis up to which somebody is told to look; 0: wherever the commit line is. */
-  told: number,
-): MatrixScroll {
-  const scroller = useRef<HTMLDivElement>(null);
-  const expected = useRef(0);
-  const [following, setFollowing] = useState(true);
-  const [scrollLeft, setScrollLeft] = useState(0);
-  const width = useAxisWidth(scroller, sizes.head);
-  const columns = columnWindow(axis, sizes, scrollLeft, width);
-
-  const moveTo = useCallback((left: number) => {
-    const element = scroller.current;
-    if (element === null) return;
-    if (Math.abs(element.scrollLeft - left) > ROUNDING_PX) element.scrollLeft = left;
-    expected.current = element.scrollLeft;
-    setScrollLeft(element.scrollLeft);
-  }, []);
-
-  const line = lineX(axis, sizes, commit);
-  useLayoutEffect(() => {
-    if (following && width > 0) moveTo(Math.max(followScroll(line, contentWidth, width), told - width));
-  }, [following, line, contentWidth, told, width, moveTo]);
-
-  const onScroll = () => {
-    const left = scroller.current?.scrollLeft ?? 0;
-    if (Math.abs(left - expected.current) > ROUNDING_PX) setFollowing(false);
-    expected.current = left;
-    const next = columnWindow(axis, sizes, left, width);
-    if (next.first !== columns.first || next.last !== columns.last || next.firstVisible !== columns.firstVisible) {
-      setScrollLeft(left);
-    }
-  };
-
-  const reveal = (index: LogIndex) => {
-    const left = scroller.current?.scrollLeft ?? 0;
-    const target = revealScroll(axis, sizes, index, left, width);
-    if (target === left) return;
-    setFollowing(false);
-    moveTo(target);
-  };
-
-  return { scroller, columns, following, follow: () => setFollowing(true), onScroll, reveal };
-}
-
-/** Width in view right of the row heads; 0 until measured. */
-function useAxisWidth(scroller: RefObject<HTMLDivElement | null>, head: number): number {
-  const [width, setWidth] = useState(0);
-  useLayoutEffect(() => {
-    setWidth(Math.max(0, (scroller.current?.clientWidth ?? 0) - head));
-  }, [scroller, head]);
-  useEffect(() => {
-    const element = scroller.current;
-    if (element === null) return undefined;
-    const observer = new ResizeObserver(() => setWidth(Math.max(0, element.clientWidth - head)));
-    observer.observe(element);
-    return () => observer.disconnect();
-  }, [scroller, head]);
-  return width;
-}
 
 const loadLessonParts = async () => (await import('./lessonParts.ts')).lessonParts;
 const DrawnRow = lazyPart(async () => (await loadLessonParts()).DrawnRow);
@@ -395,4 +253,148 @@ function useDragPan(): DragPan {
       event.preventDefault();
     },
   };
+}
+
+// Walking from entry to entry with the keyboard.
+
+export interface CellPosition {
+  readonly node: NodeId;
+  readonly index: LogIndex;
+}
+
+/** The entry a key leads to from `from`; null when the key isn't one of these, or there is no entry at all. */
+export function moveSelection(frame: Frame, from: CellPosition | null, key: string, page: number): CellPosition | null {
+  const step = stepOf(key, page);
+  if (step === null) return null;
+  const at = from === null ? -1 : frame.nodes.findIndex((node) => node.id === from.node);
+  if (from === null || at < 0) {
+    const start = startPlace(frame);
+    return start === null || Number.isFinite(step.columns) ? start : moveSelection(frame, start, key, page);
+  }
+  if (step.rows === 0) return placeOn(frame.nodes[at], from.index + step.columns);
+  for (let row = at + step.rows; row >= 0 && row < frame.nodes.length; row += step.rows) {
+    const place = placeOn(frame.nodes[row], from.index);
+    if (place !== null) return place;
+  }
+  return from;
+}
+
+function stepOf(key: string, page: number): { rows: number; columns: number } | null {
+  switch (key) {
+    case 'ArrowLeft':
+      return { rows: 0, columns: -1 };
+    case 'ArrowRight':
+      return { rows: 0, columns: 1 };
+    case 'ArrowUp':
+      return { rows: -1, columns: 0 };
+    case 'ArrowDown':
+      return { rows: 1, columns: 0 };
+    case 'PageUp':
+      return { rows: 0, columns: -page };
+    case 'PageDown':
+      return { rows: 0, columns: page };
+    case 'Home':
+      return { rows: 0, columns: -Infinity };
+    case 'End':
+      return { rows: 0, columns: Infinity };
+    default:
+      return null;
+  }
+}
+
+/** The leader's newest committed entry, or else the first node's that has any. */
+function startPlace(frame: Frame): CellPosition | null {
+  const leader = newestLeader(frame);
+  const index = Math.max(1, committedIndex(frame));
+  for (const node of leader === null ? frame.nodes : [leader, ...frame.nodes]) {
+    const place = placeOn(node, index);
+    if (place !== null) return place;
+  }
+  return null;
+}
+
+/** The node's entry nearest to `index`; null when it has none. */
+function placeOn(node: NodeFrame | undefined, index: number): CellPosition | null {
+  if (node === undefined || node.entries.length === 0) return null;
+  return { node: node.id, index: Math.min(lastLogIndex(node), Math.max(node.snapshotIndex + 1, index)) };
+}
+
+// Scrolling of the log matrix: which columns are in view, and following the commit line until the user scrolls.
+
+export interface MatrixScroll {
+  readonly scroller: RefObject<HTMLDivElement | null>;
+  readonly columns: ColumnWindow;
+  readonly following: boolean;
+  follow(): void;
+  onScroll(): void;
+  /** Brings a cell into view; that is scrolling by hand, so following ends. */
+  reveal(index: LogIndex): void;
+}
+
+// A position this near to the one that was set is not the user's doing but rounding.
+const ROUNDING_PX = 2;
+
+function useMatrixScroll(
+  axis: LogColumns,
+  sizes: MatrixSizes,
+  contentWidth: number,
+  commit: LogIndex,
+  /** px of the axis up to which somebody is told to look; 0: wherever the commit line is. */
+  told: number,
+): MatrixScroll {
+  const scroller = useRef<HTMLDivElement>(null);
+  const expected = useRef(0);
+  const [following, setFollowing] = useState(true);
+  const [scrollLeft, setScrollLeft] = useState(0);
+  const width = useAxisWidth(scroller, sizes.head);
+  const columns = columnWindow(axis, sizes, scrollLeft, width);
+
+  const moveTo = useCallback((left: number) => {
+    const element = scroller.current;
+    if (element === null) return;
+    if (Math.abs(element.scrollLeft - left) > ROUNDING_PX) element.scrollLeft = left;
+    expected.current = element.scrollLeft;
+    setScrollLeft(element.scrollLeft);
+  }, []);
+
+  const line = lineX(axis, sizes, commit);
+  useLayoutEffect(() => {
+    if (following && width > 0) moveTo(Math.max(followScroll(line, contentWidth, width), told - width));
+  }, [following, line, contentWidth, told, width, moveTo]);
+
+  const onScroll = () => {
+    const left = scroller.current?.scrollLeft ?? 0;
+    if (Math.abs(left - expected.current) > ROUNDING_PX) setFollowing(false);
+    expected.current = left;
+    const next = columnWindow(axis, sizes, left, width);
+    if (next.first !== columns.first || next.last !== columns.last || next.firstVisible !== columns.firstVisible) {
+      setScrollLeft(left);
+    }
+  };
+
+  const reveal = (index: LogIndex) => {
+    const left = scroller.current?.scrollLeft ?? 0;
+    const target = revealScroll(axis, sizes, index, left, width);
+    if (target === left) return;
+    setFollowing(false);
+    moveTo(target);
+  };
+
+  return { scroller, columns, following, follow: () => setFollowing(true), onScroll, reveal };
+}
+
+/** Width in view right of the row heads; 0 until measured. */
+function useAxisWidth(scroller: RefObject<HTMLDivElement | null>, head: number): number {
+  const [width, setWidth] = useState(0);
+  useLayoutEffect(() => {
+    setWidth(Math.max(0, (scroller.current?.clientWidth ?? 0) - head));
+  }, [scroller, head]);
+  useEffect(() => {
+    const element = scroller.current;
+    if (element === null) return undefined;
+    const observer = new ResizeObserver(() => setWidth(Math.max(0, element.clientWidth - head)));
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [scroller, head]);
+  return width;
 }

@@ -1,3 +1,5 @@
+// The cells of one log, and those that it has just lost.
+
 import { memo, useState } from 'react';
 import type { Entry, LogIndex, NodeId } from '../../../raft/types.ts';
 import type { NodeFrame } from '../../../session/contract/frame.ts';
@@ -10,27 +12,6 @@ import { columnX, lineX, type LogColumns, type MatrixSizes, TERM_ONLY } from './
 import { fateIn } from './matrixModel.ts';
 import logCellStyles from './LogCell.module.css';
 import styles from './LogRow.module.css';
-
-// Which entries a row has lost: truncation as the eye should see it.
-
-// A row that loses more than this at once was not truncated by one message but replaced.
-const MOST = 24;
-
-/** Entries of `before` between `first` and `last` that `now` lacks or has with another term, when there are few enough to show. */
-export function removedEntries(before: readonly Entry[], now: readonly Entry[], first: LogIndex, last: LogIndex): Entry[] {
-  const nowFrom = now[0]?.index ?? Infinity;
-  const beforeFrom = before[0]?.index ?? Infinity;
-  const gone: Entry[] = [];
-  for (let index = Math.max(first, beforeFrom); index <= last; index += 1) {
-    const old = before[index - beforeFrom];
-    if (old === undefined) break;
-    // What lies before the log now has been compacted, not truncated.
-    if (index < nowFrom && nowFrom !== Infinity) continue;
-    if (now[index - nowFrom]?.term !== old.term) gone.push(old);
-    if (gone.length > MOST) return [];
-  }
-  return gone;
-}
 
 export interface LogCellProps {
   node: NodeId;
@@ -265,4 +246,25 @@ function Snapshot({ node, axis, sizes }: { node: NodeFrame; axis: LogColumns; si
       )}
     </div>
   );
+}
+
+// Which entries a row has lost: truncation as the eye should see it.
+
+// A row that loses more than this at once was not truncated by one message but replaced.
+const MOST = 24;
+
+/** Entries of `before` between `first` and `last` that `now` lacks or has with another term, when there are few enough to show. */
+export function removedEntries(before: readonly Entry[], now: readonly Entry[], first: LogIndex, last: LogIndex): Entry[] {
+  const nowFrom = now[0]?.index ?? Infinity;
+  const beforeFrom = before[0]?.index ?? Infinity;
+  const gone: Entry[] = [];
+  for (let index = Math.max(first, beforeFrom); index <= last; index += 1) {
+    const old = before[index - beforeFrom];
+    if (old === undefined) break;
+    // What lies before the log now has been compacted, not truncated.
+    if (index < nowFrom && nowFrom !== Infinity) continue;
+    if (now[index - nowFrom]?.term !== old.term) gone.push(old);
+    if (gone.length > MOST) return [];
+  }
+  return gone;
 }

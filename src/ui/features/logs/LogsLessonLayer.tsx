@@ -1,3 +1,5 @@
+// What a lesson draws into the logs: its marks, and the log that somebody expects.
+
 import { useLayoutEffect } from 'react';
 import type { LogIndex } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';

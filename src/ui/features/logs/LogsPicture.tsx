@@ -1,3 +1,5 @@
+// The logs as a picture to share, and which columns it has room for.
+
 import { type CSSProperties, useMemo } from 'react';
 import type { LogIndex } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
@@ -13,46 +15,6 @@ import type { keyItems, keyTerms, MatrixModel, matrixModel, rowFates } from './m
 import type { MatrixHeads, MatrixOverlay } from './MatrixOverlay.tsx';
 import type { MatrixRow } from './MatrixRow.tsx';
 import styles from './LogsPicture.module.css';
-
-// Which columns of the logs a picture has room for.
-
-/** Of the panel, whose file has them. */
-export interface Measures {
-  readonly axisOf: typeof axisOf;
-  readonly cellWidth: typeof cellWidth;
-  readonly matrixModel: typeof matrixModel;
-  readonly sizesFor: typeof sizesFor;
-}
-
-export interface PicturedLogs {
-  readonly model: MatrixModel;
-  readonly sizes: MatrixSizes;
-  /** Indexes that are left out before and after those in the picture. */
-  readonly before: number;
-  readonly after: number;
-}
-
-/** The newest columns that `width` px have room for; the end of what is committed is among them. */
-export function picturedLogs(
-  frame: Frame,
-  width: number,
-  sayNeed: (need: CommitNeed) => string,
-  { axisOf, cellWidth, matrixModel, sizesFor }: Measures,
-): PicturedLogs {
-  const all = axisOf(frame.nodes);
-  const sizes = sizesFor(frame.nodes.length, cellWidth(width, all.last - all.base + (all.hasSnapshot ? 1 : 0), false), 'tall');
-  const most = Math.floor((width - sizes.head) / sizes.column);
-  const modelOf = (base: LogIndex, last: LogIndex): MatrixModel =>
-    matrixModel(frame, sizes, sayNeed, 'leader', { base, last, hasSnapshot: all.hasSnapshot && base === all.base });
-  const fits = (model: MatrixModel): boolean => sizes.head + model.width <= width;
-  // Before the last that is committed.
-  const latest = Math.max(all.base, committedIndex(frame) - 1);
-  let base = Math.min(latest, Math.max(all.base, all.last - most));
-  while (base < latest && !fits(modelOf(base, all.last))) base += 1;
-  let last = Math.min(all.last, base + most);
-  while (last > base + 1 && !fits(modelOf(base, last))) last -= 1;
-  return { model: modelOf(base, last), sizes, before: base - all.base, after: Math.max(0, all.last - 1 - last) };
-}
 
 /** Of the panel as well. */
 interface Parts extends Measures {
@@ -120,4 +82,44 @@ export function LogsPicture({ width, sayCut, parts }: { width: number; sayCut: (
       </div>
     </div>
   );
+}
+
+// Which columns of the logs a picture has room for.
+
+/** Of the panel, whose file has them. */
+export interface Measures {
+  readonly axisOf: typeof axisOf;
+  readonly cellWidth: typeof cellWidth;
+  readonly matrixModel: typeof matrixModel;
+  readonly sizesFor: typeof sizesFor;
+}
+
+export interface PicturedLogs {
+  readonly model: MatrixModel;
+  readonly sizes: MatrixSizes;
+  /** Indexes that are left out before and after those in the picture. */
+  readonly before: number;
+  readonly after: number;
+}
+
+/** The newest columns that `width` px have room for; the end of what is committed is among them. */
+export function picturedLogs(
+  frame: Frame,
+  width: number,
+  sayNeed: (need: CommitNeed) => string,
+  { axisOf, cellWidth, matrixModel, sizesFor }: Measures,
+): PicturedLogs {
+  const all = axisOf(frame.nodes);
+  const sizes = sizesFor(frame.nodes.length, cellWidth(width, all.last - all.base + (all.hasSnapshot ? 1 : 0), false), 'tall');
+  const most = Math.floor((width - sizes.head) / sizes.column);
+  const modelOf = (base: LogIndex, last: LogIndex): MatrixModel =>
+    matrixModel(frame, sizes, sayNeed, 'leader', { base, last, hasSnapshot: all.hasSnapshot && base === all.base });
+  const fits = (model: MatrixModel): boolean => sizes.head + model.width <= width;
+  // Before the last that is committed.
+  const latest = Math.max(all.base, committedIndex(frame) - 1);
+  let base = Math.min(latest, Math.max(all.base, all.last - most));
+  while (base < latest && !fits(modelOf(base, all.last))) base += 1;
+  let last = Math.min(all.last, base + most);
+  while (last > base + 1 && !fits(modelOf(base, last))) last -= 1;
+  return { model: modelOf(base, last), sizes, before: base - all.base, after: Math.max(0, all.last - 1 - last) };
 }

@@ -1,3 +1,5 @@
+// One node's row in the logs: its head, its cells, and what the leader believes of it.
+
 import { memo, useCallback } from 'react';
 import type { LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { Selection } from '../../../session/contract/cluster.ts';

@@ -1,3 +1,5 @@
+// The teacher's window.
+
 import { useEffect, useMemo, useState } from 'react';
 import type { Root } from 'react-dom/client';
 import type { PresenterWords } from '../../../words/catalogue.ts';

@@ -1,3 +1,5 @@
+// The dialog of a new run, and its fields.
+
 import { ChevronDown, ChevronUp, Dices } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import { useStore } from 'zustand';

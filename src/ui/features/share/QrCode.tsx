@@ -7,26 +7,6 @@ import { useAskedWords } from '../../state/language.tsx';
 import { roomStore } from '../../state/roomStore.ts';
 import styles from './QrCode.module.css';
 
-// A QR code as the outline of its dark modules.
-
-/** Bytes that the largest code holds at level L. */
-export const CODE_MAX = 2953;
-/** Light modules around it, without which no camera finds it. */
-const QUIET = 4;
-
-export interface DrawnCode {
-  /** Modules a side, the light ones around it included. */
-  readonly size: number;
-  /** For a viewBox of `size` by `size`. */
-  readonly path: string;
-}
-
-export function codeOf(text: string): DrawnCode {
-  const { size, data } = encode(text, { ecc: 'L', border: QUIET });
-  const path = data.flatMap((row, y) => row.map((dark, x) => (dark ? `M${x} ${y}h1v1h-1z` : ''))).join('');
-  return { size, path };
-}
-
 /** px beside the link that a small code fills as far as whole modules do; a large one has 2 px a module. */
 const BESIDE = 134;
 /** px around it where it is large. */
@@ -75,4 +55,24 @@ function Drawing({ code: { size, path }, label, module }: { code: DrawnCode; lab
       <path d={path} />
     </svg>
   );
+}
+
+// A QR code as the outline of its dark modules.
+
+/** Bytes that the largest code holds at level L. */
+export const CODE_MAX = 2953;
+/** Light modules around it, without which no camera finds it. */
+const QUIET = 4;
+
+export interface DrawnCode {
+  /** Modules a side, the light ones around it included. */
+  readonly size: number;
+  /** For a viewBox of `size` by `size`. */
+  readonly path: string;
+}
+
+export function codeOf(text: string): DrawnCode {
+  const { size, data } = encode(text, { ecc: 'L', border: QUIET });
+  const path = data.flatMap((row, y) => row.map((dark, x) => (dark ? `M${x} ${y}h1v1h-1z` : ''))).join('');
+  return { size, path };
 }

@@ -1,3 +1,5 @@
+// The dialog that shares a run: its link, what the link holds, and the lines that embed it.
+
 import { Check, Copy } from 'lucide-react';
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import { grouped } from '../../../base/numberText.ts';

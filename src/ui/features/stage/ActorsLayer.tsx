@@ -1,3 +1,5 @@
+// Clients that act by themselves, on the stage.
+
 import { memo, useRef } from 'react';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { type ClientView, clientViews } from '../../../session/facts/clientFacts.ts';

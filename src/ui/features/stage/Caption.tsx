@@ -1,3 +1,5 @@
+// The headline over the stage.
+
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import { earlierViolation } from '../../../session/facts/brokenInvariants.ts';
 import { headlineFacts, type HeadlineFacts } from '../../../session/facts/headline/headlineFacts.ts';

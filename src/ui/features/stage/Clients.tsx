@@ -77,28 +77,6 @@ export const ClientMark = memo(
     before.lines.every((line, i) => line.id === after.lines[i]?.id && line.outcome === after.lines[i]?.outcome),
 );
 
-// The clients around the ring: what was asked of each node a moment ago told with what became of it.
-
-const MOST = 3;
-const STAYS_MS = 300;
-
-/** The newest requests of every node that has any to show, oldest first. Those of acting clients stand at their clients. */
-export function recentRequests(frame: Frame): ReadonlyMap<NodeId, readonly RequestRecord[]> {
-  const { requests, time } = frame;
-  const acting = requestsOfClients(frame.operations);
-  const byNode = new Map<NodeId, RequestRecord[]>();
-  for (let i = requests.length - 1; i >= 0; i -= 1) {
-    const request = requests[i];
-    if (request === undefined || acting.has(request.id)) continue;
-    if (request.resolvedAt !== null && time - request.resolvedAt > STAYS_MS) continue;
-    const newest = byNode.get(request.to) ?? [];
-    if (newest.length >= MOST) continue;
-    newest.unshift(request);
-    byNode.set(request.to, newest);
-  }
-  return byNode;
-}
-
 /** As much of `text` as `most` letters show, the last of them an ellipsis where it is longer. */
 export function clipped(text: string, most: number): string {
   const letters = Array.from(text);
@@ -169,4 +147,26 @@ function clientLine(request: RequestRecord, words: Words['stage']['request'], ca
     LONGEST_OUTCOME,
   );
   return { id: request.id, command: clipped(whole, LONGEST), whole, outcome, status: request.status };
+}
+
+// The clients around the ring: what was asked of each node a moment ago told with what became of it.
+
+const MOST = 3;
+const STAYS_MS = 300;
+
+/** The newest requests of every node that has any to show, oldest first. Those of acting clients stand at their clients. */
+export function recentRequests(frame: Frame): ReadonlyMap<NodeId, readonly RequestRecord[]> {
+  const { requests, time } = frame;
+  const acting = requestsOfClients(frame.operations);
+  const byNode = new Map<NodeId, RequestRecord[]>();
+  for (let i = requests.length - 1; i >= 0; i -= 1) {
+    const request = requests[i];
+    if (request === undefined || acting.has(request.id)) continue;
+    if (request.resolvedAt !== null && time - request.resolvedAt > STAYS_MS) continue;
+    const newest = byNode.get(request.to) ?? [];
+    if (newest.length >= MOST) continue;
+    newest.unshift(request);
+    byNode.set(request.to, newest);
+  }
+  return byNode;
 }

@@ -1,3 +1,5 @@
+// Messages on a canvas, for when there are too many for elements of their own.
+
 import { useEffect, useRef } from 'react';
 import type { Message } from '../../../raft/messages.ts';
 import { messageKind, type MessageKind } from '../../../session/facts/messageKind.ts';
@@ -10,9 +12,58 @@ import { bolt, check, chevron, chunkPage, chunkStack, cross, diamond, glyphNumbe
 import { pointOn, progressAt, type StageGeometry, type Track } from '../../viz/ring.ts';
 import styles from './Stage.module.css';
 
-// * Messages on a canvas, for when there are too many for elements of their own.
-// Simpler than the glyphs, but of the same forms. Each form is drawn once, as
-// a sprite; trails go in one stroke a colour.
+export interface MessageCanvasProps {
+  readonly geometry: StageGeometry;
+  readonly messages: readonly Envelope[];
+  readonly trackOf: (message: Message) => Track | null;
+  readonly fixed: ReadonlyMap<number, number>;
+}
+
+/** Hundreds of messages, drawn in one go; see markAt for how the pointer finds them. */
+export function MessageCanvas({ geometry, messages, trackOf, fixed }: MessageCanvasProps) {
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const brush = useRef<MarkBrush | null>(null);
+  useEffect(() => onTheme(() => (brush.current = null)), []);
+  useMotion((now) => {
+    const element = canvas.current;
+    const context = element?.getContext('2d') ?? null;
+    if (element === null || context === null) return;
+    const ratio = sizeTo(element, geometry);
+    if (brush.current?.ratio !== ratio) brush.current = brushFor(element, ratio);
+    context.setTransform(ratio, 0, 0, ratio, 0, 0);
+    context.clearRect(0, 0, geometry.width, geometry.height);
+    const marks = messages.flatMap((envelope) => {
+      const track = trackOf(envelope.message);
+      return track === null ? [] : [{ message: envelope.message, track, progress: fixed.get(envelope.id) ?? progressAt(envelope, now) }];
+    });
+    drawMarks(context, marks, brush.current);
+  });
+  return <canvas ref={canvas} className={styles.canvas} data-testid="message-canvas" aria-hidden />;
+}
+
+function brushFor(element: Element, ratio: number): MarkBrush {
+  const palette = readPalette(element);
+  return {
+    coloursOf: (message) => paintOf(palette, senderTerm(message)),
+    ground: palette.ground,
+    font: palette.fontData,
+    ratio,
+    sprites: new Map(),
+  };
+}
+
+/** Gives the canvas a device pixel for a pixel; returns device pixels per stage unit. */
+function sizeTo(element: HTMLCanvasElement, { width, height, scale }: StageGeometry): number {
+  const ratio = scale * pixelRatio();
+  const w = Math.round(width * ratio);
+  const h = Math.round(height * ratio);
+  if (element.width !== w) element.width = w;
+  if (element.height !== h) element.height = h;
+  return ratio;
+}
+
+// Messages on a canvas, for when there are too many for elements of their own. Simpler than the glyphs, but of the same forms. Each form
+// is drawn once, as a sprite; trails go in one stroke a colour.
 
 /** Resolved colours of one term. */
 export interface MarkColours {
@@ -181,54 +232,4 @@ function circle(radius: number): Path2D {
   const path = new Path2D();
   path.arc(0, 0, radius, 0, 2 * Math.PI);
   return path;
-}
-
-export interface MessageCanvasProps {
-  readonly geometry: StageGeometry;
-  readonly messages: readonly Envelope[];
-  readonly trackOf: (message: Message) => Track | null;
-  readonly fixed: ReadonlyMap<number, number>;
-}
-
-/** Hundreds of messages, drawn in one go; see markAt for how the pointer finds them. */
-export function MessageCanvas({ geometry, messages, trackOf, fixed }: MessageCanvasProps) {
-  const canvas = useRef<HTMLCanvasElement>(null);
-  const brush = useRef<MarkBrush | null>(null);
-  useEffect(() => onTheme(() => (brush.current = null)), []);
-  useMotion((now) => {
-    const element = canvas.current;
-    const context = element?.getContext('2d') ?? null;
-    if (element === null || context === null) return;
-    const ratio = sizeTo(element, geometry);
-    if (brush.current?.ratio !== ratio) brush.current = brushFor(element, ratio);
-    context.setTransform(ratio, 0, 0, ratio, 0, 0);
-    context.clearRect(0, 0, geometry.width, geometry.height);
-    const marks = messages.flatMap((envelope) => {
-      const track = trackOf(envelope.message);
-      return track === null ? [] : [{ message: envelope.message, track, progress: fixed.get(envelope.id) ?? progressAt(envelope, now) }];
-    });
-    drawMarks(context, marks, brush.current);
-  });
-  return <canvas ref={canvas} className={styles.canvas} data-testid="message-canvas" aria-hidden />;
-}
-
-function brushFor(element: Element, ratio: number): MarkBrush {
-  const palette = readPalette(element);
-  return {
-    coloursOf: (message) => paintOf(palette, senderTerm(message)),
-    ground: palette.ground,
-    font: palette.fontData,
-    ratio,
-    sprites: new Map(),
-  };
-}
-
-/** Gives the canvas a device pixel for a pixel; returns device pixels per stage unit. */
-function sizeTo(element: HTMLCanvasElement, { width, height, scale }: StageGeometry): number {
-  const ratio = scale * pixelRatio();
-  const w = Math.round(width * ratio);
-  const h = Math.round(height * ratio);
-  if (element.width !== w) element.width = w;
-  if (element.height !== h) element.height = h;
-  return ratio;
 }

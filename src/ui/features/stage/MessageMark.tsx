@@ -1,3 +1,5 @@
+// A message on the stage: its glyph, and the words beside it.
+
 import { memo, type ReactNode, useLayoutEffect, useRef } from 'react';
 import type { Message } from '../../../raft/messages.ts';
 import type { Entry } from '../../../raft/types.ts';

@@ -1,3 +1,5 @@
+// A node on the stage: its disc, its timer and its words.
+
 import { memo, useRef } from 'react';
 import type { NodeFrame } from '../../../session/contract/frame.ts';
 import { nodeOf } from '../../../session/facts/clusterFacts.ts';

@@ -1,3 +1,5 @@
+// The stage as a panel: headline, ring and toolbar.
+
 import { MousePointer2, SquareTerminal } from 'lucide-react';
 import { type PointerEvent, type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react';
 import type { StageTool } from '../../../session/contract/pageState.ts';

@@ -21,29 +21,6 @@ import { linkTrackOf, type LinkTracks } from './Links.tsx';
 import { bothWays, linkMenu, type MenuTools, messageMenu, nodeMenu, type StageMenu } from './menus.ts';
 import type { GesturePort, MessageDrag, SliceDrag, StageTarget } from './stageGestures.ts';
 
-// What a slice does, as commands.
-
-/**
- * The commands that cut every link in `crossed` both ways; those of `before`
- * (what the same line crossed until it was moved) that it no longer crosses
- * are healed.
- */
-export function sliceCommands(
-  links: readonly NodePair[],
-  cut: ReadonlyMap<string, CutState>,
-  crossed: readonly string[],
-  before: readonly string[],
-): RunCommand[] {
-  const now = new Set(crossed);
-  const ends = (wanted: (link: NodePair) => boolean): LinkEnd[] => links.filter(wanted).flatMap(({ a, b }) => bothWays(a, b));
-  const added = ends(({ key }) => now.has(key) && cut.get(key) !== 'both' && !before.includes(key));
-  const healed = ends(({ key }) => before.includes(key) && !now.has(key) && cut.has(key));
-  return [
-    ...(added.length > 0 ? [{ type: 'cut', links: added } as const] : []),
-    ...(healed.length > 0 ? [{ type: 'heal', links: healed } as const] : []),
-  ];
-}
-
 const CANVAS_REACH = 12;
 
 export interface StageScene {
@@ -237,4 +214,27 @@ function letGo(cluster: Cluster, drag: MessageDrag | null): void {
   const { envelope, outcome } = drag;
   if (outcome.kind === 'drop') void cluster.command({ type: 'drop', message: envelope.id });
   else if (outcome.kind === 'delay') void cluster.command({ type: 'delay', message: envelope.id, byMs: outcome.byMs });
+}
+
+// What a slice does, as commands.
+
+/**
+ * The commands that cut every link in `crossed` both ways; those of `before`
+ * (what the same line crossed until it was moved) that it no longer crosses
+ * are healed.
+ */
+export function sliceCommands(
+  links: readonly NodePair[],
+  cut: ReadonlyMap<string, CutState>,
+  crossed: readonly string[],
+  before: readonly string[],
+): RunCommand[] {
+  const now = new Set(crossed);
+  const ends = (wanted: (link: NodePair) => boolean): LinkEnd[] => links.filter(wanted).flatMap(({ a, b }) => bothWays(a, b));
+  const added = ends(({ key }) => now.has(key) && cut.get(key) !== 'both' && !before.includes(key));
+  const healed = ends(({ key }) => before.includes(key) && !now.has(key) && cut.has(key));
+  return [
+    ...(added.length > 0 ? [{ type: 'cut', links: added } as const] : []),
+    ...(healed.length > 0 ? [{ type: 'heal', links: healed } as const] : []),
+  ];
 }

@@ -1,3 +1,5 @@
+// The line between stage and time, and the invitation that it holds at first.
+
 import { X } from 'lucide-react';
 import { type ReactNode, Suspense, useEffect } from 'react';
 import type { Page } from '../../../session/contract/page.ts';

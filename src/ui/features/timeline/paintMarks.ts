@@ -15,41 +15,6 @@ import {
   violationAt,
 } from './timelineScene.ts';
 
-// Marks of a node's own upon its lane: snapshots, configurations, pre-votes, handing over.
-
-/** From a lane up to the middle of what stands above it. */
-const ABOVE = 8;
-const ROOM = 3;
-
-const keyOf: Record<MilestoneMark['kind'], MarkKind> = {
-  preVote: 'preVote',
-  snapshot: 'snapshot',
-  installed: 'snapshot',
-  config: 'members',
-  joint: 'members',
-  handover: 'handover',
-};
-
-/** How far above its lane a mark stands. */
-export function milestoneUp(kind: MilestoneMark['kind']): number {
-  return kind === 'preVote' || kind === 'handover' ? ABOVE : 0;
-}
-
-/** Marks that would cover the one before on their lane are left out. */
-function paintMilestones(brush: TimelineBrush, scene: TimelineScene): void {
-  const ends = new Map<number, number>();
-  for (const mark of scene.timeline.milestones) {
-    const px = scene.view.applyX(mark.at);
-    if (px - 5 < (ends.get(mark.lane) ?? -Infinity) + ROOM) continue;
-    ends.set(mark.lane, px + 5);
-    if (!inSight(scene, mark.at)) continue;
-    brush.seen.add(keyOf[mark.kind]);
-    paintMilestone(brush, mark, px, laneY(scene, mark.lane) - milestoneUp(mark.kind));
-  }
-}
-
-// Marks upon the lanes: elections, commits, crashes and restarts, violations.
-
 const COMMIT_ROOM = 3;
 
 export function paintMarks(brush: TimelineBrush, scene: TimelineScene): void {
@@ -169,6 +134,39 @@ function paintViolationsAhead({ ctx, palette }: Pick<TimelineBrush, 'ctx' | 'pal
     ctx.lineTo(px, lanesBottom);
     ctx.stroke();
     ctx.setLineDash([]);
+  }
+}
+
+// Marks of a node's own upon its lane: snapshots, configurations, pre-votes, handing over.
+
+/** From a lane up to the middle of what stands above it. */
+const ABOVE = 8;
+const ROOM = 3;
+
+const keyOf: Record<MilestoneMark['kind'], MarkKind> = {
+  preVote: 'preVote',
+  snapshot: 'snapshot',
+  installed: 'snapshot',
+  config: 'members',
+  joint: 'members',
+  handover: 'handover',
+};
+
+/** How far above its lane a mark stands. */
+export function milestoneUp(kind: MilestoneMark['kind']): number {
+  return kind === 'preVote' || kind === 'handover' ? ABOVE : 0;
+}
+
+/** Marks that would cover the one before on their lane are left out. */
+function paintMilestones(brush: TimelineBrush, scene: TimelineScene): void {
+  const ends = new Map<number, number>();
+  for (const mark of scene.timeline.milestones) {
+    const px = scene.view.applyX(mark.at);
+    if (px - 5 < (ends.get(mark.lane) ?? -Infinity) + ROOM) continue;
+    ends.set(mark.lane, px + 5);
+    if (!inSight(scene, mark.at)) continue;
+    brush.seen.add(keyOf[mark.kind]);
+    paintMilestone(brush, mark, px, laneY(scene, mark.lane) - milestoneUp(mark.kind));
   }
 }
 

@@ -23,172 +23,6 @@ import {
 import { paintDropLines, paintFlags, paintMarks, paintTouches } from './paintMarks.ts';
 import { DISC, inSight, laneY, type PlacedChapter, type TimelineBrush, type TimelineScene } from './timelineScene.ts';
 
-// What lies under the lanes: the future's ground, and what stands on the axis.
-
-/** Least px from one label of the axis to the next. */
-const TICK_ROOM = 78;
-
-/** Round places of the axis in view. */
-function axisTicks(scene: TimelineScene): PlacedTick[] {
-  const { layout, view, timeline } = scene;
-  const from = Math.max(0, view.invertX(layout.left));
-  const to = view.invertX(layout.right);
-  const count = Math.max(2, Math.floor((layout.right - layout.left) / TICK_ROOM));
-  const places = ticks(from, to, count);
-  const step = (places[1] ?? 1) - (places[0] ?? 0);
-  const strong = (at: number): boolean => Math.abs(at / (step * 5) - Math.round(at / (step * 5))) < 1e-6;
-  if (timeline.axis === 'events') {
-    return places.filter(Number.isInteger).map((at) => ({ px: view.applyX(at), label: String(at), isStrong: strong(at) }));
-  }
-  const decimals = Math.min(6, Math.max(0, Math.ceil(3 - Math.log10(step) - 1e-9)));
-  return places.map((at) => ({ px: view.applyX(at), label: seconds(at, decimals), isStrong: strong(at) }));
-}
-
-/** What is right of the playhead hasn't happened yet at the cursor: its ground is sunk. */
-function paintSunk({ ctx, palette }: TimelineBrush, scene: TimelineScene, strength: number): void {
-  const { layout, view, cursor } = scene;
-  const from = Math.max(layout.left, view.applyX(cursor));
-  if (from >= layout.right) return;
-  const { lanesTop, lanesBottom } = layout;
-  ctx.globalAlpha = strength;
-  ctx.fillStyle = palette.sunk;
-  ctx.fillRect(from, lanesTop, layout.right - from, lanesBottom - lanesTop);
-  ctx.globalAlpha = 1;
-}
-
-/** Before the window events are not kept on the page; a word says how to get at them. */
-function paintForgotten({ ctx, palette, words }: TimelineBrush, scene: TimelineScene): void {
-  const { layout, view, timeline } = scene;
-  const edge = view.applyX(timeline.start);
-  if (timeline.start === 0 || edge <= layout.left + 8) return;
-  ctx.font = `11px ${palette.fontUi}`;
-  ctx.fillStyle = palette.mute;
-  ctx.textAlign = 'right';
-  ctx.textBaseline = 'middle';
-  const middle = (layout.lanesTop + layout.lanesBottom) / 2;
-  ctx.fillText(words.earlier, Math.min(edge, layout.right) - 10, middle);
-}
-
-export function playheadOf({ timeline, view, cursor }: TimelineScene): AxisPlayhead {
-  return { px: view.applyX(cursor), text: timeline.axis === 'time' ? seconds(cursor) : `#${Math.round(cursor)}` };
-}
-
-// * The messages as lines between lanes. Lines of one colour and strength are
-// one path; when more are in view than the eye can tell apart, those that
-// would cover each other are drawn once.
-
-/** Above this many lines in view, near ones are merged. */
-const MANY = 1200;
-const MERGE_PX = 2;
-/** Up to this many lines in view, each has its full strength. */
-const FEW = 350;
-const CROSS = 2.75;
-
-/** Whether the filter shows it at all. */
-export function isShown(message: TimelineMessage, filter: ShownMessages): boolean {
-  return filter !== 'noHeartbeats' || (message.sort !== 'heartbeat' && message.sort !== 'heartbeatAck');
-}
-
-/** Votes are told in full in every view; the routine only on demand. */
-export function isStrong(message: TimelineMessage, filter: ShownMessages): boolean {
-  return filter !== 'causes' || message.sort === 'vote';
-}
-
-/** Whether its loss gets a cross: in the view of causes, lost heartbeats would drown the picture in red. */
-export function showsCross(message: TimelineMessage, filter: ShownMessages): boolean {
-  const routine = message.sort === 'heartbeat' || message.sort === 'heartbeatAck';
-  return filter !== 'causes' || !routine;
-}
-
-/** Where a line ends: on its way if lost, at the playhead if its arrival isn't known to have happened. */
-export interface MessageStroke extends MessageWay {
-  readonly lostHere: boolean;
-}
-
-/** null: nothing of it is known yet, or it lies out of sight. */
-export function lineOf(scene: TimelineScene, message: TimelineMessage): MessageStroke | null {
-  const { view, layout, cursor, knownEnd } = scene;
-  const x0 = view.applyX(message.from);
-  if (x0 > layout.right) return null;
-  const y0 = laneY(scene, message.fromLane);
-  const y1 = laneY(scene, message.toLane);
-  if (message.to === null) {
-    // It waits for somebody's hand: a stub.
-    return x0 < layout.left - 20 ? null : { term: message.term, x0, y0, x1: x0 + 12, y1: y0 + (y1 - y0) * 0.3, lostHere: false };
-  }
-  const gone = shareOf(message);
-  const now = Math.max(cursor, knownEnd);
-  const way = message.to - message.from;
-  const known = message.endEvent !== null && message.end !== 'lost' ? 1 : (now - message.from) / (way || 1);
-  const share = Math.max(0, Math.min(gone, known));
-  const x1 = view.applyX(message.from + way * share);
-  if (x1 < layout.left) return null;
-  return { term: message.term, x0, y0, x1, y1: y0 + (y1 - y0) * share, lostHere: share === gone && isLoss(message) };
-}
-
-export function isLoss({ end }: TimelineMessage): boolean {
-  return end === 'lost' || end === 'lostOnArrival' || end === 'dropped';
-}
-
-function paintMessages(brush: TimelineBrush, scene: TimelineScene): void {
-  const { ctx, palette, seen } = brush;
-  const found = inView(scene);
-  const merged = found.length > MANY ? withoutRepeats(scene, found) : found;
-  const [strong, faint, crosses]: [MessageStroke[], MessageStroke[], MessageStroke[]] = [[], [], []];
-  for (const { message, line } of merged) {
-    (isStrong(message, scene.filter) ? strong : faint).push(line);
-    if (line.lostHere && showsCross(message, scene.filter)) crosses.push(line);
-  }
-  ctx.globalAlpha = thinned(palette.faint, found.length);
-  paintWays(brush, faint, 1);
-  ctx.globalAlpha = thinned(0.85, strong.length);
-  paintWays(brush, strong, 1.25);
-  ctx.globalAlpha = 1;
-  if (crosses.length === 0) return;
-  seen.add('lost');
-  ctx.strokeStyle = palette.bad;
-  ctx.lineWidth = 1.5;
-  ctx.beginPath();
-  for (const { x1, y1 } of crosses) addCross(ctx, x1, y1, CROSS);
-  ctx.stroke();
-}
-
-/** Where lines lie close, each is weaker, so that the lanes stay what is seen first. */
-function thinned(strength: number, count: number): number {
-  return count <= FEW ? strength : Math.max(0.07, strength * Math.sqrt(FEW / count));
-}
-
-interface MessageInView {
-  readonly message: TimelineMessage;
-  readonly line: MessageStroke;
-}
-
-function inView(scene: TimelineScene): MessageInView[] {
-  const from = scene.view.invertX(scene.layout.left);
-  const found: MessageInView[] = [];
-  for (const message of scene.timeline.messages) {
-    if (message.to !== null && message.to < from) continue;
-    if (!isShown(message, scene.filter)) continue;
-    const line = lineOf(scene, message);
-    if (line !== null) found.push({ message, line });
-  }
-  return found;
-}
-
-/** Of lines between the same lanes that begin on nearly the same px, one stands for all. */
-function withoutRepeats(scene: TimelineScene, found: readonly MessageInView[]): MessageInView[] {
-  const lanes = scene.timeline.lanes.length;
-  const columns = Math.ceil((scene.layout.right - scene.layout.left) / MERGE_PX) + 2;
-  const taken = new Uint8Array(lanes * lanes * columns);
-  return found.filter(({ message, line }) => {
-    const column = Math.max(0, Math.floor((line.x0 - scene.layout.left) / MERGE_PX) + 1);
-    const at = (message.fromLane * lanes + message.toLane) * columns + column;
-    if (taken[at] === 1) return false;
-    taken[at] = 1;
-    return true;
-  });
-}
-
 export function paint(brush: TimelineBrush, scene: TimelineScene): void {
   const { ctx } = brush;
   const { layout } = scene;
@@ -414,4 +248,169 @@ function paintPoint({ ctx, palette }: TimelineBrush, scene: TimelineScene, point
   const width = ctx.measureText(scene.ahead).width;
   const fits = x + 10 + width < scene.layout.width - 4;
   haloText({ ctx, palette }, scene.ahead, fits ? x + 10 : x - 10 - width, y, palette.ink);
+}
+
+// What lies under the lanes: the future's ground, and what stands on the axis.
+
+/** Least px from one label of the axis to the next. */
+const TICK_ROOM = 78;
+
+/** Round places of the axis in view. */
+function axisTicks(scene: TimelineScene): PlacedTick[] {
+  const { layout, view, timeline } = scene;
+  const from = Math.max(0, view.invertX(layout.left));
+  const to = view.invertX(layout.right);
+  const count = Math.max(2, Math.floor((layout.right - layout.left) / TICK_ROOM));
+  const places = ticks(from, to, count);
+  const step = (places[1] ?? 1) - (places[0] ?? 0);
+  const strong = (at: number): boolean => Math.abs(at / (step * 5) - Math.round(at / (step * 5))) < 1e-6;
+  if (timeline.axis === 'events') {
+    return places.filter(Number.isInteger).map((at) => ({ px: view.applyX(at), label: String(at), isStrong: strong(at) }));
+  }
+  const decimals = Math.min(6, Math.max(0, Math.ceil(3 - Math.log10(step) - 1e-9)));
+  return places.map((at) => ({ px: view.applyX(at), label: seconds(at, decimals), isStrong: strong(at) }));
+}
+
+/** What is right of the playhead hasn't happened yet at the cursor: its ground is sunk. */
+function paintSunk({ ctx, palette }: TimelineBrush, scene: TimelineScene, strength: number): void {
+  const { layout, view, cursor } = scene;
+  const from = Math.max(layout.left, view.applyX(cursor));
+  if (from >= layout.right) return;
+  const { lanesTop, lanesBottom } = layout;
+  ctx.globalAlpha = strength;
+  ctx.fillStyle = palette.sunk;
+  ctx.fillRect(from, lanesTop, layout.right - from, lanesBottom - lanesTop);
+  ctx.globalAlpha = 1;
+}
+
+/** Before the window events are not kept on the page; a word says how to get at them. */
+function paintForgotten({ ctx, palette, words }: TimelineBrush, scene: TimelineScene): void {
+  const { layout, view, timeline } = scene;
+  const edge = view.applyX(timeline.start);
+  if (timeline.start === 0 || edge <= layout.left + 8) return;
+  ctx.font = `11px ${palette.fontUi}`;
+  ctx.fillStyle = palette.mute;
+  ctx.textAlign = 'right';
+  ctx.textBaseline = 'middle';
+  const middle = (layout.lanesTop + layout.lanesBottom) / 2;
+  ctx.fillText(words.earlier, Math.min(edge, layout.right) - 10, middle);
+}
+
+export function playheadOf({ timeline, view, cursor }: TimelineScene): AxisPlayhead {
+  return { px: view.applyX(cursor), text: timeline.axis === 'time' ? seconds(cursor) : `#${Math.round(cursor)}` };
+}
+
+// The messages as lines between lanes. Lines of one colour and strength are one path; when more are in view than the eye can tell apart,
+// those that would cover each other are drawn once.
+
+/** Above this many lines in view, near ones are merged. */
+const MANY = 1200;
+const MERGE_PX = 2;
+/** Up to this many lines in view, each has its full strength. */
+const FEW = 350;
+const CROSS = 2.75;
+
+/** Whether the filter shows it at all. */
+export function isShown(message: TimelineMessage, filter: ShownMessages): boolean {
+  return filter !== 'noHeartbeats' || (message.sort !== 'heartbeat' && message.sort !== 'heartbeatAck');
+}
+
+/** Votes are told in full in every view; the routine only on demand. */
+export function isStrong(message: TimelineMessage, filter: ShownMessages): boolean {
+  return filter !== 'causes' || message.sort === 'vote';
+}
+
+/** Whether its loss gets a cross: in the view of causes, lost heartbeats would drown the picture in red. */
+export function showsCross(message: TimelineMessage, filter: ShownMessages): boolean {
+  const routine = message.sort === 'heartbeat' || message.sort === 'heartbeatAck';
+  return filter !== 'causes' || !routine;
+}
+
+/** Where a line ends: on its way if lost, at the playhead if its arrival isn't known to have happened. */
+export interface MessageStroke extends MessageWay {
+  readonly lostHere: boolean;
+}
+
+/** null: nothing of it is known yet, or it lies out of sight. */
+export function lineOf(scene: TimelineScene, message: TimelineMessage): MessageStroke | null {
+  const { view, layout, cursor, knownEnd } = scene;
+  const x0 = view.applyX(message.from);
+  if (x0 > layout.right) return null;
+  const y0 = laneY(scene, message.fromLane);
+  const y1 = laneY(scene, message.toLane);
+  if (message.to === null) {
+    // It waits for somebody's hand: a stub.
+    return x0 < layout.left - 20 ? null : { term: message.term, x0, y0, x1: x0 + 12, y1: y0 + (y1 - y0) * 0.3, lostHere: false };
+  }
+  const gone = shareOf(message);
+  const now = Math.max(cursor, knownEnd);
+  const way = message.to - message.from;
+  const known = message.endEvent !== null && message.end !== 'lost' ? 1 : (now - message.from) / (way || 1);
+  const share = Math.max(0, Math.min(gone, known));
+  const x1 = view.applyX(message.from + way * share);
+  if (x1 < layout.left) return null;
+  return { term: message.term, x0, y0, x1, y1: y0 + (y1 - y0) * share, lostHere: share === gone && isLoss(message) };
+}
+
+export function isLoss({ end }: TimelineMessage): boolean {
+  return end === 'lost' || end === 'lostOnArrival' || end === 'dropped';
+}
+
+function paintMessages(brush: TimelineBrush, scene: TimelineScene): void {
+  const { ctx, palette, seen } = brush;
+  const found = inView(scene);
+  const merged = found.length > MANY ? withoutRepeats(scene, found) : found;
+  const [strong, faint, crosses]: [MessageStroke[], MessageStroke[], MessageStroke[]] = [[], [], []];
+  for (const { message, line } of merged) {
+    (isStrong(message, scene.filter) ? strong : faint).push(line);
+    if (line.lostHere && showsCross(message, scene.filter)) crosses.push(line);
+  }
+  ctx.globalAlpha = thinned(palette.faint, found.length);
+  paintWays(brush, faint, 1);
+  ctx.globalAlpha = thinned(0.85, strong.length);
+  paintWays(brush, strong, 1.25);
+  ctx.globalAlpha = 1;
+  if (crosses.length === 0) return;
+  seen.add('lost');
+  ctx.strokeStyle = palette.bad;
+  ctx.lineWidth = 1.5;
+  ctx.beginPath();
+  for (const { x1, y1 } of crosses) addCross(ctx, x1, y1, CROSS);
+  ctx.stroke();
+}
+
+/** Where lines lie close, each is weaker, so that the lanes stay what is seen first. */
+function thinned(strength: number, count: number): number {
+  return count <= FEW ? strength : Math.max(0.07, strength * Math.sqrt(FEW / count));
+}
+
+interface MessageInView {
+  readonly message: TimelineMessage;
+  readonly line: MessageStroke;
+}
+
+function inView(scene: TimelineScene): MessageInView[] {
+  const from = scene.view.invertX(scene.layout.left);
+  const found: MessageInView[] = [];
+  for (const message of scene.timeline.messages) {
+    if (message.to !== null && message.to < from) continue;
+    if (!isShown(message, scene.filter)) continue;
+    const line = lineOf(scene, message);
+    if (line !== null) found.push({ message, line });
+  }
+  return found;
+}
+
+/** Of lines between the same lanes that begin on nearly the same px, one stands for all. */
+function withoutRepeats(scene: TimelineScene, found: readonly MessageInView[]): MessageInView[] {
+  const lanes = scene.timeline.lanes.length;
+  const columns = Math.ceil((scene.layout.right - scene.layout.left) / MERGE_PX) + 2;
+  const taken = new Uint8Array(lanes * lanes * columns);
+  return found.filter(({ message, line }) => {
+    const column = Math.max(0, Math.floor((line.x0 - scene.layout.left) / MERGE_PX) + 1);
+    const at = (message.fromLane * lanes + message.toLane) * columns + column;
+    if (taken[at] === 1) return false;
+    taken[at] = 1;
+    return true;
+  });
 }

@@ -43,41 +43,6 @@ export function NewestButton() {
   );
 }
 
-// The branches of a run as lines of a menu.
-
-/** One line per branch, the current one ticked. Going to another one offers the way back to where the cursor stood. */
-export function branchEntries(page: Page, words: Words['transport'], branches: readonly BranchInfo[], current: number): MenuAction[] {
-  const seen = new Map<string, number>();
-  return branches.map((branch) => {
-    const label = words.branchLine(branch, 1);
-    const repeats = (seen.get(label) ?? 0) + 1;
-    seen.set(label, repeats);
-    return {
-      label: words.branchLine(branch, repeats),
-      checked: branch.id === current,
-      run: () => {
-        if (branch.id !== current) switchTo(page, branch);
-      },
-    };
-  });
-}
-
-function switchTo(page: Page, branch: BranchInfo): void {
-  const { branch: left, eventCount, time } = page.first.store.getState().frame;
-  page.switchBranch(branch.id);
-  page.notify(
-    'info',
-    { kind: 'onBranch', id: branch.id, begunBy: branch.begunBy },
-    {
-      label: { kind: 'undo' },
-      run: () => {
-        page.switchBranch(left);
-        page.first.seekEvent(eventCount, time);
-      },
-    },
-  );
-}
-
 /** Shown once somebody has acted in the past: every future is kept, and this goes from one to another. */
 export function BranchMenu() {
   const page = usePage();
@@ -144,31 +109,6 @@ export function Clock() {
 /** Told, not measured, so that new figures lay out nothing but themselves. */
 function widthOf(text: string): string {
   return `${text.length * 0.99}ch`;
-}
-
-// Where speeds stand on the slider.
-
-/** A tenth of a decade or so per step. */
-const STEPS_PER_DECADE = 20;
-export const SLIDER_MIN = Math.round(Math.log10(SPEED_MIN) * STEPS_PER_DECADE);
-/** The last notch, a little apart from 100×: as fast as it can. */
-export const SLIDER_MAX = Math.round(Math.log10(SPEED_MAX) * STEPS_PER_DECADE) + 3;
-
-/** Offered by name. */
-export const presets: readonly number[] = [1 / 1000, 1 / 100, 1 / 20, 1 / 10, 1 / 2, 1, 10, 100, Infinity];
-
-/** Where a speed stands on the slider. */
-export function sliderOf(speed: number): number {
-  if (speed === Infinity) return SLIDER_MAX;
-  const at = Math.round(Math.log10(speed) * STEPS_PER_DECADE);
-  return Math.min(SLIDER_MAX - 3, Math.max(SLIDER_MIN, at));
-}
-
-/** The speed at a place of the slider, a round one. */
-export function speedAt(slider: number): number {
-  if (slider > SLIDER_MAX - 2) return Infinity;
-  const speed = 10 ** (Math.min(slider, SLIDER_MAX - 3) / STEPS_PER_DECADE);
-  return speed < 1 ? 1 / twoDigits(1 / speed) : twoDigits(speed);
 }
 
 /** How fast virtual time runs: a button that opens a slider, presets, and what they mean in words; under them `more`. `inWords`: the button is a quiet word. */
@@ -267,4 +207,64 @@ export function MobileTransport() {
       </div>
     </div>
   );
+}
+
+// The branches of a run as lines of a menu.
+
+/** One line per branch, the current one ticked. Going to another one offers the way back to where the cursor stood. */
+export function branchEntries(page: Page, words: Words['transport'], branches: readonly BranchInfo[], current: number): MenuAction[] {
+  const seen = new Map<string, number>();
+  return branches.map((branch) => {
+    const label = words.branchLine(branch, 1);
+    const repeats = (seen.get(label) ?? 0) + 1;
+    seen.set(label, repeats);
+    return {
+      label: words.branchLine(branch, repeats),
+      checked: branch.id === current,
+      run: () => {
+        if (branch.id !== current) switchTo(page, branch);
+      },
+    };
+  });
+}
+
+function switchTo(page: Page, branch: BranchInfo): void {
+  const { branch: left, eventCount, time } = page.first.store.getState().frame;
+  page.switchBranch(branch.id);
+  page.notify(
+    'info',
+    { kind: 'onBranch', id: branch.id, begunBy: branch.begunBy },
+    {
+      label: { kind: 'undo' },
+      run: () => {
+        page.switchBranch(left);
+        page.first.seekEvent(eventCount, time);
+      },
+    },
+  );
+}
+
+// Where speeds stand on the slider.
+
+/** A tenth of a decade or so per step. */
+const STEPS_PER_DECADE = 20;
+export const SLIDER_MIN = Math.round(Math.log10(SPEED_MIN) * STEPS_PER_DECADE);
+/** The last notch, a little apart from 100×: as fast as it can. */
+export const SLIDER_MAX = Math.round(Math.log10(SPEED_MAX) * STEPS_PER_DECADE) + 3;
+
+/** Offered by name. */
+export const presets: readonly number[] = [1 / 1000, 1 / 100, 1 / 20, 1 / 10, 1 / 2, 1, 10, 100, Infinity];
+
+/** Where a speed stands on the slider. */
+export function sliderOf(speed: number): number {
+  if (speed === Infinity) return SLIDER_MAX;
+  const at = Math.round(Math.log10(speed) * STEPS_PER_DECADE);
+  return Math.min(SLIDER_MAX - 3, Math.max(SLIDER_MIN, at));
+}
+
+/** The speed at a place of the slider, a round one. */
+export function speedAt(slider: number): number {
+  if (slider > SLIDER_MAX - 2) return Infinity;
+  const speed = 10 ** (Math.min(slider, SLIDER_MAX - 3) / STEPS_PER_DECADE);
+  return speed < 1 ? 1 / twoDigits(1 / speed) : twoDigits(speed);
 }

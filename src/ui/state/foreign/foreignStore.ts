@@ -14,37 +14,6 @@ import type { Followed } from '../../../session/foreign/played/follow.ts';
 import type { ScenarioDocument } from '../../../trace/scenario.ts';
 import type { ForeignWords } from '../../../words/catalogue.ts';
 
-// Which change of leader is explained, and which of its sentences is chosen.
-
-export interface LeaderChoice {
-  readonly report: LeaderReport;
-  /** undefined: the leader never changes. */
-  readonly change: LeaderChange | undefined;
-  readonly sentence: LogStatement | null;
-  /** The whole text is shown, not only the lines behind the sentences. */
-  readonly isAround: boolean;
-}
-
-/** The change that matters most in these reports; null: there is no report. */
-function mainChoice(reports: readonly LeaderReport[]): LeaderChoice | null {
-  const report = mainReport(reports);
-  return report === undefined ? null : { report, change: report.changes[report.main], sentence: null, isAround: false };
-}
-
-/** The sentences that have lines, in the order of their numbers. */
-export function numberedOf({ report, change }: LeaderChoice): LogStatement[] {
-  const first = report.firstLeader === null ? [] : [report.firstLeader];
-  const own = change === undefined ? [...first, ...report.closeCalls] : [...change.went, ...change.wasnt];
-  return [...own, ...report.remarks].filter(({ lines }) => lines.length > 0);
-}
-
-/** Where the playhead goes: to the chosen sentence, else to the outcome. */
-function lineOfChoice(choice: LeaderChoice): LineRef | undefined {
-  const { sentence, change } = choice;
-  const outcome = change?.went.find(({ kind }) => kind === 'elected') ?? change?.went.at(-1) ?? numberedOf(choice)[0];
-  return sentence?.lines[0] ?? outcome?.lines.at(-1);
-}
-
 /** Files on their way into the page, or, once they are open, how they were read. */
 export interface Intake extends ReadingRequest {
   /** null: nobody has looked yet. */
@@ -208,6 +177,37 @@ export function stepEvent(step: -1 | 1): void {
 export function showFile(file: number): void {
   const { logs, place } = foreignStore.getState();
   if (logs !== null && file < logs.read.trace.files.length) selectLine(logs.placeIn(file, place));
+}
+
+// Which change of leader is explained, and which of its sentences is chosen.
+
+export interface LeaderChoice {
+  readonly report: LeaderReport;
+  /** undefined: the leader never changes. */
+  readonly change: LeaderChange | undefined;
+  readonly sentence: LogStatement | null;
+  /** The whole text is shown, not only the lines behind the sentences. */
+  readonly isAround: boolean;
+}
+
+/** The change that matters most in these reports; null: there is no report. */
+function mainChoice(reports: readonly LeaderReport[]): LeaderChoice | null {
+  const report = mainReport(reports);
+  return report === undefined ? null : { report, change: report.changes[report.main], sentence: null, isAround: false };
+}
+
+/** The sentences that have lines, in the order of their numbers. */
+export function numberedOf({ report, change }: LeaderChoice): LogStatement[] {
+  const first = report.firstLeader === null ? [] : [report.firstLeader];
+  const own = change === undefined ? [...first, ...report.closeCalls] : [...change.went, ...change.wasnt];
+  return [...own, ...report.remarks].filter(({ lines }) => lines.length > 0);
+}
+
+/** Where the playhead goes: to the chosen sentence, else to the outcome. */
+function lineOfChoice(choice: LeaderChoice): LineRef | undefined {
+  const { sentence, change } = choice;
+  const outcome = change?.went.find(({ kind }) => kind === 'elected') ?? change?.went.at(-1) ?? numberedOf(choice)[0];
+  return sentence?.lines[0] ?? outcome?.lines.at(-1);
 }
 
 // Has this page's nodes follow what the open logs tell. The run on show gives way, and lies under Recent.

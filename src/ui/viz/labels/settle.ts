@@ -1,4 +1,4 @@
-// * The labels' solver. Each label has some places it may take; it gets the one
+// The labels' solver. Each label has some places it may take; it gets the one
 // that covers least and is liked best, with regard to the others. Nothing in it
 // is random, and it begins from the liked places: equal input gives equal places,
 // so labels stand still from frame to frame.

@@ -40,80 +40,6 @@ import {
   term,
 } from '../nouns.ts';
 
-// Numbers, names and how they compare, as short as at the side of a check.
-
-/** `moot`: it would be so if an earlier rule hadn't settled the matter. */
-export function valueText(value: Value, moot = false): Text {
-  if (value === null || typeof value !== 'object') return quantity(value);
-  if ('told' in value) return [words[value.told]];
-  if ('halves' in value) return [tallyValue(value)];
-  if ('note' in value) return [ofNote(value.event, value.note).numbers ?? ''].filter((text) => text !== '');
-  if ('deletes' in value) {
-    const { deletes } = value;
-    return [`${moot ? 'would delete' : 'deletes'} ${deletes === null ? 'nothing' : indexRange(deletes.from, deletes.to)}`];
-  }
-  return 'left' in value ? comparison(value, moot) : quantity(value);
-}
-
-function comparison({ left, is, right, at }: Compared, moot: boolean): Text {
-  return say`${at === undefined ? '' : `${at}: `}${moot && is === '→' ? 'would be ' : ''}${quantity(left)} ${is} ${quantity(right)}`;
-}
-
-function quantity(of: Quantity): Text {
-  if (of === null) return ['none'];
-  if (typeof of === 'number') return [String(of)];
-  if ('term' in of) return [of.at === undefined ? `t${of.term}` : `t${of.term}@${of.at}`];
-  if ('ms' in of) return [milliseconds(of.ms)];
-  if ('time' in of) return [instant(of.time)];
-  if ('nodes' in of)
-    return of.nodes.length === 0
-      ? ['none']
-      : joined(
-          of.nodes.map((id) => [node(id)]),
-          ', ',
-        );
-  if ('votedFor' in of) return say`votedFor ${of.votedFor === null ? 'none' : node(of.votedFor)}`;
-  if ('role' in of) return [of.role === 'down' ? 'down' : roleWord(of.role)];
-  if ('config' in of) return [configLabel(of.config)];
-  return [of.writes.map(({ currentTerm, votedFor }) => `t${currentTerm}, vote ${votedFor ?? 'none'}`).join('; ') || 'nothing'];
-}
-
-/** `12.480 s`: stays true while time goes on, unlike how long it is until then. */
-function instant(at: VirtualMs): string {
-  return `${(at / 1000).toFixed(3)} s`;
-}
-
-const words: Record<StatedFact, string> = {
-  restarts: 'it restarts',
-  runsOn: 'it keeps running',
-  askedAgain: 'has asked again since',
-  answered: 'has answered already',
-  isntAsking: 'isn’t asking',
-  fromTheStart: 'from the start',
-  voter: 'a voter',
-  noVoter: 'not a voter',
-  learner: 'learner',
-  joint: 'joint',
-  handingOver: 'handing over',
-};
-
-// The shape of what is said to a question.
-
-export interface AnswerSentences {
-  readonly question: Text;
-  readonly answer: Text;
-  readonly remark?: Text;
-  /** What follows by the paper's rules, and is said only while they hold; empty: the answer itself counts by them. */
-  readonly promise?: Text;
-}
-
-/** One entry a kind, so that the compiler names what is missing. */
-export type Sayings<M extends Partial<WhyQuestions>> = {
-  readonly [K in keyof M & keyof WhyQuestions]: (question: WhyQuestionOf<K>) => AnswerSentences;
-};
-
-// Why a node leads, follows, waits or is silent.
-
 const OWN_VOTE = {
   isWritten: 'It first writes its own vote to disk. Then it asks the others.',
   isPromised: 'Its own vote doesn’t count yet: the last leader that it heard may still read by its lease.',
@@ -304,6 +230,78 @@ function without(missing: readonly Missing[]): Text {
   if (missing.length === 0) return [];
   return say`${listed(missing.map((each) => say`${nodes(each.nodes)} ${agree(each.nodes.length, ...reasons[each.because])}`))}.`;
 }
+
+// Numbers, names and how they compare, as short as at the side of a check.
+
+/** `moot`: it would be so if an earlier rule hadn't settled the matter. */
+export function valueText(value: Value, moot = false): Text {
+  if (value === null || typeof value !== 'object') return quantity(value);
+  if ('told' in value) return [words[value.told]];
+  if ('halves' in value) return [tallyValue(value)];
+  if ('note' in value) return [ofNote(value.event, value.note).numbers ?? ''].filter((text) => text !== '');
+  if ('deletes' in value) {
+    const { deletes } = value;
+    return [`${moot ? 'would delete' : 'deletes'} ${deletes === null ? 'nothing' : indexRange(deletes.from, deletes.to)}`];
+  }
+  return 'left' in value ? comparison(value, moot) : quantity(value);
+}
+
+function comparison({ left, is, right, at }: Compared, moot: boolean): Text {
+  return say`${at === undefined ? '' : `${at}: `}${moot && is === '→' ? 'would be ' : ''}${quantity(left)} ${is} ${quantity(right)}`;
+}
+
+function quantity(of: Quantity): Text {
+  if (of === null) return ['none'];
+  if (typeof of === 'number') return [String(of)];
+  if ('term' in of) return [of.at === undefined ? `t${of.term}` : `t${of.term}@${of.at}`];
+  if ('ms' in of) return [milliseconds(of.ms)];
+  if ('time' in of) return [instant(of.time)];
+  if ('nodes' in of)
+    return of.nodes.length === 0
+      ? ['none']
+      : joined(
+          of.nodes.map((id) => [node(id)]),
+          ', ',
+        );
+  if ('votedFor' in of) return say`votedFor ${of.votedFor === null ? 'none' : node(of.votedFor)}`;
+  if ('role' in of) return [of.role === 'down' ? 'down' : roleWord(of.role)];
+  if ('config' in of) return [configLabel(of.config)];
+  return [of.writes.map(({ currentTerm, votedFor }) => `t${currentTerm}, vote ${votedFor ?? 'none'}`).join('; ') || 'nothing'];
+}
+
+/** `12.480 s`: stays true while time goes on, unlike how long it is until then. */
+function instant(at: VirtualMs): string {
+  return `${(at / 1000).toFixed(3)} s`;
+}
+
+const words: Record<StatedFact, string> = {
+  restarts: 'it restarts',
+  runsOn: 'it keeps running',
+  askedAgain: 'has asked again since',
+  answered: 'has answered already',
+  isntAsking: 'isn’t asking',
+  fromTheStart: 'from the start',
+  voter: 'a voter',
+  noVoter: 'not a voter',
+  learner: 'learner',
+  joint: 'joint',
+  handingOver: 'handing over',
+};
+
+// The shape of what is said to a question.
+
+export interface AnswerSentences {
+  readonly question: Text;
+  readonly answer: Text;
+  readonly remark?: Text;
+  /** What follows by the paper's rules, and is said only while they hold; empty: the answer itself counts by them. */
+  readonly promise?: Text;
+}
+
+/** One entry a kind, so that the compiler names what is missing. */
+export type Sayings<M extends Partial<WhyQuestions>> = {
+  readonly [K in keyof M & keyof WhyQuestions]: (question: WhyQuestionOf<K>) => AnswerSentences;
+};
 
 // What an event did, what a message will do, and what would become of a node.
 

@@ -1,3 +1,5 @@
+// The answer to "Why did we lose our leader?": every change of leader, and the lines behind each sentence.
+
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { Check, Copy } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';

@@ -1,3 +1,5 @@
+// The part of Share that makes a picture: what is chosen, and the file.
+
 import { Copy, Download } from 'lucide-react';
 import { useCallback, useMemo, useState } from 'react';
 import { axisOf, cursorOf } from '../../../../session/facts/timeline/timelineData.ts';
@@ -12,35 +14,6 @@ import { codeFor, type PictureContent, type PictureParts, SHEET, Sheet, shown, t
 import { traced } from './traceBoxes.ts';
 import { svgElement } from './traceSvg.ts';
 import styles from './PicturePart.module.css';
-
-// What a picture shall be like, as chosen and typed.
-
-const formats = ['png', 'svg'] as const;
-export type PictureFormat = (typeof formats)[number];
-
-export interface PictureChoice {
-  readonly shows: PictureContent;
-  readonly theme: Theme;
-  /** As it stands in its field. */
-  readonly width: string;
-  readonly format: PictureFormat;
-  readonly code: boolean;
-}
-
-/** px that a picture can be wide; some browsers draw no larger ones. */
-const [LEAST, MOST] = [400, 4000];
-const USUAL = 1600;
-
-function usualChoice(): PictureChoice {
-  const theme = document.documentElement.dataset['theme'] === 'dark' ? 'dark' : 'light';
-  return { shows: shown[0], theme, width: String(USUAL), format: 'png', code: true };
-}
-
-/** px; null: what is typed is no such width. */
-function widthOf({ width }: Pick<PictureChoice, 'width'>): number | null {
-  const wish = /^\s*\d{1,5}\s*$/.test(width) ? Number(width) : 0;
-  return wish >= LEAST && wish <= MOST ? wish : null;
-}
 
 interface ChoicesProps {
   readonly choice: PictureChoice;
@@ -260,4 +233,33 @@ async function pngFile({ svg, width, height, run, description }: TracedPicture):
   const drawn = await new Promise<Blob | null>((done) => canvas.toBlob(done, 'image/png'));
   if (drawn === null) throw new Error(`no room for ${width} × ${height} px`);
   return new Blob([withRun(new Uint8Array(await drawn.arrayBuffer()), run, description)], { type: 'image/png' });
+}
+
+// What a picture shall be like, as chosen and typed.
+
+const formats = ['png', 'svg'] as const;
+export type PictureFormat = (typeof formats)[number];
+
+export interface PictureChoice {
+  readonly shows: PictureContent;
+  readonly theme: Theme;
+  /** As it stands in its field. */
+  readonly width: string;
+  readonly format: PictureFormat;
+  readonly code: boolean;
+}
+
+/** px that a picture can be wide; some browsers draw no larger ones. */
+const [LEAST, MOST] = [400, 4000];
+const USUAL = 1600;
+
+function usualChoice(): PictureChoice {
+  const theme = document.documentElement.dataset['theme'] === 'dark' ? 'dark' : 'light';
+  return { shows: shown[0], theme, width: String(USUAL), format: 'png', code: true };
+}
+
+/** px; null: what is typed is no such width. */
+function widthOf({ width }: Pick<PictureChoice, 'width'>): number | null {
+  const wish = /^\s*\d{1,5}\s*$/.test(width) ? Number(width) : 0;
+  return wish >= LEAST && wish <= MOST ? wish : null;
 }

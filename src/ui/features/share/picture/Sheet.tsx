@@ -1,55 +1,10 @@
+// The sheet that a shared picture is drawn on: its parts, its name and its QR code.
+
 import { type ComponentType, type CSSProperties, memo, useEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import { Late } from '../../../components/lazyPart.tsx';
 import { CODE_MAX, codeOf, type DrawnCode } from '../QrCode.tsx';
 import styles from './Sheet.module.css';
-
-// The code in a picture's corner, of whole px of the file, so that all its modules are alike.
-
-/** px of the file that a module has at least: with less few cameras find it. */
-const MODULE = 2;
-/** px of the sheet that a code fills as far as whole modules do. */
-const SIDE = 120;
-/** The share of a picture's width that it may take. */
-const SHARE = 0.3;
-
-export interface PlacedCode {
-  readonly drawn: DrawnCode;
-  /** px of the sheet for each module. */
-  readonly module: number;
-}
-
-/** Of `link`, on a sheet so many px wide that becomes a file of `width` px; null: it has no room there. */
-export function codeFor(link: string, sheet: number, width: number): PlacedCode | null {
-  if (link.length > CODE_MAX) return null;
-  const drawn = codeOf(link);
-  const scale = width / sheet;
-  const module = Math.max(MODULE, Math.floor((SIDE * scale) / drawn.size)) / scale;
-  return drawn.size * module > SHARE * sheet ? null : { drawn, module };
-}
-
-// What a picture can show. Other features draw it, so whoever opens Share hands them in.
-
-interface PictureSize {
-  /** px */
-  readonly width: number;
-  readonly height: number;
-}
-
-export interface PictureParts {
-  readonly Headline: ComponentType;
-  readonly Stage: ComponentType<{ readonly widthPx: number; readonly heightPx: number }>;
-  /** As high as its nodes need. */
-  readonly Logs: ComponentType<Pick<PictureSize, 'width'>>;
-  readonly Timeline: ComponentType<PictureSize>;
-}
-
-export const shown = ['stage', 'logs', 'timeline', 'whole'] as const;
-export type PictureContent = (typeof shown)[number];
-export type Theme = 'light' | 'dark';
-
-/** px of the page that a picture is wide: its type is then as large as on a slide. */
-export const SHEET: Readonly<Record<PictureContent, number>> = { stage: 800, logs: 800, timeline: 1200, whole: 1360 };
 
 export interface SheetProps {
   readonly parts: PictureParts;
@@ -148,3 +103,50 @@ function Shows({ parts: { Stage, Logs, Timeline }, shows }: Pick<SheetProps, 'pa
       );
   }
 }
+
+// The code in a picture's corner, of whole px of the file, so that all its modules are alike.
+
+/** px of the file that a module has at least: with less few cameras find it. */
+const MODULE = 2;
+/** px of the sheet that a code fills as far as whole modules do. */
+const SIDE = 120;
+/** The share of a picture's width that it may take. */
+const SHARE = 0.3;
+
+export interface PlacedCode {
+  readonly drawn: DrawnCode;
+  /** px of the sheet for each module. */
+  readonly module: number;
+}
+
+/** Of `link`, on a sheet so many px wide that becomes a file of `width` px; null: it has no room there. */
+export function codeFor(link: string, sheet: number, width: number): PlacedCode | null {
+  if (link.length > CODE_MAX) return null;
+  const drawn = codeOf(link);
+  const scale = width / sheet;
+  const module = Math.max(MODULE, Math.floor((SIDE * scale) / drawn.size)) / scale;
+  return drawn.size * module > SHARE * sheet ? null : { drawn, module };
+}
+
+// What a picture can show. Other features draw it, so whoever opens Share hands them in.
+
+interface PictureSize {
+  /** px */
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface PictureParts {
+  readonly Headline: ComponentType;
+  readonly Stage: ComponentType<{ readonly widthPx: number; readonly heightPx: number }>;
+  /** As high as its nodes need. */
+  readonly Logs: ComponentType<Pick<PictureSize, 'width'>>;
+  readonly Timeline: ComponentType<PictureSize>;
+}
+
+export const shown = ['stage', 'logs', 'timeline', 'whole'] as const;
+export type PictureContent = (typeof shown)[number];
+export type Theme = 'light' | 'dark';
+
+/** px of the page that a picture is wide: its type is then as large as on a slide. */
+export const SHEET: Readonly<Record<PictureContent, number>> = { stage: 800, logs: 800, timeline: 1200, whole: 1360 };
