@@ -1,8 +1,10 @@
-import { expect, it } from 'vitest';
+import { expect, it, test } from 'vitest';
 import { createChecker } from '../../checking/checker.ts';
+import { beginInline, commandNow, runUntil } from '../../hosts/inline/inlineHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
-import { History } from './history.ts';
+import { defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { FigureCounter } from './figureCounter.ts';
+import { History, keepState, SharedPieces } from './history.ts';
 import { trio } from './testPage.ts';
 
 it('however long a run is, from no moment is it far back to a checkpoint', () => {
@@ -18,4 +20,40 @@ it('however long a run is, from no moment is it far back to a checkpoint', () =>
     furthest = Math.max(furthest, event - history.checkpointBefore(({ eventCount }) => eventCount <= event).eventCount);
   }
   expect(furthest).toBeLessThanOrEqual(3_000_000 / 128);
+});
+
+/** A cluster of three with 300 entries in every log, and writes and messages under way. */
+function busy(): Simulation {
+  const { simulation, host } = beginInline({ seed: 7, cluster: freshCluster(3), network: defaultNetwork, disk: { fsyncMs: [5, 20] } });
+  runUntil(simulation, host, 2000);
+  const leader = simulation.observed.find(({ node }) => node?.role === 'leader')?.id ?? '';
+  for (let i = 0; i < 300; i += 1) {
+    commandNow(simulation, host, { type: 'propose', to: leader, command: { set: ['x', String(i)] } });
+    runUntil(simulation, host, simulation.now + 3);
+  }
+  return simulation;
+}
+
+test('a kept state is given back whole, as often as it is wanted', () => {
+  const simulation = busy();
+  const kept = keepState(simulation.checkpoint(), new SharedPieces());
+  const wanted = simulation.checkpoint();
+  expect(wanted.slots[0]?.disk.log.entries.length).toBeGreaterThan(256);
+  expect(kept()).toEqual(wanted);
+  kept().slots.forEach(({ disk }) => disk.log.entries.splice(0));
+  expect(kept()).toEqual(wanted);
+  expect(Simulation.restore(kept()).checkpoint()).toEqual(wanted);
+});
+
+test('what two lists have in common is kept once', () => {
+  const pieces = new SharedPieces();
+  const items = Array.from({ length: 300 }, (_, i) => ({ i }));
+  const before = pieces.put(items);
+  const longer = pieces.put([...items, { i: 300 }]);
+  expect(longer.flat()).toHaveLength(301);
+  expect(longer.map((piece, at) => piece === before[at])).toEqual([true, true, false]);
+  const [first, ...rest] = items;
+  const other = pieces.put([{ i: -1 }, ...rest]);
+  expect(other.flat()[0]).toEqual({ i: -1 });
+  expect(before.flat()[0]).toBe(first);
 });

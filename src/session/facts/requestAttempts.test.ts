@@ -1,9 +1,13 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { ClientReply } from '../../raft/contract.ts';
+import { note } from '../../raft/notes.ts';
 import type { ClientOperation, ClientStep } from '../../trace/client.ts';
-import type { TraceEvent } from '../../trace/event.ts';
-import { traceEvent } from '../../trace/testEvent.ts';
-import { attemptsOf } from './requestAttempts.ts';
+import type { Envelope, TraceEvent } from '../../trace/event.ts';
+import { appendEntries, envelopeOf, noOps, traceEvent } from '../../trace/testEvent.ts';
+import type { Frame } from '../contract/frame.ts';
+import { TestPage } from '../engine/testPage.ts';
+import { answerAhead, askersOf, attemptsOf, fateOf, findEnvelope } from './requestAttempts.ts';
+import { pictured } from './why/testStage.ts';
 
 const asks = { op: 'read', key: 'x', mode: 'log' } as const;
 const operation: ClientOperation = {
@@ -65,4 +69,101 @@ it('keeps what the node said', () => {
     .get(operation)
     ?.map((each) => each.reason);
   expect(reasons).toEqual([{ kind: 'notLeader', node: 'S1', leader: 'S2' }, null, null, null]);
+});
+
+it('a client that waits hears what the run has for it; where that is open, what it hangs on', async () => {
+  const page = new TestPage();
+  await page.open();
+  await page.play(1000);
+  const { id, entries } = page.leader;
+  const index = entries.length + 1;
+  await page.command({ type: 'propose', to: id, command: { set: ['x', '1'] } }, 1000);
+  const [request] = askersOf(id, index, page.state);
+  if (request === undefined) throw new Error('nobody waits');
+  const asked = page.state.frame.eventCount;
+  expect(answerAhead(request, page.state)).toEqual({ kind: 'open', node: id, index });
+
+  // It crashes before a majority can answer, and the page goes back.
+  await page.command({ type: 'crash', node: id }, 1001);
+  const crash = page.state.frame.eventCount;
+  const now = page.state.frame.requests.find((each) => each.id === request.id);
+  expect(now?.status).toBe('unknown');
+  page.take(await page.engine.seekEvent(asked));
+  const [before] = askersOf(id, index, page.state);
+  expect(before && answerAhead(before, page.state)).toEqual({ kind: 'comes', status: 'unknown', event: crash });
+});
+
+it('the client of an entry that will be replaced has no OK to hope for', async () => {
+  const page = new TestPage();
+  await page.open();
+  await page.play(1000);
+  const { id } = page.leader;
+  const others = page.state.frame.nodes.map((node) => node.id).filter((other) => other !== id);
+  await page.command({ type: 'partition', groups: [[id], others] }, 1000);
+  await page.command({ type: 'propose', to: id, command: { set: ['x', '9'] } }, 1000);
+  const ahead = () => page.state.frame.requests.map((request) => answerAhead(request, page.state)?.kind ?? request.status);
+  expect(ahead()).toEqual(['open']);
+  await page.play(3000);
+  expect(ahead()).toEqual(['doomed']);
+  await page.command({ type: 'heal', links: null }, 3000);
+  await page.play(4000);
+  expect(ahead()).toEqual(['unknown']);
+});
+
+const request = envelopeOf(
+  appendEntries({ from: 'S3', to: 'S2', term: 2, prevLogIndex: 15, prevLogTerm: 2, entries: noOps(16, 18, 2), leaderCommit: 15 }),
+  { id: 40, sentBy: 1, sentAt: 12_430 },
+);
+const timer = traceEvent({
+  id: 1,
+  time: 12_430,
+  kind: 'timer',
+  node: 'S3',
+  notes: [note('heartbeatSent', 'sendsHeartbeats', { term: 2, peers: 4 })],
+  sent: [request],
+});
+const refused = traceEvent({
+  id: 2,
+  time: 12_462,
+  node: 'S2',
+  cause: 1,
+  message: request,
+  notes: [
+    note('appendRefused', 'isStale', {
+      leader: 'S3',
+      messageTerm: 2,
+      currentTerm: 4,
+      prevLogIndex: 15,
+      prevLogTerm: 2,
+      haveTerm: null,
+      lastLogIndex: 19,
+    }),
+  ],
+});
+const frame = pictured({}, { eventCount: 2 });
+
+describe('where a message is', () => {
+  const fate = (events: readonly TraceEvent[], envelope: Envelope, is: Partial<Frame> = {}) =>
+    fateOf({ ...frame, inFlight: [], eventCount: 9, ...is }, events, envelope).kind;
+
+  it('is told by the events up to the cursor', () => {
+    expect(fate([timer, refused], request)).toBe('delivered');
+    expect(fate([timer, refused], request, { eventCount: 1 })).toBe('inFlight');
+    expect(fate([timer, refused], request, { eventCount: 0 })).toBe('notSent');
+    expect(fate([timer, traceEvent({ id: 2, kind: 'inbox', message: request })], request)).toBe('inbox');
+    expect(fate([timer], { ...request, lost: 'loss' })).toBe('lost');
+  });
+
+  it('is gone after a drop, and only moved after a delay', () => {
+    const drop = traceEvent({ id: 2, kind: 'command', command: { type: 'drop', message: 40 }, message: request, removed: [40] });
+    expect(fate([timer, drop], request)).toBe('removed');
+    const delay = traceEvent({ ...drop, command: { type: 'delay', message: 40, byMs: 50 }, sent: [{ ...request, deliverAt: 99_999 }] });
+    expect(fate([timer, delay], request)).toBe('inFlight');
+    expect(findEnvelope({ ...frame, inFlight: [], eventCount: 9 }, [timer, delay], 40)?.deliverAt).toBe(99_999);
+  });
+
+  it('is found in the future too, and nowhere when its events are out of the window', () => {
+    expect(findEnvelope({ ...frame, inFlight: [], eventCount: 0 }, [timer], 40)?.id).toBe(40);
+    expect(findEnvelope({ ...frame, inFlight: [] }, [], 40)).toBeNull();
+  });
 });

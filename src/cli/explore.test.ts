@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { testedBounds } from '../../model/exploration.ts';
-import { parseArgs } from '../explore.ts';
+import { testedBounds } from '../model/exploration.ts';
+import { parseArgs } from './explore.ts';
 
 describe('the words after npm run explore', () => {
   it('explores what the tests explore by default', () => {

@@ -1,7 +1,13 @@
 import { expect, it } from 'vitest';
 import { frameOf } from '../../../session/facts/testFrame.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
-import { recentRequests } from './Clients.tsx';
+import { clipped, recentRequests } from './Clients.tsx';
+
+it('clips by letters, not in the middle of one', () => {
+  expect(clipped('set a key=of some length', 13)).toBe('set a key=of…');
+  expect(clipped('💚💚💚', 3)).toBe('💚💚💚');
+  expect(clipped('💚💚💚💚', 3)).toBe('💚💚…');
+});
 
 const request = (id: number, is: Partial<Extract<RequestRecord, { op: 'propose' }>> = {}): RequestRecord => ({
   id,

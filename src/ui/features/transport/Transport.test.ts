@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { BranchInfo } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { transport } from '../../../words/en/transportWords.ts';
-import { branchEntries } from './Transport.tsx';
+import { branchEntries, presets, SLIDER_MAX, SLIDER_MIN, sliderOf, speedAt } from './Transport.tsx';
 
 const branch = (id: number, begunBy: BranchInfo['begunBy'], partedAt: number, endTime: number): BranchInfo => ({
   id,
@@ -43,4 +43,17 @@ test('going to a branch can be undone, back to where the cursor stood', () => {
   entries[0]?.run();
   undo?.();
   expect(calls).toEqual(['branch 0', 'branch 1', 'event 77 at 80.5']);
+});
+
+test('the slider goes from the slowest to the fastest and has a last notch of its own', () => {
+  expect(speedAt(SLIDER_MIN)).toBe(1 / 1000);
+  expect(speedAt(SLIDER_MAX)).toBe(Infinity);
+  expect(speedAt(sliderOf(100))).toBe(100);
+  expect(sliderOf(Infinity)).toBe(SLIDER_MAX);
+  // Every preset is a place of the slider, so choosing one doesn't move when touched.
+  for (const speed of presets) expect(speedAt(sliderOf(speed))).toBeCloseTo(speed, 9);
+});
+
+test('each step of the slider is faster than the one before', () => {
+  for (let at = SLIDER_MIN + 1; at <= SLIDER_MAX; at += 1) expect(speedAt(at)).toBeGreaterThanOrEqual(speedAt(at - 1));
 });

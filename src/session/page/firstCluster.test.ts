@@ -1,11 +1,12 @@
 /** An engine that is silent or dead: what the page says, and what it can still do. Beats of the page's timer are handed in. */
+
 import { beforeEach, describe, expect, it } from 'vitest';
-import { trio } from '../../engine/testPage.ts';
-import { newestLeader } from '../../facts/clusterFacts.ts';
-import type { Page } from '../../contract/page.ts';
-import { createPageWith } from '../playgroundPage.ts';
-import { Bench, settled, type TestLine } from '../testBench.ts';
-import { SILENT_BEATS } from './engineClient.ts';
+import type { Page } from '../contract/page.ts';
+import { trio } from '../engine/testPage.ts';
+import { newestLeader } from '../facts/clusterFacts.ts';
+import { SILENT_BEATS } from './channel/engineClient.ts';
+import { createPageWith } from './playgroundPage.ts';
+import { Bench, settled, type TestLine } from './testBench.ts';
 
 let bench: Bench;
 let page: Page;

@@ -1,6 +1,8 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, test } from 'vitest';
+import { optionBook } from '../../session/facts/optionBook.ts';
+import { defaultOptions } from '../../trace/run.ts';
 import { plain } from '../text.ts';
-import { members } from './runWords.ts';
+import { members, options } from './runWords.ts';
 
 describe('a change of members, in words', () => {
   const said = (fact: Parameters<typeof members.plan>[0]) => plain(members.plan(fact));
@@ -33,4 +35,24 @@ describe('a change of members, in words', () => {
     );
     expect(plain(members.now({ config: { ...config, voters: [] }, index: 0, committed: true }))).toBe('No configuration yet.');
   });
+});
+
+test('each option is told in a sentence or two', () => {
+  for (const { key } of optionBook) expect(options.book[key].sentence).toMatch(/^[A-Z][^.]*\.( [A-Z][^.]*\.)?$/);
+});
+
+test('values are told as a reader says them', () => {
+  const changed = { ...defaultOptions, membership: 'single', maxInflightAppends: 4 } as const;
+  const told = Object.fromEntries(optionBook.map((entry) => [entry.key, options.value(entry, changed)]));
+  expect(told).toMatchObject({
+    preVote: 'off',
+    fastBacktracking: 'on',
+    snapshotThreshold: 'never',
+    membership: 'one by one',
+    maxInflightAppends: '4',
+    clockDriftBound: '10 %',
+  });
+  const threshold = optionBook.find(({ key }) => key === 'snapshotThreshold');
+  const every = (entries: number) => threshold && options.value(threshold, { ...defaultOptions, snapshotThreshold: entries });
+  expect([every(8), every(1)]).toEqual(['8 entries', '1 entry']);
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { actorPlaces, actorTrack, actorWay } from './labels/clientPlaces.ts';
-import { overlap } from './plane.ts';
-import { occupied, stageGeometry } from './ring.ts';
+import { overlap } from '../plane.ts';
+import { occupied, stageGeometry } from '../ring.ts';
+import { actorPlaces, actorTrack, actorWay } from './clientPlaces.ts';
 
 const ids = (count: number) => Array.from({ length: count }, (_, i) => `S${i + 1}`);
 const stages = [

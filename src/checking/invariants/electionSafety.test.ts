@@ -1,0 +1,373 @@
+import { describe, expect, it } from 'vitest';
+import type { RequestVote, RequestVoteReply } from '../../raft/messages.ts';
+import type { RaftNode } from '../../raft/state.ts';
+import { preVote, preVoteReply, timeoutNow } from '../../raft/testNode.ts';
+import type { NodeId } from '../../raft/types.ts';
+import { arrival, campaign, committed, elected, follow, lead, properties, sync, TestWatch } from '../testWatch.ts';
+
+describe('Election Safety', () => {
+  it('holds when another node leads a later term', () => {
+    const watch = elected();
+    watch.event('S3', (node, disk) => {
+      follow(node, 2, null);
+      campaign(node);
+      node.log.entries = watch.node('S1').log.entries.slice();
+      sync(node, disk);
+    });
+    watch.votes('S3', 'S2');
+    watch.event('S3', (node) => lead(node, 'S1', 'S2'));
+    expect(watch.thorough.violations).toEqual([]);
+    expect(watch.quick.violations).toEqual([]);
+  });
+
+  it('is broken by a second leader of the same term', () => {
+    const watch = elected();
+    watch.event('S3', (node, disk) => {
+      campaign(node);
+      sync(node, disk);
+    });
+    const found = watch.event('S3', (node) => lead(node, 'S1', 'S2'));
+    expect(properties(found)).toEqual(['Election Safety']);
+    expect(found[0]?.detail).toEqual({ kind: 'secondLeader', node: 'S3', term: 2, first: 'S1' });
+    expect(found[0]?.nodes).toEqual(['S1', 'S3']);
+    expect(watch.thorough.violations).toEqual(watch.quick.violations);
+  });
+
+  it('is all that a second leader breaks that lacks what the first has committed in the same term', () => {
+    const watch = committed();
+    watch.event('S3', (node) => {
+      campaign(node);
+      lead(node, 'S1', 'S2');
+    });
+    expect(properties(watch.quick.violations)).toEqual(['Election Safety']);
+    expect(properties(watch.thorough.violations)).toEqual(['Election Safety']);
+  });
+
+  it('counts a leader that moves on to a later term in one step', () => {
+    const watch = elected();
+    watch.event('S1', (node) => {
+      node.currentTerm = 3;
+    });
+    watch.event('S3', (node) => follow(node, 2, null));
+    const found = watch.event('S3', (node) => {
+      campaign(node);
+      lead(node, 'S1', 'S2');
+    });
+    expect(properties(found)).toEqual(['Election Safety']);
+  });
+
+  it('is broken by a second leader long after the first is gone', () => {
+    const watch = elected();
+    watch.crash('S1');
+    watch.event('S3', (node, disk) => {
+      campaign(node);
+      sync(node, disk);
+    });
+    expect(properties(watch.event('S3', (node) => lead(node, 'S1', 'S2')))).toEqual(['Election Safety']);
+  });
+});
+
+describe('a leader', () => {
+  it('has the votes of a quorum, as disks and messages show them', () => {
+    const watch = elected();
+    watch.event('S3', (node, disk) => {
+      node.currentTerm = 2;
+      campaign(node);
+      sync(node, disk);
+    });
+    const found = watch.event('S3', (node) => lead(node, 'S1', 'S2'));
+    expect(properties(found)).toEqual(['Election Safety']);
+    expect(found[0]?.detail).toEqual({
+      kind: 'electedWithoutQuorum',
+      node: 'S3',
+      term: 3,
+      voters: ['S3'],
+      config: { voters: ['S1', 'S2', 'S3'], votersOutgoing: [], learners: [] },
+    });
+  });
+
+  it('may count its own vote before it is durable: that is Persist Before Send’s to tell', () => {
+    const watch = elected();
+    watch.event('S3', (node) => {
+      node.currentTerm = 2;
+      campaign(node);
+    });
+    watch.event('S2', (node, disk) => {
+      follow(node, 3, 'S3');
+      sync(node, disk);
+    });
+    expect(watch.event('S3', (node) => lead(node, 'S1', 'S2'))).toEqual([]);
+  });
+
+  it('has votes that were given and are over by now', () => {
+    const watch = elected();
+    watch.event('S3', (node, disk) => {
+      node.currentTerm = 2;
+      campaign(node);
+      sync(node, disk);
+    });
+    watch.votes('S3', 'S2');
+    watch.event('S2', (node, disk) => {
+      follow(node, 7, null);
+      sync(node, disk);
+    });
+    watch.event('S3', (node) => lead(node, 'S1', 'S2'));
+    expect(watch.quick.violations).toEqual([]);
+  });
+
+  it('of a joint configuration has both quorums, and does not count itself where it is in neither', () => {
+    const joint = (voters: NodeId[], outgoing: NodeId[], ...granted: NodeId[]): string[] => {
+      const config = { voters, votersOutgoing: outgoing, learners: [] };
+      const start = { term: 1, log: [{ index: 1, term: 1, command: { config } }] };
+      const watch = new TestWatch([start, start, start, start, start]);
+      watch.event('S1', campaign);
+      watch.votes('S1', ...granted);
+      return properties(watch.event('S1', (node) => lead(node)));
+    };
+    expect(joint(['S1', 'S4', 'S5'], ['S1', 'S2', 'S3'], 'S2', 'S4')).toEqual([]);
+    expect(joint(['S1', 'S4', 'S5'], ['S1', 'S2', 'S3'], 'S2', 'S3')).toEqual(['Election Safety']);
+    expect(joint(['S2', 'S3'], [], 'S2', 'S3')).toEqual([]);
+    expect(joint(['S2', 'S3'], [], 'S2')).toEqual(['Election Safety']);
+  });
+});
+
+describe('Votes For Oneself', () => {
+  it('is broken by a leader whose vote is somebody else’s', () => {
+    const watch = elected();
+    watch.event('S3', (node) => {
+      follow(node, 3, null);
+      node.role = 'candidate';
+    });
+    watch.votes('S3', 'S1', 'S2');
+    watch.event('S3', (node) => {
+      node.votedFor = 'S2';
+    });
+    const found = watch.event('S3', (node) => lead(node, 'S1', 'S2'));
+    expect(properties(found)).toEqual(['Votes For Oneself']);
+    expect(found[0]?.detail).toEqual({ kind: 'leadsWithoutOwnVote', node: 'S3', term: 3, votedFor: 'S2' });
+  });
+
+  it('is broken by a leader that clears its vote while it leads', () => {
+    const watch = elected();
+    const found = watch.event('S1', (node) => {
+      node.votedFor = null;
+    });
+    expect(properties(found)).toEqual(['One Vote', 'Votes For Oneself']);
+  });
+});
+
+const asks = (node: RaftNode): void => {
+  node.role = 'preCandidate';
+};
+
+const asked = (round: number) => ({ kind: 'timer', sent: [preVote({ from: 'S1', to: 'S2', round })] }) as const;
+
+/** S1 of five asks for pre-votes. */
+function asking(): TestWatch {
+  const watch = new TestWatch([{}, {}, {}, {}, {}], { preVote: true });
+  watch.event('S1', asks, asked(1));
+  return watch;
+}
+
+const nothing = (): void => undefined;
+
+describe('pre-votes', () => {
+  it('may change role and nothing else, until a majority makes a candidate', () => {
+    const watch = asking();
+    watch.event('S1', nothing, arrival(preVoteReply()));
+    watch.event('S1', campaign, arrival(preVoteReply({ from: 'S3' })));
+    expect(watch.quick.violations).toEqual([]);
+    expect(watch.thorough.violations).toEqual([]);
+  });
+
+  it('count once each, only if granted, and only for the term that was asked about', () => {
+    for (const second of [
+      preVoteReply(),
+      preVoteReply({ from: 'S3', voteGranted: false }),
+      preVoteReply({ from: 'S3', forTerm: 2 }),
+      preVoteReply({ from: 'S3', round: 0 }),
+    ]) {
+      const watch = asking();
+      watch.event('S1', nothing, arrival(preVoteReply()));
+      const found = watch.event('S1', campaign, arrival(second));
+      expect(properties(found)).toEqual(['Votes For Oneself']);
+      expect(found[0]?.detail).toEqual({ kind: 'campaignsUnasked', node: 'S1', term: 1, voters: ['S1', 'S2'] });
+    }
+  });
+
+  it('are forgotten when the node has asked no more in between', () => {
+    const watch = asking();
+    watch.event('S1', nothing, arrival(preVoteReply()));
+    watch.event('S1', (node) => {
+      node.role = 'follower';
+    });
+    watch.event('S1', asks, asked(2));
+    const last = arrival(preVoteReply({ from: 'S3', round: 2 }));
+    expect(properties(watch.event('S1', campaign, last))).toEqual(['Votes For Oneself']);
+  });
+
+  it('are forgotten when the node asks anew', () => {
+    const watch = asking();
+    watch.event('S1', nothing, arrival(preVoteReply()));
+    watch.event('S1', nothing, asked(2));
+    const last = arrival(preVoteReply({ from: 'S3', round: 2 }));
+    expect(properties(watch.event('S1', campaign, last))).toEqual(['Votes For Oneself']);
+  });
+
+  it('are asked of nobody when the leader hands over, or where PreVote is off', () => {
+    const watch = new TestWatch([{}, {}, {}], { preVote: true });
+    watch.event('S1', campaign, arrival(timeoutNow()));
+    expect(watch.quick.violations).toEqual([]);
+    const off = new TestWatch([{}, {}, {}]);
+    off.event('S1', campaign, { kind: 'timer' });
+    expect(off.quick.violations).toEqual([]);
+    const on = new TestWatch([{}, {}, {}], { preVote: true });
+    expect(properties(on.event('S1', campaign, { kind: 'timer' }))).toEqual(['Votes For Oneself']);
+  });
+
+  it('answered must leave term and vote alone', () => {
+    const watch = new TestWatch([{}, {}, {}], { preVote: true });
+    const found = watch.event('S1', (node) => follow(node, 1, 'S2'), arrival(preVote()));
+    expect(properties(found)).toEqual(['Votes For Oneself']);
+    expect(found[0]?.detail).toEqual({
+      kind: 'preVoteBinds',
+      node: 'S1',
+      did: 'answers',
+      before: { term: 0, votedFor: null },
+      after: { term: 1, votedFor: 'S2' },
+    });
+    const raised = new TestWatch([{}, {}, {}], { preVote: true });
+    expect(properties(raised.event('S1', (node) => follow(node, 1, null), arrival(preVote())))).toEqual(['Votes For Oneself']);
+  });
+
+  it('may teach a later term, and no other', () => {
+    const watch = asking();
+    watch.event('S1', (node) => follow(node, 4, null), arrival(preVoteReply({ term: 4, voteGranted: false })));
+    expect(watch.quick.violations).toEqual([]);
+    const wrong = asking().event('S1', (node) => follow(node, 5, null), arrival(preVoteReply({ term: 4 })));
+    expect(properties(wrong)).toEqual(['Votes For Oneself']);
+  });
+});
+
+const reply = (from: string, to: string, term: number): RequestVoteReply => ({
+  type: 'RequestVoteReply',
+  from,
+  to,
+  term,
+  forTerm: term,
+  voteGranted: true,
+});
+
+describe('One Vote', () => {
+  it('holds when the vote goes to another candidate in a later term', () => {
+    const watch = new TestWatch([{}, {}, {}]);
+    for (const [term, candidate] of [
+      [1, 'S1'],
+      [2, 'S3'],
+      [3, 'S1'],
+    ] as const) {
+      watch.event('S2', (node, disk) => {
+        follow(node, term, candidate);
+        sync(node, disk);
+      });
+    }
+    expect(watch.thorough.violations).toEqual([]);
+  });
+
+  it('is broken by another vote in the same term, even if the first never reached the disk', () => {
+    const watch = new TestWatch([{}, {}, {}]);
+    watch.event('S2', (node) => follow(node, 1, 'S1'));
+    const found = watch.event('S2', (node) => follow(node, 1, 'S3'));
+    expect(properties(found)).toEqual(['One Vote']);
+    expect(found[0]?.detail).toEqual({ kind: 'secondVote', node: 'S2', term: 1, first: 'S1', second: 'S3', shown: 'memory' });
+  });
+
+  it('is broken by a vote after the first was cleared in the same term', () => {
+    const watch = new TestWatch([{}, {}, {}]);
+    watch.event('S2', (node) => follow(node, 1, 'S2'));
+    const [cleared] = watch.event('S2', (node) => follow(node, 1, null));
+    expect(cleared?.detail).toEqual({ kind: 'voteTakenBack', node: 'S2', term: 1, votedFor: 'S2' });
+    expect(properties(watch.event('S2', (node) => follow(node, 1, 'S3')))).toEqual(['One Vote']);
+  });
+
+  it('lets a vote that was only in memory be another after a crash', () => {
+    const watch = new TestWatch([{}, {}, {}]);
+    watch.event('S2', (node) => follow(node, 1, 'S1'));
+    watch.crash('S2');
+    watch.restart('S2');
+    watch.event('S2', (node, disk) => {
+      follow(node, 1, 'S3');
+      sync(node, disk);
+    });
+    expect(watch.quick.violations).toEqual([]);
+    expect(watch.thorough.violations).toEqual([]);
+  });
+
+  it('is broken when a durable vote is another after a crash', () => {
+    const watch = new TestWatch([{}, {}, {}]);
+    watch.event('S2', (node, disk) => {
+      follow(node, 1, 'S1');
+      sync(node, disk);
+    });
+    watch.crash('S2');
+    expect(properties(watch.restart('S2', (node) => follow(node, 1, null)))).toEqual(['One Vote']);
+    expect(properties(watch.event('S2', (node) => follow(node, 1, 'S3')))).toEqual(['One Vote']);
+  });
+
+  it('is told once, though memory and disk both come to show it', () => {
+    const watch = new TestWatch([{ term: 1, votedFor: 'S1' }, {}, {}]);
+    watch.event('S1', (node) => follow(node, 1, 'S3'));
+    watch.fsync('S1');
+    expect(watch.quick.violations).toHaveLength(1);
+  });
+
+  it('is broken when a vote that was sent is another after a crash', () => {
+    const watch = new TestWatch([{}, {}, {}]);
+    watch.event('S2', (node) => follow(node, 1, 'S1'), { sent: [reply('S2', 'S1', 1)] });
+    watch.crash('S2');
+    watch.restart('S2');
+    expect(properties(watch.event('S2', (node) => follow(node, 1, 'S3')))).toEqual(['One Vote']);
+  });
+
+  it('is kept in the next term by nobody, and void there', () => {
+    const watch = new TestWatch([{}, {}, {}]);
+    watch.event('S2', (node) => follow(node, 1, 'S1'));
+    watch.event('S2', (node) => follow(node, 2, null));
+    expect(watch.thorough.violations).toEqual([]);
+  });
+
+  it('is broken when a candidate that has asked for votes votes for another after a crash', () => {
+    const watch = new TestWatch([{}, {}, {}]);
+    const request: RequestVote = {
+      type: 'RequestVote',
+      from: 'S2',
+      to: 'S1',
+      term: 1,
+      lastLogIndex: 0,
+      lastLogTerm: 0,
+      transfer: false,
+    };
+    watch.event('S2', campaign, { sent: [request] });
+    watch.crash('S2');
+    watch.restart('S2');
+    expect(properties(watch.event('S2', (node) => follow(node, 1, 'S3')))).toEqual(['One Vote']);
+  });
+
+  it('is broken by a disk whose term and vote were written apart', () => {
+    const watch = new TestWatch([{ term: 1, votedFor: 'S1' }, {}, {}]);
+    const found = watch.event('S1', (_, disk) => {
+      disk.votedFor = 'S3';
+    });
+    expect(properties(found)).toEqual(['One Vote']);
+  });
+
+  it('counts a refusal as no vote', () => {
+    const watch = new TestWatch([{}, {}, {}]);
+    watch.event('S2', () => undefined, { sent: [{ ...reply('S2', 'S1', 1), voteGranted: false }] });
+    watch.event('S2', (node, disk) => {
+      follow(node, 1, 'S3');
+      sync(node, disk);
+    });
+    expect(watch.quick.violations).toEqual([]);
+  });
+});
