@@ -1,23 +1,72 @@
-/** The rules that a cluster's nodes go by: the paper's, or with bugs of the zoo in them. */
+/**
+ * What each bug of the zoo does to the rules: it replaces one of them. Every node's worker loads this at the start, so what
+ * people read about a bug stands apart, in zoo.ts.
+ */
 import { didYouMean } from '../base/nearest.ts';
 import { quote } from '../base/quote.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
-import { bugZoo, type Bug } from './zoo.ts';
+import type { DurableState } from '../raft/state.ts';
 
-/** The bug of that name, or of that number as text; null: there is none. */
-export function findBug(name: string): Bug | null {
-  return bugZoo.find((bug) => bug.name === name || String(bug.number) === name) ?? null;
-}
+const EMPTY_DISK: DurableState = {
+  currentTerm: 0,
+  votedFor: null,
+  log: { entries: [], snapshotIndex: 0, snapshotTerm: 0 },
+  snapshot: null,
+};
+
+/** Longer than any leader lasts without a majority. Infinity wouldn't survive the way from a worker, which is JSON. */
+const HOUR_MS = 3_600_000;
+
+/** By the names that scenario files and links use. A bug's number is its place here, so new ones come last. */
+export const wrongRules = {
+  'commits-old-term': { mayCommit: () => true },
+  'forgets-its-vote': { hardStateWrites: (state) => [{ ...state, votedFor: null }] },
+  'writes-term-and-vote-apart': {
+    hardStateWrites: (state, before) =>
+      state.currentTerm > before.currentTerm && state.votedFor !== null ? [{ ...before, votedFor: state.votedFor }, state] : [state],
+  },
+  'clears-its-vote': { voteAfterTermChange: () => null },
+  'votes-blindly': { logIsUpToDate: () => true },
+  'truncates-always': { truncationPoint: ({ prevLogIndex, snapshotIndex }) => Math.max(prevLogIndex, snapshotIndex) + 1 },
+  'keeps-conflicts': { truncationPoint: () => null },
+  'commits-own-last-index': { followerCommit: (leaderCommit, _proven, lastLogIndex) => Math.min(leaderCommit, lastLogIndex) },
+  'believes-every-ack': { matchAfterAck: (_matchIndex, acked) => acked },
+  'reads-before-no-op': { mayServeReads: () => true },
+  'restarts-timer-on-every-request': { resetsElectionTimer: () => true },
+  'keeps-timer-on-grant': { resetsElectionTimer: (occasion) => occasion === 'leaderHeard' },
+  'changes-members-too-early': { mayChangeMembers: () => true },
+  'drops-stale-pre-votes': { answersStalePreVote: () => false },
+  'keeps-tail-after-snapshot': { keepsTail: () => true },
+  'learners-refuse-votes': { mayGrantVotes: (isLearner) => !isLearner },
+  'returns-with-empty-disk': { recover: () => EMPTY_DISK },
+  'takes-compacted-for-conflict': {
+    truncationPoint: ({ firstConflict, prevLogIndex, snapshotIndex }) => (prevLogIndex < snapshotIndex ? snapshotIndex + 1 : firstConflict),
+  },
+  'no-deduplication': { isRepeated: () => false },
+  'counts-stale-votes': { countsVote: ({ isCandidate }) => isCandidate },
+  'half-is-enough': { quorumSize: (voters) => Math.max(1, Math.floor(voters / 2)) },
+  'lease-without-drift': { leaseMs: (leastTimeoutMs) => leastTimeoutMs },
+  'keeps-members-after-snapshot': { restoredConfig: (_inForce, own) => own },
+  'counts-old-answers': { countsAck: () => true },
+  'lease-never-ends': { leaseMs: () => HOUR_MS },
+  'promises-nothing': { ignoresVoteRequest: () => false },
+  'commits-log-at-restart': { commitAtStart: (_known, lastLogIndex) => lastLogIndex },
+  'keeps-old-keys': { restoredDict: (snapshots, own) => new Map([...own, ...snapshots]) },
+  'leaving-leader-counts-itself': { copiesThatCount: (voters, leader) => (voters.includes(leader) ? voters : [...voters, leader]) },
+  'candidates-drop-pre-votes': { answersPreVote: (isAsking) => !isAsking },
+  'keeps-timer-on-refusal': { resetsElectionTimer: (occasion, logsDiffer) => occasion !== 'voteRefused' && logsDiffer !== true },
+  'new-voters-count-at-once': { isCaughtUp: () => true },
+} satisfies Record<string, Partial<Rules>>;
 
 /** The names of all bugs. */
-export const bugNames: readonly string[] = bugZoo.map(({ name }) => name);
+export const bugNames: readonly string[] = Object.keys(wrongRules);
 
-/** The rules of the paper with the named bugs switched on. @throws RangeError for a name that isn't in the zoo */
+/** The rules of the paper with these bugs switched on, each by name or number. @throws RangeError for one that isn't in the zoo */
 export function rulesWith(bugs: readonly string[]): Rules {
   if (bugs.length === 0) return paperRules;
   return bugs.reduce<Rules>((rules, name) => {
-    const bug = findBug(name);
-    if (bug === null) throw new RangeError(`There is no bug named ${quote(name)} in the zoo${didYouMean(name, bugNames)}.`);
-    return { ...rules, ...bug.override };
+    const wrong = Object.entries(wrongRules).find(([known], i) => known === name || String(i + 1) === name)?.[1];
+    if (wrong === undefined) throw new RangeError(`There is no bug named ${quote(name)} in the zoo${didYouMean(name, bugNames)}.`);
+    return { ...rules, ...wrong };
   }, paperRules);
 }

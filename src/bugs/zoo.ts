@@ -5,7 +5,7 @@
  * holds that it breaks what it is said to, and that the paper's rule doesn't.
  */
 import type { Rules } from '../raft/rules.ts';
-import type { DurableState } from '../raft/state.ts';
+import { wrongRules } from './registry.ts';
 
 /** Names that scenario files and links use. */
 export type BugName = string;
@@ -16,7 +16,7 @@ export interface Bug {
   readonly name: BugName;
   /** What an implementation with it does, as a clause after "a node that …". */
   readonly does: string;
-  /** The invariant that sees it; `Liveness`: nobody leads though a majority could. */
+  /** The invariant that sees it; `Liveness`: the cluster stalls though a majority could go on. */
   readonly breaks: string;
   /** Implementations that had it, with the issue. */
   readonly seenIn: string;
@@ -24,203 +24,138 @@ export interface Bug {
   readonly override: Partial<Rules>;
 }
 
-function bug<R extends keyof Rules>(
-  number: number,
-  name: BugName,
-  does: string,
-  breaks: string,
-  seenIn: string,
-  rule: R,
-  wrong: Rules[R],
-): Bug {
-  return { number, name, does, breaks, seenIn, rule, override: { [rule]: wrong } };
-}
-
-const EMPTY_DISK: DurableState = {
-  currentTerm: 0,
-  votedFor: null,
-  log: { entries: [], snapshotIndex: 0, snapshotTerm: 0 },
-  snapshot: null,
+const told: Record<keyof typeof wrongRules, Pick<Bug, 'does' | 'breaks' | 'seenIn'>> = {
+  'commits-old-term': {
+    does: 'commits an entry from an earlier term by counting its copies',
+    breaks: 'Commit Rule',
+    seenIn: 'LogCabin #44, canonical/raft #220, PySyncObj #169',
+  },
+  'forgets-its-vote': { does: 'doesn’t write its vote to disk', breaks: 'One Vote', seenIn: 'seaweedfs/raft #9, raftos' },
+  'writes-term-and-vote-apart': {
+    does: 'writes a new vote before the new term, and may crash between the two',
+    breaks: 'One Vote',
+    seenIn: 'hashicorp/raft #661 (term first)',
+  },
+  'clears-its-vote': {
+    does: 'forgets its vote when it steps down within its term',
+    breaks: 'One Vote',
+    seenIn: 'CCF #5891, Camunda #5368 (on hearing any leader), raftos',
+  },
+  'votes-blindly': {
+    does: 'votes without comparing the logs',
+    breaks: 'Leader Completeness',
+    seenIn: 'the paper’s own counterexample, P5.4.1',
+  },
+  'truncates-always': {
+    does: 'cuts its log after prevLogIndex on every AppendEntries',
+    breaks: 'Truncation Safety',
+    seenIn: 'CCF #5991, the MIT lab’s guide',
+  },
+  'keeps-conflicts': {
+    does: 'overwrites a conflicting entry in place and keeps what follows it',
+    breaks: 'Log Matching',
+    seenIn: 'student implementations',
+  },
+  'commits-own-last-index': {
+    does: 'commits min(leaderCommit, its own last index)',
+    breaks: 'State Machine Safety',
+    seenIn: 'copycat #265, ScyllaDB #9965, raftos',
+  },
+  'believes-every-ack': {
+    does: 'takes matchIndex from any acknowledgement, however late',
+    breaks: 'Monotone State',
+    seenIn: 'raftos #25, etcd PR 1761',
+  },
+  'reads-before-no-op': {
+    does: 'serves ReadIndex before its no-op has committed',
+    breaks: 'Linearizability',
+    seenIn: 'etcd #7331, TiKV PR 9239',
+  },
+  'restarts-timer-on-every-request': {
+    does: 'restarts its election timer on every vote request',
+    breaks: 'Liveness',
+    seenIn: 'nats-server PR 5315',
+  },
+  'keeps-timer-on-grant': {
+    does: 'doesn’t restart its election timer when it grants a vote',
+    breaks: 'Liveness',
+    seenIn: 'jgroups-raft #45, raftos',
+  },
+  'changes-members-too-early': {
+    does: 'changes the members before it has committed an entry from its own term',
+    breaks: 'Leader Completeness',
+    seenIn: 'raft-dev, 2015',
+  },
+  'drops-stale-pre-votes': { does: 'drops a pre-vote from an earlier term without answering', breaks: 'Liveness', seenIn: 'etcd #8243' },
+  'keeps-tail-after-snapshot': {
+    does: 'keeps a conflicting tail when it installs a snapshot',
+    breaks: 'Log Matching',
+    seenIn: 'hashicorp/raft PR 704',
+  },
+  'learners-refuse-votes': { does: 'refuses to vote while it thinks it’s a learner', breaks: 'Liveness', seenIn: 'etcd PR 10998' },
+  'returns-with-empty-disk': {
+    does: 'comes back under its old name with an empty disk',
+    breaks: 'Election Safety',
+    seenIn: 'RethinkDB #5289 (Jepsen)',
+  },
+  'takes-compacted-for-conflict': {
+    does: 'treats a prevLogIndex inside its snapshot as a conflict, and deletes its log',
+    breaks: 'Truncation Safety',
+    seenIn: 'openraft #511',
+  },
+  'no-deduplication': { does: 'applies a retried command again', breaks: 'Linearizability', seenIn: 'T6.3' },
+  'counts-stale-votes': { does: 'counts votes that were given to it in earlier terms', breaks: 'Election Safety', seenIn: 'raftos' },
+  'half-is-enough': { does: 'counts half of an even cluster as a majority', breaks: 'Election Safety', seenIn: 'raftos (2 of 4)' },
+  'lease-without-drift': { does: 'trusts its clock: its lease leaves no room for drift', breaks: 'Linearizability', seenIn: 'T6.4.1' },
+  'keeps-members-after-snapshot': {
+    does: 'keeps its own configuration when it installs a snapshot',
+    breaks: 'Configurations',
+    seenIn: 'openraft #1808',
+  },
+  'counts-old-answers': {
+    does: 'counts acknowledgements that were sent to it in earlier terms',
+    breaks: 'Match Index',
+    seenIn: 'openraft alpha.28, ScyllaDB PR 29264',
+  },
+  'lease-never-ends': {
+    does: 'answers reads on its own for as long as it thinks it leads',
+    breaks: 'Linearizability',
+    seenIn: 'sofa-jraft #25, nebula #5352',
+  },
+  'promises-nothing': {
+    does: 'votes for another node while its leader still reads by lease',
+    breaks: 'Linearizability',
+    seenIn: 'nebula #5352',
+  },
+  'commits-log-at-restart': {
+    does: 'treats its whole log as committed after a restart',
+    breaks: 'State Machine Safety',
+    seenIn: 'Aeron PR 1898',
+  },
+  'keeps-old-keys': { does: 'keeps keys that a snapshot no longer has', breaks: 'State Machine Safety', seenIn: 'CubeFS #1521' },
+  'leaving-leader-counts-itself': {
+    does: 'counts its own copy while it removes itself from the voters',
+    breaks: 'Commit Rule',
+    seenIn: 'nats-server PR 7600',
+  },
+  'candidates-drop-pre-votes': { does: 'drops pre-votes while it’s asking for votes itself', breaks: 'Liveness', seenIn: 'ra #439' },
+  'keeps-timer-on-refusal': {
+    does: 'doesn’t restart its election timer when it refuses its leader’s entries',
+    breaks: 'Liveness',
+    seenIn: 'Redpanda PR 30817',
+  },
+  'new-voters-count-at-once': { does: 'makes a new node a voter before it has caught up', breaks: 'Liveness', seenIn: 'tikv/pd #11236' },
 };
 
-export const bugZoo: readonly Bug[] = [
-  bug(
-    1,
-    'commits-old-term',
-    'commits an entry from an earlier term by counting its copies',
-    'Commit Rule',
-    'LogCabin #44, canonical/raft #220, PySyncObj #169',
-    'mayCommit',
-    () => true,
-  ),
-  bug(2, 'forgets-its-vote', 'doesn’t write its vote to disk', 'One Vote', 'seaweedfs/raft #9, raftos', 'hardStateWrites', (state) => [
-    { ...state, votedFor: null },
-  ]),
-  bug(
-    3,
-    'writes-term-and-vote-apart',
-    'writes a new vote before the new term, and may crash between the two',
-    'One Vote',
-    'hashicorp/raft #661 (term first)',
-    'hardStateWrites',
-    (state, before) =>
-      state.currentTerm > before.currentTerm && state.votedFor !== null ? [{ ...before, votedFor: state.votedFor }, state] : [state],
-  ),
-  bug(
-    4,
-    'clears-its-vote',
-    'forgets its vote when it steps down within its term',
-    'One Vote',
-    'CCF #5891, Camunda #5368 (on hearing any leader), raftos',
-    'voteAfterTermChange',
-    () => null,
-  ),
-  bug(
-    5,
-    'votes-blindly',
-    'votes without comparing the logs',
-    'Leader Completeness',
-    'the paper’s own counterexample, P5.4.1',
-    'logIsUpToDate',
-    () => true,
-  ),
-  bug(
-    6,
-    'truncates-always',
-    'cuts its log after prevLogIndex on every AppendEntries',
-    'Truncation Safety',
-    'CCF #5991, the MIT lab’s guide',
-    'truncationPoint',
-    ({ prevLogIndex, snapshotIndex }) => Math.max(prevLogIndex, snapshotIndex) + 1,
-  ),
-  bug(
-    7,
-    'keeps-conflicts',
-    'overwrites a conflicting entry in place and keeps what follows it',
-    'Log Matching',
-    'student implementations',
-    'truncationPoint',
-    () => null,
-  ),
-  bug(
-    8,
-    'commits-own-last-index',
-    'commits min(leaderCommit, its own last index)',
-    'State Machine Safety',
-    'copycat #265, ScyllaDB #9965, raftos',
-    'followerCommit',
-    (leaderCommit, _proven, lastLogIndex) => Math.min(leaderCommit, lastLogIndex),
-  ),
-  bug(
-    9,
-    'believes-every-ack',
-    'takes matchIndex from any acknowledgement, however late',
-    'Monotone State',
-    'raftos #25, etcd PR 1761',
-    'matchAfterAck',
-    (_matchIndex, acked) => acked,
-  ),
-  bug(
-    10,
-    'reads-before-no-op',
-    'serves ReadIndex before its no-op has committed',
-    'Linearizability',
-    'etcd #7331, TiKV PR 9239',
-    'mayServeReads',
-    () => true,
-  ),
-  bug(
-    11,
-    'restarts-timer-on-every-request',
-    'restarts its election timer on every vote request',
-    'Liveness',
-    'nats-server PR 5315',
-    'resetsElectionTimer',
-    () => true,
-  ),
-  bug(
-    12,
-    'keeps-timer-on-grant',
-    'doesn’t restart its election timer when it grants a vote',
-    'Liveness',
-    'jgroups-raft #45, raftos',
-    'resetsElectionTimer',
-    (occasion) => occasion === 'leaderHeard',
-  ),
-  bug(
-    13,
-    'changes-members-too-early',
-    'changes the members before it has committed an entry from its own term',
-    'Leader Completeness',
-    'raft-dev, 2015',
-    'mayChangeMembers',
-    () => true,
-  ),
-  bug(
-    14,
-    'drops-stale-pre-votes',
-    'drops a pre-vote from an earlier term without answering',
-    'Liveness',
-    'etcd #8243',
-    'answersStalePreVote',
-    () => false,
-  ),
-  bug(
-    15,
-    'keeps-tail-after-snapshot',
-    'keeps a conflicting tail when it installs a snapshot',
-    'Log Matching',
-    'hashicorp/raft PR 704',
-    'keepsTail',
-    () => true,
-  ),
-  bug(
-    16,
-    'learners-refuse-votes',
-    'refuses to vote while it thinks it’s a learner',
-    'Liveness',
-    'etcd PR 10998',
-    'mayGrantVotes',
-    (isLearner) => !isLearner,
-  ),
-  bug(
-    17,
-    'returns-with-empty-disk',
-    'comes back under its old name with an empty disk',
-    'Election Safety',
-    'RethinkDB #5289 (Jepsen)',
-    'recover',
-    () => EMPTY_DISK,
-  ),
-  bug(
-    18,
-    'takes-compacted-for-conflict',
-    'treats a prevLogIndex inside its snapshot as a conflict, and deletes its log',
-    'Truncation Safety',
-    'openraft #511',
-    'truncationPoint',
-    ({ firstConflict, prevLogIndex, snapshotIndex }) => (prevLogIndex < snapshotIndex ? snapshotIndex + 1 : firstConflict),
-  ),
-  bug(19, 'no-deduplication', 'applies a retried command again', 'Linearizability', 'T6.3', 'isRepeated', () => false),
-  bug(
-    20,
-    'counts-stale-votes',
-    'counts votes that were given to it in earlier terms',
-    'Election Safety',
-    'raftos',
-    'countsVote',
-    ({ isCandidate }) => isCandidate,
-  ),
-  bug(21, 'half-is-enough', 'counts half of an even cluster as a majority', 'Election Safety', 'raftos (2 of 4)', 'quorumSize', (voters) =>
-    Math.max(1, Math.floor(voters / 2)),
-  ),
-  bug(
-    22,
-    'lease-without-drift',
-    'trusts its clock: its lease leaves no room for drift',
-    'Linearizability',
-    'T6.4.1',
-    'leaseMs',
-    (leastTimeoutMs) => leastTimeoutMs,
-  ),
-];
+export const bugZoo: readonly Bug[] = Object.entries(wrongRules).map(([name, override], i) => ({
+  number: i + 1,
+  name,
+  ...told[name as keyof typeof wrongRules],
+  rule: Object.keys(override)[0] as keyof Rules,
+  override,
+}));
+
+/** The bug of that name, or of that number as text; null: there is none. */
+export function findBug(name: string): Bug | null {
+  return bugZoo.find((bug) => bug.name === name || String(bug.number) === name) ?? null;
+}

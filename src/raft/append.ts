@@ -16,11 +16,11 @@ export function onAppendEntries(step: Step, message: AppendEntries): void {
     refuse(step, message, 'isStale', null);
     return;
   }
-  followLeader(step, message.from, message.term);
   const { prevLogIndex } = message;
   // What is compacted away was committed, so it agrees with every leader's log (P7).
   const compacted = prevLogIndex < node.log.snapshotIndex;
   const haveTerm = termAt(node.log, prevLogIndex);
+  followLeader(step, message.from, message.term, !compacted && haveTerm !== message.prevLogTerm);
   if (!compacted && !rules.matchesPrevious(haveTerm, message.prevLogTerm)) {
     refuse(step, message, 'matchesPrevious', haveTerm);
     return;

@@ -3,7 +3,7 @@
 import { missing } from '../base/assert.ts';
 import { entryAt, termAt } from './log.ts';
 import { note } from './notes.ts';
-import { quorumIndex } from './quorum.ts';
+import { reachedBy } from './quorum.ts';
 import { applyEntry } from './replicatedState.ts';
 import type { RaftNode } from './state.ts';
 import { addNote, answer, type Step } from './step.ts';
@@ -35,7 +35,11 @@ export function applyCommitted(step: Step): void {
 /** The leader commits what a majority holds, if it is of its own term; what lies before commits with it. P5.4.2 */
 export function commitByCounting(step: Step): void {
   const { node, rules } = step;
-  const index = quorumIndex(rules, node.config, copiedTo, node);
+  const { voters, votersOutgoing } = node.config;
+  const index =
+    votersOutgoing.length === 0
+      ? heldByMajority(step, voters)
+      : Math.min(heldByMajority(step, voters), heldByMajority(step, votersOutgoing));
   if (index <= node.commitIndex) return;
   const entryTerm = termAt(node.log, index) ?? missing(`term of entry ${index}`);
   if (!rules.mayCommit(entryTerm, node.currentTerm)) {
@@ -43,8 +47,8 @@ export function commitByCounting(step: Step): void {
     return;
   }
   let copies = 0;
-  for (const id of node.config.voters) if (copiedTo(id, node) >= index) copies += 1;
-  const needed = rules.quorumSize(node.config.voters.length);
+  for (const id of rules.copiesThatCount(voters, node.id)) if (copiedTo(id, node) >= index) copies += 1;
+  const needed = rules.quorumSize(voters.length);
   const from = node.commitIndex;
   node.commitIndex = index;
   addNote(
@@ -59,6 +63,10 @@ export function commitByCounting(step: Step): void {
     }),
   );
   applyCommitted(step);
+}
+
+function heldByMajority({ node, rules }: Step, voters: readonly NodeId[]): LogIndex {
+  return reachedBy(rules.quorumSize(voters.length), rules.copiesThatCount(voters, node.id), copiedTo, node);
 }
 
 /** The last entry that `id` is known to hold on its disk. */

@@ -1,10 +1,10 @@
 /** Going by another configuration: when its entry is appended, and when it is cut again. P6 */
-import { configAt, type ConfigInForce } from './configAt.ts';
+import { configAt } from './configAt.ts';
 import { entryAt, lastIndex } from './log.ts';
 import { note } from './notes.ts';
 import { refreshRole } from './roles.ts';
 import { addNote, type Step } from './step.ts';
-import type { LogIndex } from './types.ts';
+import type { ConfigInForce, LogIndex } from './types.ts';
 
 /** Goes by `config` from now on, which came with entry `index`. */
 export function adoptConfig(step: Step, { config, index }: ConfigInForce): void {

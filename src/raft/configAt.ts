@@ -4,13 +4,7 @@ import { otherMembers } from './quorum.ts';
 import type { Rules } from './rules.ts';
 import { decodeState } from './snapshotState.ts';
 import type { RaftNode } from './state.ts';
-import type { Configuration, LogIndex, LogView, NodeId, Snapshot } from './types.ts';
-
-/** A configuration and the entry it came with; 0: it was there from the start. */
-export interface ConfigInForce {
-  readonly config: Configuration;
-  readonly index: LogIndex;
-}
+import type { ConfigInForce, Configuration, LogIndex, LogView, NodeId, Snapshot } from './types.ts';
 
 /** What a log says about its configuration at `upTo`: its entries first, then the snapshot, then `boot`. O(entries) */
 export function configAt(log: LogView, snapshot: Snapshot | null, boot: Configuration, upTo: LogIndex): ConfigInForce {

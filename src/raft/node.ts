@@ -63,7 +63,7 @@ export function createNode(start: NodeStart, rules: Rules): RaftNode {
     log,
     role: 'follower',
     leaderId: null,
-    commitIndex: Math.max(start.commitIndex, log.snapshotIndex),
+    commitIndex: rules.commitAtStart(Math.max(start.commitIndex, log.snapshotIndex), lastIndex(log)),
     lastApplied: log.snapshotIndex,
     config: inForce.config,
     configIndex: inForce.index,

@@ -55,6 +55,10 @@ export function onPreVote(step: Step, message: PreVote): void {
     addNote(step, note('preVoteDropped', 'answersStalePreVote', values));
     return;
   }
+  if (!stale && !rules.answersPreVote(node.role === 'candidate' || node.role === 'preCandidate')) {
+    addNote(step, note('preVoteDropped', 'answersPreVote', values));
+    return;
+  }
   if (refusedBy === null) addNote(step, note('preVoteGranted', 'logIsUpToDate', values));
   else addNote(step, note('preVoteRefused', refusedBy, values));
   sendAfterPersist(step, {

@@ -24,13 +24,14 @@ export function quorumIndex<Known>(
   reached: (id: NodeId, known: Known) => number,
   known: Known,
 ): number {
-  const index = majorityIndex(rules, config.voters, reached, known);
+  const index = reachedBy(rules.quorumSize(config.voters.length), config.voters, reached, known);
   if (config.votersOutgoing.length === 0) return index;
-  return Math.min(index, majorityIndex(rules, config.votersOutgoing, reached, known));
+  return Math.min(index, reachedBy(rules.quorumSize(config.votersOutgoing.length), config.votersOutgoing, reached, known));
 }
 
-function majorityIndex<Known>(
-  rules: Rules,
+/** The highest index that `needed` of `voters` have reached. */
+export function reachedBy<Known>(
+  needed: number,
   voters: readonly NodeId[],
   reached: (id: NodeId, known: Known) => number,
   known: Known,
@@ -46,7 +47,7 @@ function majorityIndex<Known>(
     }
     matches[at] = match;
   }
-  return matches[rules.quorumSize(voters.length) - 1] ?? 0;
+  return matches[needed - 1] ?? 0;
 }
 
 /** Everybody the leader replicates to and candidates ask: all members but `self`, each once, voters first. */

@@ -40,8 +40,8 @@ export function startElectionTimer(step: Step): void {
 }
 
 /** Restarts the election timer if the rules say that `occasion` does. P5.2 */
-export function touchElectionTimer(step: Step, occasion: TimerOccasion): void {
-  if (step.rules.resetsElectionTimer(occasion)) startElectionTimer(step);
+export function touchElectionTimer(step: Step, occasion: TimerOccasion, logsDiffer = false): void {
+  if (step.rules.resetsElectionTimer(occasion, logsDiffer)) startElectionTimer(step);
 }
 
 /**
@@ -179,7 +179,7 @@ function loseRead(step: Step, request: RequestId): void {
 // Recognising the one leader of the term, and following it. P5.2
 
 /** `leader` leads this node's term: follows it and restarts the election timer. */
-export function followLeader(step: Step, leader: NodeId, term: Term): void {
+export function followLeader(step: Step, leader: NodeId, term: Term, logsDiffer = false): void {
   const { node } = step;
   const { role } = node;
   if (role === 'leader') broken(`${node.id} leads term ${node.currentTerm} and hears ${leader} lead it too`);
@@ -200,5 +200,5 @@ export function followLeader(step: Step, leader: NodeId, term: Term): void {
     addNote(step, note('leaderKnown', 'recognisesLeader', { leader, term }));
     if (node.transfer !== null) concludeTransfer(step, node.transfer, leader);
   }
-  touchElectionTimer(step, 'leaderHeard');
+  touchElectionTimer(step, 'leaderHeard', logsDiffer);
 }

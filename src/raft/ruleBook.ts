@@ -58,6 +58,10 @@ export const ruleBook = {
     section: 'P8',
     sentence: 'When a leader steps down, its unfinished commands may still be committed, or may be lost.',
   },
+  commitAtStart: {
+    section: 'P Fig. 2',
+    sentence: 'A node that restarts doesn’t know which entries of its log are committed. The leader tells it.',
+  },
   matchesPrevious: {
     section: 'P5.3',
     sentence: 'A follower takes entries only after an entry that both logs share.',
@@ -94,6 +98,10 @@ export const ruleBook = {
     section: 'P5.4.2',
     sentence: 'Only an entry from the leader’s own term is committed by counting copies.',
   },
+  copiesThatCount: {
+    section: 'P6, T4.2.2',
+    sentence: 'Only the copies of voters count. A leader that removes itself doesn’t count its own.',
+  },
   appliesInOrder: {
     section: 'P5.3',
     sentence: 'Committed entries are applied to the dictionary in log order.',
@@ -117,6 +125,10 @@ export const ruleBook = {
   answersStalePreVote: {
     section: 'P5.1, etcd #8243',
     sentence: 'A node answers a pre-vote from an earlier term, so that the sender learns the current term.',
+  },
+  answersPreVote: {
+    section: 'T9.6',
+    sentence: 'A node answers a pre-vote even while it’s asking for votes itself.',
   },
   checkQuorum: {
     section: 'T6.2',
@@ -149,6 +161,14 @@ export const ruleBook = {
   keepsTail: {
     section: 'P7, Fig. 13',
     sentence: 'Entries after the snapshot stay only if the log holds the snapshot’s last entry. Otherwise the whole log is deleted.',
+  },
+  restoredDict: {
+    section: 'P7, Fig. 13',
+    sentence: 'A snapshot replaces the whole dictionary. A key that the snapshot lacks is deleted.',
+  },
+  restoredConfig: {
+    section: 'P7, Fig. 13',
+    sentence: 'A node that installs a snapshot takes the configuration from it, too.',
   },
   configTakesEffect: {
     section: 'P6',

@@ -4,8 +4,8 @@
  * cited, tested and swapped: a famous bug is `{ ...paperRules, mayCommit: … }`.
  * Names and sections for the reader are in ruleBook.ts, under the same ids.
  */
-import type { DurableState } from './state.ts';
-import type { Configuration, LogIndex, NodeId, Term } from './types.ts';
+import type { DurableState, RaftNode } from './state.ts';
+import type { ConfigInForce, Configuration, LogIndex, NodeId, Term } from './types.ts';
 import { isUpToDate } from './upToDate.ts';
 
 /** What has just happened to a node that might restart its election timer. */
@@ -55,6 +55,8 @@ export interface HardState {
   readonly votedFor: NodeId | null;
 }
 
+type Dict = RaftNode['dict'];
+
 export interface Rules {
   /** P5.1: a higher term makes any node a follower. Not asked of a pre-vote nor of a yes to one: nobody is in that term yet (T9.6). */
   stepsDown(messageTerm: Term, currentTerm: Term): boolean;
@@ -72,12 +74,14 @@ export interface Rules {
   countsVote(facts: VoteReplyFacts): boolean;
   /** P5.2: ⌊n/2⌋ + 1. */
   quorumSize(voters: number): number;
-  /** P5.2: what restarts the election timer. */
-  resetsElectionTimer(occasion: TimerOccasion): boolean;
+  /** P5.2: what restarts the election timer. `logsDiffer`: the leader was heard, but its entries don't fit this log yet. */
+  resetsElectionTimer(occasion: TimerOccasion, logsDiffer?: boolean): boolean;
   /** P Fig. 2: term and vote go to disk together. One element per atomic write. */
   hardStateWrites(state: HardState, before: HardState): readonly HardState[];
   /** P Fig. 2: what a process that starts again takes from its disk. */
   recover(disk: DurableState): DurableState;
+  /** P Fig. 2: commitIndex is volatile, so a process starts with what is known to be committed, however long its log is. */
+  commitAtStart(known: LogIndex, lastLogIndex: LogIndex): LogIndex;
   /** P5.3: does the follower hold the entry before the new ones? `haveTerm` is null beyond its log. */
   matchesPrevious(haveTerm: Term | null, prevLogTerm: Term): boolean;
   /** P5.3: where to cut, given the first conflicting index (null: none). */
@@ -96,18 +100,26 @@ export interface Rules {
   followerCommit(leaderCommit: LogIndex, proven: LogIndex, lastLogIndex: LogIndex): LogIndex;
   /** P5.4.2: may the leader commit this entry by counting copies? */
   mayCommit(entryTerm: Term, currentTerm: Term): boolean;
+  /** P6, T4.2.2: whose copies make a majority of `voters`. A leader that isn't one of them doesn't count its own. */
+  copiesThatCount(voters: readonly NodeId[], leader: NodeId): readonly NodeId[];
   /** P6, T4.2.3: a node that heard a leader within the least election timeout takes no part in an election. */
   ignoresVoteRequest(facts: StickinessFacts): boolean;
   /** T4.1, its end: a node votes by its log, whether or not it knows that it is a voter. */
   mayGrantVotes(isLearner: boolean): boolean;
   /** P5.1, etcd #8243: a pre-vote of an earlier term is answered, so that the asker learns the term. */
   answersStalePreVote(proposedTerm: Term, currentTerm: Term): boolean;
+  /** T9.6: a node answers a pre-vote whether or not it is asking for votes itself. */
+  answersPreVote(isAsking: boolean): boolean;
   /** P7: no snapshot beyond what is applied, nor before the last. */
   mayCompact(upTo: LogIndex, lastApplied: LogIndex, snapshotIndex: LogIndex): boolean;
   /** P7: a snapshot that brings nothing new is not installed. */
   installsSnapshot(lastIncludedIndex: LogIndex, commitIndex: LogIndex): boolean;
   /** P7, Fig. 13: entries after the snapshot stay if the log has the snapshot's last entry. `haveTerm` is null if it holds none there. */
   keepsTail(haveTerm: Term | null, lastIncludedTerm: Term): boolean;
+  /** P7, Fig. 13: the dictionary after a snapshot is installed is the snapshot's, and nothing else. */
+  restoredDict(snapshots: Dict, own: Dict): Dict;
+  /** P7, Fig. 13: so is the configuration, unless the log has a later one. */
+  restoredConfig(inForce: ConfigInForce, own: ConfigInForce): ConfigInForce;
   /** Ongaro on raft-dev, 2015: the leader has to have committed an entry of its own term before. `commitTerm` is that of its last committed entry. */
   mayChangeMembers(commitTerm: Term, currentTerm: Term): boolean;
   /** P6, T4.1: one uncommitted configuration at a time. */
@@ -141,6 +153,7 @@ export const paperRules: Rules = {
   resetsElectionTimer: (occasion) => occasion !== 'voteRefused',
   hardStateWrites: (state) => [state],
   recover: (disk) => disk,
+  commitAtStart: (known) => known,
   matchesPrevious: (haveTerm, prevLogTerm) => haveTerm === prevLogTerm,
   truncationPoint: ({ firstConflict }) => firstConflict,
   ackedIndex: (proven) => proven,
@@ -154,12 +167,16 @@ export const paperRules: Rules = {
   sendsAgain: (silentMs, leastTimeoutMs) => silentMs >= leastTimeoutMs,
   followerCommit: (leaderCommit, proven) => Math.min(leaderCommit, proven),
   mayCommit: (entryTerm, currentTerm) => entryTerm === currentTerm,
+  copiesThatCount: (voters) => voters,
   ignoresVoteRequest: ({ heardMsAgo, leastTimeoutMs }) => heardMsAgo !== null && heardMsAgo < leastTimeoutMs,
   mayGrantVotes: () => true,
   answersStalePreVote: () => true,
+  answersPreVote: () => true,
   mayCompact: (upTo, lastApplied, snapshotIndex) => upTo > snapshotIndex && upTo <= lastApplied,
   installsSnapshot: (lastIncludedIndex, commitIndex) => lastIncludedIndex > commitIndex,
   keepsTail: (haveTerm, lastIncludedTerm) => haveTerm === lastIncludedTerm,
+  restoredDict: (snapshots) => snapshots,
+  restoredConfig: (inForce) => inForce,
   mayChangeMembers: (commitTerm, currentTerm) => commitTerm === currentTerm,
   oneChangeAtATime: (configIndex, commitIndex, isJoint) => configIndex <= commitIndex && !isJoint,
   changeRests: (isHandingOver) => isHandingOver,

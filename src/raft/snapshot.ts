@@ -124,13 +124,14 @@ function install(step: Step, snapshot: Snapshot): void {
     }),
   );
   const { dict, sessions } = decodeState(snapshot);
-  node.dict = dict;
+  node.dict = rules.restoredDict(dict, node.dict);
   node.sessions = sessions;
   node.snapshot = snapshot;
   step.snapshot = snapshot;
   node.commitIndex = lastIncludedIndex;
   node.lastApplied = lastIncludedIndex;
-  const inForce = configAt(node.log, snapshot, node.bootConfig, lastIndex(node.log));
+  const own = { config: node.config, index: node.configIndex };
+  const inForce = rules.restoredConfig(configAt(node.log, snapshot, node.bootConfig, lastIndex(node.log)), own);
   // An entry that is gone now may have brought another configuration at the same index.
   if (inForce.index !== node.configIndex || !isSameConfig(inForce.config, node.config)) adoptConfig(step, inForce);
 }

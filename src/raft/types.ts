@@ -146,3 +146,9 @@ export interface RaftOptions {
 
 /** `learner` is a node that listens without voting (T4.2.1), `preCandidate` one that asks whether it could win (T9.6). */
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader' | 'learner';
+
+/** A configuration and the entry it came with; 0: it was there from the start. */
+export interface ConfigInForce {
+  readonly config: Configuration;
+  readonly index: LogIndex;
+}

@@ -35,6 +35,7 @@ export const ruleRuns: Readonly<Partial<Record<RuleId, RuleRun>>> = {
   mayGrantVotes: { bug: 'learners-refuse-votes' },
   preVote: { scenario: 'rejoin-with-prevote' },
   answersStalePreVote: { bug: 'drops-stale-pre-votes' },
+  answersPreVote: { bug: 'candidates-drop-pre-votes' },
   checkQuorum: { scenario: 'check-quorum' },
   transfersLeadership: { scenario: 'transfer' },
   givesUpTransfer: { scenario: 'transfer-given-up' },

@@ -19,6 +19,16 @@ import restartsTimerOnEveryRequest from './zoo/11-restarts-timer-on-every-reques
 import returnsWithEmptyDisk from './zoo/17-returns-with-empty-disk.json' with { type: 'json' };
 import takesCompactedForConflict from './zoo/18-takes-compacted-for-conflict.json' with { type: 'json' };
 import truncatesAlways from './zoo/06-truncates-always.json' with { type: 'json' };
+import keepsMembersAfterSnapshot from './zoo/23-keeps-members-after-snapshot.json' with { type: 'json' };
+import countsOldAnswers from './zoo/24-counts-old-answers.json' with { type: 'json' };
+import leaseNeverEnds from './zoo/25-lease-never-ends.json' with { type: 'json' };
+import promisesNothing from './zoo/26-promises-nothing.json' with { type: 'json' };
+import commitsLogAtRestart from './zoo/27-commits-log-at-restart.json' with { type: 'json' };
+import keepsOldKeys from './zoo/28-keeps-old-keys.json' with { type: 'json' };
+import leavingLeaderCountsItself from './zoo/29-leaving-leader-counts-itself.json' with { type: 'json' };
+import candidatesDropPreVotes from './zoo/30-candidates-drop-pre-votes.json' with { type: 'json' };
+import keepsTimerOnRefusal from './zoo/31-keeps-timer-on-refusal.json' with { type: 'json' };
+import newVotersCountAtOnce from './zoo/32-new-voters-count-at-once.json' with { type: 'json' };
 import votesBlindly from './zoo/05-votes-blindly.json' with { type: 'json' };
 import writesTermAndVoteApart from './zoo/03-writes-term-and-vote-apart.json' with { type: 'json' };
 
@@ -32,7 +42,7 @@ export interface ZooScenario {
   readonly text: string;
 }
 
-/** All 22, in the zoo's order. */
+/** All of them, in the zoo's order. */
 export const zooScenarios: readonly ZooScenario[] = [
   entry('commits-old-term', commitsOldTerm),
   entry('forgets-its-vote', forgetsItsVote),
@@ -56,6 +66,16 @@ export const zooScenarios: readonly ZooScenario[] = [
   entry('counts-stale-votes', countsStaleVotes),
   entry('half-is-enough', halfIsEnough),
   entry('lease-without-drift', leaseWithoutDrift),
+  entry('keeps-members-after-snapshot', keepsMembersAfterSnapshot),
+  entry('counts-old-answers', countsOldAnswers),
+  entry('lease-never-ends', leaseNeverEnds),
+  entry('promises-nothing', promisesNothing),
+  entry('commits-log-at-restart', commitsLogAtRestart),
+  entry('keeps-old-keys', keepsOldKeys),
+  entry('leaving-leader-counts-itself', leavingLeaderCountsItself),
+  entry('candidates-drop-pre-votes', candidatesDropPreVotes),
+  entry('keeps-timer-on-refusal', keepsTimerOnRefusal),
+  entry('new-voters-count-at-once', newVotersCountAtOnce),
 ];
 
 function entry(id: string, document: { readonly name: string; readonly description: string }): ZooScenario {

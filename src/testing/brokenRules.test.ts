@@ -127,7 +127,12 @@ const scenarios: Record<keyof Rules, FeatureScenario> = {
       return node.role;
     }),
   resetsElectionTimer: (rules) =>
-    [requestVote(), requestVote({ lastLogTerm: 1, lastLogIndex: 5 }), appendEntries()].map((message) => {
+    [
+      requestVote(),
+      requestVote({ lastLogTerm: 1, lastLogIndex: 5 }),
+      appendEntries(),
+      appendEntries({ prevLogIndex: 4, prevLogTerm: 1 }),
+    ].map((message) => {
       const node = nodeOf({ log: [1], term: 1, rules });
       const before = node.electionDeadline;
       deliver(node, message, 100, rules);

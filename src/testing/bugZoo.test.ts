@@ -4,8 +4,9 @@
  * rule back the same schedule violates nothing.
  */
 import { describe, expect, it } from 'vitest';
-import { findBug, rulesWith } from '../bugs/registry.ts';
-import { bugZoo } from '../bugs/zoo.ts';
+import { rulesWith } from '../bugs/registry.ts';
+import { findBug, bugZoo } from '../bugs/zoo.ts';
+import { lastIndex } from '../raft/log.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { runScenario } from '../scenarios/runner.ts';
@@ -19,8 +20,8 @@ const LIVENESS_TIMEOUTS = 10;
 
 interface Played {
   readonly violated: readonly string[];
-  /** The longest time without a leader that a majority follows, while one is up, in election timeouts. */
-  readonly leaderless: number;
+  /** The longest time without a leader that a majority follows and that has committed its log, while a majority is up, in election timeouts. */
+  readonly stalled: number;
 }
 
 function play(text: string, bugs: readonly string[]): Played {
@@ -38,12 +39,12 @@ function play(text: string, bugs: readonly string[]): Played {
     },
   );
   const { state } = runScenario({ ...scenario, setup: { ...setup, cluster } }, world, wording);
-  return { violated: state.violations.map(({ property }) => property), leaderless: worst / longest };
+  return { violated: state.violations.map(({ property }) => property), stalled: worst / longest };
 }
 
 function isLed(observed: readonly ObservedNode[]): boolean {
   return observed.some(({ id, node }) => {
-    if (node?.role !== 'leader') return false;
+    if (node?.role !== 'leader' || node.commitIndex < lastIndex(node.log)) return false;
     const { currentTerm, config } = node;
     const follows = (o: ObservedNode): boolean => o.node?.leaderId === id && o.node.currentTerm === currentTerm;
     const votes = config.voters.filter((voter) => observed.some((o) => o.id === voter && follows(o)));
@@ -56,9 +57,9 @@ function couldBeLed(observed: readonly ObservedNode[], voters: number): boolean 
 }
 
 describe('the zoo', () => {
-  it('has the 22 bugs of the list, each with a name and a schedule', () => {
-    expect(bugZoo.map(({ number }) => number)).toEqual(Array.from({ length: 22 }, (_, i) => i + 1));
-    expect(new Set(bugZoo.map(({ name }) => name)).size).toBe(22);
+  it('has the 32 bugs of the list, each with a name and a schedule', () => {
+    expect(bugZoo.map(({ number }) => number)).toEqual(Array.from({ length: 32 }, (_, i) => i + 1));
+    expect(new Set(bugZoo.map(({ name }) => name)).size).toBe(32);
     expect(zooScenarios.map(({ id }) => id)).toEqual(bugZoo.map(({ name }) => name));
   });
 
@@ -79,14 +80,14 @@ describe('the zoo', () => {
 
 describe.each(bugZoo.map((bug, i) => [bug.name, bug, zooScenarios[i]?.text ?? ''] as const))('%s', (name, bug, text) => {
   it(`breaks ${bug.breaks}`, () => {
-    const { violated, leaderless } = play(text, [name]);
-    if (bug.breaks === 'Liveness') expect([violated, leaderless > LIVENESS_TIMEOUTS]).toEqual([[], true]);
+    const { violated, stalled } = play(text, [name]);
+    if (bug.breaks === 'Liveness') expect([violated, stalled > LIVENESS_TIMEOUTS]).toEqual([[], true]);
     else expect(violated).toContain(bug.breaks);
   });
 
   it('breaks nothing on the same schedule with the paper’s rule back', () => {
-    const { violated, leaderless } = play(text, []);
-    expect([violated, leaderless > LIVENESS_TIMEOUTS]).toEqual([[], false]);
+    const { violated, stalled } = play(text, []);
+    expect([violated, stalled > LIVENESS_TIMEOUTS]).toEqual([[], false]);
   });
 
   it('is switched on in its document', () => {

@@ -34,6 +34,11 @@ type FeatureRule =
   | 'mayCompact'
   | 'installsSnapshot'
   | 'keepsTail'
+  | 'restoredDict'
+  | 'restoredConfig'
+  | 'answersPreVote'
+  | 'commitAtStart'
+  | 'copiesThatCount'
   | 'mayChangeMembers'
   | 'oneChangeAtATime'
   | 'isCaughtUp'
@@ -122,6 +127,34 @@ export const featureScenarios: Record<FeatureRule, FeatureScenario> = {
       deliver(node, installSnapshot(snapshotOf(2, term), { term: 2 }), 0, rules);
       return termsOf(node);
     }),
+  restoredDict: (rules) => {
+    const node = nodeOf({ rules });
+    node.dict.set('deleted since', '1');
+    deliver(node, installSnapshot(snapshotOf(2, 1)), 0, rules);
+    return [...node.dict];
+  },
+  restoredConfig: (rules) => {
+    const node = nodeOf({ rules });
+    const config = { voters: ['S1', 'S2'], votersOutgoing: [], learners: ['S3'] };
+    deliver(node, installSnapshot(snapshotOf(2, 1, { config, configIndex: 2 })), 0, rules);
+    return node.config;
+  },
+  answersPreVote: (rules) =>
+    [false, true].map((asks) => {
+      const node = nodeOf({ options: { preVote: true }, rules });
+      if (asks) feed(node, { kind: 'campaign' }, 0, rules);
+      return seen(deliver(node, preVote(), 0, rules));
+    }),
+  commitAtStart: (rules) => nodeOf({ log: [1, 1, 1], commitIndex: 1, rules }).commitIndex,
+  copiesThatCount: (rules) => {
+    const node = leading(rules, { membership: 'single' });
+    ack(node, 'S2', 3, 1000, rules);
+    const before = node.commitIndex;
+    feed(node, { kind: 'change', request: 1, voters: ['S2', 'S3'], learners: [] }, 1000, rules);
+    persistAll(node, 1000, rules);
+    ack(node, 'S2', 4, 1010, rules);
+    return [before, node.commitIndex];
+  },
   mayChangeMembers: (rules) => [changing(rules, false), changing(rules, true)],
   oneChangeAtATime: (rules) => changing(rules, true),
   isCaughtUp: (rules) => {

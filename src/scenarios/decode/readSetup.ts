@@ -3,7 +3,8 @@
 import { didYouMean } from '../../base/nearest.ts';
 import { quoteList } from '../../base/quote.ts';
 import { allOf, type KeyOf } from '../../base/typeLevel.ts';
-import { bugNames, findBug } from '../../bugs/registry.ts';
+import { bugNames } from '../../bugs/registry.ts';
+import { findBug } from '../../bugs/zoo.ts';
 import { paperRules } from '../../raft/rules.ts';
 import type { Command, Configuration, DictCommand, Entry, NodeId, RaftOptions, ReadMode, SessionStamp, Term } from '../../raft/types.ts';
 import type { DiskSettings, LinkSettings, NetworkSettings } from '../../trace/command.ts';

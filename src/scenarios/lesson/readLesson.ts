@@ -1,7 +1,7 @@
 // From the document of a lesson, or of a bug to find, to a lesson, or to one sentence that says what is wrong with it.
 
-import { bugNames, findBug } from '../../bugs/registry.ts';
-import type { Bug } from '../../bugs/zoo.ts';
+import { bugNames } from '../../bugs/registry.ts';
+import { type Bug, findBug } from '../../bugs/zoo.ts';
 import { ruleBook } from '../../raft/ruleBook.ts';
 import { paperRules } from '../../raft/rules.ts';
 import { type Json, SCENARIO_VERSION } from '../../trace/scenario.ts';

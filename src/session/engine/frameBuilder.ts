@@ -1,7 +1,7 @@
 // Knows what the page has seen, and says what is new.
 
 import type { Mutable } from '../../base/typeLevel.ts';
-import { findBug } from '../../bugs/registry.ts';
+import { findBug } from '../../bugs/zoo.ts';
 import { invariants } from '../../checking/invariants.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';

@@ -1,13 +1,13 @@
 // A node as the screen shows it, made from what is observed.
 
 import { rulesWith } from '../../bugs/registry.ts';
-import { configAt, type ConfigInForce } from '../../raft/configAt.ts';
+import { configAt } from '../../raft/configAt.ts';
 import { leaseSince } from '../../raft/leadership.ts';
 import { lastIndex, termAt } from '../../raft/log.ts';
 import { decodeState } from '../../raft/snapshotState.ts';
 import type { Progress, RaftNode } from '../../raft/state.ts';
 import { beginStep } from '../../raft/step.ts';
-import type { Entry, LogIndex, Snapshot } from '../../raft/types.ts';
+import type { ConfigInForce, Entry, LogIndex, Snapshot } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedNode } from '../../trace/event.ts';
 import type { ChangeFrame, IncomingFrame, NodeFrame, SnapshotFrame, TransferFrame } from '../contract/frame.ts';

@@ -17,17 +17,28 @@ async function atEnd(name: string, bugs: readonly string[]): Promise<{ page: Tes
   return { page, told: (update.remarks ?? []).map(({ tone }) => tone) };
 }
 
-describe.each(bugZoo.filter(({ breaks }) => breaks === 'Liveness').map(({ name }) => [name]))('%s', (name) => {
-  it('ends with nobody leading although somebody could, and is not told beforehand', async () => {
-    const { page, told } = await atEnd(name, [name]);
-    const found = stuck(page.state.frame, page.state.setup.cluster.options);
-    expect(found?.could).not.toEqual([]);
-    expect(found?.timeouts).toBeGreaterThanOrEqual(8);
-    expect(told).toEqual([]);
-  });
+/** In the first, leaders come and go. In the second, no node could win any more. */
+const otherwiseStalled = ['keeps-timer-on-refusal', 'new-voters-count-at-once'];
 
-  it('is not stuck by the paper’s rules', async () => {
-    const { page } = await atEnd(name, []);
-    expect(stuck(page.state.frame, page.state.setup.cluster.options)).toBeNull();
-  });
+it.each(otherwiseStalled)('%s isn’t said to lack a leader that it could have', async (name) => {
+  const { page } = await atEnd(name, [name]);
+  expect(stuck(page.state.frame, page.state.setup.cluster.options)).toBeNull();
 });
+
+describe.each(bugZoo.filter(({ name, breaks }) => breaks === 'Liveness' && !otherwiseStalled.includes(name)).map(({ name }) => [name]))(
+  '%s',
+  (name) => {
+    it('ends with nobody leading although somebody could, and is not told beforehand', async () => {
+      const { page, told } = await atEnd(name, [name]);
+      const found = stuck(page.state.frame, page.state.setup.cluster.options);
+      expect(found?.could).not.toEqual([]);
+      expect(found?.timeouts).toBeGreaterThanOrEqual(8);
+      expect(told).toEqual([]);
+    });
+
+    it('is not stuck by the paper’s rules', async () => {
+      const { page } = await atEnd(name, []);
+      expect(stuck(page.state.frame, page.state.setup.cluster.options)).toBeNull();
+    });
+  },
+);

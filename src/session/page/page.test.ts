@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { findBug } from '../../bugs/registry.ts';
+import { findBug } from '../../bugs/zoo.ts';
 import { type ZooScenario, zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { trio } from '../engine/testPage.ts';
 import { canPlay, newestLeader } from '../facts/clusterFacts.ts';

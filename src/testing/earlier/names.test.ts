@@ -1,6 +1,6 @@
 /** Addresses, documents, tasks and what a browser remembers have names in them. Each name means in every later version what it did in the first. */
 import { expect, it } from 'vitest';
-import { findBug } from '../../bugs/registry.ts';
+import { findBug } from '../../bugs/zoo.ts';
 import { invariants } from '../../checking/invariants.ts';
 import { challenges, course, findTheBug, talks } from '../../scenarios/course.ts';
 import { comparisons } from '../../scenarios/comparisons.ts';

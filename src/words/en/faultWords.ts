@@ -103,7 +103,7 @@ export const zoo = {
   /** Some break no invariant. */
   breaksSentence: (property: string) =>
     property === 'Liveness'
-      ? 'Breaks liveness: no property is violated, but no node leads, although a majority could elect one.'
+      ? 'Breaks liveness: no property is violated, but the cluster stalls, although a majority could go on.'
       : `Breaks ${property}.`,
   titleWithout: (title: string) => `${title}, by the paper’s rule`,
   isWithout: (names: readonly string[]) =>

@@ -36,6 +36,7 @@ const readings: { readonly [R in keyof Rules]: Reading<R> } = {
   hardStateWrites: ([state], says) => (says.length === 1 && says[0] === state ? null : { writes: says }),
   // Asked by the disk, when a process starts.
   recover: () => null,
+  commitAtStart: () => null,
   matchesPrevious: ([haveTerm, prevLogTerm], _, foresight) => {
     const at = messageOf(foresight, 'AppendEntries')?.prevLogIndex ?? 0;
     if (at === 0) return { told: 'fromTheStart' };
@@ -52,10 +53,12 @@ const readings: { readonly [R in keyof Rules]: Reading<R> } = {
   sendsAgain: ([silentMs, leastTimeoutMs], says) => (says ? atLeast({ ms: silentMs }, { ms: leastTimeoutMs }) : null),
   followerCommit: (_, says, { before: { commitIndex } }) => (says > commitIndex ? change(commitIndex, says) : null),
   mayCommit: ([entryTerm, currentTerm]) => sameTerm(entryTerm, currentTerm),
+  copiesThatCount: ([voters], says) => (says.length === voters.length ? null : { told: 'noVoter' }),
   ignoresVoteRequest: ([{ heardMsAgo, leastTimeoutMs }]) =>
     heardMsAgo === null ? null : atLeast({ ms: heardMsAgo }, { ms: leastTimeoutMs }),
   mayGrantVotes: ([isLearner]) => (isLearner ? { told: 'learner' } : null),
   answersStalePreVote: ([proposedTerm, currentTerm]) => order(proposedTerm, currentTerm),
+  answersPreVote: () => null,
   mayCompact: ([upTo, , snapshotIndex], says) => (says ? change(snapshotIndex, upTo) : null),
   installsSnapshot: ([lastIncludedIndex, commitIndex]) => ({
     left: lastIncludedIndex,
@@ -64,6 +67,8 @@ const readings: { readonly [R in keyof Rules]: Reading<R> } = {
   }),
   keepsTail: ([haveTerm, lastIncludedTerm], _, foresight) =>
     sameTerm(haveTerm, lastIncludedTerm, messageOf(foresight, 'InstallSnapshot')?.lastIncludedIndex),
+  restoredDict: () => null,
+  restoredConfig: () => null,
   mayChangeMembers: ([commitTerm, currentTerm]) => sameTerm(commitTerm, currentTerm),
   oneChangeAtATime: ([configIndex, commitIndex, isJoint]) => (isJoint ? { told: 'joint' } : order(configIndex, commitIndex)),
   changeRests: (_, says) => (says ? { told: 'handingOver' } : null),
@@ -81,8 +86,12 @@ export function readAsked({ rule, args, says }: RuleCall, state: RuleCheck['stat
   const paper = (paperRules[rule] as (...given: readonly unknown[]) => unknown)(...args);
   const value = read(args, says, foresight);
   const check = { rule: bookId(rule), state, value };
-  if (JSON.stringify(paper) === JSON.stringify(says)) return value === null ? null : check;
+  if (asText(paper) === asText(says)) return value === null ? null : check;
   return { ...check, paper: { says: typeof paper === 'boolean' ? paper : read(args, paper, foresight) } };
+}
+
+function asText(answer: unknown): string {
+  return JSON.stringify(answer instanceof Map ? [...answer] : answer);
 }
 
 /** Under which name the book has a rule of the core. */

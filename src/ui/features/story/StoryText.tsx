@@ -3,8 +3,7 @@
 import { Crosshair } from 'lucide-react';
 import { useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
-import { findBug } from '../../../bugs/registry.ts';
-import { bugZoo } from '../../../bugs/zoo.ts';
+import { bugZoo, findBug } from '../../../bugs/zoo.ts';
 import { ruleBook, type RuleId } from '../../../raft/ruleBook.ts';
 import type { RunStory } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';

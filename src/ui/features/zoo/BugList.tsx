@@ -1,7 +1,6 @@
 import { Bug as BugIcon } from 'lucide-react';
 import { useState } from 'react';
-import { findBug } from '../../../bugs/registry.ts';
-import type { Bug } from '../../../bugs/zoo.ts';
+import { findBug, type Bug } from '../../../bugs/zoo.ts';
 import { ruleBook, type RuleId } from '../../../raft/ruleBook.ts';
 import { Button } from '../../components/Button.tsx';
 import { Popover } from '../../components/Popover.tsx';

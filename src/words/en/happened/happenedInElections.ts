@@ -90,8 +90,10 @@ export const elections = {
   preVoteDropped: ({ candidate, proposedTerm, currentTerm }, place) =>
     because(
       say`${place.who} drops ${sentBy(candidate, 'pre-vote', place)} without an answer`,
-      say`it is about ${term(proposedTerm)}, and ${place.who} is in ${term(currentTerm)}`,
-      compared(proposedTerm, currentTerm),
+      proposedTerm < currentTerm
+        ? say`it is about ${term(proposedTerm)}, and ${place.who} is in ${term(currentTerm)}`
+        : say`${place.who} is asking for votes itself`,
+      proposedTerm < currentTerm ? compared(proposedTerm, currentTerm) : undefined,
     ),
   preVoteCounted: ({ voter, granted, votes, needed, proposedTerm }, { event, who }) => {
     const own = voter === event.node;
