@@ -30,7 +30,16 @@ const MOST_LINES = 1500;
 
 /** The one change without which the find is mended; null: there is none. */
 export function blameByChange(kept: KeptFind, code: ClusterCode, rightTexts: readonly string[]): Omit<FindBlame, 'effectLine'> | null {
-  const lines = code.text.split('\n');
+  return mendingChange(code.text, rightTexts, (text) => replayFind(kept, { ...code, text }).harm === null);
+}
+
+/** The one change in `code` without which the text `isRight`; null: there is none. */
+export function mendingChange(
+  code: string,
+  rightTexts: readonly string[],
+  isRight: (text: string) => boolean,
+): Omit<FindBlame, 'effectLine'> | null {
+  const lines = code.split('\n');
   if (lines.length > MOST_LINES) return null;
   const [changes = []] = rightTexts
     .map((text) => changesIn(lines, text.split('\n')))
@@ -38,7 +47,7 @@ export function blameByChange(kept: KeptFind, code: ClusterCode, rightTexts: rea
     .sort((a, b) => sizeOf(a) - sizeOf(b));
   const mends = (undone: readonly TextChange[]): boolean => {
     const text = undone.reduceRight((all, { from, to, right }) => all.toSpliced(from, to - from, ...right), lines).join('\n');
-    return replayFind(kept, { ...code, text }).harm === null;
+    return isRight(text);
   };
   const small = changes.filter(({ from, to }) => to - from <= LONGEST_CHANGE);
   const single = small.find((change) => mends([change]));

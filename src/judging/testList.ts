@@ -10,6 +10,7 @@ export const sentencesOfStage = {
     'votesForItself',
     'asksEveryone',
     'standsAgain',
+    'staysCandidate',
     'majorityWins',
     'halfIsTooFew',
     'refusalIsNoVote',
@@ -41,9 +42,9 @@ export const sentencesOfStage = {
     'oldLeaderKeepsTimer',
     'onlyLeaderTakes',
     'copiesCommands',
+    'appliesInOrder',
     'majorityCommits',
     'minorityCommitsNothing',
-    'appliesInOrder',
   ],
   repair: [
     'checksEntryBefore',
@@ -138,4 +139,8 @@ export const longTests: readonly OwnTestId[] = [...Object.values(labTestsOfPart)
 
 export function stageOfTest(test: OwnTestId): JudgedStage {
   return judgedStages.find((stage) => (sentencesOfStage[stage] as readonly string[]).includes(test)) ?? 'holdOut';
+}
+
+export function isSentence(test: OwnTestId): test is SentenceId {
+  return test !== 'kept' && !longTests.includes(test);
 }

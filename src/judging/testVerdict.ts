@@ -1,5 +1,7 @@
 /** What the judge is asked, and what it says, as data. The sentences are made in `words/en/ownTests.ts`. */
+import type { Harm, KeptFind } from '../hunt/huntFind.ts';
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
+import type { CodeSlip } from '../trace/code.ts';
 import type { EventId } from '../trace/names.ts';
 import type { ClusterCode, Run } from '../trace/run.ts';
 import type { Violation } from '../trace/verdict.ts';
@@ -18,7 +20,7 @@ export interface JudgeRequest {
 /** A run that once went wrong. It's made again with the code that is judged, and no property may break. */
 export interface KeptTest {
   readonly name: string;
-  readonly run: Run;
+  readonly find: KeptFind;
 }
 
 export interface TestVerdict {
@@ -27,7 +29,7 @@ export interface TestVerdict {
   readonly name?: string;
   /**
    * `waiting`: the test didn't get as far as its question, since something else has to work first. `finding` says what.
-   * `skipped`: the code has no snapshots.
+   * `skipped`: the code has no snapshots, or the test doesn't fit its way of doing things.
    */
   readonly status: 'passed' | 'failed' | 'waiting' | 'skipped';
   /** A test that has passed has one only as a remark: the code does something that the paper doesn't, and may. */
@@ -35,13 +37,19 @@ export interface TestVerdict {
 }
 
 /** From the mildest to the worst. */
-export const harms = ['differs', 'noProgress', 'losesData'] as const;
+export const harms = ['differs', 'noProgress', 'unsafe', 'losesData'] as const;
 export type CodeHarm = (typeof harms)[number];
 
 export interface TestFinding {
   readonly mismatch: TestMismatch;
-  /** What this run shows. `differs`: from Figure 2, and in this run nothing worse came of it. */
+  /** Which of its test's runs this is, from 0. */
+  readonly scene: number;
+  /** What this run shows. `differs`: from Figure 2, and nothing worse came of it. `unsafe`: a property broke, and no data is lost yet. */
   readonly harm: CodeHarm;
+  /** The property that broke in the same run, if the harm comes from that. */
+  readonly broke?: Violation;
+  /** It happened before the test got to its question. */
+  readonly isEarly?: boolean;
   /** To be played on the stage, up to `event`. */
   readonly run: Run;
   /** Where it went wrong. */
@@ -54,8 +62,10 @@ export interface TestFinding {
 /** All verdicts of one request, in the order of the list. */
 export interface CodeJudgement {
   readonly verdicts: readonly TestVerdict[];
-  /** The worst that any run has shown; null: no test failed. */
-  readonly worst: TestFinding | null;
+  /** The failed test whose run shows the worst harm, in the fewest events; null: no test failed. */
+  readonly worst: TestVerdict | null;
+  /** How many random runs were tried. */
+  readonly randomRuns: number;
 }
 
 export interface LogEnd {
@@ -66,10 +76,45 @@ export interface LogEnd {
 /** What should have happened, and what did. Commands are named by the value that they append. */
 export type TestMismatch = { [K in keyof MismatchValues]: { readonly kind: K } & Readonly<MismatchValues[K]> }[keyof MismatchValues];
 
-interface MismatchValues {
-  role: { node: NodeId; wanted: Role; got: Role };
-  term: { node: NodeId; wanted: Term; got: Term };
+interface MismatchValues extends SmallMismatches, LabMismatches {
   property: { violation: Violation };
   /** The node threw, or its code can't be run. */
-  stopped: { node: NodeId; error: string };
+  stopped: { node: NodeId; error: string; slip: CodeSlip | null };
+  /** The nodes answer each other without end. */
+  endless: { events: number };
+  /** What the search through random faults has found, or a kept run shows. */
+  hunted: { found: Harm };
+  /** The same run came out differently, from this event on. */
+  unsteady: { made: 'again' | 'fromCheckpoint' };
+}
+
+interface SmallMismatches {
+  role: { node: NodeId; wanted: Role; got: Role };
+  term: { node: NodeId; wanted: Term; got: Term };
+  votedFor: { node: NodeId; wanted: NodeId | null; got: NodeId | null };
+  /** `logs`: they decide. */
+  vote: { node: NodeId; candidate: NodeId; wanted: boolean; logs: { readonly candidate: LogEnd; readonly voter: LogEnd } | null };
+  /** `votes`: how many count, with its own. */
+  elected: { node: NodeId; wanted: boolean; votes: number; size: number };
+  notElected: { node: NodeId };
+  unsent: { node: NodeId; to: readonly NodeId[] };
+  timer: { node: NodeId; wanted: boolean };
+  log: { node: NodeId; wanted: readonly string[]; got: readonly string[] };
+  applied: { node: NodeId; wanted: readonly string[]; got: readonly string[] };
+  committed: { node: NodeId; wanted: boolean; command: string; holders: number; size: number };
+  commitIndex: { node: NodeId; wanted: LogIndex; got: LogIndex };
+  snapshot: { node: NodeId; wanted: LogIndex; got: LogIndex };
+  unanswered: { node: NodeId; command: string };
+}
+
+interface LabMismatches {
+  noLeader: { ms: number };
+  leaderOfMinority: { node: NodeId };
+  termsDiffer: { terms: readonly Term[] };
+  noAgreement: { command: string; servers: number; ms: number };
+  /** `place`: among the clients' commands, from 1. */
+  wrongPlace: { command: string; wanted: number; got: number | null };
+  appliedTooSoon: { place: number };
+  appliedOther: { node: NodeId; place: number; wanted: string; got: string };
+  overLimit: { what: 'ms' | 'bytes' | 'requests' | 'logBytes'; most: number; got: number };
 }

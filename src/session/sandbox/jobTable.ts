@@ -1,6 +1,8 @@
 /** The work that the page can have done in the sandbox, and what a worker there does with it. The page's end is jobs.ts. */
 import type { Pieces } from '../../base/pieces.ts';
 import { reportOf } from '../../base/assert.ts';
+import { judgeCode } from '../../judging/judgeCode.ts';
+import type { JudgeRequest } from '../../judging/testVerdict.ts';
 
 /**
  * Input, progress and result are plain data. All that a job yields reaches the page in order, except null and undefined, which only say
@@ -9,7 +11,9 @@ import { reportOf } from '../../base/assert.ts';
  */
 export type SandboxJob<Input = never, Progress = unknown, Result = unknown> = (input: Input, now: () => number) => Pieces<Progress, Result>;
 
-export const jobTable = {} satisfies Readonly<Record<string, SandboxJob>>;
+export const jobTable = {
+  judge: (request: JudgeRequest) => judgeCode(request),
+} satisfies Readonly<Record<string, SandboxJob>>;
 
 export type JobName = keyof typeof jobTable;
 type PartsOf<Job> = Job extends SandboxJob<infer Input, infer Progress, infer Result> ? [Input, NonNullable<Progress>, Result] : never;

@@ -20,6 +20,8 @@ export const english = {
   foreign: async () => (await import('./foreignWords.ts')).foreign,
   /** Around somebody's own code. */
   editor: async () => (await import('./editor.ts')).editor,
+  /** The tests of that code. */
+  ownTests: async () => (await import('./ownTests.ts')).ownTests,
   /** Of runs inside other pages. */
   embed: async () => (await import('./embed.ts')).embed,
 };

@@ -1,0 +1,196 @@
+/** Says whether somebody's Raft is right. The verdicts follow from the request alone: no clock and no chance have a say. */
+import type { Pieces } from '../base/pieces.ts';
+import { programOf } from '../hosts/nodeProgram.ts';
+import { type CodeLens, mendingChange } from '../hunt/blame.ts';
+import { hunt } from '../hunt/hunt.ts';
+import type { Harm } from '../hunt/huntFind.ts';
+import { replayFind } from '../hunt/replayFind.ts';
+import type { CodeMark, CodeTrace } from '../trace/code.ts';
+import type { EventId } from '../trace/names.ts';
+import type { ClusterCode, Run } from '../trace/run.ts';
+import { harmOfViolation, isWorse, type JudgedProgram } from './judgedRun.ts';
+import { labTests } from './lab/labTests.ts';
+import { playLab, unsteadiness } from './lab/playLab.ts';
+import { judgeSentences, passesScene } from './sentences/judgeSentences.ts';
+import { YOURS } from './sentences/smallCluster.ts';
+import {
+  isSentence,
+  judgedStages,
+  type LabTestId,
+  labTestsOfPart,
+  longTests,
+  type OwnTestId,
+  sentencesOfStage,
+  stageOfTest,
+} from './testList.ts';
+import type { CodeHarm, CodeJudgement, JudgeRequest, TestFinding, TestMismatch, TestVerdict } from './testVerdict.ts';
+
+/** What can be known of code besides how it behaves. A program in another language has no lines. */
+export interface CodeReading {
+  takesSnapshots(text: string): boolean;
+  readonly lens: CodeLens | null;
+}
+
+const asJavaScript: CodeReading = { takesSnapshots: (text) => /\bonSnapshot\b/.test(text), lens: null };
+
+/** About a second of one core, and half as much again once something is found. */
+const RANDOM_BUDGET = { events: 120_000, polish: 60_000 };
+
+/** They take as long as all the others together, so their verdicts come last. */
+const SLOW: readonly LabTestId[] = ['Figure8', 'UnreliableAgree', 'Figure8Unreliable', 'ReliableChurn', 'UnreliableChurn'];
+
+const fieldOf: Partial<Record<TestMismatch['kind'], string>> = {
+  role: 'role',
+  term: 'currentTerm',
+  votedFor: 'votedFor',
+  log: 'log',
+  commitIndex: 'commitIndex',
+};
+
+/** The line that did the wrong thing, or else the one that decided: a wrong yes or no is the fault of its condition. */
+function lineInTrace(mismatch: TestMismatch, trace: CodeTrace | null, text: string): number | null {
+  const marks = trace?.marks ?? [];
+  const didIt = (mark: CodeMark): boolean =>
+    mark.kind === 'did'
+      ? (mismatch.kind === 'timer' && mark.what === 'resetElectionTimer') || (mismatch.kind === 'applied' && mark.what === 'apply')
+      : mark.kind === 'set' && mark.field.split(/[.[]/)[0] === fieldOf[mismatch.kind] && mark.from.text !== mark.to.text;
+  const line = (marks.findLast(didIt) ?? marks[trace?.decided ?? -1] ?? marks.findLast(({ kind }) => kind === 'called'))?.line;
+  if (line !== undefined) return line;
+  // No handler has run: the node has come back from a crash without something.
+  return text.split('\n').findIndex((each) => /\bpersistentState\b.*=/.test(each)) + 1 || null;
+}
+
+function harmOfFind(found: Harm): CodeHarm {
+  if (found.kind === 'violated') return harmOfViolation(found.violation) ?? 'differs';
+  return found.kind === 'misled' || found.kind === 'wrongResult' ? 'losesData' : 'noProgress';
+}
+
+function huntedFinding(found: Harm, run: Run, event: EventId): TestFinding {
+  const node = found.kind === 'stopped' ? found.node : found.kind === 'violated' ? (found.violation.nodes[0] ?? null) : null;
+  return { mismatch: { kind: 'hunted', found }, scene: 0, harm: harmOfFind(found), run, event, node, line: null };
+}
+
+function verdictOf(test: OwnTestId, finding: TestFinding | null): TestVerdict {
+  return { test, status: finding === null ? 'passed' : 'failed', finding };
+}
+
+function worstOf(verdicts: readonly TestVerdict[]): TestVerdict | null {
+  return verdicts.reduce<TestVerdict | null>((worst, each) => {
+    const [its, known] = [each.finding, worst?.finding ?? null];
+    if (each.status !== 'failed' || its === null) return worst;
+    const isShorter = its.harm === known?.harm && its.harm !== 'differs' && its.event < known.event;
+    return known === null || isWorse(its.harm, known.harm) || isShorter ? each : worst;
+  }, null);
+}
+
+class Judge {
+  readonly verdicts: TestVerdict[] = [];
+  randomRuns = 0;
+  readonly #judged: JudgedProgram;
+  readonly #code: ClusterCode;
+  readonly #reading: CodeReading;
+  readonly #takesSnapshots: boolean;
+  readonly #programs = new Map<string, JudgedProgram>();
+
+  constructor({ text, nodes }: ClusterCode, reading: CodeReading) {
+    this.#code = nodes === undefined ? { text } : { text, nodes: [YOURS] };
+    this.#judged = this.#compiled(this.#code);
+    this.#reading = reading;
+    this.#takesSnapshots = reading.takesSnapshots(text);
+  }
+
+  /** Gives the verdict its line, and keeps it. */
+  #told(verdict: TestVerdict): TestVerdict {
+    const { finding } = verdict;
+    const told = finding === null ? verdict : { ...verdict, finding: { ...finding, line: finding.line ?? this.#lineOf(verdict, finding) } };
+    this.verdicts.push(told);
+    return told;
+  }
+
+  #lineOf({ test, status }: TestVerdict, { mismatch, run, event, node, scene }: TestFinding): number | null {
+    const { lens } = this.#reading;
+    if (mismatch.kind === 'stopped') return mismatch.slip?.line ?? null;
+    if (lens === null || status === 'waiting' || status === 'skipped' || mismatch.kind === 'overLimit') return null;
+    const { text } = this.#code;
+    if (isSentence(test)) {
+      const code = run.cluster.code ?? this.#code;
+      const proven = mendingChange(text, lens.rightTexts, (other) => passesScene(test, scene, this.#compiled({ ...code, text: other })));
+      if (proven !== null) return proven.line;
+      return lineInTrace(mismatch, lens.trace(run, event), text);
+    }
+    // What a long run shows is mostly the late effect of a mistake, and its own event would name an innocent line.
+    const isExplained = this.verdicts.some((each) => each.status === 'failed' && isSentence(each.test));
+    return isExplained || node === null ? null : lineInTrace(mismatch, lens.trace(run, event), text);
+  }
+
+  #compiled(code: ClusterCode): JudgedProgram {
+    const key = `${code.nodes === undefined}${code.text}`;
+    const judged = this.#programs.get(key) ?? { code, program: programOf({ bugs: [], code }) };
+    this.#programs.set(key, judged);
+    return judged;
+  }
+
+  *sentences({ stages = judgedStages }: JudgeRequest): Pieces<TestVerdict | null, void> {
+    const tests = judgedStages.filter((stage) => stages.includes(stage)).flatMap((stage) => sentencesOfStage[stage]);
+    const verdicts = yield* judgeSentences(
+      tests.filter((test) => this.#takesSnapshots || stageOfTest(test) !== 'snapshots'),
+      { judged: this.#judged, amongOurs: () => this.#compiled({ ...this.#code, nodes: [YOURS] }) },
+    );
+    for (const test of tests) yield this.#told(verdicts.find((each) => each.test === test) ?? { test, status: 'skipped', finding: null });
+  }
+
+  *kept({ kept = [] }: JudgeRequest): Pieces<TestVerdict, void> {
+    for (const { name, find } of kept) {
+      const { harm, run, event } = replayFind(find, this.#code);
+      yield this.#told({ ...verdictOf('kept', harm === null ? null : huntedFinding(harm, run, event)), name });
+    }
+  }
+
+  *lab(): Pieces<TestVerdict | null, void> {
+    const tests = Object.values(labTestsOfPart).flat();
+    // Code that talks without end would cost every further test all of its events.
+    let endless = this.verdicts.find(({ finding }) => finding?.mismatch.kind === 'endless')?.finding ?? null;
+    for (const test of [...tests.filter((each) => !SLOW.includes(each)), ...SLOW]) {
+      if (labTests[test].start.snapshots === true && !this.#takesSnapshots) yield this.#told({ test, status: 'skipped', finding: null });
+      else if (endless !== null) yield this.#told({ test, status: 'waiting', finding: { ...endless, isEarly: true } });
+      else {
+        const { cluster, finding } = yield* playLab(labTests[test], this.#judged);
+        if (finding?.mismatch.kind === 'endless') endless = finding;
+        yield this.#told({ ...verdictOf(test, finding), finding: finding ?? cluster.remark });
+      }
+    }
+  }
+
+  *sameAgain(): Pieces<TestVerdict | null, void> {
+    yield this.#told(verdictOf('sameAgain', yield* unsteadiness(this.#judged)));
+  }
+
+  *randomFaults(): Pieces<TestVerdict | null, void> {
+    const pieces = hunt({ code: this.#code }, 1, RANDOM_BUDGET, this.#reading.lens ?? undefined);
+    let next = pieces.next();
+    for (; next.done !== true; next = pieces.next()) yield null;
+    const { runs, find } = next.value;
+    this.randomRuns = runs;
+    yield this.#told(
+      verdictOf(
+        'randomFaults',
+        find === null ? null : { ...huntedFinding(find.harm, find.run, find.event), line: find.blame?.line ?? null },
+      ),
+    );
+  }
+}
+
+/** Yields each verdict as it's known, the short tests' first, and null in between. The thread has to `allowCode`. */
+export function* judgeCode(request: JudgeRequest, reading = asJavaScript): Pieces<TestVerdict | null, CodeJudgement> {
+  const judge = new Judge(request.code, reading);
+  yield* judge.sentences(request);
+  yield* judge.kept(request);
+  if (request.quick !== true && (request.stages?.includes('holdOut') ?? true)) {
+    yield* judge.sameAgain();
+    yield* judge.lab();
+    yield* judge.randomFaults();
+  }
+  const place = ({ test }: TestVerdict): number => (test === 'kept' ? longTests.length : longTests.indexOf(test));
+  const verdicts = judge.verdicts.toSorted((a, b) => place(a) - place(b));
+  return { verdicts, worst: worstOf(verdicts), randomRuns: judge.randomRuns };
+}

@@ -1,0 +1,168 @@
+/** The run of one test: every property is watched, it can't go on for ever, and what goes wrong ends it with a finding. */
+import { present } from '../base/assert.ts';
+import { createChecker } from '../checking/checker.ts';
+import { InlineHost, runOne } from '../hosts/inline/inlineHost.ts';
+import { NodeFailure } from '../hosts/host.ts';
+import type { NodeProgram } from '../hosts/nodeProgram.ts';
+import type { Entry, NodeId } from '../raft/types.ts';
+import { LimitReached } from '../simulation/limits.ts';
+import { Simulation } from '../simulation/simulation.ts';
+import type { RunCommand } from '../trace/command.ts';
+import type { ObservedNode, TraceEvent } from '../trace/event.ts';
+import type { EventId, VirtualMs } from '../trace/names.ts';
+import type { ClusterCode, RunSetup } from '../trace/run.ts';
+import type { Violation } from '../trace/verdict.ts';
+import { type CodeHarm, harms, type TestFinding, type TestMismatch } from './testVerdict.ts';
+
+/** What is judged: somebody's code, or without it our core. It's compiled once for all runs. */
+export interface JudgedProgram {
+  readonly code?: ClusterCode;
+  readonly program: NodeProgram;
+}
+
+/** The one key that tests write to. They append, so its value shows what a node has applied, how often, and in which order. */
+export const LIST = 'list';
+
+/** Ends a test's run. Not an `Error`, whose stack would cost more than most tests. */
+export class TestEnded {
+  readonly finding: TestFinding;
+
+  constructor(finding: TestFinding) {
+    this.finding = finding;
+  }
+}
+
+export function isWorse(harm: CodeHarm, than: CodeHarm): boolean {
+  return harms.indexOf(harm) > harms.indexOf(than);
+}
+
+/** How bad a violation is. null: our core never does this, but a right Raft may. */
+export function harmOfViolation({ property, detail }: Violation): CodeHarm | null {
+  // A refusal that comes twice takes nextIndex back twice, which only sends some entries again.
+  if (detail.kind === 'nextNotAfterMatch') return null;
+  // Figure 2's own min(leaderCommit, index of last new entry) lowers commitIndex when a message ends before it.
+  if (detail.kind === 'fell' && detail.what === 'commitIndex') return null;
+  if (detail.kind === 'indexesOutOfOrder' && Math.max(detail.commitIndex, detail.lastApplied) <= detail.lastIndex) return null;
+  if (detail.kind === 'matchFell' || property === 'Won Elections') return 'differs';
+  return ['Leader Completeness', 'State Machine Safety', 'Truncation Safety', 'Linearizability'].includes(property)
+    ? 'losesData'
+    : 'unsafe';
+}
+
+/** The value that an entry appends; null: it's no client's, such as a new leader's empty entry, whatever that looks like. */
+export function commandIn({ command }: Pick<Entry, 'command'>): string | null {
+  const append: unknown = (command as { readonly append?: unknown } | null | undefined)?.append;
+  return Array.isArray(append) ? String(append[1]) : null;
+}
+
+interface Blamed {
+  readonly event: EventId;
+  readonly node: NodeId | null;
+}
+
+export class JudgedRun {
+  readonly simulation: Simulation;
+  /** The first of the worst violations so far. */
+  broken: { readonly violation: Violation; readonly harm: CodeHarm; readonly node: NodeId | null } | null = null;
+  readonly violations: Violation[] = [];
+  /** The test hasn't come to its question yet. */
+  protected early = false;
+  readonly #host: InlineHost;
+  readonly #mostEvents: number;
+  #stopped: TraceEvent | null = null;
+
+  constructor(setup: RunSetup, { code, program }: JudgedProgram, mostEvents: number) {
+    this.simulation = Simulation.create(code === undefined ? setup : { ...setup, cluster: { ...setup.cluster, code } });
+    this.#host = new InlineHost(program);
+    this.#mostEvents = mostEvents;
+  }
+
+  /** Starts the nodes. `hear` is told of every event. */
+  protected begin(hear: (event: TraceEvent) => void): void {
+    const { simulation } = this;
+    try {
+      for (const start of simulation.boot()) simulation.booted(start.id, this.#host.start(start));
+    } catch (error) {
+      if (!(error instanceof NodeFailure)) throw error;
+      this.fail({ kind: 'stopped', node: error.node, error: error.message, slip: null }, 'noProgress', {
+        event: 0,
+        node: error.node,
+      });
+    }
+    const { cluster } = simulation.setup;
+    const checker = createChecker(cluster, simulation.observed);
+    simulation.onEvent((event, observed) => {
+      if (event.error !== null) this.#stopped ??= event;
+      for (const violation of checker.afterEvent(event, observed)) {
+        const harm = harmOfViolation(violation) ?? (cluster.code === undefined ? 'unsafe' : null);
+        if (harm === null) continue;
+        this.violations.push(violation);
+        if (this.broken === null || isWorse(harm, this.broken.harm)) this.broken = { violation, harm, node: event.node };
+      }
+      hear(event);
+    });
+  }
+
+  get now(): VirtualMs {
+    return this.simulation.now;
+  }
+
+  seen(id: NodeId): ObservedNode {
+    return present(this.simulation.observed[Number(id.slice(1)) - 1], id);
+  }
+
+  /** What a node has applied in this life, or has from a snapshot. */
+  applied(id: NodeId): readonly string[] {
+    const list = this.seen(id).node?.dict.get(LIST);
+    return typeof list === 'object' ? (list as readonly string[]) : [];
+  }
+
+  /** Does it, unless it can't be done now. */
+  do(command: RunCommand): boolean {
+    if (this.simulation.whyNot(command) !== null) return false;
+    this.simulation.command(command);
+    this.next(this.now);
+    return true;
+  }
+
+  /** One event, if one is due by then. */
+  protected next(until: VirtualMs): boolean {
+    const { simulation } = this;
+    let isOver = simulation.eventCount >= this.#mostEvents;
+    let happened = false;
+    try {
+      happened = !isOver && runOne(simulation, this.#host, until);
+    } catch (error) {
+      if (!(error instanceof LimitReached)) throw error;
+      isOver = true;
+    }
+    if (isOver) this.fail({ kind: 'endless', events: simulation.eventCount }, 'noProgress');
+    if (this.#stopped !== null) {
+      const { id: event, node, error } = this.#stopped;
+      this.fail({ kind: 'stopped', node: node ?? '', error: error ?? '', slip: null }, 'noProgress', { event, node });
+    }
+    return happened;
+  }
+
+  finding(mismatch: TestMismatch, harm: CodeHarm, at: Blamed = { event: this.simulation.eventCount, node: null }): TestFinding {
+    return { mismatch, scene: 0, harm, run: this.simulation.run(), ...at, line: null };
+  }
+
+  /** The worst violation as a finding; null: every property has held. */
+  brokenFinding(): TestFinding | null {
+    if (this.broken === null) return null;
+    const { violation, harm, node } = this.broken;
+    return this.finding({ kind: 'property', violation }, harm, { event: violation.event, node });
+  }
+
+  /** A rule that was broken in a run in which a property broke too has done that harm. */
+  withWorstHarm(finding: TestFinding): TestFinding {
+    const { broken } = this;
+    return broken !== null && isWorse(broken.harm, finding.harm) ? { ...finding, harm: broken.harm, broke: broken.violation } : finding;
+  }
+
+  fail(mismatch: TestMismatch, harm: CodeHarm, at?: Blamed): never {
+    // oxlint-disable-next-line typescript/only-throw-error -- see TestEnded
+    throw new TestEnded({ ...this.finding(mismatch, harm, at), ...(this.early && { isEarly: true }) });
+  }
+}

@@ -1,0 +1,44 @@
+/** The lab's tests on our own core, which also has to keep within the lab's limits. */
+import { expect, test } from 'vitest';
+import { finish } from '../../base/pieces.ts';
+import { programOf } from '../../hosts/nodeProgram.ts';
+import { type LabTestId, labTestsOfPart } from '../testList.ts';
+import type { LabCluster } from './labCluster.ts';
+import { type LabTest, labTests } from './labTests.ts';
+import { playLab } from './playLab.ts';
+
+const core = { program: programOf({ bugs: [] }) };
+
+function passed(lab: LabTest, seed: number): LabCluster {
+  const { cluster, finding } = finish(playLab(lab, core, seed));
+  expect((finding ?? cluster.remark)?.mismatch).toBeUndefined();
+  return cluster;
+}
+
+/** For the tests that live on chance: seeds, and how much of what they are about has to happen in each. */
+const chancy: Partial<Record<LabTestId, { readonly seeds: number; readonly restored?: number; readonly terms?: number }>> = {
+  Figure8: { seeds: 3, terms: 10 },
+  Figure8Unreliable: { seeds: 3, terms: 5 },
+  ReliableChurn: { seeds: 2, terms: 2 },
+  UnreliableChurn: { seeds: 2, terms: 2 },
+  SnapshotInstall: { seeds: 2, restored: 6 },
+  SnapshotInstallUnreliable: { seeds: 2, restored: 6 },
+  SnapshotInstallCrash: { seeds: 2, restored: 21 },
+  SnapshotInstallUnCrash: { seeds: 2, restored: 21 },
+  SnapshotAllCrash: { seeds: 1, restored: 6 },
+  SnapshotInit: { seeds: 1, restored: 6 },
+};
+
+test.each(Object.entries(labTestsOfPart).flatMap(([part, names]) => names.map((name) => [part, name] as const)))('%s %s', (_, name) => {
+  const { seeds = 1, restored = 0, terms = 1 } = chancy[name] ?? {};
+  for (let seed = 1; seed <= seeds; seed += 1) {
+    const cluster = passed(labTests[name], seed);
+    expect(cluster.restored).toBeGreaterThanOrEqual(restored);
+    expect(Math.max(...cluster.servers.map((server) => cluster.term(server)))).toBeGreaterThanOrEqual(terms);
+  }
+});
+
+test('a follower that keeps up is never sent a snapshot, as long as no message overtakes another', () => {
+  const { start, play } = labTests.SnapshotBasic;
+  expect(passed({ start: { ...start, inOrder: true }, play }, 1).restored).toBe(0);
+});

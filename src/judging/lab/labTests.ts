@@ -1,0 +1,354 @@
+/** The tests of the Raft lab of MIT 6.5840, parts 3A to 3D, by their names. They judge somebody's code, and our own core too. */
+import type { LabTestId } from '../testList.ts';
+import { ELECTION_MS, type LabCluster, type LabStart, type LabTask, SNAPSHOT_INTERVAL } from './labCluster.ts';
+
+export interface LabTest {
+  readonly start: LabStart;
+  readonly play: (lab: LabCluster) => LabTask;
+}
+
+function lab(start: number | LabStart, play: LabTest['play']): LabTest {
+  return { start: typeof start === 'number' ? { size: start } : start, play };
+}
+
+function numbering(): () => number {
+  let last = 0;
+  return () => (last += 1);
+}
+
+/** How long both Figure 8 tests rest between two blows. */
+function rest(c: LabCluster): number {
+  return c.random(1000) < 100 ? c.random(ELECTION_MS / 2) : c.random(13);
+}
+
+/** Clients that propose all the time while servers come and go. What they saw committed has to be there in the end. */
+function* churn(c: LabCluster): LabTask {
+  let over = false;
+  const next = numbering();
+  function* client(me: number): LabTask {
+    while (!over) {
+      const mine = next();
+      const index = c.servers.reduce((last, server) => c.propose(server, mine)?.index ?? last, -1);
+      if (index === -1) yield 79 + me * 17;
+      for (const patience of index === -1 ? [] : [10, 20, 50, 100, 200]) {
+        yield patience;
+        if (c.nCommitted(index).count > 0) break;
+      }
+    }
+  }
+  function* trouble(): LabTask {
+    for (let round = 0; round < 20; round += 1) {
+      if (c.random(1000) < 200) c.disconnect(c.random(5));
+      if (c.random(1000) < 500) {
+        const server = c.random(5);
+        if (c.isUp(server)) c.connect(server);
+        else c.restart(server);
+      }
+      if (c.random(1000) < 200) c.crash(c.random(5));
+      yield (ELECTION_MS * 7) / 10;
+    }
+    yield ELECTION_MS;
+    over = true;
+  }
+  yield* c.together([trouble(), client(0), client(1), client(2)]);
+  c.setUnreliable(false);
+  c.restart(...c.servers.filter((server) => !c.isUp(server)));
+  c.connect(...c.servers);
+  yield ELECTION_MS;
+  // Each server is compared with the first that applied an index, so all five having the last command settles the rest.
+  yield* c.one('the last', 5, true);
+}
+
+/** The lab's MAXLOGSIZE. Its entries are a little smaller than ours, as JSON. */
+const MAX_LOG_BYTES = 2000;
+
+/** What the lab calls snapcommon: a server is away while the others take snapshots, and has to catch up when it is back. */
+function snapshots(away: 'disconnect' | 'crash' | null, unreliable: boolean): LabTest {
+  return lab({ size: 3, unreliable, snapshots: true }, function* (c) {
+    const next = numbering();
+    yield* c.one(next(), 3, true);
+    let leader = yield* c.checkOneLeader();
+    for (let round = 0; round < 30; round += 1) {
+      const [victim, sender] = round % 3 === 1 ? [leader, leader + 1] : [leader + 1, leader];
+      if (away !== null) {
+        c[away](victim);
+        yield* c.one(next(), 2, true);
+      }
+      const count = SNAPSHOT_INTERVAL / 2 + c.random(SNAPSHOT_INTERVAL);
+      for (let i = 0; i < count; i += 1) c.propose(sender, next());
+      yield* c.one(next(), away === null ? 3 : 2, true);
+      c.atMost('logBytes', c.logBytes, MAX_LOG_BYTES);
+      if (away === null) continue;
+      if (away === 'crash') c.restart(victim);
+      else c.connect(victim);
+      yield* c.one(next(), 3, true);
+      leader = yield* c.checkOneLeader();
+    }
+  });
+}
+
+/** All servers crash and come back. The index may not fall: the snapshot and the log after it were both on disk. */
+function* survivesAllCrashing(c: LabCluster, next: () => number): LabTask {
+  const before = yield* c.one(next(), 3, true);
+  c.restart(...c.servers);
+  const command = next();
+  const index = yield* c.one(command, 3, true);
+  if (index <= before) c.expectPlace(command, index, before + 1);
+}
+
+export const labTests: Record<LabTestId, LabTest> = {
+  InitialElection: lab(3, function* (c) {
+    const leader = yield* c.checkOneLeader();
+    yield 50;
+    const wanted = c.checkTerms();
+    yield 2 * ELECTION_MS;
+    const got = c.checkTerms();
+    if (got !== wanted) c.fail({ kind: 'term', node: c.id(leader), wanted, got }, 'differs');
+    yield* c.checkOneLeader();
+  }),
+  ReElection: lab(3, function* (c) {
+    const first = yield* c.checkOneLeader();
+    c.disconnect(first);
+    yield* c.checkOneLeader();
+    c.connect(first);
+    const second = yield* c.checkOneLeader();
+    c.disconnect(second, second + 1);
+    yield 2 * ELECTION_MS;
+    c.checkNoLeader();
+    c.connect(second + 1);
+    yield* c.checkOneLeader();
+    c.connect(second);
+    yield* c.checkOneLeader();
+  }),
+  ManyElections: lab(7, function* (c) {
+    yield* c.checkOneLeader();
+    for (let round = 1; round < 10; round += 1) {
+      const three = [0, 1, 2].map(() => c.random(7));
+      c.disconnect(...three);
+      yield* c.checkOneLeader();
+      c.connect(...three);
+    }
+    yield* c.checkOneLeader();
+  }),
+
+  BasicAgree: lab(3, function* (c) {
+    for (let index = 1; index <= 3; index += 1) {
+      c.expectUnapplied(index);
+      c.expectPlace(index * 100, yield* c.one(index * 100, 3, false), index);
+    }
+  }),
+  RPCBytes: lab(3, function* (c) {
+    yield* c.one(99, 3, false);
+    c.bytes = 0;
+    for (let index = 2; index < 12; index += 1) c.expectPlace(index, yield* c.one(String(index).padEnd(5000, 'x'), 3, false), index);
+    // Each command goes to each peer once.
+    c.atMost('bytes', c.bytes, 3 * 10 * 5000 + 50_000);
+  }),
+  FollowerFailure: lab(3, function* (c) {
+    yield* c.one(101, 3, false);
+    c.disconnect((yield* c.checkOneLeader()) + 1);
+    yield* c.one(102, 2, false);
+    yield ELECTION_MS;
+    yield* c.one(103, 2, false);
+    const second = yield* c.checkOneLeader();
+    c.disconnect(second + 1, second + 2);
+    c.expectPlace(104, c.propose(second, 104)?.index, 4);
+    yield 2 * ELECTION_MS;
+    c.expectUnapplied(4);
+  }),
+  LeaderFailure: lab(3, function* (c) {
+    yield* c.one(101, 3, false);
+    c.disconnect(yield* c.checkOneLeader());
+    yield* c.one(102, 2, false);
+    yield ELECTION_MS;
+    yield* c.one(103, 2, false);
+    c.disconnect(yield* c.checkOneLeader());
+    for (const server of c.servers) c.propose(server, 104);
+    yield 2 * ELECTION_MS;
+    c.expectUnapplied(4);
+  }),
+  FailAgree: lab(3, function* (c) {
+    yield* c.one(101, 3, false);
+    const away = (yield* c.checkOneLeader()) + 1;
+    c.disconnect(away);
+    for (const command of [102, 103]) yield* c.one(command, 2, false);
+    yield ELECTION_MS;
+    for (const command of [104, 105]) yield* c.one(command, 2, false);
+    c.connect(away);
+    yield* c.one(106, 3, true);
+    yield ELECTION_MS;
+    yield* c.one(107, 3, true);
+  }),
+  FailNoAgree: lab(5, function* (c) {
+    yield* c.one(10, 5, false);
+    const first = yield* c.checkOneLeader();
+    c.disconnect(first + 1, first + 2, first + 3);
+    c.expectPlace(20, c.propose(first, 20)?.index, 2);
+    yield 2 * ELECTION_MS;
+    c.expectUnapplied(2);
+    c.connect(...c.servers);
+    // The majority may have elected one of its own, and the entry at 2 may be gone.
+    c.expectPlace(30, c.propose(yield* c.checkOneLeader(), 30)?.index, 2, 3);
+    yield* c.one(1000, 5, true);
+  }),
+  ConcurrentStarts: lab(3, function* (c) {
+    const leader = yield* c.checkOneLeader();
+    const commands = [1, 100, 101, 102, 103, 104].map(String);
+    const started = commands.map((command) => c.propose(leader, command));
+    for (const [i, wanted] of commands.entries()) {
+      c.expectPlace(wanted, started[i]?.index, i + 1);
+      const got = (yield* c.wait(i + 1, 3, null)) ?? '';
+      if (got !== wanted) c.fail({ kind: 'appliedOther', node: c.id(leader), place: i + 1, wanted, got }, 'losesData');
+    }
+  }),
+  Rejoin: lab(3, function* (c) {
+    yield* c.one(101, 3, true);
+    const first = yield* c.checkOneLeader();
+    c.disconnect(first);
+    // An old leader that takes commands for nothing.
+    for (const command of [102, 103, 104]) c.propose(first, command);
+    yield* c.one(103, 2, true);
+    const second = yield* c.checkOneLeader();
+    c.disconnect(second);
+    c.connect(first);
+    yield* c.one(104, 2, true);
+    c.connect(second);
+    yield* c.one(105, 3, true);
+  }),
+  Backup: lab(5, function* (c) {
+    const next = numbering();
+    yield* c.one(next(), 5, true);
+    const first = yield* c.checkOneLeader();
+    c.disconnect(first + 2, first + 3, first + 4);
+    for (let i = 0; i < 50; i += 1) c.propose(first, next());
+    yield ELECTION_MS / 2;
+    c.disconnect(first, first + 1);
+    c.connect(first + 2, first + 3, first + 4);
+    for (let i = 0; i < 50; i += 1) yield* c.one(next(), 3, true);
+    const second = yield* c.checkOneLeader();
+    const other = second === (first + 2) % 5 ? second + 1 : first + 2;
+    c.disconnect(other);
+    for (let i = 0; i < 50; i += 1) c.propose(second, next());
+    yield ELECTION_MS / 2;
+    c.disconnect(...c.servers);
+    c.connect(first, first + 1, other);
+    for (let i = 0; i < 50; i += 1) yield* c.one(next(), 3, true);
+    c.connect(...c.servers);
+    yield* c.one(next(), 5, true);
+  }),
+  Count: lab(3, function* (c) {
+    yield* c.checkOneLeader();
+    c.atMost('requests', c.requests, 30);
+    const leader = yield* c.checkOneLeader();
+    const before = c.requests;
+    for (let command = 0; command <= 12; command += 1) c.propose(leader, command);
+    yield* c.wait(13, 3, null);
+    c.atMost('requests', c.requests - before, (10 + 1 + 3) * 3);
+    const idle = c.requests;
+    yield ELECTION_MS;
+    c.atMost('requests', c.requests - idle, 3 * 20);
+  }),
+
+  Persist1: lab(3, function* (c) {
+    yield* c.one(11, 3, true);
+    c.restart(...c.servers);
+    yield* c.one(12, 3, true);
+    c.restart(yield* c.checkOneLeader());
+    yield* c.one(13, 3, true);
+    const second = yield* c.checkOneLeader();
+    c.disconnect(second);
+    yield* c.one(14, 2, true);
+    c.restart(second);
+    yield* c.wait(4, 3, null);
+    const third = (yield* c.checkOneLeader()) + 1;
+    c.disconnect(third);
+    yield* c.one(15, 2, true);
+    c.restart(third);
+    yield* c.one(16, 3, true);
+  }),
+  Persist2: lab(5, function* (c) {
+    const next = numbering();
+    for (let round = 0; round < 5; round += 1) {
+      yield* c.one(next(), 5, true);
+      const leader = yield* c.checkOneLeader();
+      c.disconnect(leader + 1, leader + 2);
+      yield* c.one(next(), 3, true);
+      c.disconnect(leader, leader + 3, leader + 4);
+      c.restart(leader + 1, leader + 2);
+      yield ELECTION_MS;
+      c.restart(leader + 3);
+      yield* c.one(next(), 3, true);
+      c.connect(leader + 4, leader);
+    }
+    yield* c.one(1000, 5, true);
+  }),
+  Persist3: lab(3, function* (c) {
+    yield* c.one(101, 3, true);
+    const leader = yield* c.checkOneLeader();
+    c.disconnect(leader + 2);
+    yield* c.one(102, 2, true);
+    c.crash(leader, leader + 1);
+    c.connect(leader + 2);
+    c.restart(leader);
+    yield* c.one(103, 2, true);
+    c.restart(leader + 1);
+    yield* c.one(104, 3, true);
+  }),
+  Figure8: lab(5, function* (c) {
+    yield* c.one(0, 1, true);
+    for (let round = 1; round <= 1000; round += 1) {
+      const leader = c.servers.filter((server) => c.propose(server, round) !== null).at(-1);
+      yield rest(c);
+      if (leader !== undefined) c.crash(leader);
+      const server = c.random(5);
+      if (c.servers.filter((each) => c.isUp(each)).length < 3 && !c.isUp(server)) c.restart(server);
+    }
+    c.restart(...c.servers.filter((server) => !c.isUp(server)));
+    yield* c.one(9999, 5, true);
+  }),
+  UnreliableAgree: lab({ size: 5, unreliable: true }, function* (c) {
+    for (let round = 1; round < 50; round += 1) {
+      const commands = [round, ...[0, 1, 2, 3].map((i) => 100 * round + i)];
+      yield* c.together(commands.map((command) => c.one(command, 1, true)));
+    }
+    c.setUnreliable(false);
+    yield* c.one(100, 5, true);
+  }),
+  Figure8Unreliable: lab({ size: 5, unreliable: true }, function* (c) {
+    yield* c.one(0, 1, true);
+    for (let round = 0; round < 1000; round += 1) {
+      if (round === 200) c.longReordering = true;
+      const leader = c.servers.filter((server) => c.propose(server, round) !== null && c.isConnected(server)).at(-1);
+      yield rest(c);
+      if (leader !== undefined && c.random(1000) < ELECTION_MS / 2) c.disconnect(leader);
+      const server = c.random(5);
+      if (c.servers.filter((each) => c.isConnected(each)).length < 3 && !c.isConnected(server)) c.connect(server);
+    }
+    c.connect(...c.servers);
+    yield* c.one(9999, 5, true);
+  }),
+  ReliableChurn: lab(5, churn),
+  UnreliableChurn: lab({ size: 5, unreliable: true }, churn),
+
+  SnapshotBasic: snapshots(null, false),
+  SnapshotInstall: snapshots('disconnect', false),
+  SnapshotInstallUnreliable: snapshots('disconnect', true),
+  SnapshotInstallCrash: snapshots('crash', false),
+  SnapshotInstallUnCrash: snapshots('crash', true),
+  SnapshotAllCrash: lab({ size: 3, snapshots: true }, function* (c) {
+    const next = numbering();
+    yield* c.one(next(), 3, true);
+    for (let round = 0; round < 5; round += 1) {
+      const count = SNAPSHOT_INTERVAL / 2 + c.random(SNAPSHOT_INTERVAL);
+      for (let i = 0; i < count; i += 1) yield* c.one(next(), 3, true);
+      yield* survivesAllCrashing(c, next);
+    }
+  }),
+  SnapshotInit: lab({ size: 3, snapshots: true }, function* (c) {
+    const next = numbering();
+    for (let i = 0; i <= SNAPSHOT_INTERVAL; i += 1) yield* c.one(next(), 3, true);
+    // What is written after the first crash must not write the snapshot away.
+    yield* survivesAllCrashing(c, next);
+    yield* survivesAllCrashing(c, next);
+  }),
+};

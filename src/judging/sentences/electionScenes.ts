@@ -1,0 +1,280 @@
+/** The stages Stand and Vote. Wherever logs aren't the question, the candidate's is better in every way. */
+import type { NodeId, Term } from '../../raft/types.ts';
+import type { SentenceOf } from '../testList.ts';
+import type { LogEnd } from '../testVerdict.ts';
+import { scene, type SmallCluster, type SmallScene, type SmallStart, YOURS } from './smallCluster.ts';
+
+const sizes = [3, 5, 4, 7, 6, 2];
+
+function ahead(size: number, more: SmallStart = {}): SmallStart {
+  return { size, logs: [[], [1]], ...more };
+}
+
+/** S2 stands, and these nodes vote for it. Their answers are under way. */
+function getVotes(c: SmallCluster, voters: NodeId[]): void {
+  c.given(() => {
+    c.only(YOURS, ...voters);
+    c.stand(YOURS);
+    c.hop();
+    for (const voter of voters) {
+      c.expectTerm(voter, c.node(YOURS).currentTerm);
+      c.expectVotedFor(voter, YOURS);
+    }
+  });
+}
+
+function expectElected(c: SmallCluster, wanted: boolean, votes: number): void {
+  if (c.leads(YOURS) !== wanted) c.mismatch({ kind: 'elected', node: YOURS, wanted, votes, size: c.ids.length });
+}
+
+function withVotes(size: number, votes: number): SmallScene {
+  return scene(ahead(size), (c) => {
+    getVotes(c, c.othersThan(YOURS).slice(0, votes - 1));
+    c.hop();
+    expectElected(c, votes > size / 2, votes);
+  });
+}
+
+/** Of three nodes, one asks another for its vote, which would make it the leader. */
+export function expectVote(c: SmallCluster, candidate: NodeId, wanted: boolean, { voter = YOURS, byLogs = false } = {}): void {
+  const endOf = (id: NodeId): LogEnd => {
+    const { entries, snapshotIndex, snapshotTerm } = c.node(id).log;
+    return { index: snapshotIndex + entries.length, term: entries.at(-1)?.term ?? snapshotTerm };
+  };
+  const logs = byLogs ? { candidate: endOf(candidate), voter: endOf(voter) } : null;
+  c.only(candidate, voter);
+  c.stand(candidate);
+  const before = c.node(voter).votedFor;
+  c.hop(2);
+  const isNoted = before !== candidate && c.node(voter).votedFor === candidate;
+  if (wanted ? !c.leads(candidate) : c.leads(candidate) || isNoted) c.mismatch({ kind: 'vote', node: voter, candidate, wanted, logs });
+}
+
+function byLogs(candidate: Term[], voter: Term[], wanted: boolean): SmallScene {
+  return scene({ logs: [candidate, voter] }, (c) => expectVote(c, 'S1', wanted, { byLogs: true }));
+}
+
+function askingWith(own: Term[], voter: Term[], wanted: boolean): SmallScene {
+  return scene({ logs: [voter, own], term: 5 }, (c) => expectVote(c, YOURS, wanted, { voter: 'S1', byLogs: true }));
+}
+
+export function times(count: number, term: Term): Term[] {
+  return Array.from({ length: count }, () => term);
+}
+
+export const standScenes: Record<SentenceOf<'stand'>, readonly SmallScene[]> = {
+  standsOnTimeout: [0, 9].map((term) =>
+    scene({ term }, (c) => {
+      c.tryToStand(YOURS);
+      c.expectTerm(YOURS, term + 1);
+      c.expectRole(YOURS, 'candidate');
+    }),
+  ),
+  votesForItself: [{}, { term: 1, votes: { S2: 'S1' } }].map((start) =>
+    scene(start, (c) => {
+      c.stand(YOURS);
+      c.expectVotedFor(YOURS, YOURS);
+    }),
+  ),
+  asksEveryone: [3, 7].map((size) =>
+    scene({ size }, (c) => {
+      c.stand(YOURS);
+      const to = c.othersThan(YOURS).filter((id) => c.underWay(YOURS, id).length === 0);
+      if (to.length > 0) c.mismatch({ kind: 'unsent', node: YOURS, to });
+    }),
+  ),
+  standsAgain: [
+    scene({}, (c) => {
+      c.only(YOURS);
+      c.stand(YOURS);
+      for (const term of [2, 3]) {
+        if (c.node(YOURS).electionDeadline === null) c.mismatch({ kind: 'timer', node: YOURS, wanted: true });
+        c.hop();
+        c.tryToStand(YOURS);
+        c.expectTerm(YOURS, term);
+      }
+    }),
+  ],
+  staysCandidate: [
+    scene(ahead(7), (c) => {
+      getVotes(c, ['S1']);
+      c.hop();
+      if (!c.leads(YOURS)) c.expectRole(YOURS, 'candidate');
+      c.expectVotedFor(YOURS, YOURS);
+    }),
+    scene(ahead(3, { terms: { S1: 2 }, votes: { S1: 'S3' } }), (c) => {
+      c.only(YOURS, 'S1');
+      c.stand(YOURS);
+      c.hop(2);
+      if (!c.leads(YOURS)) c.expectRole(YOURS, 'candidate');
+    }),
+  ],
+  majorityWins: sizes.map((size) => withVotes(size, Math.floor(size / 2) + 1)),
+  halfIsTooFew: sizes.map((size) => withVotes(size, Math.floor(size / 2))),
+  refusalIsNoVote: [
+    scene(ahead(3, { terms: { S1: 2, S3: 2 }, votes: { S1: 'S3', S3: 'S3' } }), (c) => {
+      c.stand(YOURS);
+      c.hop();
+      c.given(() => ['S1', 'S3'].forEach((id) => c.expectVotedFor(id, 'S3')));
+      c.hop();
+      expectElected(c, false, 1);
+    }),
+  ],
+  voteCountsOnce: [
+    scene(ahead(5), (c) => {
+      getVotes(c, ['S1']);
+      c.release(c.keep('copies', 'S1', YOURS, () => c.hop()));
+      expectElected(c, false, 2);
+    }),
+  ],
+  oldVoteIsVoid: [
+    scene(ahead(3), (c) => {
+      getVotes(c, ['S1']);
+      const late = c.keep('messages', 'S1', YOURS, () => c.hop());
+      c.stand(YOURS);
+      c.release(late);
+      expectElected(c, false, 1);
+    }),
+  ],
+  countsAfresh: [
+    scene(ahead(5), (c) => {
+      for (const voter of ['S1', 'S3']) {
+        getVotes(c, [voter]);
+        c.hop();
+      }
+      expectElected(c, false, 2);
+    }),
+    scene(ahead(3), (c) => {
+      c.only(YOURS);
+      c.stand(YOURS);
+      c.hop();
+      getVotes(c, ['S1']);
+      c.hop();
+      expectElected(c, true, 2);
+    }),
+  ],
+  tellsItsLog: [
+    askingWith([1, 1, 2], [1, 1, 2], true),
+    askingWith([1, 2], [1, 2, 2], false),
+    askingWith([1, 1, 1], [1, 2], false),
+    askingWith([1, 3], [1, 2, 2], true),
+  ],
+};
+
+/** S1 and S3 have better logs than S2. */
+const behind: SmallStart = { logs: [[1], [], [1]] };
+
+export const voteScenes: Record<SentenceOf<'vote'>, readonly SmallScene[]> = {
+  takesHigherTerm: [
+    scene({ logs: [[1], [1, 1]], terms: { S1: 9, S2: 9 } }, (c) => {
+      c.only('S1', YOURS);
+      c.stand('S1');
+      c.hop();
+      c.expectTerm(YOURS, 10);
+    }),
+    scene({ ...behind, terms: { S1: 4 } }, (c) => {
+      c.only(YOURS);
+      c.stand(YOURS);
+      c.hop();
+      c.only('S1', YOURS);
+      c.stand('S1');
+      c.hop();
+      c.expectTerm(YOURS, 5);
+      c.expectRole(YOURS, 'follower');
+    }),
+    scene({ terms: { S1: 4 } }, (c) => {
+      c.only('S1', YOURS);
+      c.stand(YOURS);
+      c.hop();
+      // A node may leave a request from an earlier term unanswered, as etcd's do.
+      if (c.underWay('S1', YOURS).length === 0) return;
+      c.hop();
+      c.expectTerm(YOURS, 4);
+      c.expectRole(YOURS, 'follower');
+    }),
+  ],
+  firstGetsVote: [scene(behind, (c) => expectVote(c, 'S1', true))],
+  secondGetsNone: [
+    scene(behind, (c) => {
+      c.given(() => expectVote(c, 'S1', true));
+      expectVote(c, 'S3', false);
+    }),
+    scene(behind, (c) => {
+      c.only(YOURS);
+      c.stand(YOURS);
+      c.hop();
+      expectVote(c, 'S3', false);
+    }),
+  ],
+  mayAskAgain: [
+    scene(behind, (c) => {
+      c.only('S1', YOURS);
+      c.stand('S1');
+      const again = c.keep('copies', 'S1', YOURS, () => c.hop());
+      c.given(() => c.expectVotedFor(YOURS, 'S1'));
+      for (const { id } of c.underWay(YOURS)) c.do({ type: 'drop', message: id });
+      c.release(again);
+      c.hop();
+      if (!c.leads('S1')) c.mismatch({ kind: 'vote', node: YOURS, candidate: 'S1', wanted: true, logs: null });
+    }),
+  ],
+  newTermFreesVote: [
+    scene({ ...behind, terms: { S3: 2 } }, (c) => {
+      c.given(() => expectVote(c, 'S1', true));
+      expectVote(c, 'S3', true);
+    }),
+    scene({ logs: [[], [1], [1, 2]], votes: { S2: 'S2' } }, (c) => {
+      c.given(() => expectVote(c, 'S1', false));
+      expectVote(c, 'S3', true);
+    }),
+  ],
+  oldTermGetsNone: [
+    scene({ ...behind, terms: { S1: 8, S2: 10 } }, (c) => {
+      expectVote(c, 'S1', false);
+      c.expectTerm(YOURS, 10);
+    }),
+  ],
+  equalLogIsEnough: [byLogs([1, 2], [1, 2], true), byLogs([], [], true), byLogs(times(10, 1), times(9, 1), true)],
+  shorterLogGetsNone: [byLogs([1, 1], [1, 1, 1], false), byLogs([], [1], false), byLogs(times(9, 1), times(10, 1), false)],
+  laterTermWins: [
+    byLogs([1, 2], [1, 1, 1], true),
+    byLogs([1, 1, 1], [1, 2], false),
+    byLogs([1, 2], [1, 3], false),
+    byLogs([1, 10], [1, 9, 9], true),
+    byLogs([1, ...times(12, 9)], [1, 10], false),
+    scene(
+      {
+        logs: [
+          [1, 2],
+          [1, 1, 1],
+        ],
+        term: 6,
+      },
+      (c) => expectVote(c, 'S1', true, { byLogs: true }),
+    ),
+    scene(
+      {
+        logs: [
+          [1, 1, 1],
+          [1, 2],
+        ],
+        term: 6,
+      },
+      (c) => expectVote(c, 'S1', false, { byLogs: true }),
+    ),
+  ],
+  voteRestartsTimer: [
+    scene(behind, (c) => c.expectTimer(YOURS, true, () => c.given(() => expectVote(c, 'S1', true)))),
+    scene({ ...behind, terms: { S2: 2 } }, (c) => c.expectTimer(YOURS, true, () => c.given(() => expectVote(c, 'S1', true)))),
+  ],
+  refusalKeepsTimer: [
+    scene({ ...behind, terms: { S2: 2 }, votes: { S2: 'S3' } }, refusesCalmly),
+    scene({ ...behind, terms: { S2: 5 } }, refusesCalmly),
+    scene({ logs: [[], [1]], terms: { S2: 2 } }, refusesCalmly),
+    scene({ logs: [[], [1]] }, refusesCalmly, 'remark'),
+  ],
+};
+
+function refusesCalmly(c: SmallCluster): void {
+  c.expectTimer(YOURS, false, () => c.given(() => expectVote(c, 'S1', false)));
+}

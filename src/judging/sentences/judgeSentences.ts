@@ -1,0 +1,133 @@
+/**
+ * Plays the tests of one sentence, and decides which of them are to blame. One wrong line upsets many runs, and only the
+ * test of the rule that it breaks should turn red: the others wait for it.
+ */
+import type { Pieces } from '../../base/pieces.ts';
+import { type JudgedProgram, TestEnded } from '../judgedRun.ts';
+import { judgedStages, type SentenceId, sentencesOfStage } from '../testList.ts';
+import type { TestFinding, TestVerdict } from '../testVerdict.ts';
+import { standScenes, voteScenes } from './electionScenes.ts';
+import { diskScenes, holdOutScenes, snapshotScenes } from './lastingScenes.ts';
+import { copyScenes, forgottenScenes, repairScenes } from './logScenes.ts';
+import { SmallCluster, type SmallScene } from './smallCluster.ts';
+
+export const scenesOf: Readonly<Record<SentenceId, readonly SmallScene[]>> = {
+  ...standScenes,
+  ...voteScenes,
+  ...copyScenes,
+  ...repairScenes,
+  ...forgottenScenes,
+  ...diskScenes,
+  ...snapshotScenes,
+  ...holdOutScenes,
+};
+
+/** `amongOurs`: the same code on S2 alone. It may be what is judged. */
+export interface SentenceCast {
+  readonly judged: JudgedProgram;
+  readonly amongOurs: () => JudgedProgram;
+}
+
+/**
+ * `early`: the test didn't get to its question. `elsewhere`: it failed, but S2 does right among our nodes, so another
+ * node's function is wrong. `broken`: it passed, but a property broke in its run.
+ */
+const weights = ['remark', 'broken', 'early', 'elsewhere', 'failed'] as const;
+
+interface Played {
+  readonly is: (typeof weights)[number];
+  readonly finding: TestFinding;
+}
+
+function play(scene: SmallScene, judged: JudgedProgram): Played | null {
+  const cluster = new SmallCluster(scene, judged);
+  try {
+    cluster.boot();
+    scene.play(cluster);
+  } catch (ended) {
+    if (!(ended instanceof TestEnded)) throw ended;
+    return { is: ended.finding.isEarly === true ? 'early' : 'failed', finding: cluster.withWorstHarm(ended.finding) };
+  }
+  const finding = cluster.brokenFinding();
+  return finding === null ? null : { is: 'broken', finding };
+}
+
+/** Whether one run of a test, which has failed with other code, passes with this. */
+export function passesScene(test: SentenceId, scene: number, judged: JudgedProgram): boolean {
+  const played = scenesOf[test][scene];
+  return played !== undefined && play(played, judged) === null;
+}
+
+/** Whether the code and our nodes understand each other's AppendEntries. */
+function followsOurs(amongOurs: JudgedProgram): boolean {
+  return [...scenesOf.appliesInOrder, ...scenesOf.deletesConflicts].every((scene) => play(scene, amongOurs) === null);
+}
+
+function playScene(scene: SmallScene, { judged, amongOurs }: SentenceCast): Played | null {
+  const isAlone = judged.code === undefined || judged.code.nodes !== undefined;
+  if (scene.is === 'amongOurs' && !isAlone) {
+    const played = play(scene, amongOurs());
+    return played?.is === 'failed' && played.finding.mismatch.kind !== 'stopped' && followsOurs(amongOurs()) ? played : null;
+  }
+  const played = play(scene, judged);
+  if (scene.is === 'remark') return played?.is === 'failed' ? { ...played, is: 'remark' } : null;
+  if (played?.is !== 'failed' || isAlone) return played;
+  return play(scene, amongOurs()) === null ? { ...played, is: 'elsewhere' } : played;
+}
+
+function* playTest(test: SentenceId, cast: SentenceCast): Pieces<null, Played | null> {
+  let worst: Played | null = null;
+  for (const [scene, each] of scenesOf[test].entries()) {
+    const played = playScene(each, cast);
+    yield null;
+    if (played === null || (worst !== null && weights.indexOf(played.is) <= weights.indexOf(worst.is))) continue;
+    worst = { is: played.is, finding: { ...played.finding, scene } };
+    if (worst.is === 'failed' || worst.finding.mismatch.kind === 'endless') break;
+  }
+  return worst;
+}
+
+/** A slip of the pen stops every run that comes by it. It's told once, by the first test that asks about that step. */
+function tellSlipsOnce(played: Map<SentenceId, Played | null>): void {
+  const told = new Set<string>();
+  const errorOf = (each?: Played | null): string | null => (each?.finding.mismatch.kind === 'stopped' ? each.finding.mismatch.error : null);
+  // A candidate wins and sends its first AppendEntries in one step. If it got as far as counting votes, the slip is in the sending.
+  const announces = played.get('announcesItself') ?? null;
+  const sending = played.get('staysCandidate') === null ? errorOf(announces) : null;
+  if (announces !== null && sending !== null) told.add(sending);
+  for (const [test, each] of played) {
+    const error = errorOf(each);
+    if (each === null || error === null || each.is === 'early') continue;
+    played.set(test, { ...each, is: told.has(error) ? 'early' : 'failed' });
+    told.add(error);
+  }
+  if (announces !== null && sending !== null)
+    played.set('announcesItself', { is: 'failed', finding: { ...announces.finding, isEarly: false } });
+}
+
+/** Without a plain failure, the first test that saw something certainly wrong fails. */
+function firstToBlame(played: Map<SentenceId, Played | null>): SentenceId | undefined {
+  const first = (is: (each: Played) => boolean): SentenceId | undefined => [...played].find(([, each]) => each !== null && is(each))?.[0];
+  return (
+    first(({ is }) => is === 'failed') ??
+    first(({ is }) => is === 'elsewhere') ??
+    first(({ is, finding }) => is === 'early' && finding.harm !== 'differs') ??
+    first(({ is }) => is === 'broken')
+  );
+}
+
+export function* judgeSentences(tests: readonly SentenceId[], cast: SentenceCast): Pieces<null, TestVerdict[]> {
+  const played = new Map<SentenceId, Played | null>();
+  for (const test of tests) played.set(test, yield* playTest(test, cast));
+  tellSlipsOnce(played);
+  const blamed = firstToBlame(played);
+  const isEveryRuleAsked = judgedStages.every((stage) => stage === 'snapshots' || played.has(sentencesOfStage[stage][0]));
+  return [...played].map(([test, each]): TestVerdict => {
+    if (each === null || (each.is === 'broken' && test !== blamed)) return { test, status: 'passed', finding: null };
+    const { is, finding } = each;
+    if (is === 'failed' || test === blamed) return { test, status: 'failed', finding };
+    if (is === 'remark') return { test, status: 'passed', finding };
+    // With no rule broken, a test that can't get to its question doesn't fit this way of writing Raft.
+    return { test, status: blamed === undefined && isEveryRuleAsked ? 'skipped' : 'waiting', finding };
+  });
+}

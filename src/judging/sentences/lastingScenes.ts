@@ -1,0 +1,376 @@
+/** The stages Disk, Snapshots and Hold out. Those of the disk begin with empty nodes, so that they ask about saving alone. */
+import type { NodeId } from '../../raft/types.ts';
+import type { SentenceOf } from '../testList.ts';
+import { expectVote, times } from './electionScenes.ts';
+import { copy, establish } from './logScenes.ts';
+import { scene, type SmallCluster, type SmallScene, YOURS } from './smallCluster.ts';
+
+/** The leader takes these commands, and these nodes apply them. */
+function commit(c: SmallCluster, leader: NodeId, commands: string[], nodes: readonly NodeId[] = c.ids): void {
+  c.given(() => {
+    const before = c.applied(leader);
+    c.only(...new Set([leader, ...nodes]));
+    c.write(leader, ...commands);
+    c.expectAllApply(leader, [...before, ...commands], nodes);
+    c.talk();
+  });
+}
+
+function numbered(count: number, name = 'x'): string[] {
+  return Array.from({ length: count }, (_, i) => `${name}${i + 1}`);
+}
+
+export const diskScenes: Record<SentenceOf<'disk'>, readonly SmallScene[]> = {
+  keepsTerm: [
+    scene({}, (c) => {
+      c.stand(YOURS);
+      c.restart(YOURS);
+      c.expectTerm(YOURS, 1);
+    }),
+    scene({}, (c) => {
+      establish(c, 'S1', ['S3']);
+      copy(c, 'S1', ['x'], [YOURS]);
+      c.restart(YOURS);
+      c.expectTerm(YOURS, 1);
+    }),
+  ],
+  keepsVote: [
+    scene({}, (c) => {
+      c.given(() => expectVote(c, 'S1', true));
+      c.restart(YOURS);
+      expectVote(c, 'S3', false);
+    }),
+  ],
+  keepsOwnVote: [
+    scene({}, (c) => {
+      c.only(YOURS);
+      c.stand(YOURS);
+      c.restart(YOURS);
+      c.hop();
+      expectVote(c, 'S3', false);
+    }),
+  ],
+  keepsLog: [
+    scene({}, (c) => {
+      establish(c, 'S1');
+      for (const commands of [['x'], ['y', 'z']]) {
+        copy(c, 'S1', commands, [YOURS]);
+        c.restart(YOURS);
+        c.expectLog(YOURS, c.log('S1'));
+      }
+    }),
+  ],
+  leaderKeepsLog: [
+    scene({}, (c) => {
+      establish(c, YOURS);
+      c.only(YOURS, 'S1');
+      c.write(YOURS, 'x');
+      // It may send first and save later, as long as it saves before it counts its own copy. T10.2.1
+      c.given(() => c.expectAllApply(YOURS, ['x'], [YOURS]));
+      c.restart(YOURS);
+      c.expectLog(YOURS, ['x']);
+    }),
+  ],
+  keepsRepair: [['x'], ['w', 'x', 'y']].map((lost) =>
+    scene({}, (c) => {
+      establish(c, YOURS);
+      copy(c, YOURS, lost, []);
+      establish(c, 'S1', ['S3']);
+      copy(c, 'S1', ['z'], [YOURS]);
+      c.restart(YOURS);
+      c.expectLog(YOURS, ['z']);
+    }),
+  ),
+  returnsAsFollower: [
+    scene({}, (c) => {
+      establish(c, YOURS);
+      c.restart(YOURS);
+      c.expectRole(YOURS, 'follower');
+    }),
+  ],
+  appliesAgain: [
+    scene({}, (c) => {
+      establish(c, 'S1');
+      commit(c, 'S1', ['x', 'y']);
+      c.restart(YOURS);
+      c.expectAllApply('S1', ['x', 'y']);
+    }),
+  ],
+  allCrash: [
+    scene(
+      {},
+      (c) => {
+        establish(c, 'S1');
+        commit(c, 'S1', ['x', 'y'], [YOURS]);
+        c.restart(...c.ids);
+        c.elect(YOURS);
+        c.write(YOURS, 'z');
+        c.expectAllApply(YOURS, ['x', 'y', 'z']);
+      },
+      'whole',
+    ),
+  ],
+};
+
+/** The node takes a snapshot of all that it has applied. */
+function compact(c: SmallCluster, node: NodeId): void {
+  const wanted = c.node(node).lastApplied;
+  c.do({ type: 'compact', node, upTo: null });
+  c.wait(0);
+  const got = c.node(node).log.snapshotIndex;
+  if (got !== wanted) c.mismatch({ kind: 'snapshot', node, wanted, got });
+}
+
+/** The leader and S3 commit x and y without the third node, and the leader takes a snapshot. */
+function leaveBehind(c: SmallCluster, leader: NodeId): void {
+  c.given(() => {
+    establish(c, leader, ['S3']);
+    commit(c, leader, ['x', 'y'], ['S3']);
+    compact(c, leader);
+  });
+}
+
+function catchesUpBySnapshot(leader: NodeId): SmallScene {
+  return scene({}, (c) => {
+    leaveBehind(c, leader);
+    c.only(...c.ids);
+    c.expectAllApply(leader, ['x', 'y']);
+    c.only('S1', YOURS);
+    c.write(leader, 'z');
+    c.expectAllApply(leader, ['x', 'y', 'z'], ['S1', YOURS]);
+  });
+}
+
+/** All have applied x and y, and S2 has them in a snapshot. */
+function withSnapshot(c: SmallCluster, leader: NodeId): void {
+  establish(c, leader);
+  commit(c, leader, ['x', 'y']);
+  c.given(() => compact(c, YOURS));
+}
+
+export const snapshotScenes: Record<SentenceOf<'snapshots'>, readonly SmallScene[]> = {
+  compacts: [
+    scene({ size: 5 }, (c) => {
+      establish(c, 'S1');
+      commit(c, 'S1', ['x']);
+      copy(c, 'S1', ['y'], [YOURS]);
+      compact(c, YOURS);
+      c.expectLog(YOURS, ['y']);
+      c.only(...c.ids);
+      c.given(() => c.expectAllApply('S1', ['x', 'y']));
+      c.only('S1', YOURS);
+      c.write('S1', 'z');
+      c.lead('S1', () => c.log(YOURS).includes('z'));
+      c.given(() => c.expectLog(YOURS, ['y', 'z']));
+      compact(c, YOURS);
+      c.expectLog(YOURS, ['z']);
+    }),
+  ],
+  leadsAfterSnapshot: [YOURS, 'S1'].map((leader) =>
+    scene({}, (c) => {
+      withSnapshot(c, leader);
+      c.write(leader, 'z');
+      c.expectAllApply(leader, ['x', 'y', 'z']);
+    }),
+  ),
+  votesAfterSnapshot: [
+    scene({}, (c) => {
+      establish(c, 'S1');
+      commit(c, 'S1', ['x']);
+      commit(c, 'S1', ['y'], [YOURS]);
+      c.given(() => compact(c, YOURS));
+      c.restart(YOURS);
+      expectVote(c, 'S3', false, { byLogs: true });
+    }),
+    scene({}, (c) => {
+      withSnapshot(c, 'S1');
+      c.restart('S3');
+      expectVote(c, YOURS, true, { voter: 'S3', byLogs: true });
+    }),
+  ],
+  sendsSnapshot: [catchesUpBySnapshot(YOURS)],
+  installsSnapshot: [catchesUpBySnapshot('S1')],
+  snapshotKeepsTail: [
+    scene({ size: 5 }, (c) => {
+      // S2 gets x and z before x is committed, and its answers are late. So S1 sends it a snapshot of x.
+      establish(c, 'S1', ['S3', 'S4']);
+      c.only('S1', YOURS, 'S3', 'S4');
+      c.keep('messages', YOURS, 'S1', () => {
+        c.write('S1', 'x');
+        c.hop();
+        c.write('S1', 'z');
+        c.beat('S1');
+        for (const { id, message } of c.underWay('S1')) if (message.to !== YOURS) c.do({ type: 'drop', message: id });
+        c.hop();
+        c.only('S1', YOURS);
+        if (!c.log(YOURS).includes('z') || c.applied('S1').length !== 1) return;
+        c.given(() => compact(c, 'S1'));
+        for (let beats = 0; beats < 3; beats += 1) {
+          c.beat('S1');
+          c.hop();
+          if (!c.log(YOURS).includes('z')) c.expectLog(YOURS, ['z']);
+        }
+      });
+    }),
+  ],
+  snapshotDeletesConflicts: [
+    scene({ logs: [[2], times(7, 1), [2]] }, (c) => {
+      establish(c, 'S1', ['S3']);
+      c.write('S1', 'x');
+      c.given(() => {
+        c.expectAllApply('S1', ['a2', 'x'], ['S3']);
+        compact(c, 'S1');
+      });
+      c.only('S1', YOURS);
+      c.expectAllApply('S1', ['a2', 'x'], [YOURS]);
+      c.expectLog(YOURS, []);
+    }),
+  ],
+  oldSnapshotChangesNothing: [false, true].map((compactsToo) =>
+    scene({}, (c) => {
+      leaveBehind(c, 'S1');
+      c.only(...c.ids);
+      const late = c.keep('copies', 'S1', YOURS, () => c.given(() => c.expectAllApply('S1', ['x', 'y'])));
+      commit(c, 'S1', ['z']);
+      if (compactsToo) c.given(() => compact(c, YOURS));
+      c.release(late, () => c.expectApplied(YOURS, ['x', 'y', 'z']));
+      c.write('S1', 'w');
+      c.expectAllApply('S1', ['x', 'y', 'z', 'w']);
+    }),
+  ),
+  lateEntriesAfterSnapshot: [
+    scene({}, (c) => {
+      establish(c, 'S1');
+      const late = c.keep('copies', 'S1', YOURS, () => commit(c, 'S1', ['x', 'y']));
+      c.given(() => compact(c, YOURS));
+      commit(c, 'S1', ['z']);
+      c.release(late, () => c.expectLog(YOURS, ['z']));
+      c.write('S1', 'w');
+      c.expectAllApply('S1', ['x', 'y', 'z', 'w']);
+    }),
+  ],
+  restartsFromSnapshot: [
+    (c: SmallCluster) => withSnapshot(c, 'S1'),
+    (c: SmallCluster) => {
+      leaveBehind(c, 'S1');
+      c.only(...c.ids);
+      c.given(() => c.expectAllApply('S1', ['x', 'y']));
+    },
+  ].map((prepare) =>
+    scene({}, (c) => {
+      prepare(c);
+      c.restart(YOURS);
+      c.expectAllApply('S1', ['x', 'y']);
+      c.write('S1', 'z');
+      c.expectAllApply('S1', ['x', 'y', 'z']);
+    }),
+  ),
+};
+
+function whole(start: SmallScene['start'], play: SmallScene['play']): SmallScene {
+  return scene(start, play, 'whole');
+}
+
+export const holdOutScenes: Record<SentenceOf<'holdOut'>, readonly SmallScene[]> = {
+  leaderStays: [
+    whole({ options: { electionTimeoutMs: [150, 300], heartbeatMs: 50 } }, (c) => {
+      const leader = (): NodeId | undefined => c.ids.find((id) => c.leads(id));
+      for (let i = 0; i < 60 && leader() === undefined; i += 1) c.wait(50);
+      const first = leader() ?? c.fail({ kind: 'noLeader', ms: c.now }, 'noProgress');
+      const { currentTerm } = c.node(first);
+      c.wait(1000);
+      for (const id of c.ids) c.expectTerm(id, currentTerm);
+      c.expectRole(first, 'leader');
+    }),
+  ],
+  everySize: [4, 6, 7].map((size) =>
+    whole({ size }, (c) => {
+      // The last nodes by name, and a bare majority of them.
+      const [leader = '', ...voters] = [
+        ...c
+          .othersThan(YOURS)
+          .reverse()
+          .slice(0, Math.floor(size / 2)),
+        YOURS,
+      ];
+      establish(c, leader, voters);
+      c.write(leader, 'x');
+      c.expectAllApply(leader, ['x'], voters);
+      c.only(leader, ...voters.slice(1));
+      c.write(leader, 'y');
+      c.linger(leader);
+      c.expectCommitted(leader, 'y', false);
+    }),
+  ),
+  largeNumbers: [8, 98].map((length) =>
+    whole({ logs: Array.from({ length: length === 8 ? 5 : 3 }, () => times(length, length + 1)) }, (c) => {
+      // As texts, 10 sorts before 9. So the nodes stand on both sides of it, and each count has to come out right.
+      establish(c, YOURS);
+      const others = c.othersThan(YOURS);
+      const [few, majority] = [others.slice(0, others.length / 2 - 1), others.slice(0, others.length / 2)];
+      copy(c, YOURS, ['x'], others);
+      copy(c, YOURS, ['y', 'z'], few);
+      c.expectCommitted(YOURS, 'y', false);
+      c.only(YOURS, ...majority);
+      c.expectAllApply(YOURS, c.log(YOURS), majority);
+    }),
+  ),
+  manyAtOnce: [
+    whole({}, (c) => {
+      establish(c, 'S1', ['S3']);
+      c.write('S1', ...numbered(24));
+      c.expectAllApply('S1', numbered(24), ['S3']);
+      c.only(...c.ids);
+      c.expectAllApply('S1', numbered(24));
+    }),
+    whole({}, (c) => {
+      establish(c, YOURS);
+      for (let i = 0; i < 2; i += 1) c.write(YOURS, 'x', 'x');
+      c.expectAllApply(YOURS, ['x', 'x', 'x', 'x']);
+    }),
+  ],
+  twiceAndBackwards: [
+    ['S1', YOURS],
+    [YOURS, 'S1'],
+  ].map(([from = '', to = '']) =>
+    whole({}, (c) => {
+      const all = c.keep('copies', from, to, () => {
+        establish(c, 'S1');
+        commit(c, 'S1', ['w']);
+        establish(c, YOURS);
+        commit(c, YOURS, ['x', 'y']);
+      });
+      c.release(all.toReversed());
+      c.talk();
+      c.expectRole(YOURS, 'leader');
+      c.write(YOURS, 'z');
+      c.expectAllApply(YOURS, ['w', 'x', 'y', 'z']);
+    }),
+  ),
+  cutIntoGroups: [
+    whole({ size: 7 }, (c) => {
+      establish(c, YOURS);
+      commit(c, YOURS, ['x']);
+      establish(c, 'S7', ['S4', 'S5', 'S6']);
+      c.split([YOURS, 'S1', 'S3'], ['S4', 'S5', 'S6', 'S7']);
+      c.write(YOURS, 'lost');
+      c.write('S7', 'y');
+      c.expectAllApply('S7', ['x', 'y'], ['S4', 'S5', 'S6']);
+      c.expectCommitted(YOURS, 'lost', false);
+      c.only(...c.ids);
+      c.expectAllApply('S7', ['x', 'y']);
+    }),
+  ],
+  catchesUpUnasked: [
+    whole({ size: 5 }, (c) => {
+      establish(c, 'S1');
+      commit(c, 'S1', ['x', 'y'], ['S3', 'S4']);
+      establish(c, 'S3', ['S4', 'S5']);
+      c.write('S3', 'z');
+      c.expectAllApply('S3', ['x', 'y', 'z'], ['S4', 'S5']);
+      c.restart('S4');
+      c.only(...c.ids);
+      c.expectAllApply('S3', ['x', 'y', 'z']);
+    }),
+  ],
+};

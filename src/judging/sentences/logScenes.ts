@@ -1,0 +1,543 @@
+/** The stages Copy, Repair and The forgotten rule. No test counts on an index, since a new leader may add an empty entry. §8 */
+import type { NodeId, Term } from '../../raft/types.ts';
+import type { MessageId } from '../../trace/names.ts';
+import type { SentenceOf } from '../testList.ts';
+import { times } from './electionScenes.ts';
+import { commandsOf, isSame, scene, type SmallCluster, type SmallScene, YOURS } from './smallCluster.ts';
+
+/** It wins, and its first messages have been answered. */
+export function establish(c: SmallCluster, leader: NodeId, voters?: NodeId[]): void {
+  c.given(() => {
+    c.elect(leader, voters);
+    if (c.underWay(leader).length === 0) c.beat(leader);
+    c.talk();
+    c.expectRole(leader, 'leader');
+  });
+}
+
+/** The leader takes these commands, and they reach these nodes. */
+export function copy(c: SmallCluster, leader: NodeId, commands: string[], to: NodeId[]): void {
+  c.given(() => {
+    c.only(leader, ...to);
+    c.write(leader, ...commands);
+    c.expectCopies(leader, ...to);
+    c.talk();
+  });
+}
+
+function expectSentToAll(c: SmallCluster): void {
+  const to = c.othersThan(YOURS).filter((id) => c.underWay(YOURS, id).length === 0);
+  if (to.length > 0) c.mismatch({ kind: 'unsent', node: YOURS, to });
+}
+
+/** S1 has led term 1 without S2, which is in term 2. Now S1 reaches S2 again. */
+function meetOldLeader(c: SmallCluster, act: () => void): void {
+  establish(c, 'S1', ['S3']);
+  c.only('S1', YOURS);
+  act();
+}
+
+function heldBy(size: number, holders: number): SmallScene {
+  return scene({ size }, (c) => {
+    establish(c, YOURS);
+    copy(c, YOURS, ['x'], c.othersThan(YOURS).slice(0, holders - 1));
+    if (holders > size / 2) c.lead(YOURS, () => c.hasCommitted(YOURS, 'x'));
+    else c.linger(YOURS);
+    c.expectCommitted(YOURS, 'x', holders > size / 2);
+  });
+}
+
+const sizes = [3, 5, 4, 7, 2];
+
+export const copyScenes: Record<SentenceOf<'copy'>, readonly SmallScene[]> = {
+  announcesItself: [
+    scene({ size: 5, logs: [[], [1]] }, (c) => {
+      c.elect(YOURS);
+      expectSentToAll(c);
+    }),
+  ],
+  sendsHeartbeats: [
+    scene({ size: 5 }, (c) => {
+      establish(c, YOURS);
+      // Some leave out a heartbeat if they have just sent something.
+      for (let round = 0; round < 2; round += 1) {
+        c.beat(YOURS);
+        if (c.underWay(YOURS).length < 4) c.beat(YOURS);
+        expectSentToAll(c);
+        c.talk();
+      }
+    }),
+  ],
+  leaderRestartsTimer: [
+    scene({}, (c) => {
+      establish(c, 'S1');
+      hearsLeader(c);
+    }),
+    scene({ logs: [[1, 1], [], [1, 1]], terms: { S2: 2 } }, (c) => {
+      establish(c, 'S1', ['S3']);
+      c.only('S1', YOURS);
+      hearsLeader(c);
+    }),
+  ],
+  candidateFollows: [
+    scene({}, (c) => {
+      followAsCandidate(c);
+      c.expectRole(YOURS, 'follower');
+    }),
+  ],
+  leaderStepsDown: [
+    scene({ size: 5, terms: { S5: 1 } }, (c) => {
+      establish(c, YOURS, ['S1', 'S3']);
+      establish(c, 'S5', ['S4', 'S3']);
+      c.only('S5', YOURS);
+      c.beat('S5');
+      c.hop();
+      c.expectRole(YOURS, 'follower');
+      c.expectTerm(YOURS, c.node('S5').currentTerm);
+    }),
+    scene({ terms: { S3: 4 } }, (c) => {
+      establish(c, YOURS, ['S1']);
+      c.only(YOURS, 'S3');
+      c.beat(YOURS);
+      c.hop();
+      if (c.underWay('S3', YOURS).length === 0) return;
+      c.hop();
+      c.expectRole(YOURS, 'follower');
+      c.expectTerm(YOURS, 4);
+    }),
+  ],
+  oldLeaderIsRefused: [
+    scene({ terms: { S2: 2 } }, (c) => {
+      meetOldLeader(c, () => c.write('S1', 'x'));
+      c.hop();
+      c.expectLog(YOURS, []);
+      c.expectTerm(YOURS, 2);
+    }),
+    scene({ terms: { S2: 2 } }, (c) => {
+      c.only(YOURS);
+      c.stand(YOURS);
+      meetOldLeader(c, () => c.beat('S1'));
+      c.hop();
+      c.expectRole(YOURS, 'candidate');
+    }),
+    scene({ terms: { S2: 2 } }, (c) => {
+      meetOldLeader(c, () => c.beat('S1'));
+      c.hop();
+      if (c.underWay(YOURS, 'S1').length === 0) return;
+      c.hop();
+      c.expectRole('S1', 'follower');
+    }),
+  ],
+  oldLeaderKeepsTimer: [
+    scene({ terms: { S2: 2 } }, (c) => {
+      meetOldLeader(c, () => c.beat('S1'));
+      c.expectTimer(YOURS, false, () => c.hop());
+    }),
+  ],
+  onlyLeaderTakes: [
+    scene({}, (c) => {
+      c.propose(YOURS, 'x');
+      c.expectLog(YOURS, []);
+      c.only(YOURS);
+      c.stand(YOURS);
+      c.propose(YOURS, 'y');
+      c.expectLog(YOURS, []);
+    }),
+    scene({}, (c) => {
+      establish(c, YOURS);
+      c.propose(YOURS, 'x');
+      c.expectLog(YOURS, ['x']);
+    }),
+  ],
+  copiesCommands: ['S1', YOURS].map((leader) =>
+    scene({}, (c) => {
+      establish(c, leader);
+      c.write(leader, 'x');
+      c.expectCopies(leader, ...c.othersThan(leader));
+    }),
+  ),
+  appliesInOrder: [
+    ...['S1', YOURS].map((leader) =>
+      scene({}, (c) => {
+        establish(c, leader);
+        c.write(leader, 'x');
+        c.expectAllApply(leader, ['x']);
+        c.write(leader, 'y', 'z');
+        c.expectAllApply(leader, ['x', 'y', 'z']);
+        c.linger(leader);
+        c.expectAllApply(leader, ['x', 'y', 'z']);
+        const open = c.simulation.requests.findIndex(({ status }) => status !== 'ok');
+        if (open >= 0) c.mismatch({ kind: 'unanswered', node: leader, command: 'xyz'.charAt(open) }, 'noProgress');
+      }),
+    ),
+  ],
+  majorityCommits: sizes.map((size) => heldBy(size, Math.floor(size / 2) + 1)),
+  minorityCommitsNothing: [
+    scene({ size: 5 }, (c) => {
+      establish(c, 'S1');
+      copy(c, 'S1', ['x'], [YOURS]);
+      c.linger('S1');
+      c.given(() => c.expectCommitted('S1', 'x', false));
+      c.expectCommitted(YOURS, 'x', false);
+    }),
+    scene({ size: 5 }, (c) => {
+      establish(c, YOURS);
+      c.release(c.keep('copies', 'S1', YOURS, () => copy(c, YOURS, ['x'], ['S1'])));
+      c.expectCommitted(YOURS, 'x', false);
+    }),
+    ...sizes.map((size) => heldBy(size, Math.floor(size / 2))),
+  ],
+};
+
+function hearsLeader(c: SmallCluster): void {
+  c.beat('S1');
+  if (c.underWay('S1', YOURS).length === 0) c.beat('S1');
+  c.expectTimer(YOURS, true, () => c.hop());
+}
+
+/** S2 stands in the term that S1 wins, and then hears S1. */
+function followAsCandidate(c: SmallCluster): void {
+  c.only(YOURS);
+  c.stand(YOURS);
+  c.hop();
+  establish(c, 'S1', ['S3']);
+  c.only('S1', YOURS);
+  c.beat('S1');
+  c.hop();
+}
+
+/** S1 and S3 have the leader's log. S1 wins without S2, and then reaches it. */
+function rejoining(leader: Term[], own: Term[], play: (c: SmallCluster) => void, is?: SmallScene['is']): SmallScene {
+  const options = { probeWithEntries: is !== 'amongOurs' };
+  const played = (c: SmallCluster): void => {
+    establish(c, 'S1', ['S3']);
+    play(c);
+  };
+  return scene({ logs: [leader, own, leader], options }, played, is);
+}
+
+function takesNothingUnchecked(c: SmallCluster): void {
+  const before = c.log(YOURS);
+  c.only('S1', YOURS);
+  c.write('S1', 'x');
+  for (let hops = 0; hops < 3; hops += 1) {
+    c.hop();
+    const log = c.log(YOURS);
+    if (!isSame(log, c.log('S1').slice(0, log.length))) c.expectLog(YOURS, before);
+  }
+}
+
+function isRepaired(c: SmallCluster): void {
+  c.only('S1', YOURS);
+  c.write('S1', 'x');
+  c.lead('S1', () => c.log(YOURS).includes('x'));
+  c.expectLog(YOURS, c.log('S1'), c.log(YOURS).includes('x') ? 'differs' : 'noProgress');
+}
+
+function appliesOnlyLeaders(c: SmallCluster): void {
+  copy(c, 'S1', ['x'], ['S3']);
+  c.given(() => c.expectAllApply('S1', c.log('S1'), ['S3']));
+  c.only('S1', YOURS);
+  const stray = (): string | undefined => c.log(YOURS).find((each) => c.hasCommitted(YOURS, each) && !c.log('S1').includes(each));
+  c.lead('S1', () => stray() !== undefined || c.log(YOURS).includes('x'));
+  const command = stray() ?? c.applied(YOURS).find((each) => !c.log('S1').includes(each));
+  if (command !== undefined) c.expectCommitted(YOURS, command, false);
+}
+
+const figure7 = ['1114455666', '111445566', '1114', '11144556666', '111445566677', '1114444', '11122233333'].map((terms) =>
+  Array.from(terms, Number),
+);
+
+function figure7With(leader: NodeId, logs: Term[][]): SmallScene {
+  const play = (c: SmallCluster): void => {
+    c.elect(leader);
+    c.write(leader, 'x');
+    c.expectCopies(leader, ...c.othersThan(leader));
+    c.expectAllApply(leader, c.log(leader));
+  };
+  return scene({ logs, term: 7 }, play, 'whole');
+}
+
+export const repairScenes: Record<SentenceOf<'repair'>, readonly SmallScene[]> = {
+  checksEntryBefore: [rejoining([1, 1, 1], [1], takesNothingUnchecked), rejoining([1, 2], [1, 1], takesNothingUnchecked)],
+  backsUp: [[1], []].map((short) =>
+    scene({ logs: [short, [1, 1, 2, 2], [1, 1, 2, 2]] }, (c) => {
+      establish(c, YOURS, ['S3']);
+      c.only(YOURS, 'S1');
+      c.write(YOURS, 'x');
+      c.expectCopies(YOURS, 'S1');
+    }),
+  ),
+  deletesConflicts: [
+    rejoining([1, 2], [1, 1, 1, 1, 1, 1], isRepaired),
+    rejoining([1, 1], [1, 1, 1, 1, 1, 1], isRepaired),
+    rejoining([3, 3], [1, 2, 2, 2, 2], isRepaired),
+    rejoining([1, 1, 1], [1, 2, 2, 2, 2, 2], isRepaired),
+  ],
+  lateMessageDeletesNothing: [(c: SmallCluster) => c.write('S1', 'x'), (c: SmallCluster) => c.beat('S1')].map((send) =>
+    scene({}, (c) => {
+      establish(c, 'S1');
+      const late = c.keep('copies', 'S1', YOURS, () => send(c));
+      c.talk();
+      copy(c, 'S1', ['y', 'z'], [YOURS, 'S3']);
+      c.release(late, () => c.expectLog(YOURS, c.log('S1')));
+    }),
+  ),
+  storesOnce: [
+    scene({}, (c) => {
+      establish(c, 'S1');
+      const again = c.keep('copies', 'S1', YOURS, () => c.write('S1', 'x'));
+      c.given(() => c.expectCopies('S1', YOURS));
+      c.release(again, () => c.expectLog(YOURS, ['x']));
+    }),
+    scene({}, (c) => {
+      establish(c, 'S1');
+      // Without answers, a leader sends again what the follower has, along with what is new.
+      c.keep('messages', YOURS, 'S1', () => {
+        for (const command of ['x', 'y', 'z']) {
+          c.write('S1', command);
+          c.talk();
+        }
+      });
+      c.expectCopies('S1', YOURS);
+    }),
+  ],
+  sendsAgain: [
+    scene({}, (c) => {
+      establish(c, YOURS);
+      c.only(YOURS);
+      c.write(YOURS, 'x', 'y');
+      c.hop();
+      c.only(...c.ids);
+      c.expectCopies(YOURS, 'S1', 'S3');
+    }),
+    scene({}, (c) => {
+      establish(c, YOURS, ['S1']);
+      c.write(YOURS, 'x');
+      c.hop();
+      for (const { id } of c.underWay('S1', YOURS)) c.do({ type: 'drop', message: id });
+      c.expectAllApply(YOURS, ['x'], ['S1']);
+    }),
+  ],
+  confirmsOnlyChecked: [
+    rejoining([1], [1, 1], (c) => {
+      c.only('S1', YOURS);
+      const answers = c.keep('messages', YOURS, 'S1', () => {
+        c.beat('S1');
+        c.hop();
+      });
+      c.keep('messages', 'S1', YOURS, () => c.write('S1', 'x'));
+      c.release(answers);
+      c.expectCommitted('S1', 'x', false);
+    }),
+    scene({}, (c) => {
+      establish(c, YOURS, ['S1']);
+      const answers = c.keep('messages', 'S1', YOURS, () => {
+        c.write(YOURS, 'x');
+        c.hop();
+      });
+      c.keep('messages', YOURS, 'S1', () => c.write(YOURS, 'y'));
+      c.release(answers);
+      c.expectCommitted(YOURS, 'y', false);
+    }),
+  ],
+  commitsOnlyChecked: [
+    rejoining([1, 2], [1, 1, 1, 1], appliesOnlyLeaders),
+    rejoining([1], [1, 1, 1, 1], appliesOnlyLeaders),
+    rejoining([1, 2], [1, 1, 1, 1], appliesOnlyLeaders, 'amongOurs'),
+  ],
+  lateAnswerTakesNothingBack: [
+    scene({ size: 5 }, (c) => {
+      establish(c, YOURS);
+      const late = c.keep('copies', 'S1', YOURS, () => copy(c, YOURS, ['x'], ['S1']));
+      copy(c, YOURS, ['y'], ['S1']);
+      c.release(late);
+      const fell = c.violations.find(({ detail }) => detail.kind === 'matchFell');
+      if (fell !== undefined) c.fail({ kind: 'property', violation: fell }, 'differs', { event: fell.event, node: YOURS });
+      c.only(YOURS, 'S3');
+      c.lead(YOURS, () => c.hasCommitted(YOURS, 'y'));
+      c.expectCommitted(YOURS, 'y', true);
+    }),
+  ],
+  lateRefusalDoesNoHarm: [
+    scene({ logs: [[], [1, 1], [1, 1]] }, (c) => {
+      establish(c, YOURS, ['S3']);
+      const late = c.keep('copies', 'S1', YOURS, () => copy(c, YOURS, ['x'], ['S1']));
+      // Each comes several times, which takes a nextIndex that only counts down below 1.
+      for (const message of late.slice(0, 1)) for (let i = 0; i < 6; i += 1) c.do({ type: 'duplicate', message });
+      c.release(late);
+      c.talk();
+      c.write(YOURS, 'y');
+      c.expectAllApply(YOURS, c.log(YOURS), ['S1']);
+    }),
+  ],
+  figure7: [
+    figure7With(YOURS, figure7.with(0, figure7[1] ?? []).with(1, figure7[0] ?? [])),
+    figure7With('S1', figure7.with(1, figure7[6] ?? []).with(6, figure7[1] ?? [])),
+  ],
+};
+
+function expectNoOldCommit(c: SmallCluster): void {
+  const violation = c.violations.find(({ detail }) => detail.kind === 'commitsOfOldTerm' && detail.node === YOURS);
+  if (violation !== undefined) c.fail({ kind: 'property', violation }, 'unsafe', { event: violation.event, node: YOURS });
+}
+
+/** S2 leads and copies to S1 alone. S3 replaces those entries. S2 leads again, and only S4 has its z. */
+function leadTwice(c: SmallCluster, answers: 'messages' | 'copies'): MessageId[] {
+  return c.given(() => {
+    establish(c, YOURS);
+    c.only(YOURS, 'S1');
+    const kept = c.keep(answers, 'S1', YOURS, () => {
+      c.write(YOURS, 't', 'u', 'v', 'w', 'x');
+      c.lead(YOURS, () => c.log('S1').includes('x'), answers === 'copies' ? 8 : 1);
+      c.talk();
+    });
+    establish(c, 'S3', ['S4', 'S5']);
+    copy(c, 'S3', ['y'], [YOURS, 'S4', 'S5']);
+    establish(c, YOURS, ['S4', 'S5']);
+    copy(c, YOURS, ['z'], ['S4']);
+    return kept;
+  });
+}
+
+/** Figure 8 (a) to (c): S2 is the paper's S1, and its entry from term 2 is on a majority. */
+function figure8(c: SmallCluster): void {
+  c.elect(YOURS, ['S1', 'S3']);
+  c.given(() => c.lead(YOURS, () => c.log('S3').includes('b2')));
+}
+
+const beforeFigure8 = { logs: [[1, 2], [1, 2], [1], [1], [1, 3]] };
+
+export const forgottenScenes: Record<SentenceOf<'forgotten'>, readonly SmallScene[]> = {
+  oldEntryIsNotCounted: [
+    scene({ logs: [[1], [1, 2]], term: 3 }, (c) => {
+      c.elect(YOURS, ['S1']);
+      c.given(() => c.expectCopies(YOURS, 'S1'));
+      c.linger(YOURS);
+      expectNoOldCommit(c);
+    }),
+    scene(
+      {
+        logs: [
+          [1, 2],
+          [1, 2],
+        ],
+        term: 3,
+      },
+      (c) => {
+        c.elect(YOURS, ['S1']);
+        const answers = c.keep('messages', 'S1', YOURS, () => c.lead(YOURS, () => false, 1));
+        c.keep('messages', YOURS, 'S1', () => c.write(YOURS, 'x'));
+        c.release(answers);
+        expectNoOldCommit(c);
+      },
+    ),
+    // A leader that begins with an empty entry gets this far only if old entries fill a whole message.
+    scene({ logs: [[], times(70, 1)], term: 3 }, (c) => {
+      c.elect(YOURS, ['S1']);
+      c.given(() => c.expectCopies(YOURS, 'S1'));
+      c.talk();
+      expectNoOldCommit(c);
+    }),
+  ],
+  newEntryCommitsOld: [
+    scene({ logs: [[1], [1, 2], [1]], term: 3 }, (c) => {
+      establish(c, YOURS);
+      c.write(YOURS, 'x');
+      c.expectAllApply(YOURS, [...commandsOf([1, 2]), 'x']);
+    }),
+  ],
+  oldAnswerIsVoid: [
+    scene({ size: 5 }, (c) => {
+      const late = leadTwice(c, 'messages');
+      c.only(YOURS, 'S1');
+      c.release(late, () => c.expectCommitted(YOURS, 'z', false));
+    }),
+  ],
+  leadsAfresh: [
+    scene({ size: 5 }, (c) => {
+      leadTwice(c, 'copies');
+      c.expectCommitted(YOURS, 'z', false);
+      c.only(...c.ids);
+      c.expectAllApply(YOURS, ['y', 'z']);
+    }),
+  ],
+  commitNeverFalls: [
+    scene({}, (c) => {
+      establish(c, 'S1');
+      const late = c.keep('copies', 'S1', YOURS, () => c.write('S1', 'x'));
+      c.write('S1', 'y');
+      c.given(() => c.expectAllApply('S1', ['x', 'y']));
+      const wanted = c.node(YOURS).commitIndex;
+      c.release(late, () => {
+        const got = c.node(YOURS).commitIndex;
+        if (got < wanted) c.mismatch({ kind: 'commitIndex', node: YOURS, wanted, got });
+      });
+      c.linger('S1');
+      c.expectApplied(YOURS, ['x', 'y']);
+    }),
+  ],
+  followingKeepsVote: [
+    scene({}, (c) => {
+      c.given(() => followAsCandidate(c));
+      // Noting the leader as its vote keeps a node from voting again just as well.
+      if (c.node(YOURS).votedFor !== 'S1') c.expectVotedFor(YOURS, YOURS);
+    }),
+    scene({}, (c) => {
+      establish(c, 'S1');
+      c.expectVotedFor(YOURS, 'S1');
+    }),
+  ],
+  lateVoteChangesNothing: [
+    scene({ size: 5 }, (c) => {
+      const late = c.keep('messages', 'S5', YOURS, () => c.elect(YOURS));
+      c.talk();
+      copy(c, YOURS, ['x'], ['S1']);
+      c.only(YOURS, 'S5');
+      c.keep('messages', YOURS, 'S5', () => c.release(late));
+      c.only(YOURS, 'S3');
+      c.lead(YOURS, () => c.hasCommitted(YOURS, 'x'));
+      c.expectCommitted(YOURS, 'x', true);
+    }),
+    scene({ size: 5, terms: { S5: 4 } }, (c) => {
+      c.only(YOURS, 'S1', 'S3');
+      c.stand(YOURS);
+      c.hop();
+      const late = ['S1', 'S3'].flatMap((voter) => c.keep('messages', voter, YOURS, () => undefined));
+      c.only('S5', YOURS);
+      c.stand('S5');
+      c.hop();
+      c.given(() => c.expectRole(YOURS, 'follower'));
+      c.only(YOURS, 'S1', 'S3');
+      c.release(late, () => c.expectRole(YOURS, 'follower'));
+    }),
+  ],
+  figure8: [
+    scene(beforeFigure8, (c) => {
+      figure8(c);
+      c.talk();
+      // With an entry from its own term on a majority this is (e) already.
+      if (c.node('S3').log.entries.at(-1)?.term !== 2) return;
+      const told = [...c.applied(YOURS)];
+      c.do({ type: 'crash', node: YOURS });
+      c.elect('S5', ['S3', 'S4']);
+      c.do({ type: 'restart', node: YOURS });
+      c.only(...c.ids);
+      c.write('S5', 'x');
+      c.expectAllApply('S5', ['a1', 'b3', 'x']);
+      if (told.includes('b2')) c.fail(c.brokenFinding()?.mismatch ?? { kind: 'applied', node: YOURS, wanted: [], got: told }, 'losesData');
+    }),
+    scene(beforeFigure8, (c) => {
+      figure8(c);
+      c.write(YOURS, 'x');
+      c.expectAllApply(YOURS, ['a1', 'b2', 'x'], ['S1', 'S3']);
+      c.restart(YOURS, 'S3');
+      c.only('S5', YOURS, 'S3', 'S4');
+      for (let attempt = 0; attempt < 2 && !c.leads('S5'); attempt += 1) {
+        c.tryToStand('S5');
+        c.hop(2);
+      }
+      if (c.leads('S5')) c.expectRole('S5', 'candidate');
+    }),
+  ],
+};

@@ -1,0 +1,401 @@
+/**
+ * A cluster that a small test moves: who times out, who reaches whom, which message comes late. Real nodes answer each
+ * other, and nothing here reads a message. So no verdict depends on what somebody's messages look like.
+ */
+import { present } from '../../base/assert.ts';
+import type { Entry, NodeId, RaftOptions, Role, Term } from '../../raft/types.ts';
+import type { Envelope, ObservedNode, TraceEvent } from '../../trace/event.ts';
+import type { EventId, MessageId } from '../../trace/names.ts';
+import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../trace/run.ts';
+import { commandIn, type JudgedProgram, JudgedRun, LIST } from '../judgedRun.ts';
+import type { CodeHarm, TestMismatch } from '../testVerdict.ts';
+
+/** How the nodes stand when a test begins. */
+export interface SmallStart {
+  /** Left out: as many as there are logs, and at least three. */
+  readonly size?: number;
+  /** The terms of each node's entries, S1's first. */
+  readonly logs?: readonly (readonly Term[])[];
+  /** Left out: the latest in any log. */
+  readonly term?: Term;
+  readonly terms?: Readonly<Record<string, Term>>;
+  readonly votes?: Readonly<Record<string, NodeId>>;
+  readonly options?: Partial<RaftOptions>;
+}
+
+/** One run of a test. */
+export interface SmallScene {
+  readonly start: SmallStart;
+  readonly play: (cluster: SmallCluster) => void;
+  /**
+   * `amongOurs`: it needs a leader that does what the code's own may never do. `remark`: the paper says otherwise, but
+   * well-known implementations do this too. `whole`: it asks about all nodes, where the others ask about S2.
+   */
+  readonly is?: 'amongOurs' | 'remark' | 'whole';
+}
+
+export function scene(start: SmallStart, play: SmallScene['play'], is?: SmallScene['is']): SmallScene {
+  return is === undefined ? { start, play } : { start, play, is };
+}
+
+/** The node that the tests ask about. */
+export const YOURS = 'S2';
+
+const LATENCY_MS = 10;
+const MOST_EVENTS = 20_000;
+
+/** The command of a prepared entry: a letter for its index, then its term. */
+function preparedCommand(index: number, term: Term): string {
+  return `${String.fromCharCode(97 + ((index - 1) % 26)).repeat(Math.ceil(index / 26))}${term}`;
+}
+
+export function commandsOf(terms: readonly Term[]): string[] {
+  return terms.map((term, i) => preparedCommand(i + 1, term));
+}
+
+function setupOf({ logs = [], size = Math.max(3, logs.length), term, terms = {}, votes = {}, options }: SmallStart): RunSetup {
+  // Timers run out when the test says so.
+  const cluster = freshCluster(size, { electionTimeoutMs: [20_000, 40_000], heartbeatMs: 10_000, noOpOnElection: false, ...options });
+  const entry = (its: Term, i: number): Entry => ({ index: i + 1, term: its, command: { append: [LIST, preparedCommand(i + 1, its)] } });
+  const common = term ?? Math.max(0, ...logs.flat());
+  const nodes = cluster.nodes.map((node, i) => ({
+    ...node,
+    term: terms[node.id] ?? common,
+    votedFor: votes[node.id] ?? null,
+    log: (logs[i] ?? []).map(entry),
+  }));
+  return {
+    seed: 1,
+    cluster: { ...cluster, nodes },
+    network: { ...defaultNetwork, latencyMs: [LATENCY_MS, LATENCY_MS] },
+    disk: defaultDisk,
+  };
+}
+
+type Memory = NonNullable<ObservedNode['node']>;
+
+/** What a mismatch is about, as a number or a text that changes with it. */
+const aspects = {
+  role: (node: Memory) => node.role,
+  log: (node: Memory) => node.log.entries.length + 1000 * (node.log.entries.at(-1)?.term ?? 0),
+  commit: (node: Memory) => node.commitIndex + node.lastApplied,
+};
+const aspectOf: Partial<Record<TestMismatch['kind'], keyof typeof aspects>> = {
+  role: 'role',
+  elected: 'role',
+  log: 'log',
+  applied: 'commit',
+  committed: 'commit',
+  commitIndex: 'commit',
+};
+
+interface Moment {
+  readonly event: EventId;
+  readonly role: string;
+  readonly log: number;
+  readonly commit: number;
+}
+
+export class SmallCluster extends JudgedRun {
+  readonly ids: readonly NodeId[];
+  readonly #isWhole: boolean;
+  /** How each node stood after each event that it handled. */
+  readonly #moments = new Map<NodeId, Moment[]>();
+  /** The test's question began after this event. */
+  #asked: EventId = 0;
+  #together: string;
+  #intercept: ((envelope: Envelope) => void) | null = null;
+
+  constructor({ start, is }: SmallScene, judged: JudgedProgram) {
+    super(setupOf(start), judged, MOST_EVENTS);
+    this.ids = this.simulation.setup.cluster.voters;
+    this.#together = this.ids.join();
+    this.#isWhole = is === 'whole' && judged.code?.nodes === undefined;
+  }
+
+  /** Starts the nodes, which have to come up with what the test has put on their disks. */
+  boot(): void {
+    this.begin((event) => this.#hear(event));
+    this.given(() => {
+      for (const { id, term, votedFor, log } of this.simulation.setup.cluster.nodes) {
+        this.#note(id, 0);
+        this.expectTerm(id, term);
+        this.expectVotedFor(id, votedFor);
+        this.expectLog(id, commandsOf(log.map((entry) => entry.term)));
+      }
+    });
+  }
+
+  #hear({ id, node, kind, command }: TraceEvent): void {
+    if (node !== null && (kind === 'deliver' || kind === 'timer' || command !== null)) this.#note(node, id);
+  }
+
+  #note(id: NodeId, event: EventId): void {
+    const { node } = this.seen(id);
+    if (node === null) return;
+    const moments = this.#moments.get(id) ?? [];
+    moments.push({ event, role: aspects.role(node), log: aspects.log(node), commit: aspects.commit(node) });
+    this.#moments.set(id, moments);
+  }
+
+  // What can be seen
+
+  node(id: NodeId): Memory {
+    return present(this.seen(id).node, id);
+  }
+
+  leads(id: NodeId): boolean {
+    return this.seen(id).node?.role === 'leader';
+  }
+
+  /** The clients' commands in a node's log. */
+  log(id: NodeId): string[] {
+    const { node, disk } = this.seen(id);
+    return (node ?? disk).log.entries.map((entry) => commandIn(entry as Entry)).filter((command) => command !== null);
+  }
+
+  hasCommitted(id: NodeId, command: string): boolean {
+    const { log, commitIndex } = this.node(id);
+    return log.entries.some((entry) => entry.index <= commitIndex && commandIn(entry as Entry) === command);
+  }
+
+  underWay(from?: NodeId, to?: NodeId): Envelope[] {
+    return this.simulation
+      .inFlight()
+      .filter(
+        ({ message, deliverAt }) => deliverAt !== null && message.from === (from ?? message.from) && message.to === (to ?? message.to),
+      );
+  }
+
+  othersThan(...ids: NodeId[]): NodeId[] {
+    return this.ids.filter((id) => !ids.includes(id));
+  }
+
+  // The network
+
+  /** From now on only these nodes reach each other. */
+  only(...group: NodeId[]): void {
+    const together = group.toSorted().join();
+    if (together === this.#together) return;
+    this.#together = together;
+    this.do(
+      group.length === this.ids.length ? { type: 'heal', links: null } : { type: 'partition', groups: group.length > 1 ? [group] : [] },
+    );
+  }
+
+  split(...groups: NodeId[][]): void {
+    this.#together = '|';
+    this.do({ type: 'partition', groups });
+  }
+
+  wait(ms: number): void {
+    const until = this.now + ms;
+    while (this.next(until));
+  }
+
+  /** What is under way arrives, this many times over. */
+  hop(times = 1): void {
+    for (let i = 0; i < times; i += 1) {
+      if (this.#intercept !== null) this.underWay().forEach(this.#intercept);
+      this.wait(LATENCY_MS);
+    }
+  }
+
+  /** The nodes answer each other until they're silent, or it's `enough`. */
+  talk(enough: () => boolean = () => false, most = 12): void {
+    for (let hops = 0; hops < most && !enough() && this.underWay().length > 0; hops += 1) this.hop();
+  }
+
+  /** Keeps back what one node sends another meanwhile: the messages themselves, or copies of them. */
+  keep(what: 'messages' | 'copies', from: NodeId, to: NodeId, meanwhile: () => void): MessageId[] {
+    const kept: MessageId[] = [];
+    const met = new Set<MessageId>();
+    const intercept = ({ id, message }: Envelope): void => {
+      if (message.from !== from || message.to !== to || met.has(id)) return;
+      met.add(id);
+      if (what === 'copies') this.do({ type: 'duplicate', message: id });
+      const held = what === 'copies' ? this.underWay(from, to).findLast(({ copyOf }) => copyOf === id)?.id : id;
+      if (held !== undefined && this.do({ type: 'hold', message: held })) kept.push(held);
+    };
+    this.#intercept = intercept;
+    meanwhile();
+    this.underWay().forEach(intercept);
+    this.#intercept = null;
+    return kept;
+  }
+
+  /** What was kept back arrives, and `check` looks after each message. */
+  release(kept: readonly MessageId[], check?: () => void): void {
+    this.#asked = this.simulation.eventCount;
+    for (const message of kept) {
+      this.do({ type: 'deliver', message });
+      this.wait(0);
+      check?.();
+    }
+  }
+
+  // The nodes
+
+  timeOut(node: NodeId): void {
+    this.do({ type: 'campaign', node });
+    this.wait(0);
+  }
+
+  /** Its timer runs out until it stands: some note that they heard a leader, and look at that note when the timer runs out. */
+  tryToStand(id: NodeId): void {
+    const { currentTerm } = this.node(id);
+    for (let i = 0; i < 3 && this.node(id).currentTerm === currentTerm && this.node(id).electionDeadline !== null; i += 1) this.timeOut(id);
+  }
+
+  stand(id: NodeId): void {
+    this.given(() => {
+      const { currentTerm } = this.node(id);
+      this.tryToStand(id);
+      this.expectTerm(id, currentTerm + 1);
+      this.expectRole(id, 'candidate');
+    });
+  }
+
+  /** It wins with these voters, and reaches only them from then on. What it sends as leader is still under way. */
+  elect(id: NodeId, voters = this.othersThan(id)): void {
+    this.given(() => {
+      this.only(id, ...voters);
+      for (let attempt = 0; attempt < 4 && !this.leads(id); attempt += 1) {
+        // A node may ignore candidates for as long as it believes in a leader. §6
+        if (attempt === 2) this.restart(...voters);
+        this.stand(id);
+        this.talk(() => this.leads(id), 2);
+      }
+      if (!this.leads(id)) this.mismatch({ kind: 'notElected', node: id });
+    });
+  }
+
+  beat(node: NodeId): void {
+    this.do({ type: 'heartbeat', node });
+    this.wait(0);
+  }
+
+  propose(to: NodeId, ...commands: string[]): void {
+    for (const command of commands) this.do({ type: 'propose', to, command: { append: [LIST, command] } });
+    this.wait(0);
+  }
+
+  /** A leader takes these commands, and sends what it sends: at once, or with a heartbeat. */
+  write(leader: NodeId, ...commands: string[]): void {
+    this.given(() => {
+      const before = this.log(leader);
+      const sent = this.underWay(leader).length;
+      this.expectRole(leader, 'leader');
+      this.propose(leader, ...commands);
+      if (this.node(leader).log.snapshotIndex === 0) this.expectLog(leader, [...before, ...commands]);
+      if (this.underWay(leader).length === sent) this.beat(leader);
+    });
+  }
+
+  /** The leader sends heartbeats, and all talk, until it's `enough`. The most is what the slowest right Raft needs: an entry a heartbeat. */
+  lead(leader: NodeId, enough: () => boolean, beats = 6 + 3 * this.node(leader).log.entries.length): void {
+    this.talk(enough);
+    for (let i = 0; i < beats && !enough() && this.leads(leader); i += 1) {
+      this.beat(leader);
+      this.talk(enough);
+    }
+  }
+
+  /** Long enough for what must not happen. */
+  linger(leader: NodeId): void {
+    this.lead(leader, () => false, 2);
+  }
+
+  restart(...nodes: NodeId[]): void {
+    for (const node of nodes) this.do({ type: 'crash', node });
+    for (const node of nodes) this.do({ type: 'restart', node });
+    this.wait(0);
+  }
+
+  // What has to be so
+
+  /** What goes wrong in here is another test's subject. */
+  given<T>(prepare: () => T): T {
+    const { early } = this;
+    this.early = true;
+    const result = prepare();
+    this.early = early;
+    this.#asked = this.simulation.eventCount;
+    return result;
+  }
+
+  /** Ends the test. To blame is the event in which the wrong thing changed, or else the last one in which it could have. */
+  mismatch(mismatch: TestMismatch & { readonly node: NodeId }, harm: CodeHarm = 'differs'): never {
+    const node = this.#isWhole || this.early ? mismatch.node : YOURS;
+    const moments = this.#moments.get(node) ?? [];
+    const aspect = node === mismatch.node ? aspectOf[mismatch.kind] : undefined;
+    const changed = moments.findLast(
+      (moment, i) => aspect !== undefined && moment.event > this.#asked && moment[aspect] !== moments[i - 1]?.[aspect],
+    );
+    return this.fail(mismatch, harm, { event: (changed ?? moments.at(-1))?.event ?? 0, node });
+  }
+
+  expectRole(node: NodeId, wanted: Role): void {
+    const got = this.node(node).role;
+    if (got !== wanted) this.mismatch({ kind: 'role', node, wanted, got });
+  }
+
+  expectTerm(node: NodeId, wanted: Term): void {
+    const got = this.node(node).currentTerm;
+    if (got !== wanted) this.mismatch({ kind: 'term', node, wanted, got });
+  }
+
+  expectVotedFor(node: NodeId, wanted: NodeId | null): void {
+    const got = this.node(node).votedFor;
+    if (got !== wanted) this.mismatch({ kind: 'votedFor', node, wanted, got });
+  }
+
+  expectLog(node: NodeId, wanted: readonly string[], harm?: CodeHarm): void {
+    const got = this.log(node);
+    if (!isSame(got, wanted)) this.mismatch({ kind: 'log', node, wanted, got }, harm);
+  }
+
+  expectApplied(node: NodeId, wanted: readonly string[], harm?: CodeHarm): void {
+    const got = this.applied(node);
+    if (!isSame(got, wanted)) this.mismatch({ kind: 'applied', node, wanted, got: [...got] }, harm);
+  }
+
+  expectCommitted(node: NodeId, command: string, wanted: boolean): void {
+    if ((this.hasCommitted(node, command) || this.applied(node).includes(command)) === wanted) return;
+    const holders = this.ids.filter((id) => this.log(id).includes(command)).length;
+    this.mismatch({ kind: 'committed', node, wanted, command, holders, size: this.ids.length }, wanted ? 'noProgress' : 'differs');
+  }
+
+  /** The leader makes these nodes' logs equal to its own. */
+  expectCopies(leader: NodeId, ...nodes: NodeId[]): void {
+    const wanted = this.log(leader);
+    this.lead(leader, () => nodes.every((id) => isSame(this.log(id), wanted)));
+    for (const id of nodes) this.expectLog(id, wanted, 'noProgress');
+  }
+
+  /** With no further command, these nodes come to have applied exactly this. */
+  expectAllApply(leader: NodeId, wanted: readonly string[], nodes = this.ids): void {
+    this.lead(leader, () => nodes.every((id) => this.applied(id).length >= wanted.length));
+    for (const id of [leader, ...nodes]) this.expectApplied(id, wanted, this.applied(id).length < wanted.length ? 'noProgress' : 'differs');
+  }
+
+  /** Whether `act` puts off the node's next election. */
+  expectTimer(node: NodeId, wanted: boolean, act: () => void): void {
+    const before = this.node(node).electionDeadline;
+    act();
+    const { electionDeadline, currentTerm } = this.node(node);
+    const restarted = electionDeadline !== before;
+    if (restarted === wanted) return;
+    const at = { event: this.#moments.get(node)?.at(-1)?.event ?? 0, node };
+    if (wanted) {
+      // It may have left the timer alone, and let it pass when it runs out.
+      this.timeOut(node);
+      if (this.node(node).currentTerm === currentTerm) return;
+    }
+    this.fail({ kind: 'timer', node, wanted }, 'differs', at);
+  }
+}
+
+export function isSame(some: readonly string[], others: readonly string[]): boolean {
+  return some.length === others.length && some.every((each, i) => each === others[i]);
+}
