@@ -224,7 +224,7 @@ test('what Find offers works without Show everything', async ({ page }) => {
     homework: page.locator('[data-over]').getByRole('heading').first(),
   };
   const staying: Record<
-    Exclude<ActionName, NeedsNoPart | keyof typeof passing | 'everything' | 'present' | `autopilot${string}`>,
+    Exclude<ActionName, NeedsNoPart | keyof typeof passing | 'everything' | 'present' | 'write' | `autopilot${string}`>,
     Locator
   > = {
     logs,

@@ -1,4 +1,5 @@
 /** What can be asked of the page about runs with somebody's own code. They play in the sandbox (session/sandbox). */
+import type { CodeTrace } from '../../trace/code.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { Envelope } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
@@ -30,7 +31,7 @@ export type HandlerQuestion = { readonly event: EventId } | { readonly message: 
 /** One run of a handler of somebody's code. */
 export interface HandlerRun {
   readonly event: EventId;
-  readonly trace: unknown;
+  readonly trace: CodeTrace;
   /** The events in which the same handler ran at the same node before and after; null: there is none. */
   readonly earlier: EventId | null;
   readonly later: EventId | null;

@@ -31,7 +31,7 @@ const REACH = 10_000;
 /** A message may wait for the disk while so many events happen. */
 const GATED_EVENTS = 1000;
 const EVENTS_OF_PIECE = 64;
-const traceStep = (_memory: RaftNode, _input: NodeInput): unknown => null;
+const traceStep = (_memory: RaftNode, _input: NodeInput): HandlerRun['trace'] | null => null;
 
 function* handlerRun(history: History, of: HandlerQuestion): Pieces<WorkProgress, HandlerRun | null> {
   const event = 'event' in of ? of.event : yield* makerOf(history, of.message);

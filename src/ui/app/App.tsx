@@ -7,6 +7,7 @@ import { colouredForBoth } from '../../session/facts/colouredTerms.ts';
 import { frameLoop } from '../../session/page/frameLoop.ts';
 import { deviceStorage } from '../../session/page/keeping/deviceStorage.ts';
 import type { FirstWords } from '../../words/catalogue.ts';
+import { Late, lazyPart } from '../components/lazyPart.tsx';
 import { useTermColours } from '../components/termInk.ts';
 import { useWords, WordsProvider } from '../state/language.tsx';
 import { PageProvider, useClusterState, usePage, usePageState, useStateOf } from '../state/PageProvider.tsx';
@@ -149,6 +150,14 @@ function Whole({ children }: { children: ReactNode }) {
   return children ?? (phase === 'boot' ? <BootSkeleton /> : <Shell />);
 }
 
+const HeldText = lazyPart(async () => (await import('../features/code/HeldText.tsx')).HeldText);
+
+/** Code from outside waits for a click on every kind of page, also before the first run is there. */
+function Held() {
+  const held = usePageState((state) => state.heldCode);
+  return <Late>{held !== null && <HeldText held={held} />}</Late>;
+}
+
 /** All that is seen, in one language. A thrown render ends in a sentence, never in a blank page. `children`: in place of the usual layouts. */
 export function App({ page, words, children }: { page: Page; words: FirstWords; children?: ReactNode }) {
   return (
@@ -157,6 +166,7 @@ export function App({ page, words, children }: { page: Page; words: FirstWords; 
         <PageProvider page={page}>
           <DocumentMarks />
           <Whole>{children}</Whole>
+          <Held />
         </PageProvider>
       </ErrorBoundary>
     </WordsProvider>

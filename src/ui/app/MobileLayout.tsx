@@ -1,5 +1,6 @@
 // The page on a phone: one view at a time, and the tabs between them.
 
+import type { ReactNode } from 'react';
 import { showsLesson, showsTask, tellsStory } from '../../session/facts/story/storyMoments.ts';
 import { Late } from '../components/lazyPart.tsx';
 import { MobileTransport } from '../features/transport/Transport.tsx';
@@ -69,7 +70,7 @@ function Under({ tab, panels }: { tab: string; panels: readonly Panel[] }) {
 }
 
 /** Below 768 px: one view at a time, time always at hand. */
-export function MobileLayout({ panels = all }: { panels?: readonly Panel[] }) {
+export function MobileLayout({ panels = all, chip, foot }: { panels?: readonly Panel[]; chip?: ReactNode; foot?: ReactNode }) {
   const { app: words } = useWords();
   const { first } = usePage();
   const second = usePageState((state) => state.second);
@@ -87,7 +88,7 @@ export function MobileLayout({ panels = all }: { panels?: readonly Panel[] }) {
   return (
     <div className={styles.page}>
       <ClusterProvider cluster={shown}>
-        <MobileHeader tabs={tabs} />
+        <MobileHeader tabs={tabs} chip={chip} />
       </ClusterProvider>
       <main className={styles.main}>
         <Late>{second !== null && <CompareSwitch second={second} panels={panels} />}</Late>
@@ -98,6 +99,7 @@ export function MobileLayout({ panels = all }: { panels?: readonly Panel[] }) {
             </ClusterProvider>
           </ErrorBoundary>
         )}
+        {foot}
       </main>
       <section className={styles.transport} aria-label={words.regions.time}>
         <MobileTransport />

@@ -137,7 +137,17 @@ function RunButtons({ compact }: { compact: boolean }) {
  * 44 px: whose page this is, which run, the facts, whether everything holds, and what can be done with the run.
  * Above what is on show in its place nothing is said of the run, but how to get back to it; `children` say what that is, where its name isn't enough.
  */
-export function TopBar({ compact, over = null, children }: { compact: boolean; over?: OverRun | null; children?: ReactNode }) {
+export function TopBar({
+  compact,
+  over = null,
+  chip,
+  children,
+}: {
+  compact: boolean;
+  over?: OverRun | null;
+  chip?: ReactNode;
+  children?: ReactNode;
+}) {
   const words = useWords();
   const { name, bar } = words.app;
   const run = useClusterState((state) => state.title);
@@ -155,6 +165,7 @@ export function TopBar({ compact, over = null, children }: { compact: boolean; o
           </p>
         ))}
       {over === null && <BugChip />}
+      {chip}
       <div className={styles.space} />
       {alone && <Facts />}
       {alone && <InvariantsPill />}
@@ -238,7 +249,7 @@ export function MoreMenu({ tabs = [], own = [] }: { tabs?: readonly PhonePanel[]
 }
 
 /** 48 px of name and state, 27 px of facts. */
-export function MobileHeader({ tabs }: { tabs: readonly PhonePanel[] }) {
+export function MobileHeader({ tabs, chip }: { tabs: readonly PhonePanel[]; chip?: ReactNode }) {
   const { name } = useWords().app;
   const title = useClusterState((state) => state.title);
   // There isn't room for both, and the bug says more.
@@ -253,7 +264,8 @@ export function MobileHeader({ tabs }: { tabs: readonly PhonePanel[] }) {
       <div className={styles.headerFacts}>
         <Facts short />
         <BugChip />
-        {title !== null && !buggy && (
+        {chip}
+        {title !== null && !buggy && chip === undefined && (
           <p className={`${styles.headerTitle} clip`} title={title}>
             {title}
           </p>

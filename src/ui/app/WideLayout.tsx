@@ -26,12 +26,14 @@ interface ColumnProps {
   readonly panels: readonly Panel[];
   /** Shares the room with the panels. */
   readonly beside?: ReactNode;
+  /** Stands at the right of the tabs. */
+  readonly status?: ReactNode;
   /** Stays under each. */
   readonly children?: ReactNode;
 }
 
 /** The panels of one side, each with a tab. Nothing where the side has none; a rail when the right side is folded. */
-export function Column({ side, panels, beside, children }: ColumnProps) {
+export function Column({ side, panels, beside, status, children }: ColumnProps) {
   const words = useWords();
   const present = usePresent(docked(panels, side));
   const shown = chosen(
@@ -64,6 +66,7 @@ export function Column({ side, panels, beside, children }: ColumnProps) {
                 );
               })}
             </Tabs.List>
+            {status}
             {side === 'right' && (
               <IconButton
                 label={words.app.fold.right}

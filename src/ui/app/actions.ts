@@ -2,7 +2,7 @@
 // command palette, the top bar and a phone's menu all read it, in its order. A new
 // action is one more entry.
 
-import { Columns2, FolderOpen, GraduationCap, type LucideIcon, Plus, Share } from 'lucide-react';
+import { Code, Columns2, FolderOpen, GraduationCap, type LucideIcon, Plus, Share } from 'lucide-react';
 import type { NodeId } from '../../raft/types.ts';
 import type { Cluster, ClusterState } from '../../session/contract/cluster.ts';
 import type { Page } from '../../session/contract/page.ts';
@@ -259,6 +259,15 @@ const page: readonly Action[] = [
     menu: 'runs',
     icon: { Icon: FolderOpen, px: 15 },
     run: () => showOverRun('library'),
+  },
+  {
+    id: 'write',
+    group: 'page',
+    keys: ['Shift+w'],
+    printed: 'Shift W',
+    menu: 'runs',
+    icon: { Icon: Code, px: 15, alone: true },
+    run: ({ page }) => void import('../state/code/openWrite.ts').then(({ openWrite }) => openWrite(page)),
   },
   { id: 'lesson', group: 'page', keys: ['q'], when: showsLesson, run: (tools) => tools.focusLesson() },
   {

@@ -81,6 +81,8 @@ export { fileText } from '../../session/foreign/decodeBytes.ts';
 /** Opens the first picture, kept run or file of answers, or all logs; false: there are none, and nothing was done. */
 export async function bringOthers(page: Page, files: readonly File[]): Promise<boolean> {
   const [first] = files;
+  if (first !== undefined && files.length === 1 && /\.[cm]?[jt]s$/i.test(first.name))
+    return (await import('./code/openWrite.ts')).bringCode(page, first).then(() => true);
   if (first !== undefined && ((await bringPicture(page, first)) || (await bringKept(page, first)) || (await bringAnswers(first))))
     return true;
   return bringLogs(files);

@@ -25,7 +25,7 @@ import styles from './CalmLayout.module.css';
 import nowColumnStyles from './NowColumn.module.css';
 
 /** In their order. What comes later comes at the left end, so that nothing that is there moves. */
-const shown: readonly BarAction['id'][] = ['share', 'course', 'open', 'newRun'];
+const shown: readonly BarAction['id'][] = ['share', 'write', 'course', 'open', 'newRun'];
 
 /** Whose page this is, the ways to other runs, and the way to everything else. */
 function CalmBar() {

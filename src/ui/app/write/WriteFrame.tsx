@@ -1,65 +1,144 @@
 /** A run with somebody's code: rail, stage and code side by side, over the timeline. It's made of the other pages' panels. */
 import { Code as CodeIcon, ListChecks } from 'lucide-react';
-import { type ComponentType, type CSSProperties, useMemo } from 'react';
+import { type ComponentType, type CSSProperties, useEffect, useLayoutEffect, useMemo } from 'react';
 import { Late } from '../../components/lazyPart.tsx';
 import { ClientBar } from '../../features/client/ClientBar.tsx';
+import { FromNowOn, WhoRuns } from '../../features/code/CodeStatus.tsx';
 import { DeskEditor } from '../../features/code/DeskEditor.tsx';
+import { PhoneCode } from '../../features/code/PhoneCode.tsx';
+import { TextMenu } from '../../features/code/TextMenu.tsx';
+import { StagePanel } from '../../features/stage/StagePanel.tsx';
 import { useDesk } from '../../state/code/desk.ts';
+import { writingOf } from '../../state/code/writing.ts';
 import { useEditorWords, useWords } from '../../state/language.tsx';
-import type { LayoutName } from '../../state/roomStore.ts';
+import { useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { type LayoutName, useRoom } from '../../state/roomStore.ts';
+import { endInvitation, showTab, useUi } from '../../state/uiStore.ts';
 import { Column, TimeRegion } from '../WideLayout.tsx';
+import { OverPanel } from '../lazyParts.ts';
 import { MobileLayout } from '../MobileLayout.tsx';
-import { docked, type Panel } from '../panel.ts';
+import { docked, INSPECTOR, type Panel } from '../panel.ts';
 import { panels as usual } from '../panels.ts';
 import { PanelView } from '../PanelView.tsx';
+import { SplitHandle } from '../SplitHandle.tsx';
 import { TopBar } from '../TopBar.tsx';
 import wide from '../WideLayout.module.css';
 import { rails, statuses } from './slots.tsx';
+import styles from './WriteFrame.module.css';
 
 /** The stage's part of what the rail leaves. */
 const STAGE_SHARE = 0.42;
 
-const DeskView = () => <DeskEditor />;
+function useRail() {
+  return useDesk(({ rail }) => (rail === null ? undefined : rails[rail]));
+}
 
-function usePanels(): readonly Panel[] {
+function WideCode() {
+  const Code = useRail()?.Code ?? DeskEditor;
+  return <Code />;
+}
+
+function CodeUnderStage() {
+  const Code = useRail()?.Code;
+  const stage = <StagePanel away />;
+  if (Code === undefined) return <PhoneCode stage={stage} />;
+  return (
+    <div className={styles.phone}>
+      <div className={styles.phoneStage}>{stage}</div>
+      <div className={styles.phoneCode}>
+        <Code />
+      </div>
+    </div>
+  );
+}
+
+function usePanels(phone: boolean): readonly Panel[] {
   const words = useEditorWords();
-  const rail = useDesk((state) => (state.rail === null ? undefined : rails[state.rail]));
+  const rail = useRail();
   return useMemo(() => {
     const panel = (id: string, View: ComponentType) => ({ id, of: 'cluster', scrolls: false, content: { View } }) as const;
-    const code: Panel = { ...panel('code', rail?.Code ?? DeskView), words: () => words.panel, dock: 'right', phone: { Icon: CodeIcon } };
-    if (rail === undefined) return [code, ...usual];
-    return [
-      { ...panel('rail', rail.Rail), words: () => words.rails[rail.called], dock: 'left', phone: { Icon: ListChecks } },
-      code,
-      ...usual,
-    ];
-  }, [words, rail]);
+    const code: Panel = {
+      ...panel('code', phone ? CodeUnderStage : WideCode),
+      words: () => words.panel,
+      dock: 'right',
+      phone: { Icon: CodeIcon },
+    };
+    // A phone has room for four tabs, and its Code has the stage too.
+    const hidden = rail === undefined ? ['inspector'] : ['inspector', 'stage'];
+    const others = usual.map((each): Panel =>
+      phone && hidden.includes(each.id) ? { ...each, phone: { Icon: null, inMenu: true } } : each,
+    );
+    const first: Panel[] =
+      rail === undefined
+        ? []
+        : [{ ...panel('rail', rail.Rail), words: () => words.rails[rail.called], dock: 'left', phone: { Icon: ListChecks } }];
+    return [...first, ...others.slice(0, 1), code, ...others.slice(1)];
+  }, [words, rail, phone]);
+}
+
+function Statuses() {
+  return (
+    <div className={styles.statuses}>
+      {statuses.map((Status, i) => (
+        <Late key={i}>
+          <Status />
+        </Late>
+      ))}
+      <FromNowOn />
+    </div>
+  );
 }
 
 export function WriteFrame({ layout }: { layout: LayoutName }) {
+  const page = usePage();
+  const panels = usePanels(layout === 'mobile');
+  useLayoutEffect(() => void writingOf(page), [page]);
+  // Whoever is here has found a way in.
+  useEffect(endInvitation, []);
+  if (layout === 'mobile') return <MobileLayout panels={panels} chip={<TextMenu />} foot={<Statuses />} />;
+  return <WideFrame layout={layout} panels={panels} />;
+}
+
+/** Beside the code a selection shows its lines, and the inspector waits until somebody asks why. A phone's tab says whether they have. */
+function useInspects(): boolean {
+  const selected = useClusterState(({ selection }) => selection !== null);
+  const { right, phone } = useUi((state) => state.tabs);
+  useEffect(() => {
+    if (!selected && phone === 'inspector') showTab('phone', 'code');
+  }, [selected, phone]);
+  return phone === 'inspector' || (right !== null && right !== 'code');
+}
+
+function WideFrame({ layout, panels }: { layout: Exclude<LayoutName, 'mobile'>; panels: readonly Panel[] }) {
   const words = useWords();
-  const panels = usePanels();
-  if (layout === 'mobile') return <MobileLayout panels={panels} />;
+  const share = useRoom((state) => state.stageShare) ?? STAGE_SHARE;
+  const inspector = useRoom((state) => state.inspector) ?? INSPECTOR;
+  const folded = useRoom((state) => state.rightFolded);
+  const inspects = useInspects();
+  const stacked = layout === 'tablet';
   return (
-    <div className={wide.page} data-layout={layout}>
-      <TopBar compact={layout !== 'desktop'} />
+    <div className={`${wide.page} ${styles.page}`} data-layout={layout}>
+      <TopBar compact={layout !== 'desktop'} chip={<TextMenu />} />
       <Column side="left" panels={panels} />
-      <main className={wide.main} style={{ '--stage-share': STAGE_SHARE } as CSSProperties}>
+      <main className={wide.main} style={{ '--stage-share': share, '--inspector': `${inspector}px` } as CSSProperties}>
         {docked(panels, 'stage').map((panel) => (
           <section key={panel.id} className={wide.stage} aria-label={panel.words(words).label}>
             <PanelView panel={panel} />
           </section>
         ))}
-        <Column side="right" panels={panels}>
-          {statuses.map((Status, i) => (
-            <Late key={i}>
-              <Status />
-            </Late>
-          ))}
+        {!stacked && !folded && <SplitHandle of="stageShare" usual={STAGE_SHARE} />}
+        <Column
+          side="right"
+          panels={panels}
+          status={<WhoRuns />}
+          beside={<Late>{!stacked && inspects && <OverPanel place="beside" panels={panels} />}</Late>}
+        >
+          <Statuses />
           <div className={wide.client} data-region="client">
             <ClientBar />
           </div>
         </Column>
+        <Late>{(folded || (stacked && inspects)) && <OverPanel place={stacked ? 'sheet' : 'over'} panels={panels} />}</Late>
       </main>
       <TimeRegion panels={panels} />
     </div>

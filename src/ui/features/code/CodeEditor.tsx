@@ -8,7 +8,7 @@ import type { LineMark } from '../../state/code/desk.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import styles from './CodeEditor.module.css';
 import { type PlacedMark, setMarks } from './editorMarks.ts';
-import { difference, editorSetup, foldsAround, fromOutside, unfoldsAt } from './editorSetup.ts';
+import { difference, editorSetup, foldsAround, fromOutside, piecesOf, unfoldsAt } from './editorSetup.ts';
 
 export interface EditorHandle {
   /** Puts the cursor at the first letter of a line. */
@@ -26,7 +26,8 @@ export interface CodeEditorProps {
   readonly name: string;
   readonly label: string;
   readonly text: string;
-  readonly onChange: (text: string) => void;
+  /** Without it the text can only be read. */
+  readonly onChange?: (text: string) => void;
   /** One for a line at most. They're drawn again when this is another array, and until then they move with their lines. */
   readonly marks?: readonly LineMark[];
   /** `rule`: a few lines in larger type, as high as they are, without numbers. */
@@ -35,7 +36,7 @@ export interface CodeEditorProps {
   readonly fixed?: readonly [head: number, tail: number];
   /** Functions without any of these lines are folded. Looked at when it's another array. */
   readonly unfolded?: readonly (readonly [from: number, to: number])[] | undefined;
-  readonly ref?: Ref<EditorHandle>;
+  readonly ref?: Ref<EditorHandle | null>;
 }
 
 const left = new Map<string, { readonly state: EditorState; readonly scroll: StateEffect<unknown> }>();
@@ -45,10 +46,10 @@ export function CodeEditor({ name, label, text, onChange, marks = NO_MARKS, look
   const words = useEditorWords();
   const place = useRef<HTMLDivElement>(null);
   const [view, setView] = useState<EditorView | null>(null);
-  const changed = useEffectEvent(onChange);
+  const changed = useEffectEvent((typed: string) => onChange?.(typed));
   const make = useEffectEvent((parent: HTMLElement): EditorView => {
     const extensions = [
-      editorSetup({ words, label, numbered: look === 'file', fixed }),
+      editorSetup({ words, label, numbered: look === 'file', readOnly: onChange === undefined, fixed }),
       EditorView.updateListener.of(({ docChanged, transactions, state }) => {
         if (docChanged && !transactions.some((each) => each.annotation(fromOutside))) changed(state.doc.toString());
       }),
@@ -74,7 +75,7 @@ export function CodeEditor({ name, label, text, onChange, marks = NO_MARKS, look
   useLayoutEffect(() => {
     if (unfolded !== undefined) view?.dispatch({ effects: foldsAround(view.state, unfolded) });
   }, [view, unfolded]);
-  useImperativeHandle(ref, () => (view === null ? (null as never) : handleOf(view)), [view]);
+  useImperativeHandle<EditorHandle | null, EditorHandle | null>(ref, () => view && handleOf(view), [view]);
 
   const placed = usePlaces(marks);
   useLayoutEffect(() => view?.dispatch({ effects: setMarks.of(placed) }), [view, placed]);
@@ -97,6 +98,20 @@ export function CodeEditor({ name, label, text, onChange, marks = NO_MARKS, look
         placed[i]?.note && createPortal(note, placed[i].note, `note ${line}`),
       ])}
     </div>
+  );
+}
+
+/** One line of code outside an editor. */
+export function StillLine({ text }: { text: string }) {
+  const pieces = useMemo(() => piecesOf(text), [text]);
+  return (
+    <span className={styles.still}>
+      {pieces.map((piece, i) => (
+        <span key={i} className={piece.look}>
+          {piece.text}
+        </span>
+      ))}
+    </span>
   );
 }
 

@@ -1,33 +1,133 @@
 /** The open text in the editor, with all that is marked in it. */
-import { useEffect, useMemo, useRef } from 'react';
+import { type ReactNode, type RefObject, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
+import { Spoken } from '../../components/Said.tsx';
 import { deskStore, useDesk } from '../../state/code/desk.ts';
+import { useWriting } from '../../state/code/writing.ts';
 import { useEditorWords } from '../../state/language.tsx';
+import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { CodeEditor, type CodeEditorProps, type EditorHandle } from './CodeEditor.tsx';
+import { DeskRemarks, goToStep, StepStrip } from './CodeStatus.tsx';
+import styles from './DeskEditor.module.css';
+import { outcomeOf, stretchAround } from './tracedLines.ts';
+import { type DeskMarks, useDeskMarks } from './useDeskMarks.tsx';
 
-export function DeskEditor(props: Pick<CodeEditorProps, 'look' | 'fixed' | 'unfolded'>) {
+/** From this many lines on, functions that didn't run are folded. */
+const LONG = 400;
+const QUIET_MS = 1000;
+
+type DeskProps = Pick<CodeEditorProps, 'look' | 'fixed' | 'unfolded'>;
+
+export function DeskEditor(props: DeskProps) {
+  const shown = useDeskMarks('wide');
+  return (
+    <MarkedText shown={shown} {...props}>
+      {props.look !== 'rule' && <StepStrip run={shown.run} />}
+    </MarkedText>
+  );
+}
+
+interface MarkedTextProps extends DeskProps {
+  readonly shown: DeskMarks;
+  readonly onEditor?: (editor: EditorHandle | null) => void;
+  /** Stands above it. */
+  readonly children?: ReactNode;
+}
+
+export function MarkedText({ shown, onEditor, children, unfolded, ...props }: MarkedTextProps) {
   const words = useEditorWords();
   const open = useDesk((state) => state.open);
   const text = useDesk((state) => state.text);
-  const given = useDesk((state) => state.marks);
   const goal = useDesk((state) => state.goal);
-  const marks = useMemo(() => [...given.values()].flatMap(({ lines }) => lines), [given]);
-  const editor = useRef<EditorHandle>(null);
+  const [editor, setEditor] = useState<EditorHandle | null>(null);
+  const { run, traced, marks, general } = shown;
+  const stepped = useCodeKeys(editor, shown);
+  useEffect(() => onEditor?.(editor), [editor, onEditor]);
   useEffect(() => {
-    if (goal === null) return;
-    editor.current?.goTo(goal.line);
+    if (goal === null || editor === null) return;
+    editor.goTo(goal.line);
     deskStore.setState({ goal: null });
-  }, [goal]);
+  }, [goal, editor]);
+
+  // The text never moves away under somebody who types.
+  const chief = marks.find(({ tone }) => tone === 'blamed') ?? marks.find(({ tone }) => tone === 'decided');
+  const line = chief?.line ?? traced.at(-1)?.line;
+  const follow = useEffectEvent(() => {
+    if (line !== undefined && editor !== null && (stepped.current || !editor.hasFocus())) editor.show(line, stretchAround(traced, line));
+    stepped.current = false;
+  });
+  useEffect(follow, [editor, line, run?.event]);
+  const ranLines = traced.map((each) => each.line).join();
+  const isLong = useMemo(() => text.split('\n', LONG).length >= LONG, [text]);
+  const ran = useMemo(
+    () => (isLong ? (ranLines.match(/\d+/g) ?? []).map((each) => [Number(each), Number(each)] as const) : undefined),
+    [isLong, ranLines],
+  );
   if (open === null) return null;
   return (
-    <CodeEditor
-      key={open.name}
-      ref={editor}
-      name={open.name}
-      label={words.label(open.file ?? words.file)}
-      text={text}
-      onChange={(typed) => open.kept.type(typed)}
-      marks={marks}
-      {...props}
-    />
+    <div className={styles.desk} data-look={props.look}>
+      {children}
+      <DeskRemarks open={open} />
+      {general !== undefined && <div className={styles.general}>{general}</div>}
+      <div className={styles.text}>
+        <CodeEditor
+          key={open.name}
+          ref={setEditor}
+          name={open.name}
+          label={words.label(open.file ?? words.file)}
+          text={text}
+          onChange={(typed) => open.kept.type(typed)}
+          marks={marks}
+          unfolded={unfolded ?? (editor?.hasFocus() === true ? undefined : ran)}
+          {...props}
+        />
+      </div>
+      <SpokenMarks shown={shown} />
+    </div>
   );
+}
+
+/** A slip comes first. Else the lines of the step, in the order in which they ran. */
+export function SpokenMarks({ shown: { run, traced } }: { shown: DeskMarks }) {
+  const { spoken: words } = useEditorWords();
+  const slip = useWriting(({ checked }) => (checked?.runs === false ? checked.slips[0] : undefined)) ?? run?.trace.slip ?? null;
+  const step = run === null || traced.length === 0 ? '' : words.trace(run.trace, outcomeOf(run.trace));
+  return <Spoken text={slip === null ? step : words.slip(slip)} quietMs={QUIET_MS} />;
+}
+
+/** These work in the editor and outside. Gives a flag that is set when a key has asked for another step. */
+function useCodeKeys(editor: EditorHandle | null, { run, marks, turn }: DeskMarks): RefObject<boolean> {
+  const page = usePage();
+  const cluster = useCluster();
+  const stepped = useRef(false);
+  const actionOf = useEffectEvent(({ key, code, altKey, shiftKey, ctrlKey, metaKey }: KeyboardEvent): (() => void) | null => {
+    if (editor === null) return null;
+    if (key === 'Enter' && (ctrlKey || metaKey)) return deskStore.getState().failedTest;
+    if (key === 'F8') {
+      const problems = marks.filter(({ tone }) => tone === 'warn' || tone === 'blamed').map(({ line }) => line);
+      const at = editor.cursorLine();
+      const next = shiftKey
+        ? (problems.findLast((line) => line < at) ?? problems.at(-1))
+        : (problems.find((line) => line > at) ?? problems[0]);
+      return next === undefined ? null : () => editor.goTo(next);
+    }
+    if (!altKey || shiftKey || ctrlKey || metaKey || run === null) return null;
+    if (code === 'Comma' || code === 'Period') return () => turn(editor.cursorLine(), code === 'Comma' ? -1 : 1);
+    if (key !== 'ArrowUp' && key !== 'ArrowDown') return null;
+    return () => {
+      stepped.current = true;
+      goToStep(page, cluster, key === 'ArrowUp' ? run.earlier : run.later);
+    };
+  });
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      const inWindow = event.target instanceof Element && event.target.closest('[role=dialog],[role=menu]') !== null;
+      const action = inWindow || event.defaultPrevented ? null : actionOf(event);
+      if (action === null) return;
+      event.preventDefault();
+      action();
+    };
+    document.addEventListener('keydown', onKey);
+    return () => document.removeEventListener('keydown', onKey);
+  }, []);
+  return stepped;
 }

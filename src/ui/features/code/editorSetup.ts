@@ -1,5 +1,12 @@
 /** CodeMirror as this page has it: JavaScript and TypeScript without hues, completion, search and folding. */
-import { acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap, type CompletionSource } from '@codemirror/autocomplete';
+import {
+  acceptCompletion,
+  autocompletion,
+  closeBrackets,
+  closeBracketsKeymap,
+  type Completion,
+  type CompletionSource,
+} from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentLess, indentMore } from '@codemirror/commands';
 import { localCompletionSource, typescriptLanguage } from '@codemirror/lang-javascript';
 import {
@@ -18,9 +25,11 @@ import {
 } from '@codemirror/language';
 import { search, searchKeymap } from '@codemirror/search';
 import { Annotation, EditorState, type Extension, type StateEffect, type Text } from '@codemirror/state';
-import { Decoration, EditorView, highlightSpecialChars, keymap, lineNumbers } from '@codemirror/view';
-import { tags } from '@lezer/highlight';
+import { Decoration, EditorView, highlightSpecialChars, type KeyBinding, keymap, lineNumbers } from '@codemirror/view';
+import { highlightCode, tags } from '@lezer/highlight';
+import { HANDLERS, type InterfaceMember, NODE_FIELDS, NODE_MEMBERS } from '../../../own/texts/nodeInterface.ts';
 import type { WordsOf } from '../../../words/catalogue.ts';
+import { plainCode } from '../../state/code/keptTexts.ts';
 import { lineMarks } from './editorMarks.ts';
 
 type EditorWords = WordsOf<'editor'>;
@@ -35,28 +44,43 @@ const weights = HighlightStyle.define([
   { tag: tags.function(tags.definition(tags.variableName)), class: 'cm-function' },
 ]);
 
-/** After `node.`: what every node has, and whatever else the text uses or declares as its state. */
-function nodeFields({ nodeHas }: EditorWords): CompletionSource {
-  return (context) => {
-    const typed = context.matchBefore(/\bnode\??\.\w*/);
-    if (typed === null || /Comment|String/.test(syntaxTree(context.state).resolveInner(context.pos, -1).name)) return null;
-    const from = typed.from + typed.text.indexOf('.') + 1;
-    const text = context.state.sliceDoc(0, typed.from) + context.state.sliceDoc(context.pos);
-    const known = new Map(Object.entries(nodeHas).map(([usage, detail]) => [usage.replace(/\(.*/, ''), { usage, detail }]));
-    const options = fieldsOfNode(text, [...known.keys()]).map((label) => {
-      const { usage = label, detail = '' } = known.get(label) ?? {};
-      return { label, displayLabel: usage, detail };
-    });
-    return { from, options, validFor: /^\w*$/ };
-  };
+/** A line by itself, in pieces with the classes that they have in the editor. */
+export function piecesOf(line: string): { readonly text: string; readonly look: string }[] {
+  const pieces: { text: string; look: string }[] = [];
+  highlightCode(
+    line,
+    typescriptLanguage.parser.parse(line),
+    weights,
+    (text, look) => void pieces.push({ text, look }),
+    () => undefined,
+  );
+  return pieces;
 }
 
-/** `known` and the text's own. */
-export function fieldsOfNode(text: string, known: readonly string[]): string[] {
+function offered({ name, takes, says }: InterfaceMember): Completion {
+  return { label: name, displayLabel: takes === null ? name : `${name}(${takes})`, info: says };
+}
+
+/** After `node.` what a node has, and after `function` the handlers that the text still lacks. */
+const ownNames: CompletionSource = (context) => {
+  const typed = context.matchBefore(/(\bnode\??\.|\bfunction +)\w*/);
+  if (typed === null || /Comment|String/.test(syntaxTree(context.state).resolveInner(context.pos, -1).name)) return null;
+  const from = typed.from + typed.text.search(/\w*$/);
+  const text = context.state.sliceDoc(0, typed.from) + context.state.sliceDoc(context.pos);
+  const known = [...NODE_MEMBERS, ...NODE_FIELDS].map(offered);
+  const options = typed.text.startsWith('function')
+    ? HANDLERS.filter(({ name }) => !text.includes(`function ${name}(`)).map(offered)
+    : fieldsOfNode(text).map((label) => known.find((each) => each.label === label) ?? { label });
+  return { from, options, validFor: /^\w*$/ };
+};
+
+/** What the text declares as its state or sets, and what every node has. */
+export function fieldsOfNode(text: string): string[] {
   const declared = [...text.matchAll(/\b(?:persistent|volatile)State\b[^=\n]*=\s*\{([^]*?)\n\}/g)].flatMap(([, body = '']) => [
     ...body.matchAll(/^ {1,4}(\w+):/gm),
   ]);
-  return [...new Set([...known, ...[...declared, ...text.matchAll(/\bnode\.(\w+)\s*=[^=]/g)].map(([, name = '']) => name)])];
+  const own = [...declared, ...text.matchAll(/\bnode\.(\w+)\s*=[^=]/g)].map(([, name = '']) => name);
+  return [...new Set([...own, ...NODE_MEMBERS.map(({ name }) => name)])];
 }
 
 /** The first and last lines are given, and only what is between them can be written. */
@@ -95,14 +119,20 @@ function leave(view: EditorView): boolean {
   return true;
 }
 
+const writing: readonly KeyBinding[] = [
+  { key: 'Tab', run: (view) => acceptCompletion(view) || indentMore(view), shift: indentLess },
+  { key: 'Escape', run: leave },
+];
+
 interface EditorSetup {
   readonly words: EditorWords;
   readonly label: string;
   readonly numbered: boolean;
+  readonly readOnly: boolean;
   readonly fixed: readonly [number, number] | undefined;
 }
 
-export function editorSetup({ words, label, numbered, fixed }: EditorSetup): Extension {
+export function editorSetup({ words, label, numbered, readOnly, fixed }: EditorSetup): Extension {
   // The page has its own use for these.
   const pageKeys = new Set(['Alt-ArrowUp', 'Alt-ArrowDown', 'Mod-Enter', 'Escape']);
   return [
@@ -112,13 +142,15 @@ export function editorSetup({ words, label, numbered, fixed }: EditorSetup): Ext
     codeFolding({ placeholderText: '⋯' }),
     fixed === undefined ? [] : fixedLines(fixed),
     lineMarks,
+    EditorState.readOnly.of(readOnly),
     history(),
     indentOnInput(),
     bracketMatching(),
     closeBrackets(),
     highlightSpecialChars(),
-    autocompletion({ override: [nodeFields(words), localCompletionSource], icons: false }),
+    autocompletion({ override: [ownNames, localCompletionSource], icons: false }),
     EditorView.lineWrapping,
+    EditorView.clipboardInputFilter.of(plainCode),
     EditorState.tabSize.of(2),
     EditorState.phrases.of(words.phrases),
     EditorView.contentAttributes.of({ 'aria-label': label, 'aria-description': words.keys, tabindex: '0' }),
@@ -129,8 +161,7 @@ export function editorSetup({ words, label, numbered, fixed }: EditorSetup): Ext
       ...(numbered ? [...searchKeymap, ...foldKeymap] : []),
       ...defaultKeymap.filter(({ key = '' }) => !pageKeys.has(key)),
       ...historyKeymap,
-      { key: 'Tab', run: (view) => acceptCompletion(view) || indentMore(view), shift: indentLess },
-      { key: 'Escape', run: leave },
+      ...(readOnly ? [] : writing),
     ]),
   ];
 }

@@ -8,6 +8,7 @@ import { type LinkContents, seenOf } from '../../../session/links/linkContents.t
 import { viewOf } from '../../../session/page/opening.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
+import { deskAddress, deskStore } from '../code/desk.ts';
 import { offeredBy, type OfferedName } from '../offered.ts';
 import { offeredOnShow } from '../storyWalk.ts';
 import { panelOnShow } from '../uiStore.ts';
@@ -72,6 +73,8 @@ export function namedOnShow(page: Page): NamedAddress | null {
 export function addressOnShow(page: Page): string | null {
   const step = stepOnShow(page);
   if (step !== null) return addressOf(step);
+  const { code } = page.first.store.getState().setup.cluster;
+  if (code !== undefined) return deskStore.getState().open?.kept.knows(code.text) === true ? deskAddress() : null;
   const named = namedOnShow(page);
   const { story, frame } = page.first.store.getState();
   if (named === null || story === null) return null;

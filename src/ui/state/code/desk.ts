@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { showTab } from '../uiStore.ts';
-import { type KeptText, keptText } from './keptTexts.ts';
+import { type KeptText, keptText, MY_RAFT } from './keptTexts.ts';
 
 export interface LineMark {
   /** From 1. */
@@ -81,9 +81,17 @@ export function openText(text: TextToOpen): KeptText {
   const kept = keptText(text.name, text.start);
   const isOther = deskStore.getState().open?.kept !== kept;
   stopFollowing();
+  kept.begin(text.start);
   stopFollowing = kept.store.subscribe((now) => deskStore.setState({ text: now.text }));
   deskStore.setState({ open: { ...text, kept }, text: kept.store.getState().text, ...(isOther && { whole: null, goal: null }) });
   return kept;
+}
+
+/** The short address of the text that is open; null: it's somebody else's, or none is. */
+export function deskAddress(): string | null {
+  const { open } = deskStore.getState();
+  if (open?.place !== undefined) return `#write=${open.place}`;
+  return open?.name === MY_RAFT ? '#write' : null;
 }
 
 /** Null: the stage gets the room. */

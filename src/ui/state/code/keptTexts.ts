@@ -3,6 +3,7 @@
  * change replaces stays as a version.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
 import { deviceStorage, type SharedTextStorage, type TextStorage, visitStorage } from '../../../session/page/keeping/deviceStorage.ts';
 import { fieldsIn } from '../shared.ts';
 
@@ -34,6 +35,8 @@ export interface KeptTextState {
 export interface TextPlaces {
   readonly text: SharedTextStorage;
   readonly versions: TextStorage;
+  /** Marks of the texts that nodes have run. */
+  readonly ran: TextStorage;
   /** Has room of its own, for when the device has none. */
   readonly spare: TextStorage;
 }
@@ -43,19 +46,20 @@ const ONE_CHANGE = { lines: 2, restMs: 30_000 } as const;
 /** The page holds this many versions. Storage is shared with other texts, so it gets the newest that fit into this many characters. */
 const VERSIONS = { most: 40, characters: 150_000 } as const;
 
+/** An evening of typing makes some hundreds. A run with an older text opens like somebody else's. */
+const RAN_MOST = 300;
+
 export class KeptText {
   readonly store: StoreApi<KeptTextState>;
-  /** What it is before anybody has written, and after a reset. */
-  readonly start: string;
   readonly #places: TextPlaces;
   readonly #now: () => number;
   /** What this tab last read from the device or wrote there. */
   #seen: string | null;
   #typing: { readonly line: number; readonly at: number } | null = null;
-  #ran: string | null = null;
+  /** As in `TextPlaces.ran`, for when storage refuses. */
+  #ran: readonly string[] = [];
 
   constructor(start: string, places: TextPlaces, now: () => number = Date.now) {
-    this.start = start;
     this.#places = places;
     this.#now = now;
     this.#seen = places.text.read();
@@ -67,6 +71,11 @@ export class KeptText {
       saved: spare === null ? 'device' : 'tab',
     }));
     places.text.hear((kept) => this.#hear(kept));
+  }
+
+  /** What it says for as long as nobody has written in it. */
+  begin(start: string): void {
+    if (this.#seen === null && this.store.getState().saved === 'device') this.store.setState({ text: start });
   }
 
   /** The text after a keystroke, a paste or the editor's own undo. */
@@ -93,7 +102,18 @@ export class KeptText {
 
   /** Nodes run this text now. */
   runs(text: string): void {
-    this.#ran = text;
+    const mark = markOf(text);
+    this.#ran = [...this.#ranMarks().filter((other) => other !== mark), mark].slice(-RAN_MOST);
+    this.#places.ran.write(this.#ran.join(' '));
+  }
+
+  /** Whether it says this now, or did when nodes ran it. */
+  knows(text: string): boolean {
+    return text === this.store.getState().text || this.#ranMarks().includes(markOf(text));
+  }
+
+  #ranMarks(): string[] {
+    return [...new Set([...this.#ran, ...(this.#places.ran.read()?.split(' ') ?? [])])];
   }
 
   /** What the text was before the last change, leaving out what was only half written. Null: there was no change. */
@@ -104,7 +124,7 @@ export class KeptText {
   }
 
   #keepVersion(text: string, before: TextVersion['before']): void {
-    const version: TextVersion = { text, until: this.#now(), before, ran: text === this.#ran };
+    const version: TextVersion = { text, until: this.#now(), before, ran: this.#ranMarks().includes(markOf(text)) };
     // Another tab may have added some, and storage may lack the long ones.
     const known = [...this.store.getState().versions, ...versionsIn(this.#places.versions.read())].toSorted((a, b) => b.until - a.until);
     const versions = [version, ...known]
@@ -157,17 +177,43 @@ export function keptText(name: string, start: string): KeptText {
     new KeptText(start, {
       text: deviceStorage(`text.${name}`),
       versions: deviceStorage(`versions.${name}`),
+      ran: deviceStorage(`ran.${name}`),
       spare: visitStorage(`text.${name}`),
     });
   texts.set(name, kept);
   return kept;
 }
 
+/** Code as editors and assistants hand it over: without a byte order mark, carriage returns, or a Markdown fence around all of it. */
+export function plainCode(given: string): string {
+  const text = given.replace(/^\uFEFF/, '').replaceAll(/\r\n?/g, '\n');
+  const [, , fenced] = /^(`{3,}|~{3,})[^\n]*\n([^]*\n)\1$/.exec(text.trim()) ?? [];
+  return fenced ?? text;
+}
+
 /** From 1. */
-export function firstChangedLine(before: string, after: string): number {
+function firstChangedLine(before: string, after: string): number {
   let line = 1;
   for (let i = 0; i < before.length && before[i] === after[i]; i += 1) if (before[i] === '\n') line += 1;
   return line;
+}
+
+/** The lines of `after` that `before` doesn't have, from 1. Where lines were only taken out, the one that follows them. */
+export function changedLines(before: string, after: string): number[] {
+  if (before === after) return [];
+  const [old, now] = [before.split('\n'), after.split('\n')];
+  const head = firstChangedLine(before, after) - 1;
+  let tail = 0;
+  while (tail < Math.min(old.length, now.length) - head && old.at(-1 - tail) === now.at(-1 - tail)) tail += 1;
+  const known = new Set(old.slice(head, old.length - tail));
+  const lines = now.slice(head, now.length - tail).flatMap((line, i) => (known.has(line) ? [] : [head + i + 1]));
+  return lines.length > 0 ? lines : [head + 1];
+}
+
+function markOf(text: string): string {
+  const hash = createHash();
+  hashText(hash, text);
+  return hashDigest(hash);
 }
 
 function parsed(kept: string | null): unknown {

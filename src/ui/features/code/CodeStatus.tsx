@@ -1,0 +1,200 @@
+/** The lines around the code that say how things stand: the step on show, who runs the text, and what needs the reader. */
+import { Check, ChevronDown, ChevronLeft, ChevronRight, Timer, User } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { Cluster } from '../../../session/contract/cluster.ts';
+import type { Page } from '../../../session/contract/page.ts';
+import type { HandlerRun } from '../../../session/contract/pageCode.ts';
+import { eventAt } from '../../../session/facts/eventWindow.ts';
+import type { EventId } from '../../../trace/names.ts';
+import { Button } from '../../components/Button.tsx';
+import { IconButton } from '../../components/Controls.tsx';
+import { Menu } from '../../components/Menu.tsx';
+import { goToLine, type OpenText, useDesk } from '../../state/code/desk.ts';
+import { MY_RAFT } from '../../state/code/keptTexts.ts';
+import { downloadText, openWrite } from '../../state/code/openWrite.ts';
+import { GUEST, laterTexts, textOfRun, useWriting, writingOf } from '../../state/code/writing.ts';
+import { useEditorWords } from '../../state/language.tsx';
+import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
+import styles from './DeskEditor.module.css';
+import { MessageMark } from './LineValues.tsx';
+import { firstBreach } from './tracedLines.ts';
+
+/** Pauses at an event, with its lines on show. */
+export function goToStep(page: Page, cluster: Cluster, event: EventId | null | undefined): void {
+  if (event === null || event === undefined) return;
+  page.pause();
+  cluster.seekEvent(event);
+  cluster.select({ kind: 'event', event });
+}
+
+/** The line that a newcomer is invited to break. */
+const FIRST_TRY = 'term <= node.currentTerm';
+
+/** Above the text: who did what and when, with the way to the handler's other runs. Without a step, what to try. */
+export function StepStrip({ run, short = false, children }: { run: HandlerRun | null; short?: boolean; children?: ReactNode }) {
+  const page = usePage();
+  const cluster = useCluster();
+  const { strip: words } = useEditorWords();
+  const head = useDesk(({ marks }) => [...marks.values()].findLast((each) => each.head !== undefined)?.head);
+  const isOther = useDesk(({ text }) => run !== null && run.trace.text !== text);
+  const busy = useWriting((state) => state.busy);
+  const event = useClusterState(({ events }) => eventAt(events, run?.event ?? null));
+  const breach = useClusterState((state) => ({ ...firstBreach(state), at: state.frame.eventCount }), 'shallow');
+  const selected = useClusterState(({ selection }) => selection?.kind === 'event' || selection?.kind === 'message');
+  const firstTry = useDesk(({ open, text }) =>
+    open?.name === MY_RAFT && text === open.start ? text.split('\n').findIndex((line) => line.includes(FIRST_TRY)) + 1 : 0,
+  );
+  const step = (to: 'earlier' | 'later', Icon: typeof ChevronLeft) =>
+    run !== null && (
+      <IconButton
+        label={words[to](run.trace.node)}
+        shortcut={to === 'earlier' ? 'Alt+↑' : 'Alt+↓'}
+        disabledReason={run[to] === null ? words.none[to] : null}
+        onClick={() => goToStep(page, cluster, run[to])}
+      >
+        <Icon size={15} />
+      </IconButton>
+    );
+  const isBreach = breach.property !== undefined && (run === null ? !selected : breach.event === run.event);
+  const Actor = event?.kind === 'timer' ? Timer : User;
+  return (
+    <div className={styles.strip} role="group" aria-label={words.label}>
+      {head ?? (
+        <>
+          {isBreach && <strong className={styles.bad}>{words.breaks(breach.property ?? '')}</strong>}
+          {run !== null ? (
+            <>
+              {!isBreach && (event?.message ? <MessageMark message={event.message.message} /> : <Actor size={14} aria-hidden />)}
+              <strong className="clip">{words.step(run.trace, event?.message?.message ?? null, short)}</strong>
+              {event !== null && !(short && isBreach) && <span className={styles.aside}>{words.time(event.time)}</span>}
+              {isOther && !busy && !short && <span className={`${styles.aside} clip`}>{words.otherText}</span>}
+            </>
+          ) : (
+            !isBreach && (
+              <p className={`${styles.hint} clip`}>
+                {selected ? words.noCode : firstTry > 0 ? words.firstTry(firstTry, short) : words.hint(short)}
+              </p>
+            )
+          )}
+          {run === null && !selected && !isBreach && firstTry > 0 && !short && (
+            <Button onClick={() => goToLine(firstTry)}>{words.toLine(firstTry)}</Button>
+          )}
+          {isBreach && breach.event !== breach.at && !short && (
+            <Button onClick={() => goToStep(page, cluster, breach.event)}>{words.goThere}</Button>
+          )}
+          <span className={styles.space} />
+          {step('earlier', ChevronLeft)}
+          {step('later', ChevronRight)}
+        </>
+      )}
+      {children}
+    </div>
+  );
+}
+
+/** What the nodes run now. The commands of a run are no part of its store, so this looks again whenever the run has grown. */
+function useTextOfRun(): string | undefined {
+  const page = usePage();
+  return useClusterState(() => textOfRun(page));
+}
+
+/** Beside the tabs: who runs the text. */
+export function WhoRuns() {
+  const page = usePage();
+  const { who: words } = useEditorWords();
+  const text = useDesk((state) => state.text);
+  const busy = useWriting((state) => state.busy);
+  const refused = useWriting(({ checked }) => checked?.runs === false);
+  const rule = useClusterState(({ setup }) => setup.cluster.code?.rule !== undefined);
+  const all = useClusterState(({ frame }) => frame.nodes.length);
+  const stopped = useClusterState(
+    ({ frame }) => frame.nodes.filter(({ status, error }) => status === 'down' && error !== null).map(({ id }) => id),
+    'shallow',
+  );
+  const running = useClusterState(({ frame, setup }) => {
+    const own = (id: string): boolean => setup.cluster.code?.nodes?.includes(id) !== false;
+    return frame.nodes.filter(({ id }) => own(id) && textOfRun(page, id) === text).map(({ id }) => id);
+  }, 'shallow');
+  if (rule) return null;
+  const said = busy ? words.busy : refused ? words.lastWhole : words.run(running, all);
+  return (
+    <p className={styles.who} title={said} data-testid="who-runs">
+      {stopped.length > 0 && !busy ? (
+        <strong className={`${styles.bad} clip`}>{words.stopped(stopped)}</strong>
+      ) : (
+        <>
+          {!busy && !refused && running.length > 0 && <Check size={14} className={styles.ok} aria-hidden />}
+          <span className="clip">{said}</span>
+        </>
+      )}
+    </p>
+  );
+}
+
+/** The second way to take a change: the past stays as it was, and the nodes get the new text now, all at once or one by one. */
+export function FromNowOn() {
+  const page = usePage();
+  const { later: words } = useEditorWords();
+  const text = useDesk((state) => state.text);
+  const offered = useWriting(({ before, checked }) => before !== null && checked?.runs === true);
+  const waiting = useClusterState(({ frame, setup: { cluster } }) => {
+    const isRemade = laterTexts(page).length === 0;
+    const ids = frame.nodes.map(({ id }) => id).filter((id) => cluster.code?.nodes?.includes(id) !== false);
+    return ids.filter((id) => isRemade || textOfRun(page, id) !== text);
+  }, 'shallow');
+  if (!offered || waiting.length === 0) return null;
+  const give = (nodes?: readonly string[]) => () => void writingOf(page).fromNowOn(nodes);
+  return (
+    <Menu
+      label={words.label}
+      align="end"
+      trigger={
+        <Button look="quiet" className={styles.later} title={words.title}>
+          {words.label} <ChevronDown size={14} aria-hidden />
+        </Button>
+      }
+      entries={[
+        { label: words.all(waiting), detail: words.title, run: give() },
+        ...(waiting.length > 1 ? ['separator' as const, ...waiting.map((id) => ({ label: words.one(id), run: give([id]) }))] : []),
+      ]}
+    />
+  );
+}
+
+/** Above the text, when it isn't saved, isn't the reader's own, or isn't what the run was made with. */
+export function DeskRemarks({ open }: { open: OpenText }) {
+  const page = usePage();
+  const { remarks: words } = useEditorWords();
+  const saved = useStore(open.kept.store, (state) => state.saved);
+  const text = useDesk((state) => state.text);
+  const ran = useTextOfRun();
+  const isSettled = useWriting(({ busy, checked }) => !busy && checked?.text === text && checked.runs);
+  return (
+    <>
+      {saved !== 'device' && (
+        <div className={styles.remark} data-warn role="alert">
+          <p>{words.unsaved[saved]}</p>
+          <Button onClick={() => void downloadText(open)}>{words.download}</Button>
+        </div>
+      )}
+      {open.name === GUEST && (
+        <div className={styles.remark}>
+          <p>{words.guest}</p>
+          <Button look="quiet" onClick={() => void openWrite(page)}>
+            {words.toMine}
+          </Button>
+        </div>
+      )}
+      {isSettled && ran !== undefined && ran !== text && open.remakes !== false && (
+        <div className={styles.remark}>
+          <p>{words.earlier}</p>
+          <Button onClick={() => writingOf(page).runText()}>{words.runThis}</Button>
+          <Button look="quiet" onClick={() => open.kept.replace(ran, 'version')}>
+            {words.backToThat}
+          </Button>
+        </div>
+      )}
+    </>
+  );
+}

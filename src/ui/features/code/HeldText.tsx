@@ -1,0 +1,66 @@
+/** Texts that are only read: code from outside that waits for a click, and earlier versions. */
+import { Play } from 'lucide-react';
+import { useEffect, useMemo, useState } from 'react';
+import { WHOLE_RAFT } from '../../../own/texts/wholeRaft.ts';
+import type { HeldCode } from '../../../session/contract/pageCode.ts';
+import { Button } from '../../components/Button.tsx';
+import { Dialog } from '../../components/Dialog.tsx';
+import { Segmented } from '../../components/Controls.tsx';
+import type { LineMark } from '../../state/code/desk.ts';
+import { changedLines } from '../../state/code/keptTexts.ts';
+import { useEditorWords } from '../../state/language.tsx';
+import { CodeEditor, type EditorHandle } from './CodeEditor.tsx';
+import styles from './TextMenu.module.css';
+
+/** With more changes than this a text is simply another one, and marks would cover it. */
+const MARKED_MOST = 40;
+
+/** `text` with the lines marked in which it differs from another. */
+export function ChangedText({ text, against, label }: { text: string; against: string; label: string }) {
+  const [editor, setEditor] = useState<EditorHandle | null>(null);
+  const marks = useMemo(() => {
+    const lines = changedLines(against, text);
+    return lines.length > MARKED_MOST ? [] : lines.map((line): LineMark => ({ line, tone: 'decided' }));
+  }, [text, against]);
+  useEffect(() => editor?.show(marks[0]?.line ?? 1), [editor, marks]);
+  return (
+    <div className={styles.read}>
+      <CodeEditor ref={setEditor} name={label} label={label} text={text} marks={marks} />
+    </div>
+  );
+}
+
+export function HeldText({ held }: { held: HeldCode }) {
+  const { held: words } = useEditorWords();
+  const [at, setAt] = useState('0');
+  const { text = '' } = held.codes[Number(at)] ?? held.codes[0] ?? {};
+  const changed = useMemo(() => changedLines(WHOLE_RAFT, text), [text]);
+  return (
+    <Dialog
+      title={words[held.why].title}
+      detail={`${words[held.why].detail} ${changed.length > MARKED_MOST || held.codes[0]?.rule !== undefined ? '' : words.differs(changed)}`}
+      width={780}
+      onClose={() => held.drop()}
+      footer={
+        <>
+          <Button look="quiet" onClick={() => held.drop()}>
+            {words.drop}
+          </Button>
+          <Button look="strong" icon={<Play size={13} />} onClick={() => held.run()}>
+            {words.run}
+          </Button>
+        </>
+      }
+    >
+      {held.codes.length > 1 && (
+        <Segmented
+          label={words.which}
+          value={at}
+          options={held.codes.map((_, i) => ({ value: String(i), label: words.text(i + 1) }))}
+          onChange={setAt}
+        />
+      )}
+      <ChangedText text={text} against={held.codes[0]?.rule === undefined ? WHOLE_RAFT : text} label={words.label} />
+    </Dialog>
+  );
+}

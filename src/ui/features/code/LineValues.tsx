@@ -1,0 +1,191 @@
+/** What stands beside and under a line: the values that it had in hand, and the sentence about its slip. */
+import { ChevronLeft, ChevronRight } from 'lucide-react';
+import type { ReactNode } from 'react';
+import type { Message } from '../../../raft/messages.ts';
+import type { NodeId } from '../../../raft/types.ts';
+import { messageKind } from '../../../session/facts/messageKind.ts';
+import type { CodeMark, CodeSlip, CodeValue } from '../../../trace/code.ts';
+import { Button } from '../../components/Button.tsx';
+import { MessageShape } from '../../components/StageShapes.tsx';
+import { termColours, termVars } from '../../components/termInk.ts';
+import { useDesk } from '../../state/code/desk.ts';
+import { useEditorWords } from '../../state/language.tsx';
+import { useCluster } from '../../state/PageProvider.tsx';
+import styles from './DeskEditor.module.css';
+import type { TracedLine } from './tracedLines.ts';
+
+export function MessageMark({ message }: { message: Message }) {
+  return (
+    <svg className={styles.glyph} width={16} height={16} viewBox="-10 -10 20 20" style={termVars(message.term)} aria-hidden>
+      <MessageShape kind={messageKind(message)} />
+    </svg>
+  );
+}
+
+function Value({ value: { text, term } }: { value: CodeValue }) {
+  return term === undefined ? text : <b style={{ color: termColours(term).ink }}>{text}</b>;
+}
+
+const signs: Readonly<Record<string, string>> = { '===': '=', '==': '=', '!==': '≠', '!=': '≠', '<=': '≤', '>=': '≥' };
+
+function Mark({ mark, alone, outcome }: { mark: CodeMark; alone: boolean; outcome: string | null }): ReactNode {
+  const { lane: words } = useEditorWords();
+  const word = (text: string) => <span className={styles.word}>{text}</span>;
+  switch (mark.kind) {
+    case 'called':
+      return (
+        <span>
+          {mark.values.map((value, i) => (
+            <span key={value.name} title={value.name}>
+              {i > 0 && ', '}
+              <Value value={value} />
+            </span>
+          ))}
+        </span>
+      );
+    case 'compared':
+      return (
+        <span>
+          <Value value={mark.left} /> <span className={styles.sign}>{signs[mark.operator] ?? mark.operator}</span>{' '}
+          <Value value={mark.right} /> {word(words.answer(mark.result, outcome))}
+        </span>
+      );
+    case 'tested':
+      return (
+        <span>
+          {/^(true|false)$/.test(mark.value.text) ? !alone && /^!?\w+$/.test(mark.text) && mark.text : <Value value={mark.value} />}{' '}
+          {word(words.answer(mark.result, outcome))}
+        </span>
+      );
+    case 'set':
+      return (
+        <span>
+          {(!alone || mark.field.includes('.')) && word(`${mark.field.replace(alone ? /^\w+\./ : /^$/, '')} `)}
+          <Value value={mark.from} /> <span className={styles.sign}>→</span> <Value value={mark.to} />
+        </span>
+      );
+    case 'sent':
+      return (
+        <span>
+          <MessageMark message={mark.message} /> {word(words.sent(mark.message.to, messageKind(mark.message)))}
+        </span>
+      );
+    case 'did':
+      return word(words.did(mark.what, mark.value?.text ?? null));
+    case 'printed':
+      return <span>{mark.text}</span>;
+    case 'returned':
+      return (
+        <span>
+          {word(words.returns)} <Value value={mark.value} />
+        </span>
+      );
+    case 'branched':
+      return null;
+  }
+}
+
+/** More wouldn't fit. The last ones are those that settled the line, and its title has all. */
+const MARKS_MOST = { wide: 2, brief: 1 } as const;
+
+interface LaneProps {
+  readonly traced: TracedLine;
+  /** What came of it, if it's the line that decided. */
+  readonly outcome: string | null;
+  readonly room: keyof typeof MARKS_MOST;
+  readonly onRound: (round: number) => void;
+}
+
+export function hasValues({ marks, rounds }: TracedLine): boolean {
+  return rounds > 1 || marks.some((mark) => mark.kind !== 'branched' && (mark.kind !== 'called' || mark.values.length > 0));
+}
+
+/** A screen reader hears the same as whole sentences, in the order in which the lines ran. */
+export function LineValues({ traced: { marks: all, round, rounds, decided }, outcome, room, onRound }: LaneProps) {
+  const { lane: words } = useEditorWords();
+  const marks = all.filter(({ kind }) => kind !== 'branched');
+  const settled = marks.findLast(({ kind }) => kind === 'compared' || kind === 'tested');
+  const shown = decided && settled !== undefined ? marks.slice(0, marks.indexOf(settled) + 1) : marks;
+  const turn = (by: -1 | 1, Icon: typeof ChevronLeft) => (
+    <button
+      type="button"
+      tabIndex={-1}
+      title={words.turn(by)}
+      disabled={round + by < 1 || round + by > rounds}
+      onMouseDown={(event) => event.preventDefault()}
+      onClick={() => onRound(round + by)}
+    >
+      <Icon size={12} />
+    </button>
+  );
+  return (
+    <span className={styles.lane} data-decided={decided || undefined} title={words.all(marks)} aria-hidden>
+      {shown.slice(decided ? -1 : -MARKS_MOST[room]).map((mark, i) => (
+        <Mark key={i} mark={mark} alone={marks.length === 1} outcome={decided && mark === settled && room === 'wide' ? outcome : null} />
+      ))}
+      {rounds > 1 && (
+        <span className={styles.rounds}>
+          {turn(-1, ChevronLeft)}
+          {words.round(round, rounds)}
+          {turn(1, ChevronRight)}
+        </span>
+      )}
+    </span>
+  );
+}
+
+/** What to write in place of what, where the slip says it. */
+function remedyOf(slip: CodeSlip): { readonly wrong: string; readonly right: string } | null {
+  if (slip.kind === 'chance') return slip.name.startsWith('Math.random') ? { wrong: 'Math.random', right: 'node.random' } : null;
+  if (slip.kind === 'misspeltField') return { wrong: slip.field, right: slip.near };
+  return slip.kind === 'unknownName' && slip.near !== null ? { wrong: slip.name, right: slip.near } : null;
+}
+
+interface SlipNoteProps {
+  /** Null: the text didn't come back, and nobody knows from where. */
+  readonly slip: CodeSlip | null;
+  /** The node that it has stopped, and whether that is still down. */
+  readonly stopped?: { readonly node: NodeId; readonly isDown: boolean };
+  /** The nodes can't run the text. */
+  readonly refused?: boolean;
+}
+
+export function SlipNote({ slip, stopped, refused = false }: SlipNoteProps) {
+  const { slips: words } = useEditorWords();
+  const cluster = useCluster();
+  const kept = useDesk((state) => state.open?.kept);
+  const [first, ...rest] = (slip === null ? words.stuck : words.sentence(slip)).split(/(?<=[.?!]) (?=[A-Z])/);
+  const remedy = slip === null ? null : remedyOf(slip);
+  const earlier = stopped !== undefined || (refused && slip?.kind !== 'syntax') ? (kept?.beforeLastChange() ?? null) : null;
+  const mend = ({ wrong, right }: NonNullable<typeof remedy>): void => {
+    const name = new RegExp(`\\b${wrong.replaceAll(/\W/g, '\\$&')}\\b`, 'g');
+    const lines = kept?.store.getState().text.split('\n') ?? [];
+    kept?.type(lines.map((line, i) => (i + 1 === slip?.line ? line.replace(name, () => right) : line)).join('\n'));
+  };
+  return (
+    <div className={styles.slip} data-stopped={stopped !== undefined || undefined} data-testid="slip">
+      <p>
+        <strong>{stopped === undefined ? first : words.stopped(stopped.node)}</strong>{' '}
+        {[...(stopped === undefined ? [] : [first]), ...rest, ...(refused ? [words.meanwhile] : [])].join(' ')}
+      </p>
+      {(remedy !== null || earlier !== null || stopped?.isDown === true) && (
+        <div className={styles.buttons}>
+          {remedy !== null && <Button onClick={() => mend(remedy)}>{words.use(remedy.right)}</Button>}
+          {stopped?.isDown === true && (
+            <Button
+              look={remedy === null ? 'plain' : 'quiet'}
+              onClick={() => void cluster.command({ type: 'restart', node: stopped.node })}
+            >
+              {words.restart(stopped.node)}
+            </Button>
+          )}
+          {earlier !== null && (
+            <Button look="quiet" onClick={() => kept?.replace(earlier.text, 'version')}>
+              {words.undo}
+            </Button>
+          )}
+        </div>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,185 @@
+/** The code on a phone: the lines that ran and no others, each changed by a tap, or the whole text. */
+import { List, TextSearch } from 'lucide-react';
+import { type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react';
+import { Button } from '../../components/Button.tsx';
+import { IconButton } from '../../components/Controls.tsx';
+import { type OpenText, useDesk } from '../../state/code/desk.ts';
+import { useEditorWords } from '../../state/language.tsx';
+import { useRoom } from '../../state/roomStore.ts';
+import { type EditorHandle, StillLine } from './CodeEditor.tsx';
+import { DeskRemarks, StepStrip } from './CodeStatus.tsx';
+import { MarkedText, SpokenMarks } from './DeskEditor.tsx';
+import { fieldsOfNode } from './editorSetup.ts';
+import styles from './PhoneCode.module.css';
+import { type DeskMarks, useDeskMarks } from './useDeskMarks.tsx';
+
+/** `stage` stands above, unless the whole text was asked for or the keyboard needs the room. */
+export function PhoneCode({ stage }: { stage: ReactNode }) {
+  const { phone: words } = useEditorWords();
+  const open = useDesk((state) => state.open);
+  const goal = useDesk((state) => state.goal);
+  const shown = useDeskMarks('brief');
+  const [whole, setWhole] = useState(false);
+  const [edited, setEdited] = useState<number | null>(null);
+  const [editor, setEditor] = useState<EditorHandle | null>(null);
+  const [typing, setTyping] = useState(false);
+  if (goal !== null && !whole) setWhole(true);
+  if (open === null) return null;
+  const isWhole = whole || typing;
+  const strip = (
+    <StepStrip run={shown.run} short>
+      <IconButton label={isWhole ? words.withStage : words.whole} onClick={() => setWhole(!isWhole)}>
+        {isWhole ? <List size={16} /> : <TextSearch size={16} />}
+      </IconButton>
+    </StepStrip>
+  );
+  const hasLines = !isWhole && (edited !== null || shown.marks.some(({ tone }) => tone === 'ran' || tone === 'decided'));
+  return (
+    <div className={styles.phone}>
+      {!isWhole && <div className={styles.stage}>{stage}</div>}
+      {hasLines ? (
+        <div className={styles.code}>
+          {strip}
+          <DeskRemarks open={open} />
+          <RanLines shown={shown} edited={edited} onEdit={setEdited} />
+          <SpokenMarks shown={shown} />
+        </div>
+      ) : (
+        <div
+          className={styles.code}
+          onFocus={({ target }) => {
+            setTyping(target.isContentEditable);
+            if (target.isContentEditable) setWhole(true);
+          }}
+          onBlur={() => setTyping(false)}
+        >
+          <MarkedText shown={shown} onEditor={setEditor}>
+            {strip}
+          </MarkedText>
+        </div>
+      )}
+      {edited !== null && <OneLine key={edited} open={open} line={edited} shown={shown} onDone={() => setEdited(null)} />}
+      {typing && editor !== null && (
+        <AboveKeyboard>
+          <KeyRow onKey={(text) => editor.insert(text)} />
+        </AboveKeyboard>
+      )}
+    </div>
+  );
+}
+
+function RanLines({
+  shown: { marks, general, run },
+  edited,
+  onEdit,
+}: {
+  shown: DeskMarks;
+  edited: number | null;
+  onEdit: (line: number) => void;
+}) {
+  const { phone: words } = useEditorWords();
+  const lines = useDesk((state) => state.text).split('\n');
+  const list = useRef<HTMLOListElement>(null);
+  useEffect(() => list.current?.querySelector('[data-tone=blamed],[data-tone=decided]')?.scrollIntoView({ block: 'nearest' }), [run]);
+  return (
+    <ol ref={list} className={styles.lines} aria-label={words.ran}>
+      {general !== undefined && <li data-tone="warn">{general}</li>}
+      {marks
+        // A bracket alone says nothing.
+        .filter(({ line, note }) => note !== undefined || /\w/.test(lines[line - 1] ?? ''))
+        .map(({ line, tone, lane, note }) => (
+          <li key={line} data-tone={tone} data-edited={line === edited || undefined}>
+            <div className={styles.line}>
+              <button type="button" title={words.edit(line)} onClick={() => onEdit(line)}>
+                <span className={styles.number}>{line}</span>
+                <StillLine text={lines[line - 1]?.trim() ?? ''} />
+              </button>
+              {lane}
+            </div>
+            {note !== undefined && <div className={styles.note}>{note}</div>}
+          </li>
+        ))}
+    </ol>
+  );
+}
+
+/** Each key goes into the text at once, as in the editor. */
+function OneLine({ open: { kept }, line, shown, onDone }: { open: OpenText; line: number; shown: DeskMarks; onDone: () => void }) {
+  const { phone: words } = useEditorWords();
+  const lines = useDesk((state) => state.text).split('\n');
+  const [indent] = useState(() => /^\s*/.exec(lines[line - 1] ?? '')?.[0] ?? '');
+  const field = useRef<HTMLTextAreaElement>(null);
+  const write = ({ value }: HTMLTextAreaElement): void =>
+    kept.type(lines.map((each, i) => (i + 1 === line ? indent + value.replaceAll('\n', ' ') : each)).join('\n'));
+  const insert = (text: string): void => {
+    const { current: at } = field;
+    at?.setRangeText(text, at.selectionStart, at.selectionEnd, 'end');
+    if (at !== null) write(at);
+  };
+  const note = shown.marks.find(({ tone, note: has }) => tone === 'warn' && has !== undefined)?.note;
+  return (
+    <AboveKeyboard>
+      {note !== undefined && <div className={styles.warning}>{note}</div>}
+      <div className={styles.one}>
+        <textarea
+          ref={field}
+          aria-label={words.line(line)}
+          value={lines[line - 1]?.slice(indent.length) ?? ''}
+          rows={3}
+          autoFocus
+          autoCapitalize="off"
+          autoCorrect="off"
+          spellCheck={false}
+          enterKeyHint="done"
+          onChange={({ currentTarget }) => write(currentTarget)}
+          onKeyDown={(event) => {
+            if (event.key !== 'Enter' && event.key !== 'Escape') return;
+            event.preventDefault();
+            onDone();
+          }}
+        />
+        <Button look="strong" onClick={onDone}>
+          {words.done}
+        </Button>
+      </div>
+      <KeyRow onKey={insert} />
+    </AboveKeyboard>
+  );
+}
+
+const SIGNS = ['(', ')', '{', '}', '.', '=', '<', '>', '!', '&&', '||', '[', ']', ';'];
+
+/** What a phone's keyboard hides on its third page, and the fields of `node`. */
+function KeyRow({ onKey }: { onKey: (text: string) => void }) {
+  const { phone: words } = useEditorWords();
+  const text = useDesk((state) => state.text);
+  const [keys] = useState(() => [...SIGNS, ...fieldsOfNode(text).map((field) => `node.${field}`)]);
+  return (
+    // The field keeps the focus, or the keyboard would close.
+    <div className={styles.keys} role="group" aria-label={words.keys} onMouseDown={(event) => event.preventDefault()}>
+      {keys.map((key) => (
+        <button key={key} type="button" onClick={() => onKey(key)}>
+          {key}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+function watchViewport(changed: () => void): () => void {
+  for (const kind of ['resize', 'scroll']) visualViewport?.addEventListener(kind, changed);
+  return () => ['resize', 'scroll'].forEach((kind) => visualViewport?.removeEventListener(kind, changed));
+}
+
+/** A keyboard covers the page without making it smaller, so only the visual viewport knows where it begins. */
+function AboveKeyboard({ children }: { children: ReactNode }) {
+  const scale = useRoom((state) => state.scale);
+  const covered = useSyncExternalStore(watchViewport, () =>
+    visualViewport === null ? 0 : Math.max(0, Math.round(innerHeight - visualViewport.height - visualViewport.offsetTop)),
+  );
+  return (
+    <div className={styles.above} style={{ bottom: covered / scale }}>
+      {children}
+    </div>
+  );
+}

@@ -1,0 +1,109 @@
+/** The open text's name in the top bar, with what can be done to it as a whole: files, earlier versions, and the way out. */
+import { ChevronDown, Code } from 'lucide-react';
+import { useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { Button } from '../../components/Button.tsx';
+import { Dialog } from '../../components/Dialog.tsx';
+import { Menu } from '../../components/Menu.tsx';
+import type { MenuEntry } from '../../components/menuEntry.ts';
+import { chooseFiles } from '../../state/files.ts';
+import { type OpenText, useDesk } from '../../state/code/desk.ts';
+import { MY_RAFT } from '../../state/code/keptTexts.ts';
+import { bringCode, downloadText, leaveWrite, openWrite, takeAsMine } from '../../state/code/openWrite.ts';
+import { GUEST } from '../../state/code/writing.ts';
+import { useEditorWords } from '../../state/language.tsx';
+import { useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { ChangedText } from './HeldText.tsx';
+import styles from './TextMenu.module.css';
+
+export function TextMenu() {
+  const page = usePage();
+  const { menu: words, file, files } = useEditorWords();
+  const open = useDesk((state) => state.open);
+  const isUntouched = useDesk((state) => state.text === state.open?.start);
+  const isRule = useClusterState(({ setup }) => setup.cluster.code?.rule !== undefined);
+  const [listed, setListed] = useState(false);
+  if (open === null) return null;
+  const { kept } = open;
+  const reset = (): void => {
+    const before = kept.store.getState().text;
+    kept.replace(open.start, 'reset');
+    page.notify('good', words.wasReset, { label: files.undo, run: () => kept.replace(before, 'version') });
+  };
+  const others: MenuEntry[] = [
+    ...(isRule ? [] : [{ label: words.take, detail: words.takeDetail, run: () => void takeAsMine(page) }]),
+    { label: words.toMine, run: () => void openWrite(page) },
+  ];
+  const entries: MenuEntry[] = [
+    { label: words.versions, run: () => setListed(true) },
+    { label: words.reset, detail: words.resetDetail, run: reset, disabledReason: isUntouched ? words.untouched : null },
+    'separator',
+    { label: words.download, run: () => void downloadText(open) },
+    { label: words.open, run: () => chooseFiles(([chosen]) => void (chosen && bringCode(page, chosen))) },
+    'separator',
+    ...(open.name === MY_RAFT ? [] : others),
+    { label: words.leave, detail: words.leaveDetail, run: () => void leaveWrite(page) },
+  ];
+  const name = open.file ?? (open.name === GUEST ? words.guestFile : file);
+  return (
+    <>
+      <Menu
+        label={words.label}
+        align="start"
+        entries={entries}
+        trigger={
+          <button type="button" className={styles.chip} title={words.label}>
+            <Code size={13} aria-hidden />
+            <span className="clip">{name}</span>
+            <ChevronDown size={13} aria-hidden />
+          </button>
+        }
+      />
+      {listed && <Versions open={open} onClose={() => setListed(false)} />}
+    </>
+  );
+}
+
+function Versions({ open: { kept }, onClose }: { open: OpenText; onClose: () => void }) {
+  const { versions: words } = useEditorWords();
+  const { text, versions: all } = useStore(kept.store);
+  const versions = useMemo(() => all.filter((version) => version.text !== text), [all, text]);
+  const [at, setAt] = useState(0);
+  const chosen = versions[at];
+  const restore = (): void => {
+    if (chosen !== undefined) kept.replace(chosen.text, 'version');
+    onClose();
+  };
+  return (
+    <Dialog
+      title={words.title}
+      detail={chosen === undefined ? undefined : words.detail}
+      width={chosen === undefined ? 420 : 960}
+      onClose={onClose}
+      footer={
+        chosen && (
+          <Button look="strong" onClick={restore}>
+            {words.restore}
+          </Button>
+        )
+      }
+    >
+      {chosen === undefined ? (
+        <p>{words.none}</p>
+      ) : (
+        <div className={styles.versions}>
+          <div className={styles.list} role="radiogroup" aria-label={words.title}>
+            {versions.map((version, i) => (
+              <label key={`${version.until} ${i}`}>
+                <input type="radio" className="spoken" name="version" checked={i === at} onChange={() => setAt(i)} />
+                {words.before(version.before)}
+                <small>{words.when(version.until, Date.now())}</small>
+              </label>
+            ))}
+          </div>
+          <ChangedText text={chosen.text} against={text} label={words.preview} />
+        </div>
+      )}
+    </Dialog>
+  );
+}

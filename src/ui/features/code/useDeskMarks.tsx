@@ -1,0 +1,127 @@
+/** All that is marked in the open text: what ran in the step on show, what other features mark, and slips. */
+import { useEffect, useEffectEvent, useMemo, useState } from 'react';
+import type { HandlerRun } from '../../../session/contract/pageCode.ts';
+import { whileBusy } from '../../../session/page/busy.ts';
+import type { CodeSlip } from '../../../trace/code.ts';
+import { type LineMark, useDesk } from '../../state/code/desk.ts';
+import { textOfRun, useWriting } from '../../state/code/writing.ts';
+import { useEditorWords } from '../../state/language.tsx';
+import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
+import { hasValues, LineValues, SlipNote } from './LineValues.tsx';
+import { type ChosenRounds, outcomeOf, questionOf, stoppingEvent, subjectOf, type TracedLine, tracedLines } from './tracedLines.ts';
+
+/** The step on show, made again with marks. While the next one is asked for, the last one stays. */
+function useHandlerRun(): { readonly run: HandlerRun | null; readonly waits: boolean } {
+  const page = usePage();
+  const cluster = useCluster();
+  const playing = usePageState((state) => state.playing);
+  const remadeAt = useWriting((state) => state.remadeAt);
+  const subject = useClusterState((state) => subjectOf(state, playing, state.frame.eventCount !== remadeAt));
+  // Another run has other events under the same numbers.
+  const setup = useClusterState((state) => state.setup);
+  const branch = useClusterState((state) => state.frame.branch);
+  const id = typeof subject === 'object' && subject !== null ? `message ${subject.id}` : subject;
+  const asked = useMemo(() => ({ id, setup, branch }), [id, setup, branch]);
+  const [answer, setAnswer] = useState<{ readonly asked: unknown; readonly run: HandlerRun | null } | null>(null);
+  const ask = useEffectEvent(async () => (subject === null ? null : cluster.handlerRun(questionOf(cluster.store.getState(), subject))));
+  useEffect(() => {
+    let isWanted = true;
+    void whileBusy(page.store, async () => {
+      // If the engine can't say, the page has told why.
+      const run = await ask().catch(() => null);
+      if (isWanted) setAnswer({ asked, run });
+    });
+    return () => {
+      isWanted = false;
+    };
+  }, [page, asked]);
+  return { run: answer?.run ?? null, waits: answer?.asked !== asked };
+}
+
+export interface DeskMarks {
+  /** Null: no step is on show. */
+  readonly run: HandlerRun | null;
+  /** Of that step; none if it ran another text. */
+  readonly traced: readonly TracedLine[];
+  /** By line. */
+  readonly marks: readonly LineMark[];
+  /** About no single line. */
+  readonly general: LineMark['note'];
+  /** Shows the round before or after the one that this line shows. */
+  readonly turn: (line: number, by: -1 | 1) => void;
+}
+
+const NO_ROUNDS: ChosenRounds = {};
+
+export function useDeskMarks(room: 'wide' | 'brief'): DeskMarks {
+  const page = usePage();
+  const words = useEditorWords();
+  const text = useDesk((state) => state.text);
+  const given = useDesk((state) => state.marks);
+  const checked = useWriting((state) => state.checked);
+  const busy = useWriting((state) => state.busy);
+  const stopping = useClusterState(stoppingEvent);
+  const { run, waits } = useHandlerRun();
+  const [choice, setChoice] = useState({ run, rounds: NO_ROUNDS });
+  const rounds = choice.run === run ? choice.rounds : NO_ROUNDS;
+
+  const fresh = useMemo((): DeskMarks => {
+    const trace = run?.trace.text === text ? run.trace : null;
+    const traced = trace === null || [...given.values()].some(({ alone }) => alone) ? [] : tracedLines(trace, rounds);
+    const outcome = trace === null ? null : outcomeOf(trace);
+    const choose = (of: TracedLine, round: number): void =>
+      setChoice({ run, rounds: { ...rounds, [of.rounds]: Math.max(1, Math.min(of.rounds, round)) } });
+    const ran = traced.map((each): LineMark => {
+      const said = trace === null || outcome === null ? null : words.lane.outcome(trace.node, outcome);
+      const lane = hasValues(each) ? <LineValues traced={each} outcome={said} room={room} onRound={(to) => choose(each, to)} /> : undefined;
+      return { line: each.line, tone: each.decided && trace?.slip === null ? 'decided' : 'ran', lane };
+    });
+    const slips: LineMark[] = [];
+    if (checked?.text === text) {
+      if (checked.stuck === true) slips.push(slipMark(null, text, 'blamed', { refused: true }));
+      else slips.push(...checked.slips.map((slip) => slipMark(slip, text, 'warn', { refused: !checked.runs })));
+    }
+    const stop = stopping?.slip !== undefined && textOfRun(page, stopping.node, stopping.id) === text ? stopping : null;
+    if (stop?.slip !== undefined && stop.node !== null)
+      slips.push(slipMark(stop.slip, text, 'blamed', { stopped: { node: stop.node, isDown: true } }));
+    else if (trace !== null && trace.slip !== null)
+      slips.push(slipMark(trace.slip, text, 'blamed', { stopped: { node: trace.node, isDown: false } }));
+    return {
+      run,
+      traced,
+      marks: merged([...ran, ...[...given.values()].flatMap(({ lines }) => lines), ...slips.filter(({ line }) => line > 0)]),
+      general: slips.findLast(({ line }) => line === 0)?.note,
+      turn: (line, by) => traced.filter((each) => each.line === line).forEach((each) => choose(each, each.round + by)),
+    };
+  }, [page, words, text, given, checked, stopping, run, rounds, room]);
+
+  // Between a key and the new run's marks, the old ones move with their lines. Taking them away would make the text flicker.
+  const [shown, setShown] = useState(fresh);
+  if (shown !== fresh && !busy && !waits) setShown(fresh);
+  return shown;
+}
+
+/** `line` is 0 where the slip has none. */
+function slipMark(
+  slip: CodeSlip | null,
+  text: string,
+  tone: LineMark['tone'],
+  more: Omit<Parameters<typeof SlipNote>[0], 'slip'>,
+): LineMark {
+  const mark = { line: slip?.line ?? 0, tone, note: <SlipNote slip={slip} {...more} /> };
+  if (slip?.kind !== 'syntax' || slip.line === null) return mark;
+  const from = slip.column - 1;
+  const [word = ''] = /^(\w+|\S)/.exec(text.split('\n', slip.line).at(-1)?.slice(from) ?? '') ?? [];
+  return { ...mark, columns: word === '' ? [from - 1, from] : [from, from + word.length] };
+}
+
+/** One for each line, in their order. A later one has the say, but it keeps the values of an earlier one if it has none. */
+function merged(marks: readonly LineMark[]): LineMark[] {
+  const lines = new Map<number, LineMark>();
+  for (const mark of marks) {
+    const before = lines.get(mark.line);
+    const tone = mark.tone === 'ran' ? (before?.tone ?? 'ran') : mark.tone;
+    lines.set(mark.line, { ...mark, tone, lane: mark.lane ?? before?.lane, note: mark.note ?? before?.note });
+  }
+  return [...lines.values()].toSorted((a, b) => a.line - b.line);
+}

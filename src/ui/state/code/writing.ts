@@ -1,0 +1,200 @@
+/** Keeps the run on show and the text in the editor in step: whose text a run has, and what a change does to the run. */
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import { WHOLE_RAFT } from '../../../own/texts/wholeRaft.ts';
+import type { NodeId } from '../../../raft/types.ts';
+import type { Page } from '../../../session/contract/page.ts';
+import { whileBusy } from '../../../session/page/busy.ts';
+import { isTrusted, trustCode } from '../../../session/page/code/consent.ts';
+import { visitStorage } from '../../../session/page/keeping/deviceStorage.ts';
+import { startJob } from '../../../session/sandbox/jobs.ts';
+import type { CodeSlip } from '../../../trace/code.ts';
+import type { EventId } from '../../../trace/names.ts';
+import { addressBar } from '../address/runHistory.ts';
+import { fieldsIn } from '../shared.ts';
+import { deskAddress, deskStore, openText, showRail, type TextToOpen } from './desk.ts';
+import { keptText, MY_RAFT } from './keptTexts.ts';
+
+/** After the last key. Checking the text and making the run again take the rest of half a second. */
+const REST_MS = 350;
+
+export const myRaft: TextToOpen = { name: MY_RAFT, start: WHOLE_RAFT };
+/** The name of a text that came with a run. */
+export const GUEST = 'guest';
+
+export interface CheckedText {
+  readonly text: string;
+  /** False: the nodes stay with the text that they have. */
+  readonly runs: boolean;
+  readonly slips: readonly CodeSlip[];
+  /** It didn't come back and was ended, so no line is known. */
+  readonly stuck?: true;
+}
+
+interface WritingState {
+  /** The newest text that was looked at; null: none of the open one yet. */
+  readonly checked: CheckedText | null;
+  /** A change is on its way to the nodes. */
+  readonly busy: boolean;
+  /** What the run had before the last change, for as long as that change can be made one "from now on". */
+  readonly before: string | null;
+  /** Where the run stood when it was last made again. */
+  readonly remadeAt: EventId | null;
+}
+
+const nothing: WritingState = { checked: null, busy: false, before: null, remadeAt: null };
+export const writingStore = createStore<WritingState>(() => nothing);
+
+export function useWriting<T>(selector: (state: WritingState) => T): T {
+  return useStore(writingStore, selector);
+}
+
+/** The texts that the branch on show was given later, in order. */
+export function laterTexts(
+  page: Page,
+): { readonly text: string; readonly nodes: readonly NodeId[] | undefined; readonly after: EventId }[] {
+  const run = page.kept();
+  const commands = run?.branches.find(({ id }) => id === run.branch)?.commands ?? [];
+  return commands.flatMap(({ command, afterEvents }) =>
+    command.type === 'code' ? [{ text: command.text, nodes: command.nodes, after: afterEvents }] : [],
+  );
+}
+
+/** What `node` ran in this event; without them, the newest text that any node was given. */
+export function textOfRun(page: Page, node: NodeId | null = null, event: EventId = Infinity): string | undefined {
+  const given = laterTexts(page).findLast(({ nodes, after }) => after < event && (node === null || nodes?.includes(node) !== false));
+  return given?.text ?? page.first.store.getState().setup.cluster.code?.text;
+}
+
+/** Over a reload a tab has the text and the rail that it had. */
+const remembered = visitStorage('desk');
+
+function lastDesk(): { readonly text: TextToOpen; readonly rail: string | null } | null {
+  try {
+    const { text, rail } = fieldsIn(JSON.parse(remembered.read() ?? 'null'));
+    const { name, start } = fieldsIn(text);
+    if (typeof name !== 'string' || typeof start !== 'string') return null;
+    return { text: name === MY_RAFT ? myRaft : (text as TextToOpen), rail: typeof rail === 'string' ? rail : null };
+  } catch {
+    return null;
+  }
+}
+
+class Writing {
+  readonly #page: Page;
+  /** Ends the work on the text before. */
+  #work = new AbortController();
+  /** The texts that this page has had open, the newest first. Back may lead to a run of any of them. */
+  #desks = [lastDesk()].filter((desk) => desk !== null);
+
+  constructor(page: Page) {
+    this.#page = page;
+    page.watchRuns({ leaves: () => this.#work.abort(), opened: () => this.#adopt() });
+    deskStore.subscribe((now, before) => {
+      if (now.open !== before.open || now.rail !== before.rail) this.#remember();
+      if (now.open?.kept !== before.open?.kept) {
+        writingStore.setState(nothing);
+        this.#take(0, false);
+      } else if (now.text !== before.text) this.#take(REST_MS, true);
+    });
+    this.#remember();
+    this.#adopt();
+  }
+
+  /** Makes the run again with the text in the editor, now. */
+  runText(): void {
+    this.#take(0, true);
+  }
+
+  /** Gives the last change to these nodes (left out: to all that run code) at this moment. The past gets its old text back. */
+  async fromNowOn(nodes?: readonly NodeId[]): Promise<void> {
+    const { before } = writingStore.getState();
+    const { whole } = deskStore.getState();
+    const { code } = this.#page.first.store.getState().setup.cluster;
+    if (before === null || whole === null || code === undefined) return;
+    await whileBusy(this.#page.store, async () => {
+      if (code.text !== before && (await (await this.#page.code()).remake({ ...code, text: before })) !== 'done') return;
+      const to = nodes ?? code.nodes;
+      await this.#page.first.command({ type: 'code', text: whole, ...(to && { nodes: to }) });
+      if (nodes === undefined) writingStore.setState({ before: null });
+    });
+  }
+
+  #remember(): void {
+    const { open, rail } = deskStore.getState();
+    if (open === null) return;
+    const { kept: _kept, ...text } = open;
+    this.#desks = [{ text, rail }, ...this.#desks.filter((desk) => desk.text.name !== text.name)];
+    remembered.write(JSON.stringify({ text, rail }));
+  }
+
+  /** Another run is on show. Its text is one of the reader's, or it's a guest beside them. */
+  #adopt(): void {
+    const text = textOfRun(this.#page);
+    writingStore.setState({ before: null, remadeAt: null });
+    if (text === undefined) return;
+    const known = [...this.#desks, { text: myRaft, rail: null }].filter(({ text: { name, start } }) => keptText(name, start).knows(text));
+    const desk = known.find((each) => each.text.name !== GUEST) ?? known[0];
+    if (desk === undefined) {
+      keptText(GUEST, text).replace(text, 'link');
+      openText({ name: GUEST, start: text });
+      showRail(null);
+    } else if (desk.text.name !== deskStore.getState().open?.name) {
+      openText(desk.text);
+      showRail(desk.rail);
+    }
+    deskStore.getState().open?.kept.runs(text);
+    this.#take(0, false);
+  }
+
+  #take(afterMs: number, remakes: boolean): void {
+    this.#work.abort();
+    this.#work = new AbortController();
+    const { signal } = this.#work;
+    const rest = new Promise((resolve) => setTimeout(resolve, afterMs));
+    writingStore.setState({ busy: true });
+    void whileBusy(this.#page.store, () => rest.then(() => (signal.aborted ? undefined : this.#check(remakes, signal)))).finally(() => {
+      if (signal === this.#work.signal) writingStore.setState({ busy: false });
+    });
+  }
+
+  async #check(remakes: boolean, signal: AbortSignal): Promise<void> {
+    const { open, text } = deskStore.getState();
+    const { code } = this.#page.first.store.getState().setup.cluster;
+    if (open === null || code === undefined) return;
+    const known = writingStore.getState().checked;
+    const checked = known?.text === text && known.stuck === undefined ? known : await check(text, code.rule, signal);
+    if (signal.aborted) return;
+    writingStore.setState({ checked });
+    if (!checked.runs) return;
+    const had = textOfRun(this.#page);
+    const before = open.kept.beforeLastChange();
+    if (remakes && open.remakes !== false && (had !== text || code.text !== text)) {
+      const end = await (await this.#page.code()).remake({ ...code, text });
+      if (end === 'stopped' && !signal.aborted) writingStore.setState({ checked: { ...checked, runs: false, stuck: true } });
+      if (end !== 'done') return;
+      const remadeAt = this.#page.first.store.getState().frame.eventCount;
+      writingStore.setState({ before: before?.ran === true && code.rule === undefined ? before.text : null, remadeAt });
+      // A link in the address bar is no longer this run's.
+      addressBar.rename(deskAddress() ?? '');
+    }
+    open.kept.runs(text);
+    if (!signal.aborted) deskStore.setState({ whole: text });
+  }
+}
+
+/** Looking at a text runs its top level, so it happens in the sandbox. */
+export async function check(text: string, rule: string | undefined, signal?: AbortSignal): Promise<CheckedText> {
+  trustCode(text);
+  const end = isTrusted(text) ? await startJob('checkCode', { text, rule }, signal && { signal }) : null;
+  return end?.is === 'done' ? { text, ...end.result } : { text, runs: false, slips: [], stuck: true };
+}
+
+const writings = new WeakMap<Page, Writing>();
+
+/** From the first call on, changes of the open text reach this page's run. */
+export function writingOf(page: Page): Writing {
+  const writing = writings.get(page) ?? new Writing(page);
+  writings.set(page, writing);
+  return writing;
+}

@@ -1,0 +1,265 @@
+/** "Write Raft": the editor and what stands around it. */
+import { seconds } from '../../base/numberText.ts';
+import type { Message } from '../../raft/messages.ts';
+import type { NodeId } from '../../raft/types.ts';
+import { type MessageKind, messageKind } from '../../session/facts/messageKind.ts';
+import type { CodeMark, CodeSlip, CodeTrace } from '../../trace/code.ts';
+import type { VirtualMs } from '../../trace/names.ts';
+import { plain } from '../text.ts';
+import { agree, capital, inWords, listed, nodes } from './nouns.ts';
+import { slipSentence } from './slips.ts';
+
+const HALF_A_DAY_MS = 12 * 3600_000;
+
+const outcomes = { votes: 'votes', refuses: 'refuses', accepts: 'accepts', ignores: 'ignores it', leads: 'leads' };
+const sentAs: Partial<Record<MessageKind, string>> = { granted: ', granted', denied: ', refused', ack: ', accepted', refusal: ', refused' };
+const replaced = {
+  reset: 'Before the reset',
+  file: 'Before a file replaced it',
+  version: 'Before you went back',
+  solution: 'Before you took the solution',
+  link: 'Before another text replaced it',
+  tab: 'From another tab',
+};
+
+const yesOrNo = (holds: boolean): string => (holds ? 'yes' : 'no');
+
+function did(what: Extract<CodeMark, { kind: 'did' }>['what'], value: string | null): string {
+  const said = { resetElectionTimer: 'new timeout', apply: 'applies', save: 'saves', restore: 'restores', random: 'draws' }[what];
+  return value === null ? said : `${said} ${value}`;
+}
+
+/** Who did what. `short`: on a phone. */
+function stepTitle({ node, handlers }: CodeTrace, message: Message | null, short: boolean): string {
+  const handler = handlers.at(-1) ?? '';
+  if (message === null) {
+    const own: Partial<Record<string, string>> = {
+      onElectionTimeout: `${node} times out`,
+      onHeartbeatTimeout: `${node} sends heartbeats`,
+      onCommand: `${node} gets a command`,
+      onSnapshot: `${node} takes a snapshot`,
+    };
+    return own[handler] ?? `${node} runs ${handler}`;
+  }
+  const { from } = message;
+  if (short) return `${node} ${message.type.endsWith('Reply') ? 'hears from' : 'answers'} ${from}`;
+  const heard: Partial<Record<MessageKind, string>> = {
+    request: `answers ${from}’s request for a vote`,
+    granted: `gets ${from}’s vote`,
+    denied: `hears that ${from} refuses its vote`,
+    heartbeat: `answers ${from}’s heartbeat`,
+    entries: `gets entries from ${from}`,
+    ack: `gets ${from}’s OK`,
+    refusal: `hears that ${from} refuses`,
+    snapshot: `gets a snapshot from ${from}`,
+  };
+  return `${node} ${heard[messageKind(message)] ?? `gets ${from}’s ${message.type}`}`;
+}
+
+function markSaid(mark: CodeMark): string {
+  switch (mark.kind) {
+    case 'called':
+      return [mark.name, ...mark.values.map(({ name, text }) => `${name} ${text}`)].join(', ');
+    case 'compared':
+      return `${mark.left.text} ${mark.operator} ${mark.right.text}, ${yesOrNo(mark.result)}`;
+    case 'tested':
+      return `${mark.value.text}, ${yesOrNo(mark.result)}`;
+    case 'set':
+      return `${mark.field} from ${mark.from.text} to ${mark.to.text}`;
+    case 'sent':
+      return `${mark.message.type} to ${mark.message.to}${sentAs[messageKind(mark.message)] ?? ''}`;
+    case 'did':
+      return did(mark.what, mark.value?.text ?? null);
+    case 'printed':
+      return `prints ${mark.text}`;
+    case 'returned':
+      return `returns ${mark.value.text}`;
+    case 'branched':
+      return '';
+  }
+}
+
+/** Nobody listens to more. The line that decided is said wherever it comes. */
+const SPOKEN_MOST = 30;
+
+/** "Line 44: 1 < 2, yes, S2 refuses", for each thing that a line did, in the order in which they ran. */
+function traceSaid({ node, marks, decided }: CodeTrace, outcome: keyof typeof outcomes | null): string {
+  return marks
+    .flatMap((mark, i) => {
+      if (mark.kind === 'branched' || (i >= SPOKEN_MOST && i !== decided)) return [];
+      const subject = mark.kind === 'tested' ? `${mark.text} is ` : '';
+      return [
+        `Line ${mark.line}: ${subject}${markSaid(mark)}${i === decided && outcome !== null ? `, ${node} ${outcomes[outcome]}` : ''}.`,
+      ];
+    })
+    .join(' ');
+}
+
+export const editor = {
+  file: 'my-raft.js',
+  panel: { label: 'Code', part: 'The editor' },
+  /** What stands beside the stage, and has a tab on a phone. */
+  rails: {
+    task: { label: 'Task', part: 'The task' },
+    tests: { label: 'Tests', part: 'The tests' },
+    found: { label: 'Found', part: 'What was found' },
+  },
+  label: (file: string) => `Code of ${file}`,
+  keys: 'Press Esc to leave the editor. F8 goes to the next problem, and Alt with the up or down arrow to another run of this handler.',
+  who: {
+    busy: 'Taking your change…',
+    lastWhole: 'The nodes run your last whole text.',
+    run: (running: readonly NodeId[], all: number) => {
+      if (running.length === 0) return '';
+      if (running.length === all && all > 2) return `All ${inWords(all)} nodes run this.`;
+      return `${plain(nodes(running))} ${agree(running.length, 'runs', 'run')} this.`;
+    },
+    stopped: (ids: readonly NodeId[]) =>
+      ids.length > 2
+        ? `${capital(inWords(ids.length))} nodes have stopped.`
+        : `${plain(nodes(ids))} ${agree(ids.length, 'has', 'have')} stopped.`,
+  },
+  /** The line above the text. */
+  strip: {
+    label: 'The step on show',
+    step: stepTitle,
+    time: (time: VirtualMs) => seconds(time),
+    earlier: (node: NodeId) => `The last time ${node} ran this handler`,
+    later: (node: NodeId) => `The next time ${node} runs this handler`,
+    none: { earlier: 'This is the first time.', later: 'This is the last time so far.' },
+    breaks: (property: string) => `${property} breaks:`,
+    goThere: 'Go there',
+    otherText: 'with an earlier text',
+    noCode: 'None of this code ran in that event.',
+    hint: (short: boolean) => (short ? 'Pause to see which lines ran.' : 'Pause, or click a message, to see which lines ran.'),
+    firstTry: (line: number, short: boolean) =>
+      short ? `Try it: in line ${line}, change <= to <` : `This is a whole Raft. Try to break it: in line ${line}, change <= to <`,
+    toLine: (line: number) => `Go to line ${line}`,
+  },
+  /** Beside the lines that ran. */
+  lane: {
+    answer: (holds: boolean, outcome: string | null) => `${yesOrNo(holds)}${outcome === null ? '' : `: ${outcome}`}`,
+    outcome: (node: NodeId, outcome: keyof typeof outcomes) => `${node} ${outcomes[outcome]}`,
+    sent: (to: NodeId, kind: MessageKind) => `to ${to}${sentAs[kind] ?? ''}`,
+    did,
+    returns: 'returns',
+    round: (round: number, rounds: number) => (round === rounds ? `× ${rounds}` : `${round} of ${rounds}`),
+    turn: (by: -1 | 1) => (by < 0 ? 'The round before (Alt+,)' : 'The next round (Alt+.)'),
+    all: (marks: readonly CodeMark[]) =>
+      marks.map((mark) => ('result' in mark && 'text' in mark ? `${mark.text}: ` : '') + markSaid(mark)).join('\n'),
+  },
+  spoken: {
+    trace: traceSaid,
+    slip: (slip: CodeSlip) => `${slip.line === null ? '' : `Line ${slip.line}: `}${slipSentence(slip)}`,
+  },
+  /** Under a line, or above the text. */
+  slips: {
+    sentence: slipSentence,
+    stuck:
+      'This text didn’t come back, so the page ended it. Look for a regular expression that takes for ever, or for data that keeps growing.',
+    stopped: (node: NodeId) => `${node} stopped here.`,
+    meanwhile: 'Meanwhile the nodes run your last whole text.',
+    use: (name: string) => `Use ${name}`,
+    restart: (node: NodeId) => `Restart ${node}`,
+    undo: 'Undo my last change',
+  },
+  later: {
+    label: 'Only from now on',
+    title: 'The past keeps the old text, and nodes get your change at this moment',
+    all: (ids: readonly NodeId[]) => `Give it to ${ids.length > 2 ? `all ${inWords(ids.length)} nodes` : plain(nodes(ids))} now`,
+    one: (node: NodeId) => `Give it to ${node} only`,
+  },
+  remarks: {
+    unsaved: {
+      tab: 'Your browser’s storage is full. This text is saved only until you close the tab.',
+      nowhere: 'Your browser won’t save this text. Download it before you close or reload the page.',
+    },
+    download: 'Download',
+    guest: 'This text came with the run. You can change it, and your own Raft stays as it is.',
+    toMine: 'Go to my Raft',
+    earlier: 'This run was made with an earlier version of your text.',
+    runThis: 'Run this version',
+    backToThat: 'Go back to that one',
+  },
+  menu: {
+    label: 'This text: versions, files, the way out',
+    guestFile: 'their-raft.js',
+    versions: 'Earlier versions…',
+    reset: 'Reset',
+    resetDetail: 'Start over. Your text stays among the earlier versions.',
+    untouched: 'Nothing is changed',
+    wasReset: 'The text is as it was at the start.',
+    download: 'Download',
+    open: 'Open a file…',
+    take: 'Make this my Raft',
+    takeDetail: 'Yours stays among its earlier versions.',
+    toMine: 'Go to my Raft',
+    leave: 'Back to the playground',
+    leaveDetail: 'Your text stays on this device.',
+  },
+  versions: {
+    title: 'Earlier versions',
+    detail: 'The marked lines differ from your text. If you go back, your text becomes a version too.',
+    none: 'Each time you change the text, the version before appears here.',
+    preview: 'The chosen version',
+    restore: 'Go back to this version',
+    before: (next: number | keyof typeof replaced) => (typeof next === 'number' ? `Before you changed line ${next}` : replaced[next]),
+    when: (time: number, now: number) =>
+      new Date(time).toLocaleString(undefined, { timeStyle: 'medium', ...(now - time > HALF_A_DAY_MS && { dateStyle: 'medium' }) }),
+  },
+  files: {
+    tooLarge: (name: string, bytes: number) =>
+      `${name} has ${Math.round(bytes / 1e6)} MB, which is too much for the editor. A whole Raft has about 8 kB.`,
+    noText: (name: string) => `${name} can’t be read as text. Your text is as it was.`,
+    empty: (name: string) => `${name} is empty. Your text is as it was.`,
+    same: (name: string) => `${name} has the text that’s already in the editor.`,
+    opened: (name: string) => `${name} is in the editor now.`,
+    undo: 'Undo',
+  },
+  /** Code that waits for a click. */
+  held: {
+    foreign: {
+      title: 'This run comes with code',
+      detail: 'Nothing of it has run yet. It can’t reach the network, this page or your files.',
+    },
+    stopped: { title: 'Run this code again?', detail: 'It was running when the page last stopped, and may have used up the memory.' },
+    differs: (lines: readonly number[]) =>
+      lines.length === 0
+        ? 'It’s the playground’s own text, unchanged.'
+        : `It’s the playground’s own text, except for ${lines.length > 4 ? `the ${lines.length} marked lines` : `${agree(lines.length, 'line', 'lines')} ${plain(listed(lines))}`}.`,
+    label: 'The code of this run',
+    which: 'Which text',
+    text: (number: number) => `Text ${number}`,
+    run: 'Run it',
+    drop: 'Don’t run it',
+  },
+  phone: {
+    ran: 'The lines that ran',
+    whole: 'Show the whole text',
+    withStage: 'Show the stage and the lines that ran',
+    edit: (line: number) => `Change line ${line}`,
+    line: (line: number) => `Line ${line}`,
+    done: 'Done',
+    keys: 'Signs and fields',
+  },
+  /** CodeMirror's own texts, by their English. */
+  phrases: {
+    Find: 'Find',
+    Replace: 'Replace with',
+    next: 'Next',
+    previous: 'Previous',
+    all: 'Select all',
+    'match case': 'Match case',
+    regexp: 'Pattern',
+    'by word': 'Whole words',
+    replace: 'Replace',
+    'replace all': 'Replace all',
+    close: 'Close',
+    'Go to line': 'Go to line',
+    go: 'Go',
+    'Fold line': 'Fold',
+    'Unfold line': 'Unfold',
+    unfold: 'Unfold',
+    Completions: 'Suggestions',
+  },
+};
