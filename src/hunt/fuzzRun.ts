@@ -9,6 +9,7 @@ import { converge, healAll } from './converge.ts';
 import { requireLeader } from './liveness.ts';
 import { randomFault, randomRequest, randomSlowness } from './randomCommand.ts';
 import { chance, pick, randomSetup } from './randomSetup.ts';
+import { reportedSetup, reportedStories } from './reportedStories.ts';
 import { earlyCampaign, stories } from './stories.ts';
 import { FEW_NODES, randomMixture, someOf, swarm } from './swarm.ts';
 import { Teller } from './teller.ts';
@@ -18,9 +19,9 @@ import { type FuzzFinding, type RunTerms, type WaitMark, WatchedRun } from './wa
  * `broad`: everything at once, long, up to seven nodes. `swarm`: short, few nodes, whole kinds of commands left out.
  * `liveness`: the same, shorter, and then a majority has to elect a leader. `stories`: what known mistakes have needed.
  * `hands`: like `swarm`, with somebody who campaigns, completes writes and empties inboxes by hand, whatever the clocks say.
- * `slow`: like `swarm`, on nodes with slow disks, pauses and busy machines.
+ * `slow`: like `swarm`, on nodes with slow disks, pauses and busy machines. `reported`: one story in a cluster made for it.
  */
-export const ARMS = ['broad', 'swarm', 'liveness', 'stories', 'hands', 'slow'] as const;
+export const ARMS = ['broad', 'swarm', 'liveness', 'stories', 'hands', 'slow', 'reported'] as const;
 export type Arm = (typeof ARMS)[number];
 
 export interface FuzzOptions extends RunTerms {
@@ -49,7 +50,19 @@ export interface FuzzResult {
 }
 
 /** Keeps the generators of one seed apart. */
-const STREAM = { broad: 0x66757a7a, arm: 1, swarm: 2, stories: 3, hands: 4, handsEnd: 5, slow: 6, isSlow: 7, again: 100 };
+const STREAM = {
+  broad: 0x66757a7a,
+  arm: 1,
+  swarm: 2,
+  stories: 3,
+  hands: 4,
+  handsEnd: 5,
+  slow: 6,
+  isSlow: 7,
+  reported: 8,
+  isReported: 9,
+  again: 100,
+};
 /** Each arm as often as it stands here. */
 const DRAWN: readonly Arm[] = [
   'broad',
@@ -66,12 +79,13 @@ const DRAWN: readonly Arm[] = [
 ];
 /** Drawn apart from the others, so that the other seeds make the runs that they are known by. */
 const SLOW_SHARE = 0.06;
+const REPORTED_SHARE = 0.1;
 /** A run that a wrong rule has infected is gone on with so many times, from a moment when it mattered. */
 const MOST_AGAIN = 3;
 
 /** What `seed` makes: one run, and where a wrong rule mattered and nothing was seen, others from there. Until the first thing that is wrong. */
 export function fuzz(seed: number, options: FuzzOptions = {}): FuzzResult {
-  const arm = options.arm ?? (chance(createPrng(seed, STREAM.isSlow), SLOW_SHARE) ? 'slow' : pick(createPrng(seed, STREAM.arm), DRAWN));
+  const arm = options.arm ?? armOf(seed);
   let run = beginning(seed, arm, options);
   let events = run.simulation.eventCount;
   const first = run;
@@ -82,8 +96,23 @@ export function fuzz(seed: number, options: FuzzOptions = {}): FuzzResult {
   return { seed, arm, events, finding: run.finding, run: run.simulation.run(), waiting: run.waiting };
 }
 
+export function armOf(seed: number): Arm {
+  if (chance(createPrng(seed, STREAM.isSlow), SLOW_SHARE)) return 'slow';
+  return chance(createPrng(seed, STREAM.isReported), REPORTED_SHARE) ? 'reported' : pick(createPrng(seed, STREAM.arm), DRAWN);
+}
+
+function reported(seed: number, options: FuzzOptions): WatchedRun {
+  const prng = createPrng(seed, STREAM.reported);
+  const story = pick(prng, reportedStories);
+  const teller = new Teller(started(reportedSetup(prng, seed, story), options), prng);
+  const leader = teller.leader();
+  if (leader !== null && teller.ids.length >= 3) story.tell(teller, leader);
+  return teller.run;
+}
+
 /** The run of `seed` in this arm, with its end. */
 export function beginning(seed: number, arm: Arm, options: FuzzOptions): WatchedRun {
+  if (arm === 'reported') return reported(seed, options);
   if (arm === 'broad') {
     const run = trouble(seed, options);
     if (run.finding === null) repair(run);

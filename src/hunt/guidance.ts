@@ -9,7 +9,16 @@ import type { HuntArm, HuntProgress } from './huntFind.ts';
 import { chance, pick } from './randomSetup.ts';
 
 /** The shares of the time that the arms begin with. */
-const SHARES: Readonly<Record<HuntArm, number>> = { stories: 5, again: 4, swarm: 2, liveness: 1.5, hands: 1, broad: 1, slow: 0.5 };
+const SHARES: Readonly<Record<HuntArm, number>> = {
+  stories: 5,
+  again: 4,
+  swarm: 2,
+  liveness: 1.5,
+  hands: 1,
+  broad: 1,
+  slow: 0.5,
+  reported: 1,
+};
 
 interface ArmRecord {
   readonly arm: HuntArm;

@@ -33,7 +33,7 @@ export interface HuntBudget {
 }
 
 /** The kinds of runs that share a hunt's time. `again` goes on from a promising moment of an earlier run. */
-export type HuntArm = 'stories' | 'again' | 'swarm' | 'liveness' | 'hands' | 'broad' | 'slow';
+export type HuntArm = 'stories' | 'again' | 'swarm' | 'liveness' | 'hands' | 'broad' | 'slow' | 'reported';
 
 /** How far a hunt is, and in the end its result. */
 export interface HuntProgress {

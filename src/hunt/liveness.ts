@@ -48,13 +48,24 @@ export function requireLeaderOf(run: WatchedRun, core: readonly NodeId[]): void 
   const nodes = simulation.observed.flatMap(({ node }) => (node === null ? [] : [node]));
   const members = nodes.filter(({ id }) => core.includes(id));
   const hasNewest = members.some((node) => nodes.every((other) => compareLogs(node, other) >= 0));
-  if (members.length < core.length || !hasNewest || !members.every((node) => hasQuorum(node, core))) return;
+  const absent = absentVoters(simulation.observed);
+  const present = (half: readonly NodeId[]): NodeId[] => half.filter((id) => !absent.includes(id));
+  const couldLead = ({ config }: SeenNode): boolean =>
+    [config.voters, config.votersOutgoing].every((half) => isMajority(present(half), core));
+  if (members.length < core.length || !hasNewest || !members.every(couldLead)) return;
   const { cuts } = simulation.conditions;
   const isCut = (from: NodeId, to: NodeId): boolean => cuts.some((cut) => cut.from === from && cut.to === to);
   const isAlone = core.every((to) => nodes.every(({ id }) => isCut(id, to) !== core.includes(id)));
   run.mend({ type: 'partition', groups: [core] }, !isAlone);
   stopLosses(run);
   awaitLeader(run, core, !run.isPaper && !run.isForeign);
+}
+
+/** Nodes that were made voters without ever having an entry. The paper's rules wait for them, so they're no excuse. T4.2.1 */
+function absentVoters(observed: readonly ObservedNode[]): NodeId[] {
+  const wasAdded = (id: NodeId): boolean =>
+    observed.some(({ node }) => node !== null && node.config.voters.includes(id) && !node.bootConfig.voters.includes(id));
+  return observed.filter(({ id, disk }) => lastIndex(disk.log) === 0 && wasAdded(id)).map(({ id }) => id);
 }
 
 function bringBack(run: WatchedRun, node: NodeId): void {
@@ -79,7 +90,7 @@ function awaitLeader(run: WatchedRun, core: readonly NodeId[], asItIs: boolean):
     }
   }
   run.waitFor({ for: 'leader', core });
-  const start = run.isPaper || run.isForeign ? null : simulation.checkpoint();
+  const start = run.isPaper || run.isForeign || absentVoters(simulation.observed).length > 0 ? null : simulation.checkpoint();
   const [, high] = simulation.setup.cluster.options.electionTimeoutMs;
   const until = simulation.now + TIMEOUTS * high;
   while (run.finding === null && run.one(until)) if (isLed(run, core)) return;

@@ -16,7 +16,7 @@ function firstFinding(options: FuzzOptions, most = 300): FuzzFailure {
 describe('every bug of the zoo is found from seed 1 on, and the seed that finds it is clean without it', () => {
   it.each(bugZoo.map(({ name, breaks }) => [name, breaks] as const))('%s: %s', (name, breaks) => {
     const { seed, arm, finding } = firstFinding({ bugs: [name] });
-    if (breaks === 'Liveness') expect(['Liveness', 'A leader emerges']).toContain(finding.property);
+    if (breaks === 'Liveness') expect(['Liveness', 'A leader emerges', 'All become equal']).toContain(finding.property);
     expect(fuzz(seed, { bugs: [name] })).toMatchObject({ arm, finding });
     expect(fuzz(seed)).toMatchObject({ arm, finding: null });
   });
