@@ -1,4 +1,4 @@
-// The reductions are argued in clusterSpace.ts, symmetry.ts, symmetry.ts and isSpent; here they are held against a
+// The reductions are argued in clusterSpace.ts, symmetry.ts and isSpent; here they are held against a
 // search without them, where one is small enough to come to an end.
 import { describe, expect, it } from 'vitest';
 import { ClusterSpace } from './clusterSpace.ts';

@@ -175,7 +175,7 @@ function complaintAboutPackage(path: string, { specifier, kind }: Edge): Complai
   if (kind === 'url') return null;
   const name = packageOf(specifier);
   const place = placeOf(path) ?? '';
-  // What only tests use is named for it, such as testCluster.ts.
+  // What only tests use is named for it, such as testNode.ts.
   if (isTest(path) && (testPackages.includes(name) || name === 'node')) return null;
   if (place === 'testing' || (place === 'cli' && !screenPackages.includes(name))) return null;
   const rank = ranks[place] ?? ranks.ui ?? 0;
