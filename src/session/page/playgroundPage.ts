@@ -404,11 +404,11 @@ class PlaygroundPage implements Page {
     if (error instanceof CancelledError) this.notify('info', { kind: 'cancelled' });
   }
 
-  /** The earlier next event of the two clusters happens; of one cluster, its next. */
   #leaveUndone(): void {
     if (this.#undo.isAhead) void this.#show({ op: 'part' });
   }
 
+  /** The earlier next event of the two clusters happens; of one cluster, its next. */
   #stepAny(): Promise<unknown> {
     return this.#comparison.next?.stepFirst() ?? this.first.ask({ op: 'step', node: null });
   }
