@@ -12,30 +12,45 @@ import type { WatchedRun } from './watchedRun.ts';
 
 export const FEW_NODES: readonly number[] = [3, 3, 3, 3, 4, 5];
 
-const OPTIONAL: readonly CommandType[] = [
-  'campaign',
-  'heartbeat',
-  'crash',
-  'pause',
-  'partition',
-  'cut',
-  'propose',
-  'read',
-  'transfer',
-  'change',
-  'compact',
-  'addNode',
-  'startClient',
-  'deliver',
-  'drop',
-  'duplicate',
-  'delay',
-  'hold',
-  'network',
-  'disk',
-  'clockRate',
-  'advance',
-];
+/**
+ * Every kind of command, and whether a run may go without it. A new kind belongs here and into `randomCommand.ts`: a test holds that
+ * chance draws each. New ones come last, or every seed would make another run.
+ */
+export const drawnKinds: Readonly<Record<CommandType, 'optional' | 'always'>> = {
+  campaign: 'optional',
+  heartbeat: 'optional',
+  crash: 'optional',
+  pause: 'optional',
+  partition: 'optional',
+  cut: 'optional',
+  propose: 'optional',
+  read: 'optional',
+  transfer: 'optional',
+  change: 'optional',
+  compact: 'optional',
+  addNode: 'optional',
+  startClient: 'optional',
+  deliver: 'optional',
+  drop: 'optional',
+  duplicate: 'optional',
+  delay: 'optional',
+  hold: 'optional',
+  network: 'optional',
+  disk: 'optional',
+  clockRate: 'optional',
+  advance: 'optional',
+  // What repairs.
+  restart: 'always',
+  resume: 'always',
+  heal: 'always',
+  stopClient: 'always',
+  // What has an arm of its own.
+  timer: 'always',
+  write: 'always',
+  take: 'always',
+  slow: 'always',
+};
+const OPTIONAL = (Object.keys(drawnKinds) as CommandType[]).filter((kind) => drawnKinds[kind] === 'optional');
 const MOST_DRAWS = 20;
 
 /** What may happen in one run, and how often. */

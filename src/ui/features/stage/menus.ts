@@ -5,7 +5,7 @@ import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { memberActionsOf, successorsOf } from '../../../session/facts/members/memberFacts.ts';
 import type { Words } from '../../../words/catalogue.ts';
-import type { LinkEnd, RunCommand, Slowness } from '../../../trace/command.ts';
+import type { CommandType, LinkEnd, RunCommand, Slowness } from '../../../trace/command.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { MenuEntry } from '../../components/menuEntry.ts';
 import { commandAndTell } from '../../state/clusterActs.ts';
@@ -18,6 +18,43 @@ export interface StageMenu {
   readonly label: string;
   readonly entries: readonly MenuEntry[];
 }
+
+/**
+ * Where the page offers each kind of command, so that a new kind doesn't compile until it has a place. A test holds the three menus to
+ * it. `tools`: a button, a dialog or the client bar. `scenarios`: only a scenario's steps give it.
+ */
+export const offeredIn: Readonly<Record<CommandType, 'nodeMenu' | 'linkMenu' | 'messageMenu' | 'tools' | 'scenarios'>> = {
+  crash: 'nodeMenu',
+  restart: 'nodeMenu',
+  pause: 'nodeMenu',
+  resume: 'nodeMenu',
+  campaign: 'nodeMenu',
+  heartbeat: 'nodeMenu',
+  change: 'nodeMenu',
+  transfer: 'nodeMenu',
+  compact: 'nodeMenu',
+  slow: 'nodeMenu',
+  clockRate: 'nodeMenu',
+  cut: 'linkMenu',
+  heal: 'linkMenu',
+  deliver: 'messageMenu',
+  hold: 'messageMenu',
+  delay: 'messageMenu',
+  duplicate: 'messageMenu',
+  drop: 'messageMenu',
+  propose: 'tools',
+  read: 'tools',
+  addNode: 'tools',
+  startClient: 'tools',
+  stopClient: 'tools',
+  partition: 'tools',
+  network: 'tools',
+  disk: 'tools',
+  timer: 'scenarios',
+  write: 'scenarios',
+  take: 'scenarios',
+  advance: 'scenarios',
+};
 
 const RATES: readonly number[] = [0.5, 1, 2];
 const DELAY_MS = 50;

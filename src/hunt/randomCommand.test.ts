@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest';
+import { createPrng } from '../base/prng.ts';
+import { paperRules } from '../raft/rules.ts';
+import { defaultDisk, defaultNetwork, freshCluster } from '../trace/run.ts';
+import { randomFault, randomHand, randomRequest, randomSlowness } from './randomCommand.ts';
+import { drawnKinds } from './swarm.ts';
+import { WatchedRun } from './watchedRun.ts';
+
+it('chance draws every kind of command', () => {
+  const run = new WatchedRun({ seed: 1, cluster: freshCluster(3), network: defaultNetwork, disk: defaultDisk }, paperRules);
+  run.try({ type: 'crash', node: 'S1' });
+  const prng = createPrng(1);
+  const drawn = [randomFault, randomRequest, randomHand, randomSlowness].flatMap((draw) =>
+    Array.from({ length: 500 }, () => draw(prng, run.simulation).type),
+  );
+  expect(new Set(drawn)).toEqual(new Set(Object.keys(drawnKinds)));
+});

@@ -1,0 +1,51 @@
+import { describe, expect, it } from 'vitest';
+import type { Cluster } from '../../../session/contract/cluster.ts';
+import type { Page } from '../../../session/contract/page.ts';
+import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/testFrame.ts';
+import type { RunCommand } from '../../../trace/command.ts';
+import { freshCluster } from '../../../trace/run.ts';
+import { appendEntries, envelopeOf } from '../../../trace/testEvent.ts';
+import { en } from '../../../words/en/en.ts';
+import type { MenuEntry } from '../../components/menuEntry.ts';
+import type { NodePair } from '../../viz/cutLines.ts';
+import { linkMenu, messageMenu, nodeMenu, offeredIn } from './menus.ts';
+
+const log = { entries: entriesOf([1, 1]), commitIndex: 2, leaderId: 'S1' };
+const nodes = [
+  nodeFrame('S1', { ...log, role: 'leader' }),
+  nodeFrame('S2', log),
+  nodeFrame('S3', log),
+  nodeFrame('S4', { status: 'down' }),
+  nodeFrame('S5', { status: 'paused' }),
+];
+
+function clickAll(entries: readonly MenuEntry[]): void {
+  for (const entry of entries) if (typeof entry === 'object' && 'run' in entry) entry.run();
+}
+
+const menus = {
+  nodeMenu: (cluster: Cluster) =>
+    nodes.flatMap((node) =>
+      nodeMenu({} as Page, cluster, node, { words: en, sendTo: () => undefined, openNext: (_, entries) => clickAll(entries) }),
+    ),
+  linkMenu: (cluster: Cluster) => linkMenu(cluster, en.stage, { a: 'S1', b: 'S2' } as NodePair, 'ab'),
+  messageMenu: (cluster: Cluster) => messageMenu(cluster, en.stage, envelopeOf(appendEntries())),
+};
+
+describe('the menus of the stage', () => {
+  it.each(Object.entries(menus))('%s gives every kind of command that is said to stand in it', (name, menu) => {
+    const given: string[] = [];
+    const cluster = {
+      store: { getState: () => ({ frame: frameOf(nodes), setup: { cluster: freshCluster(nodes.length) } }) },
+      command: ({ type }: RunCommand) => {
+        given.push(type);
+        return Promise.resolve(null);
+      },
+      select: () => undefined,
+    };
+    clickAll(menu(cluster as unknown as Cluster));
+    const wanted = Object.entries(offeredIn).flatMap(([kind, place]) => (place === name ? [kind] : []));
+    expect(wanted.length).toBeGreaterThan(0);
+    expect(wanted.filter((kind) => !given.includes(kind))).toEqual([]);
+  });
+});
