@@ -1,6 +1,7 @@
 // What the top bar of every layout has: the logo, the bugs that are on, and the switch between the two pages.
 
 import { PanelsTopLeft } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { showsLesson } from '../../session/facts/story/storyMoments.ts';
 import { Late, lazyPart } from '../components/lazyPart.tsx';
 import { useFresh } from '../components/useFresh.ts';
@@ -17,6 +18,21 @@ export function Logo() {
       <path d="M16 3.5 29 13 24 28.5H8L3 13Z" fill="none" stroke="currentColor" strokeWidth="3" strokeLinejoin="round" />
       <circle cx="16" cy="17" r="5" fill="currentColor" />
     </svg>
+  );
+}
+
+/** The bar of the calm page, of a lesson and of a story: whose page this is, `title`, and at the far end `children`. */
+export function PlainBar({ title, phone, children }: { title?: ReactNode; phone?: true; children: ReactNode }) {
+  const { name } = useWords().app;
+  return (
+    <header className={styles.bar} data-phone={phone}>
+      {!phone && <Logo />}
+      <h1 className={styles.product}>{name}</h1>
+      {title}
+      {!phone && <BugChip />}
+      <span className={styles.space} />
+      {children}
+    </header>
   );
 }
 

@@ -142,6 +142,24 @@ export function RangeField({
   );
 }
 
+/** What a choice, or a group of fields, means. */
+export function FieldNote({ children }: { children: ReactNode }) {
+  return <p className={styles.note}>{children}</p>;
+}
+
+/** A choice of a few (`children`) beside its name, over its sentence. */
+export function ChoiceField({ label, sentence, children }: { label: ReactNode; sentence: ReactNode; children: ReactNode }) {
+  return (
+    <div>
+      <div className={styles.row}>
+        {label}
+        {children}
+      </div>
+      <FieldNote>{sentence}</FieldNote>
+    </div>
+  );
+}
+
 /** One option of a cluster: a switch, a number or a choice, with its sentence and where it stands. */
 export function OptionField({
   entry,
@@ -167,18 +185,14 @@ export function OptionField({
       return <Switch label={label} detail={sentence} checked={value === true} onChange={onChange} />;
     case 'choice':
       return (
-        <div>
-          <div className={styles.row}>
-            <span>{label}</span>
-            <Segmented
-              label={label}
-              value={value === 'single' ? 'single' : 'joint'}
-              options={entry.choices.map((choice) => ({ value: choice, label: words.choices[choice] }))}
-              onChange={onChange}
-            />
-          </div>
-          <p className={styles.fieldSentence}>{sentence}</p>
-        </div>
+        <ChoiceField label={<span>{label}</span>} sentence={sentence}>
+          <Segmented
+            label={label}
+            value={value === 'single' ? 'single' : 'joint'}
+            options={entry.choices.map((choice) => ({ value: choice, label: words.choices[choice] }))}
+            onChange={onChange}
+          />
+        </ChoiceField>
       );
     case 'count':
     case 'share': {

@@ -16,7 +16,7 @@ import type { LayoutName } from '../../state/roomStore.ts';
 import { toggleOrAgain } from '../../state/storyWalk.ts';
 import { openDialog } from '../../state/uiStore.ts';
 import type { BarAction } from '../actions.ts';
-import { BugChip, EverythingSwitch, Logo } from '../BarParts.tsx';
+import { EverythingSwitch, PlainBar } from '../BarParts.tsx';
 import { ToldLayout } from '../lazyParts.ts';
 import { docked, type Panel, usePresent } from '../panel.ts';
 import { useActionMenu } from '../useActionMenu.ts';
@@ -30,22 +30,21 @@ const shown: readonly BarAction['id'][] = ['share', 'write', 'course', 'open', '
 /** Whose page this is, the ways to other runs, and the way to everything else. */
 function CalmBar() {
   const words = useWords();
-  const { name, bar } = words.app;
+  const { bar } = words.app;
   const title = useClusterState((state) => state.title);
   const begun = useClusterState((state) => state.frame.eventCount > 0);
   const menu = useActionMenu('wide');
   const all = [...menu('runs'), ...menu('export')];
   return (
-    <header className={styles.bar}>
-      <Logo />
-      <h1 className={styles.name}>{name}</h1>
-      {title !== null && (
-        <p className={`${styles.title} clip`} title={title}>
-          {title}
-        </p>
-      )}
-      <BugChip />
-      <div className={styles.space} />
+    <PlainBar
+      title={
+        title !== null && (
+          <p className={`${styles.title} clip`} title={title}>
+            {title}
+          </p>
+        )
+      }
+    >
       <nav className={styles.actions} aria-label={bar.label}>
         {shown.map((id) => {
           const entry = all.find(({ action }) => action.id === id);
@@ -65,7 +64,7 @@ function CalmBar() {
         </button>
         <EverythingSwitch />
       </nav>
-    </header>
+    </PlainBar>
   );
 }
 

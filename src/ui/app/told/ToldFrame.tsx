@@ -15,7 +15,7 @@ import { useAllWords } from '../../state/language.tsx';
 import { usePage, usePageState } from '../../state/PageProvider.tsx';
 import { type LayoutName, present, useMediaQuery } from '../../state/roomStore.ts';
 import { openDialog, showTab, uiStore, useUi } from '../../state/uiStore.ts';
-import { BugChip, Logo } from '../BarParts.tsx';
+import { PlainBar } from '../BarParts.tsx';
 import { CalmFrame } from '../calm/CalmFrame.tsx';
 import { Answer } from '../calm/Questions.tsx';
 import { ErrorBoundary } from '../ErrorBoundary.tsx';
@@ -47,14 +47,13 @@ function ToldBar({ head, more }: { head: ToldHead; more: readonly MenuEntry[] })
   const { app, calm, told } = useAllWords();
   const menu = useActionMenu('wide');
   return (
-    <header className={styles.bar}>
-      <Logo />
-      <h1 className={styles.product}>{app.name}</h1>
-      <p className={`${styles.name} clip`} title={head.name}>
-        <span>{head.kind}</span> <strong>{head.name}</strong>
-      </p>
-      <BugChip />
-      <span className={styles.space} />
+    <PlainBar
+      title={
+        <p className={`${styles.name} clip`} title={head.name}>
+          <span>{head.kind}</span> <strong>{head.name}</strong>
+        </p>
+      }
+    >
       <Steps head={head} />
       <IconMenu
         label={app.bar.more}
@@ -74,19 +73,17 @@ function ToldBar({ head, more }: { head: ToldHead; more: readonly MenuEntry[] })
         {told.leave}
         <X size={15} aria-hidden />
       </Button>
-    </header>
+    </PlainBar>
   );
 }
 
 /** On a phone. `side`: the name of what can take the stage's place; null: something has. */
 function PhoneBar({ more, side }: { more: readonly MenuEntry[]; side: string | null }) {
   const page = usePage();
-  const { app, told } = useAllWords();
+  const { told } = useAllWords();
   const other = side ?? told.nodes;
   return (
-    <header className={styles.bar} data-phone>
-      <h1 className={styles.product}>{app.name}</h1>
-      <span className={styles.space} />
+    <PlainBar phone>
       <Button look="quiet" aria-label={told.show(other)} onClick={() => showTab('phone', side === null ? 'stage' : 'logs')}>
         {other}
         {side === null ? <CircleDot size={17} aria-hidden /> : <PanelBottom size={17} aria-hidden />}
@@ -95,7 +92,7 @@ function PhoneBar({ more, side }: { more: readonly MenuEntry[]; side: string | n
       <IconButton label={told.leave} onClick={() => void page.newRun(firstRun)}>
         <X size={18} />
       </IconButton>
-    </header>
+    </PlainBar>
   );
 }
 

@@ -32,7 +32,7 @@ import { timelineOf } from '../../state/timelineStore.ts';
 import { showTab } from '../../state/uiStore.ts';
 import { useBox } from '../../state/useBox.ts';
 import { MoreTools } from '../panelParts.tsx';
-import toldFrameStyles from './ToldFrame.module.css';
+import frameStyles from './ToldFrame.module.css';
 import styles from './ToldStage.module.css';
 
 // The stage of a lesson, a story or a task: one line over it, and under it what the reader can do.
@@ -55,13 +55,13 @@ export function ToldStage({ acts, tools, onWrite, corner }: ToldStageProps) {
     if (hurry(page)) page.first.select(null);
   };
   return (
-    <div className={toldFrameStyles.stage}>
-      <div className={toldFrameStyles.over}>
+    <div className={frameStyles.stage}>
+      <div className={frameStyles.over}>
         <Line />
         {corner}
       </div>
       <AutopilotBar />
-      <div className={toldFrameStyles.field} onClick={skip}>
+      <div className={frameStyles.field} onClick={skip}>
         <StageField />
       </div>
       {acts && <Acts />}
@@ -76,7 +76,7 @@ function Tools({ network, onWrite }: { network: boolean } & Pick<ToldStageProps,
   const write = onWrite !== null;
   const slices = usePageState((state) => state.tool === 'slice');
   return (
-    <div className={toldFrameStyles.tools} role="toolbar" aria-label={stage.toolbar} data-write={write || undefined}>
+    <div className={frameStyles.tools} role="toolbar" aria-label={stage.toolbar} data-write={write || undefined}>
       {write && (
         <Button look="quiet" icon={<SquareTerminal size={15} aria-hidden />} onClick={onWrite}>
           {told.write}
@@ -109,7 +109,7 @@ function Line() {
   const text = alarm ?? title.map((sentence) => plain(sentence.text)).join(' ');
   return (
     <>
-      <h2 className={toldFrameStyles.line} title={text} data-alarm={alarm !== null || undefined}>
+      <h2 className={frameStyles.line} title={text} data-alarm={alarm !== null || undefined}>
         {alarm ?? <HeadlineTitle title={title} />}
       </h2>
       <Spoken text={text} quietMs={QUIET_MS} first={text} />
@@ -153,7 +153,7 @@ function Acts() {
     entry !== 'separator' && [crash, restart, campaign, deliver, drop].includes(entry.label) ? [entry] : [],
   );
   return (
-    <div ref={row} className={toldFrameStyles.acts} role="group" aria-label={acts.label}>
+    <div ref={row} className={frameStyles.acts} role="group" aria-label={acts.label}>
       {usual.length === 0 ? <p className="clip">{acts.choose}</p> : <strong>{node?.id ?? acts.message}</strong>}
       {usual.map(({ label, run, disabledReason = null }, i) => (
         <Button key={i} disabledReason={disabledReason} onClick={run}>

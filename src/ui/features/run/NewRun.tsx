@@ -10,9 +10,9 @@ import { keepingOf } from '../../../session/page/keeping/keeping.ts';
 import { BarWindow } from '../../components/AtButton.tsx';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, Segmented } from '../../components/Controls.tsx';
-import { NumberField, OptionField, RangeField, type Remarks } from '../../components/Field.tsx';
+import { ChoiceField, FieldNote, NumberField, OptionField, RangeField, type Remarks } from '../../components/Field.tsx';
 import { Switch } from '../../components/Switch.tsx';
-import { useAskedWords, useWords } from '../../state/language.tsx';
+import { pageTranslation, useAskedWords, useWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { roomStore } from '../../state/roomStore.ts';
 import { showTab } from '../../state/uiStore.ts';
@@ -72,18 +72,14 @@ function TimingPart({ form, checked, change }: RunFormPartProps) {
   const shown = preset?.name ?? 'custom';
   return (
     <section className={styles.part}>
-      <div>
-        <div className={styles.row}>
-          <h3>{words.timing}</h3>
-          <Segmented
-            label={words.timingPreset}
-            value={shown}
-            options={names.map((name) => ({ value: name, label: words.presets[name].label }))}
-            onChange={(name) => change(presets.find((each) => each.name === name)?.timing ?? {})}
-          />
-        </div>
-        <p className={styles.sentence}>{words.presets[shown].sentence}</p>
-      </div>
+      <ChoiceField label={<h3>{words.timing}</h3>} sentence={words.presets[shown].sentence}>
+        <Segmented
+          label={words.timingPreset}
+          value={shown}
+          options={names.map((name) => ({ value: name, label: words.presets[name].label }))}
+          onChange={(name) => change(presets.find((each) => each.name === name)?.timing ?? {})}
+        />
+      </ChoiceField>
       <RangeField
         {...words.fields.election}
         unit="ms"
@@ -158,13 +154,13 @@ function BugsPart({ form, change }: RunFormPartProps) {
           {words.title}
           <span>{words.on(bugs.length)}</span>
         </summary>
-        <p className={styles.sentence}>{words.sentence}</p>
+        <FieldNote>{words.sentence}</FieldNote>
         <div className={styles.bugs}>
           {bugZoo.map(({ number, name, does, breaks }) => (
             <Switch
               key={name}
               label={`${number} ${name}`}
-              detail={words.detail(does, breaks)}
+              detail={words.detail(pageTranslation(does), breaks)}
               checked={bugs.includes(name)}
               onChange={(on) => change({ bugs: on ? [...bugs, name] : bugs.filter((each) => each !== name) })}
             />
