@@ -5,15 +5,11 @@ import type { Lesson, LessonQuestion, LessonStep, Option } from './lesson/lesson
 /** Gives undefined for a text that it doesn't have, which then stays English. */
 export type Translation = (english: string) => string | undefined;
 
-export function translatedText(english: string, translation: Translation): string {
-  return translation(english) ?? english;
-}
-
 /** A copy with the texts under `keys` translated, where there are any. */
 function withTexts<T extends object>(part: T, translation: Translation, ...keys: (keyof T)[]): T {
   const translated = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(translated);
-    return typeof value === 'string' && value !== '' ? translatedText(value, translation) : value;
+    return typeof value === 'string' && value !== '' ? (translation(value) ?? value) : value;
   };
   return { ...part, ...Object.fromEntries(keys.map((key) => [key, translated(part[key])])) };
 }

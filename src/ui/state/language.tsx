@@ -34,8 +34,8 @@ export async function loadTranslation(): Promise<void> {
   translation = await loadWords('documents');
 }
 
-/** A text of a lesson or story in the page's language, if it has one. */
-export const pageTranslation: typeof translation = (english) => translation(english);
+/** A text of a lesson, a story, a rule, an invariant or a bug in the page's language; in English where that has none. */
+export const pageTranslation = (english: string): string => translation(english) ?? english;
 
 /** Waits for them. */
 export const useAskedWords = () => use(loadWords('asked'));

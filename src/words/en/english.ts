@@ -11,7 +11,7 @@ export const english = {
   library: async () => (await import('./libraryWords.ts')).inLibrary,
   /** Around the lessons' own texts. */
   lesson: async () => (await import('./lessonWords.ts')).lesson,
-  /** The texts of lessons and stories, which are written in English. */
+  /** The texts of lessons, stories, rules, invariants and bugs, which are written in English. */
   documents: () => Promise.resolve<Translation>((text) => text),
   /** In front of a class. */
   presenter: async () => (await import('./presenter.ts')).presenter,

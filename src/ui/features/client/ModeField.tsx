@@ -1,6 +1,6 @@
 import { ruleBook, type RuleId } from '../../../raft/ruleBook.ts';
 import type { ReadMode } from '../../../raft/types.ts';
-import { useWords } from '../../state/language.tsx';
+import { pageTranslation, useWords } from '../../state/language.tsx';
 import styles from './ClientBar.module.css';
 
 /** The ways to read, and the rule that each goes by. */
@@ -15,7 +15,7 @@ export function ModeField({ mode, onChange }: { mode: ReadMode; onChange: (mode:
       aria-label={words.read}
       className={styles.field}
       data-mode
-      title={`${rule.sentence} ${rule.section}`}
+      title={`${pageTranslation(rule.sentence)} ${rule.section}`}
       value={mode}
       onChange={(event) => onChange(event.target.value as ReadMode)}
     >

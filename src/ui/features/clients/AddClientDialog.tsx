@@ -15,7 +15,7 @@ import { NumberField, RangeField, type Remarks } from '../../components/Field.ts
 import { SectionTag } from '../../components/NodeMarks.tsx';
 import { Switch } from '../../components/Switch.tsx';
 import { type FormRemark, FormRemarks, type NumberBounds, type TextRange } from '../../state/formDrafts.ts';
-import { useAskedWords, useWords } from '../../state/language.tsx';
+import { pageTranslation, useAskedWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { showTab } from '../../state/uiStore.ts';
 import styles from './AddClientDialog.module.css';
@@ -138,7 +138,7 @@ function ReadSentence({ reads }: { reads: ClientForm['reads'] }) {
   const rule = ruleBook[id];
   return (
     <p className={styles.sentence}>
-      {words.everySecond} {rule.sentence} <SectionTag sections={[rule.section]} />
+      {words.everySecond} {pageTranslation(rule.sentence)} <SectionTag sections={[rule.section]} />
     </p>
   );
 }

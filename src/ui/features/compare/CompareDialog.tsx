@@ -2,7 +2,6 @@
 
 import { useState } from 'react';
 import { comparisons } from '../../../scenarios/comparisons.ts';
-import { translatedText } from '../../../scenarios/translation.ts';
 import type { SetupChange } from '../../../session/contract/comparing.ts';
 import { optionBook } from '../../../session/facts/optionBook.ts';
 import { Button } from '../../components/Button.tsx';
@@ -28,8 +27,8 @@ function ReadyComparisons({ onChosen }: { onChosen: () => void }) {
       {comparisons.map((comparison) => (
         <li key={comparison.id}>
           <button type="button" className={styles.comparison} onClick={() => show(comparison.id)}>
-            <span className={styles.name}>{translatedText(comparison.name, pageTranslation)}</span>
-            <span className={styles.description}>{translatedText(comparison.description, pageTranslation)}</span>
+            <span className={styles.name}>{pageTranslation(comparison.name)}</span>
+            <span className={styles.description}>{pageTranslation(comparison.description)}</span>
           </button>
         </li>
       ))}

@@ -8,7 +8,7 @@ import type { Lesson } from '../../../scenarios/lesson/lessonDocument.ts';
 import { beyondFigure2, figure2, isOfFigure2, seeable } from '../../../session/facts/bookFacts.ts';
 import { fewestActions } from '../../../session/lessons/practice.ts';
 import { Button } from '../../components/Button.tsx';
-import { useAskedWords, useLessonWords, usePresenterWords } from '../../state/language.tsx';
+import { pageTranslation, useAskedWords, useLessonWords, usePresenterWords } from '../../state/language.tsx';
 import { clearProgress, type CourseProgress, lessonsOfKind, openLesson, useProgress } from '../../state/lessons/walk.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { forgetVotes } from '../../state/presenting/hands.ts';
@@ -55,7 +55,11 @@ function Groups() {
             <dd>
               <span className={styles.squares} aria-hidden>
                 {rules.map((rule) => (
-                  <i key={rule} data-seen={seen.has(rule) || undefined} title={isOfFigure2(rule) ? short[rule] : ruleBook[rule].sentence} />
+                  <i
+                    key={rule}
+                    data-seen={seen.has(rule) || undefined}
+                    title={isOfFigure2(rule) ? short[rule] : pageTranslation(ruleBook[rule].sentence)}
+                  />
                 ))}
               </span>
               <span className={styles.count}>{coverage.of(count(rules), rules.length)}</span>

@@ -17,7 +17,7 @@ import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { SectionTag } from '../../components/NodeMarks.tsx';
 import { Said } from '../../components/Said.tsx';
-import { useAllWords, useAskedWords } from '../../state/language.tsx';
+import { pageTranslation, useAllWords, useAskedWords } from '../../state/language.tsx';
 import { openOffered } from '../../state/offered.ts';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { markRule, useTimelineState } from '../../state/timelineStore.ts';
@@ -28,7 +28,8 @@ function RuleDetail({ rule, chosen }: { rule: RuleId | null; chosen: boolean }) 
   const words = useAskedWords().figure2;
   const firing = useClusterState(({ frame }) => (rule === null ? null : (frame.firings[rule] ?? null)), 'shallow');
   if (rule === null) return <footer className={styles.foot}>{words.begin}</footer>;
-  const { sentence, section } = ruleBook[rule];
+  const { section } = ruleBook[rule];
+  const sentence = pageTranslation(ruleBook[rule].sentence);
   return (
     <footer className={styles.foot} aria-label={sentence}>
       <p className={styles.sentence}>
@@ -126,7 +127,7 @@ function OneBug({ bug, event }: { bug: Bug; event: EventId | null }) {
   return (
     <li className={styles.bug}>
       <p>
-        {figure2.bug(bug.number, bug.does)} {words.zoo.breaksSentence(bug.breaks)}
+        {figure2.bug(bug.number, pageTranslation(bug.does))} {words.zoo.breaksSentence(bug.breaks)}
       </p>
       {isOn && <p className={styles.here}>{figure2.offAlready}</p>}
       {other !== undefined && <p className={styles.here}>{other === null ? figure2.offSame : <Said text={words.happened(other)} />}</p>}
@@ -239,7 +240,7 @@ const RuleRow = memo(function RuleRow({ rule, lit, chosen }: RuleRowProps) {
         data-never={last === null || undefined}
         onClick={() => markRule(chosen ? null : rule)}
       >
-        <span>{isOfFigure2(rule) ? words.rules[rule] : ruleBook[rule].sentence}</span>
+        <span>{isOfFigure2(rule) ? words.rules[rule] : pageTranslation(ruleBook[rule].sentence)}</span>
         <span className={styles.last}>{last ?? words.never}</span>
         <span className={styles.times} aria-hidden>
           {times > 0 && times}

@@ -3,7 +3,7 @@ import type { InvariantStatus } from '../../../session/contract/frame.ts';
 import { Button } from '../../components/Button.tsx';
 import { Said } from '../../components/Said.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { useAllWords } from '../../state/language.tsx';
+import { pageTranslation, useAllWords } from '../../state/language.tsx';
 import styles from './InvariantList.module.css';
 
 function Line({ invariant, onGo }: { invariant: InvariantStatus; onGo: () => void }) {
@@ -23,7 +23,7 @@ function Line({ invariant, onGo }: { invariant: InvariantStatus; onGo: () => voi
             </span>
           ))}
         </p>
-        <p className={styles.sentence}>{invariant.sentence}</p>
+        <p className={styles.sentence}>{pageTranslation(invariant.sentence)}</p>
         {violation !== null && (
           <>
             <p className={styles.detail}>

@@ -4,7 +4,7 @@ import { bugZoo } from '../../../bugs/zoo.ts';
 import { comparisons } from '../../../scenarios/comparisons.ts';
 import { libraryGroups } from '../../../scenarios/library.ts';
 import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
-import { translatedStory, translatedText } from '../../../scenarios/translation.ts';
+import { translatedStory } from '../../../scenarios/translation.ts';
 import type { ScenarioDocument, StoryLevel } from '../../../trace/scenario.ts';
 import type { LibraryWords } from '../../../words/catalogue.ts';
 import { pageTranslation } from '../../state/language.tsx';
@@ -66,14 +66,14 @@ export function stepsOf(words: LibraryWords): LibraryStep[] {
   const { zoo, zooDetail, sideBySide, sideBySideDetail } = words.library;
   const course = libraryGroups.map(({ title, scenarios }, i) => ({
     id: title,
-    title: translatedText(title, pageTranslation),
+    title: pageTranslation(title),
     number: i + 1,
     detail: null,
     items: scenarios.map(({ id, text, breaks }) => itemOf(words, { offered: { scenario: id }, text, breaks })),
   }));
   const bugs = zooScenarios.map(({ id, text }) => {
     const bug = bugZoo.find(({ name }) => name === id);
-    const also = `${bug?.does ?? ''} ${bug?.seenIn ?? ''}`;
+    const also = `${bug === undefined ? '' : pageTranslation(bug.does)} ${bug?.seenIn ?? ''}`;
     return itemOf(words, {
       offered: { bug: id },
       text,

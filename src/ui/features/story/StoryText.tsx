@@ -15,7 +15,7 @@ import { Button, Kbd } from '../../components/Button.tsx';
 import { SectionTag } from '../../components/NodeMarks.tsx';
 import { Said } from '../../components/Said.tsx';
 import { useCalm } from '../../state/calmParts.ts';
-import { useAllWords } from '../../state/language.tsx';
+import { pageTranslation, useAllWords } from '../../state/language.tsx';
 import { openOffered, withoutBugs } from '../../state/offered.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { usePointOut } from '../../state/pointing.ts';
@@ -240,7 +240,7 @@ export function StoryHead({ view, titled = true }: { view: StoryView; titled?: b
       {titled && <h2 className={styles.title}>{story.name ?? words.untitled}</h2>}
       {!calm && <Ticks view={view} />}
       {intro && story.description !== null && <p className={styles.intro}>{story.description}</p>}
-      {bug !== null && rule !== null && intro && <Asked rule={rule.sentence} seenIn={bug.seenIn} />}
+      {bug !== null && rule !== null && intro && <Asked rule={pageTranslation(rule.sentence)} seenIn={bug.seenIn} />}
     </div>
   );
 }

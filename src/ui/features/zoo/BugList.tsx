@@ -6,7 +6,7 @@ import { Button } from '../../components/Button.tsx';
 import { Popover } from '../../components/Popover.tsx';
 import { SectionTag } from '../../components/NodeMarks.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { useWords } from '../../state/language.tsx';
+import { pageTranslation, useWords } from '../../state/language.tsx';
 import { sideBySide, withoutBugs } from '../../state/offered.ts';
 import styles from './BugList.module.css';
 
@@ -65,11 +65,11 @@ function About({ bug: { number, does, breaks, seenIn, rule } }: { bug: Bug }) {
     <section className={styles.about}>
       <h2>
         <span className={styles.number}>{number}</span>
-        {words.node(does)}
+        {words.node(pageTranslation(does))}
       </h2>
       {paper !== null && (
         <p className={styles.rule}>
-          {words.rule(paper.sentence)} <SectionTag sections={[paper.section]} />
+          {words.rule(pageTranslation(paper.sentence))} <SectionTag sections={[paper.section]} />
         </p>
       )}
       <p>{words.breaksSentence(breaks)}</p>
