@@ -1,6 +1,6 @@
 /**
  * `npm run bench`: the table of docs/performance.md. Options: names
- * of sections (core, simulation, seek, fuzz, explore, linearizability, import, workers, page), and `--etcd FILE` with the main.go of
+ * of sections (core, simulation, seek, fuzz, explore, linearizability, import, ask, workers, page), and `--etcd FILE` with the main.go of
  * the peer to compare with.
  */
 import { execFileSync } from 'node:child_process';
@@ -150,6 +150,24 @@ function importRows(): BenchRow[] {
   ];
 }
 
+/** The command itself, with its threads; the first call may have to bundle it. */
+function askRows(): BenchRow[] {
+  const seconds = (...options: string[]): number => {
+    const begun = performance.now();
+    execFileSync(process.execPath, ['tools/cli.mjs', 'ask', 'election-timeout', '--json', ...options]);
+    return (performance.now() - begun) / 1000;
+  };
+  seconds('--times', '1');
+  const onThreads = (threads: string): string => median([1, 2, 3].map(() => seconds('--threads', threads))).toFixed(1);
+  return [
+    {
+      what: 'which election timeout: 14,000 failures on the command line, its start included',
+      figure: `${onThreads('2')} s on two threads, ${onThreads('1')} s on one`,
+      against: 'wanted: under 5 s on two cores',
+    },
+  ];
+}
+
 async function browserRows(sections: ReadonlySet<string>): Promise<BenchRow[]> {
   // Loaded only when wanted: a browser's driver would stand in the memory that is measured.
   const { benchPage, benchWorkerHost, launch } = await import('./pageBench.ts');
@@ -226,7 +244,7 @@ else {
   const etcdSource = etcdAt < 0 ? '../shared/peers/etcd-raft/main.go' : (args[etcdAt + 1] ?? '');
   const named = args.filter((arg, i) => !arg.startsWith('--') && (etcdAt < 0 || i !== etcdAt + 1));
   const sections = new Set(
-    named.length > 0 ? named : ['core', 'simulation', 'seek', 'fuzz', 'explore', 'linearizability', 'import', 'workers', 'page'],
+    named.length > 0 ? named : ['core', 'simulation', 'seek', 'fuzz', 'explore', 'linearizability', 'import', 'ask', 'workers', 'page'],
   );
   const rows = [
     ...(sections.has('core') ? coreRows(etcdSource) : []),
@@ -235,6 +253,7 @@ else {
     ...(sections.has('fuzz') ? fuzzRows() : []),
     ...(sections.has('explore') ? exploreRows() : []),
     ...(sections.has('linearizability') ? linearizabilityRows() : []),
+    ...(sections.has('ask') ? askRows() : []),
     ...(sections.has('import') ? importRows() : []),
     ...(sections.has('workers') || sections.has('page') ? await browserRows(sections) : []),
   ];

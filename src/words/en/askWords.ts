@@ -1,14 +1,14 @@
 /** Ask with numbers: advice, why a dot is where it is, fields, columns and tables. */
 import type { AskAdvice, AskAnswer, ColumnSummary } from '../../ask/askAnswer.ts';
 import type { AskDot, AskPlan, DotCause, PlayedDot } from '../../ask/askDots.ts';
-import type { AskField, AskMeasure } from '../../ask/askQuestion.ts';
+import type { AskField, AskMeasure, PrintedFigures } from '../../ask/askQuestion.ts';
 import { askSettings, type AskSettingName, type AskValue, timingOf } from '../../ask/askSettings.ts';
 import type { DotReason } from '../../ask/measures.ts';
 import type { SystemFlags } from '../../ask/systemFlags.ts';
 import type { ElectionStory, LostElection } from '../../ask/trialRun.ts';
 import { present, unreachable } from '../../base/assert.ts';
 import { grouped } from '../../base/numberText.ts';
-import { joined, plain, say, type Text } from '../text.ts';
+import { joined, say, type Text } from '../text.ts';
 import { agree, capital, counted, listed, node, nodes, term } from './nouns.ts';
 
 /** A measured time, no more exactly than it is known: `4.2 ms`, `547 ms`, `1.65 s`. */
@@ -145,6 +145,17 @@ const CAUSES: Record<DotCause, string> = {
   tooLong: 'too long to simulate',
 };
 
+const PRINTED: Record<keyof PrintedFigures, string> = {
+  half: 'half within',
+  mean: 'mean',
+  p999: '999 of 1,000 within',
+  longest: 'longest',
+};
+
+function printedKeys(printed: PrintedFigures): (keyof PrintedFigures)[] {
+  return Object.keys(printed) as (keyof PrintedFigures)[];
+}
+
 /** One sentence of advice, and the figures behind it. */
 export interface AdviceText {
   readonly headline: string;
@@ -178,7 +189,7 @@ function advice(plan: AskPlan, answer: AskAnswer): AdviceText {
     case 'timeout': {
       const shorter = {
         gainsLittle: ' A shorter timeout gains almost nothing.',
-        stalls: ` A much shorter timeout wouldn’t outlast a stall of ${time(given.stallMs)}.`,
+        stalls: ` A ${answer.columns[given.column - 1]?.trippedByStalls ? '' : 'much '}shorter timeout wouldn’t outlast a stall of ${time(given.stallMs)}.`,
       };
       const other = plan.usual === null || plan.usual === given.column ? null : at(plan.usual);
       const against = other?.trippedByStalls
@@ -232,7 +243,7 @@ function advice(plan: AskPlan, answer: AskAnswer): AdviceText {
         ? { headline: `Nothing here does much better than ${columnNamed(plan, 0)}.`, detail: `${capital(figures(0))}.` }
         : {
             headline: `Take ${plan.question.varies.length === 0 ? name(given.column) : columnNamed(plan, given.column)}.`,
-            detail: `Half of the ${dots} then cost ${time(at(given.column).half)} or less, and 95 of 100 ${time(at(given.column).p95)}. With ${columnNamed(plan, 0)} it’s ${time(at(0).half)} and ${time(at(0).p95)}.`,
+            detail: `Half of the ${dots} then cost ${time(at(given.column).half)} or less, and 95 of 100 cost ${time(at(given.column).p95)} or less. With ${columnNamed(plan, 0)} it’s ${time(at(0).half)} and ${time(at(0).p95)}.`,
           };
     case 'freshRead': {
       const { column: fresh, stalest } = given;
@@ -251,8 +262,16 @@ function advice(plan: AskPlan, answer: AskAnswer): AdviceText {
     }
     case 'compare': {
       const [quick, slow] = [at(given.column), at(given.slowest)];
-      const factors = given.factors.map(({ setting, times }) => `${SETTINGS[setting]} ${about(times)}×`).join(', ');
-      const growth = factors === '' ? '' : ` From the first value to the last, the time grows by: ${factors}.`;
+      const [most, least] = given.factors.toSorted((a, b) => Math.abs(Math.log(b.times)) - Math.abs(Math.log(a.times)));
+      const growth =
+        most && least
+          ? ` The ${SETTINGS[most.setting]} can change the time by a factor of ${about(most.times)}, the ${SETTINGS[least.setting]} by ${about(least.times)}.`
+          : '';
+      const published = plan.columns.flatMap(({ printed }, place) =>
+        printedKeys(printed).map(
+          (key) => `${name(place)}: ${PRINTED[key]} ${time(at(place)[key])} here, ${time(printed[key] ?? null)} as published.`,
+        ),
+      );
       if (measure === 'write' && quick.figure !== null && slow.figure !== null)
         return {
           headline: `At most ${about(quick.figure)} commands a second, with ${columnNamed(plan, given.column)}.`,
@@ -260,7 +279,9 @@ function advice(plan: AskPlan, answer: AskAnswer): AdviceText {
         };
       return {
         headline: `${capital(columnNamed(plan, given.column))} is the quickest: half of the ${dots} are over in ${time(quick.half)}.`,
-        detail: `With ${columnNamed(plan, given.slowest)} ${slow.half === null ? 'most never end' : `it’s ${time(slow.half)}`}.${growth}`,
+        detail:
+          published.map(capital).join(' ') ||
+          `With ${columnNamed(plan, given.slowest)} ${slow.half === null ? 'most never end' : `it’s ${time(slow.half)}`}.${growth}`,
       };
     }
     default:
@@ -299,7 +320,9 @@ function elections({ waitedMs, lost, won, slowestWrite }: ElectionStory, ms: num
   // A write is worth a word where it made up much of an election.
   const perElection = ((ms ?? Infinity) - waitedMs) / (lost.length + 1);
   const isSlow =
-    slowestWrite !== null && slowestWrite.ms >= 1 && (4 * slowestWrite.ms > perElection || lost.some(({ by }) => by === 'late'));
+    slowestWrite !== null &&
+    20 * slowestWrite.ms >= (ms ?? 0) / (lost.length + 1) &&
+    (4 * slowestWrite.ms > perElection || lost.some(({ by }) => by === 'late'));
   return joined([
     lost.length === 0 || 2 * waitedMs > (ms ?? Infinity) ? say`The first election began after ${time(waitedMs)}.` : [],
     told('behind', (who, when) => say`${who} asked in ${when} with a log that was too old.`),
@@ -311,7 +334,7 @@ function elections({ waitedMs, lost, won, slowestWrite }: ElectionStory, ms: num
       .map((each) => say`${node(each.node)} won ${term(each.term)}, but lost the lead again.`),
     last === undefined
       ? say`No node won.`
-      : say`${node(last.node)} won ${term(last.term)}${lost.length + won.length === 1 ? ' at the first try' : ''}.`,
+      : say`${node(last.node)} won ${term(last.term)}${ms === null ? ', but no leader lasted' : lost.length + won.length === 1 ? ' at the first try' : ''}.`,
     isSlow ? say`One write to ${node(slowestWrite.node)}’s disk took ${time(slowestWrite.ms)}.` : [],
   ]);
 }
@@ -319,6 +342,7 @@ function elections({ waitedMs, lost, won, slowestWrite }: ElectionStory, ms: num
 function reasonText(reason: DotReason, ms: number | null): Text {
   switch (reason.kind) {
     case 'noMajority':
+      if (reason.up === 0) return say`No node is up.`;
       return say`Only ${reason.up} of ${reason.nodes} nodes ${agree(reason.up, 'is', 'are')} up, and a leader needs more than half.`;
     case 'neverLed':
       return say`No leader lasts with these settings, even without a failure.`;
@@ -378,12 +402,11 @@ function flagsNote({ system, differs, timeoutMs }: SystemFlags): string | null {
 function summaryTable(plan: AskPlan, { columns }: AskAnswer): string[][] {
   const words = MEASURES[plan.question.measure];
   const hasFigure = columns.some((each) => each.figure !== null);
-  const printed = plan.columns.map((each) => {
-    const names = { half: 'half', mean: 'mean', p999: '999 of 1,000', longest: 'longest' };
-    return (Object.keys(names) as (keyof typeof names)[])
-      .flatMap((key) => (each.printed[key] === undefined ? [] : `${names[key]} ${time(each.printed[key])}`))
-      .join(', ');
-  });
+  const printed = plan.columns.map((each) =>
+    printedKeys(each.printed)
+      .map((key) => `${PRINTED[key]} ${time(each.printed[key] ?? null)}`)
+      .join(', '),
+  );
   const isPrinted = printed.some((text) => text !== '');
   const heads = ['half', '95 of 100', ...(isPrinted ? ['999 of 1,000'] : []), 'longest', 'mean', words.never];
   return [
@@ -400,7 +423,7 @@ function summaryTable(plan: AskPlan, { columns }: AskAnswer): string[][] {
 
 /** What differs from column to column; empty if they go by their labels. */
 function varied({ question }: AskPlan): string {
-  return plain(listed(question.varies.map((name) => SETTINGS[name])));
+  return question.varies.map((name) => SETTINGS[name]).join(' and ');
 }
 
 /** A row for each dot, with a heading, for a spreadsheet: plain numbers, and `ms` empty where it never ended. */

@@ -1,0 +1,201 @@
+/** What the questions answer, against what is known: from Raft's rules, from publications and from incidents. docs/numbers.md */
+import { describe, expect, it } from 'vitest';
+import { present } from '../base/assert.ts';
+import { answerOf } from './askAnswer.ts';
+import { type AskDot, dotBatches, dotsOf, planQuestion } from './askDots.ts';
+import { builtInQuestion } from './askLibrary.ts';
+import type { AskQuestion } from './askQuestion.ts';
+import { type AskValues, usualSettings } from './askSettings.ts';
+import { flagsFor } from './systemFlags.ts';
+
+const question = (id: string): AskQuestion => present(builtInQuestion(id), id);
+
+/** `only`: the columns that matter, by label or least timeout. */
+function ask(id: string, values: AskValues, times: number, only?: readonly (string | number)[]) {
+  const whole = question(id);
+  const columns = whole.columns.filter((column) => only?.includes(column.label ?? Number(column.values.timeoutMs)) ?? true);
+  const plan = planQuestion({ ...whole, columns, times }, values);
+  const answer = answerOf(plan, [...dotsOf(plan)]);
+  const place = (key: string | number): number => plan.columns.findIndex(({ label, values: own }) => (label ?? own.timeoutMs) === key);
+  const advised = 'column' in answer.advice ? plan.columns[answer.advice.column ?? -1] : undefined;
+  return { ...answer, advised, at: (key: string | number) => present(answer.columns[place(key)], `column ${key}`) };
+}
+
+const off = (found: number | null, printed: number): number => Math.abs((found ?? Infinity) / printed - 1);
+
+describe('the figures of a column', () => {
+  const plan = planQuestion({ ...question('election-timeout'), times: 200 }, { stallMs: 0, writeMs: 0 });
+  const dots = (of: (column: number, number: number) => number | null, times = 200): AskDot[] =>
+    plan.columns.flatMap((_, column) =>
+      Array.from({ length: times }, (__, i): AskDot => ({
+        column,
+        number: i + 1,
+        ms: of(column, i + 1),
+        cause: 'firstTry',
+        elections: 1,
+        tally: null,
+      })),
+    );
+
+  it('count what never ended as longer than everything', () => {
+    const { columns, axisMs } = answerOf(
+      plan,
+      dots((column, number) => (column === 0 && number > 180 ? null : number === 1 ? 9000 : number)),
+    );
+    expect(axisMs).toBe(300);
+    expect(columns[0]).toMatchObject({ half: 101, p95: null, longest: null, never: 20, beyond: 1 });
+    expect(columns[1]).toMatchObject({ half: 101, p95: 191, longest: 9000, never: 0, beyond: 1 });
+  });
+
+  it('advise the longest timeout that is at most 15 % above the best, once there are 200 dots', () => {
+    const ms = (column: number): number => [300, 100, 110, 114, 116][column] ?? 200;
+    expect(answerOf(plan, dots(ms)).advice).toMatchObject({ kind: 'timeout', column: 3, shorter: 'gainsLittle' });
+    expect(answerOf(plan, dots(ms, 199)).advice).toEqual({ kind: 'counting' });
+    expect(
+      answerOf(
+        plan,
+        dots((column, number) => (column === 3 && number > 180 ? 500 : ms(column))),
+      ).advice,
+    ).toMatchObject({ column: 2 });
+  });
+
+  it('are the same however the work was shared', () => {
+    const small = planQuestion({ ...question('election-timeout'), times: 7 });
+    const shared = dotBatches(small, 3)
+      .reverse()
+      .flatMap((batch) => [...dotsOf(structuredClone(small), batch)]);
+    expect(shared).toHaveLength(14 * 7);
+    expect(answerOf(small, shared)).toEqual(answerOf(small, [...dotsOf(small)]));
+  });
+});
+
+describe('the six questions', () => {
+  it('never advise a timeout that the cluster’s stalls would trip', () => {
+    const values = { roundTripMs: 2, writeMs: [1, 10], stallMs: 580 } as const;
+    const { advised, advice } = ask('election-timeout', values, 40);
+    expect([advised?.settings.timeoutMs, advice]).toMatchObject([800, { shorter: 'stalls' }]);
+    // 600 ms is longer than the stall, but not than a heartbeat interval and the stall.
+    const stalled = ask('elections-a-day', values, 100, [600, 800]);
+    expect([stalled.at(600).causes.replaced, stalled.at(800).causes]).toEqual([expect.any(Number), { waitedOut: 100 }]);
+  });
+
+  it('say so when no timeout helps', () => {
+    expect(ask('election-timeout', { failing: 2 }, 2).advice).toEqual({ kind: 'noMajority' });
+    expect(ask('election-timeout', { stallMs: 3000 }, 2, [500, 1000]).advice).toMatchObject({ kind: 'stallsTooLong' });
+    expect(ask('election-timeout', { roundTripMs: 300, writeMs: 0, stallMs: 0 }, 2, [50]).advice).toEqual({ kind: 'noAnswer' });
+  });
+
+  it('count an election a day for each stall that outlasts the timeout, and those that lost messages cause', () => {
+    const { at, advised } = ask('elections-a-day', { stallMs: 1000, stallsPerDay: 40 }, 30, [300, 1500]);
+    expect(off(at(300).figure, 40)).toBeLessThan(0.1);
+    expect([at(1500).figure, advised?.settings.timeoutMs]).toEqual([0, 1500]);
+    expect(ask('elections-a-day', { stallsPerDay: 0, lossPercent: 60 }, 30, [300]).at(300).figure).toBeGreaterThan(100);
+  });
+
+  it('let a minority be slow, but not the leader', () => {
+    for (const slowBy of ['disk', 'pauses', 'busy'] as const) expect(ask('slow-nodes', { slowBy }, 60).advised?.settings.slowNodes).toBe(2);
+    expect(ask('slow-nodes', { slowFirst: 'leader' }, 20).advised?.settings.slowNodes).toBe(0);
+  });
+
+  it('need PreVote for a node that comes back, and a hand-over for the leader', () => {
+    const { at, advised } = ask('rolling-restart', {}, 12);
+    expect(advised?.label).toBe('PreVote and hand-over');
+    expect([at('hand-over').causes, at('PreVote').causes]).toEqual([{ disturbed: 12 }, { leaderStopped: 12 }]);
+    expect(ask('rolling-restart', { unreachableMs: 0 }, 12).advised?.label).toBe('hand-over');
+  });
+
+  it('commit as many commands as clients and messages allow', () => {
+    const slowest = (values: AskValues) => ask('commands-a-second', { clients: 8, writeMs: 0, ...values }, 3).columns[3]?.figure ?? null;
+    // A round trip takes 100 ms: every client gets ten answers a second, or every message carries one entry.
+    expect(off(slowest({ appendsInFlight: 100 }), 80)).toBeLessThan(0.05);
+    expect(off(slowest({ appendsInFlight: 2, entriesPerAppend: 1 }), 20)).toBeLessThan(0.05);
+  });
+
+  it('find local reads stale, and a lease only with a slow clock', () => {
+    const stale = (clockPercent: number) => ask('stale-reads', { clockPercent }, 40).columns.map(({ aboveZero }) => aboveZero > 0);
+    expect(stale(100)).toEqual([false, false, false, true, true]);
+    expect(stale(20)).toEqual([false, false, true, true, true]);
+  });
+});
+
+describe('the paper’s Figure 16', () => {
+  it('has its median at 150–155 ms and its worst case at 150–200 ms', () => {
+    const { at } = ask('paper-randomness', {}, 1000, ['150–155 ms', '150–200 ms']);
+    expect(off(at('150–155 ms').half, 287)).toBeLessThan(0.05);
+    expect(off(at('150–200 ms').longest, 513)).toBeLessThan(0.15);
+  });
+
+  it('takes longer than 10 s without randomness', () => {
+    expect(ask('paper-randomness', {}, 5, ['150–150 ms']).columns[0]?.never).toBe(5);
+  });
+
+  it('has its mean and its worst case at 12–24 ms', () => {
+    const { mean, longest } = ask('paper-timeouts', {}, 1000, ['12–24 ms']).at('12–24 ms');
+    expect(off(mean, 35)).toBeLessThan(0.1);
+    expect(off(longest, 152)).toBeLessThan(0.15);
+  });
+});
+
+it('the dissertation’s elections across a continent take as long as it says', () => {
+  const { at } = ask('wide-area', {}, 10_000, ['one down', 'two down']);
+  expect(off(at('one down').mean, 475)).toBeLessThan(0.02);
+  expect(off(at('two down').mean, 650)).toBeLessThan(0.05);
+  expect(off(at('one down').p999, 1500)).toBeLessThan(0.05);
+  expect(at('two down').p999).toBeLessThan(3000);
+});
+
+describe('incidents in which a timeout was changed', () => {
+  it('hashicorp/raft 393: writes of 50 to 80 ms, and 500 ms in place of 50', () => {
+    const { at, advised } = ask(
+      'election-timeout',
+      { roundTripMs: 0.1, writeMs: [50, 80], stallMs: 80 },
+      200,
+      [50, 150, 200, 250, 300, 400, 500, 600],
+    );
+    expect([at(50).trippedByStalls, at(50).half, at(500).trippedByStalls]).toEqual([true, null, false]);
+    expect([250, 300, 400, 500]).toContain(advised?.settings.timeoutMs);
+  });
+
+  it('gravitational/planet 730: writes that stall for up to 4 s, and 4,000 ms in place of 1,000', () => {
+    const values = { roundTripMs: 1, writeMs: [1, 10] } as const;
+    expect(ask('election-timeout', { ...values, stallMs: 4000 }, 40).advised?.settings.timeoutMs).toBe(5000);
+    const { at } = ask('elections-a-day', { ...values, stallMs: [1000, 4000] }, 60, [1000, 4000]);
+    expect(at(4000).figure).toBeLessThan((at(1000).figure ?? 0) / 10);
+  });
+
+  it('cockroachdb/cockroach 91947: round trips of 400 to 600 ms, and 2 s in place of 3', () => {
+    const { at, advised } = ask(
+      'election-timeout',
+      { roundTripMs: [400, 600], writeMs: [1, 10], stallMs: 0 },
+      200,
+      [600, 800, 1000, 1500, 2000, 3000],
+    );
+    expect(advised?.settings.timeoutMs).toBeLessThanOrEqual(2000);
+    expect(at(2000).half).toBeLessThan(0.8 * (at(3000).half ?? 0));
+    expect(at(2000).never).toBe(0);
+  });
+});
+
+describe('a timeout in the words of other systems', () => {
+  const flags = (system: Parameters<typeof flagsFor>[0], values: AskValues) => flagsFor(system, { ...usualSettings, ...values });
+
+  it('gives etcd a whole number of at least five heartbeats, and at most 50 s', () => {
+    expect(flags('etcd', { timeoutMs: 300 })).toMatchObject({ text: '--heartbeat-interval=30 --election-timeout=300', differs: null });
+    for (const timeoutMs of [3, 50, 75, 97, 250, 49_999, 60_000])
+      for (const heartbeatShare of [0.1, 0.5]) {
+        const { text, differs } = flags('etcd', { timeoutMs, heartbeatShare });
+        const [tick = NaN, timeout = NaN] = text.match(/\d+/g)?.map(Number) ?? [];
+        expect([timeout % tick, timeout >= 5 * tick, timeout <= 50_000, differs === 'most']).toEqual([0, true, true, timeout < timeoutMs]);
+      }
+  });
+
+  it('gives Consul, Vault and Nomad a multiplier from 1 to 10 whose lease outlasts a stall', () => {
+    expect(flags('Consul', { timeoutMs: 300 })).toMatchObject({ text: 'performance {\n  raft_multiplier = 1\n}', differs: 'steps' });
+    expect(flags('Vault', { timeoutMs: 2000, stallMs: 1500 })).toMatchObject({ timeoutMs: 4000, differs: 'lease' });
+    expect(flags('Nomad', { timeoutMs: 8000, stallMs: 7000 })).toMatchObject({ timeoutMs: 10_000, differs: 'most' });
+  });
+
+  it('ends TiKV’s lease a tick before the timeout', () => {
+    expect(flags('TiKV', { timeoutMs: 2000 }).text).toMatch(/interval = "200ms"[^]*timeout-ticks = 10[^]*lease = "1800ms"/);
+  });
+});

@@ -1,0 +1,97 @@
+import { describe, expect, it } from 'vitest';
+import { present } from '../base/assert.ts';
+import { planQuestion } from './askDots.ts';
+import { builtInQuestion, questionDocuments } from './askLibrary.ts';
+import { decodeQuestion, readFieldValues, typedInto } from './askQuestion.ts';
+
+const LEAST = { version: 1, name: 'More nodes?', measure: 'failover', vary: { nodes: [3, 5] } };
+const read = (changes: object) => decodeQuestion(JSON.stringify({ ...LEAST, ...changes }));
+const timeouts = present(builtInQuestion('election-timeout'), 'the question');
+
+describe('a question’s file', () => {
+  it.each(Object.keys(questionDocuments))('%s says what it leaves out', (id) => {
+    expect(builtInQuestion(id)?.leavesOut.length).toBeGreaterThan(1);
+  });
+
+  it('makes a column of each pair of values, the last setting changing fastest', () => {
+    const { columns } = planQuestion(read({ vary: { nodes: [3, 5], preVote: [false, true] }, given: { writeMs: [1, 2] } }));
+    expect(columns.map(({ settings }) => [settings.nodes, settings.preVote, settings.writeMs])).toEqual([
+      [3, false, [1, 2]],
+      [3, true, [1, 2]],
+      [5, false, [1, 2]],
+      [5, true, [1, 2]],
+    ]);
+  });
+
+  const field = { label: 'a', value: 1 };
+  it.each<[object, string]>([
+    [{ measure: 'failovr' }, 'did you mean "failover"'],
+    [{ given: { roundTrip: 2 } }, 'did you mean "roundTripMs"'],
+    [{ given: { handOver: true } }, 'given.handOver: expected a setting that the measure "failover" looks at'],
+    [{ given: { nodes: 3 } }, 'vary.nodes: expected each setting in one place, found "nodes" in "given" too'],
+    [{ vary: { nodes: [5, 3] } }, 'vary.nodes: expected numbers that rise'],
+    [{ vary: { nodes: [] } }, 'not empty'],
+    [{ vary: { nodes: [3, 99] } }, 'vary.nodes[1]: expected a count of at most 15'],
+    [{ columns: [{ label: 'a' }] }, 'expected one of "vary" or "columns"'],
+    [{ advice: 'timeout' }, 'advice: expected "vary" to have "timeoutMs" and nothing else'],
+    [{ fields: { writeMs: { ...field, range: [2, 9] } } }, 'fields.writeMs.value: expected a time in ms of at least 2'],
+    [
+      { fields: { writeMs: field, roundTripMs: field, stallMs: field, failing: field, timeoutMs: field, lossPercent: field } },
+      'at most 5 fields',
+    ],
+    [{ cluster: { nodes: [] } }, 'expected a question, found a scenario'],
+  ])('refuses %j', (changes, message) => {
+    expect(() => read(changes)).toThrow(message);
+  });
+
+  it('may stand in a Markdown fence, and an error still names its line', () => {
+    expect(decodeQuestion(`\uFEFF\`\`\`json\r\n${JSON.stringify(LEAST)}\r\n\`\`\`\r\n`)).toEqual(read({}));
+    expect(() => decodeQuestion('```json\n{\n  "version" 1\n}\n```')).toThrow('line 3');
+  });
+});
+
+describe('a field', () => {
+  const write = present(
+    timeouts.fields.find(({ name }) => name === 'writeMs'),
+    'the field',
+  );
+
+  it.each<[string, unknown]>([
+    ['20', 20],
+    [' 5–95 ms ', [5, 95]],
+    ['5-95', [5, 95]],
+    ['0.5 to 1.1 s', [500, 1100]],
+    ['500ms-2s', [500, 2000]],
+    ['1,000', 1000],
+    ['1,5', 1.5],
+    ['0,125', 0.125],
+    ['95-5', null],
+    ['6 s', null],
+    ['1.2.3', null],
+    ['', null],
+    ['slow', null],
+  ])('reads “%s”', (text, value) => {
+    expect(typedInto(write, text)).toEqual(value);
+  });
+
+  it('holds a link’s values to its own range', () => {
+    expect(readFieldValues(timeouts, { path: 'values', value: { nodes: 5 } })).toEqual({ nodes: 5 });
+    expect(() => readFieldValues(timeouts, { path: 'values', value: { nodes: 11 } })).toThrow('at most 9');
+    expect(() => readFieldValues(timeouts, { path: 'values', value: { preVote: true } })).toThrow('no other keys');
+  });
+});
+
+describe('the columns', () => {
+  it('move to longer timeouts where stalls need them', () => {
+    const ends = (stallMs: number) => {
+      const { columns, usual } = planQuestion(timeouts, { stallMs });
+      return [columns.length, columns[0]?.values, columns.at(-1)?.values, columns[usual ?? -1]?.values];
+    };
+    expect(ends(100)).toEqual([14, { timeoutMs: 50 }, { timeoutMs: 2000 }, { timeoutMs: 1000 }]);
+    expect(ends(4000)).toEqual([14, { timeoutMs: 400 }, { timeoutMs: 10_000 }, { timeoutMs: 1000 }]);
+  });
+
+  it('have no more slow nodes than there are nodes', () => {
+    expect(planQuestion(present(builtInQuestion('slow-nodes'), 'the question'), { nodes: 3 }).columns).toHaveLength(4);
+  });
+});
