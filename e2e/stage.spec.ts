@@ -108,3 +108,19 @@ test('among the nodes and the messages the arrows go, once Tab has come there', 
   await expect(playground.node('S3')).toHaveAttribute('aria-pressed', 'true');
   expect(await playground.leader()).toBe(leader);
 });
+
+test('a node is made slow from its menu, and its link holds that', async ({ page }) => {
+  const playground = await Playground.open(page);
+  const leader = await playground.elect();
+  await playground.chooseOn(leader, 'Make it slow…');
+  await page.getByRole('menu').getByText('Busy machine').click();
+  await expect(playground.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, slow leader`));
+  await page.keyboard.press('Shift+S');
+  const link = await page.getByRole('dialog', { name: 'Share' }).getByRole('textbox', { name: 'Link' }).inputValue();
+  await page.goto('about:blank');
+  await page.goto(link);
+  await expect(playground.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, slow leader`));
+  await playground.idle();
+  await playground.select(leader);
+  await expect(playground.inspector).toContainText('other programs have its processor 90 % of the time');
+});

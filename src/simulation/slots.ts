@@ -1,14 +1,14 @@
 /** A node's place in the simulated cluster: its process, its disk, its clock, and what waits for it. */
+import type { Prng } from '../base/prng.ts';
 import { cloneNode } from '../raft/clone.ts';
 import type { NodeStart } from '../raft/node.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { LocalMs, LogIndex, NodeId, RequestId } from '../raft/types.ts';
-import type { RequestCommand } from '../trace/command.ts';
+import type { RequestCommand, Slowness, Stall } from '../trace/command.ts';
 import type { Disk, Envelope, ObservedNode } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
 import { freshNode, type PreparedNode, type RunSetup } from '../trace/run.ts';
 import { cloneDisk, localTime, type NodeClock, preparedDisk, trueClock, type WriteUnderWay } from './clock.ts';
-import type { SlowState } from './slowness.ts';
 import { processPrng } from './streams.ts';
 
 /** What a paused process finds when it goes on. */
@@ -17,6 +17,19 @@ export type InboxItem =
   | { readonly kind: 'disk'; readonly done: WriteUnderWay }
   | { readonly kind: 'clock' }
   | { readonly kind: 'request'; readonly request: RequestId; readonly command: RequestCommand };
+
+/** How a slow node stands. */
+export interface SlowState {
+  readonly settings: Slowness;
+  /** Why its process stands still now; null: it runs, is down, or was paused by hand. */
+  stall: Stall | null;
+  /** When it next pauses, and when the machine next gives the processor to others. */
+  pauseAt: VirtualMs;
+  busyAt: VirtualMs;
+  /** The event that made it slow. */
+  readonly since: EventId;
+  readonly prng: Prng;
+}
 
 export interface Slot extends ObservedNode {
   readonly id: NodeId;

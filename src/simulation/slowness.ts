@@ -6,26 +6,13 @@
  */
 import { present } from '../base/assert.ts';
 import { nextMs, type Prng } from '../base/prng.ts';
-import type { RunCommand, Slowness, Stall } from '../trace/command.ts';
-import type { EventId, VirtualMs } from '../trace/names.ts';
+import type { RunCommand, Slowness } from '../trace/command.ts';
+import type { VirtualMs } from '../trace/names.ts';
 import { toMicros } from './clock.ts';
 import type { EventDraft } from './eventDraft.ts';
-import type { Slot } from './slots.ts';
+import type { Slot, SlowState } from './slots.ts';
 import type { SimulationState } from './simulationState.ts';
 import { slownessPrng } from './streams.ts';
-
-/** How a slow node stands. */
-export interface SlowState {
-  readonly settings: Slowness;
-  /** Why its process stands still now; null: it runs, is down, or was paused by hand. */
-  stall: Stall | null;
-  /** When it next pauses, and when the machine next gives the processor to others. */
-  pauseAt: VirtualMs;
-  busyAt: VirtualMs;
-  /** The event that made it slow. */
-  readonly since: EventId;
-  readonly prng: Prng;
-}
 
 /** The longest that a turn on a busy machine and the wait after it take together. */
 const BUSY_ROUND_MS = 100;

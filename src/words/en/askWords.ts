@@ -3,20 +3,12 @@ import type { AskAdvice, AskAnswer, ColumnSummary } from '../../ask/askAnswer.ts
 import type { AskDot, AskPlan, DotCause, PlayedDot } from '../../ask/askDots.ts';
 import type { AskField, AskMeasure, PrintedFigures } from '../../ask/askQuestion.ts';
 import { askSettings, type AskSettingName, type AskValue, timingOf } from '../../ask/askSettings.ts';
-import type { DotReason } from '../../ask/measures.ts';
 import type { SystemFlags } from '../../ask/systemFlags.ts';
-import type { ElectionStory, LostElection } from '../../ask/trialRun.ts';
-import { present, unreachable } from '../../base/assert.ts';
+import { present } from '../../base/assert.ts';
 import { grouped } from '../../base/numberText.ts';
-import { joined, say, type Text } from '../text.ts';
-import { agree, capital, counted, listed, node, nodes, term } from './nouns.ts';
-
-/** A measured time, no more exactly than it is known: `4.2 ms`, `547 ms`, `1.65 s`. */
-function time(ms: number | null): string {
-  if (ms === null) return 'never';
-  if (ms >= 999.5) return `${Number((ms / 1000).toPrecision(3))} s`;
-  return `${ms >= 10 ? Math.round(ms) : Number(ms.toPrecision(2))} ms`;
-}
+import type { Text } from '../text.ts';
+import { reasonText, time } from './dotReasons.ts';
+import { agree, capital, counted } from './nouns.ts';
 
 /** An estimate: `5,300`, `23`, `0.4`. */
 function about(value: number): string {
@@ -162,8 +154,8 @@ export interface AdviceText {
   readonly detail: string;
 }
 
-function advice(plan: AskPlan, answer: AskAnswer): AdviceText {
-  const given: AskAdvice = answer.advice;
+/** What the sentences of advice are made of. */
+function termsOf(plan: AskPlan, answer: AskAnswer) {
   const { measure, usual } = plan.question;
   const { dots } = MEASURES[measure];
   const at = (place: number): ColumnSummary => present(answer.columns[place], 'the column');
@@ -171,122 +163,128 @@ function advice(plan: AskPlan, answer: AskAnswer): AdviceText {
   const figures = (place: number): string =>
     `half of the ${dots} are over in ${time(at(place).half)}, and 95 of 100 in ${time(at(place).p95)}`;
   const withUsual = plan.usual === null ? '' : `With ${usual?.label ?? ''} of ${name(plan.usual)}`;
-  switch (given.kind) {
-    case 'counting':
-      return { headline: `Counting ${dots}…`, detail: '' };
-    case 'noMajority':
-      return { headline: 'No setting helps: too many nodes fail.', detail: 'A leader needs the votes of more than half of all nodes.' };
-    case 'noAnswer':
+  return { plan, answer, measure, dots, at, name, figures, withUsual };
+}
+
+const ADVICE: {
+  readonly [Kind in AskAdvice['kind']]: (given: AskAdvice & { readonly kind: Kind }, terms: ReturnType<typeof termsOf>) => AdviceText;
+} = {
+  counting: (_given, { dots }) => ({ headline: `Counting ${dots}…`, detail: '' }),
+  noMajority: () => ({
+    headline: 'No setting helps: too many nodes fail.',
+    detail: 'A leader needs the votes of more than half of all nodes.',
+  }),
+  noAnswer: (_given, { plan, at }) => ({
+    headline: 'None of these settings works reliably.',
+    detail: whyNever(plan, plan.columns.length - 1, at(plan.columns.length - 1)),
+  }),
+  stallsTooLong: (given) => ({
+    headline: `Every one of these timeouts is too short for a stall of ${time(given.stallMs)}.`,
+    detail: `It would take more than ${time(given.neededMs)}. Find the cause of the stalls instead.`,
+  }),
+  timeout(given, { plan, answer, at, name, figures, withUsual }) {
+    const shorter = {
+      gainsLittle: ' A shorter timeout gains almost nothing.',
+      stalls: ` A ${answer.columns[given.column - 1]?.trippedByStalls ? '' : 'much '}shorter timeout wouldn’t outlast a stall of ${time(given.stallMs)}.`,
+    };
+    const other = plan.usual === null || plan.usual === given.column ? null : at(plan.usual);
+    const against = other?.trippedByStalls
+      ? ' a stall can cost the leader its lead.'
+      : ` it’s ${time(other?.half ?? null)} and ${time(other?.p95 ?? null)}.`;
+    return {
+      headline: `Take ${name(given.column)}.${given.shorter === null ? '' : shorter[given.shorter]}`,
+      detail: `Then ${figures(given.column)}.${other === null ? '' : ` ${withUsual}${against}`}`,
+    };
+  },
+  fewElections(given, { plan, at, name, withUsual }) {
+    const place = plan.usual ?? 0;
+    const perDay = at(place).figure ?? 0;
+    const count =
+      perDay === 0
+        ? 'no elections'
+        : perDay < 1
+          ? 'less than one election a day'
+          : `about ${about(perDay)} ${agree(Number(about(perDay)), 'election', 'elections')} a day`;
+    const calm =
+      given.column === 0
+        ? 'None of these timeouts leads to an election.'
+        : `From ${given.column === null ? '' : name(given.column)} on there are none.`;
+    return {
+      headline: `${withUsual || `With ${name(place)}`}, expect ${at(place).never > 0 ? 'long times without a leader' : count}.`,
+      detail:
+        given.column === null
+          ? 'Even the longest of these timeouts doesn’t prevent them all.'
+          : `${calm} A longer timeout also takes longer to notice a real crash.`,
+    };
+  },
+  slowNodes(given, { plan, at, figures }) {
+    const { slowNodes, nodes: all, slowFirst } = present(plan.columns[given.column], 'the column').settings;
+    const none = slowFirst === 'leader' ? 'A slow leader slows down every write.' : 'No node may be slow.';
+    const more =
+      given.next === null
+        ? ''
+        : ` With ${columnNamed(plan, given.next)} it’s ${time(at(given.next).half)} and ${time(at(given.next).p95)}.`;
+    return {
+      headline:
+        slowNodes === 0
+          ? none
+          : given.next === null
+            ? 'This much slowness makes little difference.'
+            : `${slowNodes} of ${all} nodes may be slow${slowFirst === 'leader' ? '' : ', as long as the leader isn’t'}.`,
+      detail: `With ${columnNamed(plan, given.column)}, ${figures(given.column)}.${more}`,
+    };
+  },
+  best: (given, { plan, dots, at, name, figures }) =>
+    given.column === 0
+      ? { headline: `Nothing here does much better than ${columnNamed(plan, 0)}.`, detail: `${capital(figures(0))}.` }
+      : {
+          headline: `Take ${plan.question.varies.length === 0 ? name(given.column) : columnNamed(plan, given.column)}.`,
+          detail: `Half of the ${dots} then cost ${time(at(given.column).half)} or less, and 95 of 100 cost ${time(at(given.column).p95)} or less. With ${columnNamed(plan, 0)} it’s ${time(at(0).half)} and ${time(at(0).p95)}.`,
+        },
+  freshRead(given, { plan, at }) {
+    const { column: fresh, stalest } = given;
+    const lease = fresh !== null && plan.columns[fresh]?.settings.read === 'lease' ? ' A lease is only as good as your clocks.' : '';
+    return {
+      headline:
+        fresh === null
+          ? 'None of these reads can be relied on.'
+          : `Of the reads that are never stale here, ${columnNamed(plan, fresh)} is the quickest.`,
+      detail:
+        (stalest === null
+          ? 'No read was stale in these runs, but a local read can be.'
+          : `With ${columnNamed(plan, stalest)}, ${grouped(at(stalest).aboveZero)} of ${grouped(at(stalest).dots)} reads were stale, by up to ${time(at(stalest).longest)}.`) +
+        lease,
+    };
+  },
+  compare(given, { plan, measure, dots, at, name }) {
+    const [quick, slow] = [at(given.column), at(given.slowest)];
+    const [most, least] = given.factors.toSorted((a, b) => Math.abs(Math.log(b.times)) - Math.abs(Math.log(a.times)));
+    const growth =
+      most && least
+        ? ` The ${SETTINGS[most.setting]} can change the time by a factor of ${about(most.times)}, the ${SETTINGS[least.setting]} by ${about(least.times)}.`
+        : '';
+    const published = plan.columns.flatMap(({ printed }, place) =>
+      printedKeys(printed).map(
+        (key) => `${name(place)}: ${PRINTED[key]} ${time(at(place)[key])} here, ${time(printed[key] ?? null)} as published.`,
+      ),
+    );
+    if (measure === 'write' && quick.figure !== null && slow.figure !== null)
       return {
-        headline: 'None of these settings works reliably.',
-        detail: whyNever(plan, plan.columns.length - 1, at(plan.columns.length - 1)),
+        headline: `At most ${about(quick.figure)} commands a second, with ${columnNamed(plan, given.column)}.`,
+        detail: `One takes about ${time(quick.half)}. With ${columnNamed(plan, given.slowest)} it’s ${about(slow.figure)} a second and ${time(slow.half)}.${growth}`,
       };
-    case 'stallsTooLong':
-      return {
-        headline: `Every one of these timeouts is too short for a stall of ${time(given.stallMs)}.`,
-        detail: `It would take more than ${time(given.neededMs)}. Find the cause of the stalls instead.`,
-      };
-    case 'timeout': {
-      const shorter = {
-        gainsLittle: ' A shorter timeout gains almost nothing.',
-        stalls: ` A ${answer.columns[given.column - 1]?.trippedByStalls ? '' : 'much '}shorter timeout wouldn’t outlast a stall of ${time(given.stallMs)}.`,
-      };
-      const other = plan.usual === null || plan.usual === given.column ? null : at(plan.usual);
-      const against = other?.trippedByStalls
-        ? ' a stall can cost the leader its lead.'
-        : ` it’s ${time(other?.half ?? null)} and ${time(other?.p95 ?? null)}.`;
-      return {
-        headline: `Take ${name(given.column)}.${given.shorter === null ? '' : shorter[given.shorter]}`,
-        detail: `Then ${figures(given.column)}.${other === null ? '' : ` ${withUsual}${against}`}`,
-      };
-    }
-    case 'fewElections': {
-      const place = plan.usual ?? 0;
-      const perDay = at(place).figure ?? 0;
-      const count =
-        perDay === 0
-          ? 'no elections'
-          : perDay < 1
-            ? 'less than one election a day'
-            : `about ${about(perDay)} ${agree(Number(about(perDay)), 'election', 'elections')} a day`;
-      const calm =
-        given.column === 0
-          ? 'None of these timeouts leads to an election.'
-          : `From ${given.column === null ? '' : name(given.column)} on there are none.`;
-      return {
-        headline: `${withUsual || `With ${name(place)}`}, expect ${at(place).never > 0 ? 'long times without a leader' : count}.`,
-        detail:
-          given.column === null
-            ? 'Even the longest of these timeouts doesn’t prevent them all.'
-            : `${calm} A longer timeout also takes longer to notice a real crash.`,
-      };
-    }
-    case 'slowNodes': {
-      const { slowNodes, nodes: all, slowFirst } = present(plan.columns[given.column], 'the column').settings;
-      const none = slowFirst === 'leader' ? 'A slow leader slows down every write.' : 'No node may be slow.';
-      const more =
-        given.next === null
-          ? ''
-          : ` With ${columnNamed(plan, given.next)} it’s ${time(at(given.next).half)} and ${time(at(given.next).p95)}.`;
-      return {
-        headline:
-          slowNodes === 0
-            ? none
-            : given.next === null
-              ? 'This much slowness makes little difference.'
-              : `${slowNodes} of ${all} nodes may be slow${slowFirst === 'leader' ? '' : ', as long as the leader isn’t'}.`,
-        detail: `With ${columnNamed(plan, given.column)}, ${figures(given.column)}.${more}`,
-      };
-    }
-    case 'best':
-      return given.column === 0
-        ? { headline: `Nothing here does much better than ${columnNamed(plan, 0)}.`, detail: `${capital(figures(0))}.` }
-        : {
-            headline: `Take ${plan.question.varies.length === 0 ? name(given.column) : columnNamed(plan, given.column)}.`,
-            detail: `Half of the ${dots} then cost ${time(at(given.column).half)} or less, and 95 of 100 cost ${time(at(given.column).p95)} or less. With ${columnNamed(plan, 0)} it’s ${time(at(0).half)} and ${time(at(0).p95)}.`,
-          };
-    case 'freshRead': {
-      const { column: fresh, stalest } = given;
-      const lease = fresh !== null && plan.columns[fresh]?.settings.read === 'lease' ? ' A lease is only as good as your clocks.' : '';
-      return {
-        headline:
-          fresh === null
-            ? 'None of these reads can be relied on.'
-            : `Of the reads that are never stale here, ${columnNamed(plan, fresh)} is the quickest.`,
-        detail:
-          (stalest === null
-            ? 'No read was stale in these runs, but a local read can be.'
-            : `With ${columnNamed(plan, stalest)}, ${grouped(at(stalest).aboveZero)} of ${grouped(at(stalest).dots)} reads were stale, by up to ${time(at(stalest).longest)}.`) +
-          lease,
-      };
-    }
-    case 'compare': {
-      const [quick, slow] = [at(given.column), at(given.slowest)];
-      const [most, least] = given.factors.toSorted((a, b) => Math.abs(Math.log(b.times)) - Math.abs(Math.log(a.times)));
-      const growth =
-        most && least
-          ? ` The ${SETTINGS[most.setting]} can change the time by a factor of ${about(most.times)}, the ${SETTINGS[least.setting]} by ${about(least.times)}.`
-          : '';
-      const published = plan.columns.flatMap(({ printed }, place) =>
-        printedKeys(printed).map(
-          (key) => `${name(place)}: ${PRINTED[key]} ${time(at(place)[key])} here, ${time(printed[key] ?? null)} as published.`,
-        ),
-      );
-      if (measure === 'write' && quick.figure !== null && slow.figure !== null)
-        return {
-          headline: `At most ${about(quick.figure)} commands a second, with ${columnNamed(plan, given.column)}.`,
-          detail: `One takes about ${time(quick.half)}. With ${columnNamed(plan, given.slowest)} it’s ${about(slow.figure)} a second and ${time(slow.half)}.${growth}`,
-        };
-      return {
-        headline: `${capital(columnNamed(plan, given.column))} is the quickest: half of the ${dots} are over in ${time(quick.half)}.`,
-        detail:
-          published.map(capital).join(' ') ||
-          `With ${columnNamed(plan, given.slowest)} ${slow.half === null ? 'most never end' : `it’s ${time(slow.half)}`}.${growth}`,
-      };
-    }
-    default:
-      return unreachable(given);
-  }
+    return {
+      headline: `${capital(columnNamed(plan, given.column))} is the quickest: half of the ${dots} are over in ${time(quick.half)}.`,
+      detail:
+        published.map(capital).join(' ') ||
+        `With ${columnNamed(plan, given.slowest)} ${slow.half === null ? 'most never end' : `it’s ${time(slow.half)}`}.${growth}`,
+    };
+  },
+};
+
+function advice(plan: AskPlan, answer: AskAnswer): AdviceText {
+  const teller = ADVICE[answer.advice.kind] as (given: AskAdvice, terms: ReturnType<typeof termsOf>) => AdviceText;
+  return teller(answer.advice, termsOf(plan, answer));
 }
 
 /** Why the dots of a column never end. */
@@ -301,92 +299,6 @@ function whyNever(plan: AskPlan, place: number, { causes, dots }: ColumnSummary)
   if (timeout[1] - timeout[0] <= roundTrip[1] + write[1])
     return 'The timeouts are so much alike that the nodes keep asking at the same time.';
   return 'Too many messages are lost or late for a leader to last.';
-}
-
-/** `terms 2, 3 and 4`; of many, their number. */
-function terms(lost: readonly LostElection[]): Text {
-  return lost.length > 4
-    ? say`${lost.length} terms`
-    : say`${agree(lost.length, 'term', 'terms')} ${listed(lost.map((each) => ({ ...term(each.term), text: String(each.term) })))}`;
-}
-
-function elections({ waitedMs, lost, won, slowestWrite }: ElectionStory, ms: number | null): Text {
-  if (waitedMs === null) return say`No node got as far as an election.`;
-  const told = (by: LostElection['by'], sentence: (who: Text, when: Text) => Text): Text => {
-    const some = lost.filter((each) => each.by === by);
-    return some.length === 0 ? [] : sentence(nodes([...new Set(some.flatMap(({ candidates }) => candidates))].sort()), terms(some));
-  };
-  const last = won.at(-1);
-  // A write is worth a word where it made up much of an election.
-  const perElection = ((ms ?? Infinity) - waitedMs) / (lost.length + 1);
-  const isSlow =
-    slowestWrite !== null &&
-    20 * slowestWrite.ms >= (ms ?? 0) / (lost.length + 1) &&
-    (4 * slowestWrite.ms > perElection || lost.some(({ by }) => by === 'late'));
-  return joined([
-    lost.length === 0 || 2 * waitedMs > (ms ?? Infinity) ? say`The first election began after ${time(waitedMs)}.` : [],
-    told('behind', (who, when) => say`${who} asked in ${when} with a log that was too old.`),
-    told('split', (who, when) => say`${who} asked for votes at the same time in ${when}.`),
-    told('late', (who, when) => say`The votes for ${who} didn’t come in time in ${when}.`),
-    ...won
-      .slice(0, -1)
-      .slice(-1)
-      .map((each) => say`${node(each.node)} won ${term(each.term)}, but lost the lead again.`),
-    last === undefined
-      ? say`No node won.`
-      : say`${node(last.node)} won ${term(last.term)}${ms === null ? ', but no leader lasted' : lost.length + won.length === 1 ? ' at the first try' : ''}.`,
-    isSlow ? say`One write to ${node(slowestWrite.node)}’s disk took ${time(slowestWrite.ms)}.` : [],
-  ]);
-}
-
-function reasonText(reason: DotReason, ms: number | null): Text {
-  switch (reason.kind) {
-    case 'noMajority':
-      if (reason.up === 0) return say`No node is up.`;
-      return say`Only ${reason.up} of ${reason.nodes} nodes ${agree(reason.up, 'is', 'are')} up, and a leader needs more than half.`;
-    case 'neverLed':
-      return say`No leader lasts with these settings, even without a failure.`;
-    case 'tooLong':
-      return say`This run was stopped, because it needs too many events.`;
-    case 'failover':
-      return elections(reason.elections, ms);
-    case 'stall': {
-      const stood = say`${node(reason.node)} stalled for ${time(reason.stallMs)}.`;
-      return joined([
-        stood,
-        reason.elections.waitedMs === null ? say`No election began, so it still leads.` : elections(reason.elections, ms),
-      ]);
-    }
-    case 'write': {
-      const { leader, last, lastIsSlow, stalledMs } = reason;
-      if (reason.elections.waitedMs !== null) return joined([say`The write had to wait for an election.`, elections(reason.elections, ms)]);
-      if (last === null) return say`${node(leader)} never got a majority for the write.`;
-      const whose = last === leader ? say`its own copy` : say`${node(last)}’s copy`;
-      return joined([
-        say`${node(leader)} needed ${whose} for a majority${lastIsSlow ? say`, and ${node(last)} is slow` : ''}.`,
-        2 * stalledMs > (ms ?? 0) ? say`${node(leader)} itself stood still for ${time(stalledMs)}.` : [],
-      ]);
-    }
-    case 'rollingRestart': {
-      const times = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`);
-      const { stopped, handedOver, disturbedBy } = reason;
-      return joined([
-        handedOver > 0 ? say`The leader handed over ${times(handedOver)} before it was stopped.` : [],
-        stopped > 0 ? say`The leader was stopped ${times(stopped)}, and the others had to wait for a timeout.` : [],
-        disturbedBy.length > 0 ? say`${nodes(disturbedBy)} heard no leader after the restart, raised the term and deposed the leader.` : [],
-        stopped + handedOver + disturbedBy.length === 0 ? say`No node led at the moment when it was stopped.` : [],
-      ]);
-    }
-    case 'read': {
-      const who = node(reason.node);
-      const cut = reason.cutOffMs === null ? [] : say`${who} hadn’t reached the others for ${time(reason.cutOffMs)}.`;
-      if (ms === null) return joined([cut, say`${who} couldn’t confirm that it leads, so it gave no value.`]);
-      const lacks = say`${who} answered without ${reason.missed === 1 ? 'a write that was' : `${reason.missed} writes that were`} already committed.`;
-      return joined([cut, reason.missed === 0 ? say`${who} answered with the newest value.` : lacks]);
-    }
-    default:
-      return unreachable(reason);
-  }
 }
 
 /** What a system makes of a timeout; null: exactly what was asked for. */

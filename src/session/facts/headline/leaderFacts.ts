@@ -70,7 +70,9 @@ export type LeaderDetail =
 export function leaderDetail(frame: Frame, leader: NodeFrame, checkQuorum: boolean): LeaderDetail {
   const { hindrance, replaced } = leadership(frame);
   const { peers } = canReach(frame, leader);
-  if (hindrance === 'paused') return { kind: 'paused', leader: leader.id, next: firstToTimeOut(frame)?.id ?? null };
+  // A slow leader may be back before any timer runs out.
+  const isStalled = Boolean(leader.slow?.stall);
+  if (hindrance === 'paused') return { kind: 'paused', leader: leader.id, next: isStalled ? null : (firstToTimeOut(frame)?.id ?? null) };
   if (hindrance === 'reach') {
     const asked = candidatesAfter(frame, leader.currentTerm).length > 0;
     const next = asked ? null : (firstToTimeOut(frame, new Set([leader.id, ...peers]))?.id ?? null);

@@ -1,0 +1,99 @@
+/** Ask with numbers: why one dot is where it is. */
+import type { DotReason } from '../../ask/measures.ts';
+import type { ElectionStory, LostElection } from '../../ask/trialRun.ts';
+import { unreachable } from '../../base/assert.ts';
+import { joined, say, type Text } from '../text.ts';
+import { agree, listed, node, nodes, term } from './nouns.ts';
+
+/** A measured time, no more exactly than it is known: `4.2 ms`, `547 ms`, `1.65 s`. */
+export function time(ms: number | null): string {
+  if (ms === null) return 'never';
+  if (ms >= 999.5) return `${Number((ms / 1000).toPrecision(3))} s`;
+  return `${ms >= 10 ? Math.round(ms) : Number(ms.toPrecision(2))} ms`;
+}
+
+/** `terms 2, 3 and 4`; of many, their number. */
+function terms(lost: readonly LostElection[]): Text {
+  return lost.length > 4
+    ? say`${lost.length} terms`
+    : say`${agree(lost.length, 'term', 'terms')} ${listed(lost.map((each) => ({ ...term(each.term), text: String(each.term) })))}`;
+}
+
+function elections({ waitedMs, lost, won, slowestWrite }: ElectionStory, ms: number | null): Text {
+  if (waitedMs === null) return say`No node got as far as an election.`;
+  const told = (by: LostElection['by'], sentence: (who: Text, when: Text) => Text): Text => {
+    const some = lost.filter((each) => each.by === by);
+    return some.length === 0 ? [] : sentence(nodes([...new Set(some.flatMap(({ candidates }) => candidates))].sort()), terms(some));
+  };
+  const last = won.at(-1);
+  // A write is worth a word where it made up much of an election.
+  const perElection = ((ms ?? Infinity) - waitedMs) / (lost.length + 1);
+  const isSlow =
+    slowestWrite !== null &&
+    20 * slowestWrite.ms >= (ms ?? 0) / (lost.length + 1) &&
+    (4 * slowestWrite.ms > perElection || lost.some(({ by }) => by === 'late'));
+  return joined([
+    lost.length === 0 || 2 * waitedMs > (ms ?? Infinity) ? say`The first election began after ${time(waitedMs)}.` : [],
+    told('behind', (who, when) => say`${who} asked in ${when} with a log that was too old.`),
+    told('split', (who, when) => say`${who} asked for votes at the same time in ${when}.`),
+    told('late', (who, when) => say`The votes for ${who} didn’t come in time in ${when}.`),
+    ...won
+      .slice(0, -1)
+      .slice(-1)
+      .map((each) => say`${node(each.node)} won ${term(each.term)}, but lost the lead again.`),
+    last === undefined
+      ? say`No node won.`
+      : say`${node(last.node)} won ${term(last.term)}${ms === null ? ', but no leader lasted' : lost.length + won.length === 1 ? ' at the first try' : ''}.`,
+    isSlow ? say`One write to ${node(slowestWrite.node)}’s disk took ${time(slowestWrite.ms)}.` : [],
+  ]);
+}
+
+export function reasonText(reason: DotReason, ms: number | null): Text {
+  switch (reason.kind) {
+    case 'noMajority':
+      if (reason.up === 0) return say`No node is up.`;
+      return say`Only ${reason.up} of ${reason.nodes} nodes ${agree(reason.up, 'is', 'are')} up, and a leader needs more than half.`;
+    case 'neverLed':
+      return say`No leader lasts with these settings, even without a failure.`;
+    case 'tooLong':
+      return say`This run was stopped, because it needs too many events.`;
+    case 'failover':
+      return elections(reason.elections, ms);
+    case 'stall': {
+      const stood = say`${node(reason.node)} stalled for ${time(reason.stallMs)}.`;
+      return joined([
+        stood,
+        reason.elections.waitedMs === null ? say`No election began, so it still leads.` : elections(reason.elections, ms),
+      ]);
+    }
+    case 'write': {
+      const { leader, last, lastIsSlow, stalledMs } = reason;
+      if (reason.elections.waitedMs !== null) return joined([say`The write had to wait for an election.`, elections(reason.elections, ms)]);
+      if (last === null) return say`${node(leader)} never got a majority for the write.`;
+      const whose = last === leader ? say`its own copy` : say`${node(last)}’s copy`;
+      return joined([
+        say`${node(leader)} needed ${whose} for a majority${lastIsSlow ? say`, and ${node(last)} is slow` : ''}.`,
+        2 * stalledMs > (ms ?? 0) ? say`${node(leader)} itself stood still for ${time(stalledMs)}.` : [],
+      ]);
+    }
+    case 'rollingRestart': {
+      const times = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`);
+      const { stopped, handedOver, disturbedBy } = reason;
+      return joined([
+        handedOver > 0 ? say`The leader handed over ${times(handedOver)} before it was stopped.` : [],
+        stopped > 0 ? say`The leader was stopped ${times(stopped)}, and the others had to wait for a timeout.` : [],
+        disturbedBy.length > 0 ? say`${nodes(disturbedBy)} heard no leader after the restart, raised the term and deposed the leader.` : [],
+        stopped + handedOver + disturbedBy.length === 0 ? say`No node led at the moment when it was stopped.` : [],
+      ]);
+    }
+    case 'read': {
+      const who = node(reason.node);
+      const cut = reason.cutOffMs === null ? [] : say`${who} hadn’t reached the others for ${time(reason.cutOffMs)}.`;
+      if (ms === null) return joined([cut, say`${who} couldn’t confirm that it leads, so it gave no value.`]);
+      const lacks = say`${who} answered without ${reason.missed === 1 ? 'a write that was' : `${reason.missed} writes that were`} already committed.`;
+      return joined([cut, reason.missed === 0 ? say`${who} answered with the newest value.` : lacks]);
+    }
+    default:
+      return unreachable(reason);
+  }
+}
