@@ -7,14 +7,16 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { builtSite } from './site.mjs';
 
-/** Both may only fall. */
-const limitsKb = { needed: 225, whole: 352 };
+/** They may only fall. */
+const limitsKb = { needed: 225, whole: 352, editor: 200 };
 
 // Names of chunks: tools/chunks.mjs says what each is for.
 const page = ['thread', 'index', 'firstWords'];
 const workers = ['engineWorker', 'nodeWorker'];
 /** The page with everything: its layout and first panels, and the words for what happens. */
 const beside = ['layouts', 'picture', 'laterWords'];
+/** "Write Raft" with CodeMirror, which comes when it's wanted. The sandbox has a script of its own. */
+const writing = ['WriteFrame', 'openWrite', 'editorWords'];
 
 const site = await builtSite();
 /** @type {Record<string, { file: string, name?: string, imports?: string[] }>} */
@@ -24,6 +26,9 @@ const needed = new Set([...page.flatMap(withImports), ...workers.flatMap(workerF
 const whole = new Set([...needed, ...beside.flatMap(withImports)]);
 tell('Until five nodes are up and the stage answers', needed, limitsKb.needed);
 tell('With everything on show', whole, limitsKb.whole);
+// Every visit fetches the panels behind its first picture.
+const anyway = new Set([...whole, ...withImports('panels')]);
+tell('The editor, when it is wanted', new Set(writing.flatMap(withImports).filter((file) => !anyway.has(file))), limitsKb.editor);
 
 /**
  * @param {string} what

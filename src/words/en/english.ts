@@ -19,9 +19,9 @@ export const english = {
   /** Of other systems' logs. */
   foreign: async () => (await import('./foreignWords.ts')).foreign,
   /** Around somebody's own code. */
+  editor: async () => (await import('./editorWords.ts')).editor,
   /** The tests of that code. */
   ownTests: async () => (await import('./ownTests.ts')).ownTests,
-  editor: async () => (await import('./editorWords.ts')).editor,
   /** Of runs inside other pages. */
   embed: async () => (await import('./embed.ts')).embed,
 };

@@ -1,0 +1,77 @@
+/** "Write Raft" as somebody at the keyboard uses it. */
+import { WHOLE_RAFT } from '../../src/own/texts/wholeRaft.ts';
+import { Playground } from './playground.ts';
+import { expect, type Locator, type Page } from './test.ts';
+
+/** The number of the first line of the page's Raft that has this. */
+export function lineWith(code: string): number {
+  const line = WHOLE_RAFT.split('\n').findIndex((each) => each.includes(code)) + 1;
+  if (line === 0) throw new Error(`The page's Raft has no ${code}.`);
+  return line;
+}
+
+export class WriteDesk {
+  readonly playground: Playground;
+  readonly text: Locator;
+  readonly strip: Locator;
+  readonly slip: Locator;
+  readonly whoRuns: Locator;
+  readonly decided: Locator;
+
+  constructor(readonly page: Page) {
+    this.playground = new Playground(page);
+    this.text = page.getByRole('textbox', { name: /^Code of / });
+    this.strip = page.getByRole('group', { name: 'The step on show' });
+    this.slip = page.getByTestId('slip');
+    this.whoRuns = page.getByTestId('who-runs');
+    this.decided = this.text.locator('.cm-line.cm-tone-decided');
+  }
+
+  /** At its address, paused after the first election. */
+  static async open(page: Page): Promise<WriteDesk> {
+    const desk = new WriteDesk(page);
+    await page.goto('./#write');
+    await desk.settle();
+    return desk;
+  }
+
+  /** The run plays from the start, and how far it has come depends on the machine. */
+  async settle(): Promise<void> {
+    await expect(this.strip).toBeVisible();
+    await this.page.getByRole('button', { name: 'Pause', exact: true }).click();
+    await this.playground.idle();
+    await this.playground.key('Home');
+    await this.playground.cluster.leader();
+  }
+
+  /** Finds `old` with the editor's search, and types over it. */
+  async change(old: string, typed: string): Promise<void> {
+    const { keyboard } = this.page;
+    await this.text.focus();
+    await keyboard.press('ControlOrMeta+Home');
+    await keyboard.press('ControlOrMeta+f');
+    await this.page.getByRole('textbox', { name: 'Find', exact: true }).fill(old);
+    // The field reads its text when a key comes up.
+    await keyboard.press('End');
+    await keyboard.press('Enter');
+    await keyboard.press('Escape');
+    await expect(this.text).toBeFocused();
+    await keyboard.insertText(typed);
+    await expect(this.text).toContainText(typed.trim());
+    await this.playground.idle();
+  }
+
+  /** An entry of the menu at the text's name. */
+  async choose(entry: string | RegExp): Promise<void> {
+    await this.page.getByRole('button', { name: /-raft\.js$/ }).click();
+    await this.page.getByRole('menuitem', { name: entry }).click();
+  }
+
+  /** The whole text, of which the editor draws only what is in sight. */
+  async downloaded(): Promise<string> {
+    const coming = this.page.waitForEvent('download');
+    await this.choose('Download');
+    const chunks = await (await (await coming).createReadStream()).toArray();
+    return Buffer.concat(chunks as Buffer[]).toString();
+  }
+}
