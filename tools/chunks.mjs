@@ -34,6 +34,7 @@ const groups = [
         'src/ui/features/(console/ConsolePanel|feed/EventFeed|handout/Handout|inspector/Inspector|story/StoryRail).tsx',
         'src/ui/state/(newerVersion|unkept|address/runHistory).ts',
         'src/session/page/keeping/keeping.ts',
+        'src/words/en/noticeWords.ts',
       ]
         .map((path) => `${path.replaceAll('.', '\\.')}$`)
         .join('|'),

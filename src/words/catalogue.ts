@@ -17,5 +17,6 @@ export type LibraryWords = FirstWords & WordsOf<'library'>;
 export type LessonWords = WordsOf<'lesson'>;
 export type PresenterWords = WordsOf<'presenter'>;
 export type HomeworkWords = WordsOf<'homework'>;
+export type NoticeWords = WordsOf<'notices'>;
 export type AskedWords = WordsOf<'asked'>;
 export type ForeignWords = WordsOf<'foreign'>;

@@ -2,7 +2,7 @@ import { Button } from '../components/Button.tsx';
 import { daysAgo } from '../features/library/librarySteps.ts';
 import { Picture } from '../features/library/LibraryCard.tsx';
 import { useKept } from '../features/library/Recent.tsx';
-import { useAskedWords, useLibraryWords, useWords } from '../state/language.tsx';
+import { useAllWords, useAskedWords, useLibraryWords, useNoticeWords } from '../state/language.tsx';
 import { useClusterState, usePage } from '../state/PageProvider.tsx';
 import { openDialog, showOverRun } from '../state/uiStore.ts';
 import styles from './BeforeEntries.module.css';
@@ -12,7 +12,7 @@ const RUNS_SHOWN = 4;
 /** What stands in place of the logs until they have an entry: this run's settings, and the last runs. */
 export function BeforeEntries() {
   const { emptyLogs: words, fields } = useAskedWords().run;
-  const { logs } = useWords();
+  const { logs } = useAllWords();
   const { seed, cluster } = useClusterState((state) => state.setup);
   const { size, network, fsyncMs } = useClusterState(
     ({ frame }) => ({ size: frame.nodes.length, network: frame.network, fsyncMs: frame.fsyncMs }),
@@ -55,7 +55,8 @@ export function BeforeEntries() {
 
 function LastRuns() {
   const page = usePage();
-  const { recent, library, notices } = useLibraryWords();
+  const { recent, library } = useLibraryWords();
+  const notices = useNoticeWords();
   const { keeping, rows } = useKept();
   const others = rows.filter(({ id }) => id !== keeping.runs.store.getState().own);
   const open = async (id: string) => {

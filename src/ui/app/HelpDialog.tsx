@@ -2,7 +2,7 @@ import { useStore } from 'zustand';
 import { keptSite } from '../../session/offline/keptSite.ts';
 import { Button, Kbd } from '../components/Button.tsx';
 import { Dialog } from '../components/Dialog.tsx';
-import { useAskedWords, useWords } from '../state/language.tsx';
+import { useAskedWords, useNoticeWords, useWords } from '../state/language.tsx';
 import { openNewer } from '../state/newerVersion.ts';
 import { usePage } from '../state/PageProvider.tsx';
 import { invite } from '../state/uiStore.ts';
@@ -78,7 +78,7 @@ export function HelpDialog({ onClose }: { onClose: () => void }) {
 /** That the page works without a connection, where it does; and the way to a newer version, if there is one. */
 function KeptSiteLines({ className }: { className: string | undefined }) {
   const page = usePage();
-  const { notices } = useWords();
+  const notices = useNoticeWords();
   const { help } = useAskedWords();
   const { whole, newer } = useStore(keptSite);
   if (!whole) return null;

@@ -10,7 +10,7 @@ import { Button, Kbd } from '../components/Button.tsx';
 import { IconButton } from '../components/Controls.tsx';
 import { Spoken } from '../components/Said.tsx';
 import { NoneAhead } from '../features/transport/NoneAhead.tsx';
-import { useWords } from '../state/language.tsx';
+import { useNoticeWords, useWords } from '../state/language.tsx';
 import { usePage, usePageState } from '../state/PageProvider.tsx';
 import { noticeText } from './noticeText.ts';
 import styles from './Notices.module.css';
@@ -27,7 +27,7 @@ const RISE: StyleChange = { styles: { opacity: ['0', '1'], transform: ['translat
 const FADE: StyleChange = { styles: { opacity: ['1', '0'] }, seconds: 0.18 };
 
 function NoticeLine({ notice }: { notice: Notice }) {
-  const words = useWords().notices;
+  const words = useNoticeWords();
   const page = usePage();
   const text = noticeText(notice, words);
   const life = noticeLifeMs(notice, text);
@@ -56,7 +56,7 @@ function NoticeLine({ notice }: { notice: Notice }) {
 
 /** A step that found nothing answers at its button, where there is one. */
 function PlacedNotice({ notice }: { notice: Notice }) {
-  const words = useWords().notices;
+  const words = useNoticeWords();
   const { id, told } = notice;
   if (typeof told !== 'string' && told.kind === 'refused' && told.reason.kind === 'noneAhead' && anchorOf('step') !== null)
     return <NoneAhead notice={id} grain={told.reason.grain} searched={noticeText(notice, words)} />;
@@ -65,7 +65,7 @@ function PlacedNotice({ notice }: { notice: Notice }) {
 
 /** Short messages, above the timeline; told politely to those who listen. */
 export function Notices() {
-  const words = useWords().notices;
+  const words = useNoticeWords();
   const notices = usePageState((state) => state.notices);
   const working = usePageState((state) => (state.work ?? null) !== null);
   return (

@@ -1,11 +1,11 @@
 import { printable } from '../../base/quote.ts';
 import type { Notice } from '../../session/contract/pageState.ts';
-import type { Words } from '../../words/catalogue.ts';
+import type { NoticeWords } from '../../words/catalogue.ts';
 
 /** Most characters of a notice. It may quote names, files and errors, which are others' text. */
 const TEXT_MAX = 500;
 
 /** What a notice says: what can't be seen is spelled out. */
-export function noticeText({ told }: Pick<Notice, 'told'>, words: Words['notices']): string {
+export function noticeText({ told }: Pick<Notice, 'told'>, words: NoticeWords): string {
   return printable(typeof told === 'string' ? told : words.text(told), TEXT_MAX);
 }

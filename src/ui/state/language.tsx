@@ -39,6 +39,7 @@ export const pageTranslation = (english: string): string => translation(english)
 
 /** Waits for them. */
 export const useAskedWords = () => use(loadWords('asked'));
+export const useNoticeWords = () => use(loadWords('notices'));
 export const useLessonWords = () => use(loadWords('lesson'));
 export const usePresenterWords = () => use(loadWords('presenter'));
 export const useHomeworkWords = () => use(loadWords('homework'));
@@ -101,5 +102,5 @@ function once<T>(load: (first: FirstWords) => Promise<T>): (first: FirstWords) =
 
 /** Fetches what comes later before anybody waits for it. */
 export function preloadWords(first: FirstWords): void {
-  for (const coming of [wholeOf(first), loadWords('asked')]) coming.catch(() => undefined);
+  for (const coming of [wholeOf(first), loadWords('notices'), loadWords('asked')]) coming.catch(() => undefined);
 }

@@ -6,6 +6,8 @@ export const english = {
   first: async () => (await import('./first.ts')).first,
   /** Once something has happened. */
   later: async () => (await import('./later.ts')).later,
+  /** What the page tells of things that were done, or couldn't be. */
+  notices: async () => (await import('./noticeWords.ts')).notices,
   /** Only when somebody asks. */
   asked: async () => (await import('./asked.ts')).asked,
   library: async () => (await import('./libraryWords.ts')).inLibrary,

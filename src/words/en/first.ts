@@ -5,9 +5,7 @@ import { client } from './clientWords.ts';
 import { failure } from './failure.ts';
 import { faults, invariants, zoo } from './faultWords.ts';
 import { headline } from './headline.ts';
-import { logs } from './logWords.ts';
 import { messages } from './messageWords.ts';
-import { notices } from './noticeWords.ts';
 import { sectionLabels } from './nouns.ts';
 import { stage } from './stageWords.ts';
 import { story } from './story.ts';
@@ -26,10 +24,8 @@ export const first = {
   forms,
   headline,
   invariants,
-  logs,
   messages,
   moments,
-  notices,
   schedule,
   sections: sectionLabels,
   statusLine,

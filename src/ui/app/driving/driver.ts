@@ -103,7 +103,7 @@ async function said(page: Page, act: () => Promise<unknown>): Promise<void> {
   const outcome = await act();
   await settled(page);
   if (outcome !== false && outcome !== null) return;
-  const { notices } = await loadWords('first');
+  const notices = await loadWords('notices');
   const [why] = page.store.getState().notices.filter(({ id }) => !before.has(id));
   throw new Error(why === undefined ? 'The page refused, and gave no reason.' : noticeText(why, notices));
 }

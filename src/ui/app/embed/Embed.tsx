@@ -223,7 +223,7 @@ export async function startEmbed(root: Root): Promise<void> {
   const words = await loadWords('first');
   const { wishes, defect } = wishesIn(location.search);
   page.setTheme(wishes.theme);
-  const opening = inView().then(() => openRun(page, words));
+  const opening = inView().then(() => openRun(page));
   root.render(
     <App page={page} words={words}>
       <Embed opening={opening} panels={wishes.panels} />
@@ -255,7 +255,7 @@ function inView(): Promise<void> {
 }
 
 /** Opens the run of the address, or without one the first run. Gives why there is none to be seen; null: there is. */
-async function openRun(page: Page, words: FirstWords): Promise<string | null> {
+async function openRun(page: Page): Promise<string | null> {
   const { hash } = location;
   if (hash.length <= 1) {
     await page.newRun(firstRun);
@@ -267,5 +267,5 @@ async function openRun(page: Page, words: FirstWords): Promise<string | null> {
     return null;
   }
   const said = page.store.getState().notices.at(-1);
-  return said === undefined ? (await loadWords('asked')).share.trouble({ kind: 'noRun' }) : noticeText(said, words.notices);
+  return said === undefined ? (await loadWords('asked')).share.trouble({ kind: 'noRun' }) : noticeText(said, await loadWords('notices'));
 }

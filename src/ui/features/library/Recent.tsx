@@ -11,7 +11,7 @@ import { RUN_VERSION } from '../../../trace/run.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { saveScenario, scenarioFileName } from '../../state/files.ts';
-import { useLibraryWords } from '../../state/language.tsx';
+import { useLibraryWords, useNoticeWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import { showOverRun } from '../../state/uiStore.ts';
 import { Picture } from './LibraryCard.tsx';
@@ -26,7 +26,8 @@ async function saveKept(keeping: Keeping, id: string, name: string): Promise<voi
 
 /** One kept run: its lanes, its name, and where it stands. */
 function RecentRow({ keeping, row, onDelete }: { keeping: Keeping; row: KeptRow; onDelete: () => void }) {
-  const { recent: words, notices } = useLibraryWords();
+  const { recent: words } = useLibraryWords();
+  const notices = useNoticeWords();
   const [renaming, setRenaming] = useState(false);
   const [failure, setFailure] = useState<Failure | 'gone' | null>(null);
   const opener = useRef<HTMLButtonElement>(null);
@@ -156,7 +157,8 @@ export function useKept(): { readonly keeping: Keeping; readonly rows: readonly 
 
 /** The first room: the user's own runs. `query`: those of that name, or all. */
 export function Recent({ keeping, rows, query }: { keeping: Keeping; rows: readonly KeptRow[]; query: string }) {
-  const { recent: words, notices } = useLibraryWords();
+  const { recent: words } = useLibraryWords();
+  const notices = useNoticeWords();
   const refused = useStore(keeping.runs.store, (state) => state.refused);
   const unread = useStore(keeping.runs.store, (state) => state.unread);
   const [all, setAll] = useState(false);

@@ -2,7 +2,7 @@ import { memo } from 'react';
 import type { Term } from '../../../raft/types.ts';
 import type { CellFate } from '../../../session/facts/clusterFacts.ts';
 import { termVars } from '../../components/termInk.ts';
-import { useWords } from '../../state/language.tsx';
+import { useAllWords } from '../../state/language.tsx';
 import type { KeyItem } from './matrixModel.ts';
 import { Triangle } from './MatrixRow.tsx';
 import cellStyles from './LogCell.module.css';
@@ -21,7 +21,7 @@ export function LogKey({
   terms: ReadonlyMap<KeyItem, Term>;
   noOp?: boolean;
 }) {
-  const words = useWords().logs;
+  const words = useAllWords().logs;
   return (
     <ul className={styles.key} aria-label={words.key}>
       {items.map((item) => (
@@ -42,7 +42,7 @@ export function LogKey({
 const Dotted = memo(function Dotted({ what }: { what: 'applied' | 'matchIndex' | 'nextIndex' | 'noOp' }) {
   return (
     <Explained what={what} inText>
-      {useWords().logs.keys[what]}
+      {useAllWords().logs.keys[what]}
     </Explained>
   );
 });

@@ -20,7 +20,7 @@ import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { committedIndex, highestTerm, lastLogIndex, newestLeader } from '../../../session/facts/clusterFacts.ts';
 import type { CopiesView } from '../../../session/facts/entryCopies.ts';
 import { Late, lazyPart } from '../../components/lazyPart.tsx';
-import { useWords } from '../../state/language.tsx';
+import { useAllWords } from '../../state/language.tsx';
 import { useMotionGate } from '../../state/motion.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { pointIn, useDrawnLog, useLessonMarks } from '../../state/pointing.ts';
@@ -49,7 +49,7 @@ const LessonLayer = lazyPart(async () => (await loadLessonParts()).LogsLessonLay
 
 /** The logs of all nodes, one below the other, index under index; only columns in view are in the document. `plain`: no copies are counted. */
 export function LogMatrix({ frame, sizes, view, plain = false }: { frame: Frame; sizes: MatrixSizes; view: CopiesView; plain?: boolean }) {
-  const words = useWords().logs;
+  const words = useAllWords().logs;
   const selection = useClusterState((state) => state.selection);
   const gate = useMotionGate(frame);
   const marks = useLessonMarks();

@@ -6,7 +6,7 @@ import type { NodeFrame } from '../../../session/contract/frame.ts';
 import { type CellFate, entryAt, lastLogIndex } from '../../../session/facts/clusterFacts.ts';
 import { Animated, type StyleChange } from '../../components/Animated.tsx';
 import { termVars } from '../../components/termInk.ts';
-import { useWords } from '../../state/language.tsx';
+import { useAllWords } from '../../state/language.tsx';
 import type { MotionGate } from '../../state/motion.ts';
 import { columnX, lineX, type LogColumns, type MatrixSizes, TERM_ONLY } from './geometry.ts';
 import { fateIn } from './matrixModel.ts';
@@ -49,7 +49,7 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
       data-node={node}
       data-fate={fate}
       aria-selected={selected}
-      title={useWords().logs.cellTitle(node, entry, fate, down)}
+      title={useAllWords().logs.cellTitle(node, entry, fate, down)}
       className={logCellStyles.cell}
       data-slim={width === TERM_ONLY || undefined}
       data-down={down || undefined}
@@ -69,7 +69,7 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
 
 /** What the cell looks like; also used for the ghost of a removed one. */
 export function CellFace({ entry, fate }: { entry: Entry; fate: CellFate }) {
-  const words = useWords().logs;
+  const words = useAllWords().logs;
   return (
     <div className={logCellStyles.face} data-fate={fate} data-config={(entry.command !== null && 'config' in entry.command) || undefined}>
       <span className={logCellStyles.term}>
@@ -143,7 +143,7 @@ export interface LogRowProps {
 /** The cells of one node: snapshot, entries, and the rule under what is applied. */
 export const LogCells = memo(function LogCells(props: LogRowProps) {
   const { node, axis, sizes, first, last, fates, selected, broken, gate } = props;
-  const words = useWords().logs;
+  const words = useAllWords().logs;
   const brokenAt = new Set(broken.split(','));
   const cells = [];
   for (let index = first; index <= last; index += 1) {
@@ -220,7 +220,7 @@ const WIDE = 150;
 
 /** What is compacted away, from the slot at the left to the snapshot's last index. */
 function Snapshot({ node, axis, sizes }: { node: NodeFrame; axis: LogColumns; sizes: MatrixSizes }) {
-  const words = useWords().logs;
+  const words = useAllWords().logs;
   const width = columnX(axis, sizes, node.snapshotIndex + 1) - (sizes.column - sizes.cell) - 1;
   // A picture's columns may begin later.
   if (width <= 0) return null;

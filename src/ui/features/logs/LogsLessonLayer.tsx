@@ -7,7 +7,7 @@ import { committedIndex, entryAt, lastLogIndex, termAt } from '../../../session/
 import { momentsIn, type RemovedEntry } from '../../../session/lessons/lessonAnswers.ts';
 import type { GoalGhost } from '../../../session/lessons/practice.ts';
 import { termVars } from '../../components/termInk.ts';
-import { useLessonWords, useWords } from '../../state/language.tsx';
+import { useAllWords, useLessonWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import type { DrawnLog, LessonMarks } from '../../state/pointing.ts';
 import { columnX, lineX, type LogColumns, type MatrixSizes } from './geometry.ts';
@@ -85,7 +85,7 @@ function WantedEntry({
   ghost: Extract<GoalGhost, { is: 'entry' }>;
   matrix: Matrix;
 }) {
-  const { cellTerm } = useWords().logs;
+  const { cellTerm } = useAllWords().logs;
   const { goal: words } = useLessonWords();
   const row = frame.nodes.findIndex((node) => node.id === id);
   const node = frame.nodes[row];
@@ -132,7 +132,7 @@ export function DrawnRow({
   axis: LogColumns;
   sizes: MatrixSizes;
 }) {
-  const words = useWords().logs;
+  const words = useAllWords().logs;
   const places = Array.from({ length: axis.last - axis.base }, (_, i) => axis.base + 1 + i);
   return (
     <div className={styles.row} style={{ height: sizes.pitch }} aria-hidden>

@@ -10,7 +10,7 @@ import { LogMatrix } from './LogMatrix.tsx';
 import styles from './LogsPanel.module.css';
 import { useBox } from '../../state/useBox.ts';
 import { useNodesFrame } from '../../state/timelineStore.ts';
-import { useWords } from '../../state/language.tsx';
+import { useAllWords } from '../../state/language.tsx';
 import { useCalm, useCalmPart } from '../../state/calmParts.ts';
 
 /** px at either side of the matrix. */
@@ -20,7 +20,7 @@ const BOTH_VIEWS = 490;
 
 /** Every node's log, and what the leader knows of it or what is really on the disks. */
 export function LogsPanel() {
-  const words = useWords().logs;
+  const words = useAllWords().logs;
   const frame = useNodesFrame();
   const [chosen, setChosen] = useState<CopiesView>('leader');
   const layout = useLayout();

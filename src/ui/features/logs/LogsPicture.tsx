@@ -5,7 +5,7 @@ import type { LogIndex } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { committedIndex, highestTerm } from '../../../session/facts/clusterFacts.ts';
 import type { CommitNeed } from '../../../session/facts/entryCopies.ts';
-import { useWords } from '../../state/language.tsx';
+import { useAllWords } from '../../state/language.tsx';
 import type { MotionGate } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { useNodesFrame } from '../../state/timelineStore.ts';
@@ -32,7 +32,7 @@ const still: MotionGate = { open: false };
 /** The logs in so many px, with nothing to scroll; `sayCut` says how many entries before and after had no room. */
 export function LogsPicture({ width, sayCut, parts }: { width: number; sayCut: (before: number, after: number) => string; parts: Parts }) {
   const { keyItems, keyTerms, LogKey, MatrixHeads, MatrixOverlay, MatrixRow, rowFates } = parts;
-  const { logs: words } = useWords();
+  const { logs: words } = useAllWords();
   const frame = useNodesFrame();
   const selection = useClusterState((state) => state.selection);
   const { model, sizes, before, after } = useMemo(() => picturedLogs(frame, width, words.need, parts), [frame, width, words, parts]);

@@ -7,7 +7,7 @@ import { committedIndex, entryAt, lastLogIndex, votesNeeded } from '../../../ses
 import { type CopiesView, votersOf } from '../../../session/facts/entryCopies.ts';
 import type { DoomedRun } from '../../../session/facts/logFacts.ts';
 import { termVars } from '../../components/termInk.ts';
-import { useWords } from '../../state/language.tsx';
+import { useAllWords } from '../../state/language.tsx';
 import { columnX, type LogColumns, type MatrixSizes } from './geometry.ts';
 import { bracketX, copyLetters, type MatrixModel } from './matrixModel.ts';
 import styles from './MatrixOverlay.module.css';
@@ -52,7 +52,7 @@ function DoomNote({
   /** Where its words stand, from its top: beside one row’s cells, and so clear of the leader’s marks between rows. */
   words: { readonly top: number; readonly height: number };
 }) {
-  const words = useWords().logs;
+  const words = useAllWords().logs;
   return (
     <div className={styles.note} style={{ ...termVars(term), left: x, top, height }}>
       <i className={styles.bracket} aria-hidden />
@@ -79,7 +79,7 @@ export function MatrixOverlay({
   /** The row under which a log is drawn; -1: none. */
   drawnAt: number;
 }) {
-  const words = useWords().logs;
+  const words = useAllWords().logs;
   const empty = frame.nodes.every((node) => lastLogIndex(node) === 0);
   const rowTop = (row: number) => sizes.heads + (drawnAt !== -1 && row > drawnAt ? row + 1 : row) * sizes.pitch;
   return (
@@ -181,7 +181,7 @@ export function MatrixHeads({
   last: LogIndex;
   plain?: boolean;
 }) {
-  const words = useWords().logs;
+  const words = useAllWords().logs;
   const commit = committedIndex(frame);
   const known = view === 'leader' ? leader : null;
   const heads = [];

@@ -9,7 +9,7 @@ import { clusterConfig, type Membership, membershipIn } from '../../../session/f
 import { Explained } from '../../components/Glossed.tsx';
 import { NodeName, RoleMark } from '../../components/NodeMarks.tsx';
 import { termVars } from '../../components/termInk.ts';
-import { useWords } from '../../state/language.tsx';
+import { useAllWords } from '../../state/language.tsx';
 import type { MotionGate } from '../../state/motion.ts';
 import { useCluster } from '../../state/PageProvider.tsx';
 import { type ColumnWindow, columnX, type LogColumns, type MatrixSizes } from './geometry.ts';
@@ -33,7 +33,7 @@ const RowHead = memo(
     selected: boolean;
     onSelect: (node: NodeFrame['id']) => void;
   }) {
-    const words = useWords().logs;
+    const words = useAllWords().logs;
     const role = words.role(node, oldLeader, membership);
     return (
       <button
@@ -88,7 +88,7 @@ const LeaderMarks = memo(function LeaderMarks({
   /** The follower's log ends before `next`. */
   free: boolean;
 }) {
-  const words = useWords().logs;
+  const words = useAllWords().logs;
   const middle = (index: LogIndex) => columnX(axis, sizes, index) + sizes.cell / 2;
   return (
     // For a pointer. The leader's inspector has the same numbers as a table.
@@ -123,7 +123,7 @@ const PinnedMatch = memo(function PinnedMatch({
   match: LogIndex;
 }) {
   return (
-    <span className={styles.pinned} style={termVars(term)} title={useWords().logs.matchTitle(leader, peer, match)}>
+    <span className={styles.pinned} style={termVars(term)} title={useAllWords().logs.matchTitle(leader, peer, match)}>
       {match}
       <i className={styles.dot} />
     </span>
