@@ -120,7 +120,7 @@ async function driveNext(simulation: Simulation, host: NodeHost, until: VirtualM
   } catch (error) {
     if (error instanceof ProcessLost) throw new EventLost(error, { time, events, commands });
     if (!(error instanceof NodeFailure)) throw error;
-    simulation.fail(error.message);
+    simulation.fail(error.message, error.slip);
   }
   return true;
 }

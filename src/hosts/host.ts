@@ -3,16 +3,26 @@ import type { NodeStart } from '../raft/node.ts';
 import type { NodeInput, Outcome } from '../raft/contract.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { NodeId } from '../raft/types.ts';
+import type { CodeSlip } from '../trace/code.ts';
 
 /** A node threw: from then on it counts as crashed. The same run, made again, fails there in the same way. */
 export class NodeFailure extends Error {
   override readonly name: string = 'NodeFailure';
   readonly node: NodeId;
+  /** It was a slip in somebody's own code. */
+  readonly slip: CodeSlip | undefined;
 
-  constructor(node: NodeId, reason: string) {
+  constructor(node: NodeId, reason: string, slip?: CodeSlip) {
     super(reason);
     this.node = node;
+    this.slip = slip;
   }
+}
+
+/** What a program threw, as its node's failure. */
+export function failureOf(node: NodeId, thrown: unknown): NodeFailure {
+  if (!(thrown instanceof Error)) return new NodeFailure(node, String(thrown));
+  return new NodeFailure(node, thrown.message, (thrown as { slip?: CodeSlip }).slip);
 }
 
 /**

@@ -32,7 +32,9 @@ type Replaced =
   | 'electionTimeoutMs'
   | 'heartbeatDeadline'
   | 'durableIndex'
-  | 'nextWriteId';
+  | 'nextWriteId'
+  | 'code'
+  | 'own';
 
 /** A copy of `node` that goes on by itself. */
 export function cloneNode(node: Readonly<RaftNode>): RaftNode {

@@ -1,6 +1,7 @@
 /** What a node is asked, and what it asks of the world in return. */
 import type { Message } from './messages.ts';
 import type { Note, ReplyReason } from './notes.ts';
+import type { NodeCode, PackedValue } from './state.ts';
 import type { DictCommand, Entry, LocalMs, LogIndex, NodeId, ReadMode, RequestId, RequestResult, Snapshot, Term } from './types.ts';
 
 /** What a node wants on disk. Applied whole or not at all, in the order of `id`. */
@@ -13,10 +14,14 @@ export interface DiskWrite {
   /** Takes the place of the entries up to its last; after the truncation, before the append. null: none. P7 */
   readonly snapshot: Snapshot | null;
   readonly append: readonly Entry[];
+  /** What else somebody's own code has declared persistent, whole; absent leaves it as it is. */
+  readonly fields?: PackedValue;
 }
 
-/** Everything that can happen to a node. `now` is its own clock. */
-export type NodeInput =
+/** Everything that can happen to a node. `now` is its own clock. With `code`, the node runs that from this step on. */
+export type NodeInput = NodeOccasion & { readonly code?: NodeCode };
+
+type NodeOccasion =
   | { readonly kind: 'message'; readonly now: LocalMs; readonly message: Message }
   /** A deadline has come; the node sees which. */
   | { readonly kind: 'timer'; readonly now: LocalMs }

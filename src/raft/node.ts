@@ -32,7 +32,7 @@ import { addNote, beginStep, finishStep, type Step } from './step.ts';
 import { advanceTransfer, expireTransfer, requestTransfer } from './transfer.ts';
 import type { NodeInput, Outcome } from './contract.ts';
 import type { Message } from './messages.ts';
-import type { DurableState, RaftNode } from './state.ts';
+import type { DurableState, NodeCode, RaftNode } from './state.ts';
 import type { Configuration, LocalMs, LogIndex, NodeId, RaftOptions } from './types.ts';
 
 /** What a process starts from: its disk, its configuration, and a source of randomness of its own. */
@@ -47,6 +47,8 @@ export interface NodeStart {
   readonly restarted: boolean;
   readonly prng: Prng;
   readonly now: LocalMs;
+  /** What a command has given it to run. Absent: what the cluster says. */
+  readonly code?: NodeCode;
 }
 
 /** A node as it comes up: a follower (or learner) with what its disk holds. Takes over `start.prng`. P5.2 */

@@ -183,6 +183,30 @@ export interface RaftNode {
   nextWriteId: number;
 
   prng: Prng;
+
+  /** Absent while the node runs the core as it is. */
+  code?: NodeCode;
+  /** With a whole Raft as `code`: what that keeps. The fields above only show it then. Replaced, never changed. */
+  own?: OwnPart;
+}
+
+/** Somebody's own Raft, or one rule of it. */
+export interface NodeCode {
+  /** JavaScript or TypeScript, as it was written. */
+  readonly text: string;
+  /** The text is only this function of raft/rules.ts, and the core does the rest. */
+  readonly rule?: string;
+}
+
+/** Somebody's own data, as JSON can hold it (own/packedValue.ts). Never changed. */
+export type PackedValue = readonly (string | number | boolean | null)[];
+
+/** src/own keeps more in it. */
+export interface OwnPart {
+  /** All but the log's entries. */
+  readonly fields: PackedValue;
+  /** Counts what was done to dict and sessions. */
+  readonly changes: number;
 }
 
 /** What survives a crash. */
@@ -191,4 +215,6 @@ export interface DurableState {
   readonly votedFor: NodeId | null;
   readonly log: Log;
   readonly snapshot: Snapshot | null;
+  /** What else somebody's own code has declared persistent. */
+  readonly fields?: PackedValue;
 }

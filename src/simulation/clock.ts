@@ -102,4 +102,5 @@ export function applyWrite(disk: Disk, write: DiskWrite): void {
     compactLog(disk.log, write.snapshot.lastIncludedIndex, write.snapshot.lastIncludedTerm);
   }
   for (const entry of write.append) putEntry(disk.log, entry);
+  if (write.fields !== undefined) disk.fields = write.fields;
 }

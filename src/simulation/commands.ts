@@ -112,6 +112,7 @@ function restart(state: SimulationState, draft: EventDraft, id: NodeId): NodeWor
   draft.slot = slot;
   slot.status = 'up';
   slot.error = null;
+  if (slot.slip !== undefined) delete slot.slip;
   slot.disk = recovered(state, slot.disk);
   return { op: 'start', id, start: nodeStart(state.setup, slot, state.now, 0) };
 }

@@ -34,6 +34,7 @@ import { cloneState, createState, type QueueItem, type SimulationState } from '.
 import { suppose, type Supposition } from './suppose.ts';
 import { waitingAt, type PendingWork } from './waiting.ts';
 import { whyNot } from './whyNot.ts';
+import type { CodeSlip } from '../trace/code.ts';
 
 /** Hears of every event, after it has taken effect. */
 export type EventListener = (event: TraceEvent, observed: readonly ObservedNode[]) => void;
@@ -312,13 +313,14 @@ export class Simulation {
   }
 
   /** The node threw: it is crashed from now on, and `error` says why. */
-  fail(error: string): void {
+  fail(error: string, slip?: CodeSlip): void {
     const draft = present(this.#draft, 'an event under way');
     const slot = present(draft.slot, 'a node that failed');
     this.#state.eventCount = draft.event.id;
     draft.event.replies = stopProcess(this.#state, slot, { kind: 'stopped', node: slot.id, error });
     draft.event.error = error;
     slot.error = error;
+    if (slip !== undefined) draft.event.slip = slot.slip = slip;
     this.#tell(draft);
   }
 

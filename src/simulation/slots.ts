@@ -10,6 +10,7 @@ import type { EventId, VirtualMs } from '../trace/names.ts';
 import { freshNode, type PreparedNode, type RunSetup } from '../trace/run.ts';
 import { cloneDisk, localTime, type NodeClock, preparedDisk, trueClock, type WriteUnderWay } from './clock.ts';
 import { processPrng } from './streams.ts';
+import type { CodeSlip } from '../trace/code.ts';
 
 /** What a paused process finds when it goes on. */
 export type InboxItem =
@@ -36,6 +37,7 @@ export interface Slot extends ObservedNode {
   readonly position: number;
   status: 'up' | 'paused' | 'down';
   error: string | null;
+  slip?: CodeSlip;
   /** The process's memory, or a mirror of it; null when down. */
   node: RaftNode | null;
   disk: Disk;

@@ -43,6 +43,7 @@ type StepSlip =
   /** `text` is undefined or null, and the code asks it for `field`. */
   | { readonly kind: 'noValue'; readonly text: string; readonly value: string; readonly field: string | null }
   | { readonly kind: 'notAFunction'; readonly text: string; readonly near: string | null }
+  | { readonly kind: 'notAList'; readonly text: string; readonly value: string }
   | { readonly kind: 'unknownName'; readonly name: string; readonly near: string | null }
   /** A constant is assigned to, or a variable is used before its line. */
   | { readonly kind: 'constant' | 'tooEarly'; readonly name: string }

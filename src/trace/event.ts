@@ -3,9 +3,10 @@
 import type { ClientReply, DiskWrite } from '../raft/contract.ts';
 import type { Message } from '../raft/messages.ts';
 import type { Note } from '../raft/notes.ts';
-import type { RaftNode } from '../raft/state.ts';
+import type { PackedValue, RaftNode } from '../raft/state.ts';
 import type { ClientRequest, Log, NodeId, RequestId, Snapshot, Term } from '../raft/types.ts';
 import type { ClientStep } from './client.ts';
+import type { CodeSlip } from './code.ts';
 import type { CommandRefusal, RunCommand, Slowness, Stall } from './command.ts';
 import type { EventId, MessageId, VirtualMs } from './names.ts';
 
@@ -67,6 +68,8 @@ export interface TraceEvent {
   readonly stall?: Stall;
   /** The node threw: it is crashed now, and this is why. */
   readonly error: string | null;
+  /** With `error`: it was a slip in somebody's own code. */
+  readonly slip?: CodeSlip;
   /** Why a recorded `command` could not be carried out; absent: it was. */
   readonly refused?: CommandRefusal;
 }
@@ -95,6 +98,7 @@ export interface Disk {
   votedFor: NodeId | null;
   log: Log;
   snapshot: Snapshot | null;
+  fields?: PackedValue;
 }
 
 // A flavored number counts as an object to the compiler, so primitives are let through first.
@@ -114,6 +118,8 @@ export interface ObservedNode {
   readonly status: 'up' | 'paused' | 'down';
   /** Why it went down by itself; null if it didn't. */
   readonly error: string | null;
+  /** With `error`: it was a slip in somebody's own code. */
+  readonly slip?: CodeSlip;
   readonly node: DeepReadonly<RaftNode> | null;
   readonly disk: DeepReadonly<Disk>;
   /** The node's own clock runs this many times as fast as virtual time. */

@@ -1,4 +1,5 @@
 /** A run, whole: from this and nothing else the simulation makes the same trace again. */
+import type { NodeCode } from '../raft/state.ts';
 import type { Entry, LogIndex, NodeId, RaftOptions, Term } from '../raft/types.ts';
 import type { DiskSettings, NetworkSettings, RecordedCommand } from './command.ts';
 
@@ -15,14 +16,9 @@ export interface PreparedNode {
   readonly up: boolean;
 }
 
-/** Somebody's own Raft, or one rule of it. */
-export interface ClusterCode {
-  /** JavaScript or TypeScript, as it was written. */
-  readonly text: string;
+export interface ClusterCode extends NodeCode {
   /** The nodes that run it, while the others run the core. Left out: all of them. */
   readonly nodes?: readonly NodeId[];
-  /** The text is only this function of raft/rules.ts, and the core does the rest. */
-  readonly rule?: string;
 }
 
 export interface ClusterSetup {

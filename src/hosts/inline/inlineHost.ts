@@ -11,9 +11,9 @@ import { Simulation } from '../../simulation/simulation.ts';
 import type { SimulationState } from '../../simulation/simulationState.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import type { ClusterSetup, RunSetup } from '../../trace/run.ts';
-import { NodeFailure, type NodeHost } from '../host.ts';
-import { CoreProgram, type NodeProgram, programOf } from '../nodeProgram.ts';
+import type { RunSetup } from '../../trace/run.ts';
+import { failureOf, NodeFailure, type NodeHost } from '../host.ts';
+import { CoreProgram, type NodeProgram, type ProgramChoice, programOf } from '../nodeProgram.ts';
 
 // All nodes on this thread: for headless runs, for seeking, for hunting.
 
@@ -27,7 +27,7 @@ export class InlineHost implements NodeHost {
   }
 
   /** A host whose nodes run this cluster's program. */
-  static of(cluster: Pick<ClusterSetup, 'bugs'>): InlineHost {
+  static of(cluster: ProgramChoice): InlineHost {
     return new InlineHost(programOf(cluster));
   }
 
@@ -79,7 +79,7 @@ export class InlineHost implements NodeHost {
 
   #failed(id: NodeId, error: unknown): NodeFailure {
     this.#nodes.delete(id);
-    return new NodeFailure(id, error instanceof Error ? error.message : String(error));
+    return failureOf(id, error);
   }
 }
 
@@ -130,7 +130,7 @@ export function runOne(simulation: Simulation, host: InlineHost, until: VirtualM
     }
   } catch (error) {
     if (!(error instanceof NodeFailure)) throw error;
-    simulation.fail(error.message);
+    simulation.fail(error.message, error.slip);
   }
   return true;
 }

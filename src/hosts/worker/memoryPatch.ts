@@ -54,6 +54,8 @@ const scalars: Readonly<Record<keyof Scalars, true>> = {
   ownVoteAt: true,
   released: true,
   leaderHeardAt: true,
+  code: true,
+  own: true,
 };
 const SCALARS = Object.keys(scalars) as (keyof Scalars)[];
 
