@@ -1,0 +1,104 @@
+/** What runs, and probably doesn't do what its author meant. None of it stops a node. */
+import type { Node } from '@babel/types';
+import { nearest } from '../base/nearest.ts';
+import type { CodeSlip } from '../trace/code.ts';
+import { declaredLines, type LoadedCode, type OwnFields, type RaftModule } from './loadCode.ts';
+import { unpack } from './packedValue.ts';
+import { nameOf, rootOf } from './rewrite.ts';
+import { bare, childrenOf, isFunction, lineOf } from './scopes.ts';
+import { HANDLERS, MESSAGE_FIELDS, NODE_MEMBERS } from './texts/nodeInterface.ts';
+
+export function doubtsOf(loaded: LoadedCode, module: RaftModule): CodeSlip[] {
+  const uses = usesOf(loaded.tree);
+  return [...missingHandlers(loaded, module), ...misspeltFields(uses, module), ...uses.changedMessages];
+}
+
+function missingHandlers({ named, tree }: LoadedCode, { handlers, snapshots }: RaftModule): CodeSlip[] {
+  const lines = declaredLines(tree);
+  const others = Object.keys(named).filter((name) => typeof named[name] === 'function' && !(name in handlers));
+  return HANDLERS.flatMap(({ name }): CodeSlip[] => {
+    if (name in handlers) return [];
+    const alike = others.filter((other) => /^(on|handle)/i.test(other));
+    const near = alike.find((other) => other.replace(/^handle/, 'on').replace(/Response$/, 'Reply') === name) ?? nearest(name, alike);
+    // Each handler may take a higher term by itself.
+    const isNeeded = name === 'onMessage' ? false : snapshots || !name.includes('Snapshot');
+    return isNeeded || (near !== null && name === 'onMessage')
+      ? [{ kind: 'missingHandler', name, near, line: lines.get(near ?? '') ?? null }]
+      : [];
+  });
+}
+
+/** Where each name is first used, and in which way. */
+interface FieldUses {
+  readonly read: Map<string, number>;
+  readonly assigned: Map<string, number>;
+  readonly readOfMessage: Map<string, number>;
+  /** Every name that stands anywhere as a key, or after a dot on anything but the node. */
+  readonly keys: Set<string>;
+  readonly mentioned: Set<string>;
+  readonly changedMessages: CodeSlip[];
+}
+
+const MESSAGE_HANDLER = /^on(Message|RequestVote|AppendEntries|InstallSnapshot)(Reply)?$/;
+
+function usesOf(tree: Node): FieldUses {
+  const [read, assigned, readOfMessage] = [new Map<string, number>(), new Map<string, number>(), new Map<string, number>()];
+  const uses: FieldUses = { read, assigned, readOfMessage, keys: new Set(), mentioned: new Set(), changedMessages: [] };
+  const add = (to: Map<string, number>, key: Node): void => void (to.has(nameOf(key)) || to.set(nameOf(key), lineOf(key)));
+  const addAll = (to: Map<string, number>, pattern: Node | undefined): void => {
+    if (pattern?.type !== 'ObjectPattern') return;
+    for (const one of pattern.properties) if (one.type === 'ObjectProperty' && !one.computed) add(to, one.key);
+  };
+  let self = 'node';
+  /** `message`: what the handler around calls its message. `sent`: variables that were given to send(), in this function. */
+  const visit = (node: Node, parent: Node, message: string | null, sent: Map<string, CodeSlip | null>): void => {
+    if (isFunction(node) && 'params' in node) {
+      const name = 'id' in node && node.id ? nameOf(node.id) : parent.type === 'VariableDeclarator' ? nameOf(parent.id) : '';
+      const [first, second] = node.params as Node[];
+      if (/^on[A-Z]/.test(name) && first?.type === 'Identifier') self = first.name;
+      const isHandler = MESSAGE_HANDLER.test(name);
+      if (isHandler) addAll(readOfMessage, second);
+      const own = new Map<string, CodeSlip | null>();
+      for (const child of childrenOf(node)) visit(child, node, isHandler && second !== undefined ? nameOf(second) : message, own);
+      for (const slip of own.values()) if (slip !== null) uses.changedMessages.push(slip);
+      return;
+    }
+    if (node.type === 'VariableDeclarator' && node.init?.type === 'Identifier') {
+      if (node.init.name === self || node.init.name === message) addAll(node.init.name === self ? read : readOfMessage, node.id);
+    }
+    if (node.type === 'ObjectProperty') (parent.type === 'ObjectExpression' ? uses.keys : uses.mentioned).add(nameOf(node.key));
+    if (node.type === 'MemberExpression' && !node.computed) {
+      const of = nameOf(bare(node.object));
+      const isSet = (parent.type === 'AssignmentExpression' && parent.left === node) || parent.type === 'UpdateExpression';
+      if (of === self) add(isSet ? assigned : read, node.property);
+      else (isSet ? uses.keys : uses.mentioned).add(nameOf(node.property));
+      if (of === message && !isSet) add(readOfMessage, node.property);
+      const root = rootOf(node) ?? '';
+      const changed = { kind: 'changedMessage', text: `${of}.${nameOf(node.property)}`, line: lineOf(node) } as const;
+      if (isSet && of === message) uses.changedMessages.push({ ...changed, sent: false });
+      else if (isSet && of === root && sent.has(root)) sent.set(root, { ...changed, sent: true });
+    }
+    for (const child of childrenOf(node)) visit(child, node, message, sent);
+    // A message that is changed and then sent again is used as a form, which is fine.
+    if (node.type === 'CallExpression' && node.callee.type === 'MemberExpression' && nameOf(node.callee.property) === 'send') {
+      if (node.arguments[1]?.type === 'Identifier') sent.set(node.arguments[1].name, null);
+    }
+  };
+  visit(tree, tree, null, new Map());
+  return uses;
+}
+
+function misspeltFields({ read, assigned, readOfMessage, keys, mentioned }: FieldUses, { initial, constants }: RaftModule): CodeSlip[] {
+  const known = [...Object.keys(unpack(initial, constants) as OwnFields), ...NODE_MEMBERS.map(({ name }) => name)];
+  const ofMessages = ['type', 'from', 'term', ...Object.values(MESSAGE_FIELDS).flat()];
+  const doubts = (uses: Map<string, number>, isRead: boolean, names: readonly string[], isUsed: (field: string) => boolean): CodeSlip[] =>
+    [...uses].flatMap(([field, line]): CodeSlip[] => {
+      const near = names.includes(field) || isUsed(field) ? null : nearest(field, names);
+      return near === null ? [] : [{ kind: 'misspeltField', field, near, read: isRead, line }];
+    });
+  return [
+    ...doubts(read, true, [...known, ...assigned.keys()], (field) => keys.has(field)),
+    ...doubts(assigned, false, known, (field) => read.has(field) || mentioned.has(field)),
+    ...doubts(readOfMessage, true, [...ofMessages, ...keys], () => false),
+  ];
+}

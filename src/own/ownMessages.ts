@@ -1,0 +1,220 @@
+/**
+ * Messages on both sides. On the network each is one of the core's, so that the core, the checkers and the page understand
+ * it: what it lacks for that is filled in truthfully, and taken out again for the code that receives it. Fields of the
+ * code's own travel with it.
+ */
+import { nearest } from '../base/nearest.ts';
+import { entryAt, firstIndexOfTerm, lastIndex, lastTerm, termAt } from '../raft/log.ts';
+import type { AppendEntries, Message, MessageType } from '../raft/messages.ts';
+import type { PackedValue } from '../raft/state.ts';
+import type { NodeId } from '../raft/types.ts';
+import type { WantedValue } from '../trace/code.ts';
+import { described, slip } from './guards.ts';
+import type { OwnFields } from './loadCode.ts';
+import { entryOf, isRecord, isWhole, sameOwnEntry, snapshotIn, writtenOf, type OwnEntry } from './ownEntries.ts';
+import { packed, type OwnProcess, type OwnStep } from './ownProcess.ts';
+import { pack, unpack } from './packedValue.ts';
+
+/** `filled`: a bit for each field of its type that the code didn't write. `extra`: the code's other fields. */
+type OwnMessage = Message & { readonly filled?: number; readonly extra?: PackedValue };
+
+/** What is known while a message is filled in. `asked`: what its receiver sent, if it is sent in answer. */
+interface Sending {
+  readonly process: OwnProcess;
+  readonly said: OwnFields;
+  readonly message: OwnFields;
+  readonly asked: OwnFields;
+}
+
+interface MessageField {
+  readonly name: string;
+  /** `whole`, `entries`: anything else is a slip. `hint`: anything but a whole number travels as the code's own. `core`: the core's alone. */
+  readonly kind: 'whole' | 'boolean' | 'entries' | 'hint' | 'text' | 'core';
+  readonly fill: (sending: Sending) => unknown;
+}
+
+const field = (name: string, kind: MessageField['kind'], fill: MessageField['fill']): MessageField => ({ name, kind, fill });
+
+/** The value of a field that the code has named otherwise. */
+function alias(said: OwnFields, name: RegExp, fits: (value: unknown) => boolean = isWhole): unknown {
+  for (const key in said) if (name.test(key) && fits(said[key])) return said[key];
+  return undefined;
+}
+
+const isBoolean = (value: unknown): boolean => typeof value === 'boolean';
+const YES = /^ok$|grant|vote|accept|succe|agree|yes|^ack|install|result/i;
+const ownLog = ({ process }: Sending) => process.memory.log;
+const isCurrent = ({ asked, process }: Sending): boolean => asked['term'] === process.node['currentTerm'];
+const askedIndex = ({ asked }: Sending): number => (asked['prevLogIndex'] as number | undefined) ?? 0;
+const askedCount = ({ asked }: Sending): number => (asked['entries'] as unknown[] | undefined)?.length ?? 0;
+/** The snapshot may be sent as one field. */
+const ofSnapshot = (name: string, kind: MessageField['kind']): MessageField =>
+  field(name, kind, ({ said, process }) => ((alias(said, /snapshot/i, isRecord) ?? process.node['snapshot'] ?? {}) as OwnFields)[name]);
+
+const TERM = field('term', 'whole', ({ process }) => process.node['currentTerm']);
+const FOR_TERM = field('forTerm', 'core', ({ asked, message }) => asked['term'] ?? message['term']);
+const ROUND = field('round', 'core', ({ asked }) => asked['round'] ?? 0);
+const NO_ROUND = field('round', 'core', () => 0);
+const LAST_LOG = [
+  field('lastLogIndex', 'whole', (sending) => lastIndex(ownLog(sending))),
+  field('lastLogTerm', 'whole', (sending) => lastTerm(ownLog(sending))),
+];
+
+const FIELDS: Readonly<Record<MessageType, readonly MessageField[]>> = {
+  RequestVote: [TERM, ...LAST_LOG, field('transfer', 'core', () => false)],
+  RequestVoteReply: [
+    TERM,
+    FOR_TERM,
+    field('voteGranted', 'boolean', (sending) => {
+      const { said, process, message } = sending;
+      return alias(said, YES, isBoolean) ?? (isCurrent(sending) && process.node['votedFor'] === message['to']);
+    }),
+  ],
+  PreVote: [TERM, NO_ROUND, ...LAST_LOG],
+  PreVoteReply: [TERM, FOR_TERM, ROUND, field('voteGranted', 'boolean', ({ said }) => alias(said, YES, isBoolean) ?? false)],
+  AppendEntries: [
+    TERM,
+    field('prevLogIndex', 'whole', (sending) => {
+      const { said } = sending;
+      const count = (alias(said, /./, Array.isArray) as unknown[] | undefined)?.length ?? 0;
+      return alias(said, /(prev|before|prefix|after).*(index|idx|len)/i) ?? Math.max(0, lastIndex(ownLog(sending)) - count);
+    }),
+    field('prevLogTerm', 'whole', (sending) => {
+      return (
+        alias(sending.said, /(prev|before|prefix|after).*term/i) ?? termAt(ownLog(sending), sending.message['prevLogIndex'] as number) ?? 0
+      );
+    }),
+    field('entries', 'entries', ({ said }) => alias(said, /./, Array.isArray) ?? []),
+    field('leaderCommit', 'whole', ({ said }) => alias(said, /commit/i) ?? 0),
+    NO_ROUND,
+  ],
+  AppendEntriesReply: [
+    TERM,
+    FOR_TERM,
+    field('success', 'boolean', (sending) => {
+      const [log, index] = [ownLog(sending), askedIndex(sending)];
+      const matches = index < log.snapshotIndex || termAt(log, index) === sending.asked['prevLogTerm'];
+      return alias(sending.said, YES, isBoolean) ?? (isCurrent(sending) && matches);
+    }),
+    field('matchIndex', 'hint', (sending) => (sending.message['success'] === true ? askedIndex(sending) + askedCount(sending) : 0)),
+    field('prevLogIndex', 'hint', askedIndex),
+    field('conflictTerm', 'hint', (sending) => (sending.message['success'] === true ? null : termAt(ownLog(sending), askedIndex(sending)))),
+    field('conflictIndex', 'hint', (sending) => {
+      const [log, index] = [ownLog(sending), askedIndex(sending)];
+      if (sending.message['success'] === true) return 0;
+      return termAt(log, index) === null ? lastIndex(log) + 1 : firstIndexOfTerm(log, index);
+    }),
+    ROUND,
+  ],
+  InstallSnapshot: [
+    TERM,
+    ofSnapshot('lastIncludedIndex', 'whole'),
+    ofSnapshot('lastIncludedTerm', 'whole'),
+    field('offset', 'core', () => 0),
+    ofSnapshot('data', 'text'),
+    field('done', 'core', () => true),
+    NO_ROUND,
+  ],
+  InstallSnapshotReply: [
+    TERM,
+    FOR_TERM,
+    field('lastIncludedIndex', 'hint', ({ asked }) => asked['lastIncludedIndex'] ?? 0),
+    field('installed', 'boolean', (sending) => alias(sending.said, YES, isBoolean) ?? isCurrent(sending)),
+    field('nextOffset', 'core', () => 0),
+    ROUND,
+  ],
+  TimeoutNow: [TERM],
+};
+
+const TYPES = Object.keys(FIELDS);
+const NOTHING_ASKED: OwnFields = {};
+
+/** What the code gives to `node.send`, as a message for the network. @throws Slipped */
+export function posted({ process, heard }: OwnStep, to: NodeId, said: unknown): Message {
+  const type = isRecord(said) ? said['type'] : undefined;
+  if (!isRecord(said) || typeof type !== 'string' || !Object.hasOwn(FIELDS, type)) {
+    const near = typeof type === 'string' ? nearest(type.replace(/Response$|Result$/i, 'Reply'), TYPES) : null;
+    slip({ kind: 'unknownType', value: described(type), near });
+  }
+  const fields = FIELDS[type as MessageType];
+  const message: OwnFields = { type, from: process.memory.id, to };
+  const isAnswer = heard !== null && heard.from === to && type.startsWith(heard.type) && type !== heard.type;
+  const sending = { process, said, message, asked: isAnswer ? (heard as unknown as OwnFields) : NOTHING_ASKED };
+  let filled = 0;
+  let taken = 1;
+  for (let at = 0; at < fields.length; at += 1) {
+    const { name, kind, fill } = fields[at] as MessageField;
+    let value = kind === 'core' ? undefined : said[name];
+    if (kind === 'hint' ? isWhole(value) : value !== undefined || (kind !== 'core' && name in said)) taken += 1;
+    else {
+      filled |= 1 << at;
+      value = fill(sending);
+    }
+    if (kind === 'boolean') value = Boolean(value);
+    else if (kind === 'entries') value = postedEntries(sending, value, (filled & (1 << at)) === 0);
+    else if (kind === 'whole' && !isWhole(value)) badMessage(sending, name, value, 'whole');
+    message[name] = value;
+  }
+  if (type === 'InstallSnapshot' && !snapshotIn(message, process.memory.snapshot)) badMessage(sending, 'data', message['data'], 'snapshot');
+  message['filled'] = filled;
+  if (Object.keys(said).length !== taken) addExtra(sending, fields, filled);
+  return message as unknown as Message;
+}
+
+function badMessage({ message }: Sending, name: string, value: unknown, wanted: WantedValue): never {
+  return slip({ kind: 'badMessage', type: message['type'] as MessageType, field: name, value: described(value), wanted });
+}
+
+/** `isSaid`: under the name `entries`. A list of another name that holds no entries is just the code's own. */
+function postedEntries(sending: Sending, list: unknown, isSaid: boolean): readonly OwnEntry[] {
+  if (!Array.isArray(list)) badMessage(sending, 'entries', list, 'entries');
+  const { process, message } = sending;
+  const { log } = process.memory;
+  const first = (message['prevLogIndex'] as number) + 1;
+  const entries: OwnEntry[] = [];
+  for (let at = 0; at < list.length; at += 1) {
+    const written: unknown = list[at];
+    const place = first + at - log.snapshotIndex - 1;
+    const known = place >= 0 && process.written[place] === written ? log.entries[place] : undefined;
+    const entry = known ?? packed(process, () => entryOf(written, first + at, process.module.constants), 'message');
+    if (entry === null) return isSaid ? badMessage(sending, 'entries', list, 'entries') : [];
+    entries.push(entry);
+  }
+  return entries;
+}
+
+function addExtra({ process, said, message }: Sending, fields: readonly MessageField[], filled: number): void {
+  const extra: OwnFields = {};
+  for (const key of Object.keys(said)) {
+    const at = fields.findIndex(({ name }) => name === key);
+    const isOurs = at < 0 ? key === 'type' || key === 'from' : (filled & (1 << at)) === 0;
+    if (!isOurs) extra[key] = said[key];
+  }
+  if (Object.keys(extra).length > 0) message['extra'] = packed(process, () => pack(extra, process.module.constants), 'message');
+}
+
+/** `message` as its sender's code wrote it, with `from`. It is the receiver's own copy. */
+export function received(process: OwnProcess, message: OwnMessage): OwnFields {
+  const { type, from, filled, extra } = message;
+  const fields = FIELDS[type];
+  const given: OwnFields = { type, from };
+  for (let at = 0; at < fields.length; at += 1) {
+    const { name, kind } = fields[at] as MessageField;
+    if (kind === 'core' || ((filled ?? 0) & (1 << at)) !== 0) continue;
+    given[name] = kind === 'entries' ? receivedEntries(process, message as AppendEntries) : (message as unknown as OwnFields)[name];
+  }
+  if (extra !== undefined) Object.assign(given, unpack(extra, process.module.constants));
+  // The core says `from` where Figure 2 has these.
+  if (filled === undefined && !type.endsWith('Reply')) given[type.endsWith('Vote') ? 'candidateId' : 'leaderId'] = from;
+  return given;
+}
+
+/** An entry that the node has already is that very object, on every host: so `===` compares entries by value. */
+function receivedEntries({ memory: { log }, written, module }: OwnProcess, { entries }: AppendEntries): unknown[] {
+  return entries.map((entry) => {
+    const mine = entry.index > log.snapshotIndex ? entryAt(log, entry.index) : undefined;
+    return mine !== undefined && sameOwnEntry(mine, entry)
+      ? written[entry.index - log.snapshotIndex - 1]
+      : writtenOf(entry, module.constants);
+  });
+}

@@ -1,0 +1,233 @@
+/**
+ * What a step of somebody's code did, read from what is different after it, in the notes that the core writes: so the page
+ * has its sentences. A note names a rule of the paper only where the code did what that rule says.
+ */
+import type { NodeInput } from '../raft/contract.ts';
+import { entryAt, lastIndex, lastTerm, termAt } from '../raft/log.ts';
+import type { AppendEntries, AppendEntriesReply, InstallSnapshot, Message, RequestVote, RequestVoteReply } from '../raft/messages.ts';
+import { note, type Note } from '../raft/notes.ts';
+import { paperRules } from '../raft/rules.ts';
+import type { RaftNode } from '../raft/state.ts';
+import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
+import type { OwnStep } from './ownProcess.ts';
+
+/** What notes compare with. */
+interface StateBefore {
+  readonly role: Role;
+  readonly currentTerm: Term;
+  readonly votedFor: NodeId | null;
+  readonly leaderId: NodeId | null;
+  readonly commitIndex: LogIndex;
+  readonly lastApplied: LogIndex;
+  readonly snapshotIndex: LogIndex;
+  readonly lastIndex: LogIndex;
+  readonly lastTerm: Term;
+  /** The log's term where the message that is heard attaches. */
+  readonly haveTerm: Term | null;
+  /** Of that message's sender. */
+  readonly vote: boolean | undefined;
+  readonly nextIndex: LogIndex;
+  readonly matchIndex: LogIndex;
+}
+
+export function stateBefore(memory: RaftNode, heard: Message | null): StateBefore {
+  const { role, currentTerm, votedFor, leaderId, commitIndex, lastApplied, log } = memory;
+  const at = heard?.type === 'AppendEntries' ? heard.prevLogIndex : heard?.type === 'InstallSnapshot' ? heard.lastIncludedIndex : 0;
+  const progress = heard !== null && role === 'leader' ? memory.progress[heard.from] : undefined;
+  return {
+    role,
+    currentTerm,
+    votedFor,
+    leaderId,
+    commitIndex,
+    lastApplied,
+    snapshotIndex: log.snapshotIndex,
+    lastIndex: lastIndex(log),
+    lastTerm: lastTerm(log),
+    haveTerm: termAt(log, at),
+    vote: heard?.type === 'RequestVoteReply' ? memory.votes[heard.from] : undefined,
+    nextIndex: progress?.nextIndex ?? 0,
+    matchIndex: progress?.matchIndex ?? 0,
+  };
+}
+
+interface Telling {
+  readonly step: OwnStep;
+  readonly memory: RaftNode;
+  readonly before: StateBefore;
+  readonly notes: Note[];
+}
+
+export function notesOf(step: OwnStep, before: StateBefore, input: NodeInput): readonly Note[] {
+  const { heard } = step;
+  const { memory } = step.process;
+  const notes: Note[] = [];
+  const telling = { step, memory, before, notes };
+  const { role, currentTerm, log } = memory;
+  if (heard !== null) tellHeard(telling, heard);
+  if (input.kind === 'persisted') notes.push(note('durable', 'persistsFirst', { lastIndex: memory.durableIndex }));
+  if (currentTerm > before.currentTerm && memory.votedFor === memory.id) {
+    notes.push(note('electionStarted', 'startElection', { term: currentTerm, timeoutMs: memory.electionTimeoutMs }));
+  } else if (input.kind === 'campaign' && before.role === 'leader')
+    notes.push(note('campaignIgnored', 'mayCampaign', { role, voter: true }));
+  if (role === 'leader') tellLeading(telling, input);
+  if (memory.commitIndex > before.commitIndex) tellCommit(telling);
+  const installs = heard?.type === 'InstallSnapshot' && log.snapshotIndex !== before.snapshotIndex;
+  const from = (installs ? log.snapshotIndex : before.lastApplied) + 1;
+  if (step.notes !== null) notes.push(...step.notes);
+  if (memory.lastApplied >= from) notes.push(note('applied', 'appliesInOrder', { from, to: memory.lastApplied }));
+  if (!installs && log.snapshotIndex > before.snapshotIndex) {
+    const bytes = memory.snapshot?.data.length ?? 0;
+    notes.push(note('snapshotTaken', 'mayCompact', { from: before.snapshotIndex, to: log.snapshotIndex, term: log.snapshotTerm, bytes }));
+  }
+  return notes;
+}
+
+const neededOf = ({ config }: RaftNode): number => paperRules.quorumSize(config.voters.length);
+const votesOf = ({ votes }: RaftNode): number => Object.values(votes).filter(Boolean).length;
+
+function answerOf<Type extends Message['type']>(
+  { sendNow, sendAfterPersist }: OwnStep,
+  type: Type,
+): Extract<Message, { type: Type }> | undefined {
+  const is = (message: Message): message is Extract<Message, { type: Type }> => message.type === type;
+  return sendAfterPersist.find(is) ?? sendNow.find(is);
+}
+
+function tellHeard(telling: Telling, heard: Message): void {
+  const { memory, before, notes } = telling;
+  const { currentTerm, leaderId } = memory;
+  const tookTerm = heard.term > before.currentTerm && currentTerm === heard.term;
+  if (memory.role === 'follower' && (tookTerm || (before.role === 'candidate' && leaderId === heard.from))) {
+    notes.push(
+      note('steppedDown', tookTerm ? 'stepsDown' : 'recognisesLeader', {
+        from: before.role,
+        currentTerm: before.currentTerm,
+        messageTerm: heard.term,
+      }),
+    );
+  }
+  if (leaderId === heard.from && (tookTerm || before.leaderId !== leaderId)) {
+    notes.push(note('leaderKnown', 'recognisesLeader', { leader: leaderId, term: currentTerm }));
+  }
+  if (heard.type === 'RequestVote') tellVote(telling, heard);
+  else if (heard.type === 'RequestVoteReply') tellCount(telling, heard);
+  else if (heard.type === 'AppendEntries') tellAppend(telling, heard);
+  else if (heard.type === 'InstallSnapshot') tellInstall(telling, heard);
+  else if (heard.type === 'AppendEntriesReply' || heard.type === 'InstallSnapshotReply') {
+    tellAnswer(telling, heard.from, heard.type === 'AppendEntriesReply' ? heard : null);
+  }
+}
+
+function tellVote({ step, memory, before, notes }: Telling, heard: RequestVote): void {
+  const answer = answerOf(step, 'RequestVoteReply');
+  if (answer === undefined) return;
+  const values = {
+    candidate: heard.from,
+    messageTerm: heard.term,
+    currentTerm: memory.currentTerm,
+    votedFor: heard.term > before.currentTerm ? null : before.votedFor,
+    candidateLastTerm: heard.lastLogTerm,
+    candidateLastIndex: heard.lastLogIndex,
+    lastLogTerm: before.lastTerm,
+    lastLogIndex: before.lastIndex,
+  };
+  let against: Note['rule'] | null = null;
+  if (heard.term < before.currentTerm) against = 'isStale';
+  else if (!paperRules.mayVoteFor(values.votedFor, heard.from)) against = 'mayVoteFor';
+  else if (!paperRules.logIsUpToDate(heard.lastLogTerm, heard.lastLogIndex, before.lastTerm, before.lastIndex)) against = 'logIsUpToDate';
+  if (answer.voteGranted === (against === null))
+    notes.push(note(answer.voteGranted ? 'voteGranted' : 'voteRefused', against ?? 'logIsUpToDate', values));
+}
+
+function tellCount({ memory, before, notes }: Telling, { from, forTerm, voteGranted }: RequestVoteReply): void {
+  const { role, currentTerm } = memory;
+  if (currentTerm !== before.currentTerm) return;
+  if (before.role === 'candidate' && memory.votes[from] !== before.vote) {
+    notes.push(note('voteCounted', 'countsVote', { voter: from, granted: voteGranted, votes: votesOf(memory), needed: neededOf(memory) }));
+  } else if (role === before.role) {
+    const why = forTerm !== currentTerm ? 'earlierTerm' : role === 'candidate' ? 'saidBefore' : 'notWaiting';
+    notes.push(note('replyIgnored', 'countsVote', { peer: from, askedTerm: forTerm, currentTerm, role, why }));
+  }
+}
+
+function tellAppend({ step, memory, before, notes }: Telling, heard: AppendEntries): void {
+  const { from: leader, term: messageTerm, prevLogIndex, prevLogTerm, entries } = heard;
+  const { haveTerm } = before;
+  const answer = answerOf(step, 'AppendEntriesReply');
+  const matches = prevLogIndex < before.snapshotIndex || haveTerm === prevLogTerm;
+  const against = messageTerm < before.currentTerm ? 'isStale' : matches ? null : 'matchesPrevious';
+  if (answer?.success === false) {
+    const values = {
+      leader,
+      messageTerm,
+      currentTerm: memory.currentTerm,
+      prevLogIndex,
+      prevLogTerm,
+      haveTerm,
+      lastLogIndex: before.lastIndex,
+    };
+    if (against !== null) notes.push(note('appendRefused', against, values));
+    return;
+  }
+  if (against !== null || (answer === undefined && step.changed === null)) return;
+  const to = prevLogIndex + entries.length;
+  const from = Math.min(step.changed?.from ?? Infinity, to + 1);
+  const newTerm = termAt(memory.log, from);
+  const oldTerm = step.changed?.term ?? null;
+  if (oldTerm !== null && newTerm !== null && newTerm !== oldTerm) {
+    notes.push(note('truncated', 'truncationPoint', { from, to: before.lastIndex, haveTerm: oldTerm, newTerm }));
+  }
+  if (entries.length === 0) notes.push(note('heartbeatAccepted', 'resetsElectionTimer', { leader, term: messageTerm }));
+  else notes.push(note('appended', 'matchesPrevious', { from, to, already: from - prevLogIndex - 1 }));
+}
+
+function tellInstall({ memory, before, notes }: Telling, { lastIncludedIndex, lastIncludedTerm, done }: InstallSnapshot): void {
+  const { log, commitIndex } = memory;
+  if (log.snapshotIndex !== before.snapshotIndex) {
+    const kept = log.entries.length;
+    const dropped = Math.max(0, before.lastIndex - lastIncludedIndex - kept);
+    notes.push(note('snapshotInstalled', 'keepsTail', { lastIncludedIndex, lastIncludedTerm, haveTerm: before.haveTerm, kept, dropped }));
+  } else if (done && lastIncludedIndex <= commitIndex)
+    notes.push(note('snapshotStale', 'installsSnapshot', { lastIncludedIndex, commitIndex }));
+}
+
+function tellAnswer({ memory, before, notes }: Telling, peer: NodeId, heard: AppendEntriesReply | null): void {
+  const progress = memory.progress[peer];
+  if (progress === undefined) return;
+  const { matchIndex, nextIndex, rollbacks } = progress;
+  if (matchIndex > before.matchIndex) notes.push(note('matchAdvanced', 'matchAfterAck', { peer, from: before.matchIndex, to: matchIndex }));
+  else if (heard?.success === false && nextIndex < before.nextIndex) {
+    const { conflictTerm, conflictIndex } = heard;
+    notes.push(note('rolledBack', 'backtrack', { peer, from: before.nextIndex, to: nextIndex, conflictTerm, conflictIndex, rollbacks }));
+  }
+}
+
+function tellLeading({ step, memory, before, notes }: Telling, input: NodeInput): void {
+  const { currentTerm: term, log } = memory;
+  if (before.role !== 'leader') notes.push(note('becameLeader', 'quorumSize', { term, votes: votesOf(memory), needed: neededOf(memory) }));
+  for (let index = before.lastIndex + 1; index <= lastIndex(log); index += 1) {
+    const entry = entryAt(log, index);
+    const request = 'request' in input && entry?.command !== null ? input.request : null;
+    notes.push(
+      note('proposed', entry?.command === null ? 'noOpOnElection' : 'leaderAppends', { index, term: entry?.term ?? term, request }),
+    );
+  }
+  const sent = step.sendNow.length === 0 ? step.sendAfterPersist : [...step.sendNow, ...step.sendAfterPersist];
+  if (sent.length > 0 && (input.kind === 'timer' || input.kind === 'heartbeat' || before.role !== 'leader')) {
+    notes.push(note('heartbeatSent', 'sendsHeartbeats', { term, peers: new Set(sent.map(({ to }) => to)).size }));
+  }
+}
+
+function tellCommit({ step: { heard }, memory, before, notes }: Telling): void {
+  const { commitIndex: to, progress } = memory;
+  const from = before.commitIndex;
+  if (memory.role === 'leader') {
+    const copies = 1 + Object.values(progress).filter(({ matchIndex }) => matchIndex >= to).length;
+    notes.push(note('commitAdvanced', 'mayCommit', { from, to, copies, needed: neededOf(memory), leaderCommit: null, proven: null }));
+  } else if (heard?.type === 'AppendEntries') {
+    const { leaderCommit, prevLogIndex, entries } = heard;
+    const proven = prevLogIndex + entries.length;
+    notes.push(note('commitAdvanced', 'followerCommit', { from, to, copies: null, needed: null, leaderCommit, proven }));
+  }
+}

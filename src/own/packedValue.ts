@@ -1,0 +1,199 @@
+/**
+ * Somebody's own data as a flat list that JSON can hold: sets, maps, instances of the text's classes, and one object in
+ * two places. A node's state is packed after every step. So checkpoints, disks and other threads hold nothing that its
+ * code could still change, and a step that changed nothing costs no memory.
+ */
+import type { PackedValue } from '../raft/state.ts';
+
+/** What the text's top level has made, by name: it is never copied. */
+export interface Constants {
+  readonly names: ReadonlyMap<unknown, string>;
+  readonly values: ReadonlyMap<string, unknown>;
+}
+
+export const NO_CONSTANTS: Constants = { names: new Map(), values: new Map() };
+
+/** A node's log: only its first `keep` items are packed, as its entries are in the node's memory anyway. */
+interface Shortened {
+  readonly list: readonly unknown[];
+  readonly keep: number;
+}
+
+/** `path`: the fields that lead to it, the innermost last. */
+export class NotData extends Error {
+  readonly path: string[] = [];
+}
+
+// Each value is one of these, followed by what it holds. FROZEN stands before the object that it is said of.
+const [PLAIN, UNDEFINED, NUMBER, BIG, OBJECT, ARRAY, SPARSE, SET, MAP, INSTANCE, CONSTANT, AGAIN, FROZEN, BARE, TYPED] = [
+  0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14,
+] as const;
+const TYPED_ARRAYS = [Int32Array, Uint32Array, Uint8Array, Float64Array];
+const DEPTH_MAX = 200;
+
+const out: PackedValue[number][] = [];
+const seen: object[] = [];
+/** Takes over from `seen` where looking through a list would be slow. */
+let places: Map<object, number> | null = null;
+let size = 0;
+let constants = NO_CONSTANTS;
+let shortened: Shortened | null = null;
+
+/** `before` if nothing has changed since it was packed. With `log`, `value` is a node. @throws NotData */
+export function pack(value: unknown, known: Constants, before: PackedValue | null = null, log: Shortened | null = null): PackedValue {
+  size = 0;
+  seen.length = 0;
+  places = null;
+  constants = known;
+  shortened = log;
+  put(value, 0);
+  if (before?.length !== size) return out.slice(0, size);
+  for (let i = 0; i < size; i += 1) if (before[i] !== out[i]) return out.slice(0, size);
+  return before;
+}
+
+function add(tag: number, item: PackedValue[number]): void {
+  out[size] = tag;
+  out[size + 1] = item;
+  size += 2;
+}
+
+function put(value: unknown, depth: number): void {
+  if (typeof value === 'number') return Number.isFinite(value) ? add(PLAIN, value + 0) : add(NUMBER, String(value));
+  if (typeof value === 'string' || typeof value === 'boolean' || value === null) return add(PLAIN, value);
+  if (value === undefined) return add(UNDEFINED, null);
+  if (typeof value === 'bigint') return add(BIG, String(value));
+  const isOpen = typeof value === 'object' && Object.isExtensible(value);
+  const name = isOpen ? undefined : constants.names.get(value);
+  if (name !== undefined) return add(CONSTANT, name);
+  if (typeof value !== 'object' || depth > DEPTH_MAX) throw new NotData();
+  const place = places === null ? seen.indexOf(value) : (places.get(value) ?? -1);
+  if (place >= 0) return add(AGAIN, place);
+  places?.set(value, seen.length);
+  if (seen.push(value) === 32) places = new Map(seen.map((one, at) => [one, at]));
+  if (!isOpen) add(FROZEN, null);
+  return putObject(value, depth + 1);
+}
+
+function putObject(value: object, depth: number): void {
+  const prototype: unknown = Object.getPrototypeOf(value);
+  // The node itself has its abilities in its prototype.
+  if (prototype === Object.prototype || (depth === 1 && shortened !== null)) putFields(OBJECT, value, depth);
+  else if (value === shortened?.list) putItems(ARRAY, shortened.keep, shortened.list.slice(0, shortened.keep), depth);
+  else if (prototype === Array.prototype) {
+    const list = value as unknown[];
+    // `nextIndex: []` with names as indexes works in JavaScript.
+    if (Object.keys(list).length === list.length) putItems(ARRAY, list.length, list, depth);
+    else {
+      add(SPARSE, list.length);
+      putFields(OBJECT, list, depth);
+    }
+  } else if (prototype === Set.prototype) putItems(SET, (value as Set<unknown>).size, value as Set<unknown>, depth);
+  else if (prototype === Map.prototype) {
+    add(MAP, (value as Map<unknown, unknown>).size);
+    for (const [key, item] of value as Map<unknown, unknown>) {
+      put(key, depth);
+      put(item, depth);
+    }
+  } else if (prototype === null) putFields(BARE, value, depth);
+  else putInstance(value, prototype, depth);
+}
+
+function putInstance(value: object, prototype: unknown, depth: number): void {
+  const typed = TYPED_ARRAYS.findIndex((kind) => kind.prototype === prototype);
+  if (typed >= 0) {
+    add(TYPED, typed);
+    putItems(ARRAY, (value as Int32Array).length, value as Int32Array, depth);
+    return;
+  }
+  const name = constants.names.get(prototype);
+  if (name === undefined || value instanceof Array || value instanceof Map || value instanceof Set) throw new NotData();
+  add(INSTANCE, name);
+  putFields(OBJECT, value, depth);
+}
+
+function putItems(tag: number, count: number, items: Iterable<unknown>, depth: number): void {
+  add(tag, count);
+  for (const item of items) put(item, depth);
+}
+
+function putFields(tag: number, value: object, depth: number): void {
+  const keys = Object.keys(value);
+  add(tag, keys.length);
+  for (const key of keys) {
+    out[size] = key;
+    size += 1;
+    try {
+      put((value as Record<string, unknown>)[key], depth);
+    } catch (error) {
+      if (error instanceof NotData) error.path.unshift(key);
+      throw error;
+    }
+  }
+}
+
+/** A value of its own, as it was packed. `into` is filled as the outermost object. */
+export function unpack(packed: PackedValue, known: Constants, into?: object): unknown {
+  const made: unknown[] = [];
+  let at = 0;
+  const fill = (object: object, count: number): object => {
+    made.push(object);
+    for (let i = 0; i < count; i += 1) {
+      const key = packed[at] as string;
+      at += 1;
+      const value = take();
+      if (key in object) Object.defineProperty(object, key, { value, writable: true, enumerable: true, configurable: true });
+      else (object as Record<string, unknown>)[key] = value;
+    }
+    return object;
+  };
+  const gather = <Whole>(whole: Whole, count: number, one: (whole: Whole, place: number) => unknown): Whole => {
+    made.push(whole);
+    for (let i = 0; i < count; i += 1) one(whole, i);
+    return whole;
+  };
+  const count = (): number => packed[(at += 2) - 1] as number;
+  const take = (): unknown => {
+    const tag = packed[at];
+    const item = count();
+    switch (tag) {
+      case PLAIN:
+        return item;
+      case NUMBER:
+        return Number(item);
+      case BIG:
+        return BigInt(item);
+      case CONSTANT:
+        return known.values.get(String(item));
+      case AGAIN:
+        return made[item];
+      case FROZEN:
+        return Object.freeze(take());
+      case OBJECT:
+        return fill(made.length === 0 ? (into ?? {}) : {}, item);
+      case BARE:
+        return fill(Object.create(null) as object, item);
+      case INSTANCE:
+        return fill(Object.create((known.values.get(String(item)) as object | undefined) ?? Object.prototype) as object, count());
+      case SPARSE:
+        return fill(new Array<unknown>(item), count());
+      case ARRAY:
+        return gather<unknown[]>([], item, (list) => list.push(take()));
+      case SET:
+        return gather(new Set(), item, (set) => set.add(take()));
+      case MAP:
+        return gather(new Map(), item, (map) => map.set(take(), take()));
+      case TYPED: {
+        const length = count();
+        return gather(new (TYPED_ARRAYS[item] ?? Int32Array)(length), length, (list, place) => (list[place] = take() as number));
+      }
+      default:
+        return undefined;
+    }
+  };
+  return take();
+}
+
+export function samePacked(a: PackedValue | undefined, b: PackedValue | undefined): boolean {
+  return a === b || (a !== undefined && a.length === b?.length && a.every((item, i) => item === b[i]));
+}

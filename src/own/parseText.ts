@@ -1,0 +1,112 @@
+/** A text as a syntax tree, or the one place that a person would look at to mend it. */
+import { parse, type ParseError } from '@babel/parser';
+import type { Program } from '@babel/types';
+import type { CodeSlip, SyntaxProblem } from '../trace/code.ts';
+import { CODE_MAX } from '../trace/inputLimits.ts';
+import { Slipped } from './guards.ts';
+
+/** `source` is what the tree's positions count in; its lines are the text's. @throws Slipped */
+export function parseText(text: string): { readonly source: string; readonly tree: Program } {
+  if (text.length > CODE_MAX) throw new Slipped({ kind: 'tooLarge', length: text.length, most: CODE_MAX, line: null });
+  const source = unfenced(text.replace(/\r\n?/g, '\n').replace(/^\uFEFF/, ''));
+  let furthest: ParseError | null = null;
+  // JavaScript first: TypeScript reads `a < b > (c)` as a call.
+  for (const plugins of [[], ['typescript' as const]]) {
+    try {
+      const options = { sourceType: 'module', plugins, attachComment: false, createParenthesizedExpressions: true } as const;
+      return { source, tree: parse(source, options).program };
+    } catch (error) {
+      if (!(error instanceof SyntaxError)) throw new Slipped({ kind: 'threw', says: 'The text is nested too deeply.', line: null });
+      if (furthest === null || (error as ParseError).pos >= furthest.pos) furthest = error as ParseError;
+    }
+  }
+  throw new Slipped(syntaxSlip(source, furthest as ParseError));
+}
+
+/** Code that was copied from a chat or a page of notes, with its fence and the words around it: those lines are left empty. */
+function unfenced(text: string): string {
+  const lines = text.split('\n');
+  const fences = lines.flatMap((line, at) => (/^(```|~~~)[\w`~]*\s*$/.test(line) ? [at] : []));
+  const [open, close = lines.length] = fences;
+  return open === undefined ? text : lines.map((line, at) => (at > open && at < close ? line : '')).join('\n');
+}
+
+const PROBLEMS: Readonly<Record<string, SyntaxProblem>> = {
+  UnterminatedString: 'openText',
+  UnterminatedTemplate: 'openText',
+  UnterminatedComment: 'openComment',
+  VarRedeclaration: 'declaredTwice',
+  DuplicateExport: 'declaredTwice',
+  ParamDupe: 'declaredTwice',
+  InvalidOrUnexpectedToken: 'strangeCharacter',
+  InvalidLhs: 'notAssignable',
+  InvalidLhsOptionalChaining: 'notAssignable',
+  DeclarationMissingInitializer: 'noValue',
+  IllegalReturn: 'misplaced',
+  IllegalBreakContinue: 'misplaced',
+  UnexpectedImportExport: 'misplaced',
+};
+
+function syntaxSlip(source: string, error: ParseError): CodeSlip {
+  const { pos } = error;
+  const reason: string = error.reasonCode;
+  const at = (place: number, problem: SyntaxProblem, token: string): CodeSlip => {
+    const lines = source.slice(0, place).split('\n');
+    return { kind: 'syntax', problem, token, line: lines.length, column: (lines.at(-1) ?? '').length + 1 };
+  };
+  const next = pos + (/^\s*/.exec(source.slice(pos))?.[0].length ?? 0);
+  const token = /^(?:[\w$]{1,40}|[=!<>&|.?+*-]{1,3}|[^])/u.exec(source.slice(next, next + 40))?.[0] ?? '';
+  if (token === 'await') return { kind: 'async', name: token, line: at(next, 'misplaced', token).line };
+  const known = 'missingPlugin' in error ? undefined : PROBLEMS[reason];
+  if (known !== undefined && known !== 'misplaced') return at(pos, known, known === 'openText' ? '' : token);
+  const bracket = unmatchedBracket(source);
+  // A bracket further down is another mistake, unless the parser only stumbled over what follows from it.
+  if (bracket !== null && (bracket.at <= next || known === 'misplaced')) return at(bracket.at, bracket.problem, source[bracket.at] ?? '');
+  if (known !== undefined) return at(next, known, token);
+  const end = source.slice(0, next).trimEnd().length;
+  if (token === '') return at(Math.max(0, end - 1), 'endsEarly', '');
+  const { expected } = ((error as { details?: unknown }).details ?? {}) as { expected?: string | null };
+  const isNewLine = source.slice(end, next).includes('\n');
+  if (typeof expected === 'string' && (isNewLine || expected !== ',')) return at(end, 'expected', expected);
+  // A line that was broken off shows only in the next one.
+  if (isNewLine && /[=<>&|.+*(?:-]$/.test(source.slice(0, end))) return at(end - 1, 'endsEarly', '');
+  return at(next, 'unexpected', token);
+}
+
+interface Bracket {
+  readonly at: number;
+  readonly problem: 'unclosed' | 'closesNothing' | 'closesOther';
+}
+
+const CLOSER: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' };
+const TEXTS_AND_BRACKETS = /\/\/.*|\/\*[^]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\.|[^`\\])*`|[()[\]{}]/g;
+
+/** A parser misses a brace at the end of the file. People find it by the indentation, and so does this. */
+function unmatchedBracket(source: string): Bracket | null {
+  const indentAt = (at: number): number => source.slice(source.lastIndexOf('\n', at - 1) + 1, at + 1).search(/\S/);
+  const beginsLine = (at: number): boolean => source.slice(source.lastIndexOf('\n', at - 1) + 1, at).trim() === '';
+  const brackets = [...source.matchAll(TEXTS_AND_BRACKETS)].filter(([found]) => found.length === 1);
+  const surplus = (open: string): number => brackets.reduce((sum, [one]) => sum + Number(one === open) - Number(one === CLOSER[open]), 0);
+  const braces = surplus('{');
+  const open: number[] = [];
+  for (const { 0: found, index: at } of brackets) {
+    if (found in CLOSER) {
+      open.push(at);
+      continue;
+    }
+    const from = open.pop();
+    if (from === undefined) return { at, problem: 'closesNothing' };
+    const opener = source[from] ?? '';
+    if (CLOSER[opener] !== found) {
+      const mine = Object.keys(CLOSER).find((one) => CLOSER[one] === found) ?? '';
+      const [lacksCloser, lacksOpener] = [surplus(opener) > 0, surplus(mine) < 0];
+      if (lacksCloser && !lacksOpener) return { at: from, problem: 'unclosed' };
+      return { at, problem: lacksCloser ? 'closesOther' : 'closesNothing' };
+    }
+    if (found !== '}' || !beginsLine(at)) continue;
+    if (braces > 0 && indentAt(at) < indentAt(from)) return { at: from, problem: 'unclosed' };
+    if (braces < 0 && indentAt(at) > indentAt(from)) return { at, problem: 'closesNothing' };
+  }
+  const last = open.at(-1);
+  return last === undefined ? null : { at: last, problem: 'unclosed' };
+}

@@ -1,0 +1,95 @@
+/** Somebody's text as what a cluster's nodes run: `allowCode(runCode)`. */
+import type { NodeProgram } from '../hosts/nodeProgram.ts';
+import type { NodeInput, Outcome } from '../raft/contract.ts';
+import { createNode, step, type NodeStart } from '../raft/node.ts';
+import { paperRules, type Rules } from '../raft/rules.ts';
+import type { NodeCode, RaftNode } from '../raft/state.ts';
+import type { CodeCheck, CodeSlip } from '../trace/code.ts';
+import type { ClusterCode } from '../trace/run.ts';
+import { doubtsOf } from './doubts.ts';
+import { Slipped } from './guards.ts';
+import { loadCode, loadRaft, type RaftModule } from './loadCode.ts';
+import { stepOwn, takeOver } from './ownNode.ts';
+import { ruleIn, type RuleFunction } from './ownRule.ts';
+
+/** Where the functions of a text come from. Both throw Slipped. */
+export interface CodeLoader {
+  raft(text: string): RaftModule;
+  rule(text: string, rule: string): RuleFunction;
+}
+
+/** A node's memory says which code it runs, so a host needn't know when that changes. */
+export class CodeProgram implements NodeProgram {
+  readonly #code: NodeCode;
+  readonly #nodes: ClusterCode['nodes'];
+  readonly #rules: Rules;
+  readonly #loader: CodeLoader;
+  #last: { readonly code: NodeCode; readonly module: RaftModule | null; readonly rules: Rules } | null = null;
+
+  constructor({ nodes, ...code }: ClusterCode, rules: Rules, loader: CodeLoader) {
+    this.#code = code;
+    this.#nodes = nodes;
+    this.#rules = rules;
+    this.#loader = loader;
+  }
+
+  /** A text that can't even start stops its node with the first step: then that is an event like any other. */
+  create(start: NodeStart): RaftNode {
+    const code = start.code ?? (this.#nodes?.includes(start.id) === false ? undefined : this.#code);
+    if (code === undefined) return createNode(start, this.#rules);
+    let node: RaftNode | null = null;
+    try {
+      const { module, rules } = this.#loaded(code);
+      node = createNode(start, module === null ? rules : paperRules);
+      node.code = code;
+      if (module !== null) takeOver(node, module, start, start.now);
+      return node;
+    } catch (error) {
+      if (!(error instanceof Slipped)) throw error;
+      return { ...createNode(start, paperRules), code, electionDeadline: start.now };
+    }
+  }
+
+  step(node: RaftNode, input: NodeInput): Outcome {
+    if (input.code !== undefined) node.code = input.code;
+    if (node.code === undefined) return step(node, input, this.#rules);
+    const { module, rules } = this.#loaded(node.code);
+    return module === null ? step(node, input, rules) : stepOwn(node, input, module, input.code !== undefined);
+  }
+
+  #loaded(code: NodeCode): { readonly module: RaftModule | null; readonly rules: Rules } {
+    const { text, rule } = code;
+    if (this.#last?.code.text === text && this.#last.code.rule === rule) return this.#last;
+    const rules = rule === undefined ? this.#rules : { ...this.#rules, [rule]: this.#loader.rule(text, rule) };
+    this.#last = { code, module: rule === undefined ? this.#loader.raft(text) : null, rules };
+    return this.#last;
+  }
+}
+
+/** The text's function for this rule, with the arguments of raft/rules.ts. It and its calls throw Slipped. */
+export function ruleOf(text: string, rule: string): RuleFunction {
+  return ruleIn(loadCode(text), rule);
+}
+
+export function runCode(code: ClusterCode, rules: Rules): NodeProgram {
+  return new CodeProgram(code, rules, { raft: loadRaft, rule: ruleOf });
+}
+
+/** What can be said of a whole Raft, or of one `rule`, before any node runs it. It runs the text's top level. */
+export function checkCode(text: string, rule?: string): CodeCheck {
+  try {
+    const loaded = loadCode(text);
+    if (rule !== undefined) ruleIn(loaded, rule);
+    const module = rule === undefined ? loadRaft(text) : null;
+    const slips = [...loaded.slips, ...(module === null ? [] : doubtsOf(loaded, module))];
+    return { runs: true, slips: inOrder(slips), snapshots: module?.snapshots ?? false, savesByHand: module?.savesByHand ?? false };
+  } catch (error) {
+    if (!(error instanceof Slipped)) throw error;
+    return { runs: false, slips: [error.slip], snapshots: false, savesByHand: false };
+  }
+}
+
+function inOrder(slips: readonly CodeSlip[]): CodeSlip[] {
+  const once = new Map(slips.map((slip) => [JSON.stringify(slip), slip]));
+  return [...once.values()].sort((a, b) => (a.line ?? Number.MAX_VALUE) - (b.line ?? Number.MAX_VALUE)).slice(0, 50);
+}

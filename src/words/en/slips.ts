@@ -1,0 +1,146 @@
+/** What somebody who helps would say about a slip in a learner's code: what happened, then what to do. */
+import { grouped } from '../../base/numberText.ts';
+import type { CodeSlip, SyntaxProblem, WantedValue } from '../../trace/code.ts';
+
+const meant = (near: string | null): string => (near === null ? '' : ` Did you mean ${near}?`);
+const said = (says: string): string => (says === '' ? '' : ` Its last words were: ${says}`);
+const CLOSERS: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' };
+
+const syntax: Readonly<Record<SyntaxProblem, (token: string) => string>> = {
+  unclosed: (token) => `The ${token} in this line is never closed. Add its ${CLOSERS[token] ?? ''}.`,
+  closesNothing: (token) => `This ${token} has nothing to close. Remove it, or add the bracket that it belongs to.`,
+  closesOther: (token) => `This ${token} doesn’t match the bracket that is open here.`,
+  openText: () => 'A quote opens in this line and is never closed.',
+  openComment: () => 'This comment is never closed. End it with */.',
+  expected: (token) => (token === ',' ? 'A comma seems to be missing here.' : `A ${token} seems to be missing here.`),
+  unexpected: (token) => `The ${token} in this line doesn’t fit what comes before it.`,
+  endsEarly: () => 'This line isn’t finished yet.',
+  declaredTwice: (token) => `The name ${token} is already taken. Rename one of the two.`,
+  strangeCharacter: (token) =>
+    /[‘’“”]/.test(token)
+      ? `JavaScript can’t read the curly quote ${token}. Use ' instead.`
+      : `JavaScript can’t read the character ${token} here.`,
+  notAssignable: () => 'The left side of this = can’t take a value. To compare, write ===.',
+  noValue: () => 'This constant needs a value. Add = and the value.',
+  misplaced: (token) => `This ${token} can’t stand here. Check the braces above it.`,
+};
+
+const wanted: Readonly<Record<WantedValue, string>> = {
+  whole: 'a whole number, 0 or more',
+  boolean: 'true or false',
+  node: 'a node’s name, or null',
+  list: 'a list that begins with its placeholder, such as [{ term: 0 }]',
+  entries: 'a list of entries, each with a term',
+  command: 'the command of an entry',
+  snapshot: 'a snapshot as onSnapshot gets it, with its data unchanged',
+  index: 'an index, or null',
+  writes: 'a list of writes, each with currentTerm and votedFor',
+  number: 'a number',
+};
+
+const unsupported = {
+  privateField: 'A field with # can’t be copied when you go back in time. Leave out the #.',
+  namespace: 'Types are only taken out here, so a namespace can’t run. Use plain functions.',
+  parameterProperty: 'Types are only taken out here, so this parameter won’t become a field. Assign the field in the constructor.',
+};
+
+const fieldsMean: Readonly<Record<string, string>> = {
+  currentTerm: 'currentTerm: 0',
+  votedFor: 'votedFor: null',
+  log: 'log: [{ term: 0 }]',
+  role: "role: 'follower'",
+  commitIndex: 'commitIndex: 0',
+  snapshot: 'snapshot: null',
+};
+
+const sentences: { readonly [Kind in CodeSlip['kind']]: (slip: CodeSlip & { readonly kind: Kind }) => string } = {
+  syntax: ({ problem, token }) => syntax[problem](token),
+  tooLarge: ({ length, most }) =>
+    `This text has ${grouped(length)} characters, and at most ${grouped(most)} can run. A whole Raft needs about 7,000. Is it the right file?`,
+  imports: () => 'A node’s code is one file and can’t import another. Copy what you need into this one.',
+  unsupported: ({ what }) => unsupported[what],
+  async: ({ name }) =>
+    `A handler does all of its work at once, so it can’t use ${name}. Send your message and return: the answer calls another handler.`,
+  changesBuiltIn: ({ name }) => `${name} belongs to JavaScript, and all nodes share it. Write a function of your own instead.`,
+  noHandlers: () => 'This text has no handler yet. Begin with function onElectionTimeout(node).',
+  noRule: ({ rule }) => `This text has no function named ${rule}.`,
+  missingField: ({ field, near }) =>
+    near === null
+      ? `Every node needs the field ${field}. Add ${fieldsMean[field] ?? field} to persistentState or volatileState.`
+      : `Every node needs the field ${field}, under that name. Rename ${near}.`,
+  fieldTaken: ({ field, by }) =>
+    by === 'both'
+      ? `${field} is in both persistentState and volatileState. Keep it in one of them.`
+      : `Every node already has node.${field}. Choose another name.`,
+
+  threw: ({ says }) => `The code threw an error: ${says === '' ? 'it has no message' : says.replace(/\.$/, '')}.`,
+  noValue: ({ text, value, field }) =>
+    `${text} is ${value} here, so it has no ${field ?? 'fields'}.${/log\b.*[\])]$|^entry/i.test(text) ? ' The log has no entry at that index.' : ''}`,
+  notAFunction: ({ text, near }) => `${text} isn’t a function.${meant(near)}`,
+  notAList: ({ text, value }) => `${text} is ${value} here, and only a list can be gone through.`,
+  unknownName: ({ name, near }) => `Nothing is named ${name} here.${meant(near)}`,
+  constant: ({ name }) => `${name} is a constant and can’t be changed. Declare it with let, or compare with ===.`,
+  tooEarly: ({ name }) => `${name} is used before the line that gives it a value.`,
+  endlessLoop: () => 'This loop never ends. Check that each round changes what its condition looks at.',
+  endlessRecursion: ({ name }) =>
+    `${name ?? 'This function'} is called again and again, and never returns. It needs a case in which it stops.`,
+  flood: ({ messages }) =>
+    `The node sent more than ${grouped(messages)} messages in a tenth of a second. Check for a loop, or for answers that each cause several new messages.`,
+  chance: ({ name }) => `With ${name}, every run would be different. Use node.random(), which gives the same numbers each time.`,
+  clock: ({ name }) =>
+    `A node can’t read a clock, so it can’t use ${name}. Time reaches it through onElectionTimeout and onHeartbeatTimeout.`,
+  timer: ({ name }) => `Time is simulated here, so ${name} can’t work. Use node.resetElectionTimer() and onHeartbeatTimeout.`,
+  outside: ({ name }) => `A node can’t use ${name}. It keeps its state in node, and talks to its peers with node.send().`,
+  stateOutside: ({ name }) =>
+    `${name ?? 'What this line changes'} is outside the node, so all nodes would share it and no crash would clear it. Make it a field of volatileState.`,
+  changedEntry: ({ text }) =>
+    `This line changes ${text}, but an entry never changes once it’s in a log or a message. Put a new entry in its place.`,
+  notData: ({ path }) => `${path} can’t be copied or saved. Use numbers, texts, lists, objects, sets and maps.`,
+  badField: ({ field, value, wanted: kind }) =>
+    `node.${field} is ${value}, and has to be ${wanted[kind]}.${value === '-1' ? ' Entries count from 1 as in the paper, and 0 means none.' : ''}`,
+  badRole: ({ value, near }) =>
+    `node.role is ${value}, and has to be 'follower', 'candidate' or 'leader'.${meant(near === null ? null : `'${near}'`)}`,
+  badEntry: ({ index, value }) =>
+    value === 'undefined'
+      ? `The log has a gap at node.log[${index}].`
+      : `node.log[${index}] is ${value}. An entry looks like { term, command }.`,
+  unknownReceiver: ({ value, self }) =>
+    self
+      ? 'A node can’t send to itself. Count its own vote and its own copy directly.'
+      : `The receiver ${value} isn’t one of node.peers. Write node.send(peer, message).`,
+  unknownType: ({ value, near }) =>
+    value === 'undefined'
+      ? "This message has no type. Add one, such as type: 'RequestVote'."
+      : `Raft has no message of type ${value}.${near === null ? ' Use RequestVote, AppendEntries, InstallSnapshot, or their Reply.' : meant(`'${near}'`)}`,
+  badMessage: ({ type, field, value, wanted: kind }) => `In this ${type}, ${field} is ${value}. It has to be ${wanted[kind]}.`,
+  badArgument: ({ call, value, wanted: kind }) => `node.${call}() got ${value}. It needs ${wanted[kind]}.`,
+  badAnswer: ({ rule, value, wanted: kind }) =>
+    value === 'undefined'
+      ? `${rule} returns nothing. It has to return ${wanted[kind]}.`
+      : `${rule} returns ${value}. It has to return ${wanted[kind]}.`,
+  noSnapshots: () =>
+    'This node needs a snapshot, and its code can’t handle one. Add onSnapshot and onInstallSnapshot, or turn snapshots off.',
+
+  missingHandler: ({ name, near }) =>
+    near === null
+      ? `There’s no function ${name} yet, so the node does nothing in that case.`
+      : `${near} is never called. Did you mean ${name}?`,
+  misspeltField: ({ field, near, read }) => `${read ? `Nothing ever sets ${field}` : `Nothing ever reads ${field}`}.${meant(near)}`,
+  changedMessage: ({ text, sent }) =>
+    sent
+      ? `The message has already been sent, so its receiver won’t see this change to ${text}. Set the field before you send.`
+      : `This changes ${text} only in this node’s copy of the message. No other node will see it.`,
+
+  exited: ({ status, says }) => `The program ended (${status}) while it still had to answer.${said(says)}`,
+  silent: ({ input, seconds, says }) =>
+    `The program didn’t answer ${input} within ${seconds} seconds. It has to write one line for each line that it reads, and flush it.${said(says)}`,
+  garbage: ({ text }) => `The program wrote a line that isn’t a JSON object: ${text}. Print your own notes to standard error.`,
+  badReply: ({ field, value }) => `In the program’s answer, ${field} is ${value}. docs/own-node.md says what it has to be.`,
+  differs: ({ input }) =>
+    `The program gave another answer to ${input} the second time. It may use no clock, chance or threads, and has to forget everything at start.`,
+};
+
+/** Without the line: whoever shows it knows where that goes. */
+export function slipSentence(slip: CodeSlip): string {
+  return (sentences[slip.kind] as (slip: CodeSlip) => string)(slip);
+}
