@@ -6,6 +6,7 @@ import { allowCode, type NodeProgram } from './hosts/nodeProgram.ts';
 import { createNodeProcess } from './hosts/worker/nodeProcess.ts';
 import type { PortHandover, ToNode } from './hosts/worker/protocol.ts';
 import { WorkerHost } from './hosts/worker/workerHost.ts';
+import { runCode } from './own/runCode.ts';
 import type { EngineAnswer, EngineCall, EngineCancel, EnginePing } from './session/contract/engineProtocol.ts';
 import { Engine } from './session/engine/engine.ts';
 import { answerAboutCode } from './session/engine/handlerRun.ts';
@@ -17,9 +18,6 @@ const ALIVE_MS = 200;
 /** Between one second and one and a half. */
 const STEP_BEATS = 3;
 
-const runCode: Parameters<typeof allowCode>[0] = () => {
-  throw new Error('Nothing reads code yet.');
-};
 const now = (): number => performance.now();
 
 const NodeWorker = Worker;

@@ -27,8 +27,8 @@ const isVote = (value: unknown): boolean => value === null || typeof value === '
 function answerOf(value: unknown, wanted: WantedValue): unknown {
   switch (wanted) {
     case 'boolean':
-      // `votedFor && votedFor !== candidate` may give null.
-      return value === undefined || isRecord(value) || typeof value === 'function' ? undefined : Boolean(value);
+      // As in an `if`: `votedFor && votedFor !== candidate` may give null.
+      return isRecord(value) || typeof value === 'function' ? undefined : Boolean(value);
     case 'node':
       return isVote(value) ? value : undefined;
     case 'index':

@@ -47,7 +47,7 @@ export interface NodeStart {
   readonly restarted: boolean;
   readonly prng: Prng;
   readonly now: LocalMs;
-  /** What a command has given it to run. Absent: what the cluster says. */
+  /** What it runs in the place of the core. */
   readonly code?: NodeCode;
 }
 

@@ -2,12 +2,12 @@
 import type { Prng } from '../base/prng.ts';
 import { cloneNode } from '../raft/clone.ts';
 import type { NodeStart } from '../raft/node.ts';
-import type { RaftNode } from '../raft/state.ts';
+import type { NodeCode, RaftNode } from '../raft/state.ts';
 import type { LocalMs, LogIndex, NodeId, RequestId } from '../raft/types.ts';
 import type { RequestCommand, Slowness, Stall } from '../trace/command.ts';
 import type { Disk, Envelope, ObservedNode } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
-import { freshNode, type PreparedNode, type RunSetup } from '../trace/run.ts';
+import { freshNode, type ClusterSetup, type PreparedNode, type RunSetup } from '../trace/run.ts';
 import { cloneDisk, localTime, type NodeClock, preparedDisk, trueClock, type WriteUnderWay } from './clock.ts';
 import { processPrng } from './streams.ts';
 import type { CodeSlip } from '../trace/code.ts';
@@ -53,6 +53,9 @@ export interface Slot extends ObservedNode {
   wakeAt: VirtualMs;
   /** Counts the process's lives, so that each draws other random numbers. */
   life: number;
+  /** What a command has given it to run. `isCodeNew`: its process doesn't know yet. */
+  code?: NodeCode;
+  isCodeNew?: boolean;
 }
 
 /** The cluster's slots as `setup` prepares them; nodes that are to be up have no process yet. */
@@ -101,6 +104,7 @@ export function cloneSlot(slot: Slot): Slot {
 /** What the slot's next process starts from. Every life draws from its own random stream. */
 export function nodeStart(setup: RunSetup, slot: Slot, now: VirtualMs, commitIndex: LogIndex): NodeStart {
   const { cluster, seed } = setup;
+  const code = codeOf(cluster, slot);
   return {
     id: slot.id,
     options: cluster.options,
@@ -110,5 +114,13 @@ export function nodeStart(setup: RunSetup, slot: Slot, now: VirtualMs, commitInd
     restarted: slot.life > 0,
     prng: processPrng(seed, slot.position, slot.life),
     now: localTime(slot.clock, now),
+    ...(code && { code }),
   };
+}
+
+/** What the slot's process runs, or will when it starts; undefined: the core. */
+export function codeOf({ code }: ClusterSetup, slot: Slot): NodeCode | undefined {
+  if (code === undefined || slot.code !== undefined) return slot.code;
+  const { nodes, ...own } = code;
+  return nodes?.includes(slot.id) === false ? undefined : own;
 }

@@ -8,12 +8,11 @@ import { compactLog, entryAt, putEntry, truncateFrom } from '../../raft/log.ts';
 import { decodeState } from '../../raft/snapshotState.ts';
 import type { IncomingSnapshot, Progress, RaftNode, Session } from '../../raft/state.ts';
 import type { Outcome } from '../../raft/contract.ts';
-import type { ClientId, DictCommand, DictValue, NodeId } from '../../raft/types.ts';
+import type { ClientId, DictCommand, DictValue, Entry, Log, NodeId, Snapshot } from '../../raft/types.ts';
 
 /** What never changes, or travels in a way of its own. */
 type Apart =
   | 'id'
-  | 'options'
   | 'bootConfig'
   | 'log'
   | 'snapshot'
@@ -54,6 +53,7 @@ const scalars: Readonly<Record<keyof Scalars, true>> = {
   ownVoteAt: true,
   released: true,
   leaderHeardAt: true,
+  options: true,
   code: true,
   own: true,
 };
@@ -84,6 +84,10 @@ export interface MemoryPatch {
   order?: string[];
   /** Sessions that were used, opened or have expired. */
   clients?: [client: ClientId, session: Session][];
+  /** Somebody's own code may change its log without a write: these entries come after the first `kept` of the log before. */
+  log?: Log & { readonly kept: number; readonly snapshot?: Snapshot | null };
+  /** And it may apply anything: dict and sessions, whole. */
+  machine?: [[string, DictValue][], [ClientId, Session][]];
 }
 
 /** What a node looked like after the last patch; the log and dict are left out. */
@@ -99,6 +103,9 @@ export interface PatchedMemory {
   incoming: IncomingSnapshot | null;
   /** The node's own maps, which an installed snapshot replaces. */
   dict: RaftNode['dict'];
+  /** Only with somebody's own code. */
+  entries: Entry[];
+  snapshot: Snapshot | null | undefined;
 }
 
 /** A shadow of `node` as it is. */
@@ -115,6 +122,8 @@ export function shadowOf(node: RaftNode): PatchedMemory {
     prng: clonePrng(node.prng),
     incoming: node.incoming,
     dict: node.dict,
+    entries: node.own === undefined ? [] : node.log.entries.slice(),
+    snapshot: node.own && node.snapshot,
   };
 }
 
@@ -125,13 +134,15 @@ export function shadowOf(node: RaftNode): PatchedMemory {
 export function takePatch(node: RaftNode, shadow: PatchedMemory): MemoryPatch {
   const patch: MemoryPatch = {};
   const appliedBefore = shadow.scalars.lastApplied;
+  const changes = shadow.scalars.own?.changes;
   takeScalars(node, shadow, patch);
-  if (node.dict !== shadow.dict || node.log.snapshotIndex > appliedBefore) {
+  if (node.own !== undefined) takeOwn(node, shadow, patch, node.own.changes !== changes);
+  else if (node.dict !== shadow.dict || node.log.snapshotIndex > appliedBefore) {
     // Installed, or taken in the step that applied its last entries: those aren't in the log any more.
     shadow.dict = node.dict;
     patch.restored = true;
   }
-  if (node.lastApplied > appliedBefore) takeApplied(node, appliedBefore, patch);
+  if (node.lastApplied > appliedBefore && node.own === undefined) takeApplied(node, appliedBefore, patch);
   takeIncoming(node, shadow, patch);
   if (!sameVotes(node.votes, shadow.votes)) {
     shadow.votes = { ...node.votes };
@@ -167,7 +178,14 @@ export function takePatch(node: RaftNode, shadow: PatchedMemory): MemoryPatch {
 
 /** Brings a mirror up to date with a step's outcome and patch. */
 export function applyPatch(mirror: RaftNode, outcome: Outcome, patch: MemoryPatch): void {
-  for (const write of outcome.persist) {
+  if (patch.scalars !== undefined) Object.assign(mirror, patch.scalars);
+  if (patch.log !== undefined) {
+    const { kept, entries, snapshot = mirror.snapshot, ...ends } = patch.log;
+    mirror.log = { entries: [...mirror.log.entries.slice(0, kept), ...entries], ...ends };
+    mirror.snapshot = snapshot;
+  }
+  if (patch.machine !== undefined) Object.assign(mirror, { dict: new Map(patch.machine[0]), sessions: new Map(patch.machine[1]) });
+  for (const write of mirror.own === undefined ? outcome.persist : []) {
     if (write.truncateFrom !== null) truncateFrom(mirror.log, write.truncateFrom);
     if (write.snapshot !== null) {
       mirror.snapshot = write.snapshot;
@@ -180,7 +198,6 @@ export function applyPatch(mirror: RaftNode, outcome: Outcome, patch: MemoryPatc
     mirror.dict = dict;
     mirror.sessions = sessions;
   }
-  if (patch.scalars !== undefined) Object.assign(mirror, patch.scalars);
   if (patch.votes !== undefined) mirror.votes = patch.votes;
   if (patch.progressReset === true) mirror.progress = {};
   if (patch.progress !== undefined) Object.assign(mirror.progress, patch.progress);
@@ -226,6 +243,17 @@ function takeIncoming(node: RaftNode, shadow: PatchedMemory, patch: MemoryPatch)
 function applyIncoming(mirror: RaftNode, { kept, now }: NonNullable<MemoryPatch['incoming']>): void {
   const before = mirror.incoming?.data.slice(0, kept) ?? '';
   mirror.incoming = now === null ? null : { ...now, data: before + now.data };
+}
+
+function takeOwn({ log, snapshot, dict, sessions }: RaftNode, shadow: PatchedMemory, patch: MemoryPatch, hasApplied: boolean): void {
+  if (hasApplied) patch.machine = [[...dict], [...sessions]];
+  const { entries } = log;
+  let kept = 0;
+  while (kept < entries.length && entries[kept] === shadow.entries[kept]) kept += 1;
+  if (kept === entries.length && kept === shadow.entries.length && snapshot === shadow.snapshot) return;
+  patch.log = { ...log, kept, entries: entries.slice(kept), ...(snapshot !== shadow.snapshot && { snapshot }) };
+  shadow.entries = entries.slice();
+  shadow.snapshot = snapshot;
 }
 
 function takeScalars(node: RaftNode, shadow: PatchedMemory, patch: MemoryPatch): void {

@@ -2,14 +2,15 @@
 import type { NodeInput } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import { KnownEntries } from '../../trace/knownEntries.ts';
-import { letsPass } from '../host.ts';
+import { failureOf, letsPass } from '../host.ts';
 import { type NodeProgram, programOf } from '../nodeProgram.ts';
 import { shadowOf, takePatch, type PatchedMemory } from './memoryPatch.ts';
 import { decodeInputs, encodeStepped, type FromNode, type Stepped, type ToNode } from './protocol.ts';
 
 interface Running {
   readonly node: RaftNode;
-  readonly program: NodeProgram;
+  readonly bugs: readonly string[];
+  program: NodeProgram;
   readonly shadow: PatchedMemory;
 }
 
@@ -17,21 +18,23 @@ interface Running {
 export function createNodeProcess(): (request: ToNode) => FromNode {
   let running: Running | null = null;
   const known = new KnownEntries();
-  let error: string | null = 'this process has not started';
+  let failure = failureOf('', 'this process has not started');
   const fail = (thrown: unknown): void => {
     running = null;
-    error = thrown instanceof Error ? thrown.message : String(thrown);
+    failure = failureOf('', thrown);
   };
-  const failed = (): FromNode => ({ is: 'failed', error: error ?? 'this process has not started' });
+  const failed = (): FromNode => ({ is: 'failed', error: failure.message, ...(failure.slip && { slip: failure.slip }) });
   return (request) => {
     if (typeof request === 'string') {
       const done = running === null ? [] : stepOn(running, decodeInputs(request, known), fail);
       return done.length === 0 ? failed() : encodeStepped(done, known);
     }
     try {
-      const program = programOf(request);
+      const { bugs } = request;
+      const { code } = request.op === 'start' ? request.start : request.memory;
+      const program = programOf({ bugs, ...(code && { code }) });
       const node = request.op === 'start' ? program.create(request.start) : request.memory;
-      running = { node, program, shadow: shadowOf(node) };
+      running = { node, bugs, program, shadow: shadowOf(node) };
       known.begin(node.log.entries);
       return { is: 'up', memory: node };
     } catch (thrown) {
@@ -42,13 +45,15 @@ export function createNodeProcess(): (request: ToNode) => FromNode {
 }
 
 /** Does the first step, and more as long as nothing comes between. */
-function stepOn({ node, program, shadow }: Running, inputs: readonly NodeInput[], fail: (thrown: unknown) => void): Stepped[] {
+function stepOn(running: Running, inputs: readonly NodeInput[], fail: (thrown: unknown) => void): Stepped[] {
+  const { node, bugs, shadow } = running;
   const done: Stepped[] = [];
   try {
     for (const input of inputs) {
       const last = done.at(-1);
       if (last !== undefined && !letsPass(last.outcome, input)) break;
-      const outcome = program.step(node, input);
+      if (input.code !== undefined) running.program = programOf({ bugs, code: input.code });
+      const outcome = running.program.step(node, input);
       done.push({ outcome, patch: takePatch(node, shadow) });
     }
   } catch (thrown) {

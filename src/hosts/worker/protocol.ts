@@ -4,6 +4,7 @@ import type { NodeInput, Outcome } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { KnownEntries, ToldMessage, ToldWrite } from '../../trace/knownEntries.ts';
 import type { MemoryPatch } from './memoryPatch.ts';
+import type { CodeSlip } from '../../trace/code.ts';
 
 /** The first thing a node worker gets, by its global scope: the port for everything else. */
 export interface PortHandover {
@@ -24,7 +25,7 @@ export type ToNode =
 /** One answer for each ToNode, in order. After `failed` the node answers nothing any more. */
 export type FromNode =
   | { readonly is: 'up'; readonly memory: RaftNode }
-  | { readonly is: 'failed'; readonly error: string }
+  | { readonly is: 'failed'; readonly error: string; readonly slip?: CodeSlip }
   /** A list of Stepped as JSON, one for each input that was handled. */
   | string;
 

@@ -186,7 +186,7 @@ export class WorkerHost implements NodeHost {
     });
     if (typeof answer === 'string' || answer.is === 'up') return answer;
     this.stop(id);
-    throw new NodeFailure(id, answer.error);
+    throw new NodeFailure(id, answer.error, answer.slip);
   }
 
   #beat = (): void => {
