@@ -5,6 +5,9 @@
  */
 import { execFileSync } from 'node:child_process';
 import { cpus } from 'node:os';
+import { dotsOf, planQuestion } from '../../ask/askDots.ts';
+import { builtInQuestion } from '../../ask/askLibrary.ts';
+import { present } from '../../base/assert.ts';
 import { benchCore, benchEtcd } from './coreBench.ts';
 import { benchExplore, benchFuzz, benchLinearizability, benchShortRuns, type ShortRunFigures } from './searchBench.ts';
 import { benchImport } from './importBench.ts';
@@ -158,11 +161,14 @@ function askRows(): BenchRow[] {
     return (performance.now() - begun) / 1000;
   };
   seconds('--times', '1');
-  const onThreads = (threads: string): string => median([1, 2, 3].map(() => seconds('--threads', threads))).toFixed(1);
+  const onTwo = median([1, 2, 3].map(() => seconds('--threads', '2')));
+  const before = process.cpuUsage();
+  const { length } = [...dotsOf(planQuestion(present(builtInQuestion('election-timeout'), 'the question')))];
+  const { user, system } = process.cpuUsage(before);
   return [
     {
-      what: 'which election timeout: 14,000 failures on the command line, its start included',
-      figure: `${onThreads('2')} s on two threads, ${onThreads('1')} s on one`,
+      what: `which election timeout: ${count(length)} failures`,
+      figure: `${((user + system) / 1e6).toFixed(1)} s of processor time on one thread; the whole command on two threads ${onTwo.toFixed(1)} s`,
       against: 'wanted: under 5 s on two cores',
     },
   ];
