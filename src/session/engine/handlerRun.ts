@@ -2,6 +2,7 @@
 import type { Pieces } from '../../base/pieces.ts';
 import { InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost.ts';
 import { programOf } from '../../hosts/nodeProgram.ts';
+import { traceStep } from '../../own/traceCode.ts';
 import { cloneNode } from '../../raft/clone.ts';
 import type { NodeInput } from '../../raft/contract.ts';
 import type { Message } from '../../raft/messages.ts';
@@ -31,7 +32,6 @@ const REACH = 10_000;
 /** A message may wait for the disk while so many events happen. */
 const GATED_EVENTS = 1000;
 const EVENTS_OF_PIECE = 64;
-const traceStep = (_memory: RaftNode, _input: NodeInput): HandlerRun['trace'] | null => null;
 
 function* handlerRun(history: History, of: HandlerQuestion): Pieces<WorkProgress, HandlerRun | null> {
   const event = 'event' in of ? of.event : yield* makerOf(history, of.message);
