@@ -231,6 +231,7 @@ test('what Find offers works without Show everything', async ({ page }) => {
     timeline: lanes,
     crashLeader: button('Restart S2'),
     addNode: playground.node('S6'),
+    hunt: page.getByTestId('hunt'),
   };
   const find = async (name: string) => playground.find(name, new RegExp(`^${name}`));
   const labelOf = (id: string) => actions.names[id as ActionName].split(': ')[0] ?? '';

@@ -14,7 +14,7 @@ const programs: Readonly<Record<string, { readonly what: string; run(): Promise<
   scenario: { what: 'runs a scenario file and prints how it ends', run: () => import('./scenario.ts') },
   ask: { what: 'which election timeout? and other questions with numbers', run: () => import('./ask.ts') },
   homework: { what: 'judges students’ answers', run: () => import('./homework.ts') },
-  hunt: { what: 'looks for a run that shows a bug', run: () => import('./hunt.ts') },
+  hunt: { what: 'finds the shortest run in which your Raft, your options or a bug go wrong', run: () => import('./hunt.ts') },
   fuzz: { what: 'random clusters and faults, with every property checked', run: () => import('./fuzz.ts') },
   explore: { what: 'tries every order of events within bounds', run: () => import('./explore.ts') },
   lesson: { what: 'plays a lesson file without the page', run: () => import('./lesson.ts') },

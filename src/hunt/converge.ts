@@ -153,7 +153,7 @@ function propose(run: WatchedRun): void {
 }
 
 /** Events for each node in a quarter of an election timeout: heartbeats make 20 at most, and one message after the other 60. */
-const STORM = 400;
+const STORM = 150;
 
 /** Runs until `done`, for so many of the longest election timeouts; says whether it came to that. */
 function until(run: WatchedRun, timeouts: number, done: () => boolean): boolean {

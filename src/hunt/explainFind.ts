@@ -1,16 +1,17 @@
 /** From the steps that show a harm to a find: its run, and the three moments that tell it. */
 import { present } from '../base/assert.ts';
+import { bugZoo } from '../bugs/zoo.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { NodeId } from '../raft/types.ts';
 import { exportScenario } from '../scenarios/export/export.ts';
 import { exportedRun } from '../scenarios/export/exportedRun.ts';
 import { setupDocument } from '../scenarios/export/writeRun.ts';
 import type { ObservedNode, TraceEvent } from '../trace/event.ts';
-import type { RunSetup } from '../trace/run.ts';
+import type { ClusterCode, RunSetup } from '../trace/run.ts';
 import { blameByChange, type CodeLens, lineOf } from './blame.ts';
 import type { Departure, FindBlame, FindMoment, Harm, HuntFind, KeptFind, StepAspect } from './huntFind.ts';
-import type { Quarry } from './quarry.ts';
-import { playKept } from './replayFind.ts';
+import { type Quarry, quarryOf } from './quarry.ts';
+import { playKept, playKeptWith } from './replayFind.ts';
 import { runFor } from './shrink.ts';
 import type { WatchedRun } from './watchedRun.ts';
 
@@ -38,7 +39,7 @@ export function explained(
   const { property, harm, event, time } = present(finding, 'the harm of a find');
   const whole = simulation.run();
   const run = { ...whole, commands: whole.commands.filter(({ afterEvents }) => afterEvents < event) };
-  const kept = { property, ...steps };
+  const kept = { ...steps, property };
   const { code } = setup.cluster;
   const changed = code === undefined || lens === undefined ? null : blameByChange(kept, code, lens.rightTexts);
   const ranThere = ({ event: { id } }: SeenEvent): boolean =>
@@ -50,9 +51,32 @@ export function explained(
     const isBlamed = moment.part === 'mistake' && trace?.lines.some(({ line }) => line === changed?.line) === true;
     return { ...moment, line: isBlamed ? (changed?.line ?? null) : trace && lineOf(trace, moment.departure, mistake?.departure ?? null) };
   });
+  const alike = code && lens && mistake && steps.wait === null ? bugAlike(setup, kept, harm, mistake) : null;
   const scenario =
     steps.wait === null ? { ...steps.scenario, cluster: setupDocument(setup).cluster } : exportScenario(exportedRun(simulation, null));
-  return { property, harm, run, event, time, scenario, kept, moments, blame: blameOf(changed, moments, harm) };
+  return { property, harm, run, event, time, scenario, kept, moments, blame: blameOf(changed, moments, harm), alike };
+}
+
+/** A find whose code has changed: what its steps show now, told with the new lines; null: nothing. */
+export function findAgain({ kept, origin }: Pick<HuntFind, 'kept' | 'origin'>, code: ClusterCode, lens: CodeLens): HuntFind | null {
+  const { finding, simulation } = playKeptWith(kept, code);
+  if (finding === null || finding.harm.kind === 'overlong') return null;
+  const { setup } = simulation;
+  return { ...explained(quarryOf({ setup }), setup, kept, finding.harm, lens), origin };
+}
+
+/** With this bug the core breaks the same property in the same steps, and departs from the paper in the same way at the same node. */
+function bugAlike(setup: RunSetup, kept: KeptFind, harm: Harm, { event: { node }, departure }: SeenEvent): string | null {
+  if (departure === null) return null;
+  const { code: _code, ...cluster } = setup.cluster;
+  const found = bugZoo.find(({ name }) => {
+    const run = runFor(quarryOf({ bugs: [name] }), { ...setup, cluster: { ...cluster, bugs: [name] } }, harm, { compares: true });
+    const seen = watch(run);
+    const { finding } = playKept(kept, run);
+    const isSame = (each: SeenEvent): boolean => each.event.node === node && JSON.stringify(each.departure) === JSON.stringify(departure);
+    return finding?.property === kept.property && seen.some(isSame);
+  });
+  return found?.name ?? null;
 }
 
 function blameOf(changed: Omit<FindBlame, 'effectLine'> | null, moments: readonly FindMoment[], harm: Harm): FindBlame | null {

@@ -19,7 +19,7 @@ const USUAL = { runs: Infinity, events: 4_000_000, polish: 120_000 };
 /** While polishing, the best of the runs that failed is made small after this many events. */
 const ROUND_EVENTS = 12_000;
 /** Of one run. It's given up after that, so that a piece stays short. */
-const RUN_EVENTS = 40_000;
+const RUN_EVENTS = 20_000;
 const STREAM = 0x68756e74;
 
 /**
@@ -138,7 +138,7 @@ class Search {
       instead,
       counts: (harm: Harm) => counts(harm) && gravity(harm) >= least,
       safetyOnly: safetyOnly || known > 0,
-      mostEvents: known > 0 ? RUN_EVENTS / 10 : RUN_EVENTS,
+      mostEvents: known > 0 ? RUN_EVENTS / 5 : RUN_EVENTS,
       ...(this.#hasDeparted ? {} : { watch: this.#novelty.watch }),
     };
   }

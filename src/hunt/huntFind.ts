@@ -76,6 +76,8 @@ export interface HuntFind {
   readonly moments: readonly FindMoment[];
   /** Of code; null: there is none, or no line can be named. */
   readonly blame: FindBlame | null;
+  /** Of code: a bug of the zoo that goes wrong in the same way in these steps. */
+  readonly alike: string | null;
   /** The random run that it was made from: its number in the hunt, and its events. */
   readonly origin: { readonly run: number; readonly events: number };
 }

@@ -3,6 +3,7 @@ import { rulesWith } from '../bugs/registry.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { CommandType, RunCommand } from '../trace/command.ts';
 import { type ClusterCode, freshCluster, type RunSetup } from '../trace/run.ts';
+import type { Violation } from '../trace/verdict.ts';
 import { type Harm, HUNT_FAULTS, type HuntFault, type HuntTarget } from './huntFind.ts';
 import { WatchedRun } from './watchedRun.ts';
 
@@ -49,15 +50,19 @@ export function quarryOf(target: HuntTarget): Quarry {
       if (whole !== undefined && command.type === 'transfer') return { type: 'campaign', node: command.to };
       return barred.has(command.type) ? null : command;
     },
-    counts: (harm) => whole === undefined || !isHarmless(harm),
+    counts: (harm) => whole === undefined || harm.kind !== 'violated' || !isLeftOpen(harm.violation),
     safetyOnly,
     keepsSetup: setup !== undefined,
   };
 }
 
-/** Figure 2 itself lets nextIndex fall to matchIndex when a refusal comes twice. That only sends an entry again. */
-function isHarmless(harm: Harm): boolean {
-  return harm.kind === 'violated' && harm.violation.detail.kind === 'nextNotAfterMatch';
+/** Our core never does this, but a right Raft may. */
+export function isLeftOpen({ detail }: Violation): boolean {
+  // A refusal that comes twice takes nextIndex back twice, which only sends some entries again.
+  if (detail.kind === 'nextNotAfterMatch') return true;
+  // Figure 2's own min(leaderCommit, index of last new entry) lowers commitIndex when a message ends before it.
+  if (detail.kind === 'fell' && detail.what === 'commitIndex') return true;
+  return detail.kind === 'indexesOutOfOrder' && Math.max(detail.commitIndex, detail.lastApplied) <= detail.lastIndex;
 }
 
 function timed({ cluster, network, disk }: Omit<RunSetup, 'seed'>, seed: number): RunSetup {

@@ -35,7 +35,8 @@ export function replayFind(kept: KeptFind, code?: ClusterCode): ReplayedFind {
   };
 }
 
-function playKeptWith(kept: KeptFind, code?: ClusterCode): WatchedRun {
+/** The run of `replayFind`, as it was watched. */
+export function playKeptWith(kept: KeptFind, code?: ClusterCode): WatchedRun {
   const { setup } = scenarioOf(kept.scenario);
   const quarry = quarryOf({ setup, ...(code && { code }) });
   const cluster = { ...setup.cluster, ...(code && { code }) };
@@ -106,7 +107,8 @@ function terser(document: ScenarioDocument, shownAt: (document: ScenarioDocument
   }
   for (let before = Infinity; steps.length < before;) {
     before = steps.length;
-    for (let at = steps.length - 1; at >= 0; at -= 1) takes(at, 1);
+    // Later steps can't name a node that has never joined.
+    for (let at = steps.length - 1; at >= 0; at -= 1) if (!('addNode' in (steps[at] ?? {}))) takes(at, 1);
   }
   return { ...document, steps };
 }

@@ -4,6 +4,7 @@ import { createChecker } from '../checking/checker.ts';
 import { InlineHost, runOne } from '../hosts/inline/inlineHost.ts';
 import { NodeFailure } from '../hosts/host.ts';
 import type { NodeProgram } from '../hosts/nodeProgram.ts';
+import { isLeftOpen } from '../hunt/quarry.ts';
 import type { Entry, NodeId } from '../raft/types.ts';
 import { LimitReached } from '../simulation/limits.ts';
 import { Simulation } from '../simulation/simulation.ts';
@@ -37,12 +38,9 @@ export function isWorse(harm: CodeHarm, than: CodeHarm): boolean {
 }
 
 /** How bad a violation is. null: our core never does this, but a right Raft may. */
-export function harmOfViolation({ property, detail }: Violation): CodeHarm | null {
-  // A refusal that comes twice takes nextIndex back twice, which only sends some entries again.
-  if (detail.kind === 'nextNotAfterMatch') return null;
-  // Figure 2's own min(leaderCommit, index of last new entry) lowers commitIndex when a message ends before it.
-  if (detail.kind === 'fell' && detail.what === 'commitIndex') return null;
-  if (detail.kind === 'indexesOutOfOrder' && Math.max(detail.commitIndex, detail.lastApplied) <= detail.lastIndex) return null;
+export function harmOfViolation(violation: Violation): CodeHarm | null {
+  const { property, detail } = violation;
+  if (isLeftOpen(violation)) return null;
   if (detail.kind === 'matchFell' || property === 'Won Elections') return 'differs';
   return ['Leader Completeness', 'State Machine Safety', 'Truncation Safety', 'Linearizability'].includes(property)
     ? 'losesData'

@@ -1,6 +1,6 @@
 /**
  * `npm run bench`: the table of docs/performance.md. Options: names
- * of sections (core, simulation, seek, fuzz, explore, linearizability, import, ask, workers, page), and `--etcd FILE` with the main.go of
+ * of sections (core, simulation, seek, fuzz, hunt, explore, linearizability, import, ask, workers, page), and `--etcd FILE` with the main.go of
  * the peer to compare with.
  */
 import { execFileSync } from 'node:child_process';
@@ -10,6 +10,7 @@ import { builtInQuestion } from '../../ask/askLibrary.ts';
 import { present } from '../../base/assert.ts';
 import { benchCore, benchEtcd } from './coreBench.ts';
 import { benchExplore, benchFuzz, benchLinearizability, benchShortRuns, type ShortRunFigures } from './searchBench.ts';
+import { huntRows } from './huntBench.ts';
 import { benchImport } from './importBench.ts';
 import { benchRecording, benchSeek, benchSimulation, peakMemoryMb, type SeekFigures } from './simulationBench.ts';
 import { type BenchRow, count, formatTable, median, ratio } from './benchTable.ts';
@@ -250,13 +251,14 @@ else {
   const etcdSource = etcdAt < 0 ? '../shared/peers/etcd-raft/main.go' : (args[etcdAt + 1] ?? '');
   const named = args.filter((arg, i) => !arg.startsWith('--') && (etcdAt < 0 || i !== etcdAt + 1));
   const sections = new Set(
-    named.length > 0 ? named : ['core', 'simulation', 'seek', 'fuzz', 'explore', 'linearizability', 'import', 'ask', 'workers', 'page'],
+    named.length > 0 ? named : ['core', 'simulation', 'seek', 'fuzz', 'hunt', 'explore', 'linearizability', 'import', 'ask', 'workers', 'page'],
   );
   const rows = [
     ...(sections.has('core') ? coreRows(etcdSource) : []),
     ...(sections.has('simulation') ? simulationRows() : []),
     ...(sections.has('seek') ? seekRows() : []),
     ...(sections.has('fuzz') ? fuzzRows() : []),
+    ...(sections.has('hunt') ? huntRows() : []),
     ...(sections.has('explore') ? exploreRows() : []),
     ...(sections.has('linearizability') ? linearizabilityRows() : []),
     ...(sections.has('ask') ? askRows() : []),

@@ -12,6 +12,8 @@ import type { Refused } from './refused.ts';
 export interface SetupChange {
   readonly options?: Partial<RaftOptions>;
   readonly bugs?: readonly string[];
+  /** No node runs the cluster's code: all run the core. */
+  readonly core?: true;
 }
 
 /** A setup with `change` made. Seed, nodes, network and disks stay. */
@@ -23,6 +25,7 @@ export function changedSetup(setup: RunSetup, change: SetupChange): RunSetup {
       ...cluster,
       options: { ...cluster.options, ...change.options },
       bugs: change.bugs ?? cluster.bugs,
+      ...(change.core && cluster.code && { code: { ...cluster.code, nodes: [] } }),
     },
   };
 }

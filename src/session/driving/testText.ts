@@ -1,4 +1,5 @@
 /** A scenario as a Playwright test that does the same: what *Copy as Playwright test* gives. docs/playwright.md */
+import type { HuntFind } from '../../hunt/huntFind.ts';
 import type { ScenarioDocument, StepDocument } from '../../trace/scenario.ts';
 
 /** Steps that the fixture has a word for; all others are handed to it as they are. */
@@ -13,7 +14,18 @@ const words: readonly [step: string, call: (value: never) => string][] = [
   ['partition', (groups: readonly unknown[]) => `partition(${groups.map(code).join(', ')})`],
 ];
 
-export function playwrightTest({ name, seed, cluster, network, disk, steps = [] }: ScenarioDocument): string {
+/** The steps that a hunt has found, and then what didn't come about. It fails for as long as the mistake is there. */
+export function playwrightTestOfFind({ scenario: { cluster }, kept: { scenario, wait } }: HuntFind, name: string): string {
+  const steps = { ...scenario, cluster, name };
+  if (wait === null) return playwrightTest(steps);
+  return playwrightTest(steps, wait.for === 'leader' ? ['leader()'] : ['leader()', `write('x', 'last')`, 'agreement()']);
+}
+
+/** `calls`: of the fixture, after the steps. */
+export function playwrightTest(
+  { name, seed, cluster, network, disk, steps = [] }: ScenarioDocument,
+  calls: readonly string[] = [],
+): string {
   const { nodes, ...rest } = cluster;
   const isPlain = nodes.every((node, i) => node === `S${i + 1}`);
   const source = {
@@ -28,7 +40,7 @@ export function playwrightTest({ name, seed, cluster, network, disk, steps = [] 
     '',
     `test(${text(name ?? 'every property holds')}, async ({ cluster }) => {`,
     `  await cluster.open(${code(source)});`,
-    ...steps.map((step) => `  await cluster.${callOf(step)};`),
+    ...[...steps.map(callOf), ...calls].map((call) => `  await cluster.${call};`),
     '  await expect(cluster).toHoldEveryProperty();',
     '});',
     '',

@@ -79,11 +79,14 @@ export interface Differences {
   readonly options: readonly OptionEntry[];
   /** They don't have the same bugs. */
   readonly bugs: boolean;
+  /** Somebody's code runs on other nodes. */
+  readonly code: boolean;
 }
 
 export function differencesOf(a: RunSetup, b: RunSetup): Differences {
   return {
     options: differingOptions(a.cluster.options, b.cluster.options),
     bugs: a.cluster.bugs.join() !== b.cluster.bugs.join(),
+    code: a.cluster.code?.nodes?.join() !== b.cluster.code?.nodes?.join(),
   };
 }

@@ -134,10 +134,11 @@ function readSpeed(place: DocumentValue): number | null {
 }
 
 function readChange(place: DocumentValue): SetupChange {
-  const fields = readFields(place, ['options', 'bugs']);
+  const fields = readFields(place, ['options', 'bugs', 'core']);
   return {
     ...(fields.has('options') ? { options: readOptionChanges(fields.at('options')) } : {}),
     ...(fields.has('bugs') ? { bugs: readBugs(fields.at('bugs')) } : {}),
+    ...(fields.has('core') ? { core: true } : {}),
   };
 }
 

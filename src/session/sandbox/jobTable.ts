@@ -3,6 +3,7 @@ import type { Pieces } from '../../base/pieces.ts';
 import { reportOf } from '../../base/assert.ts';
 import { judgeCode } from '../../judging/judgeCode.ts';
 import type { JudgeRequest } from '../../judging/testVerdict.ts';
+import { findAgainJob, huntJob } from './huntJob.ts';
 
 /**
  * Input, progress and result are plain data. All that a job yields reaches the page in order, except null and undefined, which only say
@@ -13,6 +14,8 @@ export type SandboxJob<Input = never, Progress = unknown, Result = unknown> = (i
 
 export const jobTable = {
   judge: (request: JudgeRequest) => judgeCode(request),
+  hunt: huntJob,
+  findAgain: findAgainJob,
 } satisfies Readonly<Record<string, SandboxJob>>;
 
 export type JobName = keyof typeof jobTable;

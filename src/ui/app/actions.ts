@@ -17,7 +17,7 @@ import { addNode, commandAndTell, stopClients } from '../state/clusterActs.ts';
 import { present } from '../state/roomStore.ts';
 import { changeGrain, nextSpeed, stepBack, stepOn } from '../state/stepping.ts';
 import { hurry, nextInStory, previousInStory, toggleOrAgain } from '../state/storyWalk.ts';
-import { type DialogName, foldStatusLine, invite, showOverRun, uiStore } from '../state/uiStore.ts';
+import { type DialogName, foldStatusLine, invite, showOverRun, showTab, uiStore } from '../state/uiStore.ts';
 import { toggleEverything, toggleLogs, toggleTimeline } from './partKeys.ts';
 
 /** The node that the selection is about: itself, of the entry, or where the event happened; null for a message, a link or nothing. */
@@ -211,6 +211,7 @@ const nodes: readonly Action[] = [
   { id: 'addNode', group: 'nodes', keys: ['a'], menu: 'cluster', run: ({ page, cluster }) => void addNode(page, cluster) },
   { id: 'members', group: 'nodes', keys: ['m'], menu: 'cluster', run: (tools) => tools.openDialog('members') },
   ...memberKeys,
+  { id: 'hunt', group: 'page', keys: [], menu: 'cluster', only: 'wide', run: () => showTab('right', 'hunt') },
   { id: 'why', group: 'nodes', keys: ['w'], run: (tools) => tools.showWhy() },
 ];
 

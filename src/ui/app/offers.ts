@@ -73,7 +73,7 @@ export interface OfferGroup {
 export type GlossaryWord = keyof AskedWords['glossary']['terms'];
 
 /** Numbers need a key, the palette is open already, and parts are offered to be shown, never hidden. */
-const unlisted: readonly ActionId[] = ['selectNode', 'palette', 'logs', 'timeline'];
+const unlisted: readonly ActionId[] = ['selectNode', 'palette', 'logs', 'timeline', 'hunt'];
 
 /** What's listed before anything is typed: what people look for most, by Show, Do, Open and Page, and then every other action. */
 export function listedOffers(tools: FindTools): OfferGroup[] {

@@ -34,6 +34,7 @@ it('links and the browser know panels by their ids, which stay', () => {
     'console',
     'clients',
     'figure2',
+    'hunt',
     'timeline',
     'inspector',
     'figures',

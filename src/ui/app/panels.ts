@@ -95,6 +95,16 @@ export const panels: readonly Panel[] = [
     content: { load: async () => (await import('../features/figure2/Figure2Panel.tsx')).Figure2Panel, rare: true },
   },
   {
+    id: 'hunt',
+    words: ({ app }) => app.panels.hunt,
+    of: 'cluster',
+    dock: 'right',
+    phone: { Icon: null, inMenu: true },
+    scrolls: true,
+    when: ({ frame }) => frame.asked !== true,
+    content: { load: async () => (await import('../features/hunt/HuntPanel.tsx')).HuntPanel, rare: true },
+  },
+  {
     id: 'timeline',
     words: ({ app }) => app.panels.timeline,
     of: 'cluster',

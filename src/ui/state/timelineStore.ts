@@ -10,6 +10,7 @@ import type { Frame, NodeFrame } from '../../session/contract/frame.ts';
 import { TimelineBuilder } from '../../session/facts/timeline/timelineBuilder.ts';
 import type { Timeline } from '../../session/facts/timeline/timelineData.ts';
 import { useCluster, useClusterState } from './PageProvider.tsx';
+import type { TraceEvent } from '../../trace/event.ts';
 
 /** `causes`: the selection's causes bold, the rest faint. `all`: every message. `noHeartbeats`: without the routine. */
 export const messageFilters = ['causes', 'all', 'noHeartbeats'] as const;
@@ -56,11 +57,13 @@ interface TimelineState {
   readonly marks: readonly MarkKind[];
   /** The rule whose events are marked; null: none. */
   readonly rule: RuleId | null;
+  /** Events that carry a number on their lane, from 1. */
+  readonly numbered: readonly Pick<TraceEvent, 'id' | 'time' | 'node'>[];
   /** The last one; null: there was none yet. */
   readonly picture: DrawnTimeline | null;
 }
 
-export const timelineStore = createStore<TimelineState>(() => ({ filter: 'causes', marks: [], rule: null, picture: null }));
+export const timelineStore = createStore<TimelineState>(() => ({ filter: 'causes', marks: [], rule: null, numbered: [], picture: null }));
 
 export function useTimelineState<T>(selector: (state: TimelineState) => T): T {
   return useStore(timelineStore, selector);

@@ -47,6 +47,8 @@ interface UiState {
   readonly starting: string | null;
   /** The question that was chosen, for as long as that selection lasts. */
   readonly asked: { readonly about: Selection | null; readonly question: string } | null;
+  /** Something is broken, though not in the run on show. It stands in the place of the properties' pill. */
+  readonly alarm: { readonly label: string; readonly title: string; readonly open: () => void } | null;
 }
 
 /** The panels that were on show last are so again on the next visit: their ids, left, right and on a phone. */
@@ -73,6 +75,7 @@ export const uiStore = createStore<UiState>(() => ({
   operation: null,
   starting: null,
   asked: null,
+  alarm: null,
 }));
 
 export function useUi<T>(selector: (state: UiState) => T): T {

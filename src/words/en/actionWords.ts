@@ -60,6 +60,7 @@ export const actions = {
     write: 'Write Raft: your own code in an editor, in JavaScript or TypeScript',
     lesson: 'Answer the lesson by keyboard: A to E, 1 to 9 and Enter, until you press Esc',
     compare: 'Compare with a second cluster: change one option',
+    hunt: 'Hunt for a bug',
     endComparison: 'Close the comparison',
     everything: 'Show everything, or less',
     logs: 'Logs: show or hide what each node has on disk',

@@ -125,6 +125,7 @@ export const app = {
     console: { label: 'Console', part: 'The console' },
     clients: { label: 'Clients', part: 'The clients' },
     figure2: { label: 'Figure 2', part: 'Figure 2' },
+    hunt: { label: 'Hunt', part: 'The hunt' },
     timeline: { label: 'Timeline', part: 'The timeline' },
     inspector: { label: 'Inspector', part: 'The inspector', phone: { label: 'Why', name: 'Why' } },
     figures: { label: 'Comparison', part: 'The comparison', phone: { label: 'Figures', name: 'Comparison' } },

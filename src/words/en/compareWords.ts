@@ -65,15 +65,16 @@ export const compare = {
 };
 
 /** `PreVote`, or several. */
-function subject({ options, bugs }: Differences): string {
-  const all = [...options.map(({ key }) => optionWords.book[key].label), ...(bugs ? ['Bugs'] : [])];
+function subject({ options, bugs, code }: Differences): string {
+  const all = [...options.map(({ key }) => optionWords.book[key].label), ...(bugs ? ['Bugs'] : []), ...(code ? ['Code'] : [])];
   return all.length === 0 ? 'nothing' : all.join(', ');
 }
 
 /** What one side is called: its values of what differs. `which`: 0 is the first. */
-function side({ options, bugs }: Differences, { cluster }: RunSetup, which: 0 | 1): string {
+function side({ options, bugs, code }: Differences, { cluster }: RunSetup, which: 0 | 1): string {
   const values = options.map((entry) => `${optionWords.book[entry.key].label} ${optionWords.value(entry, cluster.options)}`);
   if (bugs) values.push(cluster.bugs.length === 0 ? 'no bug' : cluster.bugs.join(', '));
+  if (code) values.push(cluster.code?.nodes?.length === 0 ? 'the paper' : 'your code');
   return values.length === 0 ? (which === 0 ? 'first cluster' : 'second cluster') : values.join(', ');
 }
 

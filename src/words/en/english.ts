@@ -24,6 +24,7 @@ export const english = {
   editor: async () => (await import('./editorWords.ts')).editor,
   /** The tests of that code. */
   ownTests: async () => (await import('./ownTests.ts')).ownTests,
+  hunt: async () => (await import('./huntWords.ts')).hunting,
   /** Of runs inside other pages. */
   embed: async () => (await import('./embed.ts')).embed,
 };

@@ -99,6 +99,7 @@ export const zoo = {
   on: (count: number) => `${agree(count, 'bug', 'bugs')} on`,
   without: (count: number) => `Same run without ${agree(count, 'the bug', 'the bugs')}`,
   sideBySide: 'Side by side',
+  hunt: 'Hunt for it',
   rule: (sentence: string) => `The rule: ${sentence}`,
   /** Some break no invariant. */
   breaksSentence: (property: string) =>

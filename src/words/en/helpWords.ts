@@ -139,6 +139,7 @@ export const find = {
     console: { label: 'Consoles', detail: 'as in a terminal' },
     clients: { label: 'Clients', detail: 'every request and its answer' },
     figure2: { label: 'Figure 2', detail: 'the paper’s rules as they fire' },
+    hunt: { label: 'Hunt for a bug', detail: 'fuzzing: thousands of random runs' },
   },
   knows: { label: 'What the leader knows', detail: 'matchIndex, nextIndex' },
   properties: { label: 'Properties', detail: 'Raft’s invariants, and whether they hold' },

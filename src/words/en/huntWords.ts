@@ -1,7 +1,10 @@
 /** What a hunt says: on the page and on the command line. */
-import type { ClusterLag, Harm, NodePart } from '../../hunt/huntFind.ts';
-import { say, type Sentences, type Text, told } from '../text.ts';
-import { agree, counted, node, nodes } from './nouns.ts';
+import { grouped } from '../../base/numberText.ts';
+import type { ClusterLag, Departure, FindMoment, Harm, HuntArm, HuntFault, HuntFind, NodePart, StepAspect } from '../../hunt/huntFind.ts';
+import type { Violation } from '../../trace/verdict.ts';
+import { joined, plain, say, type Piece, type Sentences, type Text, told } from '../text.ts';
+import { happened } from './happened/happened.ts';
+import { agree, counted, entry, node, nodes, term } from './nouns.ts';
 import { violation } from './violations.ts';
 
 const parts: Readonly<Record<NodePart, string>> = { log: 'log', members: 'list of members', sessions: 'table of sessions', data: 'data' };
@@ -30,7 +33,7 @@ function lagText(lag: ClusterLag): Text {
 const harms: Sentences<Harm> = {
   violated: (of) => violation(of.violation.detail),
   stopped: (of) => say`${node(of.node)} stopped: ${of.error}`,
-  overlong: (of) => say`After ${of.events.toLocaleString('en-GB')} events the run still goes on.`,
+  overlong: (of) => say`After ${grouped(of.events)} events the run still goes on.`,
   storm: () => say`Everything works again, but the nodes keep answering each other, faster and faster.`,
   restless: (of) => say`No node is down and every message arrives, but there were ${of.elections} new elections in a row.`,
   noLeader: ({ core, timeouts }) =>
@@ -50,3 +53,207 @@ const harms: Sentences<Harm> = {
 export function harmText(harm: Harm): Text {
   return told(harms, harm);
 }
+
+// A find: what a node did, which line did it, and its moments.
+
+function violationTitle({ detail: of, property, nodes: [first = ''] }: Violation): Text {
+  const who = node('node' in of ? of.node : first);
+  if (of.kind === 'secondLeader') return say`${node(of.first)} and ${who} both lead ${term(of.term)}`;
+  if (of.kind === 'electedWithoutQuorum') return say`${who} leads without a majority`;
+  if (of.kind === 'secondVote') return say`${who} voted twice in ${term(of.term)}`;
+  if (of.kind === 'voteTakenBack') return say`${who} forgot its vote in ${term(of.term)}`;
+  if (of.kind === 'leaderLacks') return say`${who} leads without the committed ${entry(of.index)}`;
+  if (of.kind === 'commitsOfOldTerm') return say`${who} committed an entry from an earlier term by counting`;
+  if (of.kind === 'commitsWithoutQuorum') return say`${who} committed ${entry(of.index)} without a majority`;
+  if (of.kind === 'fell') return say`${who}’s ${of.what} went down`;
+  if (of.kind === 'matchFell') return say`${who}’s matchIndex for ${node(of.peer)} went down`;
+  const titles: Readonly<Record<string, Text>> = {
+    'Leader Append-Only': say`${who} changed its own log while it led`,
+    'Log Matching': say`${who}’s log is a mix of two leaders’ logs`,
+    'State Machine Safety': say`${who} has other data than the rest`,
+    'Truncation Safety': say`${who} deleted a committed entry`,
+    'Match Index': say`${who} counts an entry that a follower doesn’t have`,
+    'Persist Before Send': say`${who} confirmed what isn’t on its disk`,
+    'Won Elections': say`${who} won an election and doesn’t lead`,
+    'Votes For Oneself': say`${who} leads without its own vote`,
+    Linearizability: say`A client got a wrong answer`,
+  };
+  return titles[property] ?? say`${who} broke ${property}`;
+}
+
+const titles: Sentences<Harm> = {
+  violated: (of) => violationTitle(of.violation),
+  stopped: (of) => say`${node(of.node)} stopped with an error`,
+  overlong: () => say`The run doesn’t end`,
+  storm: () => say`The nodes never come to rest`,
+  restless: () => say`No leader lasts`,
+  noLeader: () => say`No leader is elected`,
+  unequal: ({ lag }) => (lag.kind === 'leaderless' ? say`No leader lasts` : say`${node(lag.node)} never catches up`),
+  unanswered: () => say`A client never gets an answer`,
+  misled: () => say`A client got a wrong answer`,
+  wrongResult: () => say`A client got a wrong answer`,
+};
+
+const valueOf = (value: Departure['is']): string => (value === null ? 'empty' : String(value));
+const differs =
+  (name: string) =>
+  (who: Piece, { is, paper }: Departure): Text =>
+    say`${who}’s ${name} is ${valueOf(is)} now. By the paper it’s ${valueOf(paper)}.`;
+const would =
+  (yes: string, no: string) =>
+  (who: Piece, { paper }: Departure): Text =>
+    say`By the paper, ${who} ${paper === true ? yes : no} here.`;
+
+const departures: Readonly<Record<StepAspect, (who: Piece, departure: Departure) => Text>> = {
+  term: differs('currentTerm'),
+  grants: would('gives its vote', 'refuses its vote'),
+  vote: differs('votedFor'),
+  accepts: would('accepts the message', 'refuses the message'),
+  role: (who, { is, paper }) => say`${who} is a ${valueOf(is)} now. By the paper it’s a ${valueOf(paper)}.`,
+  lastIndex: (who, { is, paper }) => say`${who}’s log ends at index ${valueOf(is)} now. By the paper it ends at ${valueOf(paper)}.`,
+  lastTerm: (who, { is, paper }) => say`${who}’s last entry is from term ${valueOf(is)}. By the paper it’s from term ${valueOf(paper)}.`,
+  acknowledges: (who, { is, paper }) =>
+    say`${who} confirms its log up to ${valueOf(is)}, but the message proves it up to ${valueOf(paper)}.`,
+  matchIndex: differs('matchIndex for the sender'),
+  commitIndex: differs('commitIndex'),
+  lastApplied: differs('lastApplied'),
+  writes: (who) => say`By the paper, ${who} writes something else to its disk here.`,
+  replies: (who) => say`By the paper, ${who} doesn’t give the client this answer here.`,
+  sends: (who, { is, paper }) => say`${who} sends ${counted(Number(is), 'message')}. By the paper it sends ${valueOf(paper)}.`,
+  timer: would('restarts its election timer', 'lets its election timer run'),
+};
+
+/** What happened, and under it why that matters. */
+function moment({ harm, event: last }: HuntFind, { event, departure }: FindMoment): { readonly title: Text; readonly detail: Text } {
+  const title = say`${shortly(happened(event))}.`;
+  const why = departure === null ? [] : departures[departure.aspect](node(event.node ?? ''), departure);
+  return { title, detail: joined([why, event.id === last ? harmText(harm) : []]) };
+}
+
+/** Up to where a sentence begins to give its reason. */
+function shortly(text: Text): Text {
+  const REASON = /(,? because|: |\.( |$)).*/s;
+  const end = text.findIndex((part) => typeof part === 'string' && REASON.test(part));
+  return end < 0 ? text : [...text.slice(0, end), (text[end] as string).replace(REASON, '')];
+}
+
+function blame({ blame: of }: HuntFind): string | null {
+  if (of === null) return null;
+  if (of.by === 'change') return `Your line ${of.line} did it.`;
+  return of.by === 'gap' ? `Something is missing after your line ${of.line}.` : `Begin to look at your line ${of.line}.`;
+}
+
+const runs = (count: number): string => `${grouped(count)} ${agree(count, 'run', 'runs')}`;
+const steps = ({ scenario }: HuntFind): string => counted(scenario.steps?.length ?? 0, 'step');
+
+export const hunting = {
+  title: ({ harm }: HuntFind): Text => told(titles, harm),
+  harm: ({ harm }: HuntFind): Text => harmText(harm),
+  moment,
+  blame,
+  origin: (find: HuntFind) =>
+    `Random run ${grouped(find.origin.run)} broke after ${grouped(find.origin.events)} events. It’s down to ${steps(find)}.`,
+  nothingWrong: (count: number) => `Nothing wrong: ${runs(count)}.`,
+  testName: (find: HuntFind) => `Never again: ${plain(told(titles, find.harm))}`,
+  runTitle: ({ property }: HuntFind) => `Found: ${property}`,
+  find: {
+    moments: 'How it comes about',
+    line: (line: number) => `Line ${line}`,
+    /** Beside the numbers above the code. */
+    parts: { before: 'before', mistake: 'the mistake', effect: 'what it led to', harm: 'the harm' } satisfies Record<
+      FindMoment['part'],
+      string
+    >,
+    ran: 'The lines that did it',
+    prepared: 'It begins with terms and logs that an earlier part of that run left behind.',
+    alike: (seenIn: string) => `The same mistake: ${seenIn}.`,
+    show: 'Show it',
+    play: 'Play it',
+    back: 'Back to my run',
+    without: 'Without the mistake',
+    with: 'With the mistake',
+    isWithout: 'The same steps, with every node following the paper.',
+    sideBySide: 'Side by side',
+    withoutTitle: ({ property }: HuntFind) => `Found: ${property}, by the paper’s rules`,
+    keep: 'Keep',
+    share: 'Share',
+    keepTest: 'Keep as a test',
+    kept: 'Kept as a test',
+    keptTitle: 'These steps run with your tests. Click to remove them.',
+    download: 'Download as a scenario',
+    copyLink: 'Copy a link',
+    copyTest: 'Copy as a Playwright test',
+    copied: 'Copied.',
+    notCopied: 'Your browser didn’t let the page copy. Download the scenario instead.',
+    notOpened: 'The run that was found couldn’t be opened.',
+  },
+  background: {
+    found: 'Found in the background',
+    close: 'Close',
+    waits: 'Random runs will try your code in the background',
+    status: (count: number) => `${runs(count)} in the background: nothing broken`,
+    shrinks: 'A run in the background broke something. Making it short …',
+    broken: ({ property }: HuntFind) => `Found in the background: ${property}`,
+    alarm: ({ property }: HuntFind) => `Found: ${property}`,
+    alarmTitle: 'A run in the background broke this. Click to see it.',
+    more: 'Keep looking',
+    stuck: 'A run in the background didn’t come back and was ended',
+    tryAgain: 'Try again',
+    checking: 'Running the steps with your change …',
+    mended: 'Mended',
+    isMended: (find: HuntFind) =>
+      `With your change, the same ${steps(find)} ${find.scenario.steps?.length === 1 ? 'breaks' : 'break'} nothing.`,
+    was: (title: string) => `Before the change: ${title}.`,
+    next: ({ property }: HuntFind) => `Show the next find: ${property}`,
+    better: (find: HuntFind) => `Show a better one: ${steps(find)}`,
+    still: 'It still breaks after your change.',
+    nothing: 'Nothing has been found in this text.',
+  },
+  panel: {
+    title: 'Hunt for a run that goes wrong',
+    lead: 'Thousands of random runs, with every property checked. If one breaks, you get the shortest run that shows it.',
+    what: 'What to hunt',
+    kinds: { bug: 'A bug of the zoo', run: 'This cluster', core: 'Plain Raft' },
+    about: {
+      run: (size: number) => `Every run has this cluster’s ${counted(size, 'node')}, options, network and disks, and its bugs or code.`,
+      core: 'The paper’s rules, in clusters of 1 to 7 nodes with random options. Nothing should break.',
+    },
+    bug: 'Bug',
+    bugOption: (number: number, name: string) => `${number} · ${name}`,
+    bugDoes: (does: string) => `A node ${does}.`,
+    trouble: 'Trouble',
+    faults: {
+      crashes: 'crashes',
+      pauses: 'pauses',
+      partitions: 'partitions',
+      messages: 'lost and late messages',
+      clocks: 'wrong clocks',
+      disks: 'slow disks',
+      snapshots: 'snapshots',
+      members: 'changes of members',
+    } satisfies Record<HuntFault, string>,
+    start: 'Start the hunt',
+    again: 'Hunt again',
+    cancel: 'Cancel',
+    change: 'Change',
+    figures: { seconds: 'seconds', runs: 'runs', events: 'events', pace: 'events a second' },
+    phases: { searching: 'Hunting …', shrinking: 'A run broke. Making it short …', polishing: 'Looking for a shorter or a worse one …' },
+    noProof: 'That isn’t proof. Another hunt tries other runs.',
+    cancelled: (count: number) => `Cancelled after ${runs(count)}. Nothing had broken.`,
+    stuck: 'One run didn’t come back, so the hunt was ended.',
+    failed: (error: string) => `The hunt couldn’t go on: ${error}`,
+    tried: 'What was tried',
+    columns: { arm: 'Kind of run', share: 'share of the work', runs: 'runs', departed: 'left the paper' },
+    departedTitle: 'Runs in which a node decided differently from the paper, whether or not that did harm',
+    arms: {
+      stories: ['Stories', 'sequences that known mistakes needed'],
+      again: ['Second tries', 'go on from a promising moment'],
+      swarm: ['Swarm', 'short, with some kinds of trouble left out'],
+      liveness: ['Majority alone', 'it has to elect a leader'],
+      hands: ['By hand', 'timers and writes out of turn'],
+      broad: ['Everything', 'long runs, up to seven nodes'],
+      slow: ['Slow nodes', 'stalls and slow disks'],
+    } satisfies Record<HuntArm, readonly [name: string, does: string]>,
+    command: 'The same hunt on the command line',
+  },
+};

@@ -1,6 +1,7 @@
 /** What other features put into the frame of "Write Raft". Each comes in a file of its own, by `lazyPart`. */
 import type { ComponentType } from 'react';
 import type { WordsOf } from '../../../words/catalogue.ts';
+import { lazyPart } from '../../components/lazyPart.tsx';
 
 interface RailEntry {
   /** What its region, and its tab on a phone, is called. */
@@ -11,8 +12,12 @@ interface RailEntry {
   readonly Code?: ComponentType;
 }
 
+const found = () => import('../../features/hunt/FoundRail.tsx');
+
 /** By the id that `showRail` takes. */
-export const rails: Readonly<Record<string, RailEntry>> = {};
+export const rails: Readonly<Record<string, RailEntry>> = {
+  found: { called: 'found', Rail: lazyPart(async () => (await found()).FoundRail) },
+};
 
 /** Short lines under the code, in this order. They're mounted for as long as the frame is, whichever tab is open. */
-export const statuses: readonly ComponentType[] = [];
+export const statuses: readonly ComponentType[] = [lazyPart(async () => (await found()).HuntStatus)];

@@ -6,6 +6,7 @@ import { Late, lazyPart } from '../../components/lazyPart.tsx';
 import { Popover } from '../../components/Popover.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { useWords } from '../../state/language.tsx';
+import { useUi } from '../../state/uiStore.ts';
 import styles from './InvariantsPill.module.css';
 
 const InvariantList = lazyPart(async () => (await import('./InvariantList.tsx')).InvariantList);
@@ -19,9 +20,18 @@ export function InvariantsPill({ short = false }: { short?: boolean }) {
     'shallow',
   );
   const asked = useClusterState((state) => state.frame.asked === true);
+  const alarm = useUi((state) => state.alarm);
   const Icon = status.state === 'violated' || status.state === 'stuck' ? CircleAlert : Check;
   // That something is broken may be what a lesson asks.
   if (asked) return null;
+  if (alarm !== null && status.state !== 'violated') {
+    return (
+      <button type="button" className={styles.pill} data-state-of="violated" title={alarm.title} onClick={alarm.open}>
+        <CircleAlert size={14} aria-hidden className={styles.icon} />
+        <span className="clip">{alarm.label}</span>
+      </button>
+    );
+  }
   return (
     <Popover
       label={words.label}

@@ -60,6 +60,7 @@ export function paint(brush: TimelineBrush, scene: TimelineScene): void {
   ctx.clip();
   paintPath(brush, scene);
   paintRuled(brush, scene);
+  paintNumbered(brush, scene);
   ctx.restore();
   paintAxis(brush, layout, places, playheadOf(scene));
 }
@@ -106,6 +107,27 @@ function paintRuled({ ctx, palette }: TimelineBrush, scene: TimelineScene): void
     ctx.fillStyle = palette.ink;
     box(ctx, px - WIDE / 2, y - HIGH / 2, WIDE, HIGH, 1);
   }
+}
+
+const NUMBER_RADIUS = 8;
+
+function paintNumbered({ ctx, palette }: TimelineBrush, scene: TimelineScene): void {
+  ctx.font = `600 11px ${palette.fontUi}`;
+  ctx.textAlign = 'center';
+  ctx.textBaseline = 'middle';
+  scene.numbered.forEach(({ at, lane }, i) => {
+    if (lane < 0 || !inSight(scene, at)) return;
+    const [x, y] = [scene.view.applyX(at), laneY(scene, lane)];
+    for (const [fill, radius] of [
+      [palette.ground, NUMBER_RADIUS + 1.5],
+      [palette.ink, NUMBER_RADIUS],
+    ] as const) {
+      ctx.fillStyle = fill;
+      box(ctx, x - radius, y - radius, 2 * radius, 2 * radius, radius);
+    }
+    ctx.fillStyle = palette.ground;
+    ctx.fillText(String(i + 1), x, y + 0.5);
+  });
 }
 
 // Before the first event: how far each election timer has to run. These are timers that are set, no predictions.

@@ -43,6 +43,8 @@ export interface TimelineScene {
   readonly chapters: readonly PlacedChapter[];
   /** Where timers fire while nothing has happened yet. */
   readonly armed: readonly ArmedTimer[];
+  /** The moments of a hunt's find, in order. */
+  readonly numbered: readonly { readonly at: number; readonly lane: number }[];
   /** Where the rule that somebody asked about has decided something. */
   readonly ruled: readonly { readonly at: number; readonly lane: number }[];
   /** The lane of a selected node; null: none. */
@@ -310,7 +312,7 @@ export class SceneMaker {
   make(layout: Layout, view: TimelineView, cursor: number, widthOf: (label: string) => number): TimelineScene {
     const state = this.#cluster.store.getState();
     const timeline = timelineOf(this.#cluster);
-    const { filter, rule } = timelineStore.getState();
+    const { filter, rule, numbered } = timelineStore.getState();
     const { revision } = timeline;
     const knownEnd = Math.max(knownEndOf(state), cursor);
     const complete = (state.events.at(-1)?.id ?? 0) >= state.frame.endEvents;
@@ -341,6 +343,11 @@ export class SceneMaker {
               .filter((event) => fires(event, rule))
               .map((event) => ({ at: positionOf(timeline.axis, event), lane: timeline.lanes.indexOf(event.node ?? '') })),
       ),
+      // On another branch they're other events.
+      numbered: (frame.branch === 0 ? numbered : []).map((event) => ({
+        at: positionOf(timeline.axis, event),
+        lane: timeline.lanes.indexOf(event.node ?? ''),
+      })),
       lanesEnd: complete ? knownEnd : Math.max(cursor, timeline.lastEvent),
       ...this.#selected(state, timeline),
       selectedLane: laneOf(state, timeline),

@@ -8,6 +8,7 @@ import { SectionTag } from '../../components/NodeMarks.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { pageTranslation, useWords } from '../../state/language.tsx';
 import { sideBySide, withoutBugs } from '../../state/offered.ts';
+import { showTab } from '../../state/uiStore.ts';
 import styles from './BugList.module.css';
 
 /** Which bugs this run has on; opens what they do, and the way to the same run without them. */
@@ -53,9 +54,15 @@ export function BugList() {
           {words.without(names.length)}
         </Button>
         {!compared && <Button onClick={then(() => void sideBySide(page))}>{words.sideBySide}</Button>}
+        {!compared && <Button onClick={then(showHunt)}>{words.hunt}</Button>}
       </div>
     </Popover>
   );
+}
+
+function showHunt(): void {
+  showTab('right', 'hunt');
+  showTab('phone', 'hunt');
 }
 
 function About({ bug: { number, does, breaks, seenIn, rule } }: { bug: Bug }) {

@@ -1,0 +1,221 @@
+/** Beside the editor: the line that tells of the background hunt, and the rail that tells what it has found. */
+import { Check, CircleAlert, X } from 'lucide-react';
+import { Fragment, useEffect } from 'react';
+import type { HuntFind } from '../../../hunt/huntFind.ts';
+import type { Page } from '../../../session/contract/page.ts';
+import type { WordsOf } from '../../../words/catalogue.ts';
+import { plain } from '../../../words/text.ts';
+import { Button } from '../../components/Button.tsx';
+import { IconButton } from '../../components/Controls.tsx';
+import { Said, Spoken } from '../../components/Said.tsx';
+import { deskStore, goToLine, type LineMark, markLines, showRail, useDesk } from '../../state/code/desk.ts';
+import { dropTest, isSameTest, keepTest, useKeptTests } from '../../state/code/keptTests.ts';
+import { useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { showTab, uiStore } from '../../state/uiStore.ts';
+import { backgroundHunt, backgroundStore, useBackground } from './backgroundHunt.ts';
+import { FindNotes, KeepMenu, MomentNumber, Moments, PaperButtons, PlayFind, useHuntWords } from './FindParts.tsx';
+import { backToOwnRun, huntStore, showFind, useHunt } from './huntStore.ts';
+import styles from './FoundRail.module.css';
+
+type HuntWords = WordsOf<'hunt'>;
+
+const RAIL = 'found';
+/** In these the text isn't meant to be a whole Raft yet. */
+const UNFINISHED: readonly (string | null)[] = ['course', 'rule'];
+
+/** The rail that *Found* has taken the place of. */
+let railBefore: string | null = null;
+
+async function openFound(page: Page, words: HuntWords): Promise<void> {
+  const { find } = backgroundStore.getState();
+  const { rail } = deskStore.getState();
+  if (rail !== RAIL) railBefore = rail;
+  if (find === null) return;
+  if (!(await showFind(page, find, words.runTitle(find)))) return page.notify('bad', words.find.notOpened);
+  showRail(RAIL);
+  if (find.blame !== null) goToLine(find.blame.line);
+  showTab('phone', 'rail');
+}
+
+/** Keeps the hunt going for as long as it's mounted. */
+export function HuntStatus() {
+  const page = usePage();
+  const words = useHuntWords();
+  const name = useDesk(({ open }) => open?.name ?? null);
+  const text = useDesk(({ whole }) => whole);
+  const isOurs = useDesk(({ open, whole }) => whole === open?.start && open.name !== 'guest');
+  const rail = useDesk((state) => state.rail);
+  const rule = useClusterState(({ setup }) => setup.cluster.code?.rule);
+  const isStaged = useHunt(({ staged }) => staged !== null);
+  // A find's run has its own nodes: the hunt is about those of the reader's run.
+  const left = useHunt((state) => state.left?.setup.cluster.code?.nodes?.join());
+  const shown = useClusterState(({ setup }) => setup.cluster.code?.nodes?.join());
+  const nodes = isStaged ? left : shown;
+  const hunts = rule === undefined && !UNFINISHED.includes(rail) && nodes !== '';
+  const { phase, runs, find } = useBackground((state) => state);
+  useEffect(() => {
+    const code = hunts && text !== null ? { text, ...(nodes !== undefined && { nodes: nodes.split(',') }) } : null;
+    backgroundHunt().follow(name, code, isOurs);
+  }, [name, text, nodes, hunts, isOurs]);
+  useEffect(() => () => backgroundHunt().follow(null, null, false), []);
+  useEffect(() => {
+    if (find === null || !hunts || rail === RAIL) return undefined;
+    const { alarm, alarmTitle: title } = words.background;
+    uiStore.setState({ alarm: { label: alarm(find), title, open: () => void openFound(page, words) } });
+    return () => uiStore.setState({ alarm: null });
+  }, [page, words, find, hunts, rail]);
+  if (!hunts) return null;
+  const said = words.background;
+  const sentence = { stuck: said.stuck, shrinking: said.shrinks }[phase as string] ?? (runs === 0 ? said.waits : said.status(runs));
+  return (
+    <div className={styles.status} data-testid="hunt-status" data-phase={phase}>
+      <Spoken text={find === null ? '' : said.broken(find)} quietMs={3000} />
+      {find === null ? (
+        <span className="clip">{sentence}</span>
+      ) : (
+        <button type="button" className={styles.broken} onClick={() => void openFound(page, words)}>
+          <CircleAlert size={13} aria-hidden />
+          <span className="clip">{said.broken(find)}</span>
+        </button>
+      )}
+      {find === null && (phase === 'resting' || phase === 'stuck') && (
+        <button type="button" className={styles.more} onClick={() => backgroundHunt().keepLooking()}>
+          {phase === 'stuck' ? said.tryAgain : said.more}
+        </button>
+      )}
+    </div>
+  );
+}
+
+export function FoundRail() {
+  const page = usePage();
+  const words = useHuntWords();
+  const { find: newest, mended, still, phase } = useBackground((state) => state);
+  const staged = useHunt((state) => state.staged);
+  const said = words.background;
+  // While the hunt polishes, the reader keeps the find that they have opened.
+  const isMended = mended !== null && (newest === null || staged?.find.moments.length === 0);
+  const find = isMended ? null : (staged?.find.run.cluster.code && staged.find) || newest;
+  const leave = async (): Promise<void> => {
+    showRail(railBefore);
+    if (huntStore.getState().staged !== null) await backToOwnRun(page);
+  };
+  return (
+    <div className={styles.rail} data-testid="found">
+      <div className={styles.scroll}>
+        <header className={styles.head} aria-live="polite">
+          <p className={styles.kicker}>{said.found}</p>
+          <IconButton label={said.close} className={styles.close} onClick={() => void leave()}>
+            <X size={15} />
+          </IconButton>
+          {isMended && <Mended find={mended} />}
+          {find === null && !isMended && <p>{said.nothing}</p>}
+          {find !== null && (
+            <>
+              <h2>{plain(words.title(find))}</h2>
+              <p>{words.blame(find) ?? <Said text={words.harm(find)} still />}</p>
+              {find.blame !== null && find.moments.every(({ event }) => event.id !== find.event) && (
+                <p className={styles.harm}>
+                  <Said text={words.harm(find)} still />
+                </p>
+              )}
+              {(phase === 'checking' || still) && <p className={styles.still}>{phase === 'checking' ? said.checking : said.still}</p>}
+            </>
+          )}
+        </header>
+        {find !== null && <Found find={find} />}
+        {newest !== null && newest !== find && (
+          <div className={styles.buttons}>
+            <Button onClick={() => void openFound(page, words)}>{isMended ? said.next(newest) : said.better(newest)}</Button>
+          </div>
+        )}
+      </div>
+      <footer className={styles.foot}>
+        {staged !== null && <Button onClick={() => void leave()}>{words.find.back}</Button>}
+        {find !== null && <PlayFind find={find} />}
+      </footer>
+    </div>
+  );
+}
+
+function Mended({ find }: { find: HuntFind }) {
+  const words = useHuntWords();
+  return (
+    <>
+      <h2 className={styles.mended}>
+        <Check size={18} aria-hidden /> {words.background.mended}
+      </h2>
+      <p>{words.background.isMended(find)}</p>
+      <p className={styles.harm}>{words.background.was(plain(words.title(find)))}</p>
+      <div className={styles.after}>
+        <KeepTest find={find} />
+      </div>
+    </>
+  );
+}
+
+function Found({ find }: { find: HuntFind }) {
+  const words = useHuntWords();
+  const isWithout = useHunt(({ staged }) => staged?.isWithout === true);
+  const isCurrent = useDesk(({ text }) => text === find.run.cluster.code?.text);
+  useEffect(() => {
+    // With the first key the lines may have moved.
+    if (!isCurrent) return undefined;
+    markLines(RAIL, { lines: lineMarks(find), head: <MarksHead find={find} />, alone: true });
+    return () => markLines(RAIL, null);
+  }, [find, isCurrent]);
+  return (
+    <>
+      <Moments find={find} onGo={({ line }) => line !== null && isCurrent && goToLine(line)} />
+      <FindNotes find={find} />
+      <div className={styles.buttons}>
+        <PaperButtons find={find} />
+        <KeepTest find={find} />
+        <KeepMenu find={find} label={words.find.share} />
+      </div>
+      {isWithout && <p className={styles.without}>{words.find.isWithout}</p>}
+    </>
+  );
+}
+
+function KeepTest({ find }: { find: HuntFind }) {
+  const words = useHuntWords();
+  const name = useDesk(({ open }) => open?.name ?? '');
+  const isKept = useKeptTests(name).some((test) => isSameTest(test, find.kept));
+  const toggle = (): void => (isKept ? dropTest(name, find.kept) : keepTest(name, { name: words.testName(find), find: find.kept }));
+  return (
+    <Button aria-pressed={isKept} icon={isKept && <Check size={13} />} title={isKept ? words.find.keptTitle : undefined} onClick={toggle}>
+      {isKept ? words.find.kept : words.find.keepTest}
+    </Button>
+  );
+}
+
+function lineMarks({ moments, blame }: HuntFind): LineMark[] {
+  const lines = new Set([...moments.map(({ line }) => line), blame?.line ?? null].filter((line) => line !== null));
+  return [...lines].map((line) => {
+    const numbers = moments.flatMap((moment, i) => (moment.line === line ? [<MomentNumber key={i} number={i + 1} small />] : []));
+    const isBlamed = line === blame?.line;
+    return {
+      line,
+      tone: isBlamed ? 'blamed' : 'decided',
+      ...(numbers.length > 0 && { lane: <span className={styles.lane}>{numbers}</span> }),
+    };
+  });
+}
+
+function MarksHead({ find }: { find: HuntFind }) {
+  const words = useHuntWords().find;
+  return (
+    <span className={styles.marksHead}>
+      <strong>{words.ran}</strong>
+      {find.moments.map(({ part, line }, i) =>
+        line === null ? null : (
+          <Fragment key={i}>
+            <MomentNumber number={i + 1} small />
+            <span>{words.parts[part]}</span>
+          </Fragment>
+        ),
+      )}
+    </span>
+  );
+}

@@ -1,0 +1,36 @@
+/** Finds of the hunt that somebody has kept as tests, by the name of their text. They stay on this device. */
+import { useStore } from 'zustand';
+import type { KeptFind } from '../../../hunt/huntFind.ts';
+import type { KeptTest } from '../../../judging/testVerdict.ts';
+import { deviceStorage } from '../../../session/page/keeping/deviceStorage.ts';
+import { fieldsIn, SharedEntries } from '../shared.ts';
+
+function isTest(value: unknown): value is KeptTest {
+  const { name, find } = fieldsIn(value);
+  const { property, scenario, wait } = fieldsIn(find);
+  return typeof name === 'string' && typeof property === 'string' && typeof scenario === 'object' && typeof wait === 'object';
+}
+
+const kept = new SharedEntries(deviceStorage('keptTests'), (value): value is KeptTest[] => Array.isArray(value) && value.every(isTest));
+const NONE: readonly KeptTest[] = [];
+
+export function useKeptTests(text: string): readonly KeptTest[] {
+  return useStore(kept.store, (all) => all[text] ?? NONE);
+}
+
+export function isSameTest({ find }: KeptTest, other: KeptFind): boolean {
+  return JSON.stringify(find.scenario) === JSON.stringify(other.scenario);
+}
+
+/** The judge tells tests by their names, so a name that is taken gets a number. */
+export function keepTest(text: string, test: KeptTest): void {
+  kept.put(text, (all = []) => {
+    let name = test.name;
+    for (let number = 2; all.some((each) => each.name === name); number += 1) name = `${test.name} (${number})`;
+    return [...all.filter((each) => !isSameTest(each, test.find)), { ...test, name }];
+  });
+}
+
+export function dropTest(text: string, find: KeptFind): void {
+  kept.put(text, (all = []) => all.filter((each) => !isSameTest(each, find)));
+}
