@@ -11,7 +11,7 @@ import { finish } from '../base/pieces.ts';
 import { beginInline, runEvents } from '../hosts/inline/inlineHost.ts';
 import { quarryOf } from '../hunt/quarry.ts';
 import { runFor, shrink } from '../hunt/shrink.ts';
-import { play } from '../hunt/trial.ts';
+import { play } from '../hunt/shrinkTrial.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { EventId } from '../trace/names.ts';
 import type { Run } from '../trace/run.ts';

@@ -11,7 +11,7 @@ import { gravity, GRAVEST, type Quarry, quarryOf } from './quarry.ts';
 import { chance, pick } from './randomSetup.ts';
 import { keptOf } from './replayFind.ts';
 import { shrink } from './shrink.ts';
-import type { FailedRun } from './trial.ts';
+import type { FailedRun } from './shrinkTrial.ts';
 import type { FuzzFinding } from './watchedRun.ts';
 
 /** About half a minute of one core, and a second and a half after the first find. */

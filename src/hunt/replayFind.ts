@@ -11,7 +11,7 @@ import type { ScenarioDocument, StepDocument } from '../trace/scenario.ts';
 import type { Harm, KeptFind } from './huntFind.ts';
 import { type Quarry, quarryOf } from './quarry.ts';
 import { isLike, runFor } from './shrink.ts';
-import { awaitEnd, play, type Trial } from './trial.ts';
+import { awaitEnd, play, type ShrinkTrial } from './shrinkTrial.ts';
 import { WatchedRun } from './watchedRun.ts';
 
 /** What the steps of a kept find come to now. */
@@ -64,7 +64,7 @@ export function playKept({ scenario, wait }: Omit<KeptFind, 'property'>, run: Wa
 }
 
 /** The steps of `trial`, as few as still show `wanted`; null: as a scenario it doesn't. */
-export function keptOf(quarry: Quarry, trial: Trial, wanted: Harm): Omit<KeptFind, 'property'> | null {
+export function keptOf(quarry: Quarry, trial: ShrinkTrial, wanted: Harm): Omit<KeptFind, 'property'> | null {
   const { wait, setup } = trial;
   const run = runFor(quarry, setup, wanted);
   play(run, { ...trial, wait: null });

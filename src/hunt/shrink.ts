@@ -3,8 +3,18 @@ import type { Pieces } from '../base/pieces.ts';
 import type { RunSetup } from '../trace/run.ts';
 import { type Harm, propertyOf } from './huntFind.ts';
 import { gravity, GRAVEST, paperRun, type Quarry } from './quarry.ts';
-import { fewerNodes, plainerStart, plainMoves, plainOptions, preparedStarts, quickDisks, roundTimes, type Simplifier } from './simpler.ts';
-import { type FailedRun, play, timedTrial, type Trial, trialsByHand } from './trial.ts';
+import {
+  fewerNodes,
+  plainerStart,
+  plainMoves,
+  plainOptions,
+  preparedStarts,
+  quickDisks,
+  roundTimes,
+  type Simplifier,
+  withoutRoutine,
+} from './simpler.ts';
+import { type FailedRun, play, timedTrial, type ShrinkTrial, trialsByHand } from './shrinkTrial.ts';
 import { type RunTerms, WatchedRun } from './watchedRun.ts';
 
 /** Starting a run costs about as much as this many events. */
@@ -27,7 +37,7 @@ export function runFor(quarry: Quarry, setup: RunSetup, wanted: Harm, terms: Run
  * The smallest trial that `mostEvents` events of replays come to, in which the same property fails and the paper's rules
  * are clean. null: not even the run itself is like that. It yields the events that it has spent since it last did.
  */
-export function* shrink(quarry: Quarry, failed: FailedRun, mostEvents = SHRINK_EVENTS): Pieces<number, Trial | null> {
+export function* shrink(quarry: Quarry, failed: FailedRun, mostEvents = SHRINK_EVENTS): Pieces<number, ShrinkTrial | null> {
   const { finding } = failed;
   const timed = timedTrial(failed);
   const shrinking = new Shrinking(quarry, timed, finding.harm, mostEvents);
@@ -35,8 +45,9 @@ export function* shrink(quarry: Quarry, failed: FailedRun, mostEvents = SHRINK_E
   if (!(yield* shrinking.takeFirst(starts, true))) return null;
   const ofSetup = quarry.keepsSetup ? [] : [plainOptions, fewerNodes];
   const prepared: Simplifier = (trial) => preparedStarts(trial, shrinking.fresh(trial));
+  const routine: Simplifier = (trial) => withoutRoutine(trial, shrinking.fresh(trial));
   // What is cheap and takes much away comes first, so that the many replays of `leaveOut` are short ones.
-  yield* shrinking.simplify([quickDisks, prepared], 1);
+  yield* shrinking.simplify([routine, quickDisks, prepared], 1);
   yield* shrinking.simplify([roundTimes, ...ofSetup], 1);
   for (let before = ''; before !== shrinking.text && shrinking.goesOn;) {
     before = shrinking.text;
@@ -48,7 +59,7 @@ export function* shrink(quarry: Quarry, failed: FailedRun, mostEvents = SHRINK_E
 }
 
 class Shrinking {
-  best: Trial;
+  best: ShrinkTrial;
   readonly #quarry: Quarry;
   readonly #wanted: Harm;
   readonly #mostEvents: number;
@@ -57,7 +68,7 @@ class Shrinking {
   /** Trials that didn't do: simplifiers offer the same again after each success. */
   readonly #refused = new Set<string>();
 
-  constructor(quarry: Quarry, first: Trial, wanted: Harm, mostEvents: number) {
+  constructor(quarry: Quarry, first: ShrinkTrial, wanted: Harm, mostEvents: number) {
     this.best = first;
     this.#quarry = quarry;
     this.#wanted = wanted;
@@ -78,7 +89,7 @@ class Shrinking {
     return events;
   }
 
-  fresh({ setup }: Trial): WatchedRun {
+  fresh({ setup }: ShrinkTrial): WatchedRun {
     const run = runFor(this.#quarry, setup, this.#wanted);
     this.#spent += START_EVENTS;
     run.simulation.onEvent(() => (this.#spent += 1));
@@ -104,7 +115,7 @@ class Shrinking {
   }
 
   /** Makes the first of these that still fails the best; says whether one did. */
-  *takeFirst(candidates: Iterable<Trial>, atAnyCost = false): Pieces<number, boolean> {
+  *takeFirst(candidates: Iterable<ShrinkTrial>, atAnyCost = false): Pieces<number, boolean> {
     for (const candidate of candidates) {
       if (!this.goesOn && !atAnyCost) return false;
       if (this.#spent - this.#told > PIECE_EVENTS) yield this.untold();
@@ -116,7 +127,7 @@ class Shrinking {
     return false;
   }
 
-  #take(trial: Trial): boolean {
+  #take(trial: ShrinkTrial): boolean {
     const run = this.fresh(trial);
     const moves = play(run, trial);
     const { finding, passed } = run;
@@ -127,7 +138,7 @@ class Shrinking {
     return true;
   }
 
-  #isCleanByThePaper(trial: Trial): boolean {
+  #isCleanByThePaper(trial: ShrinkTrial): boolean {
     const { setup, wait } = trial;
     // From empty logs the paper's rules are safe whatever happens.
     if (wait === null && setup.cluster.nodes.every(({ term }) => term === 0)) return true;
@@ -138,6 +149,6 @@ class Shrinking {
   }
 }
 
-function textOf({ setup, ...rest }: Trial): string {
+function textOf({ setup, ...rest }: ShrinkTrial): string {
   return JSON.stringify([{ ...setup, cluster: { ...setup.cluster, code: null } }, rest]);
 }

@@ -3,22 +3,52 @@ import { lastTerm } from '../raft/log.ts';
 import type { Entry, NodeId, RaftOptions } from '../raft/types.ts';
 import type { RunCommand } from '../trace/command.ts';
 import { defaultDisk, defaultNetwork, defaultOptions, freshNode, type PreparedNode, type RunSetup } from '../trace/run.ts';
-import { play, type Trial, type TrialMove } from './trial.ts';
+import { play, type ShrinkTrial, type TrialMove } from './shrinkTrial.ts';
 import type { WatchedRun } from './watchedRun.ts';
 
 /** Makes candidates, the boldest first. */
-export type Simplifier = (trial: Trial) => Iterable<Trial>;
+export type Simplifier = (trial: ShrinkTrial) => Iterable<ShrinkTrial>;
 
-const isByHand = ({ setup }: Trial): boolean => setup.network.mode === 'manual';
+const isByHand = ({ setup }: ShrinkTrial): boolean => setup.network.mode === 'manual';
 const typeOf = (move: TrialMove): RunCommand['type'] => ('command' in move ? move.command.type : 'deliver');
 const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-function withCluster(trial: Trial, change: Partial<RunSetup['cluster']>): Trial {
+function withCluster(trial: ShrinkTrial, change: Partial<RunSetup['cluster']>): ShrinkTrial {
   return { ...trial, setup: { ...trial.setup, cluster: { ...trial.setup.cluster, ...change } } };
 }
 
+/** Only the moves that change a node, and those that send what these deliver. Most of a long run is heartbeats. */
+export function* withoutRoutine(trial: ShrinkTrial, run: WatchedRun): Iterable<ShrinkTrial> {
+  if (!isByHand(trial) || trial.moves.length < 20) return;
+  const moveOf: number[] = [];
+  const senderOf = new Map<number, number>();
+  const needed = new Set<number>();
+  const states = new Map<NodeId | null, string>();
+  let made = 0;
+  run.simulation.onEvent(({ id, kind, node: at, message, persist, replies }, observed) => {
+    moveOf[id] = made;
+    if (kind === 'deliver' && message !== null) senderOf.set(made, moveOf[message.sentBy] ?? made);
+    const node = observed.find((each) => each.id === at)?.node;
+    if (!node) return;
+    const peers = Object.values(node.progress).map(({ nextIndex, matchIndex, snapshotOffset }) => [nextIndex, matchIndex, snapshotOffset]);
+    const state = [node.role, node.commitIndex, Object.keys(node.votes).length, node.incoming?.data.length, peers].join();
+    if (state !== states.get(at) || persist.length + replies.length > 0) needed.add(made);
+    states.set(at, state);
+  });
+  const moves = play(run, trial, () => (made += 1));
+  // A lease or a read may hang on the last heartbeats, though they change nothing that can be seen.
+  for (const tail of [1, 30]) {
+    for (let at = moves.length - 1; at >= 0; at -= 1) {
+      const isRoutine = ['deliver', 'heartbeat'].includes(typeOf(moves[at] as TrialMove));
+      if (!isRoutine || at >= moves.length - tail) needed.add(at);
+      if (needed.has(at)) needed.add(senderOf.get(at) ?? at);
+    }
+    if (needed.size < moves.length) yield { ...trial, moves: moves.filter((_, at) => needed.has(at)) };
+  }
+}
+
 /** Every write is durable at once; or all but those of one stretch. */
-export function* quickDisks(trial: Trial): Iterable<Trial> {
+export function* quickDisks(trial: ShrinkTrial): Iterable<ShrinkTrial> {
   if (!isByHand(trial) || trial.setup.disk.mode !== 'manual') return;
   const setup = { ...trial.setup, disk: defaultDisk };
   const withoutWrites = (moves: readonly TrialMove[]): TrialMove[] => moves.filter((move) => typeOf(move) !== 'write');
@@ -37,7 +67,7 @@ export function* quickDisks(trial: Trial): Iterable<Trial> {
 }
 
 /** Options, network and disk as a new run has them. For a whole Raft of somebody's, ours keep to Figure 2. */
-export function* plainOptions(trial: Trial): Iterable<Trial> {
+export function* plainOptions(trial: ShrinkTrial): Iterable<ShrinkTrial> {
   const { setup } = trial;
   const { options, code } = setup.cluster;
   const foreign = code !== undefined && code.rule === undefined;
@@ -60,7 +90,7 @@ export function* plainOptions(trial: Trial): Iterable<Trial> {
   if (!same(setup.disk, defaultDisk)) yield { ...trial, setup: { ...setup, disk: defaultDisk } };
 }
 
-function scaled(trial: Trial, factor: number): Trial {
+function scaled(trial: ShrinkTrial, factor: number): ShrinkTrial {
   const by = (ms: number): number => Math.round(ms * factor * 1000) / 1000;
   const range = ([low, high]: readonly [number, number]): [number, number] => [by(low), by(high)];
   const { network, disk } = trial.setup;
@@ -70,9 +100,9 @@ function scaled(trial: Trial, factor: number): Trial {
 }
 
 /** No time passes at all, or none between two moves, or a round number of milliseconds. */
-export function* roundTimes(trial: Trial): Iterable<Trial> {
+export function* roundTimes(trial: ShrinkTrial): Iterable<ShrinkTrial> {
   const times = [...new Set([0, ...trial.moves.map(({ at }) => at), ...(isByHand(trial) ? [] : [trial.until])])];
-  const mapped = (to: (at: number) => number): Trial => ({
+  const mapped = (to: (at: number) => number): ShrinkTrial => ({
     ...trial,
     until: to(trial.until),
     moves: trial.moves.map((move) => ('command' in move ? { at: to(move.at), command: move.command } : { ...move, at: to(move.at) })),
@@ -82,7 +112,7 @@ export function* roundTimes(trial: Trial): Iterable<Trial> {
   for (const [i, time] of times.entries()) {
     const before = times[i - 1];
     if (before === undefined) continue;
-    const shifted = (to: number): Trial => mapped((at) => (at >= time ? Math.round((at - time + to) * 1000) / 1000 : at));
+    const shifted = (to: number): ShrinkTrial => mapped((at) => (at >= time ? Math.round((at - time + to) * 1000) / 1000 : at));
     yield shifted(before);
     if (i < times.length - 1) yield mapped((at) => (at === time ? before : at));
     for (const unit of [100, 10, 1]) {
@@ -93,8 +123,8 @@ export function* roundTimes(trial: Trial): Iterable<Trial> {
 }
 
 /** Messages come once, requests are plain writes of x, and a timer is named by what it does. */
-export function* plainMoves(trial: Trial): Iterable<Trial> {
-  const replaced = (at: number, move: TrialMove): Trial => ({ ...trial, moves: trial.moves.with(at, move) });
+export function* plainMoves(trial: ShrinkTrial): Iterable<ShrinkTrial> {
+  const replaced = (at: number, move: TrialMove): ShrinkTrial => ({ ...trial, moves: trial.moves.with(at, move) });
   let writes = trial.setup.cluster.nodes.reduce((most, { log }) => Math.max(most, log.length), 0);
   for (const [at, move] of trial.moves.entries()) {
     if ('message' in move) {
@@ -111,7 +141,7 @@ export function* plainMoves(trial: Trial): Iterable<Trial> {
 }
 
 /** One node less, or two, since it takes two to change a majority. The last nodes take the names that come free. */
-export function* fewerNodes(trial: Trial): Iterable<Trial> {
+export function* fewerNodes(trial: ShrinkTrial): Iterable<ShrinkTrial> {
   const { nodes, code } = trial.setup.cluster;
   const busy = (id: NodeId): number => JSON.stringify(trial.moves).split(`"${id}"`).length;
   const ours = nodes.map(({ id }) => id).filter((id) => code?.nodes?.includes(id) !== true);
@@ -124,7 +154,7 @@ export function* fewerNodes(trial: Trial): Iterable<Trial> {
   }
 }
 
-function without(trial: Trial, gone: readonly NodeId[]): Trial | null {
+function without(trial: ShrinkTrial, gone: readonly NodeId[]): ShrinkTrial | null {
   const { code, ...cluster } = trial.setup.cluster;
   const ids = cluster.nodes.map(({ id }) => id);
   const size = ids.length - gone.length;
@@ -149,7 +179,7 @@ function without(trial: Trial, gone: readonly NodeId[]): Trial | null {
   const text = JSON.stringify(renamed({ cluster, moves, wait: trial.wait })).replace(/"(\w+)"/g, (word, id: string) =>
     names.has(id) ? `"${names.get(id)}"` : word,
   );
-  const left = JSON.parse(text) as Pick<Trial, 'moves' | 'wait'> & Pick<RunSetup, 'cluster'>;
+  const left = JSON.parse(text) as Pick<ShrinkTrial, 'moves' | 'wait'> & Pick<RunSetup, 'cluster'>;
   if (left.cluster.voters.length === 0) return null;
   const nodes = left.cluster.nodes.toSorted((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id));
   const inOrder = (some: readonly NodeId[]): NodeId[] => ids.filter((id) => some.includes(id));
@@ -163,12 +193,12 @@ function without(trial: Trial, gone: readonly NodeId[]): Trial | null {
 const LONGEST_LOG = 12;
 
 /** Latest first. Only moments before anything was violated are taken, so no start has the harm in it already. */
-export function* preparedStarts(trial: Trial, run: WatchedRun): Iterable<Trial> {
-  const starts: (Trial | null)[] = [];
+export function* preparedStarts(trial: ShrinkTrial, run: WatchedRun): Iterable<ShrinkTrial> {
+  const starts: (ShrinkTrial | null)[] = [];
   const logs = new WholeLogs();
   const { simulation } = run;
   logs.note(run);
-  const startNow = (made: number, at: number): Trial | null => {
+  const startNow = (made: number, at: number): ShrinkTrial | null => {
     const nodes = run.passed.length > 0 || run.finding !== null ? null : logs.prepared(run);
     if (nodes === null || simulation.observed.length > trial.setup.cluster.nodes.length) return null;
     const rest = trial.moves.slice(made).map((move) => ({ ...move, at: Math.max(0, move.at - at) }));
@@ -192,12 +222,12 @@ export function* preparedStarts(trial: Trial, run: WatchedRun): Iterable<Trial> 
 }
 
 /** Timers are drawn again at a start, and what they bring about may hang on the draw. */
-function otherSeeds(start: Trial | null): Trial[] {
+function otherSeeds(start: ShrinkTrial | null): ShrinkTrial[] {
   return start === null ? [] : [4, 3, 2, 1].map((seed) => ({ ...start, setup: { ...start.setup, seed } }));
 }
 
 /** `start`, in which the latest leader of `run` is elected once more, by those that follow it. */
-function reelected(start: Trial | null, { simulation }: WatchedRun): Trial[] {
+function reelected(start: ShrinkTrial | null, { simulation }: WatchedRun): ShrinkTrial[] {
   const leaders = simulation.observed.flatMap(({ node }) => (node?.role === 'leader' ? [node] : []));
   const [leader] = leaders.sort((a, b) => b.currentTerm - a.currentTerm);
   if (start === null || leader === undefined) return [];
@@ -266,9 +296,9 @@ class WholeLogs {
 }
 
 /** A prepared start with less in it: an index less in every log, lower terms, plain commands. */
-export function* plainerStart(trial: Trial): Iterable<Trial> {
+export function* plainerStart(trial: ShrinkTrial): Iterable<ShrinkTrial> {
   const { nodes } = trial.setup.cluster;
-  const changed = (change: (node: PreparedNode) => PreparedNode): Trial => withCluster(trial, { nodes: nodes.map(change) });
+  const changed = (change: (node: PreparedNode) => PreparedNode): ShrinkTrial => withCluster(trial, { nodes: nodes.map(change) });
   const longest = Math.max(...nodes.map(({ log }) => log.length));
   for (let gone = longest; gone > 0; gone -= 1) {
     const lower = (index: number): number => (index >= gone ? index - 1 : index);

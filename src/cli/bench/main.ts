@@ -251,7 +251,9 @@ else {
   const etcdSource = etcdAt < 0 ? '../shared/peers/etcd-raft/main.go' : (args[etcdAt + 1] ?? '');
   const named = args.filter((arg, i) => !arg.startsWith('--') && (etcdAt < 0 || i !== etcdAt + 1));
   const sections = new Set(
-    named.length > 0 ? named : ['core', 'simulation', 'seek', 'fuzz', 'hunt', 'explore', 'linearizability', 'import', 'ask', 'workers', 'page'],
+    named.length > 0
+      ? named
+      : ['core', 'simulation', 'seek', 'fuzz', 'hunt', 'explore', 'linearizability', 'import', 'ask', 'workers', 'page'],
   );
   const rows = [
     ...(sections.has('core') ? coreRows(etcdSource) : []),

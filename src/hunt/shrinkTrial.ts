@@ -23,7 +23,7 @@ export type TrialMove =
   /** `again`: the network keeps a copy. */
   | { readonly at: VirtualMs; readonly message: Message; readonly again: boolean };
 
-export interface Trial {
+export interface ShrinkTrial {
   readonly setup: RunSetup;
   readonly moves: readonly TrialMove[];
   /** While time runs: how long it does before the wait, or before the trial is over. */
@@ -38,7 +38,7 @@ export interface FailedRun {
 }
 
 /** The commands of a run that has found something, with time running as it did. */
-export function timedTrial({ run: { commands: all, version: _version, ...setup }, finding, waiting }: FailedRun): Trial {
+export function timedTrial({ run: { commands: all, version: _version, ...setup }, finding, waiting }: FailedRun): ShrinkTrial {
   const mark = finding.harm.kind === 'violated' || finding.harm.kind === 'stopped' ? null : waiting;
   const commands = all.slice(0, mark?.commands);
   const moves = commands.filter(({ afterEvents }) => afterEvents < finding.event).map(({ time, ...rest }) => ({ at: time, ...rest }));
@@ -46,7 +46,7 @@ export function timedTrial({ run: { commands: all, version: _version, ...setup }
 }
 
 /** The same run by hand, without chance: first only what led to the harm, then with what the other nodes did meanwhile. */
-export function trialsByHand({ run, finding: { event, harm } }: FailedRun, rules: Rules): Trial[] {
+export function trialsByHand({ run, finding: { event, harm } }: FailedRun, rules: Rules): ShrinkTrial[] {
   const { commands, version: _version, ...setup } = run;
   const happenings = record(new WatchedRun(setup, rules, commands, { compares: null }).world, event);
   const named = harm.kind === 'violated' ? harm.violation.nodes : [];
@@ -92,7 +92,7 @@ function commandFor(happening: Happening): RunCommand | null {
  * Plays `trial` on a fresh run of its setup, until the first finding. Gives the moves that were made, as they came out.
  * `afterMove` may look at the run between them.
  */
-export function play(run: WatchedRun, trial: Trial, afterMove?: () => void): TrialMove[] {
+export function play(run: WatchedRun, trial: ShrinkTrial, afterMove?: () => void): TrialMove[] {
   const made = trial.setup.network.mode === 'manual' ? playByHand(run, trial.moves, afterMove) : playTimed(run, trial, afterMove);
   if (trial.wait !== null && run.finding === null) awaitEnd(run, trial.wait);
   return made;
@@ -105,7 +105,7 @@ export function awaitEnd(run: WatchedRun, wait: FindWait): void {
 }
 
 /** Each command comes at its time and, among the events of one time, as nearly at its place as what was left out before allows. */
-function playTimed(run: WatchedRun, { moves, until }: Trial, afterMove?: () => void): TrialMove[] {
+function playTimed(run: WatchedRun, { moves, until }: ShrinkTrial, afterMove?: () => void): TrialMove[] {
   const { simulation } = run;
   const made: TrialMove[] = [];
   let shift = 0;
