@@ -253,6 +253,7 @@ export const hunting = {
       hands: ['By hand', 'timers and writes out of turn'],
       broad: ['Everything', 'long runs, up to seven nodes'],
       slow: ['Slow nodes', 'stalls and slow disks'],
+      reported: ['Reports', 'what mistakes of real systems needed'],
     } satisfies Record<HuntArm, readonly [name: string, does: string]>,
     command: 'The same hunt on the command line',
   },
