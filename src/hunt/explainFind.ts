@@ -1,5 +1,6 @@
 /** From the steps that show a harm to a find: its run, and the three moments that tell it. */
 import { present } from '../base/assert.ts';
+import type { Pieces } from '../base/pieces.ts';
 import { bugZoo } from '../bugs/zoo.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { NodeId } from '../raft/types.ts';
@@ -26,13 +27,13 @@ interface SeenEvent {
 }
 
 /** `steps` have to show `wanted` on a cluster that begins as `setup`. */
-export function explained(
+export function* explained(
   quarry: Quarry,
   setup: RunSetup,
   steps: Omit<KeptFind, 'property'>,
   wanted: Harm,
   lens?: CodeLens,
-): Omit<HuntFind, 'origin'> {
+): Pieces<null, Omit<HuntFind, 'origin'>> {
   const watched = runFor(quarry, setup, wanted, { compares: true });
   const seen = watch(watched);
   const { finding, simulation, passed } = playKept(steps, watched);
@@ -41,9 +42,11 @@ export function explained(
   const run = { ...whole, commands: whole.commands.filter(({ afterEvents }) => afterEvents < event) };
   const kept = { ...steps, property };
   const { code } = setup.cluster;
+  yield null;
   const changed = code === undefined || lens === undefined ? null : blameByChange(kept, code, lens.rightTexts);
   const ranThere = ({ event: { id } }: SeenEvent): boolean =>
     lens?.trace(run, id)?.lines.some(({ line }) => line === changed?.line) === true;
+  yield null;
   const upTo = seen.slice(0, event);
   const mistake = mistakeIn(upTo, harm, changed === null ? null : ranThere) ?? upTo[(passed[0]?.event ?? 0) - 1] ?? null;
   const moments = momentsOf(upTo, harm, mistake).map((moment): FindMoment => {
@@ -51,32 +54,37 @@ export function explained(
     const isBlamed = moment.part === 'mistake' && trace?.lines.some(({ line }) => line === changed?.line) === true;
     return { ...moment, line: isBlamed ? (changed?.line ?? null) : trace && lineOf(trace, moment.departure, mistake?.departure ?? null) };
   });
-  const alike = code && lens && mistake && steps.wait === null ? bugAlike(setup, kept, harm, mistake) : null;
+  const alike = code && lens && mistake && steps.wait === null ? yield* bugAlike(setup, kept, harm, mistake) : null;
   const scenario =
     steps.wait === null ? { ...steps.scenario, cluster: setupDocument(setup).cluster } : exportScenario(exportedRun(simulation, null));
   return { property, harm, run, event, time, scenario, kept, moments, blame: blameOf(changed, moments, harm), alike };
 }
 
 /** A find whose code has changed: what its steps show now, told with the new lines; null: nothing. */
-export function findAgain({ kept, origin }: Pick<HuntFind, 'kept' | 'origin'>, code: ClusterCode, lens: CodeLens): HuntFind | null {
+export function* findAgain(
+  { kept, origin }: Pick<HuntFind, 'kept' | 'origin'>,
+  code: ClusterCode,
+  lens: CodeLens,
+): Pieces<null, HuntFind | null> {
   const { finding, simulation } = playKeptWith(kept, code);
   if (finding === null || finding.harm.kind === 'overlong') return null;
   const { setup } = simulation;
-  return { ...explained(quarryOf({ setup }), setup, kept, finding.harm, lens), origin };
+  return { ...(yield* explained(quarryOf({ setup }), setup, kept, finding.harm, lens)), origin };
 }
 
 /** With this bug the core breaks the same property in the same steps, and departs from the paper in the same way at the same node. */
-function bugAlike(setup: RunSetup, kept: KeptFind, harm: Harm, { event: { node }, departure }: SeenEvent): string | null {
+function* bugAlike(setup: RunSetup, kept: KeptFind, harm: Harm, { event: { node }, departure }: SeenEvent): Pieces<null, string | null> {
   if (departure === null) return null;
   const { code: _code, ...cluster } = setup.cluster;
-  const found = bugZoo.find(({ name }) => {
+  for (const { name } of bugZoo) {
+    yield null;
     const run = runFor(quarryOf({ bugs: [name] }), { ...setup, cluster: { ...cluster, bugs: [name] } }, harm, { compares: true });
     const seen = watch(run);
     const { finding } = playKept(kept, run);
     const isSame = (each: SeenEvent): boolean => each.event.node === node && JSON.stringify(each.departure) === JSON.stringify(departure);
-    return finding?.property === kept.property && seen.some(isSame);
-  });
-  return found?.name ?? null;
+    if (finding?.property === kept.property && seen.some(isSame)) return name;
+  }
+  return null;
 }
 
 function blameOf(changed: Omit<FindBlame, 'effectLine'> | null, moments: readonly FindMoment[], harm: Harm): FindBlame | null {

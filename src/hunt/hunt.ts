@@ -2,6 +2,7 @@
 import type { Pieces } from '../base/pieces.ts';
 import { createPrng, nextBelow, type Prng } from '../base/prng.ts';
 import type { EventId } from '../trace/names.ts';
+import { defaultOptions, type RunSetup } from '../trace/run.ts';
 import type { CodeLens } from './blame.ts';
 import { explained } from './explainFind.ts';
 import { beginning, type FuzzOptions, goOn } from './fuzzRun.ts';
@@ -15,11 +16,14 @@ import type { FailedRun } from './shrinkTrial.ts';
 import type { FuzzFinding } from './watchedRun.ts';
 
 /** About half a minute of one core, and a second and a half after the first find. */
-const USUAL = { runs: Infinity, events: 4_000_000, polish: 120_000 };
+const USUAL = { runs: Infinity, events: 4_000_000, polish: 100_000 };
 /** While polishing, the best of the runs that failed is made small after this many events. */
 const ROUND_EVENTS = 12_000;
 /** Of one run. It's given up after that, so that a piece stays short. */
 const RUN_EVENTS = 20_000;
+/** After a find, only a short run can be better. */
+const POLISH_RUN_EVENTS = 2500;
+const LONG_STEPS = 24;
 const STREAM = 0x68756e74;
 
 /**
@@ -36,9 +40,12 @@ export function* hunt(target: HuntTarget, seed: number, budget: HuntBudget = {},
     if (failure !== null) yield* search.consider(failure);
     yield search.progress(search.find === null ? 'searching' : 'polishing');
   }
-  for (const end = search.events + polish; search.find !== null && search.events < end;) {
+  const found = search.events;
+  // A run that nobody would read is worth more time.
+  const end = (): number => found + polish * (search.find !== null && stepsOf(search.find) > LONG_STEPS ? 4 : 1);
+  while (search.find !== null && search.events < end()) {
     let best: Failure | null = null;
-    for (const round = Math.min(end, search.events + ROUND_EVENTS); search.events < round;) {
+    for (const round = Math.min(end(), search.events + ROUND_EVENTS); search.events < round;) {
       const failure = search.once();
       if (failure !== null && (best === null || isAhead(failure.finding, best.finding))) best = failure;
       yield search.progress('polishing');
@@ -57,10 +64,20 @@ function isAhead(one: FuzzFinding, other: FuzzFinding): boolean {
   return (gravity(one.harm) - gravity(other.harm) || other.event - one.event) > 0;
 }
 
+function stepsOf({ scenario }: HuntFind): number {
+  return scenario.steps?.length ?? 0;
+}
+
 function isBetter(one: HuntFind, other: HuntFind): boolean {
-  const steps = ({ scenario }: HuntFind): number => scenario.steps?.length ?? 0;
   const nodes = ({ run }: HuntFind): number => run.cluster.nodes.length;
-  return (gravity(one.harm) - gravity(other.harm) || steps(other) - steps(one) || nodes(other) - nodes(one) || other.event - one.event) > 0;
+  return (
+    (gravity(one.harm) - gravity(other.harm) || stepsOf(other) - stepsOf(one) || nodes(other) - nodes(one) || other.event - one.event) > 0
+  );
+}
+
+/** A snapshot in many chunks takes many steps, and none of them can be left out. */
+function withWholeSnapshots({ cluster, ...drawn }: RunSetup): RunSetup {
+  return { ...drawn, cluster: { ...cluster, options: { ...cluster.options, snapshotChunkBytes: defaultOptions.snapshotChunkBytes } } };
 }
 
 class Search {
@@ -128,17 +145,17 @@ class Search {
   }
 
   #options(): FuzzOptions {
-    const { rules, adapt, instead, counts, safetyOnly } = this.#quarry;
+    const { rules, adapt, instead, counts, safetyOnly, keepsSetup } = this.#quarry;
     const known = this.find === null ? 0 : gravity(this.find.harm);
     // After a mild find, most runs go on past what is mild, to see what comes of it.
     const least = known > 0 && (known === GRAVEST || chance(this.#prng, 0.7)) ? GRAVEST : 0;
     return {
       rules,
-      adapt,
+      adapt: this.find === null || keepsSetup ? adapt : (drawn) => adapt(withWholeSnapshots(drawn)),
       instead,
       counts: (harm: Harm) => counts(harm) && gravity(harm) >= least,
       safetyOnly: safetyOnly || known > 0,
-      mostEvents: known > 0 ? RUN_EVENTS / 5 : RUN_EVENTS,
+      mostEvents: known > 0 ? POLISH_RUN_EVENTS : RUN_EVENTS,
       ...(this.#hasDeparted ? {} : { watch: this.#novelty.watch }),
     };
   }
@@ -146,21 +163,24 @@ class Search {
   /** Makes a failure small, and keeps it if it's the best so far. */
   *consider(failure: Failure): Pieces<HuntProgress, void> {
     const { finding, number } = failure;
-    const phase = this.find === null ? 'shrinking' : 'polishing';
-    yield this.progress(phase);
-    const pieces = shrink(this.#quarry, failure);
-    let next = pieces.next();
-    for (; next.done !== true; next = pieces.next()) {
-      this.events += next.value;
-      yield this.progress(phase);
-    }
-    const trial = next.value;
-    const kept = trial && keptOf(this.#quarry, trial, finding.harm);
+    const quarry = this.#quarry;
+    const trial = yield* this.#told(shrink(quarry, failure));
+    const kept = trial && (yield* this.#told(keptOf(quarry, trial, finding.harm)));
     if (trial === null || kept === null) return;
-    yield this.progress(phase);
     const origin = { run: number, events: finding.event };
-    const explain = (lens?: CodeLens): HuntFind => ({ ...explained(this.#quarry, trial.setup, kept, finding.harm, lens), origin });
-    const find = explain();
-    if (this.find === null || isBetter(find, this.find)) this.find = this.#lens === undefined ? find : explain(this.#lens);
+    const find = { ...(yield* this.#told(explained(quarry, trial.setup, kept, finding.harm))), origin };
+    if (this.find !== null && !isBetter(find, this.find)) return;
+    const hasLines = this.#lens !== undefined && trial.setup.cluster.code !== undefined;
+    this.find = hasLines ? { ...(yield* this.#told(explained(quarry, trial.setup, kept, finding.harm, this.#lens))), origin } : find;
+  }
+
+  /** Work that yields the events that it has spent. */
+  *#told<T>(pieces: Pieces<number | null, T>): Pieces<HuntProgress, T> {
+    for (;;) {
+      yield this.progress(this.find === null ? 'shrinking' : 'polishing');
+      const next = pieces.next();
+      if (next.done === true) return next.value;
+      this.events += next.value ?? 0;
+    }
   }
 }

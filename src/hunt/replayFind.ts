@@ -1,4 +1,5 @@
 /** A shrunk trial as a scenario that people read, and that scenario played again: with the same code, or with other code. */
+import type { Pieces } from '../base/pieces.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { exportScenario } from '../scenarios/export/export.ts';
 import { exportedRun } from '../scenarios/export/exportedRun.ts';
@@ -64,7 +65,7 @@ export function playKept({ scenario, wait }: Omit<KeptFind, 'property'>, run: Wa
 }
 
 /** The steps of `trial`, as few as still show `wanted`; null: as a scenario it doesn't. */
-export function keptOf(quarry: Quarry, trial: ShrinkTrial, wanted: Harm): Omit<KeptFind, 'property'> | null {
+export function* keptOf(quarry: Quarry, trial: ShrinkTrial, wanted: Harm): Pieces<null, Omit<KeptFind, 'property'> | null> {
   const { wait, setup } = trial;
   const run = runFor(quarry, setup, wanted);
   play(run, { ...trial, wait: null });
@@ -79,7 +80,7 @@ export function keptOf(quarry: Quarry, trial: ShrinkTrial, wanted: Harm): Omit<K
   const byHand = setup.network.mode === 'manual' ? [scheduleOf(exported, makeWorld).document] : [];
   const scenario = [...byHand, exportScenario(exported)].map(withoutCode).find((document) => shownAt(document) < Infinity);
   if (scenario === undefined) return null;
-  return { scenario: byHand.length === 0 ? scenario : terser(scenario, shownAt), wait };
+  return { scenario: byHand.length === 0 ? scenario : yield* terser(scenario, shownAt), wait };
 }
 
 function withoutCode({ description: _description, cluster: { code: _code, ...cluster }, ...rest }: ScenarioDocument): ScenarioDocument {
@@ -87,7 +88,7 @@ function withoutCode({ description: _description, cluster: { code: _code, ...clu
 }
 
 /** Steps that deliver one message after the other become one step that delivers all, if few events come on top by that. */
-function terser(document: ScenarioDocument, shownAt: (document: ScenarioDocument) => number): ScenarioDocument {
+function* terser(document: ScenarioDocument, shownAt: (document: ScenarioDocument) => number): Pieces<null, ScenarioDocument> {
   const mostEvents = 2 * shownAt(document) + 10;
   let steps = document.steps ?? [];
   const takes = (from: number, count: number, ...instead: StepDocument[]): boolean => {
@@ -98,6 +99,7 @@ function terser(document: ScenarioDocument, shownAt: (document: ScenarioDocument
   };
   if (steps.length > 80) return document;
   for (let from = 0; from < steps.length; from += 1) {
+    yield null;
     const at = steps[from]?.at;
     const end = steps.findIndex((step, i) => i >= from && (!('deliver' in step || 'heartbeat' in step) || (i > from && 'at' in step)));
     for (let count = (end < 0 ? steps.length : end) - from; count >= 3; count -= 1) {
@@ -107,6 +109,7 @@ function terser(document: ScenarioDocument, shownAt: (document: ScenarioDocument
   }
   for (let before = Infinity; steps.length < before;) {
     before = steps.length;
+    yield null;
     // Later steps can't name a node that has never joined.
     for (let at = steps.length - 1; at >= 0; at -= 1) if (!('addNode' in (steps[at] ?? {}))) takes(at, 1);
   }

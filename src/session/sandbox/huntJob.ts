@@ -41,7 +41,6 @@ export interface FindAgainOrder extends Pick<HuntFind, 'kept' | 'origin'> {
 }
 
 /** Null: with this code the find's steps break nothing. */
-export function* findAgainJob(order: FindAgainOrder): Pieces<null, HuntFind | null> {
-  yield null;
+export function findAgainJob(order: FindAgainOrder): Pieces<null, HuntFind | null> {
   return findAgain(order, order.code, codeLens(order.clean));
 }
