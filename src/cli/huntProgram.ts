@@ -7,8 +7,10 @@ import { finish } from '../base/pieces.ts';
 import { printable, quote } from '../base/quote.ts';
 import { rulesWith } from '../bugs/registry.ts';
 import { bugZoo, findBug } from '../bugs/zoo.ts';
+import { allowCode } from '../hosts/nodeProgram.ts';
 import { hunt } from '../hunt/hunt.ts';
 import { HUNT_FAULTS, type HuntBudget, type HuntFind, type HuntTarget } from '../hunt/huntFind.ts';
+import { checkCode, runCode } from '../own/runCode.ts';
 import { paperRules } from '../raft/rules.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { ScenarioDefect } from '../scenarios/decode/reader.ts';
@@ -19,6 +21,7 @@ import { linkOfFind } from '../session/links/findExports.ts';
 import { codeLens } from '../session/sandbox/huntJob.ts';
 import type { ClusterCode } from '../trace/run.ts';
 import { hunting } from '../words/en/huntWords.ts';
+import { slipSentence } from '../words/en/slips.ts';
 import { plain } from '../words/text.ts';
 import { huntTableHead, huntTableRow, timeHunts } from './bench/huntBench.ts';
 import { type FuzzArgs, parseArgs as readFuzzArgs } from './fuzz/args.ts';
@@ -183,7 +186,11 @@ function codeOf(text: string, { nodes, rule }: HuntArguments['values']): Cluster
 }
 
 function allowed(file: string, code: ClusterCode): ClusterCode {
-  throw new Misuse(`${printable(file, 100)}: ${code.rule ?? 'code'} can’t be run yet.`);
+  allowCode(runCode);
+  const { runs, slips } = checkCode(code.text, code.rule);
+  const [slip] = slips;
+  if (runs || slip === undefined) return code;
+  throw new Misuse(`${printable(file, 100)}${slip.line === null ? '' : `:${slip.line}`}: ${slipSentence(slip)}`);
 }
 
 function faultsOf(list: string | undefined): Pick<HuntTarget, 'faults'> {

@@ -1,5 +1,6 @@
 /** What a hunt is asked for and what it comes back with. All of it is plain data, so it can cross to another thread. */
 import type { LogIndex, NodeId, RequestId } from '../raft/types.ts';
+import type { CodeSlip } from '../trace/code.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
 import type { ClusterCode, Run, RunSetup } from '../trace/run.ts';
@@ -130,7 +131,7 @@ export interface FindBlame {
 export type Harm =
   | { readonly kind: 'violated'; readonly violation: Violation }
   /** A node threw: for code, a slip of the pen. */
-  | { readonly kind: 'stopped'; readonly node: NodeId; readonly error: string }
+  | { readonly kind: 'stopped'; readonly node: NodeId; readonly error: string; readonly slip?: CodeSlip }
   /** The run was given up. That tells nothing of code, which may only be wasteful. */
   | { readonly kind: 'overlong'; readonly events: number }
   /** Nodes answer each other without end: this many events in a quarter of an election timeout, long after the repair. */

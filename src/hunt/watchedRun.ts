@@ -86,7 +86,8 @@ export class WatchedRun {
       if (typeof this.#differed === 'object') this.departures.set(event.id, this.#differed);
       this.#differed = false;
       for (const violation of checker.afterEvent(event, observed, simulation.requests)) this.report({ kind: 'violated', violation });
-      if (event.error !== null) this.report({ kind: 'stopped', node: event.node ?? '', error: event.error });
+      if (event.error !== null)
+        this.report({ kind: 'stopped', node: event.node ?? '', error: event.error, ...(event.slip && { slip: event.slip }) });
     });
   }
 

@@ -6,11 +6,12 @@ import { hunt } from '../../hunt/hunt.ts';
 import type { HuntBudget, HuntFind, HuntProgress, HuntTarget } from '../../hunt/huntFind.ts';
 import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../own/texts/variants.ts';
 import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
+import { traceEvent } from '../../own/traceCode.ts';
 import type { ClusterCode } from '../../trace/run.ts';
 
 /** `clean`: an earlier version of the code, in which a hunt has found nothing. */
 export function codeLens(clean: string | null = null): CodeLens {
-  return { trace: () => null, rightTexts: [...(clean === null ? [] : [clean]), WHOLE_RAFT, SAVING_RAFT, SNAPSHOT_RAFT] };
+  return { trace: traceEvent, rightTexts: [...(clean === null ? [] : [clean]), WHOLE_RAFT, SAVING_RAFT, SNAPSHOT_RAFT] };
 }
 
 export interface HuntOrder {

@@ -5,6 +5,7 @@ import type { Violation } from '../../trace/verdict.ts';
 import { joined, plain, say, type Piece, type Sentences, type Text, told } from '../text.ts';
 import { happened } from './happened/happened.ts';
 import { agree, counted, entry, node, nodes, term } from './nouns.ts';
+import { slipSentence } from './slips.ts';
 import { violation } from './violations.ts';
 
 const parts: Readonly<Record<NodePart, string>> = { log: 'log', members: 'list of members', sessions: 'table of sessions', data: 'data' };
@@ -32,7 +33,7 @@ function lagText(lag: ClusterLag): Text {
 
 const harms: Sentences<Harm> = {
   violated: (of) => violation(of.violation.detail),
-  stopped: (of) => say`${node(of.node)} stopped: ${of.error}`,
+  stopped: (of) => say`${node(of.node)} stopped${of.slip ? `. ${slipSentence(of.slip)}` : `: ${of.error}`}`,
   overlong: (of) => say`After ${grouped(of.events)} events the run still goes on.`,
   storm: () => say`Everything works again, but the nodes keep answering each other, faster and faster.`,
   restless: (of) => say`No node is down and every message arrives, but there were ${of.elections} new elections in a row.`,
