@@ -49,6 +49,8 @@ export const drawnKinds: Readonly<Record<CommandType, 'optional' | 'always'>> = 
   write: 'always',
   take: 'always',
   slow: 'always',
+  // What is never drawn.
+  code: 'always',
 };
 const OPTIONAL = (Object.keys(drawnKinds) as CommandType[]).filter((kind) => drawnKinds[kind] === 'optional');
 const MOST_DRAWS = 20;

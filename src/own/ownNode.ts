@@ -191,13 +191,12 @@ function handle(step: OwnStep, input: NodeInput): void {
     case 'propose':
       return offer(step, input.request, 'propose', input.command);
     case 'read':
-      if (input.mode === 'local') return readLocally(step, input.request, input.key);
-      return input.mode === 'log'
-        ? offer(step, input.request, 'read', { read: input.key })
-        : refuse(step, input.request, 'read', input.mode);
+      // The simulation refuses other ways to read, and what follows. An automatic client's read goes through the log.
+      return input.mode === 'local' ? readLocally(step, input.request, input.key) : offer(step, input.request, 'read', { read: input.key });
     case 'change':
     case 'transfer':
-      return refuse(step, input.request, input.kind, input.kind);
+      // It has waited in the inbox while the node was given the code, and became a follower.
+      return sendOn(step, input.request, input.kind);
     case 'compact':
       return offerSnapshot(step, input.upTo ?? step.process.applied);
     case 'clock':
@@ -286,6 +285,12 @@ function offer(step: OwnStep, request: RequestId, op: RequestOp, given: Command)
     process.unplaced = process.unplaced.filter((one) => one !== waiting);
     if (memory.role === 'leader') return;
   }
+  sendOn(step, request, op);
+}
+
+function sendOn(step: OwnStep, request: RequestId, op: RequestOp): void {
+  const { process } = step;
+  const { memory, node } = process;
   const { id, role } = memory;
   const named = node['leaderId'];
   const leader = process.peers.includes(named as NodeId) ? (named as NodeId) : memory.leaderId;
@@ -319,10 +324,6 @@ function readLocally(step: OwnStep, request: RequestId, key: string): void {
   const unasked = { confirmed: null, needed: null, sinceMs: null, leaseMs: null };
   addNote(step, note('readServed', 'readsLocally', { request, key, mode: 'local', lastApplied, ...unasked }));
   step.replies.push({ request, status: 'ok', result: dict.get(key) ?? null, reason: null, leader });
-}
-
-function refuse({ process: { memory }, replies }: OwnStep, request: RequestId, _op: RequestOp, _feature: string): void {
-  replies.push({ request, status: 'refused', result: null, reason: { kind: 'notLeader', node: memory.id, leader: null }, leader: null });
 }
 
 /** The dictionary takes a snapshot through `upTo`, and hands it to the code. P7 */

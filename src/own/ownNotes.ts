@@ -5,7 +5,7 @@
 import type { NodeInput } from '../raft/contract.ts';
 import { entryAt, lastIndex, lastTerm, termAt } from '../raft/log.ts';
 import type { AppendEntries, AppendEntriesReply, InstallSnapshot, Message, RequestVote, RequestVoteReply } from '../raft/messages.ts';
-import { note, type Note } from '../raft/notes.ts';
+import { note, type Note, type NoteValues } from '../raft/notes.ts';
 import { paperRules } from '../raft/rules.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
@@ -119,9 +119,10 @@ function tellHeard(telling: Telling, heard: Message): void {
   }
 }
 
-function tellVote({ step, memory, before, notes }: Telling, heard: RequestVote): void {
+function tellVote(telling: Telling, heard: RequestVote): void {
+  const { step, memory, before, notes } = telling;
   const answer = answerOf(step, 'RequestVoteReply');
-  if (answer === undefined) return;
+  if (answer === undefined) return heard.term < before.currentTerm ? undefined : unlike(telling, 'ignores', 'mayVoteFor');
   const values = {
     candidate: heard.from,
     messageTerm: heard.term,
@@ -136,8 +137,13 @@ function tellVote({ step, memory, before, notes }: Telling, heard: RequestVote):
   if (heard.term < before.currentTerm) against = 'isStale';
   else if (!paperRules.mayVoteFor(values.votedFor, heard.from)) against = 'mayVoteFor';
   else if (!paperRules.logIsUpToDate(heard.lastLogTerm, heard.lastLogIndex, before.lastTerm, before.lastIndex)) against = 'logIsUpToDate';
-  if (answer.voteGranted === (against === null))
-    notes.push(note(answer.voteGranted ? 'voteGranted' : 'voteRefused', against ?? 'logIsUpToDate', values));
+  const rule = against ?? 'logIsUpToDate';
+  if (answer.voteGranted !== (against === null)) unlike(telling, answer.voteGranted ? 'votes' : 'refusesVote', rule);
+  else notes.push(note(answer.voteGranted ? 'voteGranted' : 'voteRefused', rule, values));
+}
+
+function unlike({ step, notes }: Telling, did: NoteValues['unlikePaper']['did'], rule: Note['rule']): void {
+  notes.push(note('unlikePaper', rule, { did, peer: step.heard?.from ?? null }));
 }
 
 function tellCount({ memory, before, notes }: Telling, { from, forTerm, voteGranted }: RequestVoteReply): void {
@@ -151,35 +157,39 @@ function tellCount({ memory, before, notes }: Telling, { from, forTerm, voteGran
   }
 }
 
-function tellAppend({ step, memory, before, notes }: Telling, heard: AppendEntries): void {
+function tellAppend(telling: Telling, heard: AppendEntries): void {
+  const { step, memory, before, notes } = telling;
   const { from: leader, term: messageTerm, prevLogIndex, prevLogTerm, entries } = heard;
-  const { haveTerm } = before;
+  const { haveTerm, lastIndex: lastLogIndex } = before;
+  const { changed } = step;
   const answer = answerOf(step, 'AppendEntriesReply');
-  const matches = prevLogIndex < before.snapshotIndex || haveTerm === prevLogTerm;
-  const against = messageTerm < before.currentTerm ? 'isStale' : matches ? null : 'matchesPrevious';
+  const isCompacted = prevLogIndex < before.snapshotIndex;
+  const against = messageTerm < before.currentTerm ? 'isStale' : haveTerm === prevLogTerm ? null : 'matchesPrevious';
   if (answer?.success === false) {
-    const values = {
-      leader,
-      messageTerm,
-      currentTerm: memory.currentTerm,
-      prevLogIndex,
-      prevLogTerm,
-      haveTerm,
-      lastLogIndex: before.lastIndex,
-    };
-    if (against !== null) notes.push(note('appendRefused', against, values));
+    const values = { leader, messageTerm, currentTerm: memory.currentTerm, prevLogIndex, prevLogTerm, haveTerm, lastLogIndex };
+    // The paper leaves open what is done about entries before a snapshot.
+    if (against === null) unlike(telling, 'refuses', 'matchesPrevious');
+    else if (!isCompacted || against === 'isStale') notes.push(note('appendRefused', against, values));
     return;
   }
-  if (against !== null || (answer === undefined && step.changed === null)) return;
-  const to = prevLogIndex + entries.length;
-  const from = Math.min(step.changed?.from ?? Infinity, to + 1);
-  const newTerm = termAt(memory.log, from);
-  const oldTerm = step.changed?.term ?? null;
-  if (oldTerm !== null && newTerm !== null && newTerm !== oldTerm) {
-    notes.push(note('truncated', 'truncationPoint', { from, to: before.lastIndex, haveTerm: oldTerm, newTerm }));
+  if (answer === undefined && changed === null) {
+    if (against === null && !step.timerReset) unlike(telling, 'ignores', 'matchesPrevious');
+    return;
   }
-  if (entries.length === 0) notes.push(note('heartbeatAccepted', 'resetsElectionTimer', { leader, term: messageTerm }));
-  else notes.push(note('appended', 'matchesPrevious', { from, to, already: from - prevLogIndex - 1 }));
+  if (against === 'isStale' || (against !== null && !isCompacted)) return unlike(telling, 'accepts', against);
+  const to = prevLogIndex + entries.length;
+  const from = Math.min(changed?.from ?? Infinity, to + 1);
+  if (changed !== null && changed.term !== null) {
+    const newTerm = entries[changed.from - prevLogIndex - 1]?.term ?? changed.term;
+    if (newTerm === changed.term) unlike(telling, 'deletes', 'truncationPoint');
+    else if (lastIndex(memory.log) <= to)
+      notes.push(note('truncated', 'truncationPoint', { from, to: lastLogIndex, haveTerm: changed.term, newTerm }));
+  }
+  if (entries.length === 0) {
+    if (step.timerReset) notes.push(note('heartbeatAccepted', 'resetsElectionTimer', { leader, term: messageTerm }));
+  } else if (to < memory.log.snapshotIndex || termAt(memory.log, to) === entries.at(-1)?.term) {
+    notes.push(note('appended', 'matchesPrevious', { from, to, already: from - prevLogIndex - 1 }));
+  }
 }
 
 function tellInstall({ memory, before, notes }: Telling, { lastIncludedIndex, lastIncludedTerm, done }: InstallSnapshot): void {
@@ -198,14 +208,22 @@ function tellAnswer({ memory, before, notes }: Telling, peer: NodeId, heard: App
   const { matchIndex, nextIndex, rollbacks } = progress;
   if (matchIndex > before.matchIndex) notes.push(note('matchAdvanced', 'matchAfterAck', { peer, from: before.matchIndex, to: matchIndex }));
   else if (heard?.success === false && nextIndex < before.nextIndex) {
-    const { conflictTerm, conflictIndex } = heard;
-    notes.push(note('rolledBack', 'backtrack', { peer, from: before.nextIndex, to: nextIndex, conflictTerm, conflictIndex, rollbacks }));
+    // Whether the code has gone by a hint in the refusal isn't known.
+    notes.push(
+      note('rolledBack', 'backtrack', { peer, from: before.nextIndex, to: nextIndex, conflictTerm: null, conflictIndex: 0, rollbacks }),
+    );
   }
 }
 
-function tellLeading({ step, memory, before, notes }: Telling, input: NodeInput): void {
+function tellLeading(telling: Telling, input: NodeInput): void {
+  const { step, memory, before, notes } = telling;
   const { currentTerm: term, log } = memory;
-  if (before.role !== 'leader') notes.push(note('becameLeader', 'quorumSize', { term, votes: votesOf(memory), needed: neededOf(memory) }));
+  if (before.role !== 'leader') {
+    const [votes, needed] = [votesOf(memory), neededOf(memory)];
+    // Code that waits for more votes than it needs has no more than a majority to show for them.
+    if (votes >= needed) notes.push(note('becameLeader', 'quorumSize', { term, votes: needed, needed }));
+    else unlike(telling, 'leads', 'quorumSize');
+  }
   for (let index = before.lastIndex + 1; index <= lastIndex(log); index += 1) {
     const entry = entryAt(log, index);
     const request = 'request' in input && entry?.command !== null ? input.request : null;
@@ -219,15 +237,20 @@ function tellLeading({ step, memory, before, notes }: Telling, input: NodeInput)
   }
 }
 
-function tellCommit({ step: { heard }, memory, before, notes }: Telling): void {
-  const { commitIndex: to, progress } = memory;
+function tellCommit(telling: Telling): void {
+  const { step, memory, before, notes } = telling;
+  const { commitIndex: to, progress, log, currentTerm } = memory;
   const from = before.commitIndex;
+  const { heard } = step;
   if (memory.role === 'leader') {
     const copies = 1 + Object.values(progress).filter(({ matchIndex }) => matchIndex >= to).length;
-    notes.push(note('commitAdvanced', 'mayCommit', { from, to, copies, needed: neededOf(memory), leaderCommit: null, proven: null }));
+    const needed = neededOf(memory);
+    if (copies < needed || termAt(log, to) !== currentTerm) unlike(telling, 'commits', copies < needed ? 'quorumSize' : 'mayCommit');
+    else notes.push(note('commitAdvanced', 'mayCommit', { from, to, copies, needed, leaderCommit: null, proven: null }));
   } else if (heard?.type === 'AppendEntries') {
     const { leaderCommit, prevLogIndex, entries } = heard;
     const proven = prevLogIndex + entries.length;
-    notes.push(note('commitAdvanced', 'followerCommit', { from, to, copies: null, needed: null, leaderCommit, proven }));
+    if (to > Math.min(leaderCommit, proven)) unlike(telling, 'commits', 'followerCommit');
+    else notes.push(note('commitAdvanced', 'followerCommit', { from, to, copies: null, needed: null, leaderCommit, proven }));
   }
 }

@@ -131,10 +131,10 @@ export function keepProcess(process: OwnProcess): void {
   const log = node['log'] as unknown[];
   process.fields = packed(process, () => pack(node, module.constants, process.fields, { list: log, keep: module.base }));
   const { fields, changes, saved, applied, orders, unplaced, burst } = process;
-  const kept = memory.own as Bookkeeping | undefined;
+  const kept = memory.own as (OwnPart & Bookkeeping) | undefined;
   const isSame = kept?.fields === fields && kept.changes === changes && kept.saved === saved && kept.applied === applied;
-  if (isSame && kept.orders === orders && kept.unplaced === unplaced && kept.burst === burst) return;
-  const books: Bookkeeping = { fields, changes, saved, applied, orders, unplaced, burst };
+  if (isSame && kept.orders === orders && kept.unplaced === unplaced && kept.burst === burst && kept.snapshots === module.snapshots) return;
+  const books: OwnPart & Bookkeeping = { fields, changes, saved, applied, orders, unplaced, burst, snapshots: module.snapshots };
   memory.own = books;
 }
 

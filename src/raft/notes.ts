@@ -121,6 +121,11 @@ export interface NoteValues {
   };
   /** A candidate would win by its own vote, and has promised a leader to elect no other for so long. */
   ownVoteWaits: { readonly term: Term; readonly forMs: number };
+  /** Somebody's own code did this, and by the note's rule it wouldn't have. `peer`: whose message it was handling. */
+  unlikePaper: {
+    readonly did: 'votes' | 'refusesVote' | 'accepts' | 'refuses' | 'ignores' | 'deletes' | 'leads' | 'commits';
+    readonly peer: NodeId | null;
+  };
   quorumLost: {
     readonly term: Term;
     /** Voters heard within `timeoutMs`, this node included. */

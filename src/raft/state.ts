@@ -207,6 +207,8 @@ export interface OwnPart {
   readonly fields: PackedValue;
   /** Counts what was done to dict and sessions. */
   readonly changes: number;
+  /** Its code can take and install snapshots. */
+  readonly snapshots: boolean;
 }
 
 /** What survives a crash. */

@@ -17,7 +17,7 @@ import { addMember, duplicate, partition, setCut, setLink } from './network.ts';
 import { stopProcess, wake } from './followOutcome.ts';
 import { findInFlight, nextSeq, placeInFlight, queueWrite, takeInFlight } from './queue.ts';
 import { openRequest, requestInput, resolveRequests } from './requests.ts';
-import { addedSlot, type InboxItem, nodeStart, type Slot } from './slots.ts';
+import { addedSlot, codeOf, type InboxItem, nodeStart, type Slot } from './slots.ts';
 import { makeSlow } from './slowness.ts';
 import { type SimulationState, slotOf } from './simulationState.ts';
 import { NO_WORK, type NodeWork } from './limits.ts';
@@ -78,6 +78,8 @@ export function carryOut(state: SimulationState, draft: EventDraft, command: Run
       makeSlow(state, draft.slot, command.settings);
       wake(state, draft.slot);
       return NO_WORK;
+    case 'code':
+      return changeCode(state, command);
     case 'clockRate':
     case 'advance':
       return changeClocks(state, draft, command);
@@ -219,6 +221,17 @@ function addNode(state: SimulationState, draft: EventDraft, id: NodeId): NodeWor
   addMember(state.network, id);
   draft.slot = slot;
   return { op: 'start', id, start: nodeStart(state.setup, slot, state.now, 0) };
+}
+
+/** An event changes one node at most, so each process takes its new code with its own next step. */
+function changeCode({ setup: { cluster }, slots }: SimulationState, { text, nodes }: Extract<RunCommand, { type: 'code' }>): NodeWork {
+  const rule = cluster.code?.rule;
+  for (const slot of slots) {
+    if (!(nodes?.includes(slot.id) ?? codeOf(cluster, slot))) continue;
+    slot.code = { text, ...(rule && { rule }) };
+    slot.isCodeNew = true;
+  }
+  return NO_WORK;
 }
 
 function changeClocks(

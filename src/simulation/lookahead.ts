@@ -51,7 +51,7 @@ export function lookahead(state: SimulationState, nextEventAt: VirtualMs | null,
 /** The run of messages at the head of what is due for `slot`. */
 function stepsOf(state: SimulationState, slot: Slot, due: QueueItem[]): AheadSteps[] {
   // A slow node may stall after any of its steps.
-  if (slot.status !== 'up' || slot.slow !== null || due.length === 0) return [];
+  if (slot.status !== 'up' || slot.isCodeNew || slot.slow !== null || due.length === 0) return [];
   due.sort((a, b) => a.time - b.time || a.seq - b.seq);
   const messages: MessageId[] = [];
   const inputs: NodeInput[] = [];

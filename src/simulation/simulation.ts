@@ -240,6 +240,18 @@ export class Simulation {
    * @throws LimitReached when the run has become too large to go on; nothing has changed then
    */
   next(until: VirtualMs): NodeWork | null {
+    const work = this.#next(until);
+    return work === null || this.#draft?.slot?.isCodeNew !== true ? work : this.#withNewCode(work);
+  }
+
+  #withNewCode(work: NodeWork): NodeWork {
+    const slot = this.#draft?.slot;
+    if (work.op !== 'step' || slot?.isCodeNew !== true || slot.code === undefined) return work;
+    slot.isCodeNew = false;
+    return { ...work, input: { ...work.input, code: slot.code } };
+  }
+
+  #next(until: VirtualMs): NodeWork | null {
     assert(this.#draft === null, 'the event before has to be completed first');
     const state = this.#state;
     const recorded = this.#dueCommand();
@@ -287,7 +299,7 @@ export class Simulation {
     copy.#idleUntil(at);
     const { draft, work } = suppose(copy.#state, what);
     copy.#draft = draft;
-    return { copy, work };
+    return { copy, work: copy.#withNewCode(work) };
   }
 
   /** The node did its work, and this came of it. A `start` passes the new memory; `none` and `stop` pass nothing. */

@@ -10,9 +10,30 @@ import { timePasses } from './clients.ts';
 import { unlessRoomInFlight } from './limits.ts';
 import { findInFlight } from './queue.ts';
 import { slotOf, type SimulationState } from './simulationState.ts';
+import { codeOf } from './slots.ts';
 
 /** Null when the command can be carried out. */
 export function whyNot(state: SimulationState, command: RunCommand): CommandRefusal | null {
+  return unlessPossible(state, command) ?? (state.setup.cluster.code ? unlessCodeCan(state, command) : null);
+}
+
+/** Somebody's own Raft is Figure 2, perhaps with snapshots. A lease holds only if every node keeps its promise. */
+function unlessCodeCan({ setup: { cluster }, slots }: SimulationState, command: RunCommand): CommandRefusal | null {
+  const { type } = command;
+  const mode = type === 'read' ? command.mode : type === 'startClient' ? command.settings.reads : null;
+  for (const slot of slots) {
+    const code = codeOf(cluster, slot);
+    if (code === undefined || code.rule !== undefined) continue;
+    const lacks = { kind: 'notInCode', node: slot.id } as const;
+    if (type === 'change' || type === 'addNode') return { ...lacks, feature: 'members' };
+    if (type === 'transfer') return { ...lacks, feature: type };
+    if (type === 'compact' && slot.node?.own?.snapshots === false) return { ...lacks, feature: 'snapshots' };
+    if (mode === 'lease' || (type === 'read' && mode === 'readIndex' && command.to === slot.id)) return { ...lacks, feature: 'reads' };
+  }
+  return null;
+}
+
+function unlessPossible(state: SimulationState, command: RunCommand): CommandRefusal | null {
   switch (command.type) {
     case 'campaign':
     case 'heartbeat':
@@ -70,6 +91,8 @@ export function whyNot(state: SimulationState, command: RunCommand): CommandRefu
       return unlessRange('fsync', command.settings.fsyncMs);
     case 'slow':
       return unlessTimed(state) ?? unlessKnown(state, command.node) ?? unlessSlowness(command.settings);
+    case 'code':
+      return state.setup.cluster.code ? unlessAllKnown(state, command.nodes ?? []) : { kind: 'noCode' };
     case 'clockRate':
       return unlessKnown(state, command.node) ?? unlessAtLeast('clockRate', command.rate, 0.01);
     case 'advance':

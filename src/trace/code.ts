@@ -156,3 +156,13 @@ export interface CodeTrace {
   readonly cut: boolean;
   readonly slip: CodeSlip | null;
 }
+
+/** The first and the last line of `text` that differ from `before`; where lines were only removed, the one after them. */
+export function changedLines(before: string, text: string): [first: number, last: number] {
+  const [old, now] = [before.split('\n'), text.split('\n')];
+  let first = 0;
+  while (first < now.length - 1 && old[first] === now[first]) first += 1;
+  let same = 0;
+  while (now.length - same - 1 > first && old.length - same > first && old.at(-1 - same) === now.at(-1 - same)) same += 1;
+  return [first + 1, now.length - same];
+}

@@ -97,6 +97,11 @@ export type RunCommand =
   | { readonly type: 'network'; readonly link: LinkEnd | null; readonly settings: LinkSettings }
   | { readonly type: 'disk'; readonly settings: DiskSettings }
   | { readonly type: 'slow'; readonly node: NodeId; readonly settings: Slowness }
+  /**
+   * These nodes run this text from their next step or start on, and keep memory and disk. Left out: all that run code.
+   * `lines`: the first and the last that were changed, for its flag.
+   */
+  | { readonly type: 'code'; readonly text: string; readonly nodes?: readonly NodeId[]; readonly lines?: readonly [number, number] }
   /** The node's clock runs `rate` times as fast as virtual time. */
   | { readonly type: 'clockRate'; readonly node: NodeId; readonly rate: number }
   /** Moves the clock of one node, or of all (null). In manual mode the node looks at it, unless `look` is false. */
@@ -133,6 +138,10 @@ export type NodeRefusal =
   | { readonly kind: 'notApplied'; readonly node: NodeId; readonly lastApplied: LogIndex; readonly index: LogIndex }
   /** There is a snapshot through `snapshotIndex` (0: none, and nothing applied), so one through `index` is none the wiser. */
   | { readonly kind: 'nothingToCompact'; readonly node: NodeId; readonly snapshotIndex: LogIndex; readonly index: LogIndex }
+  /** The cluster has no code that could be changed. */
+  | { readonly kind: 'noCode' }
+  /** `node` runs somebody's own Raft, which has no such feature. */
+  | { readonly kind: 'notInCode'; readonly node: NodeId; readonly feature: 'members' | 'transfer' | 'reads' | 'snapshots' }
   | { readonly kind: 'nodeExists'; readonly node: NodeId }
   | { readonly kind: 'clusterFull'; readonly most: number }
   | { readonly kind: 'nameLength'; readonly of: 'node' | 'client'; readonly most: number; readonly length: number };

@@ -65,6 +65,7 @@ const steppedDownWeight: Record<Role, number> = {
 };
 
 const weights: Record<Exclude<NoteKind, 'steppedDown' | 'commitAdvanced' | 'appended'>, number> = {
+  unlikePaper: 101,
   becameLeader: 100,
   truncated: 85,
   electionStarted: 78,
@@ -146,7 +147,7 @@ export type Firings = Readonly<Partial<Record<RuleId, Firing>>>;
 /** The rule that decided what `note` tells; null: it names one that only stood by. */
 export function firedBy({ what, rule }: Note): RuleId | null {
   // A new session is none that was there before, and a refusal that comes too late moves nothing back.
-  return what === 'sessionOpened' || (what === 'ackStale' && rule === 'backtrack') ? null : rule;
+  return what === 'sessionOpened' || what === 'unlikePaper' || (what === 'ackStale' && rule === 'backtrack') ? null : rule;
 }
 
 /** Whether `rule` decided something in `event`. */

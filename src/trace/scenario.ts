@@ -191,6 +191,13 @@ export type StepDocument = { readonly note?: string; readonly at?: VirtualMs } &
   | { readonly link: LinkEnd & LinkSettings }
   | { readonly disk: DiskDocument }
   | { readonly slow: { readonly node: NodeId } & Slowness }
+  | {
+      readonly code: {
+        readonly text: string | readonly string[];
+        readonly nodes?: readonly NodeId[];
+        readonly lines?: readonly [number, number];
+      };
+    }
   | { readonly clockRate: { readonly node: NodeId; readonly rate: number } }
   | { readonly expect: Json }
 );

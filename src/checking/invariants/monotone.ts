@@ -77,7 +77,8 @@ export function checkProgress(scene: Scene, at: number, s: Shadow, n: SeenNode):
       continue;
     }
     const { matchIndex, nextIndex } = progress;
-    if (nextIndex <= matchIndex) {
+    // Somebody's own code may go back too far after a refusal that came twice: it only sends some entries again.
+    if (nextIndex <= matchIndex && n.own === undefined) {
       scene.report(
         'Match Index',
         { kind: 'nextNotAfterMatch', node: n.id, peer: ids[peer] as string, nextIndex, matchIndex },

@@ -10,6 +10,8 @@ import type { Supposition } from '../../simulation/suppose.ts';
 import type { NodeWork } from '../../simulation/limits.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/names.ts';
+import { failureOf } from '../host.ts';
+import { programOf } from '../nodeProgram.ts';
 
 export interface Foretold {
   /** As the trace would have it if it happened now. */
@@ -22,7 +24,8 @@ export interface Foretold {
 
 /**
  * What `what` would do at `at`. `simulation` stays as it is. `rules`: those of
- * the cluster, bugs included, unless something else is asked.
+ * the cluster, bugs included, unless something else is asked. A node with code of its own
+ * runs that, unless `byCore`.
  *
  * @throws RangeError with a sentence when it can't happen there
  */
@@ -31,12 +34,30 @@ export function foretell(
   what: Supposition,
   at: VirtualMs,
   rules: Rules = rulesWith(simulation.setup.cluster.bugs),
+  byCore = false,
 ): Foretold {
   const { copy, work } = simulation.suppose(what, at);
   const events: TraceEvent[] = [];
   copy.onEvent((event) => events.push(event));
-  const asked = carryOut(copy, work, rules);
+  const asked = !byCore && runsCode(copy, work) ? [] : carryOut(copy, work, rules);
   return { event: present(events[0], 'the event'), asked, copy };
+}
+
+/** Carries the work out, if it is for somebody's own code. */
+function runsCode(copy: Simulation, work: NodeWork): boolean {
+  if (work.op !== 'start' && work.op !== 'step') return false;
+  // Nobody else holds the copy's nodes.
+  const node = copy.observed.find(({ id }) => id === work.id)?.node as RaftNode;
+  if ((work.op === 'start' ? work.start.code : (work.input.code ?? node.code)) === undefined) return false;
+  const program = programOf(copy.setup.cluster);
+  try {
+    if (work.op === 'start') copy.complete(null, program.create(work.start));
+    else copy.complete(program.step(node, work.input), node);
+  } catch (error) {
+    const { message, slip } = failureOf(work.id, error);
+    copy.fail(message, slip);
+  }
+  return true;
 }
 
 function carryOut(copy: Simulation, work: NodeWork, rules: Rules): readonly RuleCall[] {

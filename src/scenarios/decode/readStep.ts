@@ -12,6 +12,7 @@ import type { VirtualMs } from '../../trace/names.ts';
 import type { ActionName, Companion, Json, NodeState, ScenarioState } from '../../trace/scenario.ts';
 import type { MessageAction, ScenarioAction, ScenarioStep } from '../decodedScenario.ts';
 import { client1 } from '../defaults1.ts';
+import { readCodeText } from './readSetup.ts';
 import {
   COUNT_MAX,
   describe,
@@ -188,6 +189,19 @@ function readLink(place: DocumentValue, ids: readonly NodeId[]): RunCommand {
   return { type: 'network', link, settings: readLinkSettings(fields) };
 }
 
+function readCodeChange(place: DocumentValue, ids: readonly NodeId[]): RunCommand {
+  const { at, has } = readFields(place, ['text', 'nodes', 'lines']);
+  const [first, last = first] = has('lines')
+    ? readList(at('lines'), 'a first and a last line', 2).map((line) => readInteger(line, 'a line', { low: 1, high: COUNT_MAX }))
+    : [];
+  return {
+    type: 'code',
+    text: readCodeText(at('text')),
+    ...(has('nodes') && { nodes: readKnownIds(at('nodes'), ids) }),
+    ...(first && last ? { lines: [first, last] } : null),
+  };
+}
+
 function readClockRate(place: DocumentValue, ids: readonly NodeId[]): RunCommand {
   const fields = readFields(place, ['node', 'rate']);
   const node = readKnownId(fields.at('node'), ids);
@@ -336,6 +350,7 @@ const ACTIONS: Readonly<Record<ActionName, Decoder>> = {
   link: (place, { ids }) => command(readLink(place, ids)),
   disk: (place) => command({ type: 'disk', settings: readDisk(place) }),
   slow: timedOnly((place, { ids }) => command(readSlow(place, ids))),
+  code: (place, { ids }) => command(readCodeChange(place, ids)),
   clockRate: (place, { ids }) => command(readClockRate(place, ids)),
   expect: (place, { ids }) => ({ kind: 'expect', partial: checkExpectation(place, ids) }),
 };

@@ -102,6 +102,10 @@ export function stepOf(command: RunCommand): StepDocument {
       return advanceStep(command);
     case 'slow':
       return { slow: { node: command.node, ...command.settings } };
+    case 'code': {
+      const { type: _type, text, ...rest } = command;
+      return { code: { text: text.split('\n'), ...rest } };
+    }
     case 'clockRate':
       return { clockRate: { node: command.node, rate: command.rate } };
     case 'network':

@@ -162,6 +162,7 @@ const noteKinds = allOf<NoteKind>({
   preVoteCounted: true,
   voteIgnored: true,
   ownVoteWaits: true,
+  unlikePaper: true,
   quorumLost: true,
   transferStarted: true,
   timeoutNowSent: true,
@@ -223,6 +224,7 @@ export const commandTypes = allOf<CommandType>({
   network: true,
   disk: true,
   slow: true,
+  code: true,
   clockRate: true,
   advance: true,
 });

@@ -115,6 +115,7 @@ export function isCarriedOver({ event, before, stops }: Happening, { timed, led 
     case 'pause':
       // By hand, of a process that had stalled already.
       return before?.status !== 'paused' || event.refused !== undefined;
+    case 'code':
     case 'crash':
     case 'restart':
     case 'resume':

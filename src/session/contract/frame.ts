@@ -144,6 +144,8 @@ export interface Frame {
   readonly awaited: readonly string[];
   /** Bugs of the zoo that the run has on; absent: none. */
   readonly bugs?: readonly string[];
+  /** Like `bugs`: some nodes run somebody's own code. */
+  readonly hasCode?: boolean | undefined;
   /** A lesson asks what will come of this moment, or shows it and hasn't told yet: only what is so is shown, and nothing that follows from it. */
   readonly asked?: boolean;
   /** Counted over the whole run up to the cursor. */

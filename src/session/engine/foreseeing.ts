@@ -4,6 +4,7 @@ import { present } from '../../base/assert.ts';
 import { rulesWith } from '../../bugs/registry.ts';
 import { foretell, type Foretold } from '../../hosts/inline/foretell.ts';
 import { InlineHost, restoreInline, runEvents } from '../../hosts/inline/inlineHost.ts';
+import { programOf } from '../../hosts/nodeProgram.ts';
 import type { NodeInput } from '../../raft/contract.ts';
 import { lastIndex, termAt } from '../../raft/log.ts';
 import type { Message } from '../../raft/messages.ts';
@@ -39,11 +40,15 @@ export function foresee(simulation: Simulation, what: Supposition, time: Virtual
   const heard: Supposition = what.kind === 'message' && waits ? { ...what, from: 'process' } : what;
   const told = waits ? foretell(simulation, heard, time, rules) : first;
   const lost = what.kind === 'command' && what.command.type === 'crash' ? lossOf(simulation, id, told, rules) : null;
+  // A whole Raft of somebody's own differs from the core in many harmless ways, so it's compared only where it breaks a rule.
+  const { code } = simulation.setup.cluster;
+  const isOff =
+    code === undefined ? rules !== paperRules : code.rule !== undefined || told.event.notes.some(({ what }) => what === 'unlikePaper');
   return {
     event: told.event,
     asked: told.asked,
     otherwise: otherwise(simulation, heard, time, rules, told),
-    paper: rules === paperRules ? null : differing(told, foretell(simulation, heard, time, paperRules)),
+    paper: isOff ? differing(told, foretell(simulation, heard, time, paperRules, true)) : null,
     before: stoodOf(simulation, id),
     after: stoodOf(told.copy, id),
     waits,
@@ -264,9 +269,12 @@ function handle(slot: Slot | undefined, input: SupposedInput, at: VirtualMs, rul
   if (slot?.status !== 'up' || slot.node === null) return [];
   const { node, clock } = slot;
   const now = localTime(clock, at);
+  const code = slot.code ?? node.code;
   const sent: Message[] = [];
   const take = (next: NodeInput): void => {
-    const { sendNow, persist, sendAfterPersist } = step(node, next, rules);
+    const { sendNow, persist, sendAfterPersist } = code
+      ? programOf({ bugs: [], code }).step(node, { ...next, code })
+      : step(node, next, rules);
     sent.push(...sendNow);
     for (const { id } of persist) take({ kind: 'persisted', now, write: id });
     sent.push(...sendAfterPersist);

@@ -174,7 +174,7 @@ class Aim {
 
   of({ command, isForLeader, among }: PlannedCommand): RunCommand | NonNullable<PlannedCommand['leftOut']> {
     // The new code is the code of the whole run, and a process that the old one lost hasn't been lost yet.
-    if ((command.type as string) === 'code' || (command.type === 'crash' && command.reason !== undefined)) return { kind: 'ofOldCode' };
+    if (command.type === 'code' || (command.type === 'crash' && command.reason !== undefined)) return { kind: 'ofOldCode' };
     const carried = carryOver(this.#renamed(command, isForLeader), among, among.length === 0 ? [] : this.#simulation.inFlight());
     const refused: Refused | null = 'refused' in carried ? carried.refused : this.#simulation.whyNot(carried.command);
     return refused ?? (carried as { readonly command: RunCommand }).command;

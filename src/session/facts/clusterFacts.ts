@@ -119,8 +119,8 @@ export function entryFate(frame: Frame, node: NodeFrame, index: LogIndex): Entry
 }
 
 /** Whether the paper's promises hold: by its rules, as long as no property is broken. */
-export function isSound({ bugs = [], invariants }: Frame): boolean {
-  return bugs.length === 0 && invariants.every(({ violation }) => violation === null);
+export function isSound({ bugs = [], hasCode, invariants }: Frame): boolean {
+  return bugs.length === 0 && !hasCode && invariants.every(({ violation }) => violation === null);
 }
 
 /** Whether the page says what will become of an entry: where nothing is sound it can't, and while it asks it won't. */

@@ -85,6 +85,7 @@ const kindsOfCommands: Readonly<Record<CommandType, ActionKind>> = {
   disk: 'conditions',
   write: 'conditions',
   slow: 'conditions',
+  code: 'conditions',
   clockRate: 'conditions',
   advance: 'conditions',
 };

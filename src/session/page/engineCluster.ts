@@ -115,7 +115,8 @@ export function mergeUpdate(state: ShownCluster, update: EngineUpdate): Partial<
     : before.nodes;
   const operations = update.operations === undefined ? before.operations : applyOperations(before.operations, update.operations);
   const judged = update.frame.invariants ?? before.judged ?? before.invariants;
-  const frame = { ...before, bugs: (update.setup ?? state.setup).cluster.bugs, ...update.frame, invariants: judged, nodes, operations };
+  const { bugs, code } = (update.setup ?? state.setup).cluster;
+  const frame = { ...before, bugs, hasCode: code && true, ...update.frame, invariants: judged, nodes, operations };
   const story = toldBy(frame, another ? (update.story ?? null) : state.story);
   return {
     frame: isUntold({ story, frame }) ? quiet(frame, isAsked({ story, frame })) : { ...frame, asked: false, judged },

@@ -127,6 +127,7 @@ const sayings: Saying = {
     node.leaderId === leader &&
     heardMsAgo < leastTimeoutMs &&
     event.sent.every(({ message }) => message.to !== candidate),
+  unlikePaper: (_, { node }) => node.own !== undefined,
   ownVoteWaits: ({ term }, { node }) => node.role === 'candidate' && node.currentTerm === term && node.ownVoteAt !== null,
   quorumLost: ({ term, heard: voters, needed }, { node }) =>
     node.role !== 'leader' && node.currentTerm === term && (voters < needed || node.config.votersOutgoing.length > 0),

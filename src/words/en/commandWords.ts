@@ -136,6 +136,11 @@ export function describeRunCommand(command: RunCommand): string {
       return command.settings.mode === 'manual' ? 'disks: writes wait' : `disks: fsync ${formatMsRange(command.settings.fsyncMs)}`;
     case 'slow':
       return `${command.node} ${Object.keys(command.settings).length > 0 ? 'is slow' : 'at normal speed'}`;
+    case 'code': {
+      const [first, last] = command.lines ?? [];
+      const what = first === undefined ? 'the code' : first === last ? `line ${first}` : `lines ${first}–${last}`;
+      return `change ${what}${command.nodes ? ` at ${command.nodes.join(' ')}` : ''}`;
+    }
     case 'clockRate':
       return `${command.node}’s clock at ${command.rate}×`;
     case 'advance':

@@ -25,6 +25,13 @@ const settings: Record<Setting, string> = {
   clientLoss: 'a client’s loss',
 };
 
+const features = {
+  members: 'change the members',
+  transfer: 'hand over leadership',
+  reads: 'read that way. Read through the log',
+  snapshots: 'use snapshots. It has no onSnapshot',
+};
+
 const parts = { key: 'key', value: 'value', expectedValue: 'expected value', newValue: 'new value' };
 
 /** What a step looked for in vain. */
@@ -54,6 +61,8 @@ const sentences: Sentences<Refused> = {
     of.snapshotIndex === 0
       ? say`${node(of.node)} has applied nothing yet, so there is nothing to snapshot (P7).`
       : say`${node(of.node)}’s snapshot reaches ${of.snapshotIndex} already; one through ${of.index} would save nothing more (P7).`,
+  noCode: () => say`This run has no code of its own to change.`,
+  notInCode: (of) => say`${node(of.node)} runs code that can’t ${features[of.feature]}.`,
   nodeExists: (of) => say`There is a node ${node(of.node)} already; a new one needs another name.`,
   clusterFull: (of) => say`A cluster has at most ${of.most} nodes, and all of them are there.`,
   nameLength: (of) => say`A ${of.of}’s name has 1 to ${of.most} characters, not ${of.length}.`,

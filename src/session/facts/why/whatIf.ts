@@ -72,9 +72,9 @@ export function answer(
   return { about, checks, remarks, chain, unsure: unsureOf(frame) };
 }
 
-function unsureOf({ bugs = [], invariants }: Frame): Unsure | null {
+function unsureOf({ bugs = [], hasCode, invariants }: Frame): Unsure | null {
   if (bugs.length > 0) return 'bug';
-  return invariants.some(({ violation }) => violation !== null) ? 'broken' : null;
+  return invariants.some(({ violation }) => violation !== null) ? 'broken' : hasCode ? 'code' : null;
 }
 
 // What would happen, as an answer: the rules in the order in which the node asks them, and what they would change.

@@ -219,7 +219,7 @@ export interface Why {
   readonly unsure: Unsure | null;
 }
 
-export type Unsure = 'bug' | 'broken';
+export type Unsure = 'bug' | 'broken' | 'code';
 
 export type Remark =
   | { readonly kind: 'inForce'; readonly nodes: readonly NodeId[] }

@@ -259,7 +259,7 @@ function codesOfKept({ setup, branches }: KeptRun): ClusterCode[] {
 }
 
 function codesOfRun(setup: RunSetup | null, commands: readonly { readonly command: RunCommand }[]): ClusterCode[] {
-  const later = commands.flatMap(({ command }) => ((command.type as string) === 'code' ? [command as unknown as ClusterCode] : []));
+  const later = commands.flatMap(({ command }) => (command.type === 'code' ? [command] : []));
   return setup?.cluster.code === undefined ? later : [setup.cluster.code, ...later];
 }
 

@@ -33,6 +33,7 @@ export const offeredIn: Readonly<Record<CommandType, 'nodeMenu' | 'linkMenu' | '
   change: 'nodeMenu',
   transfer: 'nodeMenu',
   compact: 'nodeMenu',
+  code: 'tools',
   slow: 'nodeMenu',
   clockRate: 'nodeMenu',
   cut: 'linkMenu',

@@ -8,7 +8,7 @@ import { whileBusy } from '../../../session/page/busy.ts';
 import { isTrusted, trustCode } from '../../../session/page/code/consent.ts';
 import { visitStorage } from '../../../session/page/keeping/deviceStorage.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
-import type { CodeSlip } from '../../../trace/code.ts';
+import { changedLines, type CodeSlip } from '../../../trace/code.ts';
 import type { EventId } from '../../../trace/names.ts';
 import { addressBar } from '../address/runHistory.ts';
 import { fieldsIn } from '../shared.ts';
@@ -113,7 +113,7 @@ class Writing {
     await whileBusy(this.#page.store, async () => {
       if (code.text !== before && (await (await this.#page.code()).remake({ ...code, text: before })) !== 'done') return;
       const to = nodes ?? code.nodes;
-      await this.#page.first.command({ type: 'code', text: whole, ...(to && { nodes: to }) } as never);
+      await this.#page.first.command({ type: 'code', text: whole, lines: changedLines(before, whole), ...(to && { nodes: to }) });
       if (nodes === undefined) writingStore.setState({ before: null });
     });
   }

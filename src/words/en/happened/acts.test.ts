@@ -25,6 +25,7 @@ describe('an entry’s command', () => {
 /** Every command: what the flag says, and what the feed says. */
 const commands: Record<CommandType, readonly (readonly [RunCommand, flag: string, sentence: string])[]> = {
   campaign: [[{ type: 'campaign', node: 'S1' }, 'trigger S1’s election timer', 'S1’s election timer is made to fire.']],
+  code: [[{ type: 'code', text: '', lines: [44, 44] }, 'change line 44', 'The nodes will run the new code: memory and disk stay.']],
   heartbeat: [[{ type: 'heartbeat', node: 'S1' }, 'trigger S1’s heartbeat', 'S1’s heartbeat timer is made to fire.']],
   crash: [
     [{ type: 'crash', node: 'S1' }, 'crash S1', 'S1 crashes: it keeps what is on its disk and forgets the rest.'],

@@ -7,7 +7,7 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import { type Text, plain, say } from '../../text.ts';
 import { describeRunCommand, formatCommand, formatLinkSettings, formatMsRange, linksNamed } from '../commandWords.ts';
 import { messageOnItsWay } from '../messageWords.ts';
-import { clip, configNodes, entry, grouped, milliseconds, node, readModeWord } from '../nouns.ts';
+import { clip, configNodes, entry, grouped, milliseconds, node, nodes, readModeWord } from '../nouns.ts';
 import { refused as refusal } from '../refusals.ts';
 import { because, type EventSentence, tell } from './eventSentences.ts';
 
@@ -52,6 +52,8 @@ function done(event: TraceEvent, command: RunCommand): EventSentence {
         : because(say`${node(command.node)} stops`, `${clause(command.reason)}. It keeps what is on its disk`);
     case 'restart':
       return tell(say`${node(command.node)} starts again from its disk, as a follower`);
+    case 'code':
+      return because(say`${command.nodes ? nodes(command.nodes) : 'The nodes'} will run the new code`, 'memory and disk stay');
     case 'slow': {
       const how = slownessText(command.settings);
       return how === ''

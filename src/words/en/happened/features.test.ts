@@ -139,6 +139,13 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteCase[]> = {
       '20 ms < 150 ms',
     ],
   ],
+  unlikePaper: [
+    [
+      note('unlikePaper', 'logIsUpToDate', { did: 'votes', peer: 'S3' }),
+      'S2 hears S3 and gives its vote. The paper’s rule says otherwise.',
+      null,
+    ],
+  ],
   ownVoteWaits: [
     [
       note('ownVoteWaits', 'ignoresVoteRequest', { term: 4, forMs: 130 }),

@@ -20,7 +20,20 @@ import {
   type EventSentence,
 } from './eventSentences.ts';
 
+const unlike = {
+  votes: 'gives its vote',
+  refusesVote: 'refuses its vote',
+  accepts: 'accepts the AppendEntries',
+  refuses: 'refuses the AppendEntries',
+  ignores: 'gives no answer',
+  deletes: 'deletes entries',
+  leads: 'becomes leader',
+  commits: 'commits',
+};
+
 export const elections = {
+  unlikePaper: ({ did, peer }, { who }) =>
+    tell(say`${who} ${peer === null ? '' : say`hears ${node(peer)} and `}${unlike[did]}`, '. The paper’s rule says otherwise'),
   electionStarted: ({ term: of }, place) => {
     const message = place.event.message?.message;
     const then = say`it becomes a candidate for ${term(of)} and votes for itself`;

@@ -87,9 +87,11 @@ export const log = {
   },
   rolledBack: ({ peer, from, to, conflictTerm, conflictIndex }, { who }) => {
     const theirs =
-      conflictTerm === null
-        ? say`${node(peer)} answered that its log ${conflictIndex === 1 ? 'is empty' : say`ends at ${entry(conflictIndex - 1)}`}`
-        : say`${node(peer)} answered that it has entries from ${term(conflictTerm)} there, starting at ${index(conflictIndex)}`;
+      conflictIndex === 0
+        ? say`${node(peer)} refused`
+        : conflictTerm === null
+          ? say`${node(peer)} answered that its log ${conflictIndex === 1 ? 'is empty' : say`ends at ${entry(conflictIndex - 1)}`}`
+          : say`${node(peer)} answered that it has entries from ${term(conflictTerm)} there, starting at ${index(conflictIndex)}`;
     return because(say`${who} goes back to ${entry(to)} for ${node(peer)}`, theirs, `${from} → ${to}`);
   },
   sentAgain: ({ peer, to, silentMs, timeoutMs }, { who }) => ({

@@ -317,6 +317,7 @@ function whySaid(answer: Why): WhySaid {
 
 const unsureOf: Record<Unsure, string> = {
   bug: 'A bug is on, so Raft’s promises may not hold.',
+  code: 'This run has code of its own, so Raft’s promises hold only if that code is right.',
   broken: 'A property is broken, so Raft’s promises no longer hold.',
 };
 
