@@ -2,7 +2,6 @@
  * Layouts that come in files of their own, so that the stage is there sooner;
  * and what is fetched after the first picture, before anybody wants it.
  */
-import { lazy } from 'react';
 import { lazyPart } from '../components/lazyPart.tsx';
 import { loadOverlays } from '../components/overlays.tsx';
 import type { Page } from '../../session/contract/page.ts';
@@ -11,11 +10,7 @@ import { preloadWords } from '../state/language.tsx';
 import { preloadLayouts } from './layouts.ts';
 import { panels } from './panels.ts';
 
-export const CompareWide = lazy(async () => {
-  // Its panels come beside it.
-  const [{ CompareWide: Wide }] = await Promise.all([import('./CompareWide.tsx'), import('./CompareWide.tsx')]);
-  return { default: Wide };
-});
+export const CompareWide = lazyPart(async () => (await import('./CompareWide.tsx')).CompareWide);
 export const OverPanel = lazyPart(async () => (await import('./OverPanel.tsx')).OverPanel);
 export const Handout = lazyPart(async () => (await import('../features/handout/Handout.tsx')).Handout);
 export const Notices = lazyPart(async () => (await import('./Notices.tsx')).Notices);

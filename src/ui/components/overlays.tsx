@@ -3,7 +3,7 @@
 
 import { cloneElement, isValidElement, type ReactElement, type ReactNode, useState, useSyncExternalStore } from 'react';
 
-type Overlays = typeof import('./OverlayParts.tsx') & typeof import('./OverlayParts.tsx');
+type Overlays = typeof import('./OverlayParts.tsx');
 
 let overlays: Overlays | null = null;
 let loading: Promise<void> | null = null;
@@ -11,9 +11,9 @@ const waiting = new Set<() => void>();
 
 /** Fetches them once; what can't be fetched now is asked for again. */
 export async function loadOverlays(): Promise<void> {
-  loading ??= Promise.all([import('./OverlayParts.tsx'), import('./OverlayParts.tsx')]).then(
-    ([menu, popover]) => {
-      overlays = { ...menu, ...popover };
+  loading ??= import('./OverlayParts.tsx').then(
+    (parts) => {
+      overlays = parts;
       for (const tell of waiting) tell();
     },
     () => {

@@ -40,12 +40,11 @@ export const pageTranslation = (english: string): string => translation(english)
 /** Waits for them. */
 export const useAskedWords = () => use(loadWords('asked'));
 export const useNoticeWords = () => use(loadWords('notices'));
-export const useLessonWords = () => use(loadWords('lesson'));
-export const usePresenterWords = () => use(loadWords('presenter'));
-export const useHomeworkWords = () => use(loadWords('homework'));
+export const useLessonWords = () => use(loadWords('teaching')).lesson;
+export const usePresenterWords = () => use(loadWords('teaching')).presenter;
+export const useHomeworkWords = () => use(loadWords('teaching')).homework;
 export const useForeignWords = () => use(loadWords('foreign'));
 export const useEditorWords = () => use(loadWords('editor'));
-export const useEmbedWords = () => use(loadWords('embed'));
 
 /** A part of the page that was wanted and could not be fetched. */
 const NAME = 'MissingPart';

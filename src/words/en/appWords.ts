@@ -21,6 +21,8 @@ export const app = {
   starting: 'Starting the cluster: one worker per node.',
   drop: 'Drop a scenario, a picture of a run, or the logs of a real cluster.',
   why: 'Why',
+  /** The way from a run inside another page to the whole page. */
+  embedded: { open: 'Open in Raft Playground', openTitle: 'Open this moment in Raft Playground, in a new tab' },
   /** What is on show in place of the run. */
   loading: 'Loading…',
   over: { library: 'Library', course: 'Course', foreign: 'Logs of a cluster', homework: 'Homework' },

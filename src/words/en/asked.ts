@@ -8,6 +8,6 @@ import { console, feed } from './consoleWords.ts';
 import { figure2, glossary } from './glossary.ts';
 import { find, help } from './helpWords.ts';
 import { members, options, run } from './runWords.ts';
-import { pictures, share } from './shareWords.ts';
+import { embed, pictures, share } from './shareWords.ts';
 
-export const asked = { clients, compare, console, feed, figure2, find, glossary, help, members, options, pictures, run, share };
+export const asked = { clients, compare, console, embed, feed, figure2, find, glossary, help, members, options, pictures, run, share };

@@ -11,13 +11,10 @@ export const english = {
   /** Only when somebody asks. */
   asked: async () => (await import('./asked.ts')).asked,
   library: async () => (await import('./libraryWords.ts')).inLibrary,
-  /** Around the lessons' own texts. */
-  lesson: async () => (await import('./lessonWords.ts')).lesson,
+  /** Around the lessons' own texts, in front of a class, and of homework. */
+  teaching: async () => (await import('./teachingWords.ts')).teaching,
   /** The texts of lessons, stories, rules, invariants and bugs, which are written in English. */
   documents: () => Promise.resolve<Translation>((text) => text),
-  /** In front of a class. */
-  presenter: async () => (await import('./presenter.ts')).presenter,
-  homework: async () => (await import('./homeworkWords.ts')).homework,
   /** Of other systems' logs. */
   foreign: async () => (await import('./foreignWords.ts')).foreign,
   /** Around somebody's own code. */
@@ -25,6 +22,4 @@ export const english = {
   /** The tests of that code. */
   ownTests: async () => (await import('./ownTests.ts')).ownTests,
   hunt: async () => (await import('./huntWords.ts')).hunting,
-  /** Of runs inside other pages. */
-  embed: async () => (await import('./embed.ts')).embed,
 };

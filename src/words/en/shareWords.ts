@@ -111,3 +111,13 @@ export const pictures = {
   },
   noRun: 'This picture contains no run. Some programs remove the run when they send pictures. Ask for the file or the link.',
 };
+
+/** The lines that put a run into another page. */
+export const embed = {
+  title: 'Embed',
+  detail: 'for slides, course pages and docs',
+  lines: 'Lines for another page',
+  shows: 'What it shows',
+  panels: { stage: 'Stage', logs: 'Logs', timeline: 'Timeline' },
+  last: 'At least one part has to be shown',
+};

@@ -15,7 +15,7 @@ import { Strip } from '../../features/transport/Strip.tsx';
 import { openAddress } from '../../state/address/openAddress.ts';
 import { addressOfRun, namedOnShow } from '../../state/address/shareable.ts';
 import { type EmbedPanel, wishesIn } from '../../state/embed/wishes.ts';
-import { loadWords, useEmbedWords, useWords } from '../../state/language.tsx';
+import { loadWords, useWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { goToMoment } from '../../state/storyWalk.ts';
 import { useNodesFrame } from '../../state/timelineStore.ts';
@@ -31,7 +31,7 @@ import styles from './Embed.module.css';
 /** Leads to the whole page, at the moment on show when it is used. */
 function OpenLink() {
   const page = usePage();
-  const words = useEmbedWords();
+  const words = useWords().app.embedded;
   // Written when it is wanted: the link holds the run, which would be much work for each moment.
   const renew = ({ currentTarget }: SyntheticEvent<HTMLAnchorElement>) => {
     currentTarget.href = addressOf(page);

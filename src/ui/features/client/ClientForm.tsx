@@ -2,21 +2,43 @@
 
 import { UserRound } from 'lucide-react';
 import { type FormEvent, type KeyboardEvent, type RefObject, useEffect, useId, useRef, useState } from 'react';
-import type { ClientId, ClientRequest, NodeId } from '../../../raft/types.ts';
+import { ruleBook, type RuleId } from '../../../raft/ruleBook.ts';
+import type { ClientId, ClientRequest, NodeId, ReadMode } from '../../../raft/types.ts';
 import { entryAt, newestLeader } from '../../../session/facts/clusterFacts.ts';
 import { showsLesson } from '../../../session/facts/story/storyMoments.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import { Button } from '../../components/Button.tsx';
-import { Late, lazyPart } from '../../components/lazyPart.tsx';
 import { SectionTag } from '../../components/NodeMarks.tsx';
 import { Popover } from '../../components/Popover.tsx';
-import { useWords } from '../../state/language.tsx';
+import { pageTranslation, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { checkDraft, type DraftOperation, emptyDraft, inAnotherRun, inSession, keyOf, nextSeq, type RequestDraft } from './useClient.ts';
 import styles from './ClientBar.module.css';
 
-/** It brings the rule book along, which nothing else needs at first. */
-const ModeField = lazyPart(async () => (await import('./ModeField.tsx')).ModeField);
+/** The ways to read, and the rule that each goes by. */
+const modes: Record<ReadMode, RuleId> = { log: 'leaderAppends', readIndex: 'confirmsLeadership', lease: 'leaseMs', local: 'readsLocally' };
+
+/** How a read is made linearizable, or isn't. T6.4 */
+function ModeField({ mode, onChange }: { mode: ReadMode; onChange: (mode: ReadMode) => void }) {
+  const words = useWords().client;
+  const rule = ruleBook[modes[mode]];
+  return (
+    <select
+      aria-label={words.read}
+      className={styles.field}
+      data-mode
+      title={`${pageTranslation(rule.sentence)} ${rule.section}`}
+      value={mode}
+      onChange={(event) => onChange(event.target.value as ReadMode)}
+    >
+      {(Object.keys(modes) as ReadMode[]).map((each) => (
+        <option key={each} value={each}>
+          {words.modes[each]}
+        </option>
+      ))}
+    </select>
+  );
+}
 
 /** The fields an operation has: key, and where it applies the expected and the new value. */
 function DraftFields({
@@ -55,11 +77,7 @@ function DraftFields({
           </button>
         </span>
       )}
-      {draft.operation === 'read' && (
-        <Late>
-          <ModeField mode={draft.mode} onChange={(mode) => onChange({ mode })} />
-        </Late>
-      )}
+      {draft.operation === 'read' && <ModeField mode={draft.mode} onChange={(mode) => onChange({ mode })} />}
       {draft.operation !== 'delete' && draft.operation !== 'read' && (
         <Field
           name="value"

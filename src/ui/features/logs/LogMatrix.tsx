@@ -43,7 +43,7 @@ import { MatrixHeads, MatrixOverlay } from './MatrixOverlay.tsx';
 import { MatrixRow } from './MatrixRow.tsx';
 import styles from './LogMatrix.module.css';
 
-const loadLessonParts = async () => (await import('./lessonParts.ts')).lessonParts;
+const loadLessonParts = () => import('./LogsLessonLayer.tsx');
 const DrawnRow = lazyPart(async () => (await loadLessonParts()).DrawnRow);
 const LessonLayer = lazyPart(async () => (await loadLessonParts()).LogsLessonLayer);
 

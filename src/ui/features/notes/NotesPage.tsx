@@ -173,6 +173,6 @@ function onKey(event: KeyboardEvent, press: (key: string) => void): void {
 
 /** Makes a window the teacher's, of the presentation with this name. */
 export async function startNotes(root: Root, id: string): Promise<void> {
-  const { teacher } = await loadWords('presenter');
+  const { teacher } = (await loadWords('teaching')).presenter;
   root.render(<NotesPage id={id} words={teacher} />);
 }

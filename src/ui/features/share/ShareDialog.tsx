@@ -15,7 +15,7 @@ import { LinkField, useCopying } from '../../components/LinkField.tsx';
 import { addressBar } from '../../state/address/runHistory.ts';
 import { addressOfRun, type LinkParts, namedOnShow } from '../../state/address/shareable.ts';
 import { embedLines, type EmbedPanel, embedPanels, usualWishes } from '../../state/embed/wishes.ts';
-import { useAskedWords, useEmbedWords, useWords } from '../../state/language.tsx';
+import { useAskedWords, useWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { roomStore } from '../../state/roomStore.ts';
 import { panelOnShow } from '../../state/uiStore.ts';
@@ -47,7 +47,7 @@ function Length({ link, withoutBranches }: { link: string; withoutBranches: numb
 /** The lines that put this run into another page, and which panels it shows there. */
 function EmbedLines({ link }: { link: string }) {
   const { app } = useWords();
-  const words = useEmbedWords();
+  const words = useAskedWords().embed;
   const title = useClusterState((state) => state.title) ?? app.name;
   const [panels, setPanels] = useState(usualWishes.panels);
   const field = useRef<HTMLTextAreaElement>(null);

@@ -41,7 +41,7 @@ async function open(page: Page, make: () => KeptRun | null): Promise<boolean> {
     const run = make();
     const failure = run === null ? null : await page.openKept(run);
     if (run !== null && failure === null) return true;
-    page.notify('bad', failure === null ? (await loadWords('homework')).noTask : words.notOpened(failure));
+    page.notify('bad', failure === null ? (await loadWords('teaching')).homework.noTask : words.notOpened(failure));
   } catch (error) {
     if (!(error instanceof LinkDefect)) throw error;
     page.notify('bad', words.trouble(error.trouble));
