@@ -3,7 +3,8 @@ import { logs } from './logWords.ts';
 import { dict, handout, told, yourTurn } from './sideWords.ts';
 import { briefly, followed, happened, ruled } from './happened/happened.ts';
 import { inspector, whatIf } from './inspectorWords.ts';
-import { breach, timeline } from './timelineWords.ts';
+import { timeline } from './timelineWords.ts';
+import { breach } from './violations.ts';
 import { why } from './why/whyWords.ts';
 
 export const later = {
