@@ -1,16 +1,15 @@
 // Both runs of a comparison under one axis, and the key of its marks.
 
-import { type KeyboardEvent, type PointerEvent, useEffect, useRef } from 'react';
+import { useEffect, useRef } from 'react';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { axisOf, cursorOf, knownEndOf } from '../../../session/facts/timeline/timelineData.ts';
 import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { Words } from '../../../words/catalogue.ts';
+import { PlayheadSlider } from '../../components/Slider.tsx';
 import { useAllWords, useAskedWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
-import { pointIn } from '../../state/pointing.ts';
 import { pixelRatio } from '../../state/roomStore.ts';
-import { stepBack, stepOn } from '../../state/stepping.ts';
 import { timelineOf } from '../../state/timelineStore.ts';
 import { type BoxSize, useBox } from '../../state/useBox.ts';
 import { onTheme, type Palette, readPalette } from '../../viz/canvasPalette.ts';
@@ -44,34 +43,18 @@ export function CompareTimeline({ second, gutter }: { second: Cluster; gutter: n
     return attach({ page, second, canvas: canvas.current, slider: slider.current, box, gutter, words, view: view.current });
   }, [page, second, box, gutter, words]);
 
-  const scrub = (event: PointerEvent<HTMLDivElement>): void => {
-    if (!event.currentTarget.hasPointerCapture(event.pointerId) || box === null) return;
-    const px = pointIn(event.currentTarget, event).x;
+  const scrub = (px: number): void => {
+    if (box === null) return;
     const [row] = rowsOf(page, second, box, gutter, view.current.windowMs);
     goTo(page, atPx(row.box, row.span, px));
   };
   const [a, b] = box === null ? [null, null] : rowBoxes(box.width, box.height, gutter);
   return (
-    <div
-      ref={slider}
-      className={styles.timeline}
-      role="slider"
-      tabIndex={0}
-      aria-label={playhead}
-      aria-valuemin={0}
-      aria-valuemax={0}
-      aria-valuenow={0}
-      onPointerDown={(event) => {
-        event.currentTarget.setPointerCapture(event.pointerId);
-        scrub(event);
-      }}
-      onPointerMove={scrub}
-      onKeyDown={keysOf(page)}
-    >
+    <PlayheadSlider ref={slider} className={styles.timeline} aria-label={playhead} onScrub={scrub}>
       <canvas ref={canvas} className={styles.canvas} aria-hidden />
       {a !== null && <RowName letter="A" title={sides.a} top={a.top} height={a.bottom - a.top} width={gutter} />}
       {b !== null && <RowName letter="B" title={sides.b} top={b.top} height={b.bottom - b.top} width={gutter} />}
-    </div>
+    </PlayheadSlider>
   );
 }
 
@@ -82,17 +65,6 @@ function RowName({ letter, title, top, height, width }: { letter: string; title:
       <span>{title}</span>
     </p>
   );
-}
-
-function keysOf(page: Page) {
-  return (event: KeyboardEvent): void => {
-    if (event.key === 'ArrowLeft' || event.key === 'ArrowDown') stepBack(page);
-    else if (event.key === 'ArrowRight' || event.key === 'ArrowUp') stepOn(page);
-    else if (event.key === 'Home') page.seekStart();
-    else if (event.key === 'End') page.seekEnd();
-    else return;
-    event.preventDefault();
-  };
 }
 
 function goTo(page: Page, at: number): void {

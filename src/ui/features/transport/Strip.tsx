@@ -1,6 +1,6 @@
 // The whole run as one strip: its data, its drawing and its gestures.
 
-import { type KeyboardEvent, type PointerEvent, useEffect, useRef } from 'react';
+import { useEffect, useRef } from 'react';
 import type { Term } from '../../../raft/types.ts';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
@@ -8,11 +8,10 @@ import { type ChapterSpan, chapterSpans } from '../../../session/facts/story/cha
 import { axisOf, cursorOf, knownEndOf, type Timeline } from '../../../session/facts/timeline/timelineData.ts';
 import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { FirstWords } from '../../../words/catalogue.ts';
+import { PlayheadSlider } from '../../components/Slider.tsx';
 import { useWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
-import { pointIn } from '../../state/pointing.ts';
 import { pixelRatio } from '../../state/roomStore.ts';
-import { stepBack, stepOn } from '../../state/stepping.ts';
 import { timelineOf } from '../../state/timelineStore.ts';
 import { type BoxSize, useBox } from '../../state/useBox.ts';
 import { onTheme, paintOf, type Palette, readPalette } from '../../viz/canvasPalette.ts';
@@ -98,40 +97,16 @@ export function Strip({ bare = false }: { bare?: boolean }) {
     return attachStrip(page, cluster, canvas.current, slider.current, box, words, bare);
   }, [page, cluster, box, words, bare]);
 
-  const scrub = (event: PointerEvent<HTMLDivElement>): void => {
-    if (!event.currentTarget.hasPointerCapture(event.pointerId) || box === null) return;
-    const px = pointIn(event.currentTarget, event).x;
+  const scrub = (px: number): void => {
+    if (box === null) return;
     const span = stripSpan(timelineOf(cluster), knownEndOf(cluster.store.getState()), cursorNow(page, cluster));
     goTo(page, cluster, stripAt({ left: PADDING, right: box.width - PADDING }, span, px));
   };
-  const onKey = (event: KeyboardEvent): void => {
-    if (event.key === 'ArrowLeft' || event.key === 'ArrowDown') stepBack(page);
-    else if (event.key === 'ArrowRight' || event.key === 'ArrowUp') stepOn(page);
-    else if (event.key === 'Home') page.seekStart();
-    else if (event.key === 'End') page.seekEnd();
-    else return;
-    event.preventDefault();
-  };
 
   return (
-    <div
-      ref={slider}
-      className={styles.strip}
-      role="slider"
-      tabIndex={0}
-      aria-label={words.transport.playhead}
-      aria-valuemin={0}
-      aria-valuemax={0}
-      aria-valuenow={0}
-      onPointerDown={(event) => {
-        event.currentTarget.setPointerCapture(event.pointerId);
-        scrub(event);
-      }}
-      onPointerMove={scrub}
-      onKeyDown={onKey}
-    >
+    <PlayheadSlider ref={slider} className={styles.strip} aria-label={words.transport.playhead} onScrub={scrub}>
       <canvas ref={canvas} className={styles.canvas} aria-hidden />
-    </div>
+    </PlayheadSlider>
   );
 }
 
