@@ -14,7 +14,7 @@ import type { Breach, Violation } from '../trace/verdict.ts';
 import { Ghost } from './ghost.ts';
 import type { Property } from './invariants.ts';
 import { checkCommitRule, checkElected, checkEveryLeader } from './invariants/completeness.ts';
-import { checkConfigurations } from './invariants/configurations.ts';
+import { checkConfigurations, noteConfigurations } from './invariants/configurations.ts';
 import {
   bindVote,
   checkLeadership,
@@ -29,12 +29,10 @@ import { checkAppendOnly, checkLogMatching, checkTruncation, firstReplaced } fro
 import { checkDiskMonotone, checkLeadersOf, checkMonotone, checkOrder, checkProgress } from './invariants/monotone.ts';
 import { checkSent } from './invariants/persistence.ts';
 import { checkRestored, checkSnapshot } from './invariants/snapshots.ts';
-import { countStaleReads, noStaleReads, type StaleReads } from './invariants/staleReads.ts';
 import { checkApplied, checkCommitted, checkEffects } from './invariants/stateMachine.ts';
-import { ClientHistory } from './linearizability/clientHistory.ts';
+import { ClientHistory, countStaleReads, noStaleReads, type StaleReads } from './linearizability/clientHistory.ts';
 import type { LinearizabilityVerdict } from './linearizability/linearizability.ts';
 import { entryAt, sameEntry, type SeenNode } from './logView.ts';
-import { prepareGhost } from './prepared.ts';
 import { noteCrash, noteDisk, noteMemory, noteStart, sameDisk, sameMemory, type Scene, Shadow } from './shadow.ts';
 
 export interface CheckerOptions {
@@ -353,4 +351,34 @@ function stepDisk(scene: Scene, at: number, s: Shadow, o: ObservedNode): void {
   }
   noteDisk(s, disk, ghost.kept(log));
   if (lost) checkLeadersOf(scene, at);
+}
+
+// The ghosts of a prepared start: what such a cluster must have gone through before the run began.
+
+/**
+ * Takes in the prepared logs and what they have committed. The term in which
+ * an entry was committed isn't known; it was at least the entry's own, so that
+ * one counts. Logs may conflict (Figures 7 and 8) where nothing is committed.
+ */
+function prepareGhost(scene: Scene, cluster: ClusterSetup): void {
+  const { committed } = scene.ghost;
+  for (const { id, log, commitIndex } of cluster.nodes) {
+    checkLogMatching(scene, id, { entries: log, snapshotIndex: 0, snapshotTerm: 0 }, 1);
+    noteConfigurations(scene, id, log);
+    for (const entry of log.slice(0, commitIndex)) {
+      const before = committed.get(entry.index);
+      if (before === undefined) {
+        committed.set(entry.index, { entry, commitTerm: entry.term, node: id });
+      } else if (!sameEntry(before.entry, entry)) {
+        scene.report(
+          'State Machine Safety',
+          { kind: 'committedTwoWays', node: id, entry, other: before.node, otherEntry: before.entry },
+          [before.node, id],
+          entry.index,
+        );
+        break;
+      }
+    }
+  }
+  scene.ghost.advanceReplica();
 }

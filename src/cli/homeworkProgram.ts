@@ -7,7 +7,7 @@ import { type Batch, judgeAll, tableText } from '../session/homework/batch.ts';
 import { LinkDefect } from '../session/links/linkContents.ts';
 import { readTask } from '../session/homework/taskLinks.ts';
 import { homework as words } from '../words/en/homeworkWords.ts';
-import { linkTrouble } from '../words/en/linkTrouble.ts';
+import { linkTrouble } from '../words/en/shareWords.ts';
 import { callersFile, callOf, Misuse } from './terminal.ts';
 import type { Terminal } from './scenarioProgram.ts';
 

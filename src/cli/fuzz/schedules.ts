@@ -3,7 +3,7 @@ import { createPrng, nextBelow } from '../../base/prng.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { printScenario } from '../../scenarios/export/export.ts';
 import { runScenario } from '../../scenarios/runner.ts';
-import { comparableNode, comparableState, differencesIn } from '../../scenarios/schedule/comparableState.ts';
+import { comparableNode, comparableState, differencesIn } from '../../scenarios/schedule/record.ts';
 import { coneScheduleOf, type MakeWorld, type Schedule, scheduleOf } from '../../scenarios/schedule/schedule.ts';
 import type { ScenarioWorld } from '../../scenarios/world.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';

@@ -1,23 +1,24 @@
-/** What the page and the network worker say to each other. */
-import type { NodeId, RequestId } from '../../raft/types.ts';
+// What the page and the network worker say to each other.
+
+import type { LogIndex, NodeId, RequestId } from '../../raft/types.ts';
 import type { Supposition } from '../../simulation/suppose.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
-import type { ToldEntries, ToldMessage, ToldWrite } from '../../trace/knownEntries.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { Grain } from '../../trace/grain.ts';
-import type { WorkProgress } from '../../trace/workProgress.ts';
+import { KnownEntries, type ToldEntries, type ToldMessage, type ToldWrite } from '../../trace/knownEntries.ts';
+import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { ToldRun } from '../../trace/scenario.ts';
 import type { TraceMarks } from '../../trace/traceMarks.ts';
+import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { Moment, PlayedRun, RefusedCommand } from './comparing.ts';
-import type { NoticeFact } from './notice.ts';
-import type { Refused } from './refused.ts';
 import type { Foresight } from './foresight.ts';
 import type { BranchInfo, Frame, RunStory } from './frame.ts';
-import type { EventsDelta, NodeDelta } from './runUpdates.ts';
+import type { NoticeFact } from './notice.ts';
 import type { OperationsDelta } from './operations.ts';
 import type { BranchPlan, HandlerQuestion, HandlerRun } from './pageCode.ts';
+import type { Refused } from './refused.ts';
+import type { EventsDelta, NodeDelta } from './runUpdates.ts';
 
 /** One request; each is answered once, in order. */
 export type EngineRequest =
@@ -154,7 +155,7 @@ export interface EngineUpdate {
   readonly left?: { readonly branch: number; readonly afterEvents: EventId; readonly at: VirtualMs };
 }
 
-/** An update as it travels: each entry of a log goes over once, see knownRun.ts. */
+/** An update as it travels: each entry of a log goes over once, see engineProtocol.ts. */
 export type ToldEnvelope = Omit<Envelope, 'message'> & { readonly message: ToldMessage };
 export type ToldEvent = Omit<TraceEvent, 'message' | 'sent' | 'persist'> & {
   readonly message: ToldEnvelope | null;
@@ -227,4 +228,83 @@ export interface EngineLine {
   onDeath(listener: (reason: string) => void): void;
   /** Ends the worker and those it started, whatever they do. */
   close(): void;
+}
+
+// Updates as they travel from the engine to the page. Events hold whole logs, the same entries again and again: each is sent once (see
+// trace/knownEntries.ts), and the page has it once, whichever logs and messages hold it.
+
+/** What one end knows of the other. Both go through an update in the same order. */
+export class KnownRun {
+  readonly #known = new KnownEntries();
+  /** Of each node, up to where a snapshot stands for its log. */
+  #compacted: LogIndex[] = [];
+
+  /** For the page's `hear`. */
+  tell(update: EngineUpdate): ToldUpdate {
+    const known = this.#known;
+    const nodes = update.nodes.map((node): ToldNode | null =>
+      node === null || node.log === null
+        ? (node as ToldNode | null)
+        : { ...node, log: { ...node.log, append: known.tell(node.log.append) } },
+    );
+    const envelope = once((each: Envelope): ToldEnvelope => ({ ...each, message: known.tellMessage(each.message) }));
+    const events = update.events?.events.map((event): ToldEvent => ({
+      ...event,
+      message: event.message === null ? null : envelope(event.message),
+      sent: event.sent.map(envelope),
+      persist: event.persist.map((write) => known.tellWrite(write)),
+    }));
+    const { inFlight, ...frame } = update.frame;
+    const told = {
+      ...update,
+      nodes,
+      events: update.events === null ? null : { ...update.events, events: events ?? [] },
+      frame: inFlight === undefined ? frame : { ...frame, inFlight: inFlight.map(envelope) },
+    };
+    this.#forget(update);
+    return told;
+  }
+
+  hear(told: ToldUpdate): EngineUpdate {
+    const known = this.#known;
+    const nodes = told.nodes.map((node): NodeDelta | null =>
+      node === null || node.log === null
+        ? (node as NodeDelta | null)
+        : { ...node, log: { ...node.log, append: known.hear(node.log.append) } },
+    );
+    const envelope = once((each: ToldEnvelope): Envelope => ({ ...each, message: known.hearMessage(each.message) }));
+    const events = told.events?.events.map((event): TraceEvent => ({
+      ...event,
+      message: event.message === null ? null : envelope(event.message),
+      sent: event.sent.map(envelope),
+      persist: event.persist.map((write) => known.hearWrite(write)),
+    }));
+    const { inFlight, ...frame } = told.frame;
+    const update = {
+      ...told,
+      nodes,
+      events: told.events === null ? null : { ...told.events, events: events ?? [] },
+      frame: inFlight === undefined ? frame : { ...frame, inFlight: inFlight.map(envelope) },
+    };
+    this.#forget(update);
+    return update;
+  }
+
+  /** What all nodes have compacted comes in no message any more. */
+  #forget({ nodes }: Pick<EngineUpdate, 'nodes'>): void {
+    this.#compacted = nodes.map((node, i) => node?.facts.snapshotIndex ?? this.#compacted[i] ?? 0);
+    this.#known.forget(Math.min(...this.#compacted));
+  }
+}
+
+/** An envelope may be among what was sent, what arrived and what is under way: it is the same object on the other side, too. */
+function once<From extends object, To>(make: (from: From) => To): (from: From) => To {
+  const made = new Map<From, To>();
+  return (from) => {
+    const known = made.get(from);
+    if (known !== undefined) return known;
+    const now = make(from);
+    made.set(from, now);
+    return now;
+  };
 }

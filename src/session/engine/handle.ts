@@ -4,8 +4,14 @@ import { assert, reportOf, unreachable } from '../../base/assert.ts';
 import type { Wording } from '../../scenarios/decodedScenario.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { EngineAnswer, EngineCall, EngineUpdate, HeardAnswer, UpdateRequest } from '../contract/engineProtocol.ts';
-import { KnownRun } from '../contract/knownRun.ts';
+import {
+  type EngineAnswer,
+  type EngineCall,
+  type EngineUpdate,
+  type HeardAnswer,
+  KnownRun,
+  type UpdateRequest,
+} from '../contract/engineProtocol.ts';
 import type { Engine } from './engine.ts';
 import { Cancelled, Refusal } from './longWork.ts';
 

@@ -17,10 +17,9 @@ import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.t
 import { TraceMarker } from '../../trace/traceMarks.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { ClusterState } from '../contract/cluster.ts';
-import type { EngineUpdate } from '../contract/engineProtocol.ts';
+import { type EngineUpdate, KnownRun } from '../contract/engineProtocol.ts';
 import type { Foresight } from '../contract/foresight.ts';
 import type { NodeFrame } from '../contract/frame.ts';
-import { KnownRun } from '../contract/knownRun.ts';
 import { mergeUpdate } from '../page/engineCluster.ts';
 import { bootCluster } from '../page/opening.ts';
 import { Engine } from './engine.ts';

@@ -3,7 +3,7 @@
  * and what is fetched after the first picture, before anybody wants it.
  */
 import { lazyPart } from '../components/lazyPart.tsx';
-import { loadOverlays } from '../components/overlays.tsx';
+import { loadOverlays } from '../components/Menu.tsx';
 import type { Page } from '../../session/contract/page.ts';
 import type { FirstWords } from '../../words/catalogue.ts';
 import { preloadWords } from '../state/language.tsx';

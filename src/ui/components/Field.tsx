@@ -1,13 +1,53 @@
-// Fields of forms: a number with its sentence, and an option of a cluster.
+// Fields of forms: a switch, a number or a choice with its sentence, and an option of a cluster.
 
+import { Switch as Radix } from 'radix-ui';
 import { type ReactNode, useId } from 'react';
 import type { OptionEntry } from '../../session/facts/optionBook.ts';
 import type { FormRemark, TextRange } from '../state/formDrafts.ts';
 import { useAskedWords, useWords } from '../state/language.tsx';
 import { Segmented } from './Controls.tsx';
 import { SectionTag } from './NodeMarks.tsx';
-import { Switch } from './Switch.tsx';
 import styles from './Field.module.css';
+
+/** On or off, with its name and one plain sentence. */
+export function Switch({
+  label,
+  detail,
+  checked,
+  onChange,
+}: {
+  label: string;
+  detail?: ReactNode;
+  checked: boolean;
+  onChange: (checked: boolean) => void;
+}) {
+  const id = useId();
+  return (
+    <div className={styles.switchRow}>
+      <div>
+        <label htmlFor={id} className={styles.label}>
+          {label}
+        </label>
+        {detail !== undefined && (
+          <p id={`${id}-detail`} className={styles.detail}>
+            {detail}
+          </p>
+        )}
+      </div>
+      <Radix.Root
+        id={id}
+        className={styles.root}
+        checked={checked}
+        onCheckedChange={onChange}
+        {...(detail === undefined ? {} : { 'aria-describedby': `${id}-detail` })}
+      >
+        <Radix.Thumb className={styles.thumb} />
+      </Radix.Root>
+    </div>
+  );
+}
+
+// Fields of forms: a number with its sentence, and an option of a cluster.
 
 export interface Remarks {
   readonly errors: readonly FormRemark[];

@@ -5,7 +5,7 @@ import type { AskedWords } from '../../words/catalogue.ts';
 import { reachedByKeyboard } from '../state/focus.ts';
 import { useAskedWords } from '../state/language.tsx';
 import { Late, lazyPart } from './lazyPart.tsx';
-import { Popover } from './Popover.tsx';
+import { Popover } from './Menu.tsx';
 import styles from './Explained.module.css';
 
 // What words mean is read when somebody asks.

@@ -1,4 +1,4 @@
-// Menus and popovers themselves, which overlays.tsx fetches.
+// Menus and popovers themselves, which Menu.tsx fetches.
 
 import { Check } from 'lucide-react';
 import { DropdownMenu, Popover as Radix } from 'radix-ui';
@@ -98,7 +98,7 @@ export interface PopoverProps {
   quiet?: boolean;
 }
 
-/** A small surface at a button; see Popover.tsx. */
+/** A small surface at a button; see Menu.tsx. */
 export function PopoverParts(props: PopoverProps & { defaultOpen: boolean }) {
   const { trigger, label, children, side = 'bottom', align = 'end', className, quiet = false } = props;
   return (

@@ -6,7 +6,7 @@ import type { ActionKind, TaskGoal } from '../../session/homework/task.ts';
 import type { GoalReached, Reached, TaskVerdict } from '../../session/homework/judgeAnswer.ts';
 import { plain, say, type Sentences, type Text, told } from '../text.ts';
 import { clip, counted, entry, inWords, node, term } from './nouns.ts';
-import { linkTrouble } from './linkTrouble.ts';
+import { linkTrouble } from './shareWords.ts';
 
 const actionNames: Readonly<Record<ActionKind, string>> = {
   request: 'send requests',

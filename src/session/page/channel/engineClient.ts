@@ -10,18 +10,18 @@ import type { ToldRun } from '../../../trace/scenario.ts';
 import type { WorkProgress } from '../../../trace/workProgress.ts';
 import type { ClusterState } from '../../contract/cluster.ts';
 import type { PlayedRun } from '../../contract/comparing.ts';
-import type {
-  EngineLine,
-  EngineRequest,
-  EngineUpdate,
-  HeardAnswer,
-  KeptBranch,
-  KeptCommandsOfRun,
-  KeptRun,
-  UpdateRequest,
+import {
+  type EngineLine,
+  type EngineRequest,
+  type EngineUpdate,
+  type HeardAnswer,
+  type KeptBranch,
+  type KeptCommandsOfRun,
+  type KeptRun,
+  KnownRun,
+  type UpdateRequest,
 } from '../../contract/engineProtocol.ts';
 import type { Foresight } from '../../contract/foresight.ts';
-import { KnownRun } from '../../contract/knownRun.ts';
 import type { HandlerQuestion, HandlerRun } from '../../contract/pageCode.ts';
 import type { PageState } from '../../contract/pageState.ts';
 import type { Failure, Refused } from '../../contract/refused.ts';

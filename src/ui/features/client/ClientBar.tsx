@@ -1,20 +1,92 @@
 // The client bar: its form, and what became of the newest request.
 
-import { ChevronUp, UserRoundPlus } from 'lucide-react';
+import { Check, ChevronUp, CircleHelp, Hourglass, RotateCcw, UserRoundPlus, X } from 'lucide-react';
 import { useState } from 'react';
-import { requestIndex, requestStory } from '../../../session/facts/eventWindow.ts';
-import type { RequestRecord } from '../../../trace/event.ts';
+import type { LogIndex, NodeId } from '../../../raft/types.ts';
+import { newestLeader } from '../../../session/facts/clusterFacts.ts';
+import { requestIndex, type RequestStory, requestStory } from '../../../session/facts/eventWindow.ts';
+import type { RequestRecord, TraceEvent } from '../../../trace/event.ts';
+import { askedBy } from '../../../trace/request.ts';
 import { IconButton } from '../../components/Controls.tsx';
 import { Late, lazyPart } from '../../components/lazyPart.tsx';
-import { Popover } from '../../components/Popover.tsx';
+import { Menu, Popover } from '../../components/Menu.tsx';
 import { useWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { openDialog } from '../../state/uiStore.ts';
 import { ClientForm } from './ClientForm.tsx';
-import { Redirect, RequestMark, Retry, wasRepeated } from './RequestLine.tsx';
 import { type ClientBarState, useClient } from './useClient.ts';
 import requestsStyles from './Requests.module.css';
 import styles from './ClientBar.module.css';
+
+// One request in a line: how it stands, whether it was answered from its session, and asking again.
+
+/** How a request stands, by form: hourglass, check, cross, question mark. */
+export function RequestMark({ state }: { state: RequestStory['state'] }) {
+  const label = useWords().client.states[state];
+  switch (state) {
+    case 'waiting':
+      return <Hourglass size={13} className={requestsStyles.waiting} aria-label={label} />;
+    case 'done':
+      return <Check size={14} className={requestsStyles.done} aria-label={label} />;
+    case 'refused':
+      return <X size={14} className={requestsStyles.refused} aria-label={label} />;
+    case 'unknown':
+      return <CircleHelp size={14} className={requestsStyles.unknown} aria-label={label} />;
+  }
+}
+
+/** `Ask S5`, for a request that was refused by a node that knows who leads. */
+export function Redirect({ request, to, client }: { request: RequestRecord; to: NodeId | null; client: ClientBarState }) {
+  const words = useWords().client;
+  if (to === null) return null;
+  return (
+    <button type="button" className={requestsStyles.resend} onClick={() => client.send(to, askedBy(request))}>
+      {words.ask(to)}
+    </button>
+  );
+}
+
+/** The very same request again, to the same node or another: with its client's number it takes effect once. T6.3 */
+export function Retry({ request, client }: { request: RequestRecord; client: ClientBarState }) {
+  const words = useWords().client;
+  const nodes = useClusterState((state) => state.frame.nodes.map((node) => node.id), 'shallow');
+  const leader = useClusterState((state) => newestLeader(state.frame)?.id ?? null);
+  if (request.op === 'change' || request.op === 'transfer') return null;
+  const stamped = request.op === 'propose' && request.command?.client !== undefined;
+  const again = request.op === 'read' ? 'read' : stamped ? 'once' : 'again';
+  return (
+    <Menu
+      label={words.retryAt}
+      trigger={
+        <button type="button" className={requestsStyles.retry} aria-label={words.retry} title={words.retryTitle[again]}>
+          <RotateCcw size={13} aria-hidden />
+        </button>
+      }
+      entries={nodes.map((id) => ({
+        label: words.retryChoice(id, id === leader ? 'leader' : id === request.to ? 'before' : null),
+        run: () => client.send(id, askedBy(request)),
+      }))}
+    />
+  );
+}
+
+// Whether a request was answered from its client's session, because the command had taken effect before. T6.3
+
+/** `index`: where the leader put the command; null: not known, and so neither is this. */
+export function wasRepeated(request: RequestRecord, index: LogIndex | null, events: readonly TraceEvent[]): boolean {
+  if (index === null || request.op !== 'propose' || request.command?.client === undefined) return false;
+  const { client, seq } = request.command;
+  for (let i = events.length - 1; i >= 0; i -= 1) {
+    const event = events[i];
+    if (event === undefined || event.time < request.submittedAt) return false;
+    for (const { what, values } of event.notes) {
+      if (what === 'commandRepeated' && values.index === index && values.client === client && values.seq === seq) return true;
+    }
+  }
+  return false;
+}
+
+// The client bar: its form, and what became of the newest request.
 
 // With the facts about answers to come it is much for what is seldom the first thing somebody wants.
 const RequestList = lazyPart(async () => (await import('./RequestList.tsx')).RequestList);

@@ -9,7 +9,7 @@ import { showsLesson } from '../../../session/facts/story/storyMoments.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import { Button } from '../../components/Button.tsx';
 import { SectionTag } from '../../components/NodeMarks.tsx';
-import { Popover } from '../../components/Popover.tsx';
+import { Popover } from '../../components/Menu.tsx';
 import { pageTranslation, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { checkDraft, type DraftOperation, emptyDraft, inAnotherRun, inSession, keyOf, nextSeq, type RequestDraft } from './useClient.ts';

@@ -1,9 +1,9 @@
 import { answerAhead } from '../../../session/facts/requestAttempts.ts';
 import { requestIndex, requestStory } from '../../../session/facts/eventWindow.ts';
-import { Switch } from '../../components/Switch.tsx';
+import { Switch } from '../../components/Field.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { useWords } from '../../state/language.tsx';
-import { Redirect, RequestMark, Retry, wasRepeated } from './RequestLine.tsx';
+import { Redirect, RequestMark, Retry, wasRepeated } from './ClientBar.tsx';
 import styles from './Requests.module.css';
 import { type ClientBarState, useClient } from './useClient.ts';
 

@@ -1,16 +1,72 @@
-// Trouble from the stage's toolbar: crashing the leader, cutting the network, and the autopilot.
+// Trouble from the stage's toolbar: crashing the leader, cutting and slowing the network, and the autopilot.
 
-import { Split, Zap } from 'lucide-react';
+import { Gauge, Split, Zap } from 'lucide-react';
 import { newestLeader } from '../../../session/facts/clusterFacts.ts';
 import { partitionShapes, shapedCut } from '../../../session/facts/partitionShapes.ts';
 import { crashLeader } from '../../../session/page/pageActs.ts';
 import { Button } from '../../components/Button.tsx';
-import { Menu } from '../../components/Menu.tsx';
+import { Late, lazyPart } from '../../components/lazyPart.tsx';
+import { Menu, Popover } from '../../components/Menu.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';
 import { useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { openDialog } from '../../state/uiStore.ts';
 import styles from './FaultButtons.module.css';
+
+/** Network and disk settings in few words. */
+export function formatMsRange([low, high]: readonly [number, number]): string {
+  return low === high ? `${low} ms` : `${low}–${high} ms`;
+}
+
+/** A probability as percent, as exact as it was set: 0.025 is `2.5 %`. */
+export function formatPercent(probability: number): string {
+  return `${Math.round(probability * 10_000) / 100} %`;
+}
+
+/**
+ * The top of a slider that shows `value`: a round number above it, so that a
+ * value typed elsewhere (a preset, a scenario) has its place on the track.
+ */
+export function sliderMax(value: number, least: number): number {
+  let max = least;
+  while (max < value) max *= 2;
+  return max;
+}
+
+// Sliders are heavy and seldom the first thing somebody wants.
+const NetworkDials = lazyPart(async () => (await import('./NetworkDials.tsx')).NetworkDials);
+
+/** Latency and loss as they are now, in the stage's toolbar; a click opens the dials. */
+export function NetworkPopover() {
+  const words = useWords().faults.network;
+  const latency = useClusterState((state) => formatMsRange(state.frame.network.latencyMs));
+  const loss = useClusterState((state) => formatPercent(state.frame.network.loss));
+  return (
+    <Popover
+      label={words.label}
+      side="top"
+      trigger={
+        <button type="button" className={styles.readout} aria-label={words.summary(latency, loss)} title={words.title}>
+          <Gauge size={15} aria-hidden data-stands />
+          <span data-yields={6}>
+            <span data-yields={2}>{words.latency} </span>
+            <span className={styles.value}>{latency}</span>
+          </span>
+          <span data-yields={5}>
+            <span data-yields={2}>{words.loss} </span>
+            <span className={styles.value}>{loss}</span>
+          </span>
+        </button>
+      }
+    >
+      <Late fallback={<div className={styles.popoverRoom} />}>
+        <NetworkDials />
+      </Late>
+    </Popover>
+  );
+}
+
+// Trouble from the stage's toolbar: crashing the leader, cutting the network, and the autopilot.
 
 /** While trouble comes by itself: that it does, and the way to stop it. */
 export function AutopilotBar() {

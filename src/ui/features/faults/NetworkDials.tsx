@@ -1,10 +1,10 @@
 import { useState, type ReactNode } from 'react';
 import type { LinkSettings } from '../../../trace/command.ts';
 import { RangeSlider, Slider, type SliderRange } from '../../components/Slider.tsx';
-import { Switch } from '../../components/Switch.tsx';
+import { Switch } from '../../components/Field.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { useWords } from '../../state/language.tsx';
-import { formatMsRange, formatPercent, sliderMax } from './networkSummary.ts';
+import { formatMsRange, formatPercent, sliderMax } from './FaultButtons.tsx';
 import styles from './NetworkDials.module.css';
 
 function Dial({ label, value, sentence, children }: { label: string; value: string; sentence: string; children: ReactNode }) {

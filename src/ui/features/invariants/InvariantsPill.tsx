@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { pillStatus } from '../../../session/facts/invariantsPill.ts';
 import { stuck } from '../../../session/facts/stuck.ts';
 import { Late, lazyPart } from '../../components/lazyPart.tsx';
-import { Popover } from '../../components/Popover.tsx';
+import { Popover } from '../../components/Menu.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { useWords } from '../../state/language.tsx';
 import { useUi } from '../../state/uiStore.ts';

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { findBug, type Bug } from '../../../bugs/zoo.ts';
 import { ruleBook, type RuleId } from '../../../raft/ruleBook.ts';
 import { Button } from '../../components/Button.tsx';
-import { Popover } from '../../components/Popover.tsx';
+import { Popover } from '../../components/Menu.tsx';
 import { SectionTag } from '../../components/NodeMarks.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { pageTranslation, useWords } from '../../state/language.tsx';

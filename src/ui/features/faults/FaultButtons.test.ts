@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatMsRange, formatPercent, sliderMax } from './networkSummary.ts';
+import { formatMsRange, formatPercent, sliderMax } from './FaultButtons.tsx';
 
 test('a range that is a point is one number', () => {
   expect(formatMsRange([26, 44])).toBe('26–44 ms');

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
 import type { RequestRecord, TraceEvent } from '../../../trace/event.ts';
-import { wasRepeated } from './RequestLine.tsx';
+import { wasRepeated } from './ClientBar.tsx';
 
 const request = {
   id: 2,

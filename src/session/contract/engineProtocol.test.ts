@@ -2,9 +2,7 @@ import { expect, it } from 'vitest';
 import { freshCluster } from '../../trace/run.ts';
 import { TestPage, trio } from '../engine/testPage.ts';
 import { Autopilot } from '../page/autopilot.ts';
-import type { EngineUpdate } from './engineProtocol.ts';
-import { KnownRun } from './knownRun.ts';
-import type { ToldUpdate } from './engineProtocol.ts';
+import { type EngineUpdate, KnownRun, type ToldUpdate } from './engineProtocol.ts';
 
 /** Updates of a run with trouble in it, and of going back and on. */
 async function updates(snapshotThreshold: number | null): Promise<EngineUpdate[]> {
