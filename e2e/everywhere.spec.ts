@@ -4,6 +4,7 @@ import { expect, test, type Page } from './support/test.ts';
 import { course } from '../src/scenarios/course.ts';
 import { keys, predict } from './support/lessons.ts';
 import { Playground } from './support/playground.ts';
+import { lineWith, WriteDesk } from './support/writeDesk.ts';
 
 test.describe('a newcomer', () => {
   test.use({ newcomer: true });
@@ -25,6 +26,28 @@ test.describe('a newcomer', () => {
     await playground.expectDicts([second], 'x', '1');
     await now.getByRole('button', { name: `Why did ${second} win?` }).click();
     await expect(now.getByTestId('why')).toContainText(`Why does ${second} lead?`);
+  });
+
+  test('breaks one line of a working Raft, sees what that breaks and why, and mends it', async ({ page }) => {
+    const playground = await Playground.openCalm(page);
+    await page.getByRole('button', { name: 'Write Raft' }).click();
+    const desk = new WriteDesk(page);
+    await expect(desk.strip).toContainText(`in line ${lineWith('term <= node')}, change <= to <`);
+    await desk.settle();
+    await expect(desk.whoRuns).toHaveText('All five nodes run this.');
+    expect(page.url()).toMatch(/#write$/);
+
+    await desk.change('term <= node', 'term < node');
+    await expect(desk.strip).toContainText('One Vote breaks');
+    await expect(desk.text.locator('.cm-line', { hasText: 'if (term < node.currentTerm) return;' })).toContainText('1 < 1 no');
+    await expect(desk.text.locator('.cm-line', { hasText: 'node.votedFor = null;' })).toContainText('S2 → null');
+
+    await playground.key('ControlOrMeta+z');
+    await expect(desk.strip).not.toContainText('One Vote breaks');
+    await playground.expectRole('S2', 'leader');
+
+    await page.goBack();
+    await expect(page.getByRole('button', { name: 'Start' })).toBeVisible();
   });
 });
 

@@ -1,0 +1,25 @@
+/** "Write Raft" on a phone. */
+import { complaints } from './support/axe.ts';
+import { Playground } from './support/playground.ts';
+import { expect, test } from './support/test.ts';
+import { lineWith, WriteDesk } from './support/writeDesk.ts';
+
+test('a tap changes one of the lines that ran, and the whole text is a tap away', async ({ page }) => {
+  await Playground.openCalm(page);
+  await page.getByRole('button', { name: 'More' }).tap();
+  await page.getByRole('menuitem', { name: 'Write Raft' }).tap();
+  const desk = new WriteDesk(page);
+  await desk.settle();
+  const line = lineWith('term <= node');
+  await page.getByRole('list', { name: 'The lines that ran' }).getByTitle(`Change line ${line}`).tap();
+  const field = page.getByRole('textbox', { name: `Line ${line}` });
+  await field.fill('if (term < node.currentTerm) return');
+  await page.getByRole('group', { name: 'Signs and fields' }).getByRole('button', { name: ';' }).tap();
+  await expect(field).toHaveValue('if (term < node.currentTerm) return;');
+  await expect(field).toBeFocused();
+  expect(await complaints(page)).toEqual([]);
+  await page.getByRole('button', { name: 'Done' }).tap();
+  await expect(desk.strip).toContainText('One Vote breaks');
+  await page.getByRole('button', { name: 'Show the whole text' }).tap();
+  await expect(desk.text).toContainText('  if (term < node.currentTerm) return;');
+});

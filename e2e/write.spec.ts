@@ -1,0 +1,96 @@
+/** "Write Raft": the editor beside the stage. Its main journey is in everywhere.spec.ts. */
+import { WHOLE_RAFT } from '../src/own/texts/wholeRaft.ts';
+import { complaints, complaintsInBothThemes } from './support/axe.ts';
+import { expect, test } from './support/test.ts';
+import { lineWith, WriteDesk } from './support/writeDesk.ts';
+
+test('a message shows the lines that made it, to eyes, keys and screen readers', async ({ page }) => {
+  const desk = await WriteDesk.open(page);
+  const { playground, strip, text } = desk;
+  await expect(strip).toContainText(/S2 gets S\d’s vote/);
+  await expect(desk.decided).toContainText(/3 > 2\.5 yes: S2 leads/);
+  await expect(page.getByText(/Line \d+: 3 > 2\.5, yes, S2 leads\./)).toBeAttached();
+  expect(await complaintsInBothThemes(page)).toEqual([]);
+
+  await text.focus();
+  await playground.key('Alt+ArrowUp');
+  await expect(desk.decided).toContainText('2 > 2.5 no');
+  await expect(playground.inspector).toBeHidden();
+
+  // In the editor C is a letter. After Esc it's the page's key again, and Tab doesn't lead back in.
+  await page.keyboard.press('ControlOrMeta+End');
+  await page.keyboard.type('node.vot');
+  await expect(page.getByRole('option')).toHaveText(['votedFor', 'votes']);
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('ControlOrMeta+z');
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Tab');
+  await expect(page.locator('[data-editor]:focus-within')).toHaveCount(0);
+  await playground.key('w');
+  await expect(playground.inspector).toBeVisible();
+});
+
+test('slips get their line, the nodes go on, and a change can begin now', async ({ page }) => {
+  const desk = await WriteDesk.open(page);
+  const { playground, slip, whoRuns } = desk;
+  await desk.change('if (voteGranted) {', 'if (voteGranted {');
+  await expect(slip).toContainText('Meanwhile the nodes run your last whole text.');
+  await expect(page.locator('.cm-lineNumbers .cm-tone-warn').first()).toHaveText(String(lineWith('if (voteGranted) {')));
+  await playground.expectRole('S2', 'leader');
+
+  // Half a line is there after a reload.
+  await page.reload();
+  await expect(whoRuns).toHaveText('The nodes run your last whole text.');
+  await playground.key('F8');
+  await expect(slip).toBeInViewport();
+  await desk.change('if (voteGranted {', 'while (voteGranted) {');
+  await expect(slip).toContainText(/S\d stopped here\./);
+  expect(await complaints(page, 'main')).toEqual([]);
+  await slip.getByRole('button', { name: 'Undo my last change' }).click();
+  await expect(whoRuns).toHaveText('All five nodes run this.');
+  await playground.expectRole('S2', 'leader');
+
+  await desk.change('term <= node', 'term < node');
+  await expect(desk.strip).toContainText('One Vote breaks');
+  await page.getByRole('button', { name: 'Only from now on' }).click();
+  await page.getByRole('menuitem', { name: 'Give it to S3 only' }).click();
+  await expect(whoRuns).toHaveText('S3 runs this.');
+  await expect(desk.strip).not.toContainText('One Vote breaks');
+});
+
+test('nothing replaces the reader’s text for good: no link, reset, file or other tab', async ({ page, context, browser }) => {
+  const desk = await WriteDesk.open(page);
+  await desk.change('A whole Raft', 'Ann’s Raft');
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Shift+S');
+  const link = await page.getByRole('dialog', { name: 'Share' }).getByRole('textbox', { name: 'Link' }).inputValue();
+  await page.keyboard.press('Escape');
+  const anns = WHOLE_RAFT.replace('A whole Raft', 'Ann’s Raft');
+
+  await desk.choose(/^Reset/);
+  await expect(desk.text).toContainText('A whole Raft');
+  await desk.choose('Earlier versions…');
+  await page.getByRole('button', { name: 'Go back to this version' }).click();
+  expect(await desk.downloaded()).toBe(anns);
+
+  const tab = await WriteDesk.open(await context.newPage());
+  const chooser = tab.page.waitForEvent('filechooser');
+  await tab.choose('Open a file…');
+  const saved = `\uFEFF${WHOLE_RAFT.replace('A whole Raft', 'From a file').replaceAll('\n', '\r\n')}`;
+  await (await chooser).setFiles({ name: 'raft.ts', mimeType: 'text/plain', buffer: Buffer.from(saved, 'utf16le') });
+  await expect.poll(() => desk.downloaded()).toBe(WHOLE_RAFT.replace('A whole Raft', 'From a file'));
+  await tab.page.close();
+
+  const bob = await WriteDesk.open(await browser.newPage());
+  await bob.change('A whole Raft', 'Bob’s Raft');
+  await bob.page.goto(link);
+  const held = bob.page.getByRole('dialog', { name: 'This run comes with code' });
+  await expect(held).toContainText('except for line 1');
+  await expect(held).toContainText('Ann’s Raft');
+  await held.getByRole('button', { name: 'Run it', exact: true }).click();
+  await bob.change('Ann’s Raft', 'Ann’s changed Raft');
+  await bob.page.getByRole('button', { name: 'Go to my Raft' }).click();
+  await expect(bob.page.getByRole('button', { name: 'my-raft.js' })).toBeVisible();
+  expect(await bob.downloaded()).toBe(WHOLE_RAFT.replace('A whole Raft', 'Bob’s Raft'));
+  await bob.page.close();
+});
