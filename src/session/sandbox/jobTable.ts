@@ -4,6 +4,7 @@ import { reportOf } from '../../base/assert.ts';
 import { judgeCode } from '../../judging/judgeCode.ts';
 import type { JudgeRequest } from '../../judging/testVerdict.ts';
 import { findAgainJob, huntJob } from './huntJob.ts';
+import { checkCode } from '../../own/runCode.ts';
 
 /**
  * Input, progress and result are plain data. All that a job yields reaches the page in order, except null and undefined, which only say
@@ -13,6 +14,10 @@ import { findAgainJob, huntJob } from './huntJob.ts';
 export type SandboxJob<Input = never, Progress = unknown, Result = unknown> = (input: Input, now: () => number) => Pieces<Progress, Result>;
 
 export const jobTable = {
+  *checkCode({ text, rule }: { readonly text: string; readonly rule: string | undefined }) {
+    yield null;
+    return checkCode(text, rule);
+  },
   judge: (request: JudgeRequest) => judgeCode(request),
   hunt: huntJob,
   findAgain: findAgainJob,

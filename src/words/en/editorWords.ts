@@ -7,8 +7,7 @@ import type { CodeMark, CodeSlip, CodeTrace } from '../../trace/code.ts';
 import type { VirtualMs } from '../../trace/names.ts';
 import { plain } from '../text.ts';
 import { agree, capital, inWords, listed, nodes } from './nouns.ts';
-
-const slipSentence = (slip: CodeSlip): string => `${slip.kind}.`;
+import { slipSentence } from './slips.ts';
 
 const HALF_A_DAY_MS = 12 * 3600_000;
 

@@ -19,7 +19,7 @@ export function firstBreach({ frame }: Pick<Shown, 'frame'>): { readonly propert
 /** The event in which a slip stopped a node that is still down; the earliest, if there are several. */
 export function stoppingEvent({ frame, events }: Pick<Shown, 'frame' | 'events'>): TraceEvent | null {
   const stopped = frame.nodes.filter(({ status, error }) => status === 'down' && error !== null);
-  const found = stopped.flatMap(({ id }) => findBack(events, frame.eventCount, (event) => event.node === id && 'slip' in event) ?? []);
+  const found = stopped.flatMap(({ id }) => findBack(events, frame.eventCount, ({ node, slip }) => node === id && slip !== undefined) ?? []);
   return found.toSorted((a, b) => a.id - b.id)[0] ?? null;
 }
 

@@ -60,7 +60,7 @@ export function useDeskMarks(room: 'wide' | 'brief'): DeskMarks {
   const given = useDesk((state) => state.marks);
   const checked = useWriting((state) => state.checked);
   const busy = useWriting((state) => state.busy);
-  const stopping = useClusterState(stoppingEvent) as (ReturnType<typeof stoppingEvent> & { slip?: CodeSlip }) | null;
+  const stopping = useClusterState(stoppingEvent);
   const { run, waits } = useHandlerRun();
   const [choice, setChoice] = useState({ run, rounds: NO_ROUNDS });
   const rounds = choice.run === run ? choice.rounds : NO_ROUNDS;

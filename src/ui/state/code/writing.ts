@@ -55,7 +55,9 @@ export function laterTexts(
 ): { readonly text: string; readonly nodes: readonly NodeId[] | undefined; readonly after: EventId }[] {
   const run = page.kept();
   const commands = run?.branches.find(({ id }) => id === run.branch)?.commands ?? [];
-  return commands.flatMap(() => []);
+  return commands.flatMap(({ command, afterEvents }) =>
+    command.type === 'code' ? [{ text: command.text, nodes: command.nodes, after: afterEvents }] : [],
+  );
 }
 
 /** What `node` ran in this event; without them, the newest text that any node was given. */
@@ -184,8 +186,8 @@ class Writing {
 /** Looking at a text runs its top level, so it happens in the sandbox. */
 export async function check(text: string, rule: string | undefined, signal?: AbortSignal): Promise<CheckedText> {
   trustCode(text);
-  await Promise.resolve([rule, signal, startJob]);
-  return { text, runs: isTrusted(text), slips: [] };
+  const end = isTrusted(text) ? await startJob('checkCode', { text, rule }, signal && { signal }) : null;
+  return end?.is === 'done' ? { text, ...end.result } : { text, runs: false, slips: [], stuck: true };
 }
 
 const writings = new WeakMap<Page, Writing>();
