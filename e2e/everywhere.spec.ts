@@ -38,12 +38,12 @@ test.describe('a newcomer', () => {
     expect(page.url()).toMatch(/#write$/);
 
     await desk.change('term <= node', 'term < node');
-    await expect(desk.strip).toContainText('One Vote breaks');
+    await expect(desk.strip).toContainText('One Vote');
     await expect(desk.text.locator('.cm-line', { hasText: 'if (term < node.currentTerm) return;' })).toContainText('1 < 1 no');
     await expect(desk.text.locator('.cm-line', { hasText: 'node.votedFor = null;' })).toContainText('S2 → null');
 
     await playground.key('ControlOrMeta+z');
-    await expect(desk.strip).not.toContainText('One Vote breaks');
+    await expect(desk.strip).not.toContainText('One Vote');
     await playground.expectRole('S2', 'leader');
 
     await page.goBack();

@@ -19,7 +19,7 @@ test('a tap changes one of the lines that ran, and the whole text is a tap away'
   await expect(field).toBeFocused();
   expect(await complaints(page)).toEqual([]);
   await page.getByRole('button', { name: 'Done' }).tap();
-  await expect(desk.strip).toContainText('One Vote breaks');
+  await expect(desk.strip).toContainText('One Vote');
   await page.getByRole('button', { name: 'Show the whole text' }).tap();
   await expect(desk.text).toContainText('  if (term < node.currentTerm) return;');
 });

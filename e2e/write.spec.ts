@@ -51,11 +51,11 @@ test('slips get their line, the nodes go on, and a change can begin now', async 
   await playground.expectRole('S2', 'leader');
 
   await desk.change('term <= node', 'term < node');
-  await expect(desk.strip).toContainText('One Vote breaks');
+  await expect(desk.strip).toContainText('One Vote');
   await page.getByRole('button', { name: 'Only from now on' }).click();
   await page.getByRole('menuitem', { name: 'Give it to S3 only' }).click();
   await expect(whoRuns).toHaveText('S3 runs this.');
-  await expect(desk.strip).not.toContainText('One Vote breaks');
+  await expect(desk.strip).not.toContainText('One Vote');
 });
 
 test('nothing replaces the reader’s text for good: no link, reset, file or other tab', async ({ page, context, browser }) => {

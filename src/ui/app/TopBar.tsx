@@ -155,7 +155,7 @@ export function TopBar({
   // Two clusters have their facts side by side below.
   const alone = usePageState((state) => state.second === null) && over === null;
   return (
-    <header className={styles.bar}>
+    <header className={styles.bar} data-code={chip !== undefined || undefined}>
       <Logo />
       <h1 className={styles.name}>{name}</h1>
       {children ??
@@ -184,7 +184,7 @@ export function TopBar({
         <IconButton label={bar.help} shortcut="?" onClick={() => openDialog('help')}>
           <CircleHelp size={16} />
         </IconButton>
-        {alone && <EverythingSwitch />}
+        {alone && chip === undefined && <EverythingSwitch />}
       </nav>
     </header>
   );

@@ -1,5 +1,5 @@
 /** "Write Raft": the editor and what stands around it. */
-import { seconds } from '../../base/numberText.ts';
+import { grouped, seconds } from '../../base/numberText.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { type MessageKind, messageKind } from '../../session/facts/messageKind.ts';
@@ -109,6 +109,8 @@ export const editor = {
   who: {
     busy: 'Taking your change…',
     lastWhole: 'The nodes run your last whole text.',
+    look: (line: number) => `Line ${line}`,
+    lookTitle: 'Go to the problem (F8)',
     run: (running: readonly NodeId[], all: number) => {
       if (running.length === 0) return '';
       if (running.length === all && all > 2) return `All ${inWords(all)} nodes run this.`;
@@ -123,18 +125,17 @@ export const editor = {
   strip: {
     label: 'The step on show',
     step: stepTitle,
-    time: (time: VirtualMs) => seconds(time),
+    time: (time: VirtualMs) => `${seconds(time)} s`,
     earlier: (node: NodeId) => `The last time ${node} ran this handler`,
     later: (node: NodeId) => `The next time ${node} runs this handler`,
     none: { earlier: 'This is the first time.', later: 'This is the last time so far.' },
-    breaks: (property: string) => `${property} breaks:`,
     goThere: 'Go there',
     otherText: 'with an earlier text',
     noCode: 'None of this code ran in that event.',
     hint: (short: boolean) => (short ? 'Pause to see which lines ran.' : 'Pause, or click a message, to see which lines ran.'),
     firstTry: (line: number, short: boolean) =>
       short ? `Try it: in line ${line}, change <= to <` : `This is a whole Raft. Try to break it: in line ${line}, change <= to <`,
-    toLine: (line: number) => `Go to line ${line}`,
+    toLine: (line: number, short: boolean) => (short ? 'Go' : `Go to line ${line}`),
   },
   /** Beside the lines that ran. */
   lane: {
@@ -143,7 +144,7 @@ export const editor = {
     sent: (to: NodeId, kind: MessageKind) => `to ${to}${sentAs[kind] ?? ''}`,
     did,
     returns: 'returns',
-    round: (round: number, rounds: number) => (round === rounds ? `× ${rounds}` : `${round} of ${rounds}`),
+    round: (round: number, rounds: number) => (round === rounds ? `× ${grouped(rounds)}` : `${grouped(round)} of ${grouped(rounds)}`),
     turn: (by: -1 | 1) => (by < 0 ? 'The round before (Alt+,)' : 'The next round (Alt+.)'),
     all: (marks: readonly CodeMark[]) =>
       marks.map((mark) => ('result' in mark && 'text' in mark ? `${mark.text}: ` : '') + markSaid(mark)).join('\n'),

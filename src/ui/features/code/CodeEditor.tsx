@@ -15,6 +15,7 @@ export interface EditorHandle {
   goTo(line: number): void;
   /** Scrolls as little as it takes to show the lines from … to, or at least `line`. The cursor stays. */
   show(line: number, around?: readonly [from: number, to: number]): void;
+  showCursor(): void;
   /** Types at the cursor. */
   insert(text: string): void;
   hasFocus(): boolean;
@@ -155,6 +156,7 @@ function handleOf(view: EditorView): EditorHandle {
       if (top(first) >= scrollTop && bottom(last) + 8 <= scrollTop + clientHeight) return;
       view.dispatch({ effects: EditorView.scrollIntoView(lineOf(Math.round((first + last) / 2)).from, { y: 'center' }) });
     },
+    showCursor: () => view.dispatch({ scrollIntoView: true }),
     insert: (text) => view.dispatch(view.state.replaceSelection(text), { scrollIntoView: true, userEvent: 'input.type' }),
     hasFocus: () => view.hasFocus,
     cursorLine: () => view.state.doc.lineAt(view.state.selection.main.head).number,

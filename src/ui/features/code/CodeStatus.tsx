@@ -4,9 +4,9 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import type { HandlerRun } from '../../../session/contract/pageCode.ts';
-import { eventAt } from '../../../session/facts/eventWindow.ts';
 import type { EventId } from '../../../trace/names.ts';
+import { plain } from '../../../words/text.ts';
+import { Said } from '../../components/Said.tsx';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { Menu } from '../../components/Menu.tsx';
@@ -14,11 +14,12 @@ import { goToLine, type OpenText, useDesk } from '../../state/code/desk.ts';
 import { MY_RAFT } from '../../state/code/keptTexts.ts';
 import { downloadText, openWrite } from '../../state/code/openWrite.ts';
 import { GUEST, laterTexts, textOfRun, useWriting, writingOf } from '../../state/code/writing.ts';
-import { useEditorWords } from '../../state/language.tsx';
+import { useAllWords, useEditorWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import styles from './DeskEditor.module.css';
 import { MessageMark } from './LineValues.tsx';
-import { firstBreach } from './tracedLines.ts';
+import { firstBreach, stoppingEvent } from './tracedLines.ts';
+import type { DeskMarks } from './useDeskMarks.tsx';
 
 /** Pauses at an event, with its lines on show. */
 export function goToStep(page: Page, cluster: Cluster, event: EventId | null | undefined): void {
@@ -32,15 +33,23 @@ export function goToStep(page: Page, cluster: Cluster, event: EventId | null | u
 const FIRST_TRY = 'term <= node.currentTerm';
 
 /** Above the text: who did what and when, with the way to the handler's other runs. Without a step, what to try. */
-export function StepStrip({ run, short = false, children }: { run: HandlerRun | null; short?: boolean; children?: ReactNode }) {
+export function StepStrip({
+  shown: { run, isOther },
+  short = false,
+  children,
+}: {
+  shown: DeskMarks;
+  short?: boolean;
+  children?: ReactNode;
+}) {
   const page = usePage();
   const cluster = useCluster();
   const { strip: words } = useEditorWords();
+  const all = useAllWords();
   const head = useDesk(({ marks }) => [...marks.values()].findLast((each) => each.head !== undefined)?.head);
-  const isOther = useDesk(({ text }) => run !== null && run.trace.text !== text);
-  const busy = useWriting((state) => state.busy);
-  const event = useClusterState(({ events }) => eventAt(events, run?.event ?? null));
-  const breach = useClusterState((state) => ({ ...firstBreach(state), at: state.frame.eventCount }), 'shallow');
+  const event = run?.happened ?? null;
+  const breach = useClusterState(firstBreach);
+  const isThere = useClusterState(({ frame }) => frame.eventCount === breach?.event);
   const selected = useClusterState(({ selection }) => selection?.kind === 'event' || selection?.kind === 'message');
   const firstTry = useDesk(({ open, text }) =>
     open?.name === MY_RAFT && text === open.start ? text.split('\n').findIndex((line) => line.includes(FIRST_TRY)) + 1 : 0,
@@ -56,33 +65,42 @@ export function StepStrip({ run, short = false, children }: { run: HandlerRun | 
         <Icon size={15} />
       </IconButton>
     );
-  const isBreach = breach.property !== undefined && (run === null ? !selected : breach.event === run.event);
   const Actor = event?.kind === 'timer' ? Timer : User;
+  const said = (): ReactNode => {
+    if (breach !== null && (run === null ? !selected : breach.event === run.event)) {
+      const sentence = all.breach(breach.detail);
+      return (
+        <>
+          <p className={styles.breach} title={plain(sentence)}>
+            <strong className={styles.bad}>{breach.property}</strong> <Said text={sentence} still />
+          </p>
+          {!isThere && !short && <Button onClick={() => goToStep(page, cluster, breach.event)}>{words.goThere}</Button>}
+        </>
+      );
+    }
+    if (run !== null) {
+      return (
+        <>
+          {event?.message ? <MessageMark message={event.message.message} /> : <Actor size={14} aria-hidden />}
+          <strong className="clip">{words.step(run.trace, event?.message?.message ?? null, short)}</strong>
+          {event !== null && <span className={styles.aside}>{words.time(event.time)}</span>}
+          {isOther && !short && <span className={`${styles.aside} clip`}>{words.otherText}</span>}
+        </>
+      );
+    }
+    if (selected || firstTry === 0) return <p className={`${styles.hint} clip`}>{selected ? words.noCode : words.hint(short)}</p>;
+    return (
+      <>
+        <p className="clip">{words.firstTry(firstTry, short)}</p>
+        <Button onClick={() => goToLine(firstTry)}>{words.toLine(firstTry, short)}</Button>
+      </>
+    );
+  };
   return (
     <div className={styles.strip} role="group" aria-label={words.label}>
       {head ?? (
         <>
-          {isBreach && <strong className={styles.bad}>{words.breaks(breach.property ?? '')}</strong>}
-          {run !== null ? (
-            <>
-              {!isBreach && (event?.message ? <MessageMark message={event.message.message} /> : <Actor size={14} aria-hidden />)}
-              <strong className="clip">{words.step(run.trace, event?.message?.message ?? null, short)}</strong>
-              {event !== null && !(short && isBreach) && <span className={styles.aside}>{words.time(event.time)}</span>}
-              {isOther && !busy && !short && <span className={`${styles.aside} clip`}>{words.otherText}</span>}
-            </>
-          ) : (
-            !isBreach && (
-              <p className={`${styles.hint} clip`}>
-                {selected ? words.noCode : firstTry > 0 ? words.firstTry(firstTry, short) : words.hint(short)}
-              </p>
-            )
-          )}
-          {run === null && !selected && !isBreach && firstTry > 0 && !short && (
-            <Button onClick={() => goToLine(firstTry)}>{words.toLine(firstTry)}</Button>
-          )}
-          {isBreach && breach.event !== breach.at && !short && (
-            <Button onClick={() => goToStep(page, cluster, breach.event)}>{words.goThere}</Button>
-          )}
+          {said()}
           <span className={styles.space} />
           {step('earlier', ChevronLeft)}
           {step('later', ChevronRight)}
@@ -116,17 +134,28 @@ export function WhoRuns() {
     const own = (id: string): boolean => setup.cluster.code?.nodes?.includes(id) !== false;
     return frame.nodes.filter(({ id }) => own(id) && textOfRun(page, id) === text).map(({ id }) => id);
   }, 'shallow');
+  const slipLine = useWriting(({ checked }) => checked?.slips[0]?.line ?? null);
+  const line = useClusterState((state) => stoppingEvent(state)?.slip?.line ?? null);
+  const problem = busy ? null : refused ? slipLine : (line ?? slipLine);
   if (rule) return null;
-  const said = busy ? words.busy : refused ? words.lastWhole : words.run(running, all);
+  const isRed = !busy && !refused && stopped.length > 0;
+  const said = busy ? words.busy : refused ? words.lastWhole : isRed ? words.stopped(stopped) : words.run(running, all);
   return (
-    <p className={styles.who} title={said} data-testid="who-runs">
-      {stopped.length > 0 && !busy ? (
-        <strong className={`${styles.bad} clip`}>{words.stopped(stopped)}</strong>
-      ) : (
-        <>
-          {!busy && !refused && running.length > 0 && <Check size={14} className={styles.ok} aria-hidden />}
-          <span className="clip">{said}</span>
-        </>
+    <p className={styles.who} title={said}>
+      {!busy && !refused && stopped.length === 0 && running.length > 0 && <Check size={14} className={styles.ok} aria-hidden />}
+      <span className={isRed ? `${styles.bad} clip` : 'clip'} data-testid="who-runs">
+        {said}
+      </span>
+      {problem !== null && (
+        <button
+          type="button"
+          className={styles.problem}
+          data-bad={isRed || undefined}
+          title={words.lookTitle}
+          onClick={() => goToLine(problem)}
+        >
+          {words.look(problem)}
+        </button>
       )}
     </p>
   );

@@ -21,7 +21,7 @@ export function DeskEditor(props: DeskProps) {
   const shown = useDeskMarks('wide');
   return (
     <MarkedText shown={shown} {...props}>
-      {props.look !== 'rule' && <StepStrip run={shown.run} />}
+      {props.look !== 'rule' && <StepStrip shown={shown} />}
     </MarkedText>
   );
 }
@@ -56,6 +56,11 @@ export function MarkedText({ shown, onEditor, children, unfolded, ...props }: Ma
     stepped.current = false;
   });
   useEffect(follow, [editor, line, run?.event]);
+  // But a note under their own line comes into sight.
+  useEffect(() => {
+    if (editor?.hasFocus() === true && marks.some((mark) => mark.note !== undefined && mark.line === editor.cursorLine()))
+      editor.showCursor();
+  }, [editor, marks]);
   const ranLines = traced.map((each) => each.line).join();
   const isLong = useMemo(() => text.split('\n', LONG).length >= LONG, [text]);
   const ran = useMemo(

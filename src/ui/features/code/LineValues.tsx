@@ -26,6 +26,9 @@ function Value({ value: { text, term } }: { value: CodeValue }) {
   return term === undefined ? text : <b style={{ color: termColours(term).ink }}>{text}</b>;
 }
 
+/** *Yes* or *no* says all about it. */
+const isPlain = ({ text }: CodeValue): boolean => text === 'true' || text === 'false';
+
 const signs: Readonly<Record<string, string>> = { '===': '=', '==': '=', '!==': '≠', '!=': '≠', '<=': '≤', '>=': '≥' };
 
 function Mark({ mark, alone, outcome }: { mark: CodeMark; alone: boolean; outcome: string | null }): ReactNode {
@@ -35,12 +38,14 @@ function Mark({ mark, alone, outcome }: { mark: CodeMark; alone: boolean; outcom
     case 'called':
       return (
         <span>
+          <span className={styles.sign}>{'{ '}</span>
           {mark.values.map((value, i) => (
             <span key={value.name} title={value.name}>
               {i > 0 && ', '}
               <Value value={value} />
             </span>
           ))}
+          <span className={styles.sign}>{' }'}</span>
         </span>
       );
     case 'compared':
@@ -53,7 +58,13 @@ function Mark({ mark, alone, outcome }: { mark: CodeMark; alone: boolean; outcom
     case 'tested':
       return (
         <span>
-          {/^(true|false)$/.test(mark.value.text) ? !alone && /^!?\w+$/.test(mark.text) && mark.text : <Value value={mark.value} />}{' '}
+          {isPlain(mark.value) ? (
+            !alone && /^!?\w+$/.test(mark.text) && `${mark.text} `
+          ) : (
+            <>
+              <Value value={mark.value} />{' '}
+            </>
+          )}
           {word(words.answer(mark.result, outcome))}
         </span>
       );
@@ -101,7 +112,7 @@ export function hasValues({ marks, rounds }: TracedLine): boolean {
 }
 
 /** A screen reader hears the same as whole sentences, in the order in which the lines ran. */
-export function LineValues({ traced: { marks: all, round, rounds, decided }, outcome, room, onRound }: LaneProps) {
+export function LineValues({ traced: { marks: all, round, rounds, isChosen, decided }, outcome, room, onRound }: LaneProps) {
   const { lane: words } = useEditorWords();
   const marks = all.filter(({ kind }) => kind !== 'branched');
   const settled = marks.findLast(({ kind }) => kind === 'compared' || kind === 'tested');
@@ -126,7 +137,7 @@ export function LineValues({ traced: { marks: all, round, rounds, decided }, out
       {rounds > 1 && (
         <span className={styles.rounds}>
           {turn(-1, ChevronLeft)}
-          {words.round(round, rounds)}
+          {words.round(isChosen ? round : rounds, rounds)}
           {turn(1, ChevronRight)}
         </span>
       )}

@@ -27,7 +27,7 @@ export function PhoneCode({ stage }: { stage: ReactNode }) {
   if (open === null) return null;
   const isWhole = whole || typing;
   const strip = (
-    <StepStrip run={shown.run} short>
+    <StepStrip shown={shown} short>
       <IconButton label={isWhole ? words.withStage : words.whole} onClick={() => setWhole(!isWhole)}>
         {isWhole ? <List size={16} /> : <TextSearch size={16} />}
       </IconButton>

@@ -79,7 +79,12 @@ function draw({ doc }: EditorState, marks: readonly PlacedMark[]): Drawn {
     const [from, to] = (columns ?? [0, 0]).map((column) => Math.min(line.to, line.from + Math.max(0, column))) as [number, number];
     if (from < to) decorations.push(Decoration.mark({ class: 'cm-slip' }).range(from, to));
     if (lane !== null) decorations.push(Decoration.widget({ widget: new Slot(lane, tone), side: 2 }).range(line.to));
-    if (note !== null) decorations.push(Decoration.widget({ widget: new Slot(note, tone), side: 3, block: true }).range(line.to));
+    if (note === null) continue;
+    // It hangs before the next line: after its own, CodeMirror would lose the line break when somebody types at the end.
+    const isLast = line.number === doc.lines;
+    decorations.push(
+      Decoration.widget({ widget: new Slot(note, tone), side: isLast ? 3 : -1, block: true }).range(isLast ? line.to : line.to + 1),
+    );
   }
   return { decorations: Decoration.set(decorations, true), bars: RangeSet.of(bars, true) };
 }

@@ -148,8 +148,10 @@ export function editorSetup({ words, label, numbered, readOnly, fixed }: EditorS
     bracketMatching(),
     closeBrackets(),
     highlightSpecialChars(),
-    autocompletion({ override: [ownNames, localCompletionSource], icons: false }),
+    autocompletion({ override: [ownNames, (context) => (context.explicit ? localCompletionSource(context) : null)], icons: false }),
     EditorView.lineWrapping,
+    // The cursor's line keeps room for a note under it.
+    numbered ? EditorView.scrollMargins.of(({ scrollDOM }) => ({ top: 18, bottom: Math.min(100, scrollDOM.clientHeight / 3) })) : [],
     EditorView.clipboardInputFilter.of(plainCode),
     EditorState.tabSize.of(2),
     EditorState.phrases.of(words.phrases),

@@ -7,19 +7,21 @@ import { messageKind } from '../../../session/facts/messageKind.ts';
 import type { CodeMark, CodeTrace } from '../../../trace/code.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import type { EventId } from '../../../trace/names.ts';
+import type { Violation } from '../../../trace/verdict.ts';
 
 type Shown = Pick<ClusterState, 'setup' | 'selection' | 'events' | 'frame'>;
 
 /** The first property that broke up to the cursor, and where. */
-export function firstBreach({ frame }: Pick<Shown, 'frame'>): { readonly property: string; readonly event: EventId } | null {
-  const broken = frame.invariants.flatMap(({ property, violation }) => (violation === null ? [] : [{ property, event: violation.event }]));
-  return broken.toSorted((a, b) => a.event - b.event)[0] ?? null;
+export function firstBreach({ frame }: Pick<Shown, 'frame'>): Violation | null {
+  return frame.invariants.flatMap(({ violation }) => violation ?? []).toSorted((a, b) => a.event - b.event)[0] ?? null;
 }
 
 /** The event in which a slip stopped a node that is still down; the earliest, if there are several. */
 export function stoppingEvent({ frame, events }: Pick<Shown, 'frame' | 'events'>): TraceEvent | null {
   const stopped = frame.nodes.filter(({ status, error }) => status === 'down' && error !== null);
-  const found = stopped.flatMap(({ id }) => findBack(events, frame.eventCount, ({ node, slip }) => node === id && slip !== undefined) ?? []);
+  const found = stopped.flatMap(
+    ({ id }) => findBack(events, frame.eventCount, ({ node, slip }) => node === id && slip !== undefined) ?? [],
+  );
   return found.toSorted((a, b) => a.id - b.id)[0] ?? null;
 }
 
@@ -42,8 +44,8 @@ export function subjectOf(state: Shown, playing: boolean, follows: boolean): Eve
   return findBack(events, frame.eventCount, (event) => isMeant(event.node) && runsCode(event))?.id ?? null;
 }
 
-function runsCode({ kind, command }: TraceEvent): boolean {
-  return kind === 'deliver' || kind === 'timer' || command?.type === 'propose' || command?.type === 'campaign';
+function runsCode({ kind, command, sent }: TraceEvent): boolean {
+  return sent.length > 0 || kind === 'deliver' || kind === 'timer' || command?.type === 'propose' || command?.type === 'campaign';
 }
 
 /** A write that becomes durable runs no code, but it lets messages go that the code has made. */
@@ -59,6 +61,8 @@ export interface TracedLine {
   readonly rounds: number;
   /** The round on show, from 1, and what the line did in it. */
   readonly round: number;
+  /** Somebody has asked for this round, or it's the one that decided. */
+  readonly isChosen: boolean;
   readonly marks: readonly CodeMark[];
   readonly decided: boolean;
 }
@@ -67,8 +71,8 @@ export interface TracedLine {
 export type ChosenRounds = Readonly<Record<number, number>>;
 
 /** In the order in which they ran. Without a choice each shows the round that decided, or else its last. */
-export function tracedLines({ lines, marks, decided }: CodeTrace, chosen: ChosenRounds): TracedLine[] {
-  const deciding = decided === null ? undefined : marks[decided];
+export function tracedLines({ lines, marks, decided, slip }: CodeTrace, chosen: ChosenRounds): TracedLine[] {
+  const deciding = decided === null || slip !== null ? undefined : marks[decided];
   const decidingRounds = lines.find(({ line }) => line === deciding?.line)?.rounds;
   return lines.map(({ line, rounds }) => {
     const own = marks.filter((mark) => mark.line === line);
@@ -78,10 +82,17 @@ export function tracedLines({ lines, marks, decided }: CodeTrace, chosen: Chosen
       line,
       rounds,
       round,
+      isChosen: chosen[rounds] !== undefined || rounds === decidingRounds,
       marks: own.filter((mark) => mark.round === round),
       decided: line === deciding?.line && round === deciding.round,
     };
   });
+}
+
+/** Where a property breaks and just one of the lines that ran was changed, that one explains more than the handler's last decision. */
+export function withSuspect(lines: readonly TracedLine[], changed: readonly number[]): readonly TracedLine[] {
+  const [suspect, ...others] = lines.filter(({ line }) => changed.includes(line));
+  return suspect === undefined || others.length > 0 ? lines : lines.map((each) => ({ ...each, decided: each === suspect }));
 }
 
 export type CodeOutcome = 'votes' | 'refuses' | 'accepts' | 'ignores' | 'leads';

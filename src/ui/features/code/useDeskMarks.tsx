@@ -1,17 +1,35 @@
 /** All that is marked in the open text: what ran in the step on show, what other features mark, and slips. */
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import type { HandlerRun } from '../../../session/contract/pageCode.ts';
+import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import type { CodeSlip } from '../../../trace/code.ts';
+import type { TraceEvent } from '../../../trace/event.ts';
 import { type LineMark, useDesk } from '../../state/code/desk.ts';
+import { changedLines } from '../../state/code/keptTexts.ts';
 import { textOfRun, useWriting } from '../../state/code/writing.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { hasValues, LineValues, SlipNote } from './LineValues.tsx';
-import { type ChosenRounds, outcomeOf, questionOf, stoppingEvent, subjectOf, type TracedLine, tracedLines } from './tracedLines.ts';
+import {
+  type ChosenRounds,
+  firstBreach,
+  withSuspect,
+  outcomeOf,
+  questionOf,
+  stoppingEvent,
+  subjectOf,
+  type TracedLine,
+  tracedLines,
+} from './tracedLines.ts';
+
+export interface ShownStep extends HandlerRun {
+  /** As it was in the run that the trace is of; null: it's far from the cursor. */
+  readonly happened: TraceEvent | null;
+}
 
 /** The step on show, made again with marks. While the next one is asked for, the last one stays. */
-function useHandlerRun(): { readonly run: HandlerRun | null; readonly waits: boolean } {
+function useHandlerRun(): { readonly run: ShownStep | null; readonly waits: boolean } {
   const page = usePage();
   const cluster = useCluster();
   const playing = usePageState((state) => state.playing);
@@ -22,25 +40,27 @@ function useHandlerRun(): { readonly run: HandlerRun | null; readonly waits: boo
   const branch = useClusterState((state) => state.frame.branch);
   const id = typeof subject === 'object' && subject !== null ? `message ${subject.id}` : subject;
   const asked = useMemo(() => ({ id, setup, branch }), [id, setup, branch]);
-  const [answer, setAnswer] = useState<{ readonly asked: unknown; readonly run: HandlerRun | null } | null>(null);
+  const [answer, setAnswer] = useState<{ readonly asked: unknown; readonly run: ShownStep | null } | null>(null);
   const ask = useEffectEvent(async () => (subject === null ? null : cluster.handlerRun(questionOf(cluster.store.getState(), subject))));
   useEffect(() => {
     let isWanted = true;
     void whileBusy(page.store, async () => {
       // If the engine can't say, the page has told why.
       const run = await ask().catch(() => null);
-      if (isWanted) setAnswer({ asked, run });
+      if (isWanted) setAnswer({ asked, run: run && { ...run, happened: eventAt(cluster.store.getState().events, run.event) } });
     });
     return () => {
       isWanted = false;
     };
-  }, [page, asked]);
+  }, [page, cluster, asked]);
   return { run: answer?.run ?? null, waits: answer?.asked !== asked };
 }
 
 export interface DeskMarks {
   /** Null: no step is on show. */
-  readonly run: HandlerRun | null;
+  readonly run: ShownStep | null;
+  /** The step ran another text than the editor's. */
+  readonly isOther: boolean;
   /** Of that step; none if it ran another text. */
   readonly traced: readonly TracedLine[];
   /** By line. */
@@ -62,19 +82,22 @@ export function useDeskMarks(room: 'wide' | 'brief'): DeskMarks {
   const busy = useWriting((state) => state.busy);
   const stopping = useClusterState(stoppingEvent);
   const { run, waits } = useHandlerRun();
+  const start = useDesk(({ open }) => open?.start ?? '');
+  const breaks = useClusterState((state) => run !== null && firstBreach(state)?.event === run.event);
   const [choice, setChoice] = useState({ run, rounds: NO_ROUNDS });
   const rounds = choice.run === run ? choice.rounds : NO_ROUNDS;
 
   const fresh = useMemo((): DeskMarks => {
     const trace = run?.trace.text === text ? run.trace : null;
-    const traced = trace === null || [...given.values()].some(({ alone }) => alone) ? [] : tracedLines(trace, rounds);
-    const outcome = trace === null ? null : outcomeOf(trace);
+    const all: readonly TracedLine[] = trace === null || [...given.values()].some(({ alone }) => alone) ? [] : tracedLines(trace, rounds);
+    const traced = breaks ? withSuspect(all, changedLines(start, text)) : all;
+    const outcome = trace === null || traced !== all ? null : outcomeOf(trace);
     const choose = (of: TracedLine, round: number): void =>
       setChoice({ run, rounds: { ...rounds, [of.rounds]: Math.max(1, Math.min(of.rounds, round)) } });
     const ran = traced.map((each): LineMark => {
       const said = trace === null || outcome === null ? null : words.lane.outcome(trace.node, outcome);
       const lane = hasValues(each) ? <LineValues traced={each} outcome={said} room={room} onRound={(to) => choose(each, to)} /> : undefined;
-      return { line: each.line, tone: each.decided && trace?.slip === null ? 'decided' : 'ran', lane };
+      return { line: each.line, tone: each.decided ? 'decided' : 'ran', lane };
     });
     const slips: LineMark[] = [];
     if (checked?.text === text) {
@@ -88,16 +111,18 @@ export function useDeskMarks(room: 'wide' | 'brief'): DeskMarks {
       slips.push(slipMark(trace.slip, text, 'blamed', { stopped: { node: trace.node, isDown: false } }));
     return {
       run,
+      isOther: run !== null && trace === null && !waits,
       traced,
       marks: merged([...ran, ...[...given.values()].flatMap(({ lines }) => lines), ...slips.filter(({ line }) => line > 0)]),
       general: slips.findLast(({ line }) => line === 0)?.note,
       turn: (line, by) => traced.filter((each) => each.line === line).forEach((each) => choose(each, each.round + by)),
     };
-  }, [page, words, text, given, checked, stopping, run, rounds, room]);
+  }, [page, words, text, given, checked, stopping, run, waits, rounds, room, breaks, start]);
 
   // Between a key and the new run's marks, the old ones move with their lines. Taking them away would make the text flicker.
   const [shown, setShown] = useState(fresh);
-  if (shown !== fresh && !busy && !waits) setShown(fresh);
+  const hasNotes = [...shown.marks, ...fresh.marks].some(({ note }) => note !== undefined);
+  if (shown !== fresh && !busy && (!waits || hasNotes)) setShown(fresh);
   return shown;
 }
 
