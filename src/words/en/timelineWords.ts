@@ -1,15 +1,15 @@
 // The timeline: what the pointer is on, flags, and the whole for those who don't see it.
 
-import type { Command, DictValue, NodeId, Term } from '../../raft/types.ts';
+import type { NodeId, Term } from '../../raft/types.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';
 import type { LaneState, SummaryFacts, TipFacts } from '../../session/facts/timeline/timelineCauses.ts';
 import type { FlagMark, TimelineAxis } from '../../session/facts/timeline/timelineData.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { plain, say, type Text } from '../text.ts';
+import { plain } from '../text.ts';
 import { describeRunCommand, formatCommand } from './commandWords.ts';
 import { briefly, happened, whyLost } from './happened/happened.ts';
 import { messageOnItsWay } from './messageWords.ts';
-import { clip, entry, listed, node, nodes, placeText, roleWord, term } from './nouns.ts';
+import { clip, listed, placeText, roleWord } from './nouns.ts';
 import { breach } from './violations.ts';
 
 export const timeline = {

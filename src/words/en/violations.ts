@@ -4,7 +4,7 @@ import type { Command, Configuration, DictCommand, DictValue, Entry, NodeId } fr
 import type { AskedOperation, Ballot, Breach, DiskLack, KeyState, NoOrder, ValueMark, VoteShown } from '../../trace/verdict.ts';
 import { joined, say, type Sentences, type Text, told } from '../text.ts';
 import { formatCommand } from './commandWords.ts';
-import { clip, entry, node, nodes, row, term } from './nouns.ts';
+import { entry, node, nodes, row, term } from './nouns.ts';
 
 const sentences: Sentences<Breach> = {
   leadsWithoutOwnVote: (of) =>

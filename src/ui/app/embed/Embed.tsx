@@ -5,7 +5,6 @@ import type { Root } from 'react-dom/client';
 import type { Page } from '../../../session/contract/page.ts';
 import { browserPage } from '../../../session/page/browserPage.ts';
 import { firstRun } from '../../../session/page/opening.ts';
-import type { FirstWords } from '../../../words/catalogue.ts';
 import { Fetching, Late, lazyPart } from '../../components/lazyPart.tsx';
 import { Caption } from '../../features/stage/Caption.tsx';
 import { StageField } from '../../features/stage/StagePanel.tsx';
