@@ -77,7 +77,9 @@ const FIELDS: Readonly<Record<MessageType, readonly MessageField[]>> = {
     field('prevLogIndex', 'whole', (sending) => {
       const { said } = sending;
       const count = (alias(said, /./, Array.isArray) as unknown[] | undefined)?.length ?? 0;
-      return alias(said, /(prev|before|prefix|after).*(index|idx|len)/i) ?? Math.max(0, lastIndex(ownLog(sending)) - count);
+      const named = alias(said, /(prev|before|prefix|after).*(index|idx|len)/i);
+      if (named === undefined) sending.message['guessed'] = true;
+      return named ?? Math.max(0, lastIndex(ownLog(sending)) - count);
     }),
     field('prevLogTerm', 'whole', (sending) => {
       return (
@@ -96,7 +98,10 @@ const FIELDS: Readonly<Record<MessageType, readonly MessageField[]>> = {
       const matches = index < log.snapshotIndex || termAt(log, index) === sending.asked['prevLogTerm'];
       return alias(sending.said, YES, isBoolean) ?? (isCurrent(sending) && matches);
     }),
-    field('matchIndex', 'hint', (sending) => (sending.message['success'] === true ? askedIndex(sending) + askedCount(sending) : 0)),
+    // The checkers hold a node to what it confirms, so an answer to a guessed place confirms nothing.
+    field('matchIndex', 'hint', (sending) =>
+      sending.message['success'] === true && sending.asked['guessed'] !== true ? askedIndex(sending) + askedCount(sending) : 0,
+    ),
     field('prevLogIndex', 'hint', askedIndex),
     field('conflictTerm', 'hint', (sending) => (sending.message['success'] === true ? null : termAt(ownLog(sending), askedIndex(sending)))),
     field('conflictIndex', 'hint', (sending) => {
