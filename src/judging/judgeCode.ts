@@ -5,6 +5,11 @@ import { type CodeLens, mendingChange } from '../hunt/blame.ts';
 import { hunt } from '../hunt/hunt.ts';
 import type { Harm } from '../hunt/huntFind.ts';
 import { replayFind } from '../hunt/replayFind.ts';
+import { loadRaft } from '../own/loadCode.ts';
+import { checkCode } from '../own/runCode.ts';
+import { SAVING_RAFT, SNAPSHOT_RAFT } from '../own/texts/variants.ts';
+import { WHOLE_RAFT } from '../own/texts/wholeRaft.ts';
+import { traceEvent } from '../own/traceCode.ts';
 import type { CodeMark, CodeTrace } from '../trace/code.ts';
 import type { EventId } from '../trace/names.ts';
 import type { ClusterCode, Run } from '../trace/run.ts';
@@ -28,10 +33,30 @@ import type { CodeHarm, CodeJudgement, JudgeRequest, TestFinding, TestMismatch, 
 /** What can be known of code besides how it behaves. A program in another language has no lines. */
 export interface CodeReading {
   takesSnapshots(text: string): boolean;
+  /** Whether it keeps fields of its own on disk. */
+  keepsMore?(text: string): boolean;
   readonly lens: CodeLens | null;
 }
 
-const asJavaScript: CodeReading = { takesSnapshots: (text) => /\bonSnapshot\b/.test(text), lens: null };
+/** A prepared disk has these, or they start at nothing in any case. */
+const PREPARED = [
+  'currentTerm',
+  'votedFor',
+  'log',
+  'snapshot',
+  'commitIndex',
+  'lastApplied',
+  'role',
+  'leaderId',
+  'nextIndex',
+  'matchIndex',
+];
+
+const asJavaScript: CodeReading = {
+  takesSnapshots: (text) => checkCode(text).snapshots,
+  keepsMore: (text) => checkCode(text).runs && loadRaft(text).persistent.some((field) => !PREPARED.includes(field)),
+  lens: { trace: traceEvent, rightTexts: [WHOLE_RAFT, SAVING_RAFT, SNAPSHOT_RAFT] },
+};
 
 /** About a second of one core, and half as much again once something is found. */
 const RANDOM_BUDGET = { events: 120_000, polish: 60_000 };
@@ -44,6 +69,7 @@ const fieldOf: Partial<Record<TestMismatch['kind'], string>> = {
   term: 'currentTerm',
   votedFor: 'votedFor',
   log: 'log',
+  entryTerm: 'log',
   commitIndex: 'commitIndex',
 };
 
@@ -132,9 +158,10 @@ class Judge {
 
   *sentences({ stages = judgedStages }: JudgeRequest): Pieces<TestVerdict | null, void> {
     const tests = judgedStages.filter((stage) => stages.includes(stage)).flatMap((stage) => sentencesOfStage[stage]);
+    const keepsMore = this.#reading.keepsMore?.(this.#code.text) ?? false;
     const verdicts = yield* judgeSentences(
       tests.filter((test) => this.#takesSnapshots || stageOfTest(test) !== 'snapshots'),
-      { judged: this.#judged, amongOurs: () => this.#compiled({ ...this.#code, nodes: [YOURS] }) },
+      { judged: this.#judged, amongOurs: () => this.#compiled({ ...this.#code, nodes: [YOURS] }), keepsMore },
     );
     for (const test of tests) yield this.#told(verdicts.find((each) => each.test === test) ?? { test, status: 'skipped', finding: null });
   }

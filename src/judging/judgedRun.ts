@@ -82,7 +82,7 @@ export class JudgedRun {
       for (const start of simulation.boot()) simulation.booted(start.id, this.#host.start(start));
     } catch (error) {
       if (!(error instanceof NodeFailure)) throw error;
-      this.fail({ kind: 'stopped', node: error.node, error: error.message, slip: null }, 'noProgress', {
+      this.fail({ kind: 'stopped', node: error.node, error: error.message, slip: error.slip ?? null }, 'noProgress', {
         event: 0,
         node: error.node,
       });
@@ -136,8 +136,8 @@ export class JudgedRun {
     }
     if (isOver) this.fail({ kind: 'endless', events: simulation.eventCount }, 'noProgress');
     if (this.#stopped !== null) {
-      const { id: event, node, error } = this.#stopped;
-      this.fail({ kind: 'stopped', node: node ?? '', error: error ?? '', slip: null }, 'noProgress', { event, node });
+      const { id: event, node, error, slip = null } = this.#stopped;
+      this.fail({ kind: 'stopped', node: node ?? '', error: error ?? '', slip }, 'noProgress', { event, node });
     }
     return happened;
   }

@@ -100,6 +100,7 @@ interface SmallMismatches {
   unsent: { node: NodeId; to: readonly NodeId[] };
   timer: { node: NodeId; wanted: boolean };
   log: { node: NodeId; wanted: readonly string[]; got: readonly string[] };
+  entryTerm: { node: NodeId; index: LogIndex; wanted: Term; got: Term };
   applied: { node: NodeId; wanted: readonly string[]; got: readonly string[] };
   committed: { node: NodeId; wanted: boolean; command: string; holders: number; size: number };
   commitIndex: { node: NodeId; wanted: LogIndex; got: LogIndex };

@@ -212,7 +212,7 @@ export const voteScenes: Record<SentenceOf<'vote'>, readonly SmallScene[]> = {
       c.stand('S1');
       const again = c.keep('copies', 'S1', YOURS, () => c.hop());
       c.given(() => c.expectVotedFor(YOURS, 'S1'));
-      for (const { id } of c.underWay(YOURS)) c.do({ type: 'drop', message: id });
+      c.drop(YOURS);
       c.release(again);
       c.hop();
       if (!c.leads('S1')) c.mismatch({ kind: 'vote', node: YOURS, candidate: 'S1', wanted: true, logs: null });

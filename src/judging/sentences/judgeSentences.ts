@@ -26,13 +26,15 @@ export const scenesOf: Readonly<Record<SentenceId, readonly SmallScene[]>> = {
 export interface SentenceCast {
   readonly judged: JudgedProgram;
   readonly amongOurs: () => JudgedProgram;
+  /** The code keeps more on disk than Figure 2 does. A prepared disk lacks that, so it may be one that the code could never have written. */
+  readonly keepsMore: boolean;
 }
 
 /**
  * `early`: the test didn't get to its question. `elsewhere`: it failed, but S2 does right among our nodes, so another
- * node's function is wrong. `broken`: it passed, but a property broke in its run.
+ * node's function is wrong. `broken`: it passed, but a property broke in its run. `unsure`: see `keepsMore`.
  */
-const weights = ['remark', 'broken', 'early', 'elsewhere', 'failed'] as const;
+const weights = ['remark', 'unsure', 'broken', 'early', 'elsewhere', 'failed'] as const;
 
 interface Played {
   readonly is: (typeof weights)[number];
@@ -78,7 +80,9 @@ function playScene(scene: SmallScene, { judged, amongOurs }: SentenceCast): Play
 function* playTest(test: SentenceId, cast: SentenceCast): Pieces<null, Played | null> {
   let worst: Played | null = null;
   for (const [scene, each] of scenesOf[test].entries()) {
-    const played = playScene(each, cast);
+    const seen = playScene(each, cast);
+    const isPrepared = Object.keys(each.start).some((part) => part !== 'size' && part !== 'options');
+    const played: Played | null = seen !== null && cast.keepsMore && isPrepared ? { ...seen, is: 'unsure' } : seen;
     yield null;
     if (played === null || (worst !== null && weights.indexOf(played.is) <= weights.indexOf(worst.is))) continue;
     worst = { is: played.is, finding: { ...played.finding, scene } };
@@ -93,11 +97,11 @@ function tellSlipsOnce(played: Map<SentenceId, Played | null>): void {
   const errorOf = (each?: Played | null): string | null => (each?.finding.mismatch.kind === 'stopped' ? each.finding.mismatch.error : null);
   // A candidate wins and sends its first AppendEntries in one step. If it got as far as counting votes, the slip is in the sending.
   const announces = played.get('announcesItself') ?? null;
-  const sending = played.get('staysCandidate') === null ? errorOf(announces) : null;
+  const sending = played.get('staysCandidate') === null && announces?.is !== 'unsure' ? errorOf(announces) : null;
   if (announces !== null && sending !== null) told.add(sending);
   for (const [test, each] of played) {
     const error = errorOf(each);
-    if (each === null || error === null || each.is === 'early') continue;
+    if (each === null || error === null || each.is === 'early' || each.is === 'unsure') continue;
     played.set(test, { ...each, is: told.has(error) ? 'early' : 'failed' });
     told.add(error);
   }
@@ -111,7 +115,7 @@ function firstToBlame(played: Map<SentenceId, Played | null>): SentenceId | unde
   return (
     first(({ is }) => is === 'failed') ??
     first(({ is }) => is === 'elsewhere') ??
-    first(({ is, finding }) => is === 'early' && finding.harm !== 'differs') ??
+    first(({ is, finding }) => is === 'early' && (finding.harm !== 'differs' || ['log', 'applied'].includes(finding.mismatch.kind))) ??
     first(({ is }) => is === 'broken')
   );
 }

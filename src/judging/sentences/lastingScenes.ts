@@ -200,7 +200,7 @@ export const snapshotScenes: Record<SentenceOf<'snapshots'>, readonly SmallScene
         c.hop();
         c.write('S1', 'z');
         c.beat('S1');
-        for (const { id, message } of c.underWay('S1')) if (message.to !== YOURS) c.do({ type: 'drop', message: id });
+        for (const to of ['S3', 'S4']) c.drop('S1', to);
         c.hop();
         c.only('S1', YOURS);
         if (!c.log(YOURS).includes('z') || c.applied('S1').length !== 1) return;
@@ -302,17 +302,20 @@ export const holdOutScenes: Record<SentenceOf<'holdOut'>, readonly SmallScene[]>
       c.expectCommitted(leader, 'y', false);
     }),
   ),
-  largeNumbers: [8, 98].map((length) =>
-    whole({ logs: Array.from({ length: length === 8 ? 5 : 3 }, () => times(length, length + 1)) }, (c) => {
-      // As texts, 10 sorts before 9. So the nodes stand on both sides of it, and each count has to come out right.
+  largeNumbers: [7, 97].map((length) =>
+    whole({ logs: [1, 2, 3].map(() => times(length, length + 2)) }, (c) => {
+      // As a text, 10 sorts before 9. That shows when three logs have three lengths, on both sides of it.
       establish(c, YOURS);
-      const others = c.othersThan(YOURS);
-      const [few, majority] = [others.slice(0, others.length / 2 - 1), others.slice(0, others.length / 2)];
-      copy(c, YOURS, ['x'], others);
-      copy(c, YOURS, ['y', 'z'], few);
-      c.expectCommitted(YOURS, 'y', false);
-      c.only(YOURS, ...majority);
-      c.expectAllApply(YOURS, c.log(YOURS), majority);
+      copy(c, YOURS, ['w'], ['S1', 'S3']);
+      copy(c, YOURS, ['x1', 'x2'], ['S1']);
+      const answers = c.keep('messages', 'S1', YOURS, () => copy(c, YOURS, ['y'], ['S1']));
+      c.write(YOURS, 'z');
+      c.drop(YOURS);
+      c.release(answers);
+      // Some count only when the next heartbeat is due.
+      c.beat(YOURS);
+      c.expectCommitted(YOURS, 'z', false);
+      c.expectCommitted(YOURS, 'y', true);
     }),
   ),
   manyAtOnce: [
@@ -325,7 +328,7 @@ export const holdOutScenes: Record<SentenceOf<'holdOut'>, readonly SmallScene[]>
     }),
     whole({}, (c) => {
       establish(c, YOURS);
-      for (let i = 0; i < 2; i += 1) c.write(YOURS, 'x', 'x');
+      for (let i = 0; i < 2; i += 1) c.take(YOURS, 'x', 'x');
       c.expectAllApply(YOURS, ['x', 'x', 'x', 'x']);
     }),
   ],

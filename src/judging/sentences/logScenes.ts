@@ -33,6 +33,7 @@ function expectSentToAll(c: SmallCluster): void {
 /** S1 has led term 1 without S2, which is in term 2. Now S1 reaches S2 again. */
 function meetOldLeader(c: SmallCluster, act: () => void): void {
   establish(c, 'S1', ['S3']);
+  c.given(() => c.expectTerm('S1', 1));
   c.only('S1', YOURS);
   act();
 }
@@ -86,8 +87,8 @@ export const copyScenes: Record<SentenceOf<'copy'>, readonly SmallScene[]> = {
     }),
   ],
   leaderStepsDown: [
-    scene({ size: 5, terms: { S5: 1 } }, (c) => {
-      establish(c, YOURS, ['S1', 'S3']);
+    scene({ size: 5 }, (c) => {
+      establish(c, YOURS);
       establish(c, 'S5', ['S4', 'S3']);
       c.only('S5', YOURS);
       c.beat('S5');
@@ -97,6 +98,7 @@ export const copyScenes: Record<SentenceOf<'copy'>, readonly SmallScene[]> = {
     }),
     scene({ terms: { S3: 4 } }, (c) => {
       establish(c, YOURS, ['S1']);
+      c.given(() => c.expectTerm(YOURS, 1));
       c.only(YOURS, 'S3');
       c.beat(YOURS);
       c.hop();
@@ -145,8 +147,7 @@ export const copyScenes: Record<SentenceOf<'copy'>, readonly SmallScene[]> = {
     }),
     scene({}, (c) => {
       establish(c, YOURS);
-      c.propose(YOURS, 'x');
-      c.expectLog(YOURS, ['x']);
+      c.take(YOURS, 'x');
     }),
   ],
   copiesCommands: ['S1', YOURS].map((leader) =>
@@ -220,11 +221,9 @@ function takesNothingUnchecked(c: SmallCluster): void {
   const before = c.log(YOURS);
   c.only('S1', YOURS);
   c.write('S1', 'x');
-  for (let hops = 0; hops < 3; hops += 1) {
-    c.hop();
-    const log = c.log(YOURS);
-    if (!isSame(log, c.log('S1').slice(0, log.length))) c.expectLog(YOURS, before);
-  }
+  c.hop();
+  const log = c.log(YOURS);
+  if (!isSame(log, c.log('S1').slice(0, log.length))) c.expectLog(YOURS, before);
 }
 
 function isRepaired(c: SmallCluster): void {
@@ -232,6 +231,7 @@ function isRepaired(c: SmallCluster): void {
   c.write('S1', 'x');
   c.lead('S1', () => c.log(YOURS).includes('x'));
   c.expectLog(YOURS, c.log('S1'), c.log(YOURS).includes('x') ? 'differs' : 'noProgress');
+  c.expectCopies('S1', YOURS);
 }
 
 function appliesOnlyLeaders(c: SmallCluster): void {
@@ -315,7 +315,7 @@ export const repairScenes: Record<SentenceOf<'repair'>, readonly SmallScene[]> =
       establish(c, YOURS, ['S1']);
       c.write(YOURS, 'x');
       c.hop();
-      for (const { id } of c.underWay('S1', YOURS)) c.do({ type: 'drop', message: id });
+      c.drop('S1');
       c.expectAllApply(YOURS, ['x'], ['S1']);
     }),
   ],
@@ -531,8 +531,8 @@ export const forgottenScenes: Record<SentenceOf<'forgotten'>, readonly SmallScen
       figure8(c);
       c.write(YOURS, 'x');
       c.expectAllApply(YOURS, ['a1', 'b2', 'x'], ['S1', 'S3']);
-      c.restart(YOURS, 'S3');
-      c.only('S5', YOURS, 'S3', 'S4');
+      c.do({ type: 'crash', node: YOURS });
+      c.only(...c.ids);
       for (let attempt = 0; attempt < 2 && !c.leads('S5'); attempt += 1) {
         c.tryToStand('S5');
         c.hop(2);

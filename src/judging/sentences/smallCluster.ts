@@ -84,6 +84,7 @@ const aspectOf: Partial<Record<TestMismatch['kind'], keyof typeof aspects>> = {
   role: 'role',
   elected: 'role',
   log: 'log',
+  entryTerm: 'log',
   applied: 'commit',
   committed: 'commit',
   commitIndex: 'commit',
@@ -104,6 +105,7 @@ export class SmallCluster extends JudgedRun {
   /** The test's question began after this event. */
   #asked: EventId = 0;
   #together: string;
+  #asksFirst = false;
   #intercept: ((envelope: Envelope) => void) | null = null;
 
   constructor({ start, is }: SmallScene, judged: JudgedProgram) {
@@ -126,7 +128,8 @@ export class SmallCluster extends JudgedRun {
     });
   }
 
-  #hear({ id, node, kind, command }: TraceEvent): void {
+  #hear({ id, node, kind, command, sent }: TraceEvent): void {
+    this.#asksFirst ||= sent[0]?.message.type === 'PreVote';
     if (node !== null && (kind === 'deliver' || kind === 'timer' || command !== null)) this.#note(node, id);
   }
 
@@ -188,6 +191,10 @@ export class SmallCluster extends JudgedRun {
     this.do({ type: 'partition', groups });
   }
 
+  drop(from: NodeId, to?: NodeId): void {
+    for (const { id } of this.underWay(from, to)) this.do({ type: 'drop', message: id });
+  }
+
   wait(ms: number): void {
     const until = this.now + ms;
     while (this.next(until));
@@ -244,7 +251,27 @@ export class SmallCluster extends JudgedRun {
   /** Its timer runs out until it stands: some note that they heard a leader, and look at that note when the timer runs out. */
   tryToStand(id: NodeId): void {
     const { currentTerm } = this.node(id);
-    for (let i = 0; i < 3 && this.node(id).currentTerm === currentTerm && this.node(id).electionDeadline !== null; i += 1) this.timeOut(id);
+    for (let i = 0; i < 3 && this.node(id).currentTerm === currentTerm && this.node(id).electionDeadline !== null; i += 1) {
+      this.timeOut(id);
+      if (this.#asksFirst && this.node(id).currentTerm === currentTerm) this.#preVote(id);
+    }
+  }
+
+  /** A node that asks before it stands reaches all nodes for that question. T9.6 */
+  #preVote(id: NodeId): void {
+    const cut = this.simulation.conditions.cuts.filter(({ from, to }) => from === id || to === id);
+    const dropOnCutLinks = (): void => {
+      for (const { from, to } of cut) this.drop(from, to);
+    };
+    if (cut.length > 0) {
+      dropOnCutLinks();
+      this.do({ type: 'heal', links: cut });
+      this.timeOut(id);
+    }
+    this.hop(2);
+    if (cut.length === 0) return;
+    this.do({ type: 'cut', links: cut });
+    dropOnCutLinks();
   }
 
   stand(id: NodeId): void {
@@ -263,7 +290,7 @@ export class SmallCluster extends JudgedRun {
       for (let attempt = 0; attempt < 4 && !this.leads(id); attempt += 1) {
         // A node may ignore candidates for as long as it believes in a leader. §6
         if (attempt === 2) this.restart(...voters);
-        this.stand(id);
+        this.tryToStand(id);
         this.talk(() => this.leads(id), 2);
       }
       if (!this.leads(id)) this.mismatch({ kind: 'notElected', node: id });
@@ -280,14 +307,20 @@ export class SmallCluster extends JudgedRun {
     this.wait(0);
   }
 
+  /** A leader puts these commands into its log: at once, or with its next heartbeat. */
+  take(leader: NodeId, ...commands: string[]): void {
+    const wanted = [...this.log(leader), ...commands];
+    this.propose(leader, ...commands);
+    if (this.log(leader).length < wanted.length) this.beat(leader);
+    this.expectLog(leader, wanted);
+  }
+
   /** A leader takes these commands, and sends what it sends: at once, or with a heartbeat. */
   write(leader: NodeId, ...commands: string[]): void {
     this.given(() => {
-      const before = this.log(leader);
       const sent = this.underWay(leader).length;
       this.expectRole(leader, 'leader');
-      this.propose(leader, ...commands);
-      if (this.node(leader).log.snapshotIndex === 0) this.expectLog(leader, [...before, ...commands]);
+      this.take(leader, ...commands);
       if (this.underWay(leader).length === sent) this.beat(leader);
     });
   }
@@ -370,7 +403,14 @@ export class SmallCluster extends JudgedRun {
   expectCopies(leader: NodeId, ...nodes: NodeId[]): void {
     const wanted = this.log(leader);
     this.lead(leader, () => nodes.every((id) => isSame(this.log(id), wanted)));
-    for (const id of nodes) this.expectLog(id, wanted, 'noProgress');
+    const { entries } = this.node(leader).log;
+    for (const node of nodes) {
+      this.expectLog(node, wanted, 'noProgress');
+      for (const { index, term: got } of this.node(node).log.entries) {
+        const term = entries[index - (entries[0]?.index ?? 0)]?.term ?? got;
+        if (term !== got) this.mismatch({ kind: 'entryTerm', node, index, wanted: term, got });
+      }
+    }
   }
 
   /** With no further command, these nodes come to have applied exactly this. */

@@ -7,6 +7,7 @@ import { joined, say, type Text } from '../text.ts';
 import { harmText } from './huntWords.ts';
 import { agree, capital, clip, counted, inWords, listed, node, nodes, roleWord, term } from './nouns.ts';
 import { longTestWords, sentenceWords } from './ownTestTitles.ts';
+import { slipSentence } from './slips.ts';
 import { violation } from './violations.ts';
 
 function title(test: OwnTestId): string {
@@ -75,6 +76,10 @@ const contrasts: { readonly [K in TestMismatch['kind']]: (of: Extract<TestMismat
       ? [say`${node(of.node)} should restart its election timer.`, say`It doesn’t.`]
       : [say`${node(of.node)}’s election timer should keep running.`, say`${node(of.node)} restarts it.`],
   log: (of) => [say`${node(of.node)}’s log should hold ${commands(of.wanted, of.got)}.`, say`It holds ${commands(of.got, of.wanted)}.`],
+  entryTerm: (of) => [
+    say`Entry ${of.index} is from ${term(of.wanted)}, and keeps that term in every log.`,
+    say`On ${node(of.node)} it has ${term(of.got)}.`,
+  ],
   applied: (of) => [
     say`${node(of.node)} should have applied ${commands(of.wanted, of.got)}.`,
     say`It has applied ${commands(of.got, of.wanted)}.`,
@@ -112,7 +117,7 @@ const contrasts: { readonly [K in TestMismatch['kind']]: (of: Extract<TestMismat
   overLimit: (of) => [say`The lab allows ${limits[of.what](of.most)} here.`, say`Your Raft needs ${limits[of.what](of.got)}.`],
 
   property: (of) => [say`${of.violation.property} should hold.`, violation(of.violation.detail)],
-  stopped: (of) => [[], say`${node(of.node)} stops. ${of.error}`],
+  stopped: (of) => [[], say`${node(of.node)} stops. ${of.slip === null ? of.error : slipSentence(of.slip)}`],
   endless: (of) => [say`The nodes should come to rest.`, say`After ${grouped(of.events)} events they still answer each other.`],
   hunted: (of) => [[], harmText(of.found)],
   unsteady: (of) => [
@@ -174,14 +179,25 @@ const worstHarms: Readonly<Record<CodeHarm, string>> = {
   losesData: 'This Raft loses data.',
 };
 
+/** `all 12 pass`, `9 pass, 1 fails, 2 wait` */
+function counts(verdicts: readonly TestVerdict[]): string {
+  const count = (wanted: TestVerdict['status']): number => verdicts.filter(({ status }) => status === wanted).length;
+  const [passed, failed, waiting] = [count('passed'), count('failed'), count('waiting')];
+  if (failed + waiting === 0 && passed > 1) return `all ${passed} pass`;
+  const parts = [
+    [passed, 'passes', 'pass'],
+    [failed, 'fails', 'fail'],
+    [waiting, 'waits', 'wait'],
+  ] as const;
+  return parts.flatMap(([some, one, many]) => (some === 0 ? [] : [`${some} ${agree(some, one, many)}`])).join(', ');
+}
+
 /** How many tests pass, and the worst that was seen. */
 function summary({ verdicts, worst }: Pick<CodeJudgement, 'verdicts' | 'worst'>): string {
   const asked = verdicts.filter(({ status }) => status !== 'skipped');
-  const count = (wanted: TestVerdict['status']): number => asked.filter(({ status }) => status === wanted).length;
-  if (count('passed') === asked.length) return asked.length === 0 ? 'No test applies.' : `All ${counted(asked.length, 'test')} pass.`;
-  const waiting = count('waiting') === 0 ? '' : `, ${count('waiting')} ${agree(count('waiting'), 'waits', 'wait')}`;
+  if (asked.every(({ status }) => status === 'passed')) return asked.length === 0 ? 'No test applies.' : `All ${asked.length} tests pass.`;
   const harm = worst?.finding?.harm;
-  return `${count('passed')} of ${asked.length} tests pass, ${count('failed')} ${agree(count('failed'), 'fails', 'fail')}${waiting}.${harm === undefined ? '' : ` ${worstHarms[harm]}`}`;
+  return `Of ${counted(asked.length, 'test')}, ${counts(asked)}.${harm === undefined ? '' : ` ${worstHarms[harm]}`}`;
 }
 
 export const ownTests = {
@@ -189,6 +205,7 @@ export const ownTests = {
   /** A kept test goes by its own name. */
   titleOf: ({ test, name }: TestVerdict): string => name ?? title(test),
   finding: findingText,
+  counts,
   summary,
   stages: {
     stand: 'Stand',
@@ -200,5 +217,5 @@ export const ownTests = {
     snapshots: 'Snapshots',
     holdOut: 'Hold out',
   } satisfies Record<JudgedStage, string>,
-  noSnapshots: 'The code has no onSnapshot, so the tests of snapshots are left out.',
+  noSnapshots: 'left out, since the code has no onSnapshot',
 };

@@ -1,0 +1,277 @@
+/** Rafts with one mistake each, and what the judge has to say of them. All are model-written and model-labelled. */
+import type { OwnTestId } from '../../judging/testList.ts';
+import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../own/texts/variants.ts';
+import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
+import {
+  after,
+  backTo,
+  batchOf,
+  before,
+  edited,
+  median,
+  noOp,
+  optimistic,
+  persistent,
+  styles,
+  type TextEdit,
+  volatile,
+} from './rightRafts.ts';
+
+export interface WrongRaft {
+  readonly does: string;
+  /** The first test that fails. */
+  readonly told: OwnTestId;
+  readonly text: string;
+  /** Some run of the judge breaks a property with it. */
+  readonly breaks?: true;
+}
+
+const from =
+  (text: string) =>
+  (does: string, told: OwnTestId, ...edits: readonly TextEdit[]): WrongRaft => ({ does, told, text: edited(text, ...edits) });
+const wrong = from(WHOLE_RAFT);
+const breaks = (...given: Parameters<typeof wrong>): WrongRaft => ({ ...wrong(...given), breaks: true });
+const without = (was: string): TextEdit => [was, ''];
+
+const MAJORITY = 'count > (node.peers.length + 1) / 2';
+const HIGHER_TERM = 'if (term <= node.currentTerm) return;';
+const COMPARISON = 'lastLogTerm > myLastTerm ||\n    (lastLogTerm === myLastTerm && lastLogIndex >= myLastIndex)';
+const COUNTS_VOTES = "node.role !== 'candidate' || term !== node.currentTerm";
+const ENTRY_BEFORE = 'node.log[prevLogIndex]?.term !== prevLogTerm';
+const CONFLICT = 'node.log[index]?.term !== entry.term';
+const FOLLOWS = "  node.role = 'follower';\n  node.leaderId = from;\n";
+const LOG = '  log: [{ term: 0 }], // A placeholder, so that the first entry is log[1].\n';
+
+/** The mistakes that people who write Raft are known to make. */
+export const commonMistakes: readonly WrongRaft[] = [
+  breaks('takes half of the nodes for a majority', 'halfIsTooFew', [MAJORITY, 'count > node.peers.length / 2']),
+  wrong('never switches to a higher term', 'takesHigherTerm', [HIGHER_TERM, 'return;']),
+  breaks('steps down and votes again at an equal term', 'staysCandidate', [HIGHER_TERM, 'if (term < node.currentTerm) return;']),
+  wrong('keeps its vote in a new term', 'newTermFreesVote', without('  node.votedFor = null;\n')),
+  breaks('votes without comparing logs', 'shorterLogGetsNone', ['isFree && isUpToDate', 'isFree']),
+  breaks('compares only lengths', 'laterTermWins', [COMPARISON, 'lastLogIndex >= myLastIndex']),
+  wrong('wants a longer log', 'equalLogIsEnough', ['lastLogIndex >= myLastIndex', 'lastLogIndex > myLastIndex']),
+  breaks('votes for all who ask', 'secondGetsNone', ['node.votedFor === null || node.votedFor === from', 'true']),
+  breaks('counts votes from earlier terms', 'oldVoteIsVoid', [COUNTS_VOTES, "node.role !== 'candidate'"]),
+  breaks('counts refusals', 'refusalIsNoVote', ['if (voteGranted) node.votes.add', 'node.votes.add']),
+  breaks('keeps the last election’s votes', 'countsAfresh', ['node.votes = new Set([node.id])', 'node.votes.add(node.id)']),
+  breaks('obeys old leaders', 'oldLeaderIsRefused', without('  if (term < node.currentTerm) return reply({ success: false });\n')),
+  breaks('doesn’t look at the entry before', 'checksEntryBefore', without(`  if (${ENTRY_BEFORE}) return reply({ success: false });\n`)),
+  breaks('truncates always', 'lateMessageDeletesNothing', [
+    `if (${CONFLICT}) node.log.splice(index, Infinity, entry)`,
+    'if (i === 0) node.log.splice(index, Infinity, ...entries)',
+  ]),
+  breaks(
+    'truncates on heartbeats as well',
+    'lateMessageDeletesNothing',
+    before('  entries.forEach(', '  node.log.length = prevLogIndex + 1;\n'),
+  ),
+  breaks('overwrites, and keeps what follows', 'deletesConflicts', ['node.log.splice(index, Infinity, entry)', 'node.log[index] = entry']),
+  breaks('commits old terms by counting', 'oldEntryIsNotCounted', without('isOfMyTerm && ')),
+  wrong('commits up to its own last entry', 'commitsOnlyChecked', ['(leaderCommit, matchIndex)', '(leaderCommit, node.log.length - 1)']),
+  wrong('commits leaderCommit as told', 'commitsOnlyChecked', ['Math.min(leaderCommit, matchIndex)', 'leaderCommit']),
+  breaks('lets a late answer set matchIndex back', 'lateAnswerTakesNothingBack', [
+    'Math.max(node.matchIndex[from], matchIndex)',
+    'matchIndex',
+  ]),
+  breaks('counts answers from earlier terms', 'oldAnswerIsVoid', ["'leader' || term !== node.currentTerm", "'leader'"]),
+  breaks('confirms all of its log', 'confirmsOnlyChecked', ['prevLogIndex + entries.length', 'node.log.length - 1']),
+  breaks('believes its old matchIndex', 'leadsAfresh', ['node.matchIndex[peer] = 0', 'node.matchIndex[peer] ??= 0']),
+  breaks('has votedFor in memory', 'keepsVote', without('  votedFor: null,\n'), volatile('votedFor: null')),
+  breaks('has currentTerm in memory', 'keepsTerm', without('  currentTerm: 0,\n'), volatile('currentTerm: 0')),
+  breaks('has the log in memory', 'keepsLog', without(LOG), volatile('log: [{ term: 0 }]')),
+  wrong(
+    'restarts the timer on any request',
+    'refusalKeepsTimer',
+    without('    node.resetElectionTimer();\n'),
+    before('  if (voteGranted) {', '  node.resetElectionTimer();\n'),
+  ),
+  wrong('keeps the timer when it votes', 'voteRestartsTimer', without('    node.resetElectionTimer();\n')),
+  wrong('keeps the timer when it hears the leader', 'leaderRestartsTimer', [`${FOLLOWS}  node.resetElectionTimer();\n`, FOLLOWS]),
+  wrong('lets a candidate’s timer run once', 'standsAgain', ['[node.id]);\n  node.resetElectionTimer();', '[node.id]);']),
+  wrong('restarts the timer for an old leader', 'oldLeaderKeepsTimer', before('  // 1. ', '  node.resetElectionTimer();\n')),
+  wrong('stays a candidate under a leader', 'candidateFollows', [FOLLOWS, '  node.leaderId = from;\n']),
+  wrong('sends the same after a refusal', 'backsUp', without('    node.nextIndex[from] = Math.ceil(between / 2);\n')),
+  wrong('takes nextIndex for prevLogIndex', 'announcesItself', ['node.nextIndex[peer] - 1', 'node.nextIndex[peer]']),
+  breaks(
+    'applies the entry before',
+    'appliesInOrder',
+    without('    node.lastApplied += 1;\n'),
+    after('lastApplied].command);\n', '    node.lastApplied += 1;\n'),
+  ),
+  wrong('doesn’t count its own copy', 'majorityCommits', ['holders.length + 1', 'holders.length']),
+  wrong('waits for its first heartbeat', 'announcesItself', ['  }\n  onHeartbeatTimeout(node);', '  }']),
+];
+
+const saving = from(SAVING_RAFT);
+const snapshots = from(SNAPSHOT_RAFT);
+const assistant = from(styles.assistant);
+const typed = from(styles.typed);
+const classes = from(styles.classes);
+const literal = from(styles.literal);
+const unsaved = (line: string): TextEdit => [`${line}\n${/^ */.exec(line)?.[0]}node.save();`, line];
+
+/** Mistakes that show only with some sizes, numbers or orders of messages, and mistakes in Rafts of other styles. */
+export const subtleMistakes: readonly WrongRaft[] = [
+  wrong('has a majority that is right for odd sizes', 'halfIsTooFew', [MAJORITY, 'count >= Math.ceil((node.peers.length + 1) / 2)']),
+  wrong('takes three for a majority of seven', 'halfIsTooFew', [MAJORITY, `count >= 3 || ${MAJORITY}`]),
+  wrong('wants a majority of its peers too', 'majorityWins', [MAJORITY, 'count - 1 > node.peers.length / 2']),
+  wrong('asks four peers at most', 'asksEveryone', ['of node.peers) {\n    node.send', 'of node.peers.slice(0, 4)) {\n    node.send']),
+  wrong('counts a vote that comes twice', 'voteCountsOnce', ['node.votes.add(from)', 'node.votes.add(from + node.votes.size)']),
+  wrong('counts votes as leader too', 'lateVoteChangesNothing', [COUNTS_VOTES, "node.role === 'follower' || term !== node.currentTerm"]),
+  wrong('doesn’t vote for itself', 'votesForItself', ['node.votedFor = node.id', 'node.votedFor = null']),
+  wrong('stands again in the same term', 'standsAgain', ['node.currentTerm += 1', "if (node.role !== 'candidate') node.currentTerm += 1"]),
+  wrong('gives its own term as that of its log', 'tellsItsLog', ['lastLogTerm: node.log.at(-1).term', 'lastLogTerm: node.currentTerm']),
+  wrong('claims one entry more', 'tellsItsLog', ['lastLogIndex: node.log.length - 1', 'lastLogIndex: node.log.length']),
+  wrong('compares terms as texts', 'takesHigherTerm', [HIGHER_TERM, 'if (`${term}` <= `${node.currentTerm}`) return;']),
+  wrong('compares logs as texts', 'equalLogIsEnough', [COMPARISON, '[lastLogTerm, lastLogIndex] >= [myLastTerm, myLastIndex]']),
+  wrong('packs term and index into one number', 'laterTermWins', [
+    COMPARISON,
+    'lastLogTerm * 10 + lastLogIndex >= myLastTerm * 10 + myLastIndex',
+  ]),
+  wrong('wants term and length both', 'laterTermWins', [COMPARISON, 'lastLogTerm >= myLastTerm && lastLogIndex >= myLastIndex']),
+  wrong('takes either term or length', 'laterTermWins', [COMPARISON, 'lastLogTerm > myLastTerm || lastLogIndex >= myLastIndex']),
+  wrong('compares with what it has committed', 'shorterLogGetsNone', [
+    'myLastIndex = node.log.length - 1',
+    'myLastIndex = node.commitIndex',
+  ]),
+  wrong('doesn’t note its vote', 'secondGetsNone', without('    node.votedFor = from;\n')),
+  wrong('votes in earlier terms', 'oldTermGetsNone', without('term === node.currentTerm && ')),
+  wrong('frees its vote when it follows', 'followingKeepsVote', after(FOLLOWS, '  node.votedFor = null;\n')),
+  wrong('ignores the term of answers', 'takesHigherTerm', ['{ term }) {\n', "{ term, type }) {\n  if (type.endsWith('Reply')) return;\n"]),
+  wrong('stays leader in a higher term', 'leaderStepsDown', [
+    "null;\n  node.role = 'follower';",
+    "null;\n  if (node.role !== 'leader') node.role = 'follower';",
+  ]),
+  wrong(
+    'takes commands as a candidate',
+    'onlyLeaderTakes',
+    ["'leader') return;\n  node.log.push", "'leader' && node.role !== 'candidate') return;\n  node.log.push"],
+    ['command });\n  on', "command });\n  if (node.role !== 'leader') return;\n  on"],
+  ),
+  wrong('never commits', 'appliesInOrder', without('    advanceCommitIndex(node);\n')),
+  wrong(
+    'commits only with the next command',
+    'appliesInOrder',
+    without('    advanceCommitIndex(node);\n  } else {\n    // I'),
+    before(' go half way', '  } else {\n    // I'),
+    ['let index = node.log.length - 1', 'let index = node.log.length - 2'],
+  ),
+  wrong('commits as a follower only with entries', 'appliesInOrder', [
+    '  commit(node, Math.min',
+    '  if (entries.length > 0) commit(node, Math.min',
+  ]),
+  wrong('applies only the last of several', 'appliesInOrder', ['node.lastApplied += 1', 'node.lastApplied = node.commitIndex']),
+  wrong('applies before it commits', 'minorityCommitsNothing', ['Math.min(leaderCommit, matchIndex)', 'matchIndex']),
+  wrong('waits for all nodes', 'majorityCommits', ['isMajority(node, holders.length + 1)', 'holders.length === node.peers.length']),
+  wrong('commits the upper median', 'minorityCommitsNothing', median('all.sort((a, b) => a - b)[Math.floor(all.length / 2)]')),
+  wrong('sorts matchIndex as texts', 'largeNumbers', median('all.sort()[Math.floor((all.length - 1) / 2)]')),
+  wrong('looks at the term of its last entry', 'oldEntryIsNotCounted', [
+    'node.log[index].term === node.currentTerm',
+    'node.log.at(-1).term === node.currentTerm',
+  ]),
+  wrong(
+    'counts old entries, after an empty one, in batches',
+    'oldEntryIsNotCounted',
+    noOp('{ term: node.currentTerm }'),
+    batchOf(16),
+    without('isOfMyTerm && '),
+  ),
+  wrong('takes an answer for all that it has', 'confirmsOnlyChecked', [
+    'Math.max(node.matchIndex[from], matchIndex)',
+    'node.log.length - 1',
+  ]),
+  wrong('takes an answer for all that it has sent', 'confirmsOnlyChecked', optimistic, backTo('node.matchIndex[from] + 1'), [
+    '[from], matchIndex)',
+    '[from], node.nextIndex[from] - 1)',
+  ]),
+  wrong('checks only that the entry before exists', 'checksEntryBefore', [ENTRY_BEFORE, 'node.log[prevLogIndex] === undefined']),
+  wrong('doesn’t check heartbeats', 'commitsOnlyChecked', [
+    ENTRY_BEFORE,
+    `(entries.length > 0 || prevLogIndex >= node.log.length) && ${ENTRY_BEFORE}`,
+  ]),
+  wrong('never replaces an entry', 'deletesConflicts', [CONFLICT, 'node.log[index] === undefined']),
+  wrong('replaces only by later terms', 'deletesConflicts', [CONFLICT, '!(node.log[index]?.term >= entry.term)']),
+  wrong('gives entries its own term', 'deletesConflicts', ['Infinity, entry)', 'Infinity, { ...entry, term })']),
+  wrong('stores ten entries of a message, and confirms all', 'manyAtOnce', ['entries.forEach', 'entries.slice(0, 10).forEach']),
+  wrong('can’t back up to the beginning', 'backsUp', backTo('Math.max(2, node.nextIndex[from] - 1)')),
+  wrong('backs up below the beginning', 'lateRefusalDoesNoHarm', backTo('node.nextIndex[from] - 1')),
+  wrong(
+    'restarts the timer only if logs match',
+    'leaderRestartsTimer',
+    [`${FOLLOWS}  node.resetElectionTimer();\n`, FOLLOWS],
+    before('  // 3. and 4.', '  node.resetElectionTimer();\n'),
+  ),
+  wrong(
+    'sends entries only with a command',
+    'backsUp',
+    volatile('fresh: false'),
+    ['command });\n  onHeartbeatTimeout(node);', 'command });\n  node.fresh = true;\n  onHeartbeatTimeout(node);\n  node.fresh = false;'],
+    ['entries: node.log', 'entries: !node.fresh ? [] : node.log'],
+  ),
+  wrong('lets commitIndex fall', 'commitNeverFalls', [
+    'Math.max(node.commitIndex, index)',
+    "node.role === 'leader' ? Math.max(node.commitIndex, index) : index",
+  ]),
+  wrong(
+    'drops a command equal to the last',
+    'manyAtOnce',
+    before('  node.log.push(', '  if (JSON.stringify(node.log.at(-1).command) === JSON.stringify(command)) return;\n'),
+  ),
+  wrong('has lastApplied on disk', 'appliesAgain', without('  lastApplied: 0,\n'), persistent('lastApplied: 0')),
+  wrong(
+    'has its role on disk',
+    'returnsAsFollower',
+    without("  role: 'follower', // or 'candidate', or 'leader'\n"),
+    persistent("role: 'follower'"),
+  ),
+  saving('doesn’t save its vote', 'keepsVote', unsaved('    node.votedFor = from;')),
+  saving('doesn’t save its own vote', 'keepsTerm', unsaved('  node.votedFor = node.id;')),
+  saving('doesn’t save as leader', 'leaderKeepsLog', unsaved('  node.log.push({ term: node.currentTerm, command });')),
+  saving('doesn’t save as follower', 'keepsLog', ['entry);\n  });\n  node.save();', 'entry);\n  });']),
+  saving('saves only a log that has grown', 'keepsRepair', before('  entries.forEach', '  const { length } = node.log;\n'), [
+    'entry);\n  });\n  node.save();',
+    'entry);\n  });\n  if (node.log.length > length) node.save();',
+  ]),
+  snapshots('drops its whole log for a snapshot', 'compacts', ['const later = fits ?', 'const later = false ?']),
+  snapshots('keeps conflicts after a snapshot', 'snapshotDeletesConflicts', ['const later = fits ?', 'const later = true ?']),
+  snapshots('drops its log for a leader’s snapshot', 'snapshotKeepsTail', before('  onSnapshot(node, { last', '  node.log.length = 1;\n')),
+  snapshots(
+    'installs old snapshots',
+    'oldSnapshotChangesNothing',
+    without('  if (lastIncludedIndex <= node.commitIndex) return reply(true);\n'),
+  ),
+  snapshots('doesn’t restore its data', 'installsSnapshot', without('  node.restore(node.snapshot);\n')),
+  snapshots('forgets the snapshot when it votes', 'votesAfterSnapshot', [
+    'myLastIndex = lastIndex(node)',
+    'myLastIndex = node.log.length - 1',
+  ]),
+  snapshots('never sends its snapshot', 'sendsSnapshot', ['return sendSnapshot(node, peer)', 'return']),
+  snapshots('stores entries that its snapshot covers', 'lateEntriesAfterSnapshot', without('    if (place <= 0) return;\n')),
+  assistant(
+    'an assistant’s, which frees its vote whenever it steps down',
+    'followingKeepsVote',
+    before('  node.role = FOLLOWER;', '  node.votedFor = null;\n'),
+  ),
+  assistant('an assistant’s, which commits up to its own last entry', 'commitsOnlyChecked', [
+    'leaderCommit, lastNewIndex',
+    'leaderCommit, getLastLogIndex(node)',
+  ]),
+  assistant(
+    'an assistant’s, which counts old entries',
+    'oldEntryIsNotCounted',
+    without('    if (getTermAt(node, n) !== node.currentTerm) break;\n'),
+  ),
+  typed('in TypeScript, which sorts as texts', 'largeNumbers', ['.sort((a, b) => b - a)', '.sort().reverse()']),
+  typed('in TypeScript, which counts answers from earlier terms', 'oldAnswerIsVoid', without(' || m.request.term !== node.currentTerm')),
+  classes('with classes, and a majority for odd sizes', 'halfIsTooFew', ['Math.ceil(this', 'Math.floor(this']),
+  classes(
+    'with classes, which truncates always',
+    'lateMessageDeletesNothing',
+    without('      if (this.termAt(index) === term) continue;\n'),
+  ),
+  literal('word for word, which commits up to its own last entry', 'commitsOnlyChecked', [
+    'leaderCommit, index)',
+    'leaderCommit, n.log.length - 1)',
+  ]),
+];
