@@ -13,7 +13,9 @@ if (exitCode !== null) process.exitCode = exitCode;
 async function start() {
   const { bundledProgram } = await import('./programs.mjs');
   const { builtSite } = await import('./site.mjs');
-  const [site, program] = await Promise.all([builtSite(), bundledProgram('playground', 'src/cli/playgroundProgram.ts')]);
+  // `npm run test-raft` needs the page only to follow a file.
+  const needsSite = process.argv[2] !== 'test' || process.argv.includes('--watch');
+  const [site, program] = await Promise.all([needsSite ? builtSite() : '', bundledProgram('playground', 'src/cli/playgroundProgram.ts')]);
   /** @type {typeof import('../src/cli/playgroundProgram.ts')} */
   const { playgroundProgram } = await import(program);
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));

@@ -4,12 +4,13 @@ import { basename, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { didYouMean } from '../base/nearest.ts';
 import { printable } from '../base/quote.ts';
-import { callersFile, Misuse } from './terminal.ts';
-import { addressesOf, freePort, type HandedFile, openBrowser, portIsFree, serveSite } from './site/siteServer.ts';
+import { callersFile, Misuse, printWhole } from './terminal.ts';
+import { addressesOf, freePort, type HandedFile, openBrowser, portIsFree, serveSite, WatchedFile } from './site/siteServer.ts';
 import { filesBelow } from './fileSlices.ts';
 
 /** Programs that need no page, each in a file of its own that runs when it is imported. */
-const programs: Readonly<Record<string, { readonly what: string; run(): Promise<unknown> }>> = {
+const programs: Readonly<Record<string, { readonly what: string; run(surroundings: Surroundings): Promise<unknown> }>> = {
+  test: { what: 'tests a Raft that you have written', run: testOwnRaft },
   judge: { what: 'checks logs of etcd, hashicorp/raft, Jepsen and others', run: () => import('./judge.ts') },
   scenario: { what: 'runs a scenario file and prints how it ends', run: () => import('./scenario.ts') },
   ask: { what: 'which election timeout? and other questions with numbers', run: () => import('./ask.ts') },
@@ -52,7 +53,7 @@ export async function playgroundProgram(args: readonly string[], surroundings: S
   if (program !== undefined) {
     // It finds its arguments where it would if Node had started it.
     process.argv.splice(2, Infinity, ...rest);
-    await program.run();
+    await program.run(surroundings);
     return null;
   }
   try {
@@ -64,29 +65,54 @@ export async function playgroundProgram(args: readonly string[], surroundings: S
   }
 }
 
-async function pageProgram(args: readonly string[], { site, version, opens }: Surroundings): Promise<number | null> {
+async function testOwnRaft(surroundings: Surroundings): Promise<void> {
+  const { testProgram } = await import('./testProgram.ts');
+  const complain = (line: string): void => console.error(line);
+  const exitCode = await testProgram(process.argv.slice(2), {
+    print: printWhole,
+    complain,
+    async serve(name, options) {
+      const watched = new WatchedFile(name);
+      // Whatever HOST says: the file is for this machine alone.
+      await servePage(surroundings, { ...options, host: '127.0.0.1' }, watched, '?handed=watched', complain);
+      return (text) => watched.tell(text);
+    },
+  });
+  if (exitCode !== null) process.exitCode = exitCode;
+}
+
+async function pageProgram(args: readonly string[], surroundings: Surroundings): Promise<number | null> {
   const { values, positionals } = readArguments(args);
   if (values.help === true) {
     console.log(USAGE);
     return 0;
   }
   if (values.version === true) {
-    console.log(version);
+    console.log(surroundings.version);
     return 0;
   }
   const link = positionals.length === 1 ? (/^(?:https?:\S*)?(#v\d\S+)$/.exec(positionals[0] ?? '')?.[1] ?? null) : null;
   const handed = link === null ? positionals.flatMap(handedFiles) : [];
+  await servePage(surroundings, values, handed, link ?? (handed.length === 0 ? '' : '?handed'), (text) => console.log(text));
+  return null;
+}
+
+async function servePage(
+  { site, opens }: Surroundings,
+  values: ReturnType<typeof readArguments>['values'],
+  handed: readonly HandedFile[] | WatchedFile,
+  query: string,
+  tell: (text: string) => void,
+): Promise<void> {
   const host = values.host ?? (process.env.HOST || '127.0.0.1');
   const port = await choosePort(values.port ?? process.env.PORT ?? '', host);
   const server = await serveSite(site, { port, host }, handed).catch((error: unknown) => {
     throw new Misuse(`Can’t listen at ${printable(host, 60)}, port ${port}: ${error instanceof Error ? error.message : String(error)}`);
   });
   const { here, others } = addressesOf(host, server.port);
-  const query = link ?? (handed.length === 0 ? '' : '?handed');
   const lines = [`Raft Playground: ${here}${query}`, ...others.map((address) => `For others:      ${address}${query}`)];
-  console.log(`\n  ${lines.join('\n  ')}\n\n  Open it in a browser. Ctrl+C stops it.\n`);
+  tell(`\n  ${lines.join('\n  ')}\n\n  Open it in a browser. Ctrl+C stops it.\n`);
   if (values['no-open'] !== true && (opens || values.open === true)) openBrowser(`${here}${query}`);
-  return null;
 }
 
 const OPTIONS = {

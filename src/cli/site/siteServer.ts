@@ -23,7 +23,7 @@ export interface SiteAddress {
 
 /** Pages say what they may load in a meta element, which comes too late for some of it. */
 const POLICY = /<meta http-equiv="Content-Security-Policy" content="([^"]*)"/;
-const NO_CONNECTION = /(connect-src (?:&#39;|'))none/;
+const NO_CONNECTION = /(?<=connect-src )(?:&#39;|')none(?:&#39;|')/;
 
 interface HtmlPage {
   readonly body: string;
@@ -34,8 +34,12 @@ interface HtmlPage {
  * Serves the folder of a built site, and files that its page is to open.
  * @throws Error when nobody may listen there
  */
-export function serveSite(folder: string, { port, host }: SiteAddress, handed: readonly HandedFile[] = []): Promise<SiteServer> {
-  const pages = htmlPages(folder, handed.length > 0);
+export function serveSite(
+  folder: string,
+  { port, host }: SiteAddress,
+  handed: readonly HandedFile[] | WatchedFile = [],
+): Promise<SiteServer> {
+  let pages = htmlPages(folder, null);
   const compressed = compression({ brotli: true, level: 5 });
   const files = sirv(folder, {
     // Looks whether a file is still there: a build that is served may be cleared away, and the server would end with it.
@@ -49,7 +53,9 @@ export function serveSite(folder: string, { port, host }: SiteAddress, handed: r
     response.setHeader('X-Content-Type-Options', 'nosniff');
     if (request.method !== 'GET' && request.method !== 'HEAD') return answer(response, 405, 'This server only gives out files.');
     const path = pathOf(request);
-    if (serveHanded(path, request, response, handed, host)) return;
+    if (handed instanceof WatchedFile) {
+      if (path === WATCHED_PATH) return handed.serve(request, response);
+    } else if (serveHanded(path, request, response, handed, host)) return;
     // Notes of the bundler, if anything.
     if (path.includes('/.')) return answer(response, 404, 'There is nothing at this address.');
     compressed(request, response, () => {
@@ -62,17 +68,21 @@ export function serveSite(folder: string, { port, host }: SiteAddress, handed: r
     server.once('error', reject);
     server.listen({ port, host }, () => {
       const address = server.address();
-      resolve({ port: typeof address === 'object' && address !== null ? address.port : port, close: () => void server.close() });
+      const taken = typeof address === 'object' && address !== null ? address.port : port;
+      // A page without files to fetch reaches no address at all, and one that follows a file reaches only that.
+      if (handed instanceof WatchedFile) {
+        pages = htmlPages(folder, ['localhost', '127.0.0.1'].map((name) => `http://${name}:${taken}${WATCHED_PATH}`).join(' '));
+      } else if (handed.length > 0) pages = htmlPages(folder, "'self'");
+      resolve({ port: taken, close: () => void server.close() });
     });
   });
 }
 
-function htmlPages(folder: string, opensFiles: boolean): ReadonlyMap<string, HtmlPage> {
+function htmlPages(folder: string, reaches: string | null): ReadonlyMap<string, HtmlPage> {
   const pages = new Map<string, HtmlPage>();
   for (const name of readdirSync(folder).filter((each) => each.endsWith('.html'))) {
     const text = readFileSync(join(folder, name), 'utf8');
-    // A page without files to fetch reaches nobody at all.
-    const body = opensFiles ? text.replace(NO_CONNECTION, '$1self') : text;
+    const body = reaches === null ? text : text.replace(NO_CONNECTION, reaches);
     const page = { body, policy: POLICY.exec(body)?.[1]?.replaceAll('&#39;', "'") ?? null };
     pages.set(`/${name}`, page);
     if (name === 'index.html') pages.set('/', page);
@@ -104,6 +114,38 @@ export interface HandedFile {
   readonly source: { readonly path: string } | { readonly bytes: Uint8Array };
 }
 
+/** A stranger's page may have its own name lead here, and would read the files as if they were its own. */
+function isForThisMachine({ headers }: IncomingMessage): boolean {
+  return isLocalName((headers.host ?? '').replace(/:\d+$/, ''));
+}
+
+const WATCHED_PATH = '/handed/watched';
+
+/** A file that the page follows: every open page is sent its text, and sent it again when it changes. */
+export class WatchedFile {
+  readonly #name: string;
+  readonly #pages = new Set<ServerResponse>();
+  #event = '';
+
+  constructor(name: string) {
+    this.#name = name;
+  }
+
+  tell(text: string): void {
+    this.#event = `data: ${JSON.stringify({ name: this.#name, text })}\n\n`;
+    for (const page of this.#pages) page.write(this.#event);
+  }
+
+  serve(request: IncomingMessage, response: ServerResponse): void {
+    if (!isForThisMachine(request)) return answer(response, 403, 'This file is for this machine only.');
+    response.writeHead(200, { 'Content-Type': 'text/event-stream', 'Cache-Control': 'no-store' });
+    if (request.method === 'HEAD') return void response.end();
+    response.write(`retry: 1000\n\n${this.#event}`);
+    this.#pages.add(response);
+    response.once('close', () => this.#pages.delete(response));
+  }
+}
+
 /** Answers if the path is one of these; false: it is something else. */
 function serveHanded(
   path: string,
@@ -115,8 +157,7 @@ function serveHanded(
   const match = /^\/handed\/(\d*)$/.exec(path);
   if (match === null || files.length === 0) return false;
   response.setHeader('Cache-Control', 'no-store');
-  // A stranger's page may have its own name lead here, and would read these files as if they were its own.
-  if (isLocalName(host) && !isLocalName((request.headers.host ?? '').replace(/:\d+$/, ''))) {
+  if (isLocalName(host) && !isForThisMachine(request)) {
     response.writeHead(403).end();
     return true;
   }

@@ -13,6 +13,13 @@ export function textOf(bytes: Uint8Array): string {
   return decodeBytes(bytes, encodingOf(bytes, bytes.length));
 }
 
+/** Code as editors and assistants hand it over: without a byte order mark, carriage returns, or a Markdown fence around all of it. */
+export function plainCode(given: string): string {
+  const text = given.replace(/^\uFEFF/, '').replaceAll(/\r\n?/g, '\n');
+  const [, , fenced] = /^(`{3,}|~{3,})[^\n]*\n([^]*\n)\1$/.exec(text.trim()) ?? [];
+  return fenced ?? text;
+}
+
 export async function fileText(file: Blob): Promise<string> {
   return textOf(new Uint8Array(await file.arrayBuffer()));
 }

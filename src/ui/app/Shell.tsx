@@ -129,7 +129,7 @@ function useHandedFiles(files: RunFiles): void {
   const { notHanded } = useWords().files;
   useEffect(() => {
     if (!new URLSearchParams(location.search).has('handed')) return;
-    import('../state/handed.ts').then(({ openHanded }) => openHanded(files.openFiles)).catch(() => page.notify('bad', notHanded));
+    import('../state/handed.ts').then(({ openHanded }) => openHanded(page, files.openFiles)).catch(() => page.notify('bad', notHanded));
   }, [files, page, notHanded]);
 }
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { SharedTextStorage } from '../../../session/page/keeping/deviceStorage.ts';
-import { changedLines, KeptText, plainCode } from './keptTexts.ts';
+import { plainCode } from '../../../session/foreign/decodeBytes.ts';
+import { changedLines, KeptText } from './keptTexts.ts';
 
 const START = Array.from({ length: 20 }, (_, i) => `line ${i + 1}`).join('\n');
 const edit = (text: string, line: number, more = '!'): string => text.replace(new RegExp(`^line ${line}\\b.*`, 'm'), `$&${more}`);

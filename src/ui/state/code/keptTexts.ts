@@ -184,13 +184,6 @@ export function keptText(name: string, start: string): KeptText {
   return kept;
 }
 
-/** Code as editors and assistants hand it over: without a byte order mark, carriage returns, or a Markdown fence around all of it. */
-export function plainCode(given: string): string {
-  const text = given.replace(/^\uFEFF/, '').replaceAll(/\r\n?/g, '\n');
-  const [, , fenced] = /^(`{3,}|~{3,})[^\n]*\n([^]*\n)\1$/.exec(text.trim()) ?? [];
-  return fenced ?? text;
-}
-
 /** From 1. */
 function firstChangedLine(before: string, after: string): number {
   let line = 1;

@@ -3,7 +3,7 @@ import { printable } from '../../../base/quote.ts';
 import { WHOLE_RAFT } from '../../../own/texts/wholeRaft.ts';
 import type { KeptRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { fileText } from '../../../session/foreign/decodeBytes.ts';
+import { fileText, plainCode } from '../../../session/foreign/decodeBytes.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { failureOf } from '../../../session/page/channel/engineClient.ts';
 import { isTrusted, trustCode } from '../../../session/page/code/consent.ts';
@@ -12,7 +12,7 @@ import { loadWords } from '../language.tsx';
 import { saveText } from '../files.ts';
 import { showOverRun, showTab } from '../uiStore.ts';
 import { deskStore, type OpenText, openText, showRail, type TextToOpen } from './desk.ts';
-import { keptText, MY_RAFT, plainCode } from './keptTexts.ts';
+import { keptText, MY_RAFT } from './keptTexts.ts';
 import { check, myRaft, writingOf } from './writing.ts';
 
 /** The run without code from which somebody came. */

@@ -1,0 +1,307 @@
+/** `raft-playground test FILE`: the page's verdicts on somebody's own Raft, without the process around it. docs/own-tests.md */
+import { mkdirSync, readFileSync, statSync, watchFile, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { createContext, Script } from 'node:vm';
+import { didYouMean } from '../base/nearest.ts';
+import { printable, quote } from '../base/quote.ts';
+import { allowCode } from '../hosts/nodeProgram.ts';
+import { judgeCode } from '../judging/judgeCode.ts';
+import { YOURS } from '../judging/sentences/smallCluster.ts';
+import { type JudgedStage, judgedStages } from '../judging/testList.ts';
+import type { CodeJudgement, JudgeRequest, KeptTest, TestVerdict } from '../judging/testVerdict.ts';
+import { checkCode, runCode } from '../own/runCode.ts';
+import { SNAPSHOT_RAFT } from '../own/texts/variants.ts';
+import { WHOLE_RAFT } from '../own/texts/wholeRaft.ts';
+import { decodeScenario } from '../scenarios/decode/decode.ts';
+import { ScenarioDefect } from '../scenarios/decode/reader.ts';
+import { plainCode, textOf } from '../session/foreign/decodeBytes.ts';
+import type { CodeSlip } from '../trace/code.ts';
+import type { ScenarioDocument } from '../trace/scenario.ts';
+import { slipSentence } from '../words/en/slips.ts';
+import { callersFile, callOf, Misuse } from './terminal.ts';
+import { isPassed, type JudgedFile, judgementDocument, placeIn, scenarioOfFinding, TestReport } from './testReport.ts';
+
+/** In a clone `npm test` tests the playground itself. */
+const SCRIPT = 'test-raft';
+const CALL = callOf(SCRIPT).replace(/test-raft$/, 'test');
+
+const USAGE = `usage: ${CALL} FILE [options]
+       ${CALL} --new FILE [--snapshots]
+
+Tests a Raft that you have written in JavaScript or TypeScript, as the page does. The file is run on this
+machine with your rights, like any script. A file named - is standard input.
+
+  --new          writes a whole, working Raft to FILE, for you to change; --snapshots: one that has them
+  --stage NAME   only this stage; may be given more than once:
+                 ${judgedStages.join(', ')}
+  --quick        only the tests of one sentence, without the MIT lab and random faults
+  --among-ours   ${YOURS} runs your code, and the other nodes run ours
+  --kept FILE    also plays this scenario with your code; may be given more than once
+  --verbose      lists the tests that pass too
+  --json         prints one JSON document
+  --link         prints a link to each failed test's run
+  --runs FOLDER  writes each failed test's run there, as a scenario
+  --watch        serves the page, which follows the file, and tests again whenever you save;
+                 with --port N and --no-open as for the page
+
+Exit code 0: all tests pass. 1: some don't, or the code can't be run. 2: the command is wrong.`;
+
+const OPTIONS = {
+  new: { type: 'boolean' },
+  snapshots: { type: 'boolean' },
+  stage: { type: 'string', multiple: true },
+  quick: { type: 'boolean' },
+  'among-ours': { type: 'boolean' },
+  kept: { type: 'string', multiple: true },
+  verbose: { type: 'boolean' },
+  json: { type: 'boolean' },
+  link: { type: 'boolean' },
+  runs: { type: 'string' },
+  watch: { type: 'boolean' },
+  port: { type: 'string' },
+  open: { type: 'boolean' },
+  'no-open': { type: 'boolean' },
+  help: { type: 'boolean', short: 'h' },
+} as const;
+
+type TestOptions = ReturnType<typeof parseArgs<{ options: typeof OPTIONS }>>['values'];
+
+/** What the program has of its process. */
+export interface TestSurroundings {
+  print(text: string): void;
+  complain(line: string): void;
+  /** Serves the page, which shows the text that was last given to the result. */
+  serve(name: string, options: Pick<TestOptions, 'port' | 'open' | 'no-open'>): Promise<(text: string) => void>;
+  /** Code that gives no sign of life for this long is ended. */
+  readonly patienceMs?: number;
+}
+
+/** Gives the exit code, or null while a file is being watched. */
+export async function testProgram(args: readonly string[], surroundings: TestSurroundings): Promise<number | null> {
+  try {
+    const { values: options, positionals } = readArguments(args);
+    if (options.help === true) {
+      surroundings.print(`${USAGE}\n`);
+      return 0;
+    }
+    const [name, other] = positionals;
+    if (name === undefined) throw new Misuse(`Name the file with your Raft. To get one: ${CALL} --new my-raft.js\n\n${USAGE}`);
+    if (other !== undefined) throw new Misuse(`One file at a time: ${quote(name)} or ${quote(other)}?`);
+    if (options.new === true) surroundings.complain(writeNew(name, options));
+    if (options.new === true && options.watch !== true) return 0;
+    allowCode(runCode);
+    const request = requestOf(options);
+    if (options.watch !== true) return await testFile(readCode(name), request, options, surroundings, () => false);
+    await watch(name, request, options, surroundings);
+    return null;
+  } catch (error) {
+    if (!(error instanceof Misuse)) throw error;
+    surroundings.complain(error.message);
+    return 2;
+  }
+}
+
+function readArguments(args: readonly string[]): { values: TestOptions; positionals: string[] } {
+  const known = Object.keys(OPTIONS).map((option) => `--${option}`);
+  const unknown = args.map((arg) => arg.replace(/=.*/s, '')).find((arg) => /^--./.test(arg) && !known.includes(arg));
+  if (unknown !== undefined) throw new Misuse(`There is no option ${quote(unknown)}${didYouMean(unknown, known)}\n\n${USAGE}`);
+  try {
+    return parseArgs({ args: [...args], options: OPTIONS, allowPositionals: true });
+  } catch (error) {
+    throw new Misuse(`${causeOf(error)}\n\n${USAGE}`);
+  }
+}
+
+const NAME_SHOWN = 100;
+
+function causeOf(error: unknown): string {
+  return printable(error instanceof Error ? error.message : String(error), 3 * NAME_SHOWN);
+}
+
+function writeNew(name: string, { snapshots }: TestOptions): string {
+  const shown = printable(name, NAME_SHOWN);
+  try {
+    writeFileSync(callersFile(name, SCRIPT), snapshots === true ? SNAPSHOT_RAFT : WHOLE_RAFT, { flag: 'wx' });
+  } catch (error) {
+    const isThere = (error as NodeJS.ErrnoException).code === 'EEXIST';
+    throw new Misuse(
+      isThere ? `${shown} is there already, and stays as it is. Choose another name.` : `Can’t write ${shown}: ${causeOf(error)}`,
+    );
+  }
+  return `${shown} holds a whole Raft now. Change it, and then run: ${CALL} ${shown}`;
+}
+
+/** Far more than a node takes, which `checkCode` then says. Anything larger isn't read. */
+const FILE_MAX = 16_000_000;
+
+function readText(name: string, otherwise = ''): string {
+  const shown = printable(name, NAME_SHOWN);
+  const path = callersFile(name, SCRIPT);
+  try {
+    const stat = name === '-' ? null : statSync(path, { throwIfNoEntry: false });
+    if (stat === undefined) throw new Misuse(`There is no file ${shown}.${otherwise}`);
+    if (stat?.isDirectory() === true) throw new Misuse(`${shown} is a folder. Name the one file in it that is meant.`);
+    if ((stat?.size ?? 0) > FILE_MAX) throw new Misuse(`${shown} is too large: it has ${stat?.size} bytes.`);
+    const text = plainCode(textOf(readFileSync(name === '-' ? 0 : path)));
+    if (text.includes('\0')) throw new Misuse(`${shown} isn’t a text file.`);
+    if (text.trim() === '') throw new Misuse(`${shown} is empty.`);
+    return text;
+  } catch (error) {
+    throw error instanceof Misuse ? error : new Misuse(`Can’t read ${shown}: ${causeOf(error)}`);
+  }
+}
+
+function readCode(name: string): JudgedFile {
+  return { name, text: readText(name, ` To get one: ${CALL} --new ${printable(name, NAME_SHOWN)}`) };
+}
+
+function stageOf(name: string): JudgedStage {
+  const letters = name.toLowerCase().replaceAll(/^the|rule$|[^a-z]/g, '');
+  const stage = judgedStages.find((each) => each.toLowerCase() === letters);
+  if (stage === undefined) throw new Misuse(`There is no stage ${quote(name)}. The stages are ${judgedStages.join(', ')}.`);
+  return stage;
+}
+
+function keptOf(name: string): KeptTest {
+  const text = readText(name);
+  try {
+    decodeScenario(text);
+    return { name: basename(name), find: { property: '', scenario: JSON.parse(text) as ScenarioDocument, wait: null } };
+  } catch (error) {
+    if (!(error instanceof ScenarioDefect || error instanceof SyntaxError)) throw error;
+    throw new Misuse(`${printable(name, NAME_SHOWN)} isn’t a scenario: ${causeOf(error)}`);
+  }
+}
+
+type TestChoice = Omit<JudgeRequest, 'code'>;
+
+function requestOf({ stage, quick = false, kept = [] }: TestOptions): TestChoice {
+  return { quick, kept: kept.map(keptOf), ...(stage && { stages: stage.flatMap((names) => names.split(',')).map(stageOf) }) };
+}
+
+/** The code has given no sign of life. Its loops are counted, but a regular expression, for one, can't be. */
+class Stuck extends Error {}
+
+const guard = { script: new Script('work()'), context: createContext({}) };
+
+/** Node ends a script at its timeout, whatever that script has called. @throws Stuck */
+function within<T>(ms: number, work: () => T): T {
+  try {
+    return guard.script.runInContext(Object.assign(guard.context, { work }), { timeout: ms }) as T;
+  } catch (error) {
+    throw (error as NodeJS.ErrnoException).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT' ? new Stuck() : error;
+  }
+}
+
+const PATIENCE_MS = 15_000;
+/** Between two of these, signals are heard and the page is served. */
+const SLICE_MS = 50;
+
+/** null: it was overtaken. @throws Stuck */
+async function judged(
+  pieces: ReturnType<typeof judgeCode>,
+  patienceMs: number,
+  take: (verdict: TestVerdict) => void,
+  isOvertaken: () => boolean,
+): Promise<CodeJudgement | null> {
+  while (!isOvertaken()) {
+    const judgement = within(patienceMs, () => {
+      for (const end = performance.now() + SLICE_MS; performance.now() < end;) {
+        const next = pieces.next();
+        if (next.done === true) return next.value;
+        if (next.value !== null) take(next.value);
+      }
+      return null;
+    });
+    if (judgement !== null) return judgement;
+    await new Promise((turned) => setImmediate(turned));
+  }
+  return null;
+}
+
+async function testFile(
+  file: JudgedFile,
+  choice: TestChoice,
+  options: TestOptions,
+  { print, complain, patienceMs = PATIENCE_MS }: TestSurroundings,
+  isOvertaken: () => boolean,
+): Promise<number> {
+  const wishes = { verbose: options.verbose === true, links: options.link === true };
+  const isJson = options.json === true;
+  const report = new TestReport(file, wishes, print);
+  const printJson = (document: object): void => print(`${JSON.stringify({ file: file.name, ...document }, null, 2)}\n`);
+  const told = (slip: CodeSlip): { line: number | null; says: string } => ({ line: slip.line, says: slipSentence(slip) });
+  const lines = ({ line, says }: ReturnType<typeof told>): string =>
+    `${line === null ? '' : `${placeIn(file, line)}\n`}${printable(says, 1000)}\n`;
+  const giveUp = (slip: ReturnType<typeof told>): number => {
+    if (isJson) printJson({ passed: false, summary: slip.says, slips: [slip], tests: [] });
+    else print(lines(slip));
+    return 1;
+  };
+  try {
+    const check = within(patienceMs, () => checkCode(file.text));
+    const slips = check.slips.map(told);
+    if (!check.runs && slips[0] !== undefined) return giveUp(slips[0]);
+    if (!isJson) for (const slip of slips) print(`${lines(slip)}\n`);
+    const code = options['among-ours'] === true ? { text: file.text, nodes: [YOURS] } : { text: file.text };
+    const take = (verdict: TestVerdict): void => (isJson ? undefined : report.add(verdict));
+    const judgement = await judged(judgeCode({ ...choice, code }), patienceMs, take, isOvertaken);
+    if (judgement === null) return 1;
+    if (isJson) printJson({ slips, ...judgementDocument(judgement, wishes) });
+    else report.end(judgement);
+    if (options.runs !== undefined) complain(writeRuns(judgement, options.runs));
+    return isPassed(judgement) ? 0 : 1;
+  } catch (error) {
+    if (!(error instanceof Stuck)) throw error;
+    const says = `The code didn’t come back for ${Math.ceil(patienceMs / 1000)} s, and was ended. Look for a step that takes very long, such as a regular expression or a huge list.`;
+    return giveUp({ line: null, says });
+  }
+}
+
+function writeRuns({ verdicts }: CodeJudgement, folder: string): string {
+  const shown = printable(folder, NAME_SHOWN);
+  const files = verdicts.flatMap((verdict, i) => {
+    const { test, status, finding } = verdict;
+    return status === 'failed' && finding !== null
+      ? [{ name: `${test === 'kept' ? `kept-${i}` : test}.json`, text: scenarioOfFinding(verdict, finding) }]
+      : [];
+  });
+  if (files[0] === undefined) return `No test failed, so nothing is written to ${shown}.`;
+  try {
+    mkdirSync(callersFile(folder, SCRIPT), { recursive: true });
+    for (const { name, text } of files) writeFileSync(join(callersFile(folder, SCRIPT), name), text);
+  } catch (error) {
+    throw new Misuse(`Can’t write to ${shown}: ${causeOf(error)}`);
+  }
+  return `The runs are in ${shown}. To watch one: npx raft-playground ${join(shown, files[0].name)}`;
+}
+
+/** Asking the disk again and again also sees editors that save by putting a new file in the old one's place. */
+const WATCH_MS = 150;
+
+async function watch(name: string, choice: TestChoice, options: TestOptions, surroundings: TestSurroundings): Promise<void> {
+  if (name === '-') throw new Misuse('--watch needs a file. Standard input can be read only once.');
+  let file = readCode(name);
+  const show = await surroundings.serve(basename(name), options);
+  const complain = (error: unknown): void => {
+    if (!(error instanceof Misuse)) throw error;
+    surroundings.complain(error.message);
+  };
+  const test = (tested: JudgedFile): void => {
+    show(tested.text);
+    void testFile(tested, choice, options, surroundings, () => file !== tested).catch(complain);
+  };
+  test(file);
+  watchFile(callersFile(name, SCRIPT), { interval: WATCH_MS }, () => {
+    try {
+      const saved = { name, text: readText(name) };
+      if (saved.text === file.text) return;
+      file = saved;
+      surroundings.complain(`\n── ${printable(name, NAME_SHOWN)} has changed ──\n`);
+      test(file);
+    } catch (error) {
+      complain(error);
+    }
+  });
+}

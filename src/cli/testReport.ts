@@ -1,0 +1,162 @@
+/** The verdicts on somebody's Raft as lines for a terminal or as JSON, and a failed test's run as a link or a scenario. */
+import { printable } from '../base/quote.ts';
+import { beginInline, runEvents } from '../hosts/inline/inlineHost.ts';
+import { isSentence, labTestsOfPart, stageOfTest } from '../judging/testList.ts';
+import type { CodeJudgement, TestFinding, TestVerdict } from '../judging/testVerdict.ts';
+import { exportScenario, printScenario } from '../scenarios/export/export.ts';
+import { type ExportedRun, exportedRun } from '../scenarios/export/exportedRun.ts';
+import { writeLink } from '../session/links/link.ts';
+import { RUN_VERSION } from '../trace/run.ts';
+import { ownTests } from '../words/en/ownTests.ts';
+import { plain } from '../words/text.ts';
+
+/** What is judged: a file by the name that its caller gave it. */
+export interface JudgedFile {
+  readonly name: string;
+  readonly text: string;
+}
+
+export interface ReportWishes {
+  /** Tests that pass are listed too. */
+  readonly verbose: boolean;
+  readonly links: boolean;
+}
+
+function runUpTo({ run, event }: TestFinding, title: string): ExportedRun {
+  const { simulation, host } = beginInline(run, run.commands);
+  runEvents(simulation, host, event);
+  return exportedRun(simulation, title);
+}
+
+export function scenarioOfFinding(verdict: TestVerdict, finding: TestFinding): string {
+  return printScenario(exportScenario(runUpTo(finding, ownTests.titleOf(verdict))));
+}
+
+/** Windows takes no longer command line. */
+const LINK_MAX = 8000;
+
+/** From the # on. null: the run is too long for a link. */
+function linkOf(verdict: TestVerdict, finding: TestFinding): string | null {
+  const { run, title, endTime, endEvents } = runUpTo(finding, ownTests.titleOf(verdict));
+  const { commands, version: _version, ...setup } = run;
+  const branches = [{ id: 0, partedAt: 0, partedAfter: 0, begunBy: null, endTime, endEvents, commands }];
+  const kept = { setup, title, story: null, branches, branch: 0, time: endTime, events: endEvents };
+  const link = writeLink({ run: kept, made: { core: RUN_VERSION, seen: null }, view: null, told: null });
+  return link.length > LINK_MAX ? null : link;
+}
+
+export function isPassed({ verdicts }: CodeJudgement): boolean {
+  return verdicts.every(({ status }) => status === 'passed' || status === 'skipped');
+}
+
+const LINE_SHOWN = 120;
+const SENTENCES_SHOWN = 1000;
+
+/** `my-raft.js:35`, as editors and terminals know it, and what stands there. */
+export function placeIn({ name, text }: JudgedFile, line: number): string {
+  return `${printable(name, LINE_SHOWN)}:${line}  ${printable(text.split('\n')[line - 1]?.trim() ?? '', LINE_SHOWN)}`;
+}
+
+const marks = { passed: '✓', failed: '✗', waiting: '…', skipped: '–' };
+
+function verdictLines(verdict: TestVerdict, file: JudgedFile, { links }: ReportWishes, isShort: boolean): string[] {
+  const { status, finding } = verdict;
+  const head = `  ${marks[status]} ${printable(ownTests.titleOf(verdict), LINE_SHOWN)}`;
+  const told = ownTests.finding(verdict);
+  if (finding === null || told === null) return [head];
+  if (isShort) return [`${head} (${told.harm})`];
+  const details = [plain(told.should), plain(told.did), told.why === null ? `${told.harm}.` : `${told.harm}. ${told.why}`];
+  const lines = details.filter((each) => each !== '').map((each) => printable(each, SENTENCES_SHOWN));
+  if (finding.line !== null) lines.push(placeIn(file, finding.line));
+  if (links && status === 'failed') {
+    const link = linkOf(verdict, finding);
+    lines.push(link === null ? 'The run is too long for a link. Use --runs.' : `npx raft-playground '${link}'`);
+  }
+  return [head, ...lines.map((each) => `      ${each}`)];
+}
+
+function groupOf({ test }: TestVerdict): string {
+  if (isSentence(test)) return ownTests.stages[stageOfTest(test)];
+  if (test === 'kept') return 'Kept runs';
+  return Object.values(labTestsOfPart).some((names) => (names as readonly string[]).includes(test)) ? 'The MIT lab' : 'Whole runs';
+}
+
+/** One mistake fails many of the lab's tests in the same way, so only this many are told at length. */
+const LONG_FAILURES_TOLD = 2;
+
+/** Prints each group of tests when its last verdict has come. */
+export class TestReport {
+  readonly #file: JudgedFile;
+  readonly #wishes: ReportWishes;
+  readonly #print: (text: string) => void;
+  #group: TestVerdict[] = [];
+
+  constructor(file: JudgedFile, wishes: ReportWishes, print: (text: string) => void) {
+    this.#file = file;
+    this.#wishes = wishes;
+    this.#print = print;
+  }
+
+  add(verdict: TestVerdict): void {
+    if (this.#group[0] !== undefined && groupOf(this.#group[0]) !== groupOf(verdict)) this.#flush();
+    this.#group.push(verdict);
+  }
+
+  #flush(): void {
+    const group = this.#group.splice(0);
+    const asked = group.filter(({ status, finding }) => status !== 'skipped' || finding !== null);
+    if (group[0] === undefined) return;
+    if (asked.length === 0) return this.#print(`${groupOf(group[0])}: ${ownTests.noSnapshots}\n`);
+    const { verbose, links } = this.#wishes;
+    const counts = ownTests.counts(asked);
+    const failed = asked.filter(({ status }) => status === 'failed');
+    // What a test waits for is told by the one that fails, unless that is in a stage that wasn't asked for.
+    const waiting = this.hasFailed || failed.length > 0 ? undefined : asked.find(({ status }) => status === 'waiting');
+    const lines = asked
+      .filter((each) => verbose || each === waiting || (each.finding !== null && each.status !== 'waiting'))
+      .flatMap((each) => {
+        const isRepeat = !isSentence(each.test) && failed.indexOf(each) >= LONG_FAILURES_TOLD && !verbose && !links;
+        return verdictLines(each, this.#file, this.#wishes, isRepeat || (each.status === 'waiting' && each !== waiting));
+      });
+    this.hasFailed ||= failed.length > 0 || waiting !== undefined;
+    this.#print(`${[`${groupOf(group[0])}: ${counts}`, ...lines].join('\n')}\n`);
+  }
+
+  hasFailed = false;
+
+  end(judgement: CodeJudgement): void {
+    this.#flush();
+    const { worst, verdicts, randomRuns } = judgement;
+    const first = verdicts.find(({ status }) => status === 'failed');
+    const lines = [ownTests.summary(judgement)];
+    if (first === undefined && randomRuns > 0) lines.push(`Nothing broke in ${randomRuns} runs with random faults.`);
+    if (worst !== null && worst !== first) lines.push(`The shortest run that shows it: ${ownTests.titleOf(worst)}`);
+    if (first !== undefined) {
+      const line = first.finding?.line ?? null;
+      lines.push(`Begin with: ${ownTests.titleOf(first)}`, ...(line === null ? [] : [`  ${placeIn(this.#file, line)}`]));
+      if (!this.#wishes.links) lines.push('To watch a failed test’s run, add --link.');
+    }
+    this.#print(`\n${lines.join('\n')}\n`);
+  }
+}
+
+/** The document of `--json`. */
+export function judgementDocument(judgement: CodeJudgement, { links }: ReportWishes): object {
+  const tests = judgement.verdicts.map((verdict) => {
+    const { test, status, finding } = verdict;
+    const head = { test, stage: stageOfTest(test), title: ownTests.titleOf(verdict), status };
+    const told = ownTests.finding(verdict);
+    if (finding === null || told === null) return head;
+    const { harm, line, event, node } = finding;
+    const link = links && status === 'failed' ? { link: linkOf(verdict, finding) } : {};
+    return { ...head, harm, should: plain(told.should), did: plain(told.did), why: told.why, line, node, event, ...link };
+  });
+  const { worst, randomRuns } = judgement;
+  return {
+    passed: isPassed(judgement),
+    summary: ownTests.summary(judgement),
+    worst: worst && { test: worst.test, harm: worst.finding?.harm },
+    randomRuns,
+    tests,
+  };
+}
