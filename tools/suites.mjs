@@ -103,7 +103,7 @@ export function suites(runId) {
       name: 'browsers',
       what: 'the journeys that matter, in Firefox and WebKit',
       command: [bin('playwright/cli.js'), 'test', '--config', 'e2e/browsers.config.ts'],
-      tests: 'everywhere.spec.ts',
+      tests: '(everywhere|sandbox).spec.ts',
       env: { PLAYWRIGHT_JSON_OUTPUT_FILE: othersReport },
       needsBrowser: 'others',
       count: fromReport(othersReport, countOfPlaywright),

@@ -1,6 +1,6 @@
 /**
  * `npm run bench`: the table of docs/performance.md. Options: names
- * of sections (core, simulation, seek, fuzz, hunt, explore, linearizability, import, ask, workers, page), and `--etcd FILE` with the main.go of
+ * of sections (core, simulation, seek, fuzz, hunt, explore, linearizability, import, ask, workers, page, sandbox), and `--etcd FILE` with the main.go of
  * the peer to compare with.
  */
 import { execFileSync } from 'node:child_process';
@@ -177,7 +177,7 @@ function askRows(): BenchRow[] {
 
 async function browserRows(sections: ReadonlySet<string>): Promise<BenchRow[]> {
   // Loaded only when wanted: a browser's driver would stand in the memory that is measured.
-  const { benchPage, benchWorkerHost, launch } = await import('./pageBench.ts');
+  const { benchCode, benchPage, benchWorkerHost, launch } = await import('./pageBench.ts');
   const browser = await launch();
   const rows: BenchRow[] = [];
   if (sections.has('workers')) {
@@ -239,6 +239,21 @@ async function browserRows(sections: ReadonlySet<string>): Promise<BenchRow[]> {
       },
     );
   }
+  if (sections.has('sandbox')) {
+    const { remakeMs, framesPerSecond, frameMs } = await benchCode(browser);
+    rows.push(
+      {
+        what: 'page: a run of 10 s made again with new code, in the sandbox',
+        figure: `${remakeMs.median.toFixed(0)} ms median, ${remakeMs.p95.toFixed(0)} ms at the 95th percentile`,
+        against: 'wanted: 100 ms',
+      },
+      {
+        what: 'page: the stage beside the editor while the hunt runs',
+        figure: `${framesPerSecond.toFixed(0)} frames a second, main-thread work ${frameMs.median.toFixed(1)} ms median`,
+        against: 'wanted: 60 frames a second',
+      },
+    );
+  }
   await browser.close();
   return rows;
 }
@@ -253,7 +268,7 @@ else {
   const sections = new Set(
     named.length > 0
       ? named
-      : ['core', 'simulation', 'seek', 'fuzz', 'hunt', 'explore', 'linearizability', 'import', 'ask', 'workers', 'page'],
+      : ['core', 'simulation', 'seek', 'fuzz', 'hunt', 'explore', 'linearizability', 'import', 'ask', 'workers', 'page', 'sandbox'],
   );
   const rows = [
     ...(sections.has('core') ? coreRows(etcdSource) : []),
@@ -265,7 +280,7 @@ else {
     ...(sections.has('linearizability') ? linearizabilityRows() : []),
     ...(sections.has('ask') ? askRows() : []),
     ...(sections.has('import') ? importRows() : []),
-    ...(sections.has('workers') || sections.has('page') ? await browserRows(sections) : []),
+    ...(['workers', 'page', 'sandbox'].some((name) => sections.has(name)) ? await browserRows(sections) : []),
   ];
   const processor = cpus()[0]?.model ?? 'unknown processor';
   process.stdout.write(

@@ -4,10 +4,12 @@ import { type Browser, chromium, type Page } from 'playwright';
 import { browserArguments, ensureBrowser } from '../../../tools/browser.mjs';
 import { serveHarness } from '../../../tools/harness.mjs';
 import { serveSite } from '../../../tools/serve.mjs';
+import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
 import { writeLink } from '../../session/links/link.ts';
 import { KeepingPage, linkOfLesson } from '../../session/links/testRuns.ts';
 import { type FramePhase, framePhases, type FrameTiming } from '../../session/page/frameLoop.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
+import { RaftCluster } from '../playwright/raftCluster.ts';
 import { showEverything } from '../playwright/showEverything.ts';
 import { median } from './benchTable.ts';
 import type { WorkerFigures } from './workerBench.ts';
@@ -79,6 +81,38 @@ export async function benchPage(browser: Browser): Promise<PageFigures> {
     crowdedMs,
     moments: await benchMoments(browser, url),
   };
+}
+
+export interface CodeFigures {
+  /** From handing in a text to the run of 10 s being on show again. */
+  readonly remakeMs: Spread;
+  /** Of the stage beside the editor, while the hunt runs. */
+  readonly framesPerSecond: number;
+  readonly frameMs: Spread;
+}
+
+export async function benchCode(browser: Browser): Promise<CodeFigures> {
+  const url = `http://127.0.0.1:${await serveSite({ port: 0, host: '127.0.0.1' })}/`;
+  const page = await newPage(browser, 'everything');
+  const cluster = new RaftCluster(page, url);
+  await cluster.open({ code: { text: WHOLE_RAFT } });
+  await cluster.leader();
+  await cluster.write('x', '1');
+  await cluster.run(10_000 - (await cluster.now()).time);
+  const times = await page.evaluate(async (text) => {
+    const playground = await window.playground;
+    const taken: number[] = [];
+    for (let i = 0; i < 21; i += 1) {
+      await playground.now();
+      const began = performance.now();
+      await playground.changeCode(`${text}// ${i}`);
+      taken.push(performance.now() - began);
+    }
+    return taken;
+  }, WHOLE_RAFT);
+  await page.close();
+  const { frames, frameMs } = await frameWork(browser, 'everything', `${url}#write`);
+  return { remakeMs: spread(times), framesPerSecond: (1000 * frames) / WATCH_MS, frameMs };
 }
 
 /** The address of nine nodes with slow links, so that some 200 messages are under way, once somebody leads. */

@@ -3,6 +3,7 @@ import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import type { EngineAnswer, EngineCall, EngineCancel, EngineLine, EnginePing } from '../contract/engineProtocol.ts';
 import { Engine } from '../engine/engine.ts';
 import { createHandler } from '../engine/handle.ts';
+import { answerAboutCode } from '../engine/handlerRun.ts';
 import { MirrorHost } from '../engine/testPage.ts';
 import { FrameLoop } from './frameLoop.ts';
 import type { PageParts } from './playgroundPage.ts';
@@ -53,6 +54,7 @@ export class TestLine implements EngineLine {
       this.#heard(structuredClone(said));
     },
     () => Promise.resolve(kindsOnly),
+    answerAboutCode(this.#engine),
   );
   #heard: (answer: EngineAnswer) => void = () => undefined;
   #died: (reason: string) => void = () => undefined;

@@ -74,6 +74,8 @@ export class ErrorBoundary extends Component<Props, BoundaryState> {
 
   override componentDidCatch(_error: unknown, info: ErrorInfo): void {
     this.setState({ stack: info.componentStack ?? '' });
+    // If the run has code, a reload mustn't open it unasked (session/page/code/codeRuns.ts).
+    if (this.props.part === undefined) dispatchEvent(new Event('drawingfailed'));
   }
 
   override render(): ReactNode {

@@ -51,6 +51,11 @@ export class CodeRuns implements PageCode {
   constructor(port: CodePort) {
     this.#port = port;
     this.#remakes = new Remakes(port.page);
+    if (typeof window === 'undefined') return;
+    window.addEventListener('drawingfailed', () => {
+      const run = port.page.kept();
+      for (const { text } of run === null ? [] : codesOfKept(run)) consent.blame(text);
+    });
   }
 
   /** Starts an engine that can play the run on show, as a second cluster needs it. */

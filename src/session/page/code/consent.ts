@@ -18,6 +18,7 @@ export class Consent {
   /** Texts that were on trial when this tab last ended without a goodbye. */
   readonly #stopped: Set<string>;
   readonly #onTrial = new Set<string>();
+  readonly #blamed = new Set<string>();
 
   constructor(device: TextStorage, visit: TextStorage) {
     this.#device = device;
@@ -59,6 +60,12 @@ export class Consent {
     }, TRIAL_MS);
   }
 
+  /** The page couldn't draw the run of this text, and after a reload it would fail again. */
+  blame(text: string): void {
+    this.#blamed.add(markOf(text));
+    this.#write();
+  }
+
   /** The page goes in good order. */
   leaves(): void {
     this.#onTrial.clear();
@@ -66,7 +73,7 @@ export class Consent {
   }
 
   #write(): void {
-    this.#visit.write([...new Set([...this.#stopped, ...this.#onTrial])].join(' '));
+    this.#visit.write([...new Set([...this.#stopped, ...this.#onTrial, ...this.#blamed])].join(' '));
   }
 }
 

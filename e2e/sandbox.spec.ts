@@ -1,0 +1,129 @@
+/** People's code in the sandbox, in every browser (`npm run browsers`): it runs, it reaches nothing, and it is ended if it doesn't end. */
+import { createServer, type RequestListener, type Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { WHOLE_RAFT } from '../src/own/texts/wholeRaft.ts';
+import { Playground } from './support/playground.ts';
+import { expect, test } from './support/test.ts';
+
+const servers: Server[] = [];
+test.afterEach(() => {
+  for (const server of servers.splice(0)) server.close().closeAllConnections();
+});
+
+/** A server on this machine, for the length of the test. */
+async function listening(answer: RequestListener): Promise<{ host: string; connections: number }> {
+  const seen = { host: '', connections: 0 };
+  const server = createServer(answer).on('connection', () => (seen.connections += 1));
+  servers.push(server);
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  seen.host = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  return seen;
+}
+
+const STANDS = 'export function onElectionTimeout(node) {';
+
+/**
+ * The whole Raft, in which `node` also runs this script when its election timer fires. The page tells learners that they have no network
+ * and counts their loops, but only in what it can read: a script made of text gets past that, and meets the sandbox itself.
+ */
+function raftThatRuns(script: string, node: string): string {
+  const run = `[].flat[['con', 'structor'].join('')](${JSON.stringify(script)})()`;
+  return WHOLE_RAFT.replace(STANDS, `${STANDS} if (node.id === '${node}' && ${run}) node.currentTerm += 1000;`);
+}
+
+/** Tries every way out once, and gives whether all of them have failed by now. */
+const waysOut = (host: string): string => `
+  const events = (thing, yes) => new Promise((reached, failed) => { thing[yes] = reached; thing.onerror = failed; });
+  const ways = [
+    () => fetch('http://${host}/fetch', { mode: 'no-cors' }),
+    () => { const request = new XMLHttpRequest(); request.open('GET', 'http://${host}/request', false); request.send(); },
+    () => events(new WebSocket('ws://${host}/socket'), 'onopen'),
+    () => events(new EventSource('http://${host}/events'), 'onopen'),
+    () => importScripts('http://${host}/script'),
+    () => import('http://${host}/module'),
+    () => new FontFace('font', 'url(http://${host}/font)').load(),
+    () => events(indexedDB.open('theirs'), 'onsuccess'),
+    () => caches.open('theirs'),
+    () => navigator.storage.getDirectory(),
+    () => localStorage.length,
+    () => new Worker(location.href),
+    () => postMessage('to the frame'),
+    () => parent.document,
+  ];
+  if (self.failed === undefined) {
+    self.failed = 0;
+    for (const way of ways) new Promise((reached) => reached(way())).catch(() => (self.failed += 1));
+  }
+  return self.origin === 'null' && self.failed === ways.length;
+`;
+
+test('a Raft of one’s own runs, takes a change, and reaches neither network nor storage nor page', async ({ page }) => {
+  const listener = await listening((_request, response) =>
+    response.writeHead(200, { 'access-control-allow-origin': '*', 'content-type': 'text/javascript' }).end(),
+  );
+  const { cluster } = await Playground.open(page, { nodes: 3, code: { text: WHOLE_RAFT } });
+  const leader = await cluster.leader();
+  expect(await cluster.write('x', '1')).toMatchObject({ status: 'ok' });
+  const before = await cluster.agreement();
+  const entries = await page.evaluate(() => history.length);
+
+  const follower = leader === 'S1' ? 'S2' : 'S1';
+  const text = raftThatRuns(waysOut(listener.host), follower);
+  expect(await cluster.changeCode(text)).toEqual(before);
+  expect(await page.evaluate(() => history.length)).toBe(entries);
+  await expect.poll(async () => (await cluster.timeout(follower)).nodes[follower]?.term).toBeGreaterThan(1000);
+  expect(listener.connections).toBe(0);
+
+  await cluster.open({ nodes: 3 });
+  await cluster.leader();
+});
+
+test('code that never comes back is ended, in a node’s worker and in the engine, and the run stays', async ({ page }) => {
+  const playground = await Playground.open(page, { nodes: 3, code: { text: WHOLE_RAFT } });
+  const { cluster, messages } = playground;
+  const leader = await cluster.leader();
+  const follower = leader === 'S1' ? 'S2' : 'S1';
+  const before = await cluster.agreement();
+
+  // The leader's timer has fired in the past, which the engine plays on its own thread.
+  await expect(cluster.changeCode(raftThatRuns('for (;;);', leader))).rejects.toThrow('didn’t come back');
+  await expect(messages).toContainText('The code didn’t come back');
+  expect(await cluster.now()).toEqual(before);
+
+  await cluster.changeCode(raftThatRuns('for (;;);', follower));
+  await expect(cluster.timeout(follower)).rejects.toThrow(`${follower} stopped`);
+  expect((await cluster.now()).nodes[follower]?.up).toBe(false);
+  expect(await cluster.write('x', '1')).toMatchObject({ status: 'ok' });
+  const after = await cluster.now();
+
+  await page.reload();
+  await playground.idle();
+  expect(await cluster.now()).toMatchObject({ event: after.event, nodes: after.nodes });
+});
+
+test('a link’s code waits for a click, once, and in another page as well', async ({ page, browser, baseURL }) => {
+  const author = await Playground.open(page, { nodes: 3, code: { text: `${WHOLE_RAFT}// By a stranger.` } });
+  const leader = await author.cluster.leader();
+  const link = await author.cluster.link();
+
+  const context = await browser.newContext();
+  const reader = await context.newPage();
+  await reader.goto(`${baseURL}${link}`);
+  const runIt = reader.getByRole('button', { name: 'Run it', exact: true });
+  await expect(runIt).toBeVisible();
+  await expect(reader.locator('iframe')).toHaveCount(0);
+  await runIt.click();
+  await expect(reader.getByTestId(`node-${leader}`)).toHaveAccessibleName(/leader/);
+  await reader.goto('about:blank');
+  await reader.goto(`${baseURL}${link}`);
+  await expect(reader.getByTestId(`node-${leader}`)).toHaveAccessibleName(/leader/);
+  await context.close();
+
+  // With the least that docs/embedding.md asks for.
+  const around = `<iframe title="run" width="900" height="600" sandbox="allow-scripts allow-same-origin" src="${baseURL}?embed=1${link}"></iframe>`;
+  const course = await listening((_request, response) => response.setHeader('content-type', 'text/html').end(around));
+  await page.goto(`http://${course.host}/`);
+  const embedded = page.getByTitle('run', { exact: true }).contentFrame();
+  await embedded.getByRole('button', { name: 'Run it', exact: true }).click();
+  await expect(embedded.getByTestId(`node-${leader}`)).toHaveAccessibleName(/leader/);
+});

@@ -1,0 +1,306 @@
+/** Runs with code on a page whose engines are all on this thread. What only a browser can show is in e2e/sandbox.spec.ts. */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { allowCode } from '../../../hosts/nodeProgram.ts';
+import { runCode } from '../../../own/runCode.ts';
+import { WHOLE_RAFT } from '../../../own/texts/wholeRaft.ts';
+import type { TraceEvent } from '../../../trace/event.ts';
+import type { RunSetup } from '../../../trace/run.ts';
+import type { EngineAnswer, EngineCall, EngineRequest } from '../../contract/engineProtocol.ts';
+import { trio } from '../../engine/testPage.ts';
+import type { StartThread } from '../../sandbox/sandboxThread.ts';
+import { createPageWith } from '../playgroundPage.ts';
+import { Bench, settled, TestLine } from '../testBench.ts';
+import { Consent, isTrusted, trustCode } from './consent.ts';
+
+beforeAll(() => allowCode(runCode));
+
+let texts = 0;
+/** The same Raft in a text that no test has trusted yet. */
+const unknownText = (): string => `${WHOLE_RAFT}// ${(texts += 1)}`;
+const changed = (from: string, to: string): string => {
+  expect(WHOLE_RAFT).toContain(from);
+  return WHOLE_RAFT.replace(from, to);
+};
+const STANDS = 'export function onElectionTimeout(node) {';
+const without = (id: string): string => changed(STANDS, `${STANDS} if (node.id === '${id}') return;`);
+const NEVER_STANDS = changed(STANDS, `${STANDS} return;`);
+
+const setupWith = (text: string): RunSetup => ({ ...trio, disk: { fsyncMs: [2, 6] }, cluster: { ...trio.cluster, code: { text } } });
+
+class CodeBench extends Bench {
+  readonly sandboxed: TestLine[] = [];
+  /** Requests in which the code gets stuck. */
+  sticks: (request: EngineRequest) => boolean = () => false;
+  /** What hostile code makes of an answer. */
+  forges: (answer: EngineAnswer) => unknown = (answer) => answer;
+  readonly thread: StartThread = (_role, { hear, died }) => {
+    const line = new TestLine();
+    this.sandboxed.push(line);
+    line.onAnswer((answer) => {
+      try {
+        if (!line.closed) hear(this.forges(answer));
+      } catch (error) {
+        died({ is: 'failed', error: String(error) });
+      }
+    });
+    const send = (message: unknown): void => {
+      const { request } = message as Partial<EngineCall>;
+      if (request !== undefined && this.sticks(request)) queueMicrotask(() => died({ is: 'stuck' }));
+      else line.send(message as EngineCall);
+    };
+    return { send, end: () => line.close() };
+  };
+  readonly page = createPageWith(this);
+  opened = 0;
+
+  /** A page that has played its own code for a second. */
+  static async playing(text = WHOLE_RAFT): Promise<CodeBench> {
+    const bench = new CodeBench();
+    trustCode(text);
+    await bench.page.newRun(setupWith(text));
+    await bench.page.playTo(1000);
+    bench.page.watchRuns({ leaves: () => (bench.opened += 1) });
+    return bench;
+  }
+
+  get shown() {
+    return this.page.first.store.getState();
+  }
+
+  get leader(): string {
+    return this.shown.frame.nodes.find(({ role, status }) => role === 'leader' && status === 'up')?.id ?? '';
+  }
+
+  get commands() {
+    return this.page
+      .kept()
+      ?.branches.find(({ id }) => id === this.shown.frame.branch)
+      ?.commands.map(({ command }) => command);
+  }
+
+  get notices() {
+    return this.page.store.getState().notices.map(({ told }) => told);
+  }
+
+  /** How many engines run: the usual ones, and those in the sandbox. */
+  get engines(): number[] {
+    return [this.lines, this.sandboxed].map((lines) => lines.filter(({ closed }) => !closed).length);
+  }
+
+  async remake(text: string | null) {
+    return (await this.page.code()).remake(text === null ? null : { text });
+  }
+
+  async held() {
+    await this.page.code();
+    await settled();
+    return this.page.store.getState().heldCode;
+  }
+}
+
+describe('which engine plays', () => {
+  it('is the sandbox’s for a run with code and for its comparison, and the usual one before and after', async () => {
+    const bench = await CodeBench.playing();
+    expect([bench.leader !== '', bench.line.calls, bench.engines]).toEqual([true, [], [0, 1]]);
+    expect(await bench.page.compare({ options: { heartbeatMs: 20 } })).toBe(true);
+    expect(bench.engines).toEqual([0, 2]);
+    await bench.page.newRun(trio);
+    expect(bench.engines).toEqual([1, 0]);
+    bench.page.undo();
+    await settled();
+    expect([bench.shown.frame.time, bench.engines]).toEqual([1000, [0, 2]]);
+  });
+
+  it('changes in the middle of a plain run that gets code from now on, and it stays the same run', async () => {
+    const bench = new CodeBench();
+    const { page } = bench;
+    await page.newRun(trio);
+    await page.playTo(1000);
+    await page.compare({ options: { heartbeatMs: 20 } });
+    page.watchRuns({ leaves: () => (bench.opened += 1) });
+    const { eventCount } = bench.shown.frame;
+    trustCode(WHOLE_RAFT);
+    const [given] = await Promise.all([page.first.command({ type: 'code', text: WHOLE_RAFT }), page.playTo(1500)]);
+    expect([given?.event, bench.opened, bench.engines]).toEqual([eventCount + 1, 0, [0, 2]]);
+    expect([bench.shown.frame.time, page.store.getState().second?.store.getState().frame.time]).toEqual([1500, 1500]);
+  });
+});
+
+describe('consent', () => {
+  it('holds a stranger’s code until the click, wherever in the run it stands, and remembers the click', async () => {
+    const bench = new CodeBench();
+    const [first, later] = [unknownText(), unknownText()];
+    const document = { version: 1, cluster: { nodes: ['S1'], code: { text: first } }, steps: [{ code: { text: later } }] };
+    const text = JSON.stringify(document).replaceAll('"code"', '"c\\u006fde"');
+    const opening = bench.page.openScenario(text, 'file');
+    const held = await bench.held();
+    expect([held?.codes.map((code) => code.text), bench.sandboxed, bench.line.calls]).toEqual([[first, later], [], []]);
+    held?.run();
+    expect([await opening, await bench.page.openScenario(text, 'again'), await bench.held()]).toEqual([true, true, null]);
+  });
+
+  it('leaves the page as it was when the reader says no, or opens something else', async () => {
+    const bench = await CodeBench.playing();
+    const text = unknownText();
+    const run = { ...bench.page.kept()!, setup: setupWith(text) };
+    const declined = bench.page.openKept(run);
+    (await bench.held())?.drop();
+    expect([await declined, bench.opened]).toEqual([{ kind: 'codeNotRun' }, 0]);
+    const left = bench.page.first.command({ type: 'code', text });
+    const held = await bench.held();
+    await bench.page.newRun(trio);
+    held?.run();
+    expect([await left, await bench.held(), isTrusted(text), bench.commands]).toEqual([null, null, false, []]);
+  });
+
+  it('asks again for a text that was on trial when the tab died, and not after a good-bye', () => {
+    const storage = (text: string | null = null) => ({ read: () => text, write: (now: string) => ((text = now), true) });
+    const [device, visit] = [storage(), storage()];
+    new Consent(device, visit).trust('bomb');
+    const reloaded = new Consent(device, visit);
+    reloaded.trust('bomb');
+    reloaded.trust('mine');
+    reloaded.leaves();
+    const again = new Consent(device, visit);
+    expect(['bomb', 'mine', 'theirs'].map((text) => again.whyHeld(text))).toEqual(['stopped', null, 'foreign']);
+    again.allow('bomb');
+    expect(again.whyHeld('bomb')).toBeNull();
+  });
+});
+
+describe('a run made again', () => {
+  it('is the same run with code that does the same: events, branches, moment, selection', async () => {
+    const bench = await CodeBench.playing();
+    const { page } = bench;
+    await page.first.command({ type: 'propose', to: bench.leader, command: { op: 'set', key: 'x', value: '1' } });
+    await page.playTo(1005);
+    await page.first.command({ type: 'drop', message: bench.shown.frame.inFlight.at(-1)?.id ?? 0 });
+    await page.playTo(1500);
+    page.first.seekEvent(bench.shown.frame.eventCount - 7);
+    await settled();
+    await page.first.command({ type: 'crash', node: bench.leader });
+    await page.playTo(2500);
+    page.first.seekEvent(bench.shown.frame.eventCount - 5);
+    await settled();
+    page.first.select({ kind: 'event', event: bench.shown.frame.eventCount - 1 });
+    const [run, { frame, selection }, text] = [page.kept(), bench.shown, unknownText()];
+    expect(await bench.remake(text)).toBe('done');
+    expect(page.kept()).toEqual({ ...run, setup: setupWith(text) });
+    expect([bench.shown.frame.inFlight, bench.shown.selection]).toEqual([frame.inFlight, selection]);
+    expect([run?.branches.length, bench.opened, bench.sandboxed.length]).toEqual([2, 0, 1]);
+  });
+
+  it('gives the new leader what the old one was given, and restarts the node that it crashed', async () => {
+    const bench = await CodeBench.playing();
+    const { page, leader: old } = bench;
+    const write = { op: 'set', key: 'x', value: '1' } as const;
+    await page.first.command({ type: 'propose', to: old, command: write });
+    await page.first.command({ type: 'crash', node: old });
+    await page.playTo(2000);
+    await page.first.command({ type: 'restart', node: old });
+    await bench.remake(without(old));
+    const { to } = bench.commands?.[0] as { to: string };
+    expect(to).not.toBe(old);
+    expect(bench.commands).toEqual([
+      { type: 'propose', to, command: write },
+      { type: 'crash', node: to },
+      { type: 'restart', node: to },
+    ]);
+  });
+
+  it('leaves out what doesn’t fit and says so, and has it and the selection back with the next text', async () => {
+    const bench = await CodeBench.playing();
+    const { page } = bench;
+    while (bench.shown.frame.inFlight.length === 0) await page.stepTo('event');
+    const message = bench.shown.frame.inFlight[0]?.id ?? 0;
+    page.first.select({ kind: 'message', message });
+    await page.first.command({ type: 'duplicate', message });
+    const run = page.kept();
+    await bench.remake(NEVER_STANDS);
+    expect([bench.commands, bench.shown.selection, bench.shown.frame.time]).toEqual([[], null, run?.time]);
+    expect(bench.notices).toMatchObject([{ kind: 'leftOut', count: 1, reason: { kind: 'noSuchMessage' } }]);
+    await bench.remake(WHOLE_RAFT);
+    expect([page.kept(), bench.shown.selection, bench.notices]).toEqual([run, { kind: 'message', message }, []]);
+  });
+
+  it('takes only the newest of several texts, plays on, and takes its comparison along', async () => {
+    const bench = await CodeBench.playing();
+    await bench.page.compare({ options: { heartbeatMs: 20 } });
+    bench.page.play();
+    expect(await Promise.all([unknownText(), unknownText(), NEVER_STANDS].map((text) => bench.remake(text)))).toEqual([
+      'overtaken',
+      'overtaken',
+      'done',
+    ]);
+    const { playing, second } = bench.page.store.getState();
+    expect([playing, second?.store.getState().setup.cluster.code?.text]).toEqual([true, NEVER_STANDS]);
+  });
+});
+
+describe('code that gets stuck', () => {
+  it('is ended, and the run is back as it was and takes the next text', async () => {
+    const bench = await CodeBench.playing();
+    const run = bench.page.kept();
+    bench.sticks = ({ op }) => op === 'remake';
+    expect(await bench.remake(unknownText())).toBe('stopped');
+    await settled();
+    expect([bench.page.kept(), bench.notices, bench.opened]).toEqual([run, [{ kind: 'refused', reason: { kind: 'codeStuck' } }], 0]);
+    bench.sticks = () => false;
+    expect([await bench.remake(unknownText()), bench.notices, bench.engines]).toEqual(['done', [], [0, 1]]);
+  });
+
+  it('costs one engine, however often the page asks, and one more try at most', async () => {
+    const bench = await CodeBench.playing();
+    bench.sticks = ({ op }) => op === 'foresee';
+    for (let i = 0; i < 3; i += 1) {
+      await expect(bench.page.first.foresee([])).rejects.toThrow('codeStuck');
+      await settled();
+    }
+    expect(bench.sandboxed).toHaveLength(2);
+    bench.sticks = () => true;
+    await bench.page.playTo(2000);
+    await settled();
+    expect([bench.sandboxed.length, bench.page.store.getState().trouble?.is]).toEqual([3, 'died']);
+    bench.sticks = () => false;
+    expect([await bench.remake(unknownText()), bench.page.store.getState().trouble]).toEqual(['done', null]);
+  });
+});
+
+describe('what the sandbox says', () => {
+  it('can’t open another run, claim homework or speak for the page', async () => {
+    const bench = await CodeBench.playing();
+    const forged = { setup: trio, story: { task: {} }, remarks: [{ tone: 'good', fact: { kind: 'newerVersion' } }] };
+    bench.forges = (answer) => ('update' in answer ? { ...answer, update: { ...answer.update, ...forged } } : answer);
+    await bench.page.playTo(1100);
+    expect([bench.opened, bench.shown.story, bench.notices, bench.shown.frame.time]).toEqual([0, null, [], 1100]);
+  });
+
+  it('is refused when it can’t be read, and the page keeps its run', async () => {
+    const bench = await CodeBench.playing();
+    const run = bench.page.kept();
+    bench.forges = (answer) => (bench.sandboxed.length === 1 ? { ...answer, update: { nodes: 7 } } : answer);
+    expect(await bench.page.playTo(1100)).toBe(false);
+    await settled();
+    expect([bench.page.kept(), bench.notices]).toMatchObject([run, [{ reason: { kind: 'sandboxFailed' } }]]);
+  });
+});
+
+describe('the lines that ran', () => {
+  it('are those of the event that made a message, even if it left later, with the handler’s runs before and after', async () => {
+    const bench = await CodeBench.playing();
+    const { events } = bench.shown;
+    const { first } = bench.page;
+    const asked = events.find(({ message }) => message?.message.type === 'RequestVote');
+    const vote = events
+      .flatMap(({ sent }) => sent)
+      .find(({ message }) => message.type === 'RequestVoteReply' && message.from === asked?.node);
+    expect(vote?.sentBy).toBeGreaterThan(asked?.id ?? Infinity);
+    const ran = await first.handlerRun({ message: vote! });
+    expect([ran?.event, ran?.trace.handlers.at(-1), ran?.earlier, ran?.later]).toEqual([asked?.id, 'onRequestVote', null, null]);
+    expect(await first.handlerRun({ event: vote?.sentBy ?? 0 })).toBeNull();
+
+    const isBeat = ({ node, message }: TraceEvent): boolean => node === asked?.node && message?.message.type === 'AppendEntries';
+    const [earlier, event = 0, later] = events.filter(isBeat).map(({ id }) => id);
+    expect(await first.handlerRun({ event })).toMatchObject({ event, earlier, later });
+  });
+});
