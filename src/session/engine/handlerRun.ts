@@ -47,7 +47,7 @@ function* handlerRun(history: History, of: HandlerQuestion): Pieces<WorkProgress
   if (found.step === undefined) return null;
   const handler: string = handlerOf(found.step.memory, found.step.input);
   const trace = traceStep(found.step.memory, found.step.input);
-  if (trace === null) return null;
+  if (trace === null || (trace.handlers.length === 0 && trace.slip === null)) return null;
   yield* replay.playTo(Math.min(history.endEvents, event + REACH), () => found.later !== undefined);
   const earlier = newest.get(handler) ?? (yield* lastRunOf(handler, history, replay.from, event - REACH));
   return { event, trace, earlier, later: found.later ?? null };

@@ -4,10 +4,11 @@ import { present } from '../../base/assert.ts';
 import { finish, type Pieces } from '../../base/pieces.ts';
 import { type NodeHost, ProcessLost } from '../../hosts/host.ts';
 import { beginInline, InlineHost } from '../../hosts/inline/inlineHost.ts';
+import { type NodeProgram, programOf } from '../../hosts/nodeProgram.ts';
 import { cloneNode } from '../../raft/clone.ts';
 import type { NodeInput, Outcome } from '../../raft/contract.ts';
 import type { NodeStart } from '../../raft/node.ts';
-import type { RaftNode } from '../../raft/state.ts';
+import type { NodeCode, RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { Supposition } from '../../simulation/suppose.ts';
 import type { RunCommand } from '../../trace/command.ts';
@@ -39,7 +40,13 @@ export class MirrorHost implements NodeHost {
   readonly broken = new Map<NodeId, string>();
 
   constructor(cluster: Pick<ClusterSetup, 'bugs'> = { bugs: [] }) {
-    this.#nodes = InlineHost.of(cluster);
+    // As in a node's worker, the code comes with the node.
+    const core = programOf(cluster);
+    const of = (code: NodeCode | undefined): NodeProgram => (code === undefined ? core : programOf({ ...cluster, code }));
+    this.#nodes = new InlineHost({
+      create: (start) => of(start.code).create(start),
+      step: (node, input) => of(input.code ?? node.code).step(node, input),
+    });
   }
 
   /** The process of `id` dies without a word: the next call fails. */

@@ -111,7 +111,7 @@ describe('which engine plays', () => {
     expect([bench.shown.frame.time, bench.engines]).toEqual([1000, [0, 2]]);
   });
 
-  it('changes in the middle of a plain run that gets code from now on, and it stays the same run', async () => {
+  it('changes when a plain run gets code, at first for no node and from now on for one, and it stays the same run', async () => {
     const bench = new CodeBench();
     const { page } = bench;
     await page.newRun(trio);
@@ -119,8 +119,12 @@ describe('which engine plays', () => {
     await page.compare({ options: { heartbeatMs: 20 } });
     page.watchRuns({ leaves: () => (bench.opened += 1) });
     const { eventCount } = bench.shown.frame;
-    trustCode(WHOLE_RAFT);
-    const [given] = await Promise.all([page.first.command({ type: 'code', text: WHOLE_RAFT }), page.playTo(1500)]);
+    const code = await page.code();
+    const [, given] = await Promise.all([
+      code.remake({ text: WHOLE_RAFT, nodes: [] }),
+      page.first.command({ type: 'code', text: WHOLE_RAFT, nodes: ['S2'] }),
+      page.playTo(1500),
+    ]);
     expect([given?.event, bench.opened, bench.engines]).toEqual([eventCount + 1, 0, [0, 2]]);
     expect([bench.shown.frame.time, page.store.getState().second?.store.getState().frame.time]).toEqual([1500, 1500]);
   });
@@ -172,7 +176,7 @@ describe('a run made again', () => {
   it('is the same run with code that does the same: events, branches, moment, selection', async () => {
     const bench = await CodeBench.playing();
     const { page } = bench;
-    await page.first.command({ type: 'propose', to: bench.leader, command: { op: 'set', key: 'x', value: '1' } });
+    await page.first.command({ type: 'propose', to: bench.leader, command: { set: ['x', '1'] } });
     await page.playTo(1005);
     await page.first.command({ type: 'drop', message: bench.shown.frame.inFlight.at(-1)?.id ?? 0 });
     await page.playTo(1500);
@@ -193,7 +197,7 @@ describe('a run made again', () => {
   it('gives the new leader what the old one was given, and restarts the node that it crashed', async () => {
     const bench = await CodeBench.playing();
     const { page, leader: old } = bench;
-    const write = { op: 'set', key: 'x', value: '1' } as const;
+    const write = { set: ['x', '1'] } as const;
     await page.first.command({ type: 'propose', to: old, command: write });
     await page.first.command({ type: 'crash', node: old });
     await page.playTo(2000);

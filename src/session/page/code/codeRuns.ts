@@ -118,7 +118,11 @@ export class CodeRuns implements PageCode {
     const moves = this.#line === null || care.isTroubled;
     const update = await (moves ? this.#move(request, true) : care.engine.update(request));
     this.#barred.clear();
-    await this.#showSame(moves, () => this.#remakes.show(update, () => this.#port.show(update, request), care));
+    // A second cluster whose engine can't run code begins again.
+    const compared = moves ? page.store.getState().second?.store.getState().derived?.change : undefined;
+    if (compared !== undefined) page.endComparison();
+    await this.#remakes.show(update, () => this.#port.show(update, request), care);
+    if (compared !== undefined) await page.compare(compared);
     return 'done';
   }
 
@@ -134,17 +138,10 @@ export class CodeRuns implements PageCode {
     });
   }
 
-  /** Commands with code: a run that had none moves into the sandbox first. */
+  /** Commands with code. A run that has none refuses them. */
   #give(request: UpdateRequest): Promise<EngineUpdate> {
-    const { care } = this.#port;
-    return this.#alone(async () => {
-      if (this.#line === null) {
-        await care.engine.played();
-        await this.#reopen();
-      }
-      this.#barred.clear();
-      return care.engine.update(request);
-    });
+    this.#barred.clear();
+    return this.#inTurn(() => this.#port.care.engine.update(request));
   }
 
   /** The run on show, as it is, in a fresh engine of the sandbox. */
@@ -154,20 +151,9 @@ export class CodeRuns implements PageCode {
     if (run === null) return;
     const request = { op: 'reopen', run } as const;
     const update = await this.#move(request, true);
-    await this.#showSame(true, async () => {
-      const shown = this.#port.show({ ...update, remarks: [] }, request);
-      care.opened(run);
-      await shown;
-    });
-  }
-
-  /** `moved`: a second cluster may have an engine that can't run code, so it begins again. */
-  async #showSame(moved: boolean, show: () => Promise<void>): Promise<void> {
-    const { page } = this.#port;
-    const compared = moved ? page.store.getState().second?.store.getState().derived?.change : undefined;
-    if (compared !== undefined) page.endComparison();
-    await show();
-    if (compared !== undefined) await page.compare(compared);
+    const shown = this.#port.show({ ...update, remarks: [] }, request);
+    care.opened(run);
+    await shown;
   }
 
   /** Has a fresh engine do this. If it can, it takes the place of the one before; if not, nothing has changed. */
