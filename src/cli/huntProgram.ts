@@ -25,7 +25,7 @@ import { slipSentence } from '../words/en/slips.ts';
 import { plain } from '../words/text.ts';
 import { huntTableHead, huntTableRow, timeHunts } from './bench/huntBench.ts';
 import { type FuzzArgs, parseArgs as readFuzzArgs } from './fuzz/args.ts';
-import { EXIT_FAILED, EXIT_INVALID, EXIT_OK, type Terminal } from './scenarioProgram.ts';
+import { codeNotRun, EXIT_FAILED, EXIT_INVALID, EXIT_OK, type Terminal } from './scenarioProgram.ts';
 import { callersFile, callOf, Misuse } from './terminal.ts';
 
 const USAGE = `usage: ${callOf('hunt')} [FILE | BUG | --core] [options] > found.json
@@ -169,9 +169,7 @@ function targetOf({ values, positionals }: HuntArguments): HuntTarget | null {
   if (isCode) return { ...target, code: allowed(file, codeOf(readText(file), values)) };
   const { seed: _seed, ...setup } = decodeScenario(readText(file)).setup;
   const { code } = setup.cluster;
-  if (code !== undefined && values['run-code'] !== true) {
-    throw new Misuse(`${printable(file, 100)} holds code, which would run on this machine. Read it first, then add --run-code.`);
-  }
+  if (code !== undefined && values['run-code'] !== true) throw codeNotRun(file);
   return { ...target, setup, ...(code && { code: allowed(file, code) }) };
 }
 

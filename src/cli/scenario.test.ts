@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { WHOLE_RAFT } from '../own/texts/wholeRaft.ts';
 import type { Pace } from './terminal.ts';
 import { scenarioProgram } from './scenarioProgram.ts';
 
@@ -248,5 +249,22 @@ describe('--trace', () => {
       { id: 1, type: 'RequestVote', from: 'S1', to: 'S2', term: 1, lastLogIndex: 0 },
       { id: 2, type: 'RequestVote', from: 'S1', to: 'S3', term: 1, lastLogIndex: 0 },
     ]);
+  });
+});
+
+describe('a scenario with code', () => {
+  const blind = WHOLE_RAFT.replace('isFree && isUpToDate', 'isFree');
+  const nodes = ['S1', { id: 'S2', log: [1], commitIndex: 1 }, { id: 'S3', log: [1], commitIndex: 1 }];
+  const steps = [{ campaign: 'S1' }, ...election];
+  const fromStart = { ...head, cluster: { nodes, code: { text: blind.split('\n') } }, steps };
+  const later = { ...head, cluster: { nodes, code: { text: WHOLE_RAFT } }, steps: [{ code: { text: blind } }, ...steps] };
+
+  it.each([fromStart, later])('runs only when asked to, and then the nodes obey the code', async (document) => {
+    const refused = await scenario([fileOf(document)]);
+    expect([refused.status, refused.stdout]).toEqual([2, '']);
+    expect(refused.stderr).toContain('Read it first, then add --run-code.');
+    const ran = await scenario([fileOf(document), '--run-code']);
+    expect(ran.status).toBe(1);
+    expect(ran.stderr).toContain('Leader Completeness');
   });
 });

@@ -3,6 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { didYouMean } from '../base/nearest.ts';
 import { printable, quote } from '../base/quote.ts';
+import { allowCode } from '../hosts/nodeProgram.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { ScenarioDefect } from '../scenarios/decode/reader.ts';
 import type { Scenario } from '../scenarios/decodedScenario.ts';
@@ -18,7 +19,7 @@ import { plain } from '../words/text.ts';
 import { allPieces, CalledOff, callersFile, callOf, Misuse, type Pace } from './terminal.ts';
 import { openTrace, printJson, type TraceFile } from './traceFile.ts';
 
-const USAGE = `usage: ${callOf('scenario')} FILE [--trace OUT.ndjson] [--full] [--schedule OUT.json] [--event N]
+const USAGE = `usage: ${callOf('scenario')} FILE [--trace OUT.ndjson] [--full] [--schedule OUT.json] [--event N] [--run-code]
 
   FILE     a scenario document; - reads standard input
   --trace  write every event to OUT.ndjson, one per line
@@ -26,7 +27,8 @@ const USAGE = `usage: ${callOf('scenario')} FILE [--trace OUT.ndjson] [--full] [
            after a first line with the state at the start (docs/trace-format.md)
   --schedule  write the run to OUT.json as a scenario of manual mode: every delivery, loss,
            timer and write a step
-  --event  write only event N and what led to it`;
+  --event  write only event N and what led to it
+  --run-code  run the code that the scenario holds. It runs on this machine, so read it first`;
 
 /** Where a program's words go. */
 export interface Terminal {
@@ -52,6 +54,7 @@ interface ScenarioArguments {
   readonly file: string;
   readonly trace: string | null;
   readonly full: boolean;
+  readonly runsCode: boolean;
   readonly schedule: string | null;
   /** null: the whole run. */
   readonly event: EventId | null;
@@ -68,8 +71,15 @@ export async function scenarioProgram(args: readonly string[], terminal: Termina
   }
 }
 
-async function runFile({ file, trace, full, schedule, event }: ScenarioArguments, { print, complain, pace }: Terminal): Promise<number> {
+async function runFile(
+  { file, trace, full, runsCode, schedule, event }: ScenarioArguments,
+  { print, complain, pace }: Terminal,
+): Promise<number> {
   const scenario = decodeScenario(readDocument(file));
+  if (holdsCode(scenario)) {
+    if (!runsCode) throw codeNotRun(file);
+    allowCode((await import('../own/runCode.ts')).runCode);
+  }
   const out = trace === null ? null : openTraceAt(trace, full);
   const world = createInlineWorld(scenario.setup, { listener: (event) => out?.add(event) });
   out?.begin(world.simulation);
@@ -97,15 +107,26 @@ async function runFile({ file, trace, full, schedule, event }: ScenarioArguments
   return outcome.ok ? EXIT_OK : EXIT_FAILED;
 }
 
+function holdsCode({ setup, steps }: Scenario): boolean {
+  return setup.cluster.code !== undefined || steps.some((step) => step.kind === 'command' && step.command.type === 'code');
+}
+
+/** The command line has no sandbox. */
+export function codeNotRun(file: string): Misuse {
+  return new Misuse(`${printable(file, NAME_SHOWN)} holds code, which would run on this machine. Read it first, then add --run-code.`);
+}
+
 function readArguments(args: readonly string[]): ScenarioArguments {
   let file: string | null = null;
   let trace: string | null = null;
   let full = false;
+  let runsCode = false;
   let schedule: string | null = null;
   let event: EventId | null = null;
   for (let i = 0; i < args.length; i += 1) {
     const arg = args[i] ?? '';
     if (arg === '--full') full = true;
+    else if (arg === '--run-code') runsCode = true;
     else if (arg === '--trace') {
       i += 1;
       trace = args[i] ?? misuse('--trace needs the name of the file to write');
@@ -117,14 +138,14 @@ function readArguments(args: readonly string[]): ScenarioArguments {
       event = eventNumber(args[i] ?? '');
     } else if (arg.startsWith('--trace=')) trace = arg.slice('--trace='.length);
     else if (arg.startsWith('-') && arg !== '-')
-      misuse(`there is no option ${quote(arg)}${didYouMean(arg, ['--trace', '--full', '--schedule', '--event'])}`);
+      misuse(`there is no option ${quote(arg)}${didYouMean(arg, ['--trace', '--full', '--schedule', '--event', '--run-code'])}`);
     else if (file === null) file = arg;
     else misuse(`one file at a time: ${quote(file)} or ${quote(arg)}?`);
   }
   if (file === null) return misuse('which scenario?');
   if (trace === '') misuse('--trace needs the name of the file to write');
   if (event !== null && schedule === null) misuse('--event says what --schedule writes; it needs that');
-  return { file, trace, full, schedule, event };
+  return { file, trace, full, runsCode, schedule, event };
 }
 
 function eventNumber(text: string): EventId {

@@ -1,4 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { createHash } from 'node:crypto';
+import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
+import { printScenario } from '../../scenarios/export/export.ts';
+import { setupDocument } from '../../scenarios/export/writeRun.ts';
+import { decodeScenario } from '../../scenarios/decode/decode.ts';
+import type { ClusterCode } from '../../trace/run.ts';
+import type { LinkContents } from './linkContents.ts';
 import { createPrng, nextBelow } from '../../base/prng.ts';
 import { ScenarioDefect } from '../../scenarios/decode/reader.ts';
 import { parseJson } from '../../scenarios/decode/json.ts';
@@ -186,5 +193,32 @@ describe('whatever stands in an address', () => {
       found.add(troubleOf(HEAD + (i % 2 === 0 ? sealed(rest) : rest))?.kind ?? 'a run');
     }
     expect([...found].sort()).toEqual(['a run', 'altered', 'cutOff', 'impossible']);
+  });
+});
+
+describe('a run with code', () => {
+  const withCode = (code: ClusterCode): LinkContents => {
+    const link = readLink(golden);
+    const { setup } = link.run;
+    return { ...link, run: { ...link.run, setup: { ...setup, cluster: { ...setup.cluster, code } } } };
+  };
+  const odd: ClusterCode = { text: '// "text":["é", $& \\ \r\n\n\t😀\n', nodes: ['S2'], rule: 'mayCommit' };
+
+  it('costs a link only what differs from the Raft that the editor begins with', () => {
+    const link = withCode({ text: WHOLE_RAFT.replace('term <= node', 'term < node') });
+    expect(readLink(writeLink(link))).toEqual(link);
+    expect(writeLink(link).length - golden.length).toBeLessThan(200);
+  });
+
+  it('needs that Raft never to change, or links would give other code than was shared', () => {
+    expect(createHash('sha256').update(WHOLE_RAFT).digest('hex').slice(0, 16)).toBe('65a96e5b969e2bd9');
+  });
+
+  it('keeps every character, its nodes and its rule, in a link and in an exported file', () => {
+    const link = withCode(odd);
+    expect(readLink(writeLink(link))).toEqual(link);
+    const file = printScenario({ version: 1, ...setupDocument(link.run.setup), steps: [] });
+    expect(decodeScenario(file).setup.cluster.code).toEqual(odd);
+    expect(file).toContain('\n      "\\t😀",\n');
   });
 });

@@ -4,6 +4,7 @@
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import { fromBase64Url, toBase64Url } from '../../base/base64url.ts';
 import { createHash, hashDigest, hashText } from '../../base/hash.ts';
+import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
 import { parseJson } from '../../scenarios/decode/json.ts';
 import { type DocumentValue, ScenarioDefect } from '../../scenarios/decode/reader.ts';
 import { type LinkContents, LinkDefect } from './linkContents.ts';
@@ -85,11 +86,18 @@ const TEXT_MAX = 1_000_000;
 const SUM = 4;
 
 const known = strToU8(dictionary);
+/**
+ * With it, code costs only what differs from the Raft that the editor begins with. Deflate counts back from a dictionary's
+ * end, so this one also reads all that was written with the short one.
+ */
+const knownWithCode = strToU8(`"code":{"text":${JSON.stringify(WHOLE_RAFT.split('\n'))}}${dictionary}`);
 /** Reading needs room for the largest, and reads one at a time. */
 let room: Uint8Array | null = null;
 
 export function squeeze(text: string): string {
-  return sealed(toBase64Url(deflateSync(strToU8(text), { level: 9, dictionary: known })));
+  // A link without code stays readable for a page that knows no code.
+  const words = text.includes('"text":[') ? knownWithCode : known;
+  return sealed(toBase64Url(deflateSync(strToU8(text), { level: 9, dictionary: words })));
 }
 
 /** With what says that it is whole. */
@@ -117,7 +125,7 @@ function inflated(body: string): Uint8Array | 'ends early' | null {
   if (bytes.length === 0) return 'ends early';
   room ??= new Uint8Array(TEXT_MAX);
   try {
-    return inflateSync(bytes, { out: room, dictionary: known });
+    return inflateSync(bytes, { out: room, dictionary: knownWithCode });
   } catch (error) {
     return error instanceof Error && error.message === 'unexpected EOF' ? 'ends early' : null;
   }
