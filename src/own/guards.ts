@@ -20,7 +20,7 @@ type WithoutLine<Slip> = Slip extends unknown ? Omit<Slip, 'line'> : never;
 export type UnplacedSlip = WithoutLine<CodeSlip>;
 
 /** A place in the text that a guard stands at. */
-export interface Site {
+export interface GuardSite {
   readonly line: number;
   /** What is written there, or a function's name. */
   readonly text: string;
@@ -47,7 +47,7 @@ export const guard = {
   endsAt: 0,
   /** The text's top level runs. */
   loading: false,
-  sites: [] as readonly Site[],
+  sites: [] as readonly GuardSite[],
   /** What the text has made while it was loading. */
   kept: [] as unknown[],
   /** It counts even if the code catches it. */
@@ -64,7 +64,7 @@ export function slip(what: UnplacedSlip, line: number | null = guard.line || nul
 }
 
 /** Begins the work on one input, which may take `budget` rounds and calls. */
-export function beginGuarding(sites: readonly Site[], budget: number): void {
+export function beginGuarding(sites: readonly GuardSite[], budget: number): void {
   guard.sites = sites;
   guard.line = 0;
   guard.depth = 0;
@@ -99,13 +99,13 @@ function slippedOf(error: unknown): Slipped {
 
 /** The line that changed this field of the node last, in the work at hand; null: none is known to have. */
 export function lineOfChange(field: string): number | null {
-  let last: Site | null = null;
+  let last: GuardSite | null = null;
   for (const site of guard.sites) if (site.changes === field && site.at > (last?.at ?? guard.beganAt)) last = site;
   return last?.line ?? null;
 }
 
 /** Of nested loops the endless one has gone round in the second half of the budget, and began in the first. */
-function exhausted(at: Site): never {
+function exhausted(at: GuardSite): never {
   if (guard.slipped !== null) throw guard.slipped;
   const budget = guard.endsAt - guard.beganAt;
   const half = guard.beganAt + budget / 2;
@@ -118,12 +118,12 @@ function exhausted(at: Site): never {
 /** What was frozen when the text was loaded, by its name there. */
 export const outsideNames = new WeakMap<object, string>();
 
-function has(value: unknown, { line, text, field }: Site): unknown {
+function has(value: unknown, { line, text, field }: GuardSite): unknown {
   if (value === undefined || value === null) throw new Slipped({ kind: 'noValue', text, value: String(value), field, line });
   return value;
 }
 
-function mayChange(value: unknown, site: Site): void {
+function mayChange(value: unknown, site: GuardSite): void {
   site.at = guard.clock += 1;
   if (typeof value !== 'function' && typeof value !== 'object') return;
   if (Object.isExtensible(value) || !Object.isFrozen(value)) return;
@@ -142,7 +142,7 @@ function namesOf(value: unknown): string[] {
 /** Each is known to the rewritten text as `$$` and its name. */
 export const guards = {
   /** A function begins; gives the line that it was called from. */
-  enter(site: Site): number {
+  enter(site: GuardSite): number {
     const from = guard.line;
     guard.depth += 1;
     if (guard.depth > DEPTH_MAX) slip({ kind: 'endlessRecursion', name: site.text || null });
@@ -168,23 +168,23 @@ export const guards = {
     guard.line = line;
     return value;
   },
-  loop(site: Site): void {
+  loop(site: GuardSite): void {
     site.beganAt = guard.clock += 1;
   },
-  round(site: Site): void {
+  round(site: GuardSite): void {
     site.at = guard.clock += 1;
     if (guard.clock > guard.endsAt) exhausted(site);
   },
   has,
   /** A method of `value` is called. */
-  can(value: unknown, site: Site): unknown {
+  can(value: unknown, site: GuardSite): unknown {
     const field = site.field ?? '';
     if (typeof (has(value, site) as Record<string, unknown>)[field] === 'function') return value;
     const near = nearest(field, namesOf(value));
     throw new Slipped({ kind: 'notAFunction', text: `${site.text}.${field}`, near: near === field ? null : near, line: site.line });
   },
   /** A method such as push or add is called. */
-  alters(value: unknown, site: Site): unknown {
+  alters(value: unknown, site: GuardSite): unknown {
     guards.can(value, site);
     if (Array.isArray(value) || value instanceof Set || value instanceof Map || value instanceof WeakMap || value instanceof WeakSet) {
       mayChange(value, site);
@@ -192,23 +192,23 @@ export const guards = {
     return value;
   },
   /** A field of `value` is assigned to, or deleted. */
-  to(value: unknown, site: Site): unknown {
+  to(value: unknown, site: GuardSite): unknown {
     mayChange(has(value, site), site);
     return value;
   },
-  each(value: unknown, { line, text }: Site): unknown {
+  each(value: unknown, { line, text }: GuardSite): unknown {
     if (typeof (value as Iterable<unknown> | null | undefined)?.[Symbol.iterator] === 'function') return value;
     throw new Slipped({ kind: 'notAList', text, value: described(value), line });
   },
   /** A variable of an outer function is assigned to; `early`: that function ran while the text was loading. */
-  outer(early: boolean, { line, text }: Site): void {
+  outer(early: boolean, { line, text }: GuardSite): void {
     if (early && !guard.loading) slip({ kind: 'stateOutside', name: text }, line);
   },
   keep(value: unknown): unknown {
     if (guard.loading) guard.kept.push(value);
     return value;
   },
-  fail(site: Site): never {
+  fail(site: GuardSite): never {
     return slip(site.slip as CodeSlip, site.line);
   },
 };

@@ -6,7 +6,7 @@ import type { Program } from '@babel/types';
 import { nearest } from '../base/nearest.ts';
 import type { PackedValue } from '../raft/state.ts';
 import type { CodeSlip } from '../trace/code.ts';
-import { beginGuarding, described, guard, guarded, guards, outsideNames, slip, Slipped, type Site } from './guards.ts';
+import { beginGuarding, described, guard, guarded, guards, outsideNames, slip, Slipped, type GuardSite } from './guards.ts';
 import { NotData, pack, type Constants } from './packedValue.ts';
 import { parseText } from './parseText.ts';
 import { nameOf, Rewriter } from './rewrite.ts';
@@ -20,7 +20,7 @@ export interface LoadedCode {
   readonly tree: Program;
   /** What the top level has named or exported. */
   readonly named: Readonly<OwnFields>;
-  readonly sites: readonly Site[];
+  readonly sites: readonly GuardSite[];
   /** What goes wrong if the code gets there. */
   readonly slips: readonly CodeSlip[];
   readonly constants: Constants;
@@ -36,7 +36,7 @@ export interface RaftModule {
   readonly base: 0 | 1;
   readonly savesByHand: boolean;
   readonly snapshots: boolean;
-  readonly sites: readonly Site[];
+  readonly sites: readonly GuardSite[];
   readonly constants: Constants;
   /** Where each field is declared. */
   readonly lines: ReadonlyMap<string, number>;

@@ -13,7 +13,7 @@ import type {
 } from '@babel/types';
 import { nearest } from '../base/nearest.ts';
 import type { CodeSlip } from '../trace/code.ts';
-import { cut, Slipped, type Site, type UnplacedSlip } from './guards.ts';
+import { cut, Slipped, type GuardSite, type UnplacedSlip } from './guards.ts';
 import { bare, barred, blockScope, BUILT_INS, childrenOf, declare, hoist, lineOf, namesIn, type Binding, type Scope } from './scopes.ts';
 
 const TYPES =
@@ -22,7 +22,7 @@ const LOOPS = /^(While|DoWhile|For|ForIn|ForOf)Statement$/;
 const CHANGING = new Set('push pop shift unshift splice sort reverse fill copyWithin add set delete clear'.split(' '));
 
 export class Rewriter {
-  readonly sites: Site[] = [];
+  readonly sites: GuardSite[] = [];
   /** What goes wrong if the code gets there. */
   readonly slips: CodeSlip[] = [];
   protected readonly source: string;
@@ -387,7 +387,7 @@ export class Rewriter {
     return `($$fail(${this.#site(node, { slip })}))`;
   }
 
-  #site(node: Node, more: Partial<Site> = {}): string {
+  #site(node: Node, more: Partial<GuardSite> = {}): string {
     const { line = lineOf(node), text = this.textOf(node), field = null, changes = null, slip = null } = more;
     return `$$sites[${this.sites.push({ line, text, field, changes, slip, beganAt: 0, at: 0 }) - 1}]`;
   }
