@@ -31,7 +31,7 @@ const end = (id, child, status, surplus) => {
 };
 const begin = (id) => {
   const process = spawn(command, { shell: true, cwd });
-  const child = { process, text: '', says: '', asked: false, status: null, timer: null, isNew: true };
+  const child = { process, text: '', says: '', asked: false, status: null, timer: null };
   process.stdin.on('error', () => {});
   process.stderr.setEncoding('utf8').on('data', (text) => (child.says = (child.says + text).slice(-4000)));
   process.stdout.setEncoding('utf8').on('data', (text) => {
@@ -53,20 +53,20 @@ port.on('message', (order) => {
     for (const { process } of children.values()) process.stdin.end();
     return answer({}, JSON.stringify([...children.values()].filter(({ status }) => status === null).map(({ process }) => process.pid)));
   }
-  const [id, line, firstMs, laterMs] = order;
+  const [id, line, seconds] = order;
   const child = children.get(id) ?? begin(id);
   child.asked = true;
   if (child.status !== null) return end(id, child, child.status);
   if (child.text.trim() !== '') return end(id, child, null, child.text.trim().split('\n')[0]);
   child.text = child.says = '';
-  child.timer = setTimeout(end, child.isNew ? firstMs : laterMs, id, child, null);
-  child.isNew = false;
+  child.timer = setTimeout(end, seconds * 1000, id, child, null);
   child.process.stdin.write(line + '\n');
 });
 `;
 
 /** The first answer may have to wait for a compiler. */
-export const EXEC_PATIENCE = { firstMs: 60_000, laterMs: 5000 };
+const FIRST_ANSWER_MS = 60_000;
+const ANSWER_MS = 5000;
 
 /** A shell or `go run` stands between this process and the program, so all below `pids` have to end with them. */
 function endWithChildren(pids: readonly number[]): void {
@@ -95,7 +95,7 @@ function shortened(says: string): string {
 }
 
 /** `command` is run by the shell in `cwd`, when a node is first asked. */
-export function startPrograms(command: string, cwd: string, { firstMs, laterMs } = EXEC_PATIENCE): { ask: AskProgram; end(): void } {
+export function startPrograms(command: string, cwd: string, laterMs = ANSWER_MS): { ask: AskProgram; end(): void } {
   const { port1: port, port2 } = new MessageChannel();
   const flag = new Int32Array(new SharedArrayBuffer(4));
   const worker = new Worker(PIPES, { eval: true, execArgv: [], workerData: { port: port2, flag, command, cwd }, transferList: [port2] });
@@ -111,16 +111,18 @@ export function startPrograms(command: string, cwd: string, { firstMs, laterMs }
   };
   return {
     ask(node, line, input) {
-      const seconds = (running.has(node) ? laterMs : firstMs) / 1000;
+      const seconds = (running.has(node) ? laterMs : FIRST_ANSWER_MS) / 1000;
       running.add(node);
-      const answer = order([node, line, firstMs, laterMs]);
+      const answer = order([node, line, seconds]);
       if (typeof answer === 'string') return answer;
       running.delete(node);
       const { status, pid, surplus } = answer;
       const says = shortened(answer.says);
       if (pid !== undefined) endWithChildren([pid]);
       if (surplus !== undefined) throw new Slipped({ kind: 'garbage', text: printable(surplus, 200), line: null });
-      throw new Slipped(status === null ? { kind: 'silent', input, seconds, says, line: null } : { kind: 'exited', status, says, line: null });
+      throw new Slipped(
+        status === null ? { kind: 'silent', input, seconds, says, line: null } : { kind: 'exited', status, says, line: null },
+      );
     },
     end() {
       endWithChildren(JSON.parse(order(null) as string) as number[]);

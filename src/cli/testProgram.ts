@@ -10,6 +10,8 @@ import { judgeCode } from '../judging/judgeCode.ts';
 import { YOURS } from '../judging/sentences/smallCluster.ts';
 import { type JudgedStage, judgedStages } from '../judging/testList.ts';
 import type { CodeJudgement, JudgeRequest, KeptTest, TestVerdict } from '../judging/testVerdict.ts';
+import { ExecRunner } from '../own/execNode.ts';
+import { Slipped } from '../own/guards.ts';
 import { checkCode, runCode } from '../own/runCode.ts';
 import { SNAPSHOT_RAFT } from '../own/texts/variants.ts';
 import { WHOLE_RAFT } from '../own/texts/wholeRaft.ts';
@@ -19,6 +21,7 @@ import { plainCode, textOf } from '../session/foreign/decodeBytes.ts';
 import type { CodeSlip } from '../trace/code.ts';
 import type { ScenarioDocument } from '../trace/scenario.ts';
 import { slipSentence } from '../words/en/slips.ts';
+import { startPrograms } from './execPrograms.ts';
 import { callersFile, callOf, Misuse } from './terminal.ts';
 import { isPassed, type JudgedFile, judgementDocument, placeIn, scenarioOfFinding, TestReport } from './testReport.ts';
 
@@ -28,11 +31,14 @@ const CALL = callOf(SCRIPT).replace(/test-raft$/, 'test');
 
 const USAGE = `usage: ${CALL} FILE [options]
        ${CALL} --new FILE [--snapshots]
+       ${CALL} --exec COMMAND [options]
 
 Tests a Raft that you have written in JavaScript or TypeScript, as the page does. The file is run on this
 machine with your rights, like any script. A file named - is standard input.
 
   --new          writes a whole, working Raft to FILE, for you to change; --snapshots: one that has them
+  --exec COMMAND tests a program in any language, such as "go run ./node": docs/own-node.md. With --runs it
+                 writes the lines that the program read in each failed test
   --stage NAME   only this stage; may be given more than once:
                  ${judgedStages.join(', ')}
   --quick        only the tests of one sentence, without the MIT lab and random faults
@@ -50,6 +56,7 @@ Exit code 0: all tests pass. 1: some don't, or the code can't be run. 2: the com
 const OPTIONS = {
   new: { type: 'boolean' },
   snapshots: { type: 'boolean' },
+  exec: { type: 'string' },
   stage: { type: 'string', multiple: true },
   quick: { type: 'boolean' },
   'among-ours': { type: 'boolean' },
@@ -86,6 +93,7 @@ export async function testProgram(args: readonly string[], surroundings: TestSur
       return 0;
     }
     const [name, other] = positionals;
+    if (options.exec !== undefined) return await testCommand(options.exec, name, options, surroundings);
     if (name === undefined) throw new Misuse(`Name the file with your Raft. To get one: ${CALL} --new my-raft.js\n\n${USAGE}`);
     if (other !== undefined) throw new Misuse(`One file at a time: ${quote(name)} or ${quote(other)}?`);
     if (options.new === true) surroundings.complain(writeNew(name, options));
@@ -259,14 +267,82 @@ async function testFile(
   }
 }
 
+/** A program in another language has no lines to blame, and the page can't run it. What it read and wrote is shown in their place. */
+async function testCommand(
+  command: string,
+  file: string | undefined,
+  options: TestOptions,
+  surroundings: TestSurroundings,
+): Promise<number> {
+  if (command.trim() === '') throw new Misuse('--exec needs the command that starts your program, such as --exec "go run ./node".');
+  if (file !== undefined) throw new Misuse(`Put the whole command in quotes: --exec ${quote(`${command} ${file}`)}`);
+  const other = (['new', 'watch', 'link'] as const).find((option) => options[option] === true);
+  if (other !== undefined) throw new Misuse(`--${other} works only with a file in JavaScript or TypeScript, not with --exec.`);
+  const { print, complain, patienceMs } = surroundings;
+  const choice = requestOf(options);
+  const wishes = { verbose: options.verbose === true, links: null };
+  const printJson = (document: object): void => print(`${JSON.stringify({ command, ...document }, null, 2)}\n`);
+  const programs = startPrograms(command, callersFile('.', SCRIPT), patienceMs);
+  try {
+    const runner = new ExecRunner(programs.ask);
+    allowCode(runner.run);
+    const report = new TestReport({ name: command, text: '' }, wishes, print);
+    const code = { text: command, ...(options['among-ours'] === true && { nodes: [YOURS] }) };
+    const pieces = judgeCode({ ...choice, code }, { takesSnapshots: () => runner.takesSnapshots, lens: null });
+    let next = pieces.next();
+    for (; ; next = pieces.next()) {
+      if (runner.gaveUp !== null) throw new Slipped(runner.gaveUp);
+      if (next.done === true) break;
+      if (next.value !== null && options.json !== true) report.add(next.value);
+      if (next.value !== null) await new Promise((turned) => setImmediate(turned));
+    }
+    const judgement = next.value;
+    const failed = judgement.verdicts.flatMap(({ test, status, finding }) =>
+      status === 'failed' && finding?.node ? [{ test, ...finding, node: finding.node }] : [],
+    );
+    const linesOf = ({ run, event, node }: (typeof failed)[number]) => runner.linesOf(run, event, node);
+    if (options.json === true) printJson({ slips: [], ...judgementDocument(judgement, wishes) });
+    else {
+      report.end(judgement);
+      for (const first of failed.slice(0, 1)) {
+        const lines = linesOf(first).map(({ is, text }) => `  ${is === 'read' ? '→' : '←'} ${printable(text, 400)}\n`);
+        if (lines.length > 0) print(`The last lines that ${first.node} read (→) and wrote (←):\n${lines.slice(-LINES_SHOWN).join('')}`);
+      }
+    }
+    if (options.runs !== undefined) {
+      const read = (one: (typeof failed)[number]): string =>
+        linesOf(one)
+          .map(({ is, text }) => (is === 'read' ? `${text}\n` : ''))
+          .join('');
+      const files = failed.map((one) => ({ name: `${one.test}.jsonl`, text: read(one) }));
+      complain(writeFiles(files, options.runs, (path) => `To give one to your program: ${printable(command, NAME_SHOWN)} < ${path}`));
+    }
+    return isPassed(judgement) ? 0 : 1;
+  } catch (error) {
+    if (!(error instanceof Slipped)) throw error;
+    const says = slipSentence(error.slip);
+    if (options.json === true) printJson({ passed: false, summary: says, slips: [{ line: null, says }], tests: [] });
+    else print(`${says}\n`);
+    return 1;
+  } finally {
+    programs.end();
+  }
+}
+
+const LINES_SHOWN = 6;
+
 function writeRuns({ verdicts }: CodeJudgement, folder: string): string {
-  const shown = printable(folder, NAME_SHOWN);
   const files = verdicts.flatMap((verdict, i) => {
     const { test, status, finding } = verdict;
     return status === 'failed' && finding !== null
       ? [{ name: `${test === 'kept' ? `kept-${i}` : test}.json`, text: scenarioOfFinding(verdict, finding) }]
       : [];
   });
+  return writeFiles(files, folder, (path) => `To watch one: npx raft-playground ${path}`);
+}
+
+function writeFiles(files: readonly { name: string; text: string }[], folder: string, advice: (first: string) => string): string {
+  const shown = printable(folder, NAME_SHOWN);
   if (files[0] === undefined) return `No test failed, so nothing is written to ${shown}.`;
   try {
     mkdirSync(callersFile(folder, SCRIPT), { recursive: true });
@@ -274,7 +350,7 @@ function writeRuns({ verdicts }: CodeJudgement, folder: string): string {
   } catch (error) {
     throw new Misuse(`Can’t write to ${shown}: ${causeOf(error)}`);
   }
-  return `The runs are in ${shown}. To watch one: npx raft-playground ${join(shown, files[0].name)}`;
+  return `The runs are in ${shown}. ${advice(join(shown, files[0].name))}`;
 }
 
 /** Asking the disk again and again also sees editors that save by putting a new file in the old one's place. */

@@ -19,7 +19,8 @@ export interface JudgedFile {
 export interface ReportWishes {
   /** Tests that pass are listed too. */
   readonly verbose: boolean;
-  readonly links: boolean;
+  /** null: there can be none. */
+  readonly links: boolean | null;
 }
 
 function runUpTo({ run, event }: TestFinding, title: string): ExportedRun {
@@ -134,7 +135,7 @@ export class TestReport {
     if (first !== undefined) {
       const line = first.finding?.line ?? null;
       lines.push(`Begin with: ${ownTests.titleOf(first)}`, ...(line === null ? [] : [`  ${placeIn(this.#file, line)}`]));
-      if (!this.#wishes.links) lines.push('To watch a failed test’s run, add --link.');
+      if (this.#wishes.links === false) lines.push('To watch a failed test’s run, add --link.');
     }
     this.#print(`\n${lines.join('\n')}\n`);
   }

@@ -2,12 +2,14 @@
  * A program in any language as a node: a line of JSON for each input, and a line in answer (docs/own-node.md). The program
  * keeps its state to itself. So a copy of a node is made by telling a program again all that the node has heard.
  */
+import { beginInline, runEvents } from '../hosts/inline/inlineHost.ts';
 import type { NodeProgram } from '../hosts/nodeProgram.ts';
 import type { Rules } from '../raft/rules.ts';
-import type { OwnPart } from '../raft/state.ts';
+import type { OwnPart, RaftNode } from '../raft/state.ts';
 import type { Command, LocalMs, NodeId, Snapshot } from '../raft/types.ts';
 import type { CodeSlip } from '../trace/code.ts';
-import type { ClusterCode } from '../trace/run.ts';
+import type { EventId } from '../trace/names.ts';
+import type { ClusterCode, Run } from '../trace/run.ts';
 import { cut, described, Slipped, type UnplacedSlip } from './guards.ts';
 import type { OwnFields, RaftModule } from './loadCode.ts';
 import { commandIn, isRecord, isWhole } from './ownEntries.ts';
@@ -23,6 +25,11 @@ interface Exchange {
   readonly input: string;
   readonly line: string;
   readonly answer: string;
+}
+
+export interface ProgramLine {
+  readonly is: 'read' | 'written';
+  readonly text: string;
 }
 
 /** The `node` that handlers get (ownNode.ts). */
@@ -133,6 +140,7 @@ export class ExecRunner {
   #past: Exchange | null = null;
   #now: LocalMs = 0;
   #exits = 0;
+  #listener: { readonly node: NodeId; readonly lines: ProgramLine[] } | null = null;
 
   /** Starts the program once, to see whether it answers at all. @throws Slipped */
   constructor(ask: AskProgram) {
@@ -144,7 +152,8 @@ export class ExecRunner {
       onHeartbeatTimeout: (node: HandledNode) => this.#handle(node, 'heartbeatTimeout', {}),
       onCommand: (node: HandledNode, command: Command) => this.#handle(node, 'command', { command: textOf(command) }),
       onMessage: (node: HandledNode, message: OwnFields) => {
-        const told = message['type'] === 'AppendEntries' ? { ...message, entries: (message['entries'] as unknown[]).map(toldEntry) } : message;
+        const told =
+          message['type'] === 'AppendEntries' ? { ...message, entries: (message['entries'] as unknown[]).map(toldEntry) } : message;
         this.#handle(node, 'message', { message: told }, String(message['type']));
       },
       ...(this.takesSnapshots && { onSnapshot: (node: HandledNode, snapshot: Snapshot) => this.#handle(node, 'snapshot', { snapshot }) }),
@@ -164,19 +173,47 @@ export class ExecRunner {
         this.#past = before;
         this.#now = input.now;
         const outcome = program.step(node, input);
-        const past = this.#past as Exchange | null;
-        if (node.own !== undefined && past !== null) this.#pasts.set((node.own = { ...node.own }), past);
+        this.#keepPast(node);
         return outcome;
       },
     };
   };
+
+  /** What the program of `node` reads and writes in `run`, from its last start up to event `event`. The thread has to `allowCode(run)`. */
+  linesOf(run: Run, event: EventId, node: NodeId): readonly ProgramLine[] {
+    const lines: ProgramLine[] = [];
+    this.#listener = { node, lines };
+    try {
+      const { simulation, host } = beginInline(run, run.commands);
+      runEvents(simulation, host, event);
+    } finally {
+      this.#listener = null;
+    }
+    return lines;
+  }
+
+  #keepPast(node: RaftNode): void {
+    if (node.own === undefined || this.#past === null) return;
+    node.own = { ...node.own };
+    this.#pasts.set(node.own, this.#past);
+  }
 
   #handle(node: HandledNode, input: string, given: object, name = input): void {
     if (this.gaveUp !== null) throw new Slipped(this.gaveUp);
     try {
       const { id, peers, currentTerm, votedFor, snapshot, commitIndex } = node;
       if (this.#past !== null) this.#bringBack(id, this.#past);
-      else this.#exchange(id, 'start', { input: 'start', id, peers, currentTerm, votedFor, snapshot, log: node.log.map(toldEntry), commitIndex });
+      else
+        this.#exchange(id, 'start', {
+          input: 'start',
+          id,
+          peers,
+          currentTerm,
+          votedFor,
+          snapshot,
+          log: node.log.map(toldEntry),
+          commitIndex,
+        });
       carryOut(node, this.#exchange(id, name, { input, now: this.#now, ...given }));
     } catch (error) {
       this.#heard.delete(node.id);
@@ -189,7 +226,11 @@ export class ExecRunner {
 
   #exchange(id: NodeId, input: string, told: object): OwnFields {
     const line = JSON.stringify(told);
+    const lines = this.#listener?.node === id ? this.#listener.lines : null;
+    if (lines !== null && input === 'start') lines.length = 0;
+    lines?.push({ is: 'read', text: line });
     const answer = this.#ask(id, line, input);
+    lines?.push({ is: 'written', text: answer });
     this.#past = { before: this.#past, input, line, answer };
     this.#heard.set(id, this.#past);
     return readAnswer(answer);

@@ -3,7 +3,7 @@ import { grouped } from '../../base/numberText.ts';
 import type { CodeSlip, SyntaxProblem, WantedValue } from '../../trace/code.ts';
 
 const meant = (near: string | null): string => (near === null ? '' : ` Did you mean ${near}?`);
-const said = (says: string): string => (says === '' ? '' : ` Its last words were: ${says}`);
+const said = (says: string): string => (says === '' ? '' : ` On standard error it said:\n${says}`);
 const CLOSERS: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' };
 
 const syntax: Readonly<Record<SyntaxProblem, (token: string) => string>> = {
@@ -134,7 +134,8 @@ const sentences: { readonly [Kind in CodeSlip['kind']]: (slip: CodeSlip & { read
   exited: ({ status, says }) => `The program ended (${status}) while it still had to answer.${said(says)}`,
   silent: ({ input, seconds, says }) =>
     `The program didn’t answer ${input} within ${seconds} seconds. It has to write one line for each line that it reads, and flush it.${said(says)}`,
-  garbage: ({ text }) => `The program wrote a line that isn’t a JSON object: ${text}. Print your own notes to standard error.`,
+  garbage: ({ text }) =>
+    `The program has to answer each line with one JSON object, and wrote this: ${text}\nPrint your own notes to standard error.`,
   badReply: ({ field, value }) => `In the program’s answer, ${field} is ${value}. docs/own-node.md says what it has to be.`,
   differs: ({ input }) =>
     `The program gave another answer to ${input} the second time. It may use no clock, chance or threads, and has to forget everything at start.`,
