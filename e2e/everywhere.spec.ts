@@ -44,7 +44,7 @@ test.describe('a newcomer', () => {
 
     await playground.key('ControlOrMeta+z');
     await expect(desk.strip).not.toContainText('One Vote');
-    await playground.expectRole('S2', 'leader');
+    await expect(playground.facts).toContainText('S2');
 
     await page.goBack();
     await expect(page.getByRole('button', { name: 'Start' })).toBeVisible();

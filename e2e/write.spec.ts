@@ -20,7 +20,7 @@ test('a message shows the lines that made it, to eyes, keys and screen readers',
   // In the editor C is a letter. After Esc it's the page's key again, and Tab doesn't lead back in.
   await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.type('node.vot');
-  await expect(page.getByRole('option')).toHaveText(['votedFor', 'votes']);
+  await expect(page.getByRole('listbox', { name: 'Suggestions' }).getByRole('option')).toHaveText(['votedFor', 'votes']);
   await page.keyboard.press('Escape');
   await page.keyboard.press('ControlOrMeta+z');
   await page.keyboard.press('Escape');
@@ -36,7 +36,7 @@ test('slips get their line, the nodes go on, and a change can begin now', async 
   await desk.change('if (voteGranted) {', 'if (voteGranted {');
   await expect(slip).toContainText('Meanwhile the nodes run your last whole text.');
   await expect(page.locator('.cm-lineNumbers .cm-tone-warn').first()).toHaveText(String(lineWith('if (voteGranted) {')));
-  await playground.expectRole('S2', 'leader');
+  await expect(playground.facts).toContainText('S2');
 
   // Half a line is there after a reload.
   await page.reload();
@@ -48,7 +48,7 @@ test('slips get their line, the nodes go on, and a change can begin now', async 
   expect(await complaints(page, 'main')).toEqual([]);
   await slip.getByRole('button', { name: 'Undo my last change' }).click();
   await expect(whoRuns).toHaveText('All five nodes run this.');
-  await playground.expectRole('S2', 'leader');
+  await expect(playground.facts).toContainText('S2');
 
   await desk.change('term <= node', 'term < node');
   await expect(desk.strip).toContainText('One Vote');

@@ -80,7 +80,7 @@ function RanLines({
   const { phone: words } = useEditorWords();
   const lines = useDesk((state) => state.text).split('\n');
   const list = useRef<HTMLOListElement>(null);
-  useEffect(() => list.current?.querySelector('[data-tone=blamed],[data-tone=decided]')?.scrollIntoView({ block: 'nearest' }), [run]);
+  useEffect(() => void list.current?.querySelector('[data-tone=blamed],[data-tone=decided]')?.scrollIntoView({ block: 'nearest' }), [run]);
   return (
     <ol ref={list} className={styles.lines} aria-label={words.ran}>
       {general !== undefined && <li data-tone="warn">{general}</li>}
