@@ -135,7 +135,7 @@ export const editor = {
     hint: (short: boolean) => (short ? 'Pause to see which lines ran.' : 'Pause, or click a message, to see which lines ran.'),
     firstTry: (line: number, short: boolean) =>
       short ? `Try it: in line ${line}, change <= to <` : `This is a whole Raft. Try to break it: in line ${line}, change <= to <`,
-    toLine: (line: number, short: boolean) => (short ? 'Go' : `Go to line ${line}`),
+    toLine: (line: number, short: boolean) => (short ? 'Go there' : `Go to line ${line}`),
   },
   /** Beside the lines that ran. */
   lane: {

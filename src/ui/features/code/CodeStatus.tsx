@@ -92,7 +92,7 @@ export function StepStrip({
     return (
       <>
         <p className="clip">{words.firstTry(firstTry, short)}</p>
-        <Button onClick={() => goToLine(firstTry)}>{words.toLine(firstTry, short)}</Button>
+        <Button look={short ? 'quiet' : 'plain'} onClick={() => goToLine(firstTry)}>{words.toLine(firstTry, short)}</Button>
       </>
     );
   };

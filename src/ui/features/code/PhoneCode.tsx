@@ -96,7 +96,7 @@ function RanLines({
               </button>
               {lane}
             </div>
-            {note !== undefined && <div className={styles.note}>{note}</div>}
+            {note !== undefined && (edited === null || tone !== 'warn') && <div className={styles.note}>{note}</div>}
           </li>
         ))}
     </ol>
