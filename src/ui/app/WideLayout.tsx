@@ -115,9 +115,9 @@ const HEIGHTS = { tablet: 180, wide: 224, folded: 78 } as const;
 const STATUS_LINE: Record<StatusKind, number> = { invitation: 80, violation: 44, happened: 36 };
 
 /** What the page says, the transport, and under it the timeline, or a strip of it where room is short or somebody has folded it. */
-export function TimeRegion({ panels }: { panels: readonly Panel[] }) {
+export function TimeRegion({ panels, tight = false }: { panels: readonly Panel[]; tight?: boolean }) {
   const { app: words } = useWords();
-  const usual = useRoom((state) => (state.layout === 'tablet' ? HEIGHTS.tablet : HEIGHTS.wide));
+  const usual = useRoom((state) => (tight || state.layout === 'tablet' ? HEIGHTS.tablet : HEIGHTS.wide));
   const folded = useRoom((state) => state.timelineFolded ?? state.short);
   const height = useRoom((state) => state.timeline) ?? usual;
   const line = STATUS_LINE[useStatusKind()];

@@ -12,7 +12,7 @@ import { useDesk } from '../../state/code/desk.ts';
 import { writingOf } from '../../state/code/writing.ts';
 import { useEditorWords, useWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { type LayoutName, useRoom } from '../../state/roomStore.ts';
+import { type LayoutName, useMediaQuery, useRoom } from '../../state/roomStore.ts';
 import { endInvitation, showTab, useUi } from '../../state/uiStore.ts';
 import { Column, TimeRegion } from '../WideLayout.tsx';
 import { OverPanel } from '../lazyParts.ts';
@@ -115,6 +115,8 @@ function WideFrame({ layout, panels }: { layout: Exclude<LayoutName, 'mobile'>; 
   const inspector = useRoom((state) => state.inspector) ?? INSPECTOR;
   const folded = useRoom((state) => state.rightFolded);
   const inspects = useInspects();
+  // A laptop's screen needs its height for the code.
+  const isLow = useMediaQuery('(max-height: 800px)');
   const stacked = layout === 'tablet';
   return (
     <div className={`${wide.page} ${styles.page}`} data-layout={layout}>
@@ -140,7 +142,7 @@ function WideFrame({ layout, panels }: { layout: Exclude<LayoutName, 'mobile'>; 
         </Column>
         <Late>{(folded || (stacked && inspects)) && <OverPanel place={stacked ? 'sheet' : 'over'} panels={panels} />}</Late>
       </main>
-      <TimeRegion panels={panels} />
+      <TimeRegion panels={panels} tight={isLow} />
     </div>
   );
 }
