@@ -49,6 +49,7 @@ export function StepStrip({
   const head = useDesk(({ marks }) => [...marks.values()].findLast((each) => each.head !== undefined)?.head);
   const event = run?.happened ?? null;
   const breach = useClusterState(firstBreach);
+  const isTimed = useClusterState(({ frame }) => frame.network.mode === 'timed');
   const isThere = useClusterState(({ frame }) => frame.eventCount === breach?.event);
   const selected = useClusterState(({ selection }) => selection?.kind === 'event' || selection?.kind === 'message');
   const firstTry = useDesk(({ open, text }) =>
@@ -83,7 +84,7 @@ export function StepStrip({
         <>
           {event?.message ? <MessageMark message={event.message.message} /> : <Actor size={14} aria-hidden />}
           <strong className="clip">{words.step(run.trace, event?.message?.message ?? null, short)}</strong>
-          {event !== null && <span className={styles.aside}>{words.time(event.time)}</span>}
+          {event !== null && isTimed && <span className={styles.aside}>{words.time(event.time)}</span>}
           {isOther && !short && <span className={`${styles.aside} clip`}>{words.otherText}</span>}
         </>
       );
@@ -92,7 +93,9 @@ export function StepStrip({
     return (
       <>
         <p className="clip">{words.firstTry(firstTry, short)}</p>
-        <Button look={short ? 'quiet' : 'plain'} onClick={() => goToLine(firstTry)}>{words.toLine(firstTry, short)}</Button>
+        <Button look={short ? 'quiet' : 'plain'} onClick={() => goToLine(firstTry)}>
+          {words.toLine(firstTry, short)}
+        </Button>
       </>
     );
   };

@@ -97,16 +97,19 @@ export function withSuspect(lines: readonly TracedLine[], changed: readonly numb
 
 export type CodeOutcome = 'votes' | 'refuses' | 'accepts' | 'ignores' | 'leads';
 
+const isDeed = ({ kind }: CodeMark): boolean => kind === 'sent' || kind === 'set' || kind === 'did';
+
 /** What came of the line that decided, where one word says it. */
-export function outcomeOf({ marks, decided, slip, cut }: CodeTrace): CodeOutcome | null {
+export function outcomeOf({ lines, marks, decided, slip, cut }: CodeTrace): CodeOutcome | null {
   if (decided === null || slip !== null || cut) return null;
-  const deeds = marks.slice(decided).filter(({ kind }) => kind === 'sent' || kind === 'set' || kind === 'did');
+  const deeds = marks.slice(decided).filter(isDeed);
   if (deeds.some((mark) => mark.kind === 'set' && mark.field === 'role' && mark.to.text.includes('leader'))) return 'leads';
   const [kind] = deeds.flatMap((mark) => (mark.kind === 'sent' ? [messageKind(mark.message)] : []));
   if (kind === 'granted') return 'votes';
   if (kind === 'ack') return 'accepts';
   if (kind === 'denied' || kind === 'refusal') return 'refuses';
-  return marks.some((mark) => mark.kind === 'sent' || mark.kind === 'set' || mark.kind === 'did') ? null : 'ignores';
+  const endsThere = lines.at(-1)?.line === marks[decided]?.line;
+  return endsThere && !marks.some(isDeed) ? 'ignores' : null;
 }
 
 /** The lines that ran without a long gap around `line`: as a rule, its function. */

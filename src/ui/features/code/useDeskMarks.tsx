@@ -140,13 +140,22 @@ function slipMark(
   return { ...mark, columns: word === '' ? [from - 1, from] : [from, from + word.length] };
 }
 
-/** One for each line, in their order. A later one has the say, but it keeps the values of an earlier one if it has none. */
+/** One for each line, in their order. A later one has the say, and its lane comes before an earlier one's. */
 function merged(marks: readonly LineMark[]): LineMark[] {
   const lines = new Map<number, LineMark>();
   for (const mark of marks) {
     const before = lines.get(mark.line);
     const tone = mark.tone === 'ran' ? (before?.tone ?? 'ran') : mark.tone;
-    lines.set(mark.line, { ...mark, tone, lane: mark.lane ?? before?.lane, note: mark.note ?? before?.note });
+    const lane =
+      mark.lane === undefined || before?.lane === undefined ? (
+        (mark.lane ?? before?.lane)
+      ) : (
+        <>
+          {mark.lane}
+          {before.lane}
+        </>
+      );
+    lines.set(mark.line, { ...mark, tone, lane, note: mark.note ?? before?.note });
   }
   return [...lines.values()].toSorted((a, b) => a.line - b.line);
 }
