@@ -1,0 +1,114 @@
+import { describe, expect, it } from 'vitest';
+import { finish } from '../../base/pieces.ts';
+import { allowCode } from '../../hosts/nodeProgram.ts';
+import { runCode } from '../../own/runCode.ts';
+import { judgeRule, type RuleVerdict } from './judgeRule.ts';
+import { inHand, tableOf, type WrittenRule } from './ruleCases.ts';
+import { exerciseOf, type RuleExercise, ruleExercises, ruleText } from './ruleExercises.ts';
+import { firstHarm } from './ruleHarm.ts';
+
+allowCode(runCode);
+
+const exercises = ruleExercises as readonly RuleExercise[];
+const SHORT = { events: 3000, polish: 0 };
+
+function verdictOn(rule: string, body: string, budget = SHORT): RuleVerdict {
+  return finish(judgeRule({ rule, text: ruleText(exerciseOf(rule) as RuleExercise, body), shown: null }, budget));
+}
+
+function wrong(rule: string, body: string, budget = SHORT): Extract<RuleVerdict, { is: 'wrong' }> {
+  const verdict = verdictOn(rule, body, budget);
+  if (verdict.is !== 'wrong') throw new Error(`the verdict is ${verdict.is}`);
+  return verdict;
+}
+
+it('has twenty rules', () => {
+  expect(new Set(exercises.map(({ rule }) => rule)).size).toBe(20);
+});
+
+describe.each(exercises)('$rule', (exercise) => {
+  const { rule, solution, tempting, mistakes } = exercise;
+
+  it('begins just before a node needs the rule, and no node runs the empty function', () => {
+    const verdict = verdictOn(rule, '// return comes later');
+    const { run, event, asked } = (verdict as Extract<RuleVerdict, { is: 'unwritten' }>).scene;
+    expect([verdict.is, run.cluster.code?.nodes, asked?.event]).toEqual(['unwritten', [], event + 1]);
+  });
+
+  it('takes the solution, and all its runs are clean', () => {
+    expect(verdictOn(rule, solution)).toMatchObject({ is: 'right', scene: { harm: null, asked: { isRight: true } } });
+  });
+
+  it('knows the tempting answer by name, and shows its harm in a known run', () => {
+    const { table, scene, hunted } = wrong(rule, tempting);
+    expect([table.mistake === null, scene.harm === null, scene.asked?.isRight, hunted]).toEqual([false, false, false, null]);
+  });
+
+  it('tells its mistakes apart, each by a case', () => {
+    const tables = mistakes.map(({ decides }) => tableOf(exercise, decides as WrittenRule));
+    expect(tables.map(({ mistake }) => mistake)).toEqual(mistakes.map((_, i) => i));
+    expect(tables.map((table) => table.wrong?.isRight)).toEqual(mistakes.map(() => false));
+  });
+
+  it('shows the harm of its mistakes at once', () => {
+    // The core keeps its voters in a set, and a candidate that hears no to a copy of its request has the yes already.
+    const real = mistakes.filter(({ name }) => name !== 'twice' && name !== 'once');
+    expect(real.filter(({ decides }) => firstHarm(exercise, decides as WrittenRule).harm === null)).toEqual([]);
+  });
+});
+
+it.each([
+  ['quorumSize', 'return Math.ceil((voters + 1) / 2);'],
+  ['quorumSize', 'let n = 0;\nwhile (2 * n <= voters) n++;\nreturn n;'],
+  ['isStale', 'return messageTerm !== currentTerm;'],
+  ['mayVoteFor', 'return (votedFor ?? candidate) === candidate;'],
+  ['mayVoteFor', 'if (!votedFor || votedFor == candidate) return true;'],
+  ['voteAfterTermChange', 'return oldTerm === newTerm ? votedFor : null;'],
+  ['logIsUpToDate', 'return (lastTerm - myTerm || lastIndex - myIndex) >= 0;'],
+  ['resetsElectionTimer', "return occasion !== 'voteRefused';"],
+  ['hardStateWrites', 'return [{ votedFor: state.votedFor, currentTerm: state.currentTerm }];'],
+  ['hardStateWrites', 'return [{ currentTerm: state.currentTerm, votedFor: null }, state];'],
+  ['truncationPoint', 'return firstConflict ?? lastLogIndex + 1;'],
+  ['ackedIndex', 'return Math.min(lastNew, lastIndex);'],
+  ['countsAck', 'return replyTerm >= currentTerm;'],
+  ['followerCommit', 'return Math.min(leaderCommit, lastNew, lastIndex);'],
+  ['mayCommit', 'return !(entryTerm < currentTerm);'],
+  ['keepsTail', 'return haveTerm === null || haveTerm === lastIncludedTerm;'],
+])('%s is right in other words, and where it differs no such case occurs: %s', (rule, body) => {
+  expect(verdictOn(rule, body)).toMatchObject({ is: 'right', scene: { harm: null } });
+});
+
+it.each([
+  ['logIsUpToDate', 'return lastTerm * 1000 + lastIndex >= myTerm * 1000 + myIndex;'],
+  ['logIsUpToDate', 'return `${lastTerm},${lastIndex}` >= `${myTerm},${myIndex}`;'],
+  ['quorumSize', 'return [1, 1, 2, 2, 3, 3, 4, 4, 5, 5][voters] ?? 6;'],
+  ['matchAfterAck', 'return Math.max(matchIndex, acked) | 0;'],
+  ['mayVoteFor', 'return votedFor === null || candidate.startsWith(votedFor);'],
+])('%s is wrong only for larger numbers: %s', (rule, body) => {
+  expect(wrong(rule, body).table.mistake).toBeNull();
+});
+
+it('names the case, by the names that the learner sees', () => {
+  const { table, scene } = wrong('followerCommit', 'return lastIndex < leaderCommit ? lastIndex : leaderCommit;');
+  const exercise = exerciseOf('followerCommit') as RuleExercise;
+  expect(exercise.mistakes[table.mistake ?? -1]?.seenIn).toHaveLength(4);
+  expect(scene).toMatchObject({
+    asked: { node: 'S2', gives: '4', wanted: '2' },
+    harm: { violation: { property: 'State Machine Safety' } },
+  });
+  expect(inHand(exercise, scene.asked?.args ?? [])).toEqual({ leaderCommit: 4, lastNew: 2, lastIndex: 4 });
+});
+
+it('takes half a node for a wrong answer, and a throw or a loop for a slip', () => {
+  expect(wrong('quorumSize', 'return voters / 2 + 1;').table.wrong).toMatchObject({ args: [3], gives: '2.5', wanted: '2' });
+  expect(verdictOn('quorumSize', 'return voter + 1;')).toMatchObject({ is: expect.stringMatching(/slip|broken/) });
+  expect(verdictOn('quorumSize', 'while (voters > 0);\nreturn 1;')).toMatchObject({ is: 'slip', slip: { kind: 'endlessLoop', line: 2 } });
+  expect(verdictOn('quorumSize', 'return (')).toEqual({ is: 'broken' });
+});
+
+it('hunts where no known run shows harm, and says so when there is none', () => {
+  const found = wrong('quorumSize', 'return voters === 3 ? 1 : Math.floor(voters / 2) + 1;', { events: 60_000, polish: 0 });
+  expect(found).toMatchObject({ scene: { name: null, harm: { kind: 'hunted' }, asked: { isRight: false } }, hunted: { isOver: true } });
+  const harmless = wrong('mayVoteFor', 'return votedFor === null;');
+  expect([harmless.scene.harm, harmless.hunted?.isOver, (harmless.hunted?.runs ?? 0) > 0]).toEqual([null, true, true]);
+});

@@ -1,0 +1,416 @@
+/**
+ * "One rule": twenty functions of raft/rules.ts for a learner to write. Each has the cases in which the core can ask it,
+ * small ones first, and the mistakes that people are known to make. Their sentences are in words/en/oneRule.ts.
+ */
+import type { HardState, Rules, TruncationFacts } from '../../raft/rules.ts';
+
+/** An implementation that had a mistake. */
+export interface SeenIn {
+  readonly system: string;
+  /** Its issue or pull request. */
+  readonly where?: string;
+  /** Year and month. */
+  readonly when?: readonly [year: number, month: number];
+}
+
+export interface RuleMistake<R extends keyof Rules = keyof Rules> {
+  readonly name: string;
+  readonly decides: Rules[R];
+  readonly seenIn: readonly SeenIn[];
+}
+
+export interface RuleExercise<R extends keyof Rules = keyof Rules> {
+  readonly rule: R;
+  /** As they stand between the function's brackets. */
+  readonly parameters: string;
+  /** The body of a right answer. */
+  readonly solution: string;
+  /** The body of a mistake that is easy to make, for a class to look at. */
+  readonly tempting: string;
+  readonly cases: readonly Readonly<Parameters<Rules[R]>>[];
+  /** Where different answers have the same effect: what this one comes to. */
+  readonly meaning?: (answer: unknown, ...args: Parameters<Rules[R]>) => unknown;
+  /** The commonest first. */
+  readonly mistakes: readonly RuleMistake<R>[];
+  /** Runs of the zoo, the library or ruleHarm.ts in which the rule matters. The first one is on the stage to begin with. */
+  readonly runs: readonly [string, ...string[]];
+}
+
+function exercise<const R extends keyof Rules>(of: RuleExercise<R>): RuleExercise<R> {
+  return of;
+}
+
+/** 9 and 10 tell numbers from texts; the others catch a term and an index packed into one number, or into 32 bits. */
+const NUMBERS = [1, 2, 3, 4, 0, 9, 10, 1001, 2 ** 32 + 1];
+const FROM_ONE = NUMBERS.filter((number) => number > 0);
+const VOTES = [null, 'S1', 'S2'];
+
+function pairs<A, B>(first: readonly A[], second: readonly B[], canOccur: (a: A, b: B) => boolean = () => true): [A, B][] {
+  return first.flatMap((a) => second.filter((b) => canOccur(a, b)).map((b): [A, B] => [a, b]));
+}
+
+const atMost = (a: number, b: number): boolean => a <= b;
+/** The last term and index of a log. Only an empty one has a 0. */
+const logEnds = pairs(NUMBERS, NUMBERS, (term, index) => (term === 0) === (index === 0));
+const hardStates = pairs([1, 2, 0, 1001], VOTES, (term, vote) => term > 0 || vote === null).map(([currentTerm, votedFor]): HardState => ({
+  currentTerm,
+  votedFor,
+}));
+const isSameState = (a: HardState, b: HardState): boolean => a.currentTerm === b.currentTerm && a.votedFor === b.votedFor;
+
+const truncations = pairs(NUMBERS, NUMBERS).flatMap(([prevLogIndex, lastLogIndex]) =>
+  pairs([0, 2, 10], [null, ...FROM_ONE])
+    .filter(([snapshotIndex]) => Math.max(prevLogIndex, snapshotIndex) <= lastLogIndex)
+    .filter(([snapshotIndex, at]) => at === null || (at > Math.max(prevLogIndex, snapshotIndex) && at <= lastLogIndex))
+    .map(([snapshotIndex, firstConflict]): [TruncationFacts] => [{ firstConflict, prevLogIndex, lastLogIndex, snapshotIndex }]),
+);
+
+/** Of writes one after another, those that leave the disk in a state that the node never had the right to be in, and the last. */
+function tellingWrites(answer: unknown, state: HardState, before: HardState): unknown {
+  if (!Array.isArray(answer)) return answer;
+  const writes = answer as readonly HardState[];
+  // The new term without a vote is what a node has that hears of the term first, and is asked later.
+  const between = state.currentTerm > before.currentTerm ? { ...state, votedFor: null } : before;
+  const way = [before, between, state];
+  const places = writes.map((write) => way.findLastIndex((each) => isSameState(each, write)));
+  const isForward = places.every((place, i) => place >= (places[i - 1] ?? 0));
+  return isForward && places.at(-1) === 2 ? [state] : writes;
+}
+
+const raftos: SeenIn = { system: 'raftos' };
+
+export const ruleExercises = [
+  exercise({
+    rule: 'quorumSize',
+    parameters: 'voters',
+    solution: 'return Math.floor(voters / 2) + 1;',
+    tempting: 'return Math.ceil(voters / 2);',
+    cases: [4, 3, 5, 2, 1, 6, 7, 8, 9, 10, 11, 100, 1001].map((voters) => [voters]),
+    mistakes: [
+      { name: 'half', decides: (voters) => Math.max(1, Math.floor(voters / 2)), seenIn: [raftos] },
+      { name: 'half', decides: (voters) => Math.floor(voters / 2), seenIn: [raftos] },
+      { name: 'half', decides: (voters) => Math.ceil(voters / 2), seenIn: [raftos] },
+      { name: 'all', decides: (voters) => voters, seenIn: [] },
+    ],
+    runs: ['half-is-enough', 'partition-minority'],
+  }),
+  exercise({
+    rule: 'stepsDown',
+    parameters: 'messageTerm, currentTerm',
+    solution: 'return messageTerm > currentTerm;',
+    tempting: 'return messageTerm >= currentTerm;',
+    cases: pairs(NUMBERS, NUMBERS),
+    mistakes: [
+      { name: 'never', decides: () => false, seenIn: [] },
+      { name: 'equal', decides: (messageTerm, currentTerm) => messageTerm >= currentTerm, seenIn: [] },
+    ],
+    runs: ['old-leader-returns'],
+  }),
+  exercise({
+    rule: 'isStale',
+    parameters: 'messageTerm, currentTerm',
+    solution: 'return messageTerm < currentTerm;',
+    tempting: 'return false;',
+    // A node has switched to a higher term before it asks.
+    cases: pairs(FROM_ONE, FROM_ONE, atMost),
+    mistakes: [
+      { name: 'never', decides: () => false, seenIn: [] },
+      { name: 'always', decides: () => true, seenIn: [] },
+    ],
+    runs: ['old-leader-returns'],
+  }),
+  exercise({
+    rule: 'mayVoteFor',
+    parameters: 'votedFor, candidate',
+    solution: 'return votedFor === null || votedFor === candidate;',
+    tempting: 'return true;',
+    cases: pairs([...VOTES, 'S3', 'S10'], ['S2', 'S1', 'S3', 'S10']),
+    mistakes: [
+      { name: 'always', decides: () => true, seenIn: [] },
+      { name: 'once', decides: (votedFor) => votedFor === null, seenIn: [] },
+    ],
+    runs: ['vote-once', 'split-vote'],
+  }),
+  exercise({
+    rule: 'voteAfterTermChange',
+    parameters: 'oldTerm, newTerm, votedFor',
+    solution: 'return newTerm > oldTerm ? null : votedFor;',
+    tempting: 'return null;',
+    cases: pairs(pairs(NUMBERS, FROM_ONE, atMost), VOTES, ([old], vote) => old > 0 || vote === null).map(([terms, vote]) => [
+      ...terms,
+      vote,
+    ]),
+    mistakes: [
+      {
+        name: 'clears',
+        decides: () => null,
+        seenIn: [{ system: 'Microsoft CCF', where: '#5891' }, { system: 'Camunda', where: '#5368' }, raftos],
+      },
+      { name: 'keeps', decides: (_oldTerm, _newTerm, votedFor) => votedFor, seenIn: [] },
+    ],
+    runs: ['clears-its-vote', 'lost-vote'],
+  }),
+  exercise({
+    rule: 'logIsUpToDate',
+    parameters: 'lastTerm, lastIndex, myTerm, myIndex',
+    solution: 'if (lastTerm !== myTerm) return lastTerm > myTerm;\nreturn lastIndex >= myIndex;',
+    tempting: 'return lastIndex >= myIndex;',
+    cases: pairs(logEnds, logEnds).map(([theirs, mine]) => [...theirs, ...mine]),
+    mistakes: [
+      { name: 'blind', decides: () => true, seenIn: [] },
+      { name: 'length', decides: (_lastTerm, lastIndex, _myTerm, myIndex) => lastIndex >= myIndex, seenIn: [] },
+      { name: 'term', decides: (lastTerm, _lastIndex, myTerm) => lastTerm >= myTerm, seenIn: [] },
+      { name: 'both', decides: (lastTerm, lastIndex, myTerm, myIndex) => lastTerm >= myTerm && lastIndex >= myIndex, seenIn: [] },
+      {
+        name: 'strict',
+        decides: (lastTerm, lastIndex, myTerm, myIndex) => lastTerm > myTerm || (lastTerm === myTerm && lastIndex > myIndex),
+        seenIn: [],
+      },
+    ],
+    runs: ['long-old-log', 'short-new-log', 'restarts-timer-on-every-request', 'first-election'],
+  }),
+  exercise({
+    rule: 'countsVote',
+    // `isLatestRound` is about pre-votes, and true of every real vote.
+    parameters: '{ askedTerm, currentTerm, isCandidate, saysNothingNew }',
+    solution: 'return isCandidate && askedTerm === currentTerm && !saysNothingNew;',
+    tempting: 'return isCandidate && !saysNothingNew;',
+    cases: pairs(pairs(FROM_ONE, FROM_ONE, atMost), pairs([true, false], [false, true])).map(
+      ([[askedTerm, currentTerm], [isCandidate, saysNothingNew]]) => [
+        { askedTerm, currentTerm, isLatestRound: true, isCandidate, saysNothingNew },
+      ],
+    ),
+    mistakes: [
+      { name: 'any', decides: ({ isCandidate }) => isCandidate, seenIn: [raftos] },
+      { name: 'earlier', decides: ({ isCandidate, saysNothingNew }) => isCandidate && !saysNothingNew, seenIn: [raftos] },
+      { name: 'twice', decides: ({ isCandidate, askedTerm, currentTerm }) => isCandidate && askedTerm === currentTerm, seenIn: [raftos] },
+    ],
+    runs: ['counts-stale-votes'],
+  }),
+  exercise({
+    rule: 'resetsElectionTimer',
+    parameters: 'occasion',
+    solution: "return occasion === 'leaderHeard' || occasion === 'voteGranted';",
+    tempting: 'return true;',
+    cases: [['voteRefused'], ['voteGranted'], ['leaderHeard']],
+    mistakes: [
+      { name: 'always', decides: () => true, seenIn: [{ system: 'nats-server', where: 'PR 5315' }] },
+      { name: 'notOnVote', decides: (occasion) => occasion === 'leaderHeard', seenIn: [{ system: 'jgroups-raft', where: '#45' }, raftos] },
+    ],
+    runs: ['restarts-timer-on-every-request', 'keeps-timer-on-grant'],
+  }),
+  exercise({
+    rule: 'hardStateWrites',
+    parameters: 'state, before',
+    solution: 'return [state];',
+    tempting: 'return [{ ...before, currentTerm: state.currentTerm }, state];',
+    // Asked when something has changed: the term has risen, or a free vote was given.
+    cases: pairs(hardStates, hardStates, (state, before) =>
+      state.currentTerm === before.currentTerm
+        ? before.votedFor === null && state.votedFor !== null
+        : state.currentTerm > before.currentTerm,
+    ),
+    meaning: tellingWrites,
+    mistakes: [
+      { name: 'noVote', decides: (state) => [{ ...state, votedFor: null }], seenIn: [{ system: 'seaweedfs/raft', where: '#9' }, raftos] },
+      {
+        name: 'termFirst',
+        decides: (state, before) => [{ ...before, currentTerm: state.currentTerm }, state],
+        seenIn: [{ system: 'hashicorp/raft', where: '#661' }],
+      },
+      { name: 'voteFirst', decides: (state, before) => [{ ...before, votedFor: state.votedFor }, state], seenIn: [] },
+    ],
+    runs: ['forgets-its-vote', 'writes-term-and-vote-apart'],
+  }),
+  exercise({
+    rule: 'matchesPrevious',
+    parameters: 'haveTerm, prevLogTerm',
+    solution: 'return haveTerm === prevLogTerm;',
+    tempting: 'return haveTerm !== null;',
+    // Term 0 is the place before the first entry, which every log has.
+    cases: pairs([...NUMBERS, null], NUMBERS, (have, previous) => (have === 0) === (previous === 0)),
+    mistakes: [
+      { name: 'anyEntry', decides: (haveTerm) => haveTerm !== null, seenIn: [] },
+      { name: 'always', decides: () => true, seenIn: [] },
+    ],
+    runs: ['append-refused-conflict', 'figure-7'],
+  }),
+  exercise({
+    rule: 'truncationPoint',
+    parameters: '{ firstConflict, prevLogIndex, lastLogIndex, snapshotIndex }',
+    solution: 'return firstConflict;',
+    tempting: 'return prevLogIndex + 1;',
+    cases: truncations,
+    // A cut behind the log's end deletes nothing.
+    meaning: (answer, { lastLogIndex }) => (typeof answer === 'number' && answer > lastLogIndex ? null : answer),
+    mistakes: [
+      { name: 'always', decides: ({ prevLogIndex }) => prevLogIndex + 1, seenIn: [{ system: 'Microsoft CCF', where: '#5991' }] },
+      {
+        name: 'always',
+        decides: ({ prevLogIndex, snapshotIndex }) => Math.max(prevLogIndex, snapshotIndex) + 1,
+        seenIn: [{ system: 'Microsoft CCF', where: '#5991' }],
+      },
+      { name: 'never', decides: () => null, seenIn: [] },
+      {
+        name: 'compacted',
+        decides: ({ firstConflict, prevLogIndex, snapshotIndex }) => (prevLogIndex < snapshotIndex ? snapshotIndex + 1 : firstConflict),
+        seenIn: [{ system: 'openraft', where: '#511' }],
+      },
+    ],
+    runs: ['truncates-always', 'keeps-conflicts', 'takes-compacted-for-conflict'],
+  }),
+  exercise({
+    rule: 'ackedIndex',
+    parameters: 'lastNew, lastIndex',
+    solution: 'return lastNew;',
+    tempting: 'return lastIndex;',
+    cases: pairs(NUMBERS, NUMBERS, atMost),
+    mistakes: [
+      { name: 'wholeLog', decides: (_lastNew, lastIndex) => lastIndex, seenIn: [raftos] },
+      { name: 'tooFew', decides: (lastNew) => lastNew - 1, seenIn: [] },
+    ],
+    runs: ['commits-own-last-index', 'figure-7'],
+  }),
+  exercise({
+    rule: 'countsAck',
+    parameters: 'replyTerm, currentTerm',
+    solution: 'return replyTerm === currentTerm;',
+    tempting: 'return true;',
+    cases: pairs(FROM_ONE, FROM_ONE, atMost),
+    mistakes: [
+      { name: 'always', decides: () => true, seenIn: [{ system: 'openraft' }, { system: 'ScyllaDB', where: 'PR 29264' }] },
+      { name: 'never', decides: () => false, seenIn: [] },
+    ],
+    runs: ['read-index-old-answer', 'old-leader-returns'],
+  }),
+  exercise({
+    rule: 'matchAfterAck',
+    parameters: 'matchIndex, acked',
+    solution: 'return Math.max(matchIndex, acked);',
+    tempting: 'return acked;',
+    cases: pairs(NUMBERS, NUMBERS),
+    mistakes: [
+      {
+        name: 'believes',
+        decides: (_matchIndex, acked) => acked,
+        seenIn: [
+          { system: 'etcd', where: 'PR 1761' },
+          { system: 'raftos', where: '#25' },
+        ],
+      },
+      { name: 'adds', decides: (matchIndex, acked) => matchIndex + acked, seenIn: [] },
+    ],
+    runs: ['believes-every-ack'],
+  }),
+  exercise({
+    rule: 'followerCommit',
+    parameters: 'leaderCommit, lastNew, lastIndex',
+    solution: 'return Math.min(leaderCommit, lastNew);',
+    tempting: 'return Math.min(leaderCommit, lastIndex);',
+    cases: pairs(FROM_ONE, pairs(NUMBERS, NUMBERS, atMost)).map(([leaderCommit, log]) => [leaderCommit, ...log]),
+    mistakes: [
+      {
+        name: 'ownLast',
+        decides: (leaderCommit, _lastNew, lastIndex) => Math.min(leaderCommit, lastIndex),
+        seenIn: [
+          { system: 'Copycat', where: '#265', when: [2017, 1] },
+          { system: 'NuRaft', where: '#57', when: [2019, 10] },
+          { system: 'ScyllaDB', where: '#9965', when: [2022, 1] },
+          { system: 'Microsoft CCF', where: '#8172', when: [2026, 8] },
+        ],
+      },
+      { name: 'asTold', decides: (leaderCommit) => leaderCommit, seenIn: [] },
+      { name: 'allNew', decides: (_leaderCommit, lastNew) => lastNew, seenIn: [] },
+    ],
+    runs: ['commits-own-last-index', 'one-copy-ahead'],
+  }),
+  exercise({
+    rule: 'mayCommit',
+    parameters: 'entryTerm, currentTerm',
+    solution: 'return entryTerm === currentTerm;',
+    tempting: 'return true;',
+    cases: pairs(FROM_ONE, FROM_ONE, atMost),
+    mistakes: [
+      {
+        name: 'always',
+        decides: () => true,
+        seenIn: [
+          { system: 'LogCabin', where: '#44' },
+          { system: 'canonical/raft', where: '#220' },
+          { system: 'PySyncObj', where: '#169' },
+        ],
+      },
+      { name: 'never', decides: () => false, seenIn: [] },
+    ],
+    runs: ['commits-old-term'],
+  }),
+  exercise({
+    rule: 'isRepeated',
+    parameters: 'seq, lastSeq',
+    solution: 'return seq <= lastSeq;',
+    tempting: 'return false;',
+    cases: pairs(FROM_ONE, FROM_ONE),
+    mistakes: [
+      { name: 'never', decides: () => false, seenIn: [] },
+      { name: 'lastOnly', decides: (seq, lastSeq) => seq === lastSeq, seenIn: [] },
+      { name: 'next', decides: (seq, lastSeq) => seq <= lastSeq + 1, seenIn: [] },
+    ],
+    runs: ['no-deduplication', 'slow-retry', 'clients-retry'],
+  }),
+  exercise({
+    rule: 'keepsTail',
+    parameters: 'haveTerm, lastIncludedTerm',
+    solution: 'return haveTerm === lastIncludedTerm;',
+    tempting: 'return true;',
+    // A log that ends before the snapshot does has no tail, so any answer is right there.
+    cases: pairs(FROM_ONE, FROM_ONE),
+    mistakes: [
+      { name: 'always', decides: () => true, seenIn: [{ system: 'hashicorp/raft', where: 'PR 704' }] },
+      { name: 'never', decides: () => false, seenIn: [{ system: 'Camunda', where: '#6092' }] },
+    ],
+    runs: ['keeps-tail-after-snapshot', 'snapshot-keeps-tail'],
+  }),
+  exercise({
+    rule: 'mayServeReads',
+    parameters: 'commitTerm, currentTerm',
+    solution: 'return commitTerm === currentTerm;',
+    tempting: 'return true;',
+    cases: pairs(NUMBERS, FROM_ONE, atMost),
+    mistakes: [
+      {
+        name: 'always',
+        decides: () => true,
+        seenIn: [
+          { system: 'etcd', where: '#7331' },
+          { system: 'TiKV', where: 'PR 9239' },
+        ],
+      },
+      { name: 'never', decides: () => false, seenIn: [] },
+    ],
+    runs: ['reads-before-no-op', 'read-index'],
+  }),
+  exercise({
+    rule: 'mayChangeMembers',
+    parameters: 'commitTerm, currentTerm',
+    solution: 'return commitTerm === currentTerm;',
+    tempting: 'return true;',
+    cases: pairs(NUMBERS, FROM_ONE, atMost),
+    mistakes: [
+      { name: 'always', decides: () => true, seenIn: [{ system: 'Raft’s dissertation', where: 'raft-dev', when: [2015, 7] }] },
+      { name: 'never', decides: () => false, seenIn: [] },
+    ],
+    runs: ['changes-members-too-early', 'add-node'],
+  }),
+] as const;
+
+export type ExerciseRule = (typeof ruleExercises)[number]['rule'];
+
+/** Null: there is none of this name. */
+export function exerciseOf(rule: string): RuleExercise<ExerciseRule> | null {
+  return (ruleExercises.find((each) => each.rule === rule) as RuleExercise<ExerciseRule> | undefined) ?? null;
+}
+
+/** The function with this body, as a learner's text has it. */
+export function ruleText({ rule, parameters }: Pick<RuleExercise, 'rule' | 'parameters'>, body: string): string {
+  return `function ${rule}(${parameters}) {\n${body.replaceAll(/^/gm, '  ')}\n}`;
+}

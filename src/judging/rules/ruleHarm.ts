@@ -1,0 +1,252 @@
+/** What comes of a learner's rule in the runs that we know: each is played with it, and compared with the paper's. */
+import { present } from '../../base/assert.ts';
+import { createChecker } from '../../checking/checker.ts';
+import { beginInline, runEvents, runOne } from '../../hosts/inline/inlineHost.ts';
+import { paperRules } from '../../raft/rules.ts';
+import type { NodeId, RequestOp } from '../../raft/types.ts';
+import { decodeScenario } from '../../scenarios/decode/decode.ts';
+import { libraryGroups } from '../../scenarios/library.ts';
+import { runScenario } from '../../scenarios/runner.ts';
+import { kindsOnly } from '../../scenarios/decodedScenario.ts';
+import { StepFailure } from '../../scenarios/world.ts';
+import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
+import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { ObservedNode } from '../../trace/event.ts';
+import type { Run } from '../../trace/run.ts';
+import type { ScenarioDocument } from '../../trace/scenario.ts';
+import type { Violation } from '../../trace/verdict.ts';
+import { answerOf, caseOf, type RuleCase, UnusableAnswer, type WrittenRule } from './ruleCases.ts';
+import type { RuleExercise } from './ruleExercises.ts';
+
+export type RuleHarm =
+  | { readonly kind: 'broken'; readonly violation: Violation }
+  /** A node's process ended, because it couldn't go on with the answer. */
+  | { readonly kind: 'stopped'; readonly node: NodeId }
+  /** The nodes answer each other without end. */
+  | { readonly kind: 'endless' }
+  /** With the paper's rule the same run has a leader. */
+  | { readonly kind: 'leaderless' }
+  /** With the paper's rule a client hears OK to this. */
+  | { readonly kind: 'unanswered'; readonly op: RequestOp }
+  /** With the paper's rule this node commits something. */
+  | { readonly kind: 'behind'; readonly node: NodeId };
+
+/** A case that came up in a run. */
+export interface AskedCase extends RuleCase {
+  readonly node: NodeId;
+  readonly event: EventId;
+}
+
+export interface RuleRunOutcome {
+  /** Its name in the zoo or the library. */
+  readonly name: string;
+  /** Without the rule's text: whoever shows it adds that. */
+  readonly run: Run;
+  readonly events: EventId;
+  /** The first case in which the rule was wrong; else the first one in which the commonest mistake would be; else the last. */
+  readonly asked: AskedCase | null;
+  /** Null: it ends as well as with the paper's rule. */
+  readonly harm: RuleHarm | null;
+}
+
+/** As the zoo counts it: no leader for ten of the longest election timeouts. */
+const LEADERLESS_TIMEOUTS = 10;
+/** How many times the paper's events a run may have. */
+const ENDLESS_TIMES = 5;
+const ENDLESS_LEAST = 500;
+
+/** For common mistakes that neither the zoo nor the library shows. */
+const ownRuns: Readonly<Record<string, ScenarioDocument>> = {
+  'long-old-log': {
+    version: 1,
+    cluster: {
+      nodes: [
+        { id: 'S1', term: 2, log: [1, 2], commitIndex: 2 },
+        { id: 'S2', term: 2, log: [1, 2], commitIndex: 2 },
+        { id: 'S3', term: 2, log: [1, 1, 1, 1], commitIndex: 1 },
+      ],
+    },
+    network: { mode: 'manual' },
+    steps: [{ campaign: 'S3' }, { quiesce: true }],
+  },
+  'short-new-log': {
+    version: 1,
+    cluster: {
+      nodes: [
+        { id: 'S1', term: 2, log: [1, 2], commitIndex: 2 },
+        { id: 'S2', term: 2, log: [1, 1, 1], commitIndex: 1 },
+        { id: 'S3', term: 2, log: [1, 2], commitIndex: 2, up: false },
+      ],
+    },
+    steps: [{ campaign: 'S1' }, { run: 1500 }],
+  },
+  'slow-retry': {
+    version: 1,
+    cluster: { nodes: ['S1', 'S2', 'S3'] },
+    network: { mode: 'manual' },
+    steps: [
+      { campaign: 'S1' },
+      { quiesce: true },
+      ...[1, 2, 1].flatMap((seq) => [
+        { propose: { to: 'S1', append: ['list', `${seq}`], client: 'Ann', seq } } as const,
+        { quiesce: true } as const,
+      ]),
+    ],
+  },
+  'one-copy-ahead': {
+    version: 1,
+    cluster: { nodes: ['S1', 'S2', 'S3', 'S4', 'S5'] },
+    network: { mode: 'manual' },
+    steps: [
+      { campaign: 'S1' },
+      { quiesce: true },
+      {
+        partition: [
+          ['S1', 'S2'],
+          ['S3', 'S4', 'S5'],
+        ],
+      },
+      { propose: { to: 'S1', set: ['x', '1'] } },
+      { quiesce: true },
+      { campaign: 'S3' },
+      { quiesce: true },
+    ],
+  },
+};
+
+interface Played extends Omit<RuleRunOutcome, 'harm'> {
+  readonly violation: Violation | null;
+  readonly stopped: NodeId | null;
+  readonly isEndless: boolean;
+  readonly isLeaderless: boolean;
+  readonly answered: readonly RequestOp[];
+  /** Nodes whose commitIndex has risen. */
+  readonly committing: readonly NodeId[];
+}
+
+/** The first of the exercise's runs in which `written` does harm; if there is none, its first run. `first`: a run to try before the others. */
+export function firstHarm(exercise: RuleExercise, written: WrittenRule, first?: string): RuleRunOutcome {
+  const outcomes: RuleRunOutcome[] = [];
+  for (const name of new Set([...exercise.runs.filter((run) => run === first), ...exercise.runs])) {
+    const outcome = playWith(exercise, written, name);
+    if (outcome.harm !== null) return outcome;
+    outcomes.push(outcome);
+  }
+  return present(outcomes[0], 'a run of the exercise');
+}
+
+function playWith(exercise: RuleExercise, written: WrittenRule, name: string): RuleRunOutcome {
+  const right = play(exercise, paperRules[exercise.rule] as WrittenRule, name, Infinity);
+  const theirs = play(exercise, written, name, ENDLESS_LEAST + ENDLESS_TIMES * right.events);
+  return { name, run: theirs.run, events: theirs.events, asked: theirs.asked, harm: harmOf(theirs, right) };
+}
+
+/** The case that says most about the rule in a run that the hunt has found, up to `event`. */
+export function askedIn(exercise: RuleExercise, written: WrittenRule, run: Run, event: EventId): AskedCase | null {
+  const cases = new CaseWatch(exercise, written);
+  const { simulation, host } = beginInline(run, run.commands, { ...paperRules, [exercise.rule]: cases.ask });
+  simulation.onEvent(({ id, node }) => cases.happened(id, node));
+  runEvents(simulation, host, event);
+  return cases.telling;
+}
+
+function harmOf(theirs: Played, right: Played): RuleHarm | null {
+  if (theirs.violation !== null) return { kind: 'broken', violation: theirs.violation };
+  if (theirs.stopped !== null) return { kind: 'stopped', node: theirs.stopped };
+  if (theirs.isEndless) return { kind: 'endless' };
+  if (theirs.isLeaderless && !right.isLeaderless) return { kind: 'leaderless' };
+  const op = right.answered.find((each) => !theirs.answered.includes(each));
+  if (op !== undefined) return { kind: 'unanswered', op };
+  const node = right.committing.find((each) => !theirs.committing.includes(each));
+  return node === undefined ? null : { kind: 'behind', node };
+}
+
+function play(exercise: RuleExercise, written: WrittenRule, name: string, eventsMost: number): Played {
+  const known = [...zooScenarios, ...libraryGroups.flatMap(({ scenarios }) => scenarios)].find(({ id }) => id === name);
+  const scenario = decodeScenario(known?.text ?? JSON.stringify(present(ownRuns[name], `the run ${name}`)));
+  const setup = { ...scenario.setup, cluster: { ...scenario.setup.cluster, bugs: [] } };
+  const cases = new CaseWatch(exercise, written);
+  const { simulation, host } = beginInline(setup, [], { ...paperRules, [exercise.rule]: cases.ask });
+  const checker = createChecker(setup.cluster, simulation.observed);
+  const patience = LEADERLESS_TIMEOUTS * setup.cluster.options.electionTimeoutMs[1];
+  const committing = new Set<NodeId>();
+  let ledAt: VirtualMs | null = null;
+  let waitedLong = false;
+  simulation.onEvent((event, observed) => {
+    checker.afterEvent(event, observed, simulation.requests);
+    cases.happened(event.id, event.node);
+    if (isLed(observed)) ledAt = event.time;
+    waitedLong ||= event.time - (ledAt ?? 0) > patience;
+    for (const [i, { id, node }] of observed.entries()) {
+      if ((node?.commitIndex ?? 0) > (setup.cluster.nodes[i]?.commitIndex ?? 0)) committing.add(id);
+    }
+  });
+  const { run } = runScenario(
+    { ...scenario, setup, steps: scenario.steps.filter(({ kind }) => kind !== 'expect') },
+    {
+      simulation,
+      runOne: (until) => {
+        if (simulation.eventCount >= eventsMost) throw new StepFailure({ kind: 'tooManyEvents', most: eventsMost });
+        return runOne(simulation, host, until);
+      },
+      violations: () => checker.violations,
+      linearizable: () => null,
+      traceHash: () => '',
+    },
+    kindsOnly,
+  );
+  return {
+    name,
+    run,
+    events: simulation.eventCount,
+    asked: cases.telling,
+    violation: checker.violations[0] ?? null,
+    stopped: simulation.observed.find(({ error }) => error !== null)?.id ?? null,
+    isEndless: simulation.eventCount >= eventsMost,
+    isLeaderless: ledAt === null || waitedLong,
+    answered: simulation.requests.flatMap(({ op, status }) => (status === 'ok' ? [op] : [])),
+    committing: [...committing],
+  };
+}
+
+/** A node leads, and a majority follows it in its term. */
+function isLed(observed: readonly ObservedNode[]): boolean {
+  return observed.some(({ id, node }) => {
+    if (node?.role !== 'leader') return false;
+    const following = observed.filter((other) => other.node?.leaderId === id && other.node.currentTerm === node.currentTerm);
+    return following.length > node.config.voters.length / 2;
+  });
+}
+
+/** Stands between the core and the rule, and keeps the case that says most about it. */
+class CaseWatch {
+  readonly #exercise: RuleExercise;
+  readonly #written: WrittenRule;
+  #now: { readonly asked: RuleCase; readonly weight: number } | null = null;
+  #weight = 0;
+  telling: AskedCase | null = null;
+
+  constructor(exercise: RuleExercise, written: WrittenRule) {
+    this.#exercise = exercise;
+    this.#written = written;
+  }
+
+  readonly ask: WrittenRule = (...args) => {
+    const exercise = this.#exercise;
+    const answer = answerOf(this.#written, args);
+    const asked = caseOf(exercise, args, answer);
+    const tempts = !caseOf(exercise, args, (exercise.mistakes[0]?.decides as WrittenRule)(...args)).isRight;
+    const weight = asked.isRight ? (tempts ? 1 : 0) : 2;
+    if (this.#now === null || weight > this.#now.weight) this.#now = { asked, weight };
+    // Asked again, it throws, and that stops the node as it does on the stage.
+    return answer instanceof UnusableAnswer ? this.#written(...args) : answer;
+  };
+
+  happened(event: EventId, node: NodeId | null): void {
+    const now = this.#now;
+    this.#now = null;
+    if (now === null || node === null || (this.#weight > 0 && now.weight <= this.#weight)) return;
+    this.#weight = now.weight;
+    this.telling = { ...now.asked, node, event };
+  }
+}
