@@ -2,20 +2,29 @@
 import { readFileSync } from 'node:fs';
 import { finish } from '../base/pieces.ts';
 import { printable } from '../base/quote.ts';
+import { allowCode } from '../hosts/nodeProgram.ts';
+import { judgeCode } from '../judging/judgeCode.ts';
+import { runCode } from '../own/runCode.ts';
 import { textOf } from '../session/foreign/decodeBytes.ts';
 import { type Batch, judgeAll, tableText } from '../session/homework/batch.ts';
+import { type CodeBatch, codeBatchOf, type CodeRow } from '../session/homework/codeBatch.ts';
+import { type CodeTask, readCodeTask, requestOfTask, resultOf } from '../session/homework/codeHomework.ts';
+import { kindOf } from '../session/links/link.ts';
 import { LinkDefect } from '../session/links/linkContents.ts';
 import { readTask } from '../session/homework/taskLinks.ts';
 import { homework as words } from '../words/en/homeworkWords.ts';
 import { linkTrouble } from '../words/en/shareWords.ts';
+import { write } from '../words/en/writeWords.ts';
 import { callersFile, callOf, Misuse } from './terminal.ts';
+import { PATIENCE_MS, Stuck, within } from './testProgram.ts';
 import type { Terminal } from './scenarioProgram.ts';
 
-const USAGE = `usage: ${callOf('homework')} FILE [--task LINK] [--csv | --json]
+const USAGE = `usage: ${callOf('homework')} FILE [--task LINK] [--csv | --json] [--run-code]
 
   FILE    answers: links, one a line, or a CSV with a column of them; - reads standard input
   --task  the task to judge by. Default: the task linked in FILE, or the one with the most answers
   --csv, --json  print CSV or JSON instead of a table
+  --run-code  judge answers that are a Raft. Their code runs on this machine
 
 exit code 0: every answer has passed; 1: one hasn't; 2: there is none to judge`;
 
@@ -27,18 +36,31 @@ interface HomeworkArguments {
   readonly file: string;
   readonly task: string | null;
   readonly form: 'table' | 'csv' | 'json';
+  readonly runsCode: boolean;
 }
 
 /** Judges the file; gives the exit code. */
 export function homeworkProgram(args: readonly string[], { print, complain }: Pick<Terminal, 'print' | 'complain'>): number {
   try {
-    const { file, task, form } = readArguments(args);
-    const batch = finish(judgeAll(readText(file), task === null ? null : taskOf(task)));
+    const { file, task, form, runsCode } = readArguments(args);
+    const text = readText(file);
+    const hash = task === null ? null : task.slice(Math.max(0, task.indexOf('#')));
+    const isCode = hash === null || kindOf(hash) === 'w';
+    const codeBatch = isCode ? codeBatchOf(text, hash === null ? null : taskOf(hash, readCodeTask)) : null;
+    if (codeBatch !== null) {
+      if (!runsCode) throw new Misuse(write.homework.needsFlag);
+      const rows = codeBatch.rows.map((row) => judgedRow(codeBatch.task, row));
+      print(codeText(form, codeBatch.task, rows));
+      return rows.every(({ verdict }) => verdict.kind === 'passed') ? EXIT_PASSED : EXIT_NOT_PASSED;
+    }
+    const batch = finish(judgeAll(text, hash === null || isCode ? null : taskOf(hash, readTask)));
     if (batch.rows.length === 0) {
       complain(words.answers.none);
       return EXIT_INVALID;
     }
-    print(form === 'json' ? json(batch) : form === 'csv' ? tableText(words.table(batch.rows)) : table(batch));
+    print(
+      form === 'json' ? json(batch) : form === 'csv' ? tableText(words.table(batch.rows)) : table(batch, words.table(batch.rows), [2, 3]),
+    );
     return batch.rows.every(({ verdict }) => verdict.kind === 'passed') ? EXIT_PASSED : EXIT_NOT_PASSED;
   } catch (error) {
     if (!(error instanceof Misuse)) throw error;
@@ -50,11 +72,13 @@ export function homeworkProgram(args: readonly string[], { print, complain }: Pi
 function readArguments(args: readonly string[]): HomeworkArguments {
   let task: string | null = null;
   let form: HomeworkArguments['form'] = 'table';
+  let runsCode = false;
   const files: string[] = [];
   for (let i = 0; i < args.length; i += 1) {
     const arg = args[i] ?? '';
     if (arg === '--csv') form = 'csv';
     else if (arg === '--json') form = 'json';
+    else if (arg === '--run-code') runsCode = true;
     else if (arg === '--task') {
       i += 1;
       task = args[i] ?? misuse('--task needs the link of a task');
@@ -63,7 +87,7 @@ function readArguments(args: readonly string[]): HomeworkArguments {
   }
   const [file, another] = files;
   if (file === undefined) return misuse('which file?');
-  return another === undefined ? { file, task, form } : misuse('one file at a time');
+  return another === undefined ? { file, task, form, runsCode } : misuse('one file at a time');
 }
 
 function misuse(sentence: string): never {
@@ -78,9 +102,9 @@ function readText(file: string): string {
   }
 }
 
-function taskOf(link: string): ReturnType<typeof readTask> {
+function taskOf<T>(hash: string, read: (hash: string) => T): T {
   try {
-    return readTask(link.slice(Math.max(0, link.indexOf('#'))));
+    return read(hash);
   } catch (error) {
     if (error instanceof LinkDefect) throw new Misuse(`--task: ${linkTrouble(error.trouble)}`);
     throw error;
@@ -90,15 +114,44 @@ function taskOf(link: string): ReturnType<typeof readTask> {
 /** Most characters of a cell. */
 const CELL_MOST = 80;
 
-function table({ task, rows }: Batch): string {
-  const cells = words
-    .table(rows)
-    .map((row) => row.map((cell) => (typeof cell === 'number' ? String(cell) : printable(cell ?? '', CELL_MOST))));
+function judgedRow(task: CodeTask, row: CodeRow): CodeRow {
+  if (row.answer === null || row.verdict.kind !== 'notRun') return row;
+  const { code } = row.answer;
+  allowCode(runCode);
+  const pieces = judgeCode(requestOfTask(task, code));
+  try {
+    for (;;) {
+      const next = within(PATIENCE_MS, () => pieces.next());
+      if (next.done === true) return { ...row, verdict: resultOf(task.stage, code, next.value.verdicts) };
+    }
+  } catch (error) {
+    if (error instanceof Stuck) return { ...row, verdict: { kind: 'stuck' } };
+    throw error;
+  }
+}
+
+function codeText(form: HomeworkArguments['form'], task: CodeTask, rows: readonly CodeRow[]): string {
+  const cells = write.homework.table(rows);
+  if (form !== 'json') return form === 'csv' ? tableText(cells) : table({ task, rows }, cells, [2]);
+  const answers = rows.map((each) => {
+    const { row, name, verdict, linkNames, same } = each;
+    const tests = 'of' in verdict ? { passed: verdict.passed, of: verdict.of, firstOpen: verdict.first?.test ?? null } : null;
+    return { row, name, passed: verdict.kind === 'passed', verdict: verdict.kind, tests, linkNames, same, note: write.homework.note(each) };
+  });
+  return `${JSON.stringify({ task: task.title, stage: task.stage, answers }, null, 2)}\n`;
+}
+
+/** `numbers`: the columns that stand flush right. */
+function table(
+  { task, rows }: Batch | CodeBatch,
+  all: readonly (readonly (string | number | null)[])[],
+  numbers: readonly number[],
+): string {
+  const cells = all.map((row) => row.map((cell) => (typeof cell === 'number' ? String(cell) : printable(cell ?? '', CELL_MOST))));
   const widths = (cells[0] ?? []).map((_, column) => Math.max(...cells.map((row) => (row[column] ?? '').length)));
-  const isNumber = (column: number): boolean => column === 2 || column === 3;
   const lines = cells.map((row) =>
     row
-      .map((cell, i) => (isNumber(i) ? cell.padStart(widths[i] ?? 0) : cell.padEnd(widths[i] ?? 0)))
+      .map((cell, i) => (numbers.includes(i) ? cell.padStart(widths[i] ?? 0) : cell.padEnd(widths[i] ?? 0)))
       .join('  ')
       .trimEnd(),
   );

@@ -189,12 +189,12 @@ function requestOf({ stage, quick = false, kept = [] }: TestOptions): TestChoice
 }
 
 /** The code has given no sign of life. Its loops are counted, but a regular expression, for one, can't be. */
-class Stuck extends Error {}
+export class Stuck extends Error {}
 
 const guard = { script: new Script('work()'), context: createContext({}) };
 
 /** Node ends a script at its timeout, whatever that script has called. @throws Stuck */
-function within<T>(ms: number, work: () => T): T {
+export function within<T>(ms: number, work: () => T): T {
   try {
     return guard.script.runInContext(Object.assign(guard.context, { work }), { timeout: ms }) as T;
   } catch (error) {
@@ -202,7 +202,7 @@ function within<T>(ms: number, work: () => T): T {
   }
 }
 
-const PATIENCE_MS = 15_000;
+export const PATIENCE_MS = 15_000;
 /** Between two of these, signals are heard and the page is served. */
 const SLICE_MS = 50;
 

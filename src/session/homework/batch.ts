@@ -3,6 +3,7 @@
 import { dsvFormat } from 'd3';
 import { present } from '../../base/assert.ts';
 import type { Pieces } from '../../base/pieces.ts';
+import { kindOf } from '../links/link.ts';
 import { LinkDefect, type LinkTrouble } from '../links/linkContents.ts';
 import { beginningWith, isSeedOf, nameKey } from './beginning.ts';
 import { judge, type TaskVerdict, textOf } from './judgeAnswer.ts';
@@ -57,6 +58,7 @@ type ReadRow = Omit<Judged, 'verdict' | 'same' | 'answer'> &
 function readHanded({ row, name, link, empty }: Handed): ReadRow {
   const unread = { row, name, link, linkNames: null, answer: null };
   if (link === null) return { ...unread, verdict: empty ? { kind: 'missing' } : { kind: 'unreadable', trouble: null } };
+  if (kindOf(link) === 'c') return { ...unread, verdict: { kind: 'unreadable', trouble: null } };
   try {
     const answer = readAnswer(link);
     const isOther = name !== null && nameKey(name) !== nameKey(answer.name);
@@ -181,8 +183,9 @@ function harmless(text: string): string {
   return /^\s*[=+\-@\t\r]/.test(text) ? `'${text}` : text;
 }
 
+/** Answers or tasks, be they about a run or a Raft to write. */
 function linksIn(text: string, kind: 'a' | 't'): string[] {
-  return [...text.matchAll(LINK)].flatMap(([link, of]) => (of === kind ? [link] : []));
+  return [...text.matchAll(LINK)].flatMap(([link, of]) => (of === kind || of === (kind === 'a' ? 'c' : 'w') ? [link] : []));
 }
 
 /** By the separator that Excel's first line names, else by the one that most rows have. */

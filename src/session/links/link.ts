@@ -13,8 +13,9 @@ import { readVersion1, writeVersion1 } from './version1.ts';
 const NEWEST = 1;
 const SHAPE = /^#v(\d{1,6})\.([a-z]+)\.([\s\S]*)$/;
 
-/** A run; a task, and an answer to one. */
-export type LinkKind = 'r' | 't' | 'a';
+/** A run; a task, and an answer to one; a Raft to write, and the code that answers it. */
+const linkKinds = ['r', 't', 'a', 'w', 'c'] as const;
+export type LinkKind = (typeof linkKinds)[number];
 
 /** Does this part of an address, from its `#` on, say that it holds something? */
 export function isLink(hash: string): boolean {
@@ -24,7 +25,7 @@ export function isLink(hash: string): boolean {
 /** What it says that it holds; null: nothing that this page knows. */
 export function kindOf(hash: string): LinkKind | null {
   const kind = SHAPE.exec(hash)?.[2];
-  return kind === 'r' || kind === 't' || kind === 'a' ? kind : null;
+  return linkKinds.find((known) => known === kind) ?? null;
 }
 
 /** The part of an address from its `#` on. */

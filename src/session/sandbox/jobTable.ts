@@ -2,6 +2,7 @@
 import type { Pieces } from '../../base/pieces.ts';
 import { reportOf } from '../../base/assert.ts';
 import { judgeCode } from '../../judging/judgeCode.ts';
+import { judgeRule, type RuleRequest } from '../../judging/rules/judgeRule.ts';
 import type { JudgeRequest } from '../../judging/testVerdict.ts';
 import { findAgainJob, huntJob } from './huntJob.ts';
 import { checkCode } from '../../own/runCode.ts';
@@ -21,6 +22,7 @@ export const jobTable = {
   judge: (request: JudgeRequest) => judgeCode(request),
   hunt: huntJob,
   findAgain: findAgainJob,
+  rule: (request: RuleRequest) => judgeRule(request),
 } satisfies Readonly<Record<string, SandboxJob>>;
 
 export type JobName = keyof typeof jobTable;

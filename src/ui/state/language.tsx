@@ -45,6 +45,7 @@ export const usePresenterWords = () => use(loadWords('teaching')).presenter;
 export const useHomeworkWords = () => use(loadWords('teaching')).homework;
 export const useForeignWords = () => use(loadWords('foreign'));
 export const useEditorWords = () => use(loadWords('editor'));
+export const useWriteWords = () => use(loadWords('write'));
 
 /** A part of the page that was wanted and could not be fetched. */
 const NAME = 'MissingPart';

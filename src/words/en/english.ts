@@ -22,4 +22,6 @@ export const english = {
   /** The tests of that code. */
   ownTests: async () => (await import('./ownTests.ts')).ownTests,
   hunt: async () => (await import('./huntWords.ts')).hunting,
+  /** The course in which it is written. */
+  write: async () => (await import('./writeWords.ts')).write,
 };

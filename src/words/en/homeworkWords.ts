@@ -120,6 +120,8 @@ export const homework = {
   form: {
     title: 'Task',
     detail: 'The task starts from the open run. It’s all in the link, and nothing is uploaded.',
+    kind: 'Kind of task',
+    kinds: { run: 'Reach a goal in a run', code: 'Hand in a Raft' },
     another: 'New task',
     name: 'title',
     text: 'what to do',
@@ -165,7 +167,7 @@ export const homework = {
     file: 'From a file…',
     other: 'Paste others',
     save: 'Save as CSV',
-    none: 'This text has no link to an answer. Such a link begins with the page’s address and has #v1.a. in it.',
+    none: 'This text has no link to an answer. Such a link begins with the page’s address and has #v1.a. or #v1.c. in it.',
     nothing: 'Paste something first.',
     passed: 'passed',
     notYet: 'not yet',

@@ -87,7 +87,8 @@ function lessonWatched({ story, branches: [branch, ...others] }: KeptRun): strin
 const newcomer = JSON.stringify(firstRun);
 
 /** What every first visit begins with, and nobody has done anything with it. */
-export function isUntouched({ setup, title, branches }: KeptRun): boolean {
+export function isUntouched({ setup, title, story, branches }: KeptRun): boolean {
+  if (story?.passing === true) return branches.length === 1;
   return (
     title === null &&
     branches.every(({ commands, endTime }) => commands.length === 0 && endTime === 0) &&

@@ -8,12 +8,13 @@ import { showsLesson, tellsStory } from '../../../session/facts/story/storyMomen
 import { visitStorage } from '../../../session/page/keeping/deviceStorage.ts';
 import type { PresenterWords } from '../../../words/catalogue.ts';
 import { IconButton } from '../../components/Controls.tsx';
-import { Late } from '../../components/lazyPart.tsx';
+import { Late, lazyPart } from '../../components/lazyPart.tsx';
 import { SideHead, useSides } from '../../features/compare/ComparePanel.tsx';
 import { useLesson } from '../../features/lesson/useLesson.ts';
 import type { MatrixSizes } from '../../features/logs/geometry.ts';
 import { useStory } from '../../features/story/StoryText.tsx';
 import { Clock } from '../../features/transport/Transport.tsx';
+import { useDesk } from '../../state/code/desk.ts';
 import { focusUnseen } from '../../state/focus.ts';
 import { useAllWords, useLessonWords, usePresenterWords, useWords } from '../../state/language.tsx';
 import { useCard, usePhase } from '../../state/lessons/walk.ts';
@@ -118,6 +119,8 @@ function Logs({ parts: { axisOf, cellWidth, sizesFor, LogMatrix } }: { parts: Lo
   );
 }
 
+const PresentedCourse = lazyPart(async () => (await import('../write/CourseParts.tsx')).PresentedCourse);
+
 interface PresenterProps {
   readonly panels: readonly Panel[];
 }
@@ -132,6 +135,8 @@ export function Presenter({ panels }: PresenterProps) {
   const blank = useTalk((state) => state.blank);
   const lit = useSpotlight(slide, words);
   const openNotes = usePresenterLine(slide, told);
+  const hasCode = useClusterState(({ setup }) => setup.cluster.code !== undefined);
+  const isWritten = useDesk(({ rail }) => rail === 'rule' || rail === 'course' || rail === 'holdOut') && hasCode;
   const isEmpty = slide.title === null && slide.text.length === 0;
   useEffect(() => {
     beginTalk(page);
@@ -145,6 +150,7 @@ export function Presenter({ panels }: PresenterProps) {
       className={styles.presenter}
       data-presenter
       data-untold={isEmpty || undefined}
+      data-written={isWritten || undefined}
       data-compares={second !== null || undefined}
       tabIndex={-1}
     >
@@ -173,9 +179,7 @@ export function Presenter({ panels }: PresenterProps) {
         {second === null ? (
           <>
             <PresentedStage panels={panels} />
-            <Late fallback={<div aria-busy="true" />}>
-              <PresentedPanel panels={panels} />
-            </Late>
+            <Late fallback={<div aria-busy="true" />}>{isWritten ? <PresentedCourse /> : <PresentedPanel panels={panels} />}</Late>
           </>
         ) : (
           <Late fallback={<div aria-busy="true" />}>
@@ -321,7 +325,9 @@ function onKey(event: KeyboardEvent, press: (key: string) => boolean): void {
   const floats = document.querySelector('[data-radix-popper-content-wrapper]') !== null;
   // Tab goes round the buttons, and a button that was reached so is pressed by Enter or Space.
   const pressed = (key === 'Enter' || key === ' ') && target instanceof HTMLButtonElement && target.matches(':focus-visible');
-  if ((floats && key === 'Escape') || pressed || key === 'Tab') return;
+  // In the editor the clicker's keys are the only ones that the room gets.
+  const types = target instanceof HTMLElement && target.isContentEditable && !key.startsWith('Page');
+  if (types || (floats && key === 'Escape') || pressed || key === 'Tab') return;
   event.stopPropagation();
   if (press(key)) event.preventDefault();
 }

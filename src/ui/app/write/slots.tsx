@@ -13,11 +13,25 @@ interface RailEntry {
 }
 
 const found = () => import('../../features/hunt/FoundRail.tsx');
+const course = () => import('../../features/write/CourseRail.tsx');
+const step: RailEntry = { called: 'task', Rail: lazyPart(async () => (await course()).StepRail) };
 
 /** By the id that `showRail` takes. */
 export const rails: Readonly<Record<string, RailEntry>> = {
   found: { called: 'found', Rail: lazyPart(async () => (await found()).FoundRail) },
+  tests: { called: 'tests', Rail: lazyPart(async () => (await course()).TestsRail) },
+  course: step,
+  holdOut: step,
+  homework: { called: 'task', Rail: lazyPart(async () => (await import('../../features/write/HomeworkRail.tsx')).HomeworkRail) },
+  rule: {
+    called: 'task',
+    Rail: lazyPart(async () => (await import('../../features/write/RuleRail.tsx')).RuleRail),
+    Code: lazyPart(async () => (await import('./CourseParts.tsx')).RuleColumn),
+  },
 };
 
 /** Short lines under the code, in this order. They're mounted for as long as the frame is, whichever tab is open. */
-export const statuses: readonly ComponentType[] = [lazyPart(async () => (await found()).HuntStatus)];
+export const statuses: readonly ComponentType[] = [
+  lazyPart(async () => (await import('../../features/write/TestList.tsx')).TestsStatus),
+  lazyPart(async () => (await found()).HuntStatus),
+];

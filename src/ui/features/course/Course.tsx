@@ -8,6 +8,7 @@ import type { Lesson } from '../../../scenarios/lesson/lessonDocument.ts';
 import { beyondFigure2, figure2, isOfFigure2, seeable } from '../../../session/facts/bookFacts.ts';
 import { fewestActions } from '../../../session/lessons/practice.ts';
 import { Button } from '../../components/Button.tsx';
+import { Late } from '../../components/lazyPart.tsx';
 import { pageTranslation, useAskedWords, useLessonWords, usePresenterWords } from '../../state/language.tsx';
 import { clearProgress, type CourseProgress, lessonsOfKind, openLesson, useProgress } from '../../state/lessons/walk.ts';
 import { usePage } from '../../state/PageProvider.tsx';
@@ -16,7 +17,9 @@ import { giveTalk } from '../../state/presenting/talk.ts';
 import { useLayout } from '../../state/roomStore.ts';
 import { useRulesSeen } from '../../state/rulesSeen.ts';
 import { showOverRun } from '../../state/uiStore.ts';
+import { clearWriteProgress, useWriteProgress } from '../../state/write/writePlaces.ts';
 import styles from './Course.module.css';
+import { ToWriteStages, WriteStages } from './WriteStages.tsx';
 
 /** The boxes of Figure 2 as the course has them: those for nodes by role are one. */
 const groups: readonly {
@@ -172,6 +175,8 @@ export function Course() {
   const layout = useLayout();
   const progress = useProgress();
   const list = useRef<HTMLElement>(null);
+  const written = Object.entries(useWriteProgress()).flatMap(([id, { done }]) => (done ? [id] : []));
+  const isEmpty = Object.keys(progress).length + written.length === 0;
   const next = goOnWith(progress);
   const done = course.filter(({ id }) => progress[id]?.finished === true).length;
   const groups = words.groups.map((name, i) => ({
@@ -189,6 +194,9 @@ export function Course() {
           <h2 className={styles.title}>{words.title}</h2>
           <p className={styles.detail}>{words.detail(course.length)}</p>
           <p>{words.done(done, course.length)}</p>
+          <Late>
+            <ToWriteStages />
+          </Late>
         </header>
         {groups
           .filter(({ lessons }) => lessons.length > 0)
@@ -202,16 +210,20 @@ export function Course() {
               </ul>
             </section>
           ))}
+        <Late>
+          <WriteStages />
+        </Late>
         <footer className={styles.foot}>
           <span>{words.kept}</span>
-          <Button look="quiet" disabled={Object.keys(progress).length === 0} onClick={() => saveProgress(progress)}>
+          <Button look="quiet" disabled={isEmpty} onClick={() => saveProgress(progress, written)}>
             {words.save}
           </Button>
           <Button
             look="quiet"
-            disabled={Object.keys(progress).length === 0}
+            disabled={isEmpty}
             onClick={() => {
               clearProgress();
+              clearWriteProgress();
               forgetVotes();
               page.notify('info', words.cleared);
             }}
@@ -290,8 +302,10 @@ function moveRow(event: KeyboardEvent<HTMLElement>): void {
 
 // Hands the kept progress over as a file.
 
-function saveProgress(progress: CourseProgress): void {
-  const url = URL.createObjectURL(new Blob([`${JSON.stringify({ lessons: progress }, null, 2)}\n`], { type: 'application/json' }));
+function saveProgress(progress: CourseProgress, written: readonly string[]): void {
+  const url = URL.createObjectURL(
+    new Blob([`${JSON.stringify({ lessons: progress, ...(written.length > 0 && { written }) }, null, 2)}\n`], { type: 'application/json' }),
+  );
   const link = document.createElement('a');
   link.href = url;
   link.download = 'raft-course.json';

@@ -1,7 +1,7 @@
 // The teacher's page: writing a task, and judging what came back.
 
 import { Check, X } from 'lucide-react';
-import { useEffect, useId, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useId, useMemo, useState } from 'react';
 import { type Batch, type Judged, tableText } from '../../../session/homework/batch.ts';
 import { BEGINNING_EVENTS_MAX } from '../../../session/homework/beginning.ts';
 import { actionKinds, GOALS_MAX, isMet, offeredGoals, type TaskGoal, TEXT_MAX, TITLE_MAX } from '../../../session/homework/task.ts';
@@ -9,7 +9,8 @@ import { writeTask } from '../../../session/homework/taskLinks.ts';
 import { seenOn } from '../../../session/lessons/holds.ts';
 import { plain } from '../../../words/text.ts';
 import { Button } from '../../components/Button.tsx';
-import { IconButton } from '../../components/Controls.tsx';
+import { IconButton, Segmented } from '../../components/Controls.tsx';
+import { Late, lazyPart } from '../../components/lazyPart.tsx';
 import { LinkField } from '../../components/LinkField.tsx';
 import { Said } from '../../components/Said.tsx';
 import { judgeFile } from '../../state/bringFiles.ts';
@@ -35,7 +36,7 @@ import { showOverRun } from '../../state/uiStore.ts';
 import styles from './Homework.module.css';
 
 /** The task as it is written: each field is what students will read, or what their answers are held against. */
-function TaskForm({ draft }: { draft: TaskDraft }) {
+function TaskForm({ draft, kinds }: { draft: TaskDraft; kinds: ReactNode }) {
   const page = usePage();
   const words = useHomeworkWords().form;
   const checked = useMemo(() => checkDraft(draft), [draft]);
@@ -52,6 +53,7 @@ function TaskForm({ draft }: { draft: TaskDraft }) {
         </Button>
         <p className={styles.detail}>{words.detail}</p>
       </div>
+      {kinds}
       <label className={styles.field}>
         <span>{words.name}</span>
         <input
@@ -384,15 +386,32 @@ function Paste({ isNone }: { isNone: boolean }) {
   );
 }
 
+const CodeTaskForm = lazyPart(async () => (await import('./CodeHomework.tsx')).CodeTaskForm);
+const CodeAnswers = lazyPart(async () => (await import('./CodeHomework.tsx')).CodeAnswers);
+
+/** The teacher comes back to the same form after trying a task. */
+let lastKind: 'run' | 'code' = 'run';
+
 /** For teachers: a task made from the run that is open, and beside it what came back. */
 export function Homework() {
   const page = usePage();
   const draft = useDraft();
+  const words = useHomeworkWords().form;
+  const { codeBatch } = useAnswers();
+  const [kind, setKind] = useState(lastKind);
   useEffect(() => beginDraft(page), [page]);
+  const options = (['run', 'code'] as const).map((value) => ({ value, label: words.kinds[value] }));
+  const kinds = (
+    <div className={styles.kinds}>
+      <Segmented label={words.kind} value={kind} options={options} onChange={(next) => setKind((lastKind = next))} />
+    </div>
+  );
   return (
     <div className={styles.page} data-layout={useLayout()}>
-      {draft !== null && <TaskForm draft={draft} />}
-      <HandedAnswers />
+      <Late fallback={<div aria-busy="true" />}>
+        {kind === 'code' ? <CodeTaskForm kinds={kinds} /> : draft !== null && <TaskForm draft={draft} kinds={kinds} />}
+      </Late>
+      <Late>{codeBatch === null ? <HandedAnswers /> : <CodeAnswers batch={codeBatch} />}</Late>
     </div>
   );
 }

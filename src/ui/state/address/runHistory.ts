@@ -77,6 +77,11 @@ export class RunHistory {
       this.#shown();
       return;
     }
+    // Back leads from one task to the task before, and not through the runs that its tests have shown.
+    if (this.#page.kept()?.story?.passing === true && this.#hash !== '' && addressOnShow(this.#page) === this.#hash) {
+      this.#shown();
+      return;
+    }
     // Whatever opens another run shows it, unless both are in sight.
     const shows = showing();
     this.#entry = this.#newRun(shows === 'room' || uiStore.getState().inSight ? shows : 'run');

@@ -14,6 +14,8 @@ function isTest(value: unknown): value is KeptTest {
 const kept = new SharedEntries(deviceStorage('keptTests'), (value): value is KeptTest[] => Array.isArray(value) && value.every(isTest));
 const NONE: readonly KeptTest[] = [];
 
+export const keptTestStore = kept.store;
+
 export function useKeptTests(text: string): readonly KeptTest[] {
   return useStore(kept.store, (all) => all[text] ?? NONE);
 }

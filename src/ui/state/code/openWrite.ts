@@ -60,8 +60,8 @@ async function openRun(page: Page, toOpen: TextToOpen): Promise<boolean> {
 }
 
 /** What `#write` names, or `#write=PLACE`. */
-export function openWriteAt(page: Page, _place: string | null): Promise<boolean> {
-  return openWrite(page);
+export async function openWriteAt(page: Page, place: string | null): Promise<boolean> {
+  return place === null ? openWrite(page) : (await import('../write/openPlace.ts')).openPlace(page, place);
 }
 
 /** Back to the run from which somebody came, or to a new one. Their text stays where it is. */

@@ -6,6 +6,7 @@ import type { KeptRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { type Batch, judgeAll } from '../../../session/homework/batch.ts';
 import { beginningFor, endedNow, keptAnswer, keptTask, type TaskBeginning } from '../../../session/homework/beginning.ts';
+import type { CodeBatch } from '../../../session/homework/codeBatch.ts';
 import { judge } from '../../../session/homework/judgeAnswer.ts';
 import { type ActionKind, actionKinds, type HeldRun, type Task, type TaskGoal } from '../../../session/homework/task.ts';
 import { readAnswer, readTask, writeTask } from '../../../session/homework/taskLinks.ts';
@@ -20,7 +21,9 @@ import { loadWords } from '../language.tsx';
 
 /** `hash`: a link from its `#` on. Gives whether it is open; if not, the page says why, and has what it had. */
 export async function openHomework(page: Page, hash: string): Promise<boolean> {
-  return kindOf(hash) === 'a' ? openAnswer(page, hash) : openTask(page, hash, null);
+  const kind = kindOf(hash);
+  if (kind === 'w' || kind === 'c') return (await import('../write/openPlace.ts')).openPlace(page, hash.slice(1));
+  return kind === 'a' ? openAnswer(page, hash) : openTask(page, hash, null);
 }
 
 /** The task at its beginning, for `name`; null: nobody has said a name yet. */
@@ -68,6 +71,8 @@ export interface PastedAnswers {
   readonly text: string;
   /** Null: none was judged yet, or others are being pasted. */
   readonly batch: Batch | null;
+  /** In place of `batch`, where the answers are code. */
+  readonly codeBatch: CodeBatch | null;
   /** What it took, in real ms. */
   readonly tookMs: number;
   /** Null: nothing is under way. */
@@ -77,7 +82,7 @@ export interface PastedAnswers {
 /** The screen isn't kept waiting for longer, in real ms. */
 const TURN_MS = 30;
 
-export const answersStore = createStore<PastedAnswers>(() => ({ text: '', batch: null, tookMs: 0, progress: null }));
+export const answersStore = createStore<PastedAnswers>(() => ({ text: '', batch: null, codeBatch: null, tookMs: 0, progress: null }));
 
 export function useAnswers(): PastedAnswers {
   return useStore(answersStore);
@@ -85,10 +90,13 @@ export function useAnswers(): PastedAnswers {
 
 /** Judges what was pasted. `task`: what was set; null: what the text says. */
 export async function judgeText(text: string, task: Task | null): Promise<void> {
+  const codeBatch = /v\d+\.[wc]\./.test(text) ? (await import('../../../session/homework/codeBatch.ts')).codeBatchOf(text, null) : null;
+  answersStore.setState({ text, batch: null, codeBatch });
+  if (codeBatch !== null) return;
   const began = performance.now();
   const pieces = judgeAll(text, task);
   let turn = began;
-  answersStore.setState({ text, batch: null, progress: { done: 0, of: 0 } });
+  answersStore.setState({ progress: { done: 0, of: 0 } });
   for (;;) {
     const next = pieces.next();
     if (next.done === true) {

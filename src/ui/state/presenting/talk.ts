@@ -247,7 +247,20 @@ function toggleFullScreen(): void {
   asked.catch(() => undefined);
 }
 
+/** What goes through something that is neither a lesson nor a story. */
+type ClickerMoves = Readonly<Record<'next' | 'previous', () => Promise<void> | void>>;
+let clicker: ClickerMoves | null = null;
+
+/** Gives the way to hand the clicker back. */
+export function takeClicker(moves: ClickerMoves): () => void {
+  clicker = moves;
+  return () => {
+    if (clicker === moves) clicker = null;
+  };
+}
+
 function next(page: Page): Promise<void> | void {
+  if (clicker !== null) return clicker.next();
   const shown = shownOn(page);
   if (shown !== null) return nextInLesson(page, shown);
   if (tellsStory(page.first.store.getState())) nextInStory(page);
@@ -255,6 +268,7 @@ function next(page: Page): Promise<void> | void {
 }
 
 function previous(page: Page): Promise<void> | void {
+  if (clicker !== null) return clicker.previous();
   const shown = shownOn(page);
   if (shown !== null) return previousInLesson(page, shown);
   if (tellsStory(page.first.store.getState())) previousInStory(page);

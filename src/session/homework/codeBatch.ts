@@ -1,0 +1,90 @@
+/** Many answers that are code, read and compared with each other. None of them runs here. */
+import { bareCode, solutionOfStage } from '../../judging/course/stepTexts.ts';
+import { kindOf } from '../links/link.ts';
+import { LinkDefect } from '../links/linkContents.ts';
+import { findAnswers, type Handed, type NoVerdict } from './batch.ts';
+import { nameKey } from './beginning.ts';
+import { type CodeAnswer, type CodeResult, type CodeTask, readCodeAnswer, readCodeTask } from './codeHomework.ts';
+
+export interface CodeRow {
+  readonly row: number;
+  /** In the table, else in the link; null: in neither. */
+  readonly name: string | null;
+  /** From its `#` on. */
+  readonly link: string | null;
+  /** Null: there is none to judge. */
+  readonly answer: CodeAnswer | null;
+  readonly verdict: CodeResult | NoVerdict | { readonly kind: 'notRun' } | { readonly kind: 'otherTask'; readonly title: string | null };
+  /** The link has another name than the table. */
+  readonly linkNames: string | null;
+  /** But for comments and white space, the code is the course's solution, or that of somebody before. */
+  readonly same: { readonly as: string | null } | null;
+}
+
+export interface CodeBatch {
+  readonly task: CodeTask;
+  readonly rows: readonly CodeRow[];
+}
+
+/**
+ * The answers in `text`, none of which has run yet. The task is the given one, else the one linked in the text, else the one with most
+ * answers. Null: this isn't about a Raft to write.
+ */
+export function codeBatchOf(text: string, given: CodeTask | null): CodeBatch | null {
+  const { handed, tasks } = findAnswers(text);
+  const isCode = (link: string | null): boolean => link !== null && kindOf(link) === 'c';
+  const linked = tasks.flatMap((link) =>
+    tried(
+      () => [readCodeTask(link)],
+      () => [],
+    ),
+  );
+  const isMostlyCode = handed.filter(({ link }) => isCode(link)).length > handed.filter(({ link }) => link !== null).length / 2;
+  if (given === null && linked.length === 0 && (tasks.length > 0 || !isMostlyCode)) return null;
+  if (handed.length === 0) return null;
+  const rows = handed.map(rowOf);
+  const task = given ?? linked[0] ?? commonest(rows.flatMap(({ answer }) => (answer === null ? [] : [answer.task])));
+  if (task === null) return null;
+  const first = new Map<string, string | null>([[bareCode(solutionOfStage(task.stage)), null]]);
+  const compared = (row: CodeRow): CodeRow => {
+    const { answer, name } = row;
+    if (answer === null) return row;
+    if (keyOf(answer.task) !== keyOf(task)) return { ...row, verdict: { kind: 'otherTask', title: answer.task.title } };
+    const bare = bareCode(answer.code);
+    const as = first.get(bare);
+    if (as === undefined) first.set(bare, name);
+    // A student who hands in twice has copied from nobody.
+    return as === undefined || (as !== null && nameKey(as) === nameKey(name ?? '')) ? row : { ...row, same: { as } };
+  };
+  return { task, rows: rows.map(compared) };
+}
+
+function rowOf({ row, name, link, empty }: Handed): CodeRow {
+  const unread = { row, name, link, answer: null, linkNames: null, same: null };
+  if (link === null) return { ...unread, verdict: empty ? { kind: 'missing' } : { kind: 'unreadable', trouble: null } };
+  if (kindOf(link) !== 'c') return { ...unread, verdict: { kind: 'otherTask', title: null } };
+  return tried<CodeRow>(
+    () => {
+      const answer = readCodeAnswer(link);
+      const linkNames = name !== null && nameKey(name) !== nameKey(answer.name) ? answer.name : null;
+      return { ...unread, name: name ?? answer.name, answer, linkNames, verdict: { kind: 'notRun' } };
+    },
+    ({ trouble }) => ({ ...unread, verdict: { kind: 'unreadable', trouble } }),
+  );
+}
+
+function tried<T>(read: () => T, otherwise: (defect: LinkDefect) => T): T {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof LinkDefect) return otherwise(error);
+    throw error;
+  }
+}
+
+const keyOf = ({ title, text, stage }: CodeTask): string => JSON.stringify([title, text, stage]);
+
+function commonest(tasks: readonly CodeTask[]): CodeTask | null {
+  const count = (task: CodeTask): number => tasks.filter((other) => keyOf(other) === keyOf(task)).length;
+  return [...new Map(tasks.map((task) => [keyOf(task), task])).values()].sort((a, b) => count(b) - count(a))[0] ?? null;
+}

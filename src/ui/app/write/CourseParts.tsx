@@ -1,0 +1,133 @@
+/** What the course makes of several features: the column of one rule, and a rule or a step in front of a class. */
+import { useEffect, useMemo, useState } from 'react';
+import { linesOf } from '../../../judging/course/stepTexts.ts';
+import { Late } from '../../components/lazyPart.tsx';
+import { Said } from '../../components/Said.tsx';
+import { DeskEditor } from '../../features/code/DeskEditor.tsx';
+import { Coded, useCoursePlace } from '../../features/write/CourseRail.tsx';
+import { RealSystems, Ruling } from '../../features/write/RuleRail.tsx';
+import { useTests } from '../../features/write/TestList.tsx';
+import { deskStore } from '../../state/code/desk.ts';
+import { useWriteWords } from '../../state/language.tsx';
+import { usePage } from '../../state/PageProvider.tsx';
+import { takeClicker } from '../../state/presenting/talk.ts';
+import { useLayout } from '../../state/roomStore.ts';
+import { openPlace, showAnswer, showSolution } from '../../state/write/openPlace.ts';
+import { followTests, openTestOf } from '../../state/write/ownVerdicts.ts';
+import { followRule } from '../../state/write/ruleVerdicts.ts';
+import { type CoursePlace, placeBeside } from '../../state/write/writePlaces.ts';
+import { LogsView } from '../LogsView.tsx';
+import styles from './CourseParts.module.css';
+
+/** A rule's signature and its closing brace are given. */
+const SIGNATURE = [1, 1] as const;
+
+export function RuleColumn() {
+  const place = useCoursePlace();
+  const isPhone = useLayout() === 'mobile';
+  if (place?.is !== 'rule') return null;
+  return (
+    <div className={styles.rule}>
+      <DeskEditor look="rule" fixed={SIGNATURE} />
+      <Ruling place={place} />
+      {!isPhone && (
+        <div className={styles.logs}>
+          <Late>
+            <LogsView />
+          </Late>
+        </div>
+      )}
+      <RealSystems place={place} />
+    </div>
+  );
+}
+
+/** Beside the stage and under it. Each press of the clicker brings one thing more. */
+export function PresentedCourse() {
+  const place = useCoursePlace();
+  return place === null ? null : <PresentedPlace key={place.id} place={place} />;
+}
+
+/** One press. What it changes in the text is put back by the function that it gives. */
+interface Beat {
+  readonly hint?: string;
+  readonly act?: () => (() => void) | void;
+}
+
+/** A tempting mistake and its run, then the solution. For a step: the run of the test that fails, the hints, then the solution. */
+function useBeats(place: CoursePlace): readonly Beat[] {
+  const page = usePage();
+  const words = useWriteWords();
+  const solution = { act: () => showSolution(place) };
+  if (place.is === 'step') {
+    return [{ act: () => void followTests(page).play() }, ...words.steps[place.step.id].hints.map((hint) => ({ hint })), solution];
+  }
+  return [{ act: () => showAnswer(place, place.exercise.tempting) }, { act: () => void followRule(page).play() }, solution];
+}
+
+function PresentedPlace({ place }: { place: CoursePlace }) {
+  const page = usePage();
+  const words = useWriteWords();
+  const beats = useBeats(place);
+  const [undos, setUndos] = useState<readonly ((() => void) | void)[]>([]);
+  useEffect(() => {
+    const go = async (by: 1 | -1): Promise<void> => {
+      const id = placeBeside(place.id, by);
+      if (id !== null) await openPlace(page, id);
+    };
+    return takeClicker({
+      next: () => (undos.length < beats.length ? setUndos([...undos, beats[undos.length]?.act?.()]) : go(1)),
+      previous: () => {
+        if (undos.length === 0) return go(-1);
+        undos.at(-1)?.();
+        return setUndos(undos.slice(0, -1));
+      },
+    });
+  });
+  const task = place.is === 'rule' ? words.rules[place.exercise.rule] : words.steps[place.step.id];
+  const writes = place.is === 'step' ? place.step.writes : null;
+  // The text is folded anew after a press, and not after each key.
+  // oxlint-disable-next-line react/exhaustive-deps
+  const unfolded = useMemo(() => (writes === null ? undefined : linesOf(deskStore.getState().text, writes)), [writes, undos]);
+  return (
+    <>
+      <section className={styles.code} data-presented-code>
+        {place.is === 'rule' ? (
+          <>
+            <DeskEditor look="rule" fixed={SIGNATURE} />
+            <Ruling place={place} />
+          </>
+        ) : (
+          <DeskEditor unfolded={unfolded} />
+        )}
+      </section>
+      <section className={styles.slide} aria-live="polite">
+        <div>
+          <h2>{task.question}</h2>
+          <p>
+            <Coded text={beats[undos.length - 1]?.hint ?? task.text} />
+          </p>
+        </div>
+        {place.is === 'rule' ? <RealSystems place={place} /> : <PresentedTest />}
+      </section>
+    </>
+  );
+}
+
+function PresentedTest() {
+  const words = useWriteWords();
+  const state = useTests();
+  const open = openTestOf(state);
+  const finding = open && words.tests.finding(open);
+  return (
+    <div className={styles.test} data-is={state.result?.kind}>
+      <p>{state.result === null ? words.testList.running : words.result(state.result)}</p>
+      {open !== null && <h3>{words.tests.titleOf(open)}</h3>}
+      {finding !== null && (
+        <p>
+          <Said still text={finding.should} /> <Said still text={finding.did} />
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,93 @@
+/** On the course page: the stages of "Write Raft" under the lessons, and the twenty rules beside them. */
+import { Check } from 'lucide-react';
+import { stepsOfStage } from '../../../judging/course/courseSteps.ts';
+import { ruleExercises } from '../../../judging/rules/ruleExercises.ts';
+import { judgedStages } from '../../../judging/testList.ts';
+import { Button } from '../../components/Button.tsx';
+import { useLessonWords, useWriteWords } from '../../state/language.tsx';
+import { usePage } from '../../state/PageProvider.tsx';
+import { nextOpen, rulePlaces, useWriteProgress } from '../../state/write/writePlaces.ts';
+import styles from './Course.module.css';
+
+/** The editor and the judge are fetched only for those who go there. */
+function useOpenPlace(): (id: string) => void {
+  const page = usePage();
+  return (id) => void import('../../state/write/openPlace.ts').then(({ openPlace }) => openPlace(page, id));
+}
+
+export function WriteStages() {
+  const { title, list: words, stages, tests, rules } = useWriteWords();
+  const { course } = useLessonWords();
+  const progress = useWriteProgress();
+  const open = useOpenPlace();
+  const isDone = (id: string): boolean => progress[id]?.done === true;
+  const rows = [
+    { name: words.oneRule, about: words.oneRuleAbout, places: rulePlaces },
+    ...judgedStages.map((stage) => ({
+      name: tests.stages[stage],
+      about: stages[stage].about,
+      places: stepsOfStage(stage).map(({ id }) => id),
+    })),
+  ];
+  return (
+    <>
+      <header id="write-raft" className={styles.writeHead}>
+        <h2 className={styles.title}>{title}</h2>
+        <p className={styles.detail}>{words.detail}</p>
+      </header>
+      <section className={styles.group} aria-label={title}>
+        <h3>{words.stages}</h3>
+        <ul>
+          {rows.map(({ name, about, places }, number) => {
+            const done = places.filter(isDone).length;
+            return (
+              <li key={name}>
+                <button type="button" className={styles.row} data-row onClick={() => open(nextOpen(places))}>
+                  <span className={styles.number}>{number}</span>
+                  <span className={styles.name}>{name}</span>
+                  <span className={styles.question}>{about}</span>
+                  <span className={styles.steps} aria-hidden>
+                    {number > 0 && places.map((id) => <i key={id} data-done={isDone(id) || undefined} />)}
+                  </span>
+                  <span className={styles.end}>
+                    {done === places.length ? <Check size={16} aria-label={course.finished} /> : words.done(done, places.length)}
+                  </span>
+                </button>
+              </li>
+            );
+          })}
+        </ul>
+      </section>
+      <section className={styles.group} aria-label={words.rules}>
+        <h3>{words.rules}</h3>
+        <ul className={styles.ruleList}>
+          {ruleExercises.map(({ rule }, i) => {
+            const id = rulePlaces[i] ?? '';
+            return (
+              <li key={rule}>
+                <Button
+                  icon={isDone(id) && <Check size={13} aria-label={course.finished} />}
+                  title={rules[rule].question}
+                  onClick={() => open(id)}
+                >
+                  {rules[rule].name}
+                </Button>
+              </li>
+            );
+          })}
+        </ul>
+      </section>
+    </>
+  );
+}
+
+/** At the top of the page, since the stages are below its fold. */
+export function ToWriteStages() {
+  const { list: words } = useWriteWords();
+  const goThere = (): void => {
+    const head = document.getElementById('write-raft');
+    head?.scrollIntoView({ block: 'start' });
+    head?.nextElementSibling?.querySelector('button')?.focus({ preventScroll: true });
+  };
+  return <Button onClick={goThere}>{words.goThere}</Button>;
+}

@@ -1,0 +1,194 @@
+/** Homework that is a Raft to write: the teacher's form, and the table of answers, whose code runs only at a click. */
+import { Check, Play } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import { judgedStages } from '../../../judging/testList.ts';
+import { tableText } from '../../../session/homework/batch.ts';
+import type { CodeBatch, CodeRow } from '../../../session/homework/codeBatch.ts';
+import { type CodeTask, requestOfTask, resultOf, writeCodeTask } from '../../../session/homework/codeHomework.ts';
+import { TEXT_MAX, TITLE_MAX } from '../../../session/homework/task.ts';
+import { isTrusted, trustCode } from '../../../session/page/code/consent.ts';
+import { startJob } from '../../../session/sandbox/jobs.ts';
+import { Button } from '../../components/Button.tsx';
+import { LinkField } from '../../components/LinkField.tsx';
+import { saveText } from '../../state/files.ts';
+import { answersStore, openHomework, useAnswers, withHash } from '../../state/homework/openHomework.ts';
+import { useHomeworkWords, useWriteWords } from '../../state/language.tsx';
+import { usePage } from '../../state/PageProvider.tsx';
+import styles from './Homework.module.css';
+
+/** It stays while the teacher tries the task. */
+const draftStore = createStore<CodeTask>(() => ({ title: '', text: '', stage: 'vote' }));
+
+/** `kinds`: the choice between this form and the other. */
+export function CodeTaskForm({ kinds }: { kinds: ReactNode }) {
+  const page = usePage();
+  const { form } = useHomeworkWords();
+  const words = useWriteWords().homework;
+  const draft = useStore(draftStore);
+  const [copied, setCopied] = useState<string | null>(null);
+  const link = writeCodeTask({ ...draft, title: draft.title.trim() || words.asked(draft.stage), text: draft.text.trim() });
+  return (
+    <form className={styles.form} aria-label={form.title} onSubmit={(event) => event.preventDefault()}>
+      <div className={styles.head}>
+        <h2 className={styles.title}>{form.title}</h2>
+        <p className={styles.detail}>{words.detail}</p>
+      </div>
+      {kinds}
+      <label className={styles.field}>
+        <span>{words.what}</span>
+        <select
+          value={draft.stage}
+          onChange={({ target }) => draftStore.setState({ stage: judgedStages[target.selectedIndex] ?? draft.stage })}
+        >
+          {judgedStages.map((stage) => (
+            <option key={stage} value={stage}>
+              {words.asked(stage)}
+            </option>
+          ))}
+        </select>
+      </label>
+      <p className={styles.detail}>{words.gets(draft.stage)}</p>
+      <label className={styles.field}>
+        <span>{form.name}</span>
+        <input
+          value={draft.title}
+          placeholder={words.asked(draft.stage)}
+          maxLength={TITLE_MAX}
+          autoComplete="off"
+          onChange={({ target }) => draftStore.setState({ title: target.value })}
+        />
+      </label>
+      <label className={styles.field}>
+        <span>{form.text}</span>
+        <textarea rows={3} value={draft.text} maxLength={TEXT_MAX} onChange={({ target }) => draftStore.setState({ text: target.value })} />
+      </label>
+      <div className={styles.foot}>
+        {copied === link ? (
+          <LinkField link={withHash(link)} />
+        ) : (
+          <>
+            <Button onClick={() => void openHomework(page, link)}>{form.tryIt}</Button>
+            <Button look="strong" onClick={() => setCopied(link)}>
+              {form.copy}
+            </Button>
+          </>
+        )}
+      </div>
+    </form>
+  );
+}
+
+let running = new AbortController();
+
+/** One answer after the other, in a worker of their own. An answer that hangs costs only its own verdict. */
+async function runAnswers({ task, rows }: CodeBatch): Promise<void> {
+  running = new AbortController();
+  const { signal } = running;
+  const open = rows.filter(({ verdict }) => verdict.kind === 'notRun');
+  for (const [done, row] of open.entries()) {
+    const code = row.answer?.code ?? '';
+    answersStore.setState({ progress: { done, of: open.length } });
+    trustCode(code);
+    const end = isTrusted(code) ? await startJob('judge', requestOfTask(task, code), { signal, lane: 'homework' }) : null;
+    const { codeBatch } = answersStore.getState();
+    if (signal.aborted || codeBatch?.task !== task) break;
+    const verdict = end?.is === 'done' ? resultOf(task.stage, code, end.result.verdicts) : { kind: 'stuck' as const };
+    answersStore.setState({ codeBatch: { task, rows: codeBatch.rows.map((each) => (each === row ? { ...row, verdict } : each)) } });
+  }
+  answersStore.setState({ progress: null });
+}
+
+export function CodeAnswers({ batch }: { batch: CodeBatch }) {
+  const { answers } = useHomeworkWords();
+  const words = useWriteWords().homework;
+  const { progress } = useAnswers();
+  const { rows, task } = batch;
+  const count = (...kinds: readonly string[]): number => rows.filter(({ verdict }) => kinds.includes(verdict.kind)).length;
+  const counts = [
+    [count('passed'), answers.passed],
+    [count('notYet', 'evades', 'stuck'), answers.notYet],
+    [count('otherTask', 'unreadable', 'missing'), answers.notCounted],
+  ] as const;
+  const unrun = count('notRun');
+  return (
+    <main className={styles.answers}>
+      <header className={styles.answersHead}>
+        <h2>{answers.title}</h2>
+        <p role="status">{progress === null ? words.batch(rows.length, task.title) : answers.judging(progress.done + 1, progress.of)}</p>
+        <div className={styles.buttons}>
+          {progress === null ? (
+            <Button onClick={() => answersStore.setState({ codeBatch: null })}>{answers.other}</Button>
+          ) : (
+            <Button onClick={() => running.abort()}>{words.stop}</Button>
+          )}
+          <Button onClick={() => saveText(tableText(words.table(rows)), answers.fileName, 'text/csv')}>{answers.save}</Button>
+        </div>
+      </header>
+      {unrun > 0 && progress === null ? (
+        <p className={styles.held}>
+          <Button look="strong" icon={<Play size={12} fill="currentColor" />} onClick={() => void runAnswers(batch)}>
+            {words.run(unrun)}
+          </Button>
+          {words.held}
+        </p>
+      ) : (
+        <p className={styles.counts}>
+          {counts.map(([number, word]) => (
+            <span key={word}>
+              <strong>{number}</strong> {word}
+            </span>
+          ))}
+        </p>
+      )}
+      <table className={styles.table}>
+        <thead>
+          <tr>
+            {Object.entries(words.columns).map(([column, name]) => (
+              <th key={column} scope="col" data-column={column}>
+                {name}
+              </th>
+            ))}
+            <th>
+              <span className="spoken">{words.openShort}</span>
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row, i) => (
+            <AnswerRow key={i} row={row} />
+          ))}
+        </tbody>
+      </table>
+    </main>
+  );
+}
+
+function AnswerRow({ row }: { row: CodeRow }) {
+  const page = usePage();
+  const words = useWriteWords().homework;
+  const { verdict, answer, link } = row;
+  const name = words.name(row);
+  const isOpen = verdict.kind === 'notYet' || verdict.kind === 'notRun';
+  return (
+    <tr>
+      <th scope="row" className="clip" title={name}>
+        {name}
+      </th>
+      <td className={styles.verdict} data-is={verdict.kind === 'passed' ? 'passed' : isOpen ? 'notYet' : 'other'}>
+        {verdict.kind === 'passed' && <Check size={14} aria-hidden />}
+        {words.verdict[verdict.kind]}
+      </td>
+      <td className={styles.number}>{words.tests(row)}</td>
+      <td className={styles.note}>{words.note(row)}</td>
+      <td className={styles.open}>
+        {answer !== null && link !== null && (
+          <button type="button" aria-label={words.open(name)} onClick={() => void openHomework(page, link)}>
+            {words.openShort}
+          </button>
+        )}
+      </td>
+    </tr>
+  );
+}

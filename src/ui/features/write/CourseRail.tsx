@@ -1,0 +1,247 @@
+/** Beside the stage in "Write Raft": where the reader is, what there is to write, and hints up to the solution. */
+import { GraduationCap, Presentation, RotateCcw, X } from 'lucide-react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { isAmongOurs, type KnownStep, stepsOfStage } from '../../../judging/course/courseSteps.ts';
+import { judgedStages } from '../../../judging/testList.ts';
+import { Button } from '../../components/Button.tsx';
+import { IconButton, Segmented } from '../../components/Controls.tsx';
+import { deskStore, showRail, useDesk } from '../../state/code/desk.ts';
+import { useWriteWords } from '../../state/language.tsx';
+import { useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { present } from '../../state/roomStore.ts';
+import { showOverRun, showTab } from '../../state/uiStore.ts';
+import { openPlace, showSolution } from '../../state/write/openPlace.ts';
+import { followTests, YOURS } from '../../state/write/ownVerdicts.ts';
+import {
+  type CoursePlace,
+  coursePlaceOf,
+  keepPlace,
+  nextOpen,
+  placeBeside,
+  rulePlaces,
+  useWriteProgress,
+} from '../../state/write/writePlaces.ts';
+import styles from './CourseRail.module.css';
+import { TestList, useTests } from './TestList.tsx';
+
+/** Null: the text in the editor is no part of the course. */
+export function useCoursePlace(): CoursePlace | null {
+  return coursePlaceOf(useDesk(({ open }) => open?.place));
+}
+
+/** A text in which what stands between backticks is code. */
+export function Coded({ text }: { text: string }) {
+  return text.split('`').map((part, i) => (i % 2 === 0 ? part : <code key={i}>{part}</code>));
+}
+
+export function RailFrame({ head, foot, children }: { head: ReactNode; foot?: ReactNode; children: ReactNode }) {
+  return (
+    <div className={styles.rail}>
+      <header className={styles.head}>{head}</header>
+      <div className={styles.body} tabIndex={0}>
+        {children}
+      </div>
+      {foot !== undefined && <div className={styles.foot}>{foot}</div>}
+    </div>
+  );
+}
+
+/** The text begins again, and a notice offers the way back. */
+export function ResetButton() {
+  const page = usePage();
+  const words = useWriteWords().rail;
+  const reset = (): void => {
+    const { open, text } = deskStore.getState();
+    if (open === null || text === open.start) return;
+    open.kept.replace(open.start, 'reset');
+    page.notify('info', words.wasReset, { label: words.undo, run: () => open.kept.replace(text, 'version') });
+  };
+  return (
+    <IconButton label={words.reset} onClick={reset}>
+      <RotateCcw size={14} />
+    </IconButton>
+  );
+}
+
+function CourseHead({ place, beside }: { place: CoursePlace; beside: string }) {
+  const page = usePage();
+  const { title, rail: words, list, tests } = useWriteWords();
+  const progress = useWriteProgress();
+  const stages = [
+    { name: list.oneRule, places: rulePlaces },
+    ...judgedStages.map((stage) => ({ name: tests.stages[stage], places: stepsOfStage(stage).map(({ id }) => id) })),
+  ];
+  const at = stages.findIndex(({ places }) => places.includes(place.id));
+  return (
+    <>
+      <p className={styles.name}>{title}</p>
+      <ResetButton />
+      <IconButton label={words.present} shortcut="Shift P" onClick={() => present(true)}>
+        <Presentation size={14} />
+      </IconButton>
+      <IconButton label={words.course} onClick={() => showOverRun('course')}>
+        <GraduationCap size={15} />
+      </IconButton>
+      <nav className={styles.bars} aria-label={words.course}>
+        {stages.map(({ name, places }, i) => {
+          const isDone = places.every((id) => progress[id]?.done === true);
+          return (
+            <button
+              key={name}
+              type="button"
+              title={name}
+              aria-label={words.goTo(name, isDone)}
+              aria-current={i === at ? 'step' : undefined}
+              data-done={isDone || undefined}
+              onClick={() => void openPlace(page, nextOpen(places))}
+            />
+          );
+        })}
+      </nav>
+      <p className={styles.place}>
+        <span>{words.stage(at, judgedStages.length, stages[at]?.name ?? '')}</span>
+        <span>{beside}</span>
+      </p>
+    </>
+  );
+}
+
+interface TaskFrameProps {
+  readonly place: CoursePlace;
+  /** Which of its stage's tasks it is. */
+  readonly beside: string;
+  readonly task: { readonly question: string; readonly text: string; readonly section: string; readonly hints: readonly string[] };
+  readonly isSolved: boolean;
+  readonly children: ReactNode;
+}
+
+/** What a rule and a step have in common. Give it the place's id as its key. */
+export function TaskFrame({ place, beside, task, isSolved, children }: TaskFrameProps) {
+  const page = usePage();
+  const words = useWriteWords().rail;
+  const hints = Math.min(task.hints.length, useWriteProgress()[place.id]?.hints ?? 0);
+  const [undo, setUndo] = useState<{ readonly run: () => void } | null>(null);
+  const [asked, setAsked] = useState(0);
+  const newest = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (asked > 0) newest.current?.lastElementChild?.scrollIntoView({ block: 'nearest' });
+  }, [asked]);
+  const [before, after] = [placeBeside(place.id, -1), placeBeside(place.id, 1)];
+  const help = (): void => {
+    if (hints < task.hints.length) keepPlace(place.id, { hints: hints + 1 });
+    else setUndo({ run: showSolution(place) });
+    setAsked(asked + 1);
+  };
+  const goOn = (): void => (after === null ? showOverRun('course') : void openPlace(page, after));
+  const foot = (
+    <>
+      {before !== null && <Button onClick={() => void openPlace(page, before)}>{words.back}</Button>}
+      <Button look="quiet" disabledReason={undo === null ? null : words.solutionShown} onClick={help}>
+        {hints < task.hints.length ? words.hint : words.solution}
+      </Button>
+      <Button className={styles.on} look={isSolved ? 'strong' : 'plain'} onClick={goOn}>
+        {after === null ? words.finish : isSolved ? words.next : words.skip}
+      </Button>
+    </>
+  );
+  return (
+    <RailFrame head={<CourseHead place={place} beside={beside} />} foot={foot}>
+      <h2 className={styles.question}>{task.question}</h2>
+      <p className={styles.text}>
+        <Coded text={task.text} /> <span className={styles.section}>{task.section}</span>
+      </p>
+      <div ref={newest} className={styles.hints} aria-live="polite">
+        {task.hints.slice(0, hints).map((hint, i) => (
+          <p key={hint}>
+            <strong>{words.hintNumber(i + 1)}</strong> <Coded text={hint} />
+          </p>
+        ))}
+        {undo !== null && (
+          <p>
+            {words.solutionShown}{' '}
+            <button
+              type="button"
+              onClick={() => {
+                undo.run();
+                setUndo(null);
+              }}
+            >
+              {words.undoSolution}
+            </button>
+          </p>
+        )}
+      </div>
+      {children}
+    </RailFrame>
+  );
+}
+
+export function StepRail() {
+  const place = useCoursePlace();
+  return place?.is === 'step' ? <OpenStep key={place.id} place={place} step={place.step} /> : null;
+}
+
+function OpenStep({ place, step }: { place: CoursePlace; step: KnownStep }) {
+  const words = useWriteWords();
+  const { result } = useTests();
+  const steps = stepsOfStage(step.stage);
+  const beside = steps.length === 1 ? '' : words.rail.step(steps.indexOf(step) + 1, steps.length);
+  return (
+    <TaskFrame place={place} beside={beside} task={words.steps[step.id]} isSolved={result?.kind === 'passed'}>
+      <WhoseNodes isOne={isAmongOurs(step.stage)} />
+      <Shortfall />
+      <TestList stage={step.stage} />
+    </TaskFrame>
+  );
+}
+
+/** The way from a test's run to a cluster at work. `isOne`: one node can be the learner's among ours. */
+function WhoseNodes({ isOne }: { isOne: boolean }) {
+  const page = usePage();
+  const words = useWriteWords().cluster;
+  const title = useClusterState((state) => state.title);
+  const options = [...(isOne ? [{ value: 'one', label: words.one(YOURS) } as const] : []), { value: 'all', label: words.all } as const];
+  const value = options.find(({ label }) => label === title)?.value ?? '';
+  const show = (which: string): void => {
+    showTab('phone', 'code');
+    void followTests(page).work(which === 'all');
+  };
+  return (
+    <div className={styles.whose}>
+      <Segmented label={words.label} value={value} options={options} onChange={show} onClear={() => show(value)} />
+    </div>
+  );
+}
+
+/** What keeps a stage from being passed, though no test says so. */
+export function Shortfall() {
+  const words = useWriteWords();
+  const { result } = useTests();
+  return result?.kind === 'evades' || result?.kind === 'stuck' ? <p className={styles.warning}>{words.result(result)}</p> : null;
+}
+
+/** In free play: all tests. */
+export function TestsRail() {
+  const page = usePage();
+  const { testList, tests, rail: words } = useWriteWords();
+  const { result, summary } = useTests();
+  const close = (): void => {
+    showRail(null);
+    showTab('phone', 'code');
+  };
+  const head = (
+    <>
+      <h2 className={styles.name}>{testList.title}</h2>
+      <IconButton label={words.close} onClick={close}>
+        <X size={16} />
+      </IconButton>
+    </>
+  );
+  return (
+    <RailFrame head={head} foot={<Button onClick={() => void followTests(page).work(true)}>{words.toCluster}</Button>}>
+      <p className={styles.summary}>{result === null || summary === null ? testList.running : tests.summary(summary)}</p>
+      <Shortfall />
+      <TestList stage="holdOut" />
+    </RailFrame>
+  );
+}

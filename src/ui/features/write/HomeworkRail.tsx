@@ -1,0 +1,107 @@
+/** A Raft as homework: the task with its tests and the way to hand it in, or an answer with what the tests say of it here. */
+import { useState } from 'react';
+import { type CodeAnswer, type CodeTask, writeCodeAnswer } from '../../../session/homework/codeHomework.ts';
+import { NAME_MAX } from '../../../session/homework/task.ts';
+import { CODE_MAX } from '../../../trace/inputLimits.ts';
+import { Button } from '../../components/Button.tsx';
+import { LinkField } from '../../components/LinkField.tsx';
+import { useDesk } from '../../state/code/desk.ts';
+import { useWriting } from '../../state/code/writing.ts';
+import { useAnswers, withHash } from '../../state/homework/openHomework.ts';
+import { useWriteWords } from '../../state/language.tsx';
+import { showOverRun } from '../../state/uiStore.ts';
+import { homeworkAt } from '../../state/write/ownVerdicts.ts';
+import styles from './CourseRail.module.css';
+import { RailFrame, ResetButton, Shortfall } from './CourseRail.tsx';
+import { TestList, useTests } from './TestList.tsx';
+
+export function HomeworkRail() {
+  const words = useWriteWords().homework;
+  const place = useDesk(({ open }) => open?.place);
+  const homework = homeworkAt(place);
+  if (homework === null) return null;
+  const { task, answer } = homework;
+  const head = (
+    <>
+      <p className={styles.name}>{answer === null ? words.label : words.answerOf(answer.name)}</p>
+      <ResetButton />
+    </>
+  );
+  return (
+    <RailFrame key={place} head={head} foot={answer === null ? <HandIn task={task} /> : <Judged answer={answer} />}>
+      <h2 className={styles.question}>{task.title}</h2>
+      <p className={styles.text}>{task.text === '' ? words.asked(task.stage) : task.text}</p>
+      <Shortfall />
+      <TestList stage={task.stage} />
+    </RailFrame>
+  );
+}
+
+/** What the tests say of the text that is in the editor now. */
+function Verdict() {
+  const words = useWriteWords();
+  const { result, text: judged } = useTests();
+  const text = useDesk((state) => state.text);
+  const runs = useWriting(({ checked }) => checked?.text !== text || checked.runs);
+  const known = judged === text ? result : null;
+  return (
+    <p className={styles.verdict} data-is={known?.kind} role="status">
+      {!runs ? words.homework.doesNotRun : known === null ? words.testList.running : words.result(known)}
+    </p>
+  );
+}
+
+function HandIn({ task }: { task: CodeTask }) {
+  const words = useWriteWords().homework;
+  const code = useDesk((state) => state.text);
+  const [name, setName] = useState('');
+  const [handed, setHanded] = useState<CodeAnswer | null>(null);
+  const reason = name.trim() === '' ? words.nameFirst : code.length > CODE_MAX ? words.tooLong : null;
+  // A link to an older text mustn't look like the one to send.
+  if (handed?.code === code) {
+    return (
+      <div className={styles.handed}>
+        <Verdict />
+        <LinkField link={withHash(writeCodeAnswer(handed))} />
+        <p className={styles.small}>{words.handed(handed.name)}</p>
+        <Button look="quiet" onClick={() => setHanded(null)}>
+          {words.otherName}
+        </Button>
+      </div>
+    );
+  }
+  return (
+    <form
+      className={styles.handIn}
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (reason === null) setHanded({ task, name: name.trim(), code });
+      }}
+    >
+      <input
+        value={name}
+        maxLength={NAME_MAX}
+        autoComplete="name"
+        placeholder={words.yourName}
+        aria-label={words.yourName}
+        onChange={({ target }) => setName(target.value)}
+      />
+      <Button type="submit" disabledReason={reason}>
+        {words.handIn}
+      </Button>
+    </form>
+  );
+}
+
+function Judged({ answer }: { answer: CodeAnswer }) {
+  const words = useWriteWords().homework;
+  const isChanged = useDesk(({ text }) => text !== answer.code);
+  const { codeBatch } = useAnswers();
+  return (
+    <div className={styles.handed}>
+      <Verdict />
+      {isChanged && <p className={styles.warning}>{words.changed}</p>}
+      {codeBatch !== null && <Button onClick={() => showOverRun('homework')}>{words.all}</Button>}
+    </div>
+  );
+}

@@ -1,0 +1,125 @@
+/** "One rule": the numbers that a node has in hand, the verdict under the function, and who has made the same mistake. */
+import { Check, PencilLine, TriangleAlert, X } from 'lucide-react';
+import { useEffect } from 'react';
+import { inHand, type RuleCase, shown } from '../../../judging/rules/ruleCases.ts';
+import type { AskedCase } from '../../../judging/rules/ruleHarm.ts';
+import { Said } from '../../components/Said.tsx';
+import { markLines, useDesk } from '../../state/code/desk.ts';
+import { useWriteWords } from '../../state/language.tsx';
+import { usePage } from '../../state/PageProvider.tsx';
+import { followRule, useRuleVerdict } from '../../state/write/ruleVerdicts.ts';
+import { type RulePlace, rulePlaces } from '../../state/write/writePlaces.ts';
+import styles from './CourseRail.module.css';
+import { TaskFrame, useCoursePlace } from './CourseRail.tsx';
+
+/** The verdict, and the case that it's told by: the one on the stage if the rule is wrong there or nowhere, else the table's first. */
+export function useRule({ id, exercise }: RulePlace) {
+  const page = usePage();
+  useEffect(() => void followRule(page), [page]);
+  const { verdict, scene, text } = useRuleVerdict(id);
+  const onStage = scene?.asked ?? null;
+  const told: AskedCase | RuleCase | null = verdict?.is === 'wrong' && onStage?.isRight !== false ? verdict.table.wrong : onStage;
+  const mistake = verdict?.is === 'wrong' ? exercise.mistakes[verdict.table.mistake ?? -1] : undefined;
+  return { verdict, text, told, mistake, at: told === onStage ? onStage : null };
+}
+
+export function RuleRail() {
+  const place = useCoursePlace();
+  return place?.is === 'rule' ? <OpenRule key={place.id} place={place} /> : null;
+}
+
+function OpenRule({ place }: { place: RulePlace }) {
+  const { rules, rule: words } = useWriteWords();
+  const { verdict, told, at } = useRule(place);
+  const task = rules[place.exercise.rule];
+  const numbers = told === null ? {} : inHand(place.exercise, told.args);
+  const beside = words.place(rulePlaces.indexOf(place.id) + 1, rulePlaces.length);
+  return (
+    <TaskFrame place={place} beside={beside} task={task} isSolved={verdict?.is === 'right'}>
+      <section className={styles.numbers}>
+        <h3>{words.inHand(at)}</h3>
+        <dl>
+          {Object.entries(task.numbers).map(([name, meaning]) => (
+            <div key={name}>
+              <dt>
+                <code>{name}</code>
+              </dt>
+              <dd>{name in numbers && shown(numbers[name])}</dd>
+              <dd>{meaning}</dd>
+            </div>
+          ))}
+        </dl>
+      </section>
+    </TaskFrame>
+  );
+}
+
+const marks = { unwritten: PencilLine, broken: PencilLine, slip: TriangleAlert, stuck: TriangleAlert, wrong: X, right: Check };
+
+/** What the function comes to. The value that it gives in the told case stands beside its last line. */
+export function Ruling({ place }: { place: RulePlace }) {
+  const page = usePage();
+  const { rules, rule: words, slip, testList } = useWriteWords();
+  const { verdict, text, told, mistake, at } = useRule(place);
+  const { exercise } = place;
+  const task = rules[exercise.rule];
+  const isJudged = useDesk((state) => state.text === text);
+  const gives = isJudged && (verdict?.is === 'wrong' || verdict?.is === 'right') ? told?.gives : undefined;
+  useEffect(() => {
+    const line = text.split('\n').findLastIndex((each) => /\breturn\b/.test(each)) + 1;
+    const isOneReturn = text.match(/\breturn\b/g)?.length === 1;
+    const lines = gives === undefined || !isOneReturn ? [] : [{ line, tone: 'decided', lane: <strong>{gives}</strong> } as const];
+    markLines('rule', { lines, alone: true });
+    return () => markLines('rule', null);
+  }, [text, gives]);
+
+  const is = verdict?.is ?? 'unwritten';
+  const Mark = marks[is];
+  const headline =
+    verdict?.is === 'slip'
+      ? slip(verdict.slip)
+      : ((mistake && task.mistakes[mistake.name]) ?? words.headlines[is === 'slip' ? 'stuck' : is]);
+  const situation = told === null ? '' : task.situation(inHand(exercise, told.args), at?.node ?? words.aNode);
+  return (
+    <div className={styles.ruling} data-verdict={is} role="status">
+      <Mark size={14} aria-hidden />
+      <p className={styles.headline}>{headline}</p>
+      <span className={styles.small}>{verdict !== null && 'table' in verdict && words.cases(verdict.table.right, verdict.table.of)}</span>
+      {is === 'unwritten' && <p>{`${situation} ${words.how}`}</p>}
+      {is === 'right' && <p>{`${task.protects} ${words.clean}`}</p>}
+      {verdict?.is === 'wrong' && told !== null && (
+        <>
+          <p>{`${situation} ${words.gives(told)}`}</p>
+          <p>
+            <Said still text={words.harm(verdict.scene, verdict.hunted)} />{' '}
+            {verdict.scene.harm !== null && (
+              <button type="button" title="Ctrl Enter" onClick={() => void followRule(page).play()}>
+                {testList.play}
+              </button>
+            )}
+          </p>
+        </>
+      )}
+    </div>
+  );
+}
+
+/** Only when the answer behaves like their mistake in every case. */
+export function RealSystems({ place }: { place: RulePlace }) {
+  const words = useWriteWords().rule;
+  const seenIn = useRule(place).mistake?.seenIn ?? [];
+  if (seenIn.length === 0) return null;
+  return (
+    <section className={styles.systems}>
+      <h3>{words.seenIn(seenIn.length)}</h3>
+      <ul>
+        {seenIn.map((each) => (
+          <li key={each.system}>
+            <strong>{each.system}</strong>
+            <span className={styles.small}>{words.source(each)}</span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,205 @@
+/** The tests of somebody's own Raft, one sentence each. They never change places, and the one that fails is open. */
+import { Check, ChevronDown, ChevronRight, Circle, Ellipsis, Minus, Play, X } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { type JudgedStage, judgedStages, labTestsOfPart, type OwnTestId, sentencesOfStage, wholeTests } from '../../../judging/testList.ts';
+import type { TestVerdict } from '../../../judging/testVerdict.ts';
+import { Button } from '../../components/Button.tsx';
+import { Said } from '../../components/Said.tsx';
+import { goToLine, showRail, useDesk } from '../../state/code/desk.ts';
+import { dropTest, useKeptTests } from '../../state/code/keptTests.ts';
+import { useWriting } from '../../state/code/writing.ts';
+import { useWriteWords } from '../../state/language.tsx';
+import { useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { useLayout, useMediaQuery } from '../../state/roomStore.ts';
+import { showTab } from '../../state/uiStore.ts';
+import { followTests, keyOfTest, openTestOf, railAt, useOwnVerdicts } from '../../state/write/ownVerdicts.ts';
+import styles from './TestList.module.css';
+
+type ListedTest = Pick<TestVerdict, 'test' | 'name'>;
+type TestStatus = TestVerdict['status'] | 'running';
+
+const marks = { passed: Check, failed: X, waiting: Ellipsis, skipped: Minus, running: Circle };
+
+function StatusMark({ status }: { status: TestStatus }) {
+  const Mark = marks[status];
+  return <Mark className={styles.mark} data-status={status} size={14} role="img" aria-label={useWriteWords().testList.status[status]} />;
+}
+
+/** Has the text judged for as long as the page is open, however it came to be in the editor. */
+export function useTests() {
+  const page = usePage();
+  useEffect(() => void followTests(page), [page]);
+  return useOwnVerdicts();
+}
+
+const listed = (tests: readonly OwnTestId[]): readonly ListedTest[] => tests.map((test) => ({ test }));
+
+/** The last stage has all tests, in groups. */
+export function TestList({ stage }: { stage: JudgedStage }) {
+  const { testList: words, tests, rail } = useWriteWords();
+  const { verdicts } = useTests();
+  const isLow = useMediaQuery('(max-height: 760px) and (min-width: 768px)');
+  const waits = useWriting(({ checked }) => checked?.runs === false);
+  const groups = [
+    ...judgedStages.map((each) => ({ name: tests.stages[each], tests: listed(sentencesOfStage[each]) })),
+    ...Object.entries(labTestsOfPart).map(([part, ids]) => ({ name: words.lab(part), tests: listed(ids) })),
+    { name: words.properties, tests: listed(wholeTests) },
+    { name: words.kept, tests: [...verdicts.values()].filter(({ test }) => test === 'kept') },
+  ];
+  return (
+    <section className={styles.tests} aria-label={words.title} data-waits={waits || undefined}>
+      {stage === 'holdOut' ? (
+        groups.map((group) => group.tests.length > 0 && <Group key={group.name} {...group} />)
+      ) : isLow ? (
+        <Group name={null} tests={listed(sentencesOfStage[stage])} />
+      ) : (
+        <Rows tests={listed(sentencesOfStage[stage])} />
+      )}
+      {waits && <p className={styles.waits}>{rail.waits}</p>}
+    </section>
+  );
+}
+
+/** Folded, it shows only the tests that need a look. Without a name it's called by how many pass. */
+function Group({ name, tests }: { name: string | null; tests: readonly ListedTest[] }) {
+  const words = useWriteWords().testList;
+  const { verdicts } = useOwnVerdicts();
+  const [isOpen, setOpen] = useState(false);
+  const statusOf = (test: ListedTest): TestStatus => verdicts.get(keyOfTest(test))?.status ?? 'running';
+  const statuses = tests.map(statusOf);
+  const asked = statuses.filter((status) => status !== 'skipped').length;
+  const passed = statuses.filter((status) => status === 'passed').length;
+  const worst = (['failed', 'running', 'waiting', 'passed'] as const).find((status) => statuses.includes(status)) ?? 'skipped';
+  const isShown = (test: ListedTest): boolean => (name === null ? statusOf(test) !== 'passed' : statusOf(test) === 'failed');
+  const Chevron = isOpen ? ChevronDown : ChevronRight;
+  return (
+    <div>
+      {(name !== null || passed > 0) && (
+        <button type="button" className={styles.group} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          <StatusMark status={name === null ? 'passed' : worst} />
+          <strong>{name ?? words.pass(passed)}</strong>
+          {name !== null && <span>{asked === 0 ? words.leftOut : words.tally(passed, asked)}</span>}
+          <Chevron size={14} aria-hidden />
+        </button>
+      )}
+      <Rows tests={isOpen ? tests : tests.filter(isShown)} />
+    </div>
+  );
+}
+
+function Rows({ tests }: { tests: readonly ListedTest[] }) {
+  const page = usePage();
+  const words = useWriteWords().tests;
+  const state = useOwnVerdicts();
+  const open = openTestOf(state);
+  return (
+    <ul>
+      {tests.map((test) => {
+        const key = keyOfTest(test);
+        const verdict = state.verdicts.get(key);
+        const status = verdict?.status ?? 'running';
+        const remark = verdict?.status === 'passed' ? words.finding(verdict) : null;
+        const head = (
+          <>
+            <StatusMark status={status} />
+            <span>{test.name ?? words.title(test.test)}</span>
+          </>
+        );
+        return (
+          <li key={key} className={styles.test} data-status={status} data-open={verdict === open || undefined} data-test={test.test}>
+            {status === 'failed' || status === 'waiting' ? (
+              <button
+                type="button"
+                className={styles.row}
+                aria-expanded={verdict === open}
+                onClick={() => void followTests(page).choose(key)}
+              >
+                {head}
+              </button>
+            ) : (
+              <p className={styles.row}>{head}</p>
+            )}
+            {verdict === open && <Finding verdict={open} />}
+            {test.name !== undefined && <Forget name={test.name} />}
+            {remark !== null && (
+              <p className={styles.remark}>
+                <Said still text={remark.did} />
+              </p>
+            )}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+function Forget({ name }: { name: string }) {
+  const words = useWriteWords().testList;
+  const text = useDesk(({ open }) => open?.name ?? '');
+  const test = useKeptTests(text).find((each) => each.name === name);
+  return (
+    <Button look="quiet" className={styles.forget} onClick={() => test && dropTest(text, test.find)}>
+      {words.forget}
+    </Button>
+  );
+}
+
+/** What should have happened and what did, and the ways to see it. */
+function Finding({ verdict }: { verdict: TestVerdict }) {
+  const page = usePage();
+  const { tests, testList: words } = useWriteWords();
+  const isPhone = useLayout() === 'mobile';
+  const isStart = useDesk(({ open, text }) => open?.place !== undefined && open.start === text);
+  const place = useRef<HTMLDivElement>(null);
+  // The task is read first.
+  useEffect(() => {
+    if (!isStart) place.current?.parentElement?.scrollIntoView({ block: 'nearest' });
+  }, [isStart]);
+  const text = tests.finding(verdict);
+  const line = verdict.finding?.line ?? null;
+  if (text === null) return null;
+  const play = (): void => {
+    if (isPhone) showTab('phone', 'code');
+    void followTests(page).play();
+  };
+  return (
+    <div ref={place} className={styles.finding}>
+      <p>
+        <Said still text={text.should} /> <Said still text={text.did} />
+      </p>
+      <p className={styles.why}>
+        {text.why} {text.harm}.
+      </p>
+      <div className={styles.buttons}>
+        <Button look="strong" icon={<Play size={12} fill="currentColor" />} title="Ctrl Enter" onClick={play}>
+          {words.play}
+        </Button>
+        {line !== null && (
+          <Button look="quiet" onClick={() => goToLine(line)}>
+            {words.line(line)}
+          </Button>
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** Under the code: how many tests pass. In free play it opens their rail. */
+export function TestsStatus() {
+  const { testList: words, result: resultText } = useWriteWords();
+  const { result, verdicts } = useTests();
+  const isRule = useClusterState(({ setup }) => setup.cluster.code?.rule !== undefined);
+  const place = useDesk(({ open }) => open?.place);
+  if (isRule || (result === null && verdicts.size === 0)) return null;
+  const status = result === null ? 'running' : result.kind === 'passed' ? 'passed' : 'failed';
+  const open = (): void => {
+    showRail(railAt(place));
+    showTab('phone', 'rail');
+  };
+  return (
+    <button type="button" className={styles.status} data-tests={status} onClick={open}>
+      <StatusMark status={status} />
+      <span aria-live="polite">{result === null ? words.running : resultText(result)}</span>
+    </button>
+  );
+}

@@ -1,0 +1,136 @@
+/** Opens a rule, a step of the course or homework: its text in the editor, its rail, and a run on the stage. */
+import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
+import { stepsOfStage } from '../../../judging/course/courseSteps.ts';
+import { broughtUpToDate, linesOf, solutionOfStep, startOfStage, startOfStep } from '../../../judging/course/stepTexts.ts';
+import { ruleText } from '../../../judging/rules/ruleExercises.ts';
+import type { Page } from '../../../session/contract/page.ts';
+import { readCodeAnswer, readCodeTask } from '../../../session/homework/codeHomework.ts';
+import { kindOf } from '../../../session/links/link.ts';
+import { LinkDefect } from '../../../session/links/linkContents.ts';
+import { whileBusy } from '../../../session/page/busy.ts';
+import { addressBar } from '../address/runHistory.ts';
+import { deskStore, goToLine, openText, showRail, type TextToOpen } from '../code/desk.ts';
+import { keptText } from '../code/keptTexts.ts';
+import { check, writingOf } from '../code/writing.ts';
+import { loadWords } from '../language.tsx';
+import { showOverRun, showTab } from '../uiStore.ts';
+import { followTests, railAt, workingRun } from './ownVerdicts.ts';
+import { followRule } from './ruleVerdicts.ts';
+import { clusterAtWork, showRun } from './stageRuns.ts';
+import {
+  type CoursePlace,
+  coursePlaceOf,
+  keepPlace,
+  nextOpen,
+  progressAt,
+  type RulePlace,
+  rulePlaces,
+  writtenSteps,
+} from './writePlaces.ts';
+
+/** `id`: what stands after `#write=`, or a link of homework without its `#`. Gives whether it's open. If not, the page says why. */
+export function openPlace(page: Page, id: string): Promise<boolean> {
+  return whileBusy(page.store, async () => {
+    const place = coursePlaceOf(id === 'rule' ? nextOpen(rulePlaces) : id);
+    const isOpen = await (place === null ? openHomework(page, id) : place.is === 'rule' ? openRule(page, place) : openStep(page, place));
+    if (!isOpen) return false;
+    if (place !== null) keepPlace(place.id, { at: Date.now() });
+    showOverRun(null);
+    showTab('right', 'code');
+    showTab('phone', 'rail');
+    return true;
+  });
+}
+
+async function openRule(page: Page, { id, exercise }: RulePlace): Promise<boolean> {
+  writingOf(page);
+  openText({ name: id, start: ruleText(exercise, ''), file: `${exercise.rule}.js`, place: id, remakes: false });
+  showRail('rule');
+  const isOpen = await followRule(page).begin();
+  if (isOpen) goToLine(2);
+  return isOpen;
+}
+
+async function openStep(page: Page, { id, step }: Extract<CoursePlace, { is: 'step' }>): Promise<boolean> {
+  const start = startOfStep(step, writtenSteps());
+  const before = progressAt(id)?.start ?? start;
+  const name = `step/${id}`;
+  const kept = keptText(name, before);
+  kept.replace(broughtUpToDate(kept.store.getState().text, before, start), 'version');
+  keepPlace(id, { start });
+  return openWithCluster(page, { name, start, place: id }, step.writes);
+}
+
+async function openWithCluster(page: Page, toOpen: TextToOpen, writes: readonly string[]): Promise<boolean> {
+  writingOf(page);
+  const kept = openText(toOpen);
+  showRail(railAt(toOpen.place));
+  const { text: now } = kept.store.getState();
+  // Somebody may have left in the middle of a line.
+  const text = now === toOpen.start || (await check(now, undefined)).runs ? now : toOpen.start;
+  kept.runs(text);
+  followTests(page);
+  if (!(await showRun(page, await workingRun(text)))) return false;
+  page.play();
+  const [[from, to] = [1, 1]] = linesOf(now, writes);
+  goToLine(Math.max(from, to - 1));
+  return true;
+}
+
+function nameOf(what: 'task' | 'answer', link: string): string {
+  const hash = createHash();
+  hashText(hash, link);
+  return `${what}/${hashDigest(hash)}`;
+}
+
+async function openHomework(page: Page, place: string): Promise<boolean> {
+  const link = `#${place}`;
+  const words = await loadWords('write');
+  try {
+    if (kindOf(link) === 'w') {
+      const { stage } = readCodeTask(link);
+      return await openWithCluster(
+        page,
+        { name: nameOf('task', link), start: startOfStage(stage), place },
+        stepsOfStage(stage === 'holdOut' ? 'stand' : stage)[0]?.writes ?? [],
+      );
+    }
+    if (kindOf(link) === 'c') return await openAnswer(page, place);
+    page.notify('bad', words.noPlace(place));
+  } catch (error) {
+    if (!(error instanceof LinkDefect)) throw error;
+    page.notify('bad', (await loadWords('asked')).share.trouble(error.trouble));
+  }
+  return false;
+}
+
+/** The page shows a student's code, and nothing runs it before the reader's click. */
+async function openAnswer(page: Page, place: string): Promise<boolean> {
+  const { name, code, task } = readCodeAnswer(`#${place}`);
+  const title = (await loadWords('write')).homework.answerOf(name);
+  if (!(await showRun(page, clusterAtWork(title, { text: code }, null, task.stage === 'snapshots'), false))) return false;
+  writingOf(page);
+  const kept = openText({ name: nameOf('answer', place), start: code, place });
+  // The verdict is about what was handed in, whatever the reader has tried on it since.
+  kept.replace(code, 'link');
+  kept.runs(code);
+  showRail('homework');
+  addressBar.rename(`#write=${place}`);
+  followTests(page);
+  return true;
+}
+
+/** Puts a text into the editor. What was there stays as a version, and the function that is given puts it back. */
+function showText(textOf: (start: string) => string): () => void {
+  const { open, text } = deskStore.getState();
+  open?.kept.replace(textOf(open.start), 'solution');
+  return () => open?.kept.replace(text, 'version');
+}
+
+export function showAnswer({ exercise }: RulePlace, body: string): () => void {
+  return showText(() => ruleText(exercise, body));
+}
+
+export function showSolution(place: CoursePlace): () => void {
+  return place.is === 'rule' ? showAnswer(place, place.exercise.solution) : showText((start) => solutionOfStep(place.step, start));
+}

@@ -1,0 +1,266 @@
+/** Has the tests run on the text in the editor whenever it changes, and puts the run of the one that fails on the stage. */
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import { isAmongOurs } from '../../../judging/course/courseSteps.ts';
+import { writtenIn } from '../../../judging/course/stepTexts.ts';
+import { type JudgedStage, longTests } from '../../../judging/testList.ts';
+import type { CodeJudgement, JudgeRequest, TestVerdict } from '../../../judging/testVerdict.ts';
+import type { Page } from '../../../session/contract/page.ts';
+import {
+  type CodeAnswer,
+  type CodeResult,
+  type CodeTask,
+  readCodeAnswer,
+  readCodeTask,
+  resultOf,
+} from '../../../session/homework/codeHomework.ts';
+import { kindOf } from '../../../session/links/link.ts';
+import { whileBusy } from '../../../session/page/busy.ts';
+import { isTrusted } from '../../../session/page/code/consent.ts';
+import { startJob } from '../../../session/sandbox/jobs.ts';
+import { deskStore, markLines, setFailedTest } from '../code/desk.ts';
+import { keptTestStore } from '../code/keptTests.ts';
+import { writingStore } from '../code/writing.ts';
+import { loadWords } from '../language.tsx';
+import { clusterAtWork, isOnStage, isStageFree, playRun, showRun, type StageRun } from './stageRuns.ts';
+import { coursePlaceOf, keepPlace } from './writePlaces.ts';
+
+/** The node that is the learner's while the others are ours. */
+export const YOURS = 'S2';
+
+export interface OpenHomework {
+  readonly task: CodeTask;
+  /** Null: it's being written. */
+  readonly answer: CodeAnswer | null;
+}
+
+let lastRead: { readonly place: string; readonly homework: OpenHomework } | null = null;
+
+/** Null: the place is no homework. Its link was read once already, when it was opened. */
+export function homeworkAt(place: string | undefined): OpenHomework | null {
+  const kind = kindOf(`#${place}`);
+  if (place === undefined || (kind !== 'w' && kind !== 'c')) return null;
+  if (lastRead?.place !== place) {
+    const answer = kind === 'c' ? readCodeAnswer(`#${place}`) : null;
+    lastRead = { place, homework: { task: answer?.task ?? readCodeTask(`#${place}`), answer } };
+  }
+  return lastRead.homework;
+}
+
+/** Whose tests count at a place. Free play has those of the last stage, which are all. */
+export function stageAt(place: string | undefined): JudgedStage {
+  const at = coursePlaceOf(place);
+  return (at?.is === 'step' ? at.step.stage : homeworkAt(place)?.task.stage) ?? 'holdOut';
+}
+
+/** The rail that has a place's tests. The hunt runs beside all but the course's, where the Raft isn't finished yet. */
+export function railAt(place: string | undefined): 'tests' | 'homework' | 'course' | 'holdOut' {
+  if (place === undefined) return 'tests';
+  return homeworkAt(place) !== null ? 'homework' : stageAt(place) === 'holdOut' ? 'holdOut' : 'course';
+}
+
+export const keyOfTest = ({ test, name }: Pick<TestVerdict, 'test' | 'name'>): string => (name === undefined ? test : `${test} ${name}`);
+
+export interface OwnVerdicts {
+  /** The name of the kept text that they're about. */
+  readonly of: string | null;
+  /** The text that was judged last. */
+  readonly text: string;
+  /** By `keyOfTest`. A short test keeps its verdict until the next one is there. */
+  readonly verdicts: ReadonlyMap<string, TestVerdict>;
+  /** Null: tests are still running. */
+  readonly result: CodeResult | null;
+  /** Of the last job that came to its end. */
+  readonly summary: CodeJudgement | null;
+  /** The test that the reader has opened. */
+  readonly chosen: string | null;
+}
+
+const nothing: OwnVerdicts = { of: null, text: '', verdicts: new Map(), result: null, summary: null, chosen: null };
+const verdictStore = createStore<OwnVerdicts>(() => nothing);
+
+export function useOwnVerdicts(): OwnVerdicts {
+  return useStore(verdictStore);
+}
+
+/** The test whose finding is shown: the chosen one for as long as it has one, else the first that fails. */
+export function openTestOf({ verdicts, chosen }: Pick<OwnVerdicts, 'verdicts' | 'chosen'>): TestVerdict | null {
+  const picked = verdicts.get(chosen ?? '');
+  if (picked !== undefined && picked.status !== 'passed' && picked.finding !== null) return picked;
+  const all = [...verdicts.values()];
+  return all.find(({ status }) => status === 'failed') ?? all.find(({ status }) => status === 'waiting') ?? null;
+}
+
+/** Five nodes at work with the open text. In the first stages only one of them is the learner's, unless `all` are to be. */
+export async function workingRun(text: string, all = false): Promise<StageRun> {
+  const { open } = deskStore.getState();
+  const place = coursePlaceOf(open?.place);
+  const step = place?.is === 'step' ? place.step : null;
+  const isOne = step !== null && isAmongOurs(step.stage) && !all;
+  const { cluster } = await loadWords('write');
+  const code = { text, ...(isOne && { nodes: [YOURS] }) };
+  return clusterAtWork(
+    isOne ? cluster.one(YOURS) : cluster.all,
+    code,
+    step?.leads === true ? YOURS : null,
+    stageAt(open?.place) === 'snapshots',
+  );
+}
+
+async function runOfTest(verdict: TestVerdict | null): Promise<StageRun | null> {
+  if (verdict?.finding == null) return null;
+  const { run, event } = verdict.finding;
+  return { title: (await loadWords('ownTests')).titleOf(verdict), run, event };
+}
+
+/** Verdicts come one by one, and the rail is drawn for several at once. */
+const DRAWN_MS = 60;
+
+class TestFollower {
+  readonly #page: Page;
+  #work = new AbortController();
+  /** What the last job was asked, and the text that the stage was last brought up to. */
+  #asked = '';
+  #staged = '';
+
+  constructor(page: Page) {
+    this.#page = page;
+    const look = (): void => this.#look();
+    writingStore.subscribe(look);
+    keptTestStore.subscribe(look);
+    deskStore.subscribe((now, before) => (now.open !== before.open || now.rail !== before.rail || now.whole !== before.whole) && look());
+    page.first.store.subscribe((now, before) => {
+      if (now.setup !== before.setup) look();
+      if (now.title !== before.title || now.frame.eventCount !== before.frame.eventCount) this.#mark();
+    });
+    deskStore.subscribe((now, before) => now.text !== before.text && this.#mark());
+    look();
+  }
+
+  /** Opens a test in the rail, and its run on the stage. */
+  async choose(key: string): Promise<void> {
+    verdictStore.setState({ chosen: key });
+    const run = await runOfTest(openTestOf(verdictStore.getState()));
+    if (run !== null) await this.#show(() => showRun(this.#page, run));
+  }
+
+  async play(): Promise<void> {
+    const run = await runOfTest(openTestOf(verdictStore.getState()));
+    if (run !== null) await this.#show(() => playRun(this.#page, run));
+  }
+
+  /** Leaves the tests' runs for a cluster at work. */
+  async work(all: boolean): Promise<void> {
+    const { whole, open } = deskStore.getState();
+    const run = await workingRun(whole ?? open?.start ?? '', all);
+    await this.#show(async () => (await showRun(this.#page, run)) && this.#page.play());
+  }
+
+  #show(show: () => Promise<unknown>): Promise<void> {
+    // Else the editor would take the run for somebody else's, if the reader has typed on since.
+    deskStore.getState().open?.kept.runs(verdictStore.getState().text);
+    return whileBusy(this.#page.store, show).then(() => this.#mark());
+  }
+
+  #request(): JudgeRequest | null {
+    const { open, rail } = deskStore.getState();
+    const { checked } = writingStore.getState();
+    const { code } = this.#page.first.store.getState().setup.cluster;
+    if (open === null || code === undefined || code.rule !== undefined || checked?.runs !== true || !isTrusted(checked.text)) return null;
+    const stage = stageAt(open.place);
+    const isOne = coursePlaceOf(open.place) !== null && isAmongOurs(stage);
+    return {
+      code: { text: checked.text, ...(isOne && { nodes: [YOURS] }) },
+      ...(stage !== 'holdOut' && { stages: [stage] }),
+      kept: keptTestStore.getState()[open.name] ?? [],
+      // The long tests take seconds of a core, so they run only where they can be seen.
+      quick: open.place === undefined && rail !== 'tests',
+    };
+  }
+
+  #look(): void {
+    const name = deskStore.getState().open?.name ?? null;
+    if (verdictStore.getState().of !== name) {
+      this.#work.abort();
+      this.#asked = '';
+      this.#staged = deskStore.getState().text;
+      verdictStore.setState({ ...nothing, of: name });
+      setFailedTest(null);
+      this.#mark();
+    }
+    const request = this.#request();
+    const asked = JSON.stringify(request);
+    const knowsMore = request?.quick === true && this.#asked === JSON.stringify({ ...request, quick: false });
+    if (request !== null && asked !== this.#asked && !knowsMore) {
+      this.#asked = asked;
+      void whileBusy(this.#page.store, () => this.#judge(request));
+    } else void this.#stage();
+  }
+
+  async #judge(request: JudgeRequest): Promise<void> {
+    this.#work.abort();
+    this.#work = new AbortController();
+    const { signal } = this.#work;
+    const { text } = request.code;
+    const isSame = text === verdictStore.getState().text;
+    const verdicts = new Map([...verdictStore.getState().verdicts].filter(([, { test }]) => isSame || !longTests.includes(test)));
+    let timer: ReturnType<typeof setTimeout> | null = null;
+    const draw = (): void => {
+      timer = null;
+      if (!signal.aborted) verdictStore.setState({ text, verdicts: new Map(verdicts), result: null });
+    };
+    const onProgress = (verdict: TestVerdict): void => {
+      verdicts.set(keyOfTest(verdict), verdict);
+      // The short tests come at once. Until then, their old verdicts stay whole.
+      if (longTests.includes(verdict.test)) timer ??= setTimeout(draw, DRAWN_MS);
+    };
+    const end = await startJob('judge', request, { signal, onProgress });
+    if (timer !== null) clearTimeout(timer);
+    const { open } = deskStore.getState();
+    if (end.is === 'cancelled' || signal.aborted || open === null) return;
+    const summary = end.is === 'done' ? end.result : null;
+    const all = summary?.verdicts ?? [];
+    const result: CodeResult = end.is === 'done' ? resultOf(stageAt(open.place), text, all) : { kind: 'stuck' };
+    verdictStore.setState({ text, verdicts: new Map(all.map((verdict) => [keyOfTest(verdict), verdict])), result, summary });
+    setFailedTest(result.kind === 'notYet' ? () => void this.play() : null);
+    const place = coursePlaceOf(open.place);
+    if (result.kind === 'passed' && place?.is === 'step')
+      keepPlace(place.id, { done: true, written: writtenIn(place.step, open.start, text) });
+    await this.#stage();
+    this.#mark();
+  }
+
+  /** After a change of the text the stage shows what fails, or the cluster at work when nothing does, unless the reader has chosen a run. */
+  async #stage(): Promise<void> {
+    const state = verdictStore.getState();
+    // The editor makes the run on show again first.
+    if (state.result === null || state.text === this.#staged || state.text !== deskStore.getState().whole) return;
+    this.#staged = state.text;
+    if (!isStageFree(this.#page)) return;
+    const run = await runOfTest(openTestOf(state));
+    const { cluster } = await loadWords('write');
+    const isAtWork = [cluster.all, cluster.one(YOURS)].includes(this.#page.kept()?.title ?? '');
+    if (run !== null && !isOnStage(this.#page, run)) await this.#show(() => showRun(this.#page, run));
+    else if (run === null && !isAtWork) await this.work(false);
+  }
+
+  /** The line to look at is red for as long as the stage stands where the open test went wrong. */
+  #mark(): void {
+    const state = verdictStore.getState();
+    const finding = openTestOf(state)?.finding;
+    const { frame, story } = this.#page.first.store.getState();
+    const isThere = story?.passing === true && story.end.event === finding?.event && frame.eventCount === finding.event;
+    const line = isThere && state.text === deskStore.getState().text ? finding.line : null;
+    if (line === (deskStore.getState().marks.get('tests')?.lines[0]?.line ?? null)) return;
+    markLines('tests', line === null ? null : { lines: [{ line, tone: 'blamed' }] });
+  }
+}
+
+const followers = new WeakMap<Page, TestFollower>();
+
+/** From the first call on, the text in the editor is judged whenever it changes. */
+export function followTests(page: Page): TestFollower {
+  const follower = followers.get(page) ?? new TestFollower(page);
+  followers.set(page, follower);
+  return follower;
+}

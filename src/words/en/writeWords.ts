@@ -1,0 +1,222 @@
+/** Around the course "Write Raft": its rails, the verdict on a rule, and a Raft as homework. */
+import { grouped } from '../../base/numberText.ts';
+import type { RuleHunt, RuleScene } from '../../judging/rules/judgeRule.ts';
+import type { RuleCase } from '../../judging/rules/ruleCases.ts';
+import type { ExerciseRule, SeenIn } from '../../judging/rules/ruleExercises.ts';
+import type { AskedCase } from '../../judging/rules/ruleHarm.ts';
+import { type JudgedStage, judgedStages } from '../../judging/testList.ts';
+import type { RequestOp } from '../../raft/types.ts';
+import type { CodeRow } from '../../session/homework/codeBatch.ts';
+import type { CodeResult } from '../../session/homework/codeHomework.ts';
+import { say, type Sentences, type Text, told } from '../text.ts';
+import { stageTasks, stepTasks } from './courseTasks.ts';
+import { harmText } from './huntWords.ts';
+import { linkTrouble } from './shareWords.ts';
+import { agree, capital, clip, counted, inWords, node, requestNouns } from './nouns.ts';
+import { ownTests } from './ownTests.ts';
+import { ruleTasks } from './ruleTasks.ts';
+import { slipSentence } from './slips.ts';
+import { violation } from './violations.ts';
+
+const request = (op: RequestOp): string => requestNouns[op];
+
+const harms: Sentences<NonNullable<RuleScene['harm']>> = {
+  broken: ({ violation: { property, detail } }) => say`That breaks ${property}: ${violation(detail)}`,
+  stopped: (harm) => say`In this run ${node(harm.node)} can’t go on with that answer, and stops.`,
+  endless: () => say`In this run the nodes answer each other without end.`,
+  leaderless: () => say`With the paper’s rule this run gets a leader. With yours it’s left without one.`,
+  unanswered: ({ op }) => say`With the paper’s rule a ${request(op)} succeeds in this run. With yours none does.`,
+  behind: (harm) => say`With the paper’s rule ${node(harm.node)} commits entries in this run. With yours it commits none.`,
+  hunted: ({ found }) => harmText(found),
+};
+
+function harmOfRule({ harm }: RuleScene, hunted: RuleHunt | null): Text {
+  if (harm !== null) return told(harms, harm);
+  if (hunted?.isOver !== true) return say`Looking for a run in which that does harm: ${grouped(hunted?.runs ?? 0)} tried.`;
+  return say`That did no harm in ${grouped(hunted.runs)} random runs. It still differs from the paper, and one run more may show why.`;
+}
+
+const MONTHS = 'January February March April May June July August September October November December'.split(' ');
+
+const evasions = {
+  disk: 'Keep the line “export const savesByHand = true”. Without it the page saves for you.',
+  snapshots: 'Keep the function onSnapshot. Without it there are no snapshots to test.',
+};
+
+function resultText(result: CodeResult): string {
+  if (result.kind === 'stuck') return 'The code didn’t come back, so the tests were ended.';
+  if (result.kind === 'evades') return evasions[result.stage];
+  return result.kind === 'passed' ? `All ${result.of} tests pass.` : `${result.passed} of ${result.of} tests pass.`;
+}
+
+const rowVerdicts: Readonly<Record<CodeRow['verdict']['kind'], string>> = {
+  passed: 'passed',
+  notYet: 'not yet',
+  evades: 'not yet',
+  stuck: 'ended',
+  notRun: 'not run',
+  otherTask: 'other task',
+  unreadable: 'unreadable',
+  missing: 'missing',
+};
+
+function verdictNote(verdict: CodeRow['verdict']): string | null {
+  switch (verdict.kind) {
+    case 'passed':
+    case 'notRun':
+      return null;
+    case 'notYet':
+      return verdict.first && `first to fail: ${ownTests.titleOf(verdict.first).replace(/\.$/, '')}`;
+    case 'evades':
+      return verdict.stage === 'disk' ? 'savesByHand is gone' : 'onSnapshot is gone';
+    case 'stuck':
+      return 'the code didn’t come back';
+    case 'otherTask':
+      return `an answer to another task${verdict.title === null ? '' : `, “${clip(verdict.title, 60)}”`}`;
+    case 'unreadable':
+      return verdict.trouble === null ? 'not a link to an answer' : linkTrouble(verdict.trouble).replace(/\.$/, '');
+    case 'missing':
+      return 'no link';
+  }
+}
+
+/** What there is to look at in one answer; empty: nothing. */
+function rowNote({ verdict, linkNames, same }: CodeRow): string {
+  const alike = same && `same code as ${same.as === null ? 'the course’s solution' : clip(same.as, 40)}`;
+  return [verdictNote(verdict), linkNames && `the link is ${clip(linkNames, 40)}’s`, alike].filter(Boolean).join('; ');
+}
+
+const rowName = ({ name, row }: CodeRow): string => name ?? `row ${row}`;
+const rowTests = ({ verdict }: CodeRow): string => ('of' in verdict ? `${verdict.passed} of ${verdict.of}` : '');
+const columns = { name: 'name', verdict: 'verdict', tests: 'tests', note: 'to look at' };
+const asked = (stage: JudgedStage): string =>
+  stage === 'holdOut' ? 'A whole Raft' : `Stage ${judgedStages.indexOf(stage) + 1}: ${ownTests.stages[stage]}`;
+
+export const write = {
+  title: 'Write Raft',
+  rules: ruleTasks,
+  steps: stepTasks,
+  stages: stageTasks,
+  tests: ownTests,
+  slip: slipSentence,
+  result: resultText,
+  noPlace: (place: string) => `“Write Raft” has no stage or rule called “${clip(place, 40)}”. The course page lists them all.`,
+
+  /** On the course page. */
+  list: {
+    detail: 'Write it yourself in JavaScript, and watch the nodes run it. Begin with any stage.',
+    oneRule: 'One rule',
+    oneRuleAbout: 'Twenty rules of the paper, a line or two each.',
+    rules: 'Rules',
+    stages: 'Stages',
+    goThere: 'Write Raft yourself ↓',
+    done: (done: number, of: number) => `${done} of ${of}`,
+  },
+
+  rail: {
+    course: 'All stages',
+    reset: 'Begin again',
+    present: 'Show to a class',
+    stage: (number: number, of: number, name: string) => (number === 0 ? `Stage 0: ${name}` : `Stage ${number} of ${of}: ${name}`),
+    goTo: (name: string, isDone: boolean) => `Go to ${name}${isDone ? ', done' : ''}`,
+    step: (number: number, of: number) => `step ${number} of ${of}`,
+    back: 'Back',
+    next: 'Next',
+    skip: 'Skip',
+    finish: 'To the course',
+    hint: 'Hint',
+    hintNumber: (number: number) => `Hint ${number}`,
+    solution: 'Solution',
+    solutionShown: 'Our solution is in the editor now.',
+    undoSolution: 'Bring my text back',
+    wasReset: 'The text is as it was at first. Yours is kept as a version.',
+    undo: 'Undo',
+    close: 'Close the tests',
+    waits: 'The tests wait until the code can run.',
+    toCluster: 'Watch a cluster',
+  },
+
+  cluster: {
+    label: 'Watch a cluster run your code',
+    one: (id: string) => `${id} is yours`,
+    all: 'All five are yours',
+  },
+
+  testList: {
+    title: 'Tests',
+    running: 'Testing…',
+    status: { passed: 'passes', failed: 'fails', waiting: 'waits for another test', skipped: 'left out', running: 'not run yet' },
+    pass: (count: number) => `${count} ${agree(count, 'passes', 'pass')}`,
+    tally: (passed: number, of: number) => `${passed} of ${of}`,
+    leftOut: 'left out',
+    lab: (part: string) => `The MIT lab, ${part}`,
+    properties: 'Properties',
+    kept: 'Kept runs',
+    forget: 'Remove this test',
+    play: 'Play it',
+    line: (line: number) => `Go to line ${line}`,
+  },
+
+  rule: {
+    runTitle: (rule: ExerciseRule) => `Your rule: ${ruleTasks[rule].name}`,
+    place: (number: number, of: number) => `rule ${number} of ${of}`,
+    inHand: (at: AskedCase | null) => (at === null ? 'What a node has in hand' : `What ${at.node} has in hand at event ${at.event}`),
+    /** Stands for the node in a case that isn't on the stage. */
+    aNode: 'A node',
+    how: 'Write the function’s body. The nodes on the stage run it while you type.',
+    headlines: {
+      unwritten: 'Your function returns nothing yet.',
+      broken: 'The verdict waits until the function can run.',
+      stuck: 'Your function didn’t come back, so it was ended.',
+      wrong: 'Your rule differs from the paper’s.',
+      right: 'That’s right.',
+    },
+    gives: ({ gives, wanted }: RuleCase) => `Your rule gives ${gives}, and should give ${wanted}.`,
+    cases: (right: number, of: number) =>
+      right === of ? `right in all ${grouped(of)} cases` : `right in ${grouped(right)} of ${grouped(of)} cases`,
+    clean: 'In the run on the stage, every property holds.',
+    harm: harmOfRule,
+    seenIn: (count: number) =>
+      `${count === 1 ? 'This very mistake was made before' : `${capital(inWords(count))} real systems had this very mistake`}`,
+    source: ({ where, when }: SeenIn) => [when && `${MONTHS[when[1] - 1]} ${when[0]}`, where].filter(Boolean).join(', '),
+  },
+
+  homework: {
+    detail: 'Students write the code in their browser, and send it back in a link. Nothing is uploaded.',
+    what: 'what they write',
+    asked,
+    gets: (stage: JudgedStage) =>
+      stage === 'holdOut'
+        ? 'They get a file with empty functions. It has to pass all tests, the MIT lab’s among them. Snapshots are optional.'
+        : `They get a whole Raft with this stage’s gaps, and no hints. ${stageTasks[stage].about}`,
+    label: 'Homework',
+    answerOf: (name: string) => `${clip(name, 40)}’s answer`,
+    changed: 'You’ve changed the code, so this is no longer the verdict on what was handed in.',
+    doesNotRun: 'The code can’t run yet.',
+    otherName: 'Change the name',
+    yourName: 'Your name',
+    nameFirst: 'Write your name first.',
+    tooLong: 'The code is too long for a link.',
+    handIn: 'Hand in',
+    handed: (name: string) => `Send this link to your teacher. It contains your code and the name ${clip(name, 40)}.`,
+    all: 'All answers',
+
+    batch: (count: number, title: string) => `${counted(count, 'answer')} to “${title}”`,
+    held: 'The answers are code. It runs only when you say so, in a sandbox without network or storage.',
+    run: (count: number) => (count === 1 ? 'Run it' : 'Run them'),
+    stop: 'Stop',
+    open: (name: string) => `Open the code of ${name}`,
+    openShort: 'Open code',
+    needsFlag: 'These answers are code, and judging them runs it on this machine. To do that, add --run-code.',
+    columns,
+    name: rowName,
+    tests: rowTests,
+    verdict: rowVerdicts,
+    note: rowNote,
+    /** For other programs, with the names of its columns first. */
+    table: (rows: readonly CodeRow[]): string[][] => [
+      Object.values(columns),
+      ...rows.map((row) => [rowName(row), rowVerdicts[row.verdict.kind], rowTests(row), rowNote(row)]),
+    ],
+  },
+};
