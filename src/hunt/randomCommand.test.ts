@@ -6,12 +6,13 @@ import { randomFault, randomHand, randomRequest, randomSlowness } from './random
 import { drawnKinds } from './swarm.ts';
 import { WatchedRun } from './watchedRun.ts';
 
-it('chance draws every kind of command', () => {
+it('chance draws every kind of command that it is said to', () => {
   const run = new WatchedRun({ seed: 1, cluster: freshCluster(3), network: defaultNetwork, disk: defaultDisk }, paperRules);
   run.try({ type: 'crash', node: 'S1' });
   const prng = createPrng(1);
   const drawn = [randomFault, randomRequest, randomHand, randomSlowness].flatMap((draw) =>
     Array.from({ length: 500 }, () => draw(prng, run.simulation).type),
   );
-  expect(new Set(drawn)).toEqual(new Set(Object.keys(drawnKinds)));
+  const wanted = Object.entries(drawnKinds).flatMap(([kind, when]) => (when === 'never' ? [] : [kind]));
+  expect(new Set(drawn)).toEqual(new Set(wanted));
 });

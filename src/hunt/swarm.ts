@@ -14,9 +14,9 @@ export const FEW_NODES: readonly number[] = [3, 3, 3, 3, 4, 5];
 
 /**
  * Every kind of command, and whether a run may go without it. A new kind belongs here and into `randomCommand.ts`: a test holds that
- * chance draws each. New ones come last, or every seed would make another run.
+ * chance draws what this says. New ones come last, or every seed would make another run.
  */
-export const drawnKinds: Readonly<Record<CommandType, 'optional' | 'always'>> = {
+export const drawnKinds: Readonly<Record<CommandType, 'optional' | 'always' | 'never'>> = {
   campaign: 'optional',
   heartbeat: 'optional',
   crash: 'optional',
@@ -49,8 +49,8 @@ export const drawnKinds: Readonly<Record<CommandType, 'optional' | 'always'>> = 
   write: 'always',
   take: 'always',
   slow: 'always',
-  // What is never drawn.
-  code: 'always',
+  // Chance writes no code.
+  code: 'never',
 };
 const OPTIONAL = (Object.keys(drawnKinds) as CommandType[]).filter((kind) => drawnKinds[kind] === 'optional');
 const MOST_DRAWS = 20;
