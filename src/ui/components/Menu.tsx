@@ -46,8 +46,8 @@ const waiting = new Set<() => void>();
 /** Fetches them once; what can't be fetched now is asked for again. */
 export async function loadOverlays(): Promise<void> {
   loading ??= import('./OverlayParts.tsx').then(
-    (parts) => {
-      overlays = parts;
+    ({ MenuParts, ContextMenuParts, PopoverParts }) => {
+      overlays = { MenuParts, ContextMenuParts, PopoverParts };
       for (const tell of waiting) tell();
     },
     () => {
