@@ -18,6 +18,10 @@ test('texts outside of the room of words become fewer', async ({ page }) => {
   const outside = await unbracketed(page, data);
   expect(outside.length, `outside of src/words:\n${outside.join('\n')}`).toBeLessThanOrEqual(STILL_OUTSIDE);
 
+  // The invariants' sentences come from the checkers, and are translated where they are shown.
+  await page.getByTestId('invariants-pill').press('Enter');
+  await expect(page.locator('body')).toContainText('⟦Á térm háš át móšt óñé léádér');
+
   // Lessons and stories come in the page's language too.
   await page.goto('./?lang=en-XA#lesson=handing-over');
   await expect(page.locator('body')).toContainText('⟦S1 léádš térm 1, áñd áll lógš');
