@@ -1,9 +1,10 @@
 /** What a hunt says: on the page and on the command line. */
 import { grouped } from '../../base/numberText.ts';
 import type { ClusterLag, Departure, FindMoment, Harm, HuntArm, HuntFault, HuntFind, NodePart, StepAspect } from '../../hunt/huntFind.ts';
+import { noteOnTop } from '../../trace/reasonRanks.ts';
 import type { Violation } from '../../trace/verdict.ts';
-import { joined, plain, say, type Piece, type Sentences, type Text, told } from '../text.ts';
-import { happened } from './happened/happened.ts';
+import { plain, say, type Piece, type Sentences, type Text, told } from '../text.ts';
+import { briefly, ofNote } from './happened/happened.ts';
 import { agree, counted, entry, node, nodes, term } from './nouns.ts';
 import { slipSentence } from './slips.ts';
 import { violation } from './violations.ts';
@@ -126,16 +127,11 @@ const departures: Readonly<Record<StepAspect, (who: Piece, departure: Departure)
 
 /** What happened, and under it why that matters. */
 function moment({ harm, event: last }: HuntFind, { event, departure }: FindMoment): { readonly title: Text; readonly detail: Text } {
-  const title = say`${shortly(happened(event))}.`;
-  const why = departure === null ? [] : departures[departure.aspect](node(event.node ?? ''), departure);
-  return { title, detail: joined([why, event.id === last ? harmText(harm) : []]) };
-}
-
-/** Up to where a sentence begins to give its reason. */
-function shortly(text: Text): Text {
-  const REASON = /(,? because|: |\.( |$)).*/s;
-  const end = text.findIndex((part) => typeof part === 'string' && REASON.test(part));
-  return end < 0 ? text : [...text.slice(0, end), (text[end] as string).replace(REASON, '')];
+  // Of a step by hand, what the node does is of interest, and not that somebody made it.
+  const note = event.kind === 'command' ? noteOnTop(event) : null;
+  const title = say`${note === null ? briefly(event) : ofNote(event, note).brief}.`;
+  if (departure !== null) return { title, detail: departures[departure.aspect](node(event.node ?? ''), departure) };
+  return { title, detail: event.id === last ? harmText(harm) : [] };
 }
 
 function blame({ blame: of }: HuntFind): string | null {

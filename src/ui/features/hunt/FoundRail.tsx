@@ -114,7 +114,7 @@ export function FoundRail() {
             <>
               <h2>{plain(words.title(find))}</h2>
               <p>{words.blame(find) ?? <Said text={words.harm(find)} still />}</p>
-              {find.blame !== null && find.moments.every(({ event }) => event.id !== find.event) && (
+              {find.blame !== null && find.moments.every(({ event, departure }) => event.id !== find.event || departure !== null) && (
                 <p className={styles.harm}>
                   <Said text={words.harm(find)} still />
                 </p>
