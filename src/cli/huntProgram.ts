@@ -9,7 +9,7 @@ import { rulesWith } from '../bugs/registry.ts';
 import { bugZoo, findBug } from '../bugs/zoo.ts';
 import { allowCode } from '../hosts/nodeProgram.ts';
 import { hunt } from '../hunt/hunt.ts';
-import { HUNT_FAULTS, type HuntBudget, type HuntFind, type HuntTarget } from '../hunt/huntFind.ts';
+import { HUNT_EVENTS, HUNT_FAULTS, type HuntBudget, type HuntFind, type HuntTarget } from '../hunt/huntFind.ts';
 import { checkCode, runCode } from '../own/runCode.ts';
 import { paperRules } from '../raft/rules.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
@@ -44,7 +44,7 @@ Looks for a run in which something goes wrong, and prints the shortest one that 
   --faults LIST     only this trouble: none, or some of ${HUNT_FAULTS.join(',')}
   --seed N, --seeds A..B  one hunt for each seed, until one finds something (default: 1)
   --shard i/n       only the i-th of n equal parts of the seeds
-  --runs N, --events N  when one hunt gives up (default: 4,000,000 events, about half a minute)
+  --runs N, --events N  when one hunt gives up (default: ${grouped(HUNT_EVENTS)} events, under a minute)
   --as FORM         prints the find as a scenario (default), a link, or a Playwright test
 
 Exit code 0: nothing is wrong; 1: something was found; 2: the call is wrong.

@@ -90,19 +90,20 @@ export function converge(run: WatchedRun): void {
   const [, high] = simulation.setup.cluster.options.electionTimeoutMs;
   run.waitFor({ for: 'agreement' });
   // Writes that were under way take the old disk's time; only then does the bound count.
-  run.to(simulation.now + 400);
+  pass(run, 400);
   if (!until(run, TIMEOUTS_TO_LEAD, () => newestLeader(run) !== null)) {
     return run.report({ kind: 'noLeader', core: null, timeouts: TIMEOUTS_TO_LEAD });
   }
   // An old leader may still have to hear of its end.
-  run.to(simulation.now + 4 * high);
+  pass(run, 4 * high);
   if (run.isForeign && !restsUnasked(run)) return;
   propose(run);
   until(run, patience(run), () => {
     const waits = newestLeader(run)?.node;
     // Without a no-op only a new command commits the old ones, in every term anew.
     if (waits && waits.commitIndex < lastIndex(waits.log) && lastTerm(waits.log) < waits.currentTerm) propose(run);
-    return difference(run) === null;
+    // Code may keep a command for a while before it puts it into its log.
+    return difference(run) === null && !(run.isForeign && simulation.requests.some(({ status }) => status === 'pending'));
   });
   const left = difference(run);
   if (left !== null) run.report({ kind: 'unequal', lag: left });
@@ -133,7 +134,8 @@ function behind(run: WatchedRun): ClusterLag | null {
   const leader = newestLeader(run)?.node ?? null;
   if (leader === null) return { kind: 'leaderless' };
   const last = lastIndex(leader.log);
-  const due = lastTerm(leader.log) === leader.currentTerm ? last : leader.commitIndex;
+  const hasOwn = lastTerm(leader.log) === leader.currentTerm;
+  const due = hasOwn ? last : leader.commitIndex;
   const nodes = run.simulation.observed.flatMap(({ node }) => (node === null ? [] : [node]));
   for (const { id, log } of nodes) {
     const holds = last <= log.snapshotIndex || log.entries[last - log.snapshotIndex - 1]?.term === lastTerm(leader.log);
@@ -141,7 +143,7 @@ function behind(run: WatchedRun): ClusterLag | null {
   }
   for (const { id, commitIndex, lastApplied } of [leader, ...nodes]) {
     if (commitIndex < due) return { kind: 'uncommitted', node: id, index: commitIndex, last: due };
-    if (lastApplied < due) return { kind: 'unapplied', node: id, index: lastApplied, last: due };
+    if (hasOwn && lastApplied < due) return { kind: 'unapplied', node: id, index: lastApplied, last: due };
   }
   return null;
 }
@@ -155,6 +157,13 @@ function propose(run: WatchedRun): void {
 /** Events for each node in a quarter of an election timeout: heartbeats make 20 at most, and one message after the other 60. */
 const STORM = 150;
 
+/** Lets time pass. With code, somebody looks for a storm meanwhile. */
+function pass(run: WatchedRun, ms: number): void {
+  const end = run.simulation.now + ms;
+  if (run.isForeign) until(run, Infinity, () => run.simulation.now >= end);
+  else run.to(end);
+}
+
 /** Runs until `done`, for so many of the longest election timeouts; says whether it came to that. */
 function until(run: WatchedRun, timeouts: number, done: () => boolean): boolean {
   const [, high] = run.simulation.setup.cluster.options.electionTimeoutMs;
@@ -165,8 +174,9 @@ function until(run: WatchedRun, timeouts: number, done: () => boolean): boolean 
     const before = run.simulation.eventCount;
     run.to(run.simulation.now + high / 4);
     const events = run.simulation.eventCount - before;
-    busy = events > STORM * run.simulation.observed.length ? busy + 1 : 0;
-    if (busy >= 8 && run.isForeign) run.report({ kind: 'storm', events });
+    const most = STORM * run.simulation.observed.length;
+    busy = events > most ? busy + events : 0;
+    if (busy > 10 * most && run.isForeign) run.report({ kind: 'storm', events: busy });
   }
   return run.finding !== null || done();
 }

@@ -72,8 +72,8 @@ export function* findAgain(
   return { ...(yield* explained(quarryOf({ setup }), setup, kept, finding.harm, lens)), origin };
 }
 
-/** With this bug the core breaks the same property in the same steps, and departs from the paper in the same way at the same node. */
-function* bugAlike(setup: RunSetup, kept: KeptFind, harm: Harm, { event: { node }, departure }: SeenEvent): Pieces<null, string | null> {
+/** With this bug the core breaks the same property in the same steps, and first departs from the paper in the same way at the same node. */
+function* bugAlike(setup: RunSetup, kept: KeptFind, harm: Harm, { event: { node, kind }, departure }: SeenEvent): Pieces<null, string | null> {
   if (departure === null) return null;
   const { code: _code, ...cluster } = setup.cluster;
   for (const { name } of bugZoo) {
@@ -81,8 +81,9 @@ function* bugAlike(setup: RunSetup, kept: KeptFind, harm: Harm, { event: { node 
     const run = runFor(quarryOf({ bugs: [name] }), { ...setup, cluster: { ...cluster, bugs: [name] } }, harm, { compares: true });
     const seen = watch(run);
     const { finding } = playKept(kept, run);
-    const isSame = (each: SeenEvent): boolean => each.event.node === node && JSON.stringify(each.departure) === JSON.stringify(departure);
-    if (finding?.property === kept.property && seen.some(isSame)) return name;
+    const first = seen.find((each) => each.departure !== null && !isCautious(each.departure));
+    const isSame = first?.event.node === node && first.event.kind === kind && JSON.stringify(first.departure) === JSON.stringify(departure);
+    if (isSame && finding?.property === kept.property) return name;
   }
   return null;
 }

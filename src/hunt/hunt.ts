@@ -7,7 +7,7 @@ import type { CodeLens } from './blame.ts';
 import { explained } from './explainFind.ts';
 import { beginning, type FuzzOptions, goOn } from './fuzzRun.ts';
 import { Bandit, Leads, Novelty } from './guidance.ts';
-import type { Harm, HuntBudget, HuntFind, HuntProgress, HuntTarget } from './huntFind.ts';
+import { type Harm, HUNT_EVENTS, type HuntBudget, type HuntFind, type HuntProgress, type HuntTarget } from './huntFind.ts';
 import { gravity, GRAVEST, type Quarry, quarryOf } from './quarry.ts';
 import { chance, pick } from './randomSetup.ts';
 import { keptOf } from './replayFind.ts';
@@ -15,8 +15,8 @@ import { shrink } from './shrink.ts';
 import type { FailedRun } from './shrinkTrial.ts';
 import type { FuzzFinding } from './watchedRun.ts';
 
-/** About half a minute of one core, and a second and a half after the first find. */
-const USUAL = { runs: Infinity, events: 4_000_000, polish: 100_000 };
+/** Polishing takes a second or two. */
+const USUAL = { runs: Infinity, events: HUNT_EVENTS, polish: 100_000 };
 /** While polishing, the best of the runs that failed is made small after this many events. */
 const ROUND_EVENTS = 12_000;
 /** Of one run. It's given up after that, so that a piece stays short. */

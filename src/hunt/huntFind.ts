@@ -21,6 +21,9 @@ export interface HuntTarget {
   readonly safetyOnly?: boolean;
 }
 
+/** After this many events a hunt gives up, unless it's told otherwise: between half a minute and a minute of one core. */
+export const HUNT_EVENTS = 4_000_000;
+
 export const HUNT_FAULTS = ['crashes', 'pauses', 'partitions', 'messages', 'clocks', 'disks', 'snapshots', 'members'] as const;
 export type HuntFault = (typeof HUNT_FAULTS)[number];
 
@@ -134,7 +137,7 @@ export type Harm =
   | { readonly kind: 'stopped'; readonly node: NodeId; readonly error: string; readonly slip?: CodeSlip }
   /** The run was given up. That tells nothing of code, which may only be wasteful. */
   | { readonly kind: 'overlong'; readonly events: number }
-  /** Nodes answer each other without end: this many events in a quarter of an election timeout, long after the repair. */
+  /** Nodes answer each other without end: this many events in a row came far faster than heartbeats, after the repair. */
   | { readonly kind: 'storm'; readonly events: number }
   | { readonly kind: 'restless'; readonly elections: number }
   /** `core`: the majority that was left alone; null: everything was repaired. */

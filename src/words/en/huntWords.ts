@@ -36,7 +36,7 @@ const harms: Sentences<Harm> = {
   violated: (of) => violation(of.violation.detail),
   stopped: (of) => say`${node(of.node)} stopped${of.slip ? `. ${slipSentence(of.slip)}` : `: ${of.error}`}`,
   overlong: (of) => say`After ${grouped(of.events)} events the run still goes on.`,
-  storm: () => say`Everything works again, but the nodes keep answering each other, faster and faster.`,
+  storm: () => say`Everything works again, but the nodes keep answering each other without a pause.`,
   restless: (of) => say`No node is down and every message arrives, but there were ${of.elections} new elections in a row.`,
   noLeader: ({ core, timeouts }) =>
     core === null
@@ -163,7 +163,8 @@ export const hunting = {
     >,
     ran: 'The lines that did it',
     prepared: 'It begins with terms and logs that an earlier part of that run left behind.',
-    alike: (seenIn: string) => `The same mistake: ${seenIn}.`,
+    alike: (bug: string) => `The zoo’s bug ${bug} goes wrong in the same way.`,
+    seenIn: (systems: string) => `Seen in ${systems}.`,
     show: 'Show it',
     play: 'Play it',
     back: 'Back to my run',
@@ -234,7 +235,8 @@ export const hunting = {
     cancel: 'Cancel',
     change: 'Change',
     figures: { seconds: 'seconds', runs: 'runs', events: 'events', pace: 'events a second' },
-    phases: { searching: 'Hunting …', shrinking: 'A run broke. Making it short …', polishing: 'Looking for a shorter or a worse one …' },
+    phases: {  shrinking: 'A run broke. Making it short …', polishing: 'Looking for a shorter or a worse one …' },
+    share: (percent: number) => `Hunting … ${percent} %`,
     noProof: 'That isn’t proof. Another hunt tries other runs.',
     cancelled: (count: number) => `Cancelled after ${runs(count)}. Nothing had broken.`,
     stuck: 'One run didn’t come back, so the hunt was ended.',

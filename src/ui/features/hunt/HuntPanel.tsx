@@ -3,7 +3,7 @@ import { Check } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { grouped } from '../../../base/numberText.ts';
 import { bugZoo, findBug } from '../../../bugs/zoo.ts';
-import { HUNT_FAULTS, type HuntFind, type HuntProgress } from '../../../hunt/huntFind.ts';
+import { HUNT_EVENTS, HUNT_FAULTS, type HuntFind, type HuntProgress } from '../../../hunt/huntFind.ts';
 import { plain } from '../../../words/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { Segmented } from '../../components/Controls.tsx';
@@ -107,8 +107,9 @@ function Hunting({ hunt }: { hunt: PanelHunt }) {
     stuck: words.stuck,
     failed: words.failed(end.is === 'failed' ? end.error : ''),
   };
-  const phase = progress === null || progress.phase === 'done' ? 'searching' : progress.phase;
-  const sentence = find === null ? (ended?.[end?.is ?? 'done'] ?? words.phases[phase]) : plain(all.title(find));
+  const share = Math.min(99, Math.floor((100 * (progress?.events ?? 0)) / HUNT_EVENTS));
+  const going = progress?.phase === 'shrinking' ? words.phases.shrinking : words.share(share);
+  const sentence = find === null ? (ended?.[end?.is ?? 'done'] ?? going) : plain(all.title(find));
   const isClean = find === null && end?.is === 'done';
   const again = (): void => {
     const { staged, left } = huntStore.getState();
