@@ -113,24 +113,54 @@ const fields: Readonly<Partial<Record<StepAspect, string>>> = {
   lastApplied: 'lastApplied',
 };
 
-/**
- * The line that tells one moment. In the mistaken step, `departure` says what came out wrong: that is the line that wrote
- * it, or else the one that decided. In the other steps it's the line that wrote what the mistake is about.
- */
-export function lineOf(trace: CodeTrace, departure: Departure | null, ofMistake: Departure | null): number | null {
+/** The line that wrote what `aspect` is about, in one step; null: none did. */
+function writerOf({ marks }: CodeTrace, aspect: StepAspect): CodeMark | undefined {
+  if (aspect === 'timer') return marks.findLast((mark) => mark.kind === 'did' && mark.what === 'resetElectionTimer');
+  if (aspect === 'acknowledges' || aspect === 'claims') return marks.find(({ kind }) => kind === 'sent');
+  return marks.findLast((mark) => mark.kind === 'set' && mark.field.split(/[.[]/)[0] === fields[aspect] && mark.from.text !== mark.to.text);
+}
+
+/** The line that tells a moment beside the mistake: the one that wrote what the mistake is about, else the one that decided. */
+export function lineOfMoment(trace: CodeTrace, ofMistake: Departure | null): number | null {
   const { marks, decided, slip } = trace;
   if (slip !== null) return slip.line;
-  const answered = marks.findLast(({ kind }) => kind === 'returned');
-  if (answered !== undefined) return answered.line;
-  const aspect = (departure ?? ofMistake)?.aspect;
-  const field = aspect && fields[aspect];
-  const writes = (mark: CodeMark): boolean => {
-    if (aspect === 'timer') return mark.kind === 'did' && mark.what === 'resetElectionTimer';
-    if (aspect === 'acknowledges') return mark.kind === 'sent';
-    return mark.kind === 'set' && mark.field.split(/[.[]/)[0] === field && mark.from.text !== mark.to.text;
-  };
-  // A wrong yes or no, and a wrong leader, come of a condition: the line that writes them down is as it should be.
-  const isChoice = departure !== null && (aspect === 'grants' || aspect === 'accepts' || departure.is === 'leader');
-  const written = isChoice ? undefined : marks.findLast(writes);
-  return (written ?? marks[decided ?? -1] ?? marks.findLast(({ kind }) => kind === 'set'))?.line ?? null;
+  const written = ofMistake === null ? undefined : writerOf(trace, ofMistake.aspect);
+  return (written ?? marks.findLast(({ kind }) => kind === 'returned') ?? marks[decided ?? -1])?.line ?? null;
+}
+
+/** What the paper looks at before it does otherwise than the code did. */
+export type PaperAsks = 'term' | 'votedFor' | 'granted' | 'role' | 'logs' | 'entryTerm' | 'count';
+
+/** How conditions about these are usually written. */
+const wordings: Readonly<Record<PaperAsks, RegExp>> = {
+  term: /^(?!.*(last|prev|log)).*currentTerm/is,
+  votedFor: /voted/i,
+  granted: /grant/i,
+  role: /role/,
+  logs: /last|prev|log/i,
+  entryTerm: /\.term\b|termAt/,
+  count: /count|votes|size|length|majority|quorum/i,
+};
+
+/**
+ * The line of the mistaken step. Where the paper asks something first, it's the condition that asks that. Otherwise it's
+ * the line that wrote the wrong value. If there is no such line, it's the head of the handler that lacks it.
+ */
+export function lineOfMistake(trace: CodeTrace, { aspect }: Departure, asks: PaperAsks | null, isLaterTerm: boolean): number | null {
+  const { marks, handlers } = trace;
+  // A later term may be looked at before the message's own handler. An earlier one has to stop that handler.
+  const handler = isLaterTerm && ['term', 'vote', 'role'].includes(aspect) ? handlers[0] : handlers.at(-1);
+  const head = marks.findIndex((mark) => mark.kind === 'called' && mark.name === handler);
+  const within = marks.slice(Math.max(0, head));
+  const asking = asks && within.filter((mark) => (mark.kind === 'compared' || mark.kind === 'tested') && wordings[asks].test(mark.text));
+  const written = asking ? (asking.find(({ kind }) => kind === 'compared') ?? asking[0]) : writerOf(trace, aspect);
+  return (marks.findLast(({ kind }) => kind === 'returned') ?? written ?? marks[head])?.line ?? null;
+}
+
+/** Where the text declares a field that should have survived a crash. */
+export function lineOfField(text: string, aspect: StepAspect): number | null {
+  const lines = text.split('\n');
+  const from = lines.findIndex((line) => line.includes('volatileState'));
+  const at = lines.findIndex((line, i) => from >= 0 && i >= from && new RegExp(`^\\s*${fields[aspect]}\\s*:`).test(line));
+  return at < 0 ? null : at + 1;
 }

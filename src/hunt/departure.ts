@@ -40,6 +40,7 @@ type StepResult = Partial<Record<StepAspect, Departure['is'] | undefined>>;
 /** Causes before their effects: a wrong term makes the vote wrong too, and not the other way round. */
 const ASPECTS: readonly StepAspect[] = [
   'term',
+  'claims',
   'grants',
   'vote',
   'accepts',
@@ -64,13 +65,19 @@ function firstDifference(is: StepResult, paper: StepResult): Departure | null {
   return null;
 }
 
+function logEnd(index: LogIndex, term: Term): string {
+  return `entry ${index} from term ${term}`;
+}
+
 function resultOf(node: RaftNode, input: NodeInput, outcome: Outcome, deadlineBefore: number | null): StepResult {
   const from = input.kind === 'message' ? input.message.from : null;
   const isAnswer = ({ to, type }: Message): boolean => to === from && type.endsWith('Reply');
   const answer = outcome.sendAfterPersist.find(isAnswer) ?? outcome.sendNow.find(isAnswer);
   const acknowledgement = answer?.type === 'AppendEntriesReply' ? answer : undefined;
+  const request = outcome.sendAfterPersist[0] ?? outcome.sendNow[0];
   return {
     term: node.currentTerm,
+    claims: request?.type === 'RequestVote' ? logEnd(request.lastLogIndex, request.lastLogTerm) : undefined,
     grants: answer !== undefined && 'voteGranted' in answer ? answer.voteGranted : undefined,
     vote: node.votedFor,
     accepts: acknowledgement?.success,
@@ -152,10 +159,12 @@ function byFigure2(node: RaftNode, input: NodeInput, ballots: Map<NodeId, Tally>
   if (input.kind === 'message') return onMessage(node, input.message, ballots);
   const due = input.kind === 'timer' && electionDeadline !== null && electionDeadline <= input.now;
   if (role !== 'leader' && (due || input.kind === 'campaign' || input.kind === 'election')) {
-    return { term: currentTerm + 1, vote: id, role: 'candidate', timer: true };
+    const stands = { term: currentTerm + 1, vote: id, role: 'candidate', timer: true };
+    return { ...stands, claims: logEnd(lastIndex(node.log), lastTerm(node.log)) };
   }
   const appends = role === 'leader' && input.kind === 'propose' ? { lastIndex: lastIndex(node.log) + 1, lastTerm: currentTerm } : {};
-  return { term: currentTerm, vote: votedFor, role, ...appends };
+  const refuses = role !== 'leader' && input.kind === 'propose' ? { lastIndex: lastIndex(node.log) } : {};
+  return { term: currentTerm, vote: votedFor, role, ...appends, ...refuses };
 }
 
 function onMessage(node: RaftNode, message: Message, ballots: Map<NodeId, Tally>): StepResult {

@@ -9,7 +9,7 @@ import { exportedRun } from '../scenarios/export/exportedRun.ts';
 import { setupDocument } from '../scenarios/export/writeRun.ts';
 import type { ObservedNode, TraceEvent } from '../trace/event.ts';
 import type { ClusterCode, RunSetup } from '../trace/run.ts';
-import { blameByChange, type CodeLens, lineOf } from './blame.ts';
+import { blameByChange, type CodeLens, lineOfField, lineOfMistake, lineOfMoment, type PaperAsks } from './blame.ts';
 import type { Departure, FindBlame, FindMoment, Harm, HuntFind, KeptFind, StepAspect } from './huntFind.ts';
 import { type Quarry, quarryOf } from './quarry.ts';
 import { playKept, playKeptWith } from './replayFind.ts';
@@ -49,11 +49,17 @@ export function* explained(
   yield null;
   const upTo = seen.slice(0, event);
   const mistake = mistakeIn(upTo, harm, changed === null ? null : ranThere) ?? upTo[(passed[0]?.event ?? 0) - 1] ?? null;
-  const moments = momentsOf(upTo, harm, mistake).map((moment): FindMoment => {
-    const trace = code === undefined ? null : (lens?.trace(run, moment.event.id) ?? null);
-    const isBlamed = moment.part === 'mistake' && trace?.lines.some(({ line }) => line === changed?.line) === true;
-    return { ...moment, line: isBlamed ? (changed?.line ?? null) : trace && lineOf(trace, moment.departure, mistake?.departure ?? null) };
-  });
+  const lineIn = ({ event: { id, command }, departure, part }: Omit<FindMoment, 'line'>): number | null => {
+    if (code === undefined || lens === undefined) return null;
+    if (departure !== null && command?.type === 'restart') return changed?.line ?? lineOfField(code.text, departure.aspect);
+    const trace = lens.trace(run, id);
+    if (trace === null) return null;
+    if (part === 'mistake' && changed !== null && trace.lines.some(({ line }) => line === changed.line)) return changed.line;
+    if (mistake === null || departure === null) return lineOfMoment(trace, mistake?.departure ?? null);
+    const isLaterTerm = (mistake.event.message?.message.term ?? 0) > Number(mistake.was.term);
+    return lineOfMistake(trace, departure, paperAsks(mistake, harm), isLaterTerm);
+  };
+  const moments = momentsOf(upTo, harm, mistake).map((moment) => ({ ...moment, line: lineIn(moment) }));
   const alike = code && lens && mistake && steps.wait === null ? yield* bugAlike(setup, kept, harm, mistake) : null;
   const scenario =
     steps.wait === null ? { ...steps.scenario, cluster: setupDocument(setup).cluster } : exportScenario(exportedRun(simulation, null));
@@ -73,7 +79,12 @@ export function* findAgain(
 }
 
 /** With this bug the core breaks the same property in the same steps, and first departs from the paper in the same way at the same node. */
-function* bugAlike(setup: RunSetup, kept: KeptFind, harm: Harm, { event: { node, kind }, departure }: SeenEvent): Pieces<null, string | null> {
+function* bugAlike(
+  setup: RunSetup,
+  kept: KeptFind,
+  harm: Harm,
+  { event: { node, kind }, departure }: SeenEvent,
+): Pieces<null, string | null> {
   if (departure === null) return null;
   const { code: _code, ...cluster } = setup.cluster;
   for (const { name } of bugZoo) {
@@ -90,9 +101,25 @@ function* bugAlike(setup: RunSetup, kept: KeptFind, harm: Harm, { event: { node,
 
 function blameOf(changed: Omit<FindBlame, 'effectLine'> | null, moments: readonly FindMoment[], harm: Harm): FindBlame | null {
   const last = moments.at(-1)?.line ?? null;
-  const traced = (harm.kind === 'stopped' ? last : moments.find(({ part }) => part === 'mistake')?.line) ?? last;
+  // Without a step that differs from the paper's, any line would be a guess.
+  const traced = harm.kind === 'stopped' ? last : (moments.find(({ departure }) => departure !== null)?.line ?? null);
   const blame = changed ?? (traced === null ? null : ({ line: traced, by: 'trace' } as const));
   return blame && { ...blame, effectLine: last === blame.line ? null : last };
+}
+
+/** Null: the paper asks nothing more than the code did, which only wrote another value. */
+function paperAsks({ event, was, departure }: SeenEvent, harm: Harm): PaperAsks | null {
+  const message = event.message?.message;
+  if (departure === null || departure.aspect === 'claims') return null;
+  if (message === undefined) return event.command?.type === 'propose' ? 'role' : departure.is === 'leader' ? 'count' : null;
+  const { aspect, is, paper } = departure;
+  if (aspect === 'term' || message.term < Number(was.term)) return 'term';
+  if (aspect === 'grants')
+    return message.term === was.term && was.vote !== null && was.vote !== message.from ? 'votedFor' : is === true ? 'logs' : null;
+  if (aspect === 'accepts') return 'logs';
+  if (message.type === 'RequestVoteReply' && (is === 'leader' || paper === 'leader')) return message.voteGranted ? 'count' : 'granted';
+  if (aspect !== 'commitIndex' || message.type !== 'AppendEntriesReply') return null;
+  return harm.kind === 'violated' && harm.violation.detail.kind === 'commitsOfOldTerm' ? 'entryTerm' : 'count';
 }
 
 function valuesOf({ node }: ObservedNode): NodeValues | null {

@@ -95,9 +95,10 @@ export interface FindMoment {
   readonly line: number | null;
 }
 
-/** `timer`: whether the election timer was started again. `writes`, `replies`, `sends`: to the disk, to clients, to nodes. */
+/** `claims`: what a vote request says of its log. `timer`: whether the election timer was started again. `writes`, `replies`, `sends`: to the disk, to clients, to nodes. */
 export type StepAspect =
   | 'term'
+  | 'claims'
   | 'grants'
   | 'vote'
   | 'accepts'
@@ -142,6 +143,7 @@ export type Harm =
   | { readonly kind: 'restless'; readonly elections: number }
   /** `core`: the majority that was left alone; null: everything was repaired. */
   | { readonly kind: 'noLeader'; readonly core: readonly NodeId[] | null; readonly timeouts: number }
+  | { readonly kind: 'noCommit'; readonly core: readonly NodeId[] }
   | { readonly kind: 'unequal'; readonly lag: ClusterLag }
   | { readonly kind: 'unanswered'; readonly request: RequestId }
   /** `times`: how often its command is in the log in the end. */
@@ -173,6 +175,8 @@ export function propertyOf(harm: Harm): string {
       return 'A leader stays';
     case 'noLeader':
       return harm.core === null ? 'A leader emerges' : 'Liveness';
+    case 'noCommit':
+      return 'Liveness';
     case 'unequal':
       return 'All become equal';
     case 'unanswered':

@@ -43,6 +43,7 @@ export function requireLeader(run: WatchedRun, prng: Prng): void {
 
 /** The same for a core that is given, after other trouble than it was chosen for. Nothing is asked of one that isn't a majority any more. */
 export function requireLeaderOf(run: WatchedRun, core: readonly NodeId[]): void {
+  if (run.terms.safetyOnly === true) return;
   const { simulation } = run;
   for (const id of core) bringBack(run, id);
   const nodes = simulation.observed.flatMap(({ node }) => (node === null ? [] : [node]));
@@ -93,8 +94,27 @@ function awaitLeader(run: WatchedRun, core: readonly NodeId[], asItIs: boolean):
   const start = run.isPaper || run.isForeign || absentVoters(simulation.observed).length > 0 ? null : simulation.checkpoint();
   const [, high] = simulation.setup.cluster.options.electionTimeoutMs;
   const until = simulation.now + TIMEOUTS * high;
-  while (run.finding === null && run.one(until)) if (isLed(run, core)) return;
+  while (run.finding === null && run.one(until)) if (isLed(run, core)) return run.isForeign ? requireCommit(run, core) : undefined;
   if (run.finding === null && (start === null || paperElects(start, core))) run.report({ kind: 'noLeader', core, timeouts: TIMEOUTS });
+}
+
+/** Code may wait for more nodes than a majority. It has as long as it may take to go back through its log, entry by entry. */
+function requireCommit(run: WatchedRun, core: readonly NodeId[]): void {
+  const { simulation } = run;
+  const nodes = (): SeenNode[] => simulation.observed.flatMap(({ id, node }) => (node !== null && core.includes(id) ? [node] : []));
+  const longest = Math.max(...nodes().map(({ log }) => lastIndex(log)));
+  const [, high] = simulation.setup.cluster.options.electionTimeoutMs;
+  let asked = 0;
+  for (let left = 4 * (TIMEOUTS / 2 + longest); left > 0 && run.finding === null; left -= 1) {
+    if (nodes().some(({ commitIndex }) => commitIndex > longest)) return;
+    const leader = nodes().find(({ role, currentTerm }) => role === 'leader' && currentTerm >= asked);
+    if (leader !== undefined && (leader.currentTerm > asked || lastIndex(leader.log) <= longest)) {
+      asked = leader.currentTerm;
+      run.give({ type: 'propose', to: leader.id, command: { set: ['end', 'last'] } });
+    }
+    run.to(simulation.now + high / 4);
+  }
+  run.report({ kind: 'noCommit', core });
 }
 
 /** A random majority of the newest log's configuration, and whoever it takes until each of its members' configurations has one; null: there is none. */

@@ -69,6 +69,8 @@ function timed({ cluster, network, disk }: Omit<RunSetup, 'seed'>, seed: number)
   return { seed, cluster, network: { ...network, mode: 'timed' }, disk: { fsyncMs: disk.fsyncMs } };
 }
 
+const RARE_SIZES = [2, 6, 7];
+
 /** A cluster that a Raft after Figure 2 can run in: at least two nodes, theirs among them, all voters, and none of the later features. */
 function plain(drawn: RunSetup, { nodes = [] }: ClusterCode): RunSetup {
   const least = Math.max(2, ...nodes.map((id) => Number(id.slice(1)) || 0));
@@ -80,7 +82,9 @@ function plain(drawn: RunSetup, { nodes = [] }: ClusterCode): RunSetup {
     snapshotChunkBytes: null,
     maxSessions: null,
   };
-  return { ...drawn, cluster: freshCluster(Math.max(least, drawn.cluster.nodes.length), options) };
+  // Code counts by itself, and may count wrong only in clusters that the other arms rarely draw.
+  const size = RARE_SIZES[drawn.seed % 24] ?? drawn.cluster.nodes.length;
+  return { ...drawn, cluster: freshCluster(Math.max(least, size), options) };
 }
 
 /** `drawn` without the trouble that wasn't asked for. */

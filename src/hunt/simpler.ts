@@ -1,5 +1,5 @@
 /** Trials that are like a given one, and simpler in one respect. Whether one of them still fails is for shrink.ts to find out. */
-import { lastTerm } from '../raft/log.ts';
+import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { Entry, NodeId, RaftOptions } from '../raft/types.ts';
 import type { RunCommand } from '../trace/command.ts';
 import { defaultDisk, defaultNetwork, defaultOptions, freshNode, type PreparedNode, type RunSetup } from '../trace/run.ts';
@@ -189,8 +189,8 @@ function without(trial: ShrinkTrial, gone: readonly NodeId[]): ShrinkTrial | nul
 
 // A prepared start: the disks as they were at some moment, in place of the moves that led there.
 
-/** The most entries in a prepared log that is still read at a glance. */
-const LONGEST_LOG = 12;
+/** Of a prepared log. `plainerStart` takes most of them out again. */
+const LONGEST_LOG = 100;
 
 /** Latest first. Only moments before anything was violated are taken, so no start has the harm in it already. */
 export function* preparedStarts(trial: ShrinkTrial, run: WatchedRun): Iterable<ShrinkTrial> {
@@ -282,7 +282,7 @@ class WholeLogs {
       const log = this.#whole(disk.log)?.map(({ index, term, command }) => ({ index, term, command }));
       if (log === undefined || log.length > LONGEST_LOG) return null;
       // What is committed in memory may not be on this disk yet.
-      const isSaved = node !== null && node.writes.length === 0;
+      const isSaved = node !== null && node.writes.length === 0 && lastIndex(node.log) === log.length;
       const commitIndex = Math.max(disk.log.snapshotIndex, isSaved ? node.commitIndex : 0);
       nodes.push({ id, term: disk.currentTerm, votedFor: disk.votedFor, log, commitIndex, up: node !== null });
     }
@@ -300,20 +300,10 @@ export function* plainerStart(trial: ShrinkTrial): Iterable<ShrinkTrial> {
   const { nodes } = trial.setup.cluster;
   const changed = (change: (node: PreparedNode) => PreparedNode): ShrinkTrial => withCluster(trial, { nodes: nodes.map(change) });
   const longest = Math.max(...nodes.map(({ log }) => log.length));
-  for (let gone = longest; gone > 0; gone -= 1) {
-    const lower = (index: number): number => (index >= gone ? index - 1 : index);
-    // Without this index, what follows may look as if it came after other entries. The checker and the paper's run tell.
-    const shorter = changed((node) => ({
-      ...node,
-      log: node.log.filter(({ index }) => index !== gone).map((entry) => ({ ...entry, index: lower(entry.index) })),
-      commitIndex: lower(node.commitIndex),
-    }));
-    const moves = trial.moves.map((move) =>
-      'command' in move && move.command.type === 'compact' && move.command.upTo !== null
-        ? { ...move, command: { ...move.command, upTo: lower(move.command.upTo) } }
-        : move,
-    );
-    yield { ...shorter, moves };
+  const common = Math.min(...nodes.map(({ commitIndex }) => commitIndex));
+  if (common > 1) yield withoutIndexes(trial, 0, common);
+  for (let chunk = Math.ceil(longest / 2); chunk >= 1; chunk = chunk === 1 ? 0 : Math.ceil(chunk / 2)) {
+    for (let after = 0; after < longest; after += chunk) yield withoutIndexes(trial, after, after + chunk);
   }
   const least = Math.min(...nodes.map(({ term }) => term));
   const terms = [...new Set([0, ...nodes.flatMap(({ term, log }) => [term, ...log.map((entry) => entry.term)])])].sort((a, b) => a - b);
@@ -332,4 +322,23 @@ export function* plainerStart(trial: ShrinkTrial): Iterable<ShrinkTrial> {
   ];
   for (const candidate of changes.map(changed)) if (!same(candidate.setup.cluster.nodes, nodes)) yield candidate;
   if (trial.setup.seed !== 1 && isByHand(trial)) yield { ...trial, setup: { ...trial.setup, seed: 1 } };
+}
+
+/** Entries `after` + 1 to `last` go from every log. What follows them may no longer fit: the checker and the paper's run tell. */
+function withoutIndexes(trial: ShrinkTrial, after: number, last: number): ShrinkTrial {
+  const lower = (index: number): number => (index <= after ? index : Math.max(after, index - (last - after)));
+  const nodes = trial.setup.cluster.nodes.map((node) => ({
+    ...node,
+    log: node.log.toSpliced(after, last - after).map((entry, i) => ({ ...entry, index: i + 1 })),
+    commitIndex: lower(node.commitIndex),
+  }));
+  const moves = trial.moves.map((move): TrialMove => {
+    if ('message' in move) {
+      const { message } = move;
+      return 'prevLogIndex' in message ? { ...move, message: { ...message, prevLogIndex: lower(message.prevLogIndex) } } : move;
+    }
+    const { command } = move;
+    return command.type === 'compact' && command.upTo !== null ? { ...move, command: { ...command, upTo: lower(command.upTo) } } : move;
+  });
+  return { ...withCluster(trial, { nodes }), moves };
 }

@@ -42,6 +42,7 @@ const harms: Sentences<Harm> = {
     core === null
       ? say`Everything works again, but after ${timeouts} election timeouts there’s still no leader.`
       : say`${nodes(core)} ${agree(core.length, 'is', 'can reach each other and are')} a majority, but after ${timeouts} election timeouts there’s still no leader.`,
+  noCommit: (of) => say`${nodes(of.core)} are a majority and have elected a leader, but a new command is never committed.`,
   unequal: (of) => say`Everything has worked again for a long time, but ${lagText(of.lag)}.`,
   unanswered: (of) => say`Everything works again and all logs are equal, but request ${of.request} still has no answer.`,
   misled: (of) =>
@@ -75,7 +76,7 @@ function violationTitle({ detail: of, property, nodes: [first = ''] }: Violation
     'State Machine Safety': say`${who} has other data than the rest`,
     'Truncation Safety': say`${who} deleted a committed entry`,
     'Match Index': say`${who} counts an entry that a follower doesn’t have`,
-    'Persist Before Send': say`${who} confirmed what isn’t on its disk`,
+    'Persist Before Send': say`${who} promised what isn’t on its disk`,
     'Won Elections': say`${who} won an election and doesn’t lead`,
     'Votes For Oneself': say`${who} leads without its own vote`,
     Linearizability: say`A client got a wrong answer`,
@@ -90,7 +91,14 @@ const titles: Sentences<Harm> = {
   storm: () => say`The nodes never come to rest`,
   restless: () => say`No leader lasts`,
   noLeader: () => say`No leader is elected`,
-  unequal: ({ lag }) => (lag.kind === 'leaderless' ? say`No leader lasts` : say`${node(lag.node)} never catches up`),
+  noCommit: () => say`A majority commits nothing`,
+  unequal({ lag }) {
+    if (lag.kind === 'leaderless') return say`No leader lasts`;
+    if (lag.kind === 'uncommitted') return say`${node(lag.node)} never commits ${entry(lag.index + 1)}`;
+    return lag.kind === 'unapplied'
+      ? say`${node(lag.node)} never applies ${entry(lag.index + 1)}`
+      : say`${node(lag.node)} never catches up`;
+  },
   unanswered: () => say`A client never gets an answer`,
   misled: () => say`A client got a wrong answer`,
   wrongResult: () => say`A client got a wrong answer`,
@@ -108,6 +116,7 @@ const would =
 
 const departures: Readonly<Record<StepAspect, (who: Piece, departure: Departure) => Text>> = {
   term: differs('currentTerm'),
+  claims: (who, { is, paper }) => say`${who} says that its log ends with ${valueOf(is)}, but it ends with ${valueOf(paper)}.`,
   grants: would('gives its vote', 'refuses its vote'),
   vote: differs('votedFor'),
   accepts: would('accepts the message', 'refuses the message'),
@@ -235,7 +244,7 @@ export const hunting = {
     cancel: 'Cancel',
     change: 'Change',
     figures: { seconds: 'seconds', runs: 'runs', events: 'events', pace: 'events a second' },
-    phases: {  shrinking: 'A run broke. Making it short …', polishing: 'Looking for a shorter or a worse one …' },
+    phases: { shrinking: 'A run broke. Making it short …', polishing: 'Looking for a shorter or a worse one …' },
     share: (percent: number) => `Hunting … ${percent} %`,
     noProof: 'That isn’t proof. Another hunt tries other runs.',
     cancelled: (count: number) => `Cancelled after ${runs(count)}. Nothing had broken.`,

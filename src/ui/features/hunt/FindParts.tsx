@@ -92,7 +92,11 @@ export function FindNotes({ find }: { find: HuntFind }) {
   const bug = findBug(find.alike ?? bugs[0] ?? '');
   return (
     <div className={styles.notes}>
-      {bug !== null && <p>{find.alike !== null && words.find.alike(bug.name)} {words.find.seenIn(bug.seenIn)}</p>}
+      {bug !== null && (
+        <p>
+          {find.alike !== null && words.find.alike(bug.name)} {words.find.seenIn(bug.seenIn)}
+        </p>
+      )}
       <p>
         {words.origin(find)} {nodes.some(({ term }) => term > 0) && words.find.prepared}
       </p>
