@@ -11,6 +11,7 @@ import { present } from '../../base/assert.ts';
 import { benchCore, benchEtcd } from './coreBench.ts';
 import { benchExplore, benchFuzz, benchLinearizability, benchShortRuns, type ShortRunFigures } from './searchBench.ts';
 import { huntRows } from './huntBench.ts';
+import type { CodeFigures } from './pageBench.ts';
 import { benchImport } from './importBench.ts';
 import { benchRecording, benchSeek, benchSimulation, peakMemoryMb, type SeekFigures } from './simulationBench.ts';
 import { type BenchRow, count, formatTable, median, ratio } from './benchTable.ts';
@@ -175,6 +176,21 @@ function askRows(): BenchRow[] {
   ];
 }
 
+function sandboxRows({ remakeMs, framesPerSecond, frameMs }: CodeFigures): BenchRow[] {
+  return [
+    {
+      what: 'page: a run of 10 s made again with new code, in the sandbox',
+      figure: `${remakeMs.median.toFixed(0)} ms median, ${remakeMs.p95.toFixed(0)} ms at the 95th percentile`,
+      against: 'wanted: 100 ms',
+    },
+    {
+      what: 'page: the stage beside the editor while the hunt runs',
+      figure: `${framesPerSecond.toFixed(0)} frames a second, main-thread work ${frameMs.median.toFixed(1)} ms median`,
+      against: 'wanted: 60 frames a second',
+    },
+  ];
+}
+
 async function browserRows(sections: ReadonlySet<string>): Promise<BenchRow[]> {
   // Loaded only when wanted: a browser's driver would stand in the memory that is measured.
   const { benchCode, benchPage, benchWorkerHost, launch } = await import('./pageBench.ts');
@@ -239,21 +255,7 @@ async function browserRows(sections: ReadonlySet<string>): Promise<BenchRow[]> {
       },
     );
   }
-  if (sections.has('sandbox')) {
-    const { remakeMs, framesPerSecond, frameMs } = await benchCode(browser);
-    rows.push(
-      {
-        what: 'page: a run of 10 s made again with new code, in the sandbox',
-        figure: `${remakeMs.median.toFixed(0)} ms median, ${remakeMs.p95.toFixed(0)} ms at the 95th percentile`,
-        against: 'wanted: 100 ms',
-      },
-      {
-        what: 'page: the stage beside the editor while the hunt runs',
-        figure: `${framesPerSecond.toFixed(0)} frames a second, main-thread work ${frameMs.median.toFixed(1)} ms median`,
-        against: 'wanted: 60 frames a second',
-      },
-    );
-  }
+  if (sections.has('sandbox')) rows.push(...sandboxRows(await benchCode(browser)));
   await browser.close();
   return rows;
 }

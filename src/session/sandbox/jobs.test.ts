@@ -90,7 +90,9 @@ it('ends a silent worker after three beats but never an idle one, and gives the 
   await lane.run({ job: 'count', input: 1 }, {});
   vi.advanceTimersByTime(100 * BEAT_MS);
   let stuck!: Promise<unknown>;
-  await new Promise((began) => (stuck = lane.run({ job: 'hang', input: null }, { onProgress: began })));
+  await new Promise((began) => {
+    stuck = lane.run({ job: 'hang', input: null }, { onProgress: began });
+  });
   const next = lane.run({ job: 'count', input: 1 }, {});
   vi.advanceTimersByTime(2 * BEAT_MS);
   expect(workers.map(({ ended }) => ended)).toEqual([false]);

@@ -1,5 +1,6 @@
 /** Runs with code on a page whose engines are all on this thread. What only a browser can show is in e2e/sandbox.spec.ts. */
 import { beforeAll, describe, expect, it } from 'vitest';
+import { present } from '../../../base/assert.ts';
 import { allowCode } from '../../../hosts/nodeProgram.ts';
 import { runCode } from '../../../own/runCode.ts';
 import { WHOLE_RAFT } from '../../../own/texts/wholeRaft.ts';
@@ -146,7 +147,7 @@ describe('consent', () => {
   it('leaves the page as it was when the reader says no, or opens something else', async () => {
     const bench = await CodeBench.playing();
     const text = unknownText();
-    const run = { ...bench.page.kept()!, setup: setupWith(text) };
+    const run = { ...present(bench.page.kept(), 'a run'), setup: setupWith(text) };
     const declined = bench.page.openKept(run);
     (await bench.held())?.drop();
     expect([await declined, bench.opened]).toEqual([{ kind: 'codeNotRun' }, 0]);
@@ -299,7 +300,7 @@ describe('the lines that ran', () => {
       .flatMap(({ sent }) => sent)
       .find(({ message }) => message.type === 'RequestVoteReply' && message.from === asked?.node);
     expect(vote?.sentBy).toBeGreaterThan(asked?.id ?? Infinity);
-    const ran = await first.handlerRun({ message: vote! });
+    const ran = await first.handlerRun({ message: present(vote, 'a vote') });
     expect([ran?.event, ran?.trace.handlers.at(-1), ran?.earlier, ran?.later]).toEqual([asked?.id, 'onRequestVote', null, null]);
     expect(await first.handlerRun({ event: vote?.sentBy ?? 0 })).toBeNull();
 

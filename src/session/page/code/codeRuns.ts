@@ -5,21 +5,30 @@
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { ClusterCode, RunSetup } from '../../../trace/run.ts';
-import type { EngineLine, EngineRequest, EngineUpdate, KeptRun, UpdateRequest } from '../../contract/engineProtocol.ts';
+import type { EngineLine, EngineRequest, EngineUpdate, KeptCommandsOfRun, KeptRun, UpdateRequest } from '../../contract/engineProtocol.ts';
 import type { Page } from '../../contract/page.ts';
 import type { HeldCode, PageCode, RemakeEnd } from '../../contract/pageCode.ts';
 import { type SandboxLine, sandboxLine } from '../../sandbox/sandboxLine.ts';
 import { sandboxThread, type StartThread, type ThreadDeath } from '../../sandbox/sandboxThread.ts';
 import { whileBusy } from '../busy.ts';
-import type { EngineCare } from '../firstCluster.ts';
 import { CancelledError, type EngineClient, EngineGone, RefusedError } from '../channel/engineClient.ts';
 import { consent } from './consent.ts';
 import { Remakes } from './remakes.ts';
 
+/** The first cluster's engine, and the way to exchange it: see EngineCare in firstCluster.ts. */
+interface FirstEngine {
+  readonly engine: EngineClient;
+  readonly isTroubled: boolean;
+  beside(line: EngineLine): EngineClient;
+  use(engine: EngineClient, start: () => EngineLine): void;
+  opened(run: KeptCommandsOfRun): void;
+  died(reason: string): void;
+}
+
 /** What is needed of the first cluster. */
 export interface CodePort {
   readonly page: Page;
-  readonly care: EngineCare;
+  readonly care: FirstEngine;
   /** Starts the usual engine. */
   readonly plain: () => EngineLine;
   /** Tests hand in their own. */
@@ -121,7 +130,7 @@ export class CodeRuns implements PageCode {
     // A second cluster whose engine can't run code begins again.
     const compared = moves ? page.store.getState().second?.store.getState().derived?.change : undefined;
     if (compared !== undefined) page.endComparison();
-    await this.#remakes.show(update, () => this.#port.show(update, request), care);
+    await this.#remakes.show(update, () => this.#showWhole(update, request, update.remade));
     if (compared !== undefined) await page.compare(compared);
     return 'done';
   }
@@ -146,14 +155,17 @@ export class CodeRuns implements PageCode {
 
   /** The run on show, as it is, in a fresh engine of the sandbox. */
   async #reopen(): Promise<void> {
-    const { page, care } = this.#port;
-    const run = page.kept();
+    const run = this.#port.page.kept();
     if (run === null) return;
     const request = { op: 'reopen', run } as const;
-    const update = await this.#move(request, true);
-    const shown = this.#port.show({ ...update, remarks: [] }, request);
-    care.opened(run);
-    await shown;
+    await this.#showWhole({ ...(await this.#move(request, true)), remarks: [] }, request, run);
+  }
+
+  /** An update has the commands of one branch; `all` has those of the others. */
+  #showWhole(update: EngineUpdate, request: UpdateRequest, all: KeptCommandsOfRun | undefined): Promise<void> {
+    const shown = this.#port.show(update, request);
+    if (all !== undefined) this.#port.care.opened(all);
+    return shown;
   }
 
   /** Has a fresh engine do this. If it can, it takes the place of the one before; if not, nothing has changed. */

@@ -9,7 +9,6 @@ import type { EngineUpdate, KeptRun, UpdateRequest } from '../../contract/engine
 import type { NoticeFact } from '../../contract/notice.ts';
 import type { Page } from '../../contract/page.ts';
 import type { BranchPlan } from '../../contract/pageCode.ts';
-import type { EngineCare } from '../firstCluster.ts';
 
 export class Remakes {
   readonly #page: Page;
@@ -45,12 +44,11 @@ export class Remakes {
   }
 
   /** Has `take` put the update on show, and selects in it what was selected before. */
-  async show({ remade }: EngineUpdate, take: () => Promise<void>, care: EngineCare): Promise<void> {
+  async show({ remade }: EngineUpdate, take: () => Promise<void>): Promise<void> {
     const { store } = this.#page.first;
     const before = store.getState();
     const thing = this.#chosen?.shown === before.selection ? this.#chosen.thing : selectedIn(before);
     const taken = take();
-    if (remade !== undefined) care.opened(remade);
     const selection = thing === null ? before.selection : counterpartIn(store.getState(), thing);
     this.#chosen = thing === null ? null : { thing, shown: selection };
     store.setState({ selection });
