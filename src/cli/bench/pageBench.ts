@@ -168,7 +168,8 @@ interface TraceRecord {
 async function frameWork(browser: Browser, shows: BenchedPage, url: string): Promise<Pick<PageFigures, 'frameMs' | 'frames' | 'phaseMs'>> {
   const page = await newPage(browser, shows);
   await page.goto(url);
-  await page.getByRole('button', { name: /^(Play|Start)$/ }).click();
+  // The editor's page plays on its own.
+  if (!url.endsWith('#write')) await page.getByRole('button', { name: /^(Play|Start)$/ }).click();
   await page.waitForFunction(() => /^S\d+ leads term/.test(document.title));
   await page.waitForTimeout(2000);
   const categories = ['toplevel', 'devtools.timeline', 'disabled-by-default-devtools.timeline', '__metadata'];

@@ -29,6 +29,8 @@ export interface Derived {
 
 export interface ClusterState {
   readonly setup: RunSetup;
+  /** The setup that the run was opened with. It stays when only the code changes, and so does what a view has made of the run. */
+  readonly openedAs?: RunSetup;
   /** The run's name, when it came from a scenario. */
   readonly title: string | null;
   /** What it tells; null: it is no scenario. */

@@ -132,6 +132,8 @@ export interface EngineUpdate {
   readonly operations?: OperationsDelta;
   /** Another run, or another kind of run, is shown now. */
   readonly setup?: RunSetup;
+  /** Said by the page: for the reader it is still the run before. */
+  readonly isSameRun?: true;
   readonly title?: string | null;
   /** What that run tells; without it another run tells nothing. */
   readonly story?: RunStory;

@@ -21,7 +21,7 @@ export interface HeldCode {
 
 /**
  * `done`: the run has the code now. `overtaken`: a newer text or another run came first. `stopped`: the code didn't come back and was
- * ended. `failed`: something else, and the page has said what. In all but the first case the run is as it was.
+ * ended, which the caller has to say. `failed`: something else, and the page has said what. In all but the first case the run is as it was.
  */
 export type RemakeEnd = 'done' | 'overtaken' | 'stopped' | 'failed';
 

@@ -95,6 +95,7 @@ export abstract class EngineCluster implements Cluster {
 /** What updates change of a cluster on show. */
 type ShownCluster = RunSegment & {
   readonly setup: RunSetup;
+  readonly openedAs?: RunSetup;
   readonly title: string | null;
   readonly story: RunStory | null;
   readonly frame: Frame;
@@ -123,6 +124,7 @@ export function mergeUpdate(state: ShownCluster, update: EngineUpdate): Partial<
     ...(story === state.story ? {} : { story }),
     ...(update.events === null ? {} : applyEvents(state, update.events)),
     ...(update.setup === undefined ? {} : { setup: update.setup }),
+    ...(update.setup && !update.isSameRun && { openedAs: update.setup }),
     ...(update.title === undefined ? {} : { title: update.title }),
   };
 }

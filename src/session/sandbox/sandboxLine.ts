@@ -73,7 +73,7 @@ const remarkKinds: readonly NoticeFact['kind'][] = ['opened', 'mismatch', 'stepF
  * An update may say what happens in the run. It may not make it another run, which would be an entry of the browser's history, nor a
  * lesson or homework, of which the page keeps marks.
  */
-function believed({ setup, story, title, remarks, ...update }: ToldUpdate, request: EngineRequest): ToldUpdate {
+function believed({ setup, story, title, remarks, isSameRun: _same, ...update }: ToldUpdate, request: EngineRequest): ToldUpdate {
   const rest = { ...update, ...(remarks && { remarks: remarks.filter(({ fact }) => remarkKinds.includes(fact.kind)) }) };
   const opened = (run: { setup?: ToldUpdate['setup']; title?: string | null | undefined; story?: RunStory | null }): ToldUpdate => ({
     ...rest,

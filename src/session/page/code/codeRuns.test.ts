@@ -188,10 +188,10 @@ describe('a run made again', () => {
     page.first.seekEvent(bench.shown.frame.eventCount - 5);
     await settled();
     page.first.select({ kind: 'event', event: bench.shown.frame.eventCount - 1 });
-    const [run, { frame, selection }, text] = [page.kept(), bench.shown, unknownText()];
+    const [run, { frame, selection, openedAs }, text] = [page.kept(), bench.shown, unknownText()];
     expect(await bench.remake(text)).toBe('done');
     expect(page.kept()).toEqual({ ...run, setup: setupWith(text) });
-    expect([bench.shown.frame.inFlight, bench.shown.selection]).toEqual([frame.inFlight, selection]);
+    expect([bench.shown.frame.inFlight, bench.shown.selection, bench.shown.openedAs]).toEqual([frame.inFlight, selection, openedAs]);
     expect([run?.branches.length, bench.opened, bench.sandboxed.length]).toEqual([2, 0, 1]);
   });
 
@@ -249,8 +249,11 @@ describe('code that gets stuck', () => {
     bench.sticks = ({ op }) => op === 'remake';
     expect(await bench.remake(unknownText())).toBe('stopped');
     await settled();
-    expect([bench.page.kept(), bench.notices, bench.opened]).toEqual([run, [{ kind: 'refused', reason: { kind: 'codeStuck' } }], 0]);
-    bench.sticks = () => false;
+    expect([bench.page.kept(), bench.notices, bench.opened]).toEqual([run, [], 0]);
+    bench.sticks = ({ op }) => op === 'seekTime';
+    bench.page.seekTime(500);
+    await settled();
+    expect([bench.page.kept(), bench.notices]).toEqual([run, [{ kind: 'refused', reason: { kind: 'codeStuck' } }]]);
     expect([await bench.remake(unknownText()), bench.notices, bench.engines]).toEqual(['done', [], [0, 1]]);
   });
 

@@ -107,8 +107,9 @@ export class CodeRuns implements PageCode {
       } catch (error) {
         if (error instanceof CancelledError || error instanceof EngineGone) return 'overtaken';
         if (!(error instanceof RefusedError)) throw error;
+        if (error.reason.kind === 'codeStuck') return 'stopped';
         page.notify('bad', { kind: 'refused', reason: error.reason });
-        return error.reason.kind === 'codeStuck' ? 'stopped' : 'failed';
+        return 'failed';
       }
     };
     this.#port.flush();
@@ -163,7 +164,7 @@ export class CodeRuns implements PageCode {
 
   /** An update has the commands of one branch; `all` has those of the others. */
   #showWhole(update: EngineUpdate, request: UpdateRequest, all: KeptCommandsOfRun | undefined): Promise<void> {
-    const shown = this.#port.show(update, request);
+    const shown = this.#port.show({ ...update, isSameRun: true }, request);
     if (all !== undefined) this.#port.care.opened(all);
     return shown;
   }

@@ -65,7 +65,11 @@ export function driverOf(page: Page): PlaygroundDriver {
     async changeCode(text) {
       await settled(page);
       const { code } = page.first.store.getState().setup.cluster;
-      const remake = async (): Promise<boolean> => (await (await page.code()).remake(text === null ? null : { ...code, text })) === 'done';
+      const remake = async (): Promise<boolean> => {
+        const end = await (await page.code()).remake(text === null ? null : { ...code, text });
+        if (end === 'stopped') page.notify('bad', { kind: 'refused', reason: { kind: 'codeStuck' } });
+        return end === 'done';
+      };
       await said(page, () => answering(page, true, remake));
       return now();
     },

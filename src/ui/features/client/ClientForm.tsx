@@ -135,7 +135,7 @@ export function ClientForm({ onSend }: { onSend: (to: NodeId, asked: ClientReque
   const leader = useClusterState((state) => newestLeader(state.frame)?.id ?? null);
   const [draft, setDraft] = useState<RequestDraft>(emptyDraft);
   const [tried, setTried] = useState(false);
-  const setup = useClusterState((state) => state.setup);
+  const setup = useClusterState((state) => state.openedAs);
   // What was typed for one task is of no use in the next.
   const inLesson = useClusterState(showsLesson);
   const [draftedIn, setDraftedIn] = useState(setup);

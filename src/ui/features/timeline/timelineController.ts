@@ -228,8 +228,8 @@ export class TimelineController {
     const state = this.#cluster.store.getState();
     const { playing, speed } = this.#page.store.getState();
     const start = this.#scene?.timeline.start ?? 0;
-    if (this.#view === null || this.#setup !== state.setup) {
-      this.#setup = state.setup;
+    if (this.#view === null || this.#setup !== state.openedAs) {
+      this.#setup = state.openedAs;
       this.#following = true;
       this.#userScale = false;
       const k = this.#usualScale(speed);
