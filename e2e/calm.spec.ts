@@ -221,6 +221,7 @@ test('what Find offers works without Show everything', async ({ page }) => {
     help: dialog('How this page works'),
     open: page.getByRole('heading', { name: 'Library', exact: true }),
     course: page.getByRole('heading', { name: 'Course', exact: true }),
+    numbers: page.getByRole('heading', { name: 'Which election timeout?' }),
     homework: page.locator('[data-over]').getByRole('heading').first(),
   };
   const staying: Record<

@@ -32,11 +32,15 @@ export function planQuestion(question: AskQuestion, changed: AskValues = {}): As
     settings: { ...usualSettings, ...question.given, ...values, ...column.values },
   }));
   const possible = all.filter(({ values: { slowNodes = 0 }, settings }) => slowNodes <= settings.nodes);
-  const columns = suiting(possible.length > 0 ? possible : all, question.atMost);
   const wanted = JSON.stringify(Object.entries(question.usual?.values ?? {}));
   const keys = Object.keys(question.usual?.values ?? {}) as (keyof AskSettings)[];
-  const usual = columns.findIndex(({ settings }) => JSON.stringify(keys.map((key) => [key, settings[key]])) === wanted);
-  return { question, values, columns, usual: question.usual === null || usual < 0 ? null : usual };
+  const isUsual = ({ settings }: PlannedColumn): boolean =>
+    question.usual !== null && JSON.stringify(keys.map((key) => [key, settings[key]])) === wanted;
+  const tried = suiting(possible.length > 0 ? possible : all, question.atMost);
+  // What people have is always there to compare with.
+  const columns = all.filter((column) => tried.includes(column) || (isUsual(column) && possible.includes(column)));
+  const usual = columns.findIndex(isUsual);
+  return { question, values, columns, usual: usual < 0 ? null : usual };
 }
 
 /** The shortest timeouts that still reach well beyond what stalls and elections need. */

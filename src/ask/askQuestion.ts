@@ -109,10 +109,15 @@ const KEYS = ['version', 'name', 'description', 'measure', 'fields', 'given', 'v
   'leavesOut',
 ]);
 
-/** A question from the text of its file, which may be a Markdown code block. @throws ScenarioDefect */
+/** A question from the text of its file. @throws ScenarioDefect */
 export function decodeQuestion(text: string): AskQuestion {
+  return readAskQuestion(questionJson(text));
+}
+
+/** The text may be a Markdown code block. @throws ScenarioDefect */
+export function questionJson(text: string): Json {
   // The fence's lines stay as empty ones, so that an error names the right line.
-  return readAskQuestion(parseJson(text.replace(/^\uFEFF?[ \t]*(?:```|~~~).*$/gm, '')));
+  return parseJson(text.replace(/^\uFEFF?[ \t]*(?:```|~~~).*$/gm, ''));
 }
 
 /** @throws ScenarioDefect */

@@ -33,6 +33,7 @@ export function translatedLesson<L extends Lesson>(lesson: L, translation: Trans
     card: {
       ...withTexts(card, translation, 'title', 'start', 'end', 'rule'),
       without: card.without.map((bug) => withTexts(bug, translation, 'text')),
+      ask: card.ask && withTexts(card.ask, translation, 'text'),
     },
   };
 }

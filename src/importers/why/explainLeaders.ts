@@ -66,6 +66,22 @@ function reportOf(chronicle: Chronicle, cluster: number, skew: number): LeaderRe
     closeCalls: isQuiet ? closeCalls(chronicle) : [],
     remarks: isQuiet ? remarks(chronicle, leaderships[0]) : stated('full', chronicle.all('full')),
     clocksApartMs: apart < SKEW_MS ? null : apart,
+    timing: timingOf(chronicle),
+  };
+}
+
+/** Stamps that are coarser than this say nothing about a round trip. */
+const FINE_STAMP_MS = 10;
+
+function timingOf(chronicle: Chronicle): LeaderReport['timing'] {
+  const stalls = (['slowSync', 'lateHeartbeat', 'pause'] as const).flatMap((kind) => chronicle.all(kind).flatMap(({ ms }) => ms ?? []));
+  const votes = (chronicle.parts.isTimed ? chronicle.all('won') : []).flatMap((won) => {
+    const stood = chronicle.find('stands', won.at - chronicle.electionTimeout.ms, won.at, won.by).at(-1);
+    return stood === undefined || won.latest - won.at > FINE_STAMP_MS ? [] : Math.max(1, won.latest - stood.at);
+  });
+  return {
+    longestStallMs: stalls.length === 0 ? null : stalls.reduce((a, b) => Math.max(a, b)),
+    quickestVoteMs: votes.length === 0 ? null : votes.reduce((a, b) => Math.min(a, b)),
   };
 }
 

@@ -153,6 +153,13 @@ export interface LeaderReport {
   readonly remarks: readonly LogStatement[];
   /** The largest difference between two members' clocks that a line names, or a message shows by arriving before it left. */
   readonly clocksApartMs: number | null;
+  /** What the lines have measured; null: no line has. */
+  readonly timing: {
+    /** The longest slow write, late heartbeat or pause. */
+    readonly longestStallMs: number | null;
+    /** The quickest election, by the winner's own clock. A round trip takes no longer than that. */
+    readonly quickestVoteMs: number | null;
+  };
 }
 
 /** The report to show first: the cluster that was longest without a leader against anybody's wish. */

@@ -27,6 +27,14 @@ export interface LessonCard {
   readonly cites: readonly string[];
   /** Bugs of the zoo that take the rule away, by name. */
   readonly without: readonly { readonly text: string; readonly bug: string }[];
+  readonly ask: CardQuestion | null;
+}
+
+/** A question of "Ask with numbers" that goes on from a lesson: its name, and values for its fields. */
+export interface CardQuestion {
+  readonly text: string;
+  readonly question: string;
+  readonly values: Json;
 }
 
 export type LessonStep = ShowStep | PredictStep | RevealStep | DoStep | PlayStep;

@@ -85,7 +85,7 @@ function readCardSentence(place: DocumentValue): string {
 }
 
 function readCard(place: DocumentValue): LessonCard {
-  const fields = readFields(place, ['title', 'start', 'end', 'rule', 'cites', 'without'], 'a card (an object)');
+  const fields = readFields(place, ['title', 'start', 'end', 'rule', 'cites', 'without', 'ask'], 'a card (an object)');
   return {
     title: readFilled(fields.at('title'), 'a title', QUESTION_MAX),
     start: readCardSentence(fields.at('start')),
@@ -95,6 +95,11 @@ function readCard(place: DocumentValue): LessonCard {
     without: optional(fields.at('without'), [], (at) => readList(at, 'a list of bugs')).map((each) => {
       const bug = readFields(each, ['text', 'bug'], 'a bug, and what it does (an object)');
       return { text: readFilled(bug.at('text'), 'what it does', QUESTION_MAX), bug: readWord(bug.at('bug'), bugNames) };
+    }),
+    ask: optional<LessonCard['ask']>(fields.at('ask'), null, (at) => {
+      const ask = readFields(at, ['text', 'question', 'values'], 'a question with numbers (an object)');
+      const [text, question] = [readCardSentence(ask.at('text')), readFilled(ask.at('question'), 'the name of a question', QUESTION_MAX)];
+      return { text, question, values: ask.at('values').value ?? {} };
     }),
   };
 }

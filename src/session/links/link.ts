@@ -13,8 +13,8 @@ import { readVersion1, writeVersion1 } from './version1.ts';
 const NEWEST = 1;
 const SHAPE = /^#v(\d{1,6})\.([a-z]+)\.([\s\S]*)$/;
 
-/** A run; a task, and an answer to one; a Raft to write, and the code that answers it. */
-const linkKinds = ['r', 't', 'a', 'w', 'c'] as const;
+/** A run; a task, and an answer to one; a Raft to write, and the code that answers it; a question with its numbers. */
+const linkKinds = ['r', 't', 'a', 'w', 'c', 'q'] as const;
 export type LinkKind = (typeof linkKinds)[number];
 
 /** Does this part of an address, from its `#` on, say that it holds something? */

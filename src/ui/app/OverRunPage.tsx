@@ -1,4 +1,4 @@
-// The pages that stand in place of the run (library, course, logs, homework), and their frame.
+// The pages that stand in place of the run (library, course, logs, homework, numbers), and their frame.
 
 import { type ComponentType, Suspense, useEffect, useRef } from 'react';
 import { Button } from '../components/Button.tsx';
@@ -31,7 +31,9 @@ export function OverRunPage({ shows, panels }: { shows: OverRun; panels: readonl
     page.pause();
     const stops = [
       page.first.store.subscribe((now, before) => now.setup !== before.setup && !uiStore.getState().inSight && showOverRun(null)),
-      page.store.subscribe((now, before) => now.second !== before.second && showOverRun(null)),
+      page.store.subscribe(
+        (now, before) => now.second !== before.second && (now.second !== null || !uiStore.getState().inSight) && showOverRun(null),
+      ),
     ];
     return () => stops.forEach((stop) => stop());
   }, [page]);
@@ -93,6 +95,7 @@ const overRunPages: Readonly<Record<OverRun, OverRunEntry>> = {
   library: { View: lazyPart(async () => (await import('../features/library/Library.tsx')).Library) },
   course: { View: lazyPart(async () => (await import('../features/course/Course.tsx')).Course) },
   homework: { View: lazyPart(async () => (await import('./homeworkParts.ts')).homeworkParts.page()) },
+  numbers: { View: lazyPart(async () => (await import('./NumbersPage.tsx')).NumbersPage) },
   foreign: {
     View: lazyPart(async () => (await foreign()).ForeignPage),
     Bar: lazyPart(async () => (await foreign()).ForeignBar),

@@ -93,7 +93,10 @@ export function listedOffers(tools: FindTools): OfferGroup[] {
         ...named('compare'),
       ],
     },
-    { title: groups.open, offers: [...named('course', 'open', 'write'), { id: 'ownLogs', ...ownLogs, run: () => tools.files.open() }] },
+    {
+      title: groups.open,
+      offers: [...named('course', 'open', 'write', 'numbers'), { id: 'ownLogs', ...ownLogs, run: () => tools.files.open() }],
+    },
     { title: groups.page, offers: named('present', 'export', 'everything', 'marks') },
   ];
   const sizes = textSizes.map((textSize) => ({

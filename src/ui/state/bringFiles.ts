@@ -75,15 +75,34 @@ export async function judgeFile(file: File): Promise<void> {
   await judgeText(await fileText(file), null);
 }
 
+/** Larger than any question. */
+const QUESTION_MAX = 200_000;
+
+/** Shows the question of "Ask with numbers" in `file`, or says what is wrong with it; false: it is none, and nothing was done. */
+async function bringQuestion(page: Page, file: File): Promise<boolean> {
+  const text = file.size > QUESTION_MAX ? '' : await fileText(file);
+  // A scenario has none of these keys, and a question with a slip in one still has another.
+  if (!/^\s*(?:(?:```|~~~).*\s*)?\{/.test(text) || !/"(?:measure|vary|leavesOut)"\s*:/.test(text) || /"cluster"\s*:/.test(text))
+    return false;
+  await (await import('./numbers/askStore.ts')).openQuestionFile(page, printable(file.name, NAME_SHOWN), text);
+  return true;
+}
+
 export { filesIn } from './foreign/bringLogs.ts';
 export { fileText } from '../../session/foreign/decodeBytes.ts';
 
-/** Opens the first picture, kept run or file of answers, or all logs; false: there are none, and nothing was done. */
+/** Opens the first picture, kept run, question or file of answers, or all logs; false: there are none, and nothing was done. */
 export async function bringOthers(page: Page, files: readonly File[]): Promise<boolean> {
   const [first] = files;
   if (first !== undefined && files.length === 1 && /\.[cm]?[jt]s$/i.test(first.name))
     return (await import('./code/openWrite.ts')).bringCode(page, first).then(() => true);
-  if (first !== undefined && ((await bringPicture(page, first)) || (await bringKept(page, first)) || (await bringAnswers(first))))
+  if (
+    first !== undefined &&
+    ((await bringPicture(page, first)) ||
+      (await bringKept(page, first)) ||
+      (await bringQuestion(page, first)) ||
+      (await bringAnswers(first)))
+  )
     return true;
   return bringLogs(files);
 }

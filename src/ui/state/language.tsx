@@ -44,6 +44,7 @@ export const useLessonWords = () => use(loadWords('teaching')).lesson;
 export const usePresenterWords = () => use(loadWords('teaching')).presenter;
 export const useHomeworkWords = () => use(loadWords('teaching')).homework;
 export const useForeignWords = () => use(loadWords('foreign'));
+export const useNumbersWords = () => use(loadWords('numbers'));
 export const useEditorWords = () => use(loadWords('editor'));
 export const useWriteWords = () => use(loadWords('write'));
 

@@ -25,7 +25,7 @@ export const app = {
   embedded: { open: 'Open in Raft Playground', openTitle: 'Open this moment in Raft Playground, in a new tab' },
   /** What is on show in place of the run. */
   loading: 'Loading…',
-  over: { library: 'Library', course: 'Course', foreign: 'Logs of a cluster', homework: 'Homework' },
+  over: { library: 'Library', course: 'Course', foreign: 'Logs of a cluster', homework: 'Homework', numbers: 'Ask with numbers' },
   facts: {
     label: 'Facts',
     term: 'term',
@@ -61,6 +61,7 @@ export const app = {
     course: 'Course',
     open: 'Library',
     write: 'Write Raft',
+    numbers: 'Ask with numbers',
     share: 'Share…',
     homework: 'Set as homework…',
     export: 'Download the scenario',
@@ -141,6 +142,7 @@ export const app = {
     course: 'The course',
     foreign: 'The view of these logs',
     homework: 'Homework',
+    numbers: 'Ask with numbers',
     window: 'The window',
     presentation: 'The presentation',
   },

@@ -189,11 +189,14 @@ const ADVICE: {
     };
     const other = plan.usual === null || plan.usual === given.column ? null : at(plan.usual);
     const against = other?.trippedByStalls
-      ? ' a stall can cost the leader its lead.'
-      : ` it’s ${time(other?.half ?? null)} and ${time(other?.p95 ?? null)}.`;
+      ? ', such a stall can set off an election.'
+      : other?.p95 === null
+        ? ', many failures never end.'
+        : ` it’s ${time(other?.half ?? null)} and ${time(other?.p95 ?? null)}.`;
+    const why = given.shorter === 'gainsLittle' ? retries(plan, answer, given.column) : ' This holds only if no stall is ever longer.';
     return {
       headline: `Take ${name(given.column)}.${given.shorter === null ? '' : shorter[given.shorter]}`,
-      detail: `Then ${figures(given.column)}.${other === null ? '' : ` ${withUsual}${against}`}`,
+      detail: `Then ${figures(given.column)}.${other === null ? '' : ` ${withUsual}${against}`}${why}`,
     };
   },
   fewElections(given, { plan, at, name, withUsual }) {
@@ -259,15 +262,24 @@ const ADVICE: {
   compare(given, { plan, measure, dots, at, name }) {
     const [quick, slow] = [at(given.column), at(given.slowest)];
     const [most, least] = given.factors.toSorted((a, b) => Math.abs(Math.log(b.times)) - Math.abs(Math.log(a.times)));
+    const named = (setting: AskSettingName): string => (askSettings[setting][0].kind === 'count' ? 'number of ' : '') + SETTINGS[setting];
     const growth =
       most && least
-        ? ` The ${SETTINGS[most.setting]} can change the time by a factor of ${about(most.times)}, the ${SETTINGS[least.setting]} by ${about(least.times)}.`
+        ? ` The ${named(most.setting)} changes the time by a factor of ${about(most.times)}, and the ${named(least.setting)} by ${about(least.times)}.`
         : '';
     const published = plan.columns.flatMap(({ printed }, place) =>
       printedKeys(printed).map(
         (key) => `${name(place)}: ${PRINTED[key]} ${time(at(place)[key])} here, ${time(printed[key] ?? null)} as published.`,
       ),
     );
+    const apart = plan.columns.flatMap(({ printed }, place) =>
+      printedKeys(printed).map((key) => Math.abs((at(place)[key] ?? Infinity) / (printed[key] ?? 1) - 1)),
+    );
+    if (apart.length > 0) {
+      const percent = Math.ceil(100 * Math.max(...apart));
+      const headline = percent <= 25 ? `These runs come within ${percent} % of the published figures.` : 'These runs differ from the published figures.';
+      return { headline, detail: published.map(capital).join(' ') };
+    }
     if (measure === 'write' && quick.figure !== null && slow.figure !== null)
       return {
         headline: `At most ${about(quick.figure)} commands a second, with ${columnNamed(plan, given.column)}.`,
@@ -275,12 +287,22 @@ const ADVICE: {
       };
     return {
       headline: `${capital(columnNamed(plan, given.column))} is the quickest: half of the ${dots} are over in ${time(quick.half)}.`,
-      detail:
-        published.map(capital).join(' ') ||
-        `With ${columnNamed(plan, given.slowest)} ${slow.half === null ? 'most never end' : `it’s ${time(slow.half)}`}.${growth}`,
+      detail: `With ${columnNamed(plan, given.slowest)} ${slow.half === null ? 'most never end' : `it’s ${time(slow.half)}`}.${growth}`,
     };
   },
 };
+
+/** Why a shorter timeout gains so little, as the runs show it: at a third of the advised one, or as near to that as was tried. */
+function retries(plan: AskPlan, { columns }: AskAnswer, advised: number): string {
+  const timeoutAt = (place: number): number => timingOf(present(plan.columns[place], 'the column').settings).timeout[0];
+  const shorter = Math.max(0, plan.columns.findLastIndex((_, place) => 3 * timeoutAt(place) <= timeoutAt(advised)));
+  const [there = 0, here = 0] = [shorter, advised].map((place) => {
+    const { causes, dots } = present(columns[place], 'the column');
+    return Math.round(100 - (100 * (causes.firstTry ?? 0)) / dots);
+  });
+  if (there <= here) return '';
+  return ` A shorter timeout starts the election sooner, but then the first try fails more often: ${there} times in 100 at ${column(plan, shorter)}, and ${here} at ${column(plan, advised)}.`;
+}
 
 function advice(plan: AskPlan, answer: AskAnswer): AdviceText {
   const teller = ADVICE[answer.advice.kind] as (given: AskAdvice, terms: ReturnType<typeof termsOf>) => AdviceText;
@@ -361,13 +383,14 @@ export const askWords = {
   varied,
   measures: MEASURES,
   causes: CAUSES,
+  printed: PRINTED,
   advice,
   whyNever,
   /** Why a dot is where it is. */
   why: ({ reason, dot }: Pick<PlayedDot, 'reason' | 'dot'>): Text => reasonText(reason, dot.ms),
   /** `failure 841 of 1,000 at 300 ms`. */
   whichDot: (plan: AskPlan, dot: Pick<AskDot, 'column' | 'number'>): string =>
-    `${MEASURES[plan.question.measure].dot} ${grouped(dot.number)} of ${grouped(plan.question.times)} at ${column(plan, dot.column)}`,
+    `${MEASURES[plan.question.measure].dot} ${grouped(dot.number)} of ${grouped(plan.question.times)} ${plan.question.varies.join() === 'timeoutMs' ? `at ${column(plan, dot.column)}` : `with ${columnNamed(plan, dot.column)}`}`,
   flagsNote,
   summaryTable,
   dotTable,

@@ -21,6 +21,8 @@ export const english = {
   editor: async () => (await import('./editorWords.ts')).editor,
   /** The tests of that code. */
   ownTests: async () => (await import('./ownTests.ts')).ownTests,
+  /** Ask with numbers. */
+  numbers: async () => (await import('./numbersWords.ts')).numbers,
   hunt: async () => (await import('./huntWords.ts')).hunting,
   /** The course in which it is written. */
   write: async () => (await import('./writeWords.ts')).write,

@@ -61,6 +61,10 @@ const vocabulary: SearchVocabulary = {
   fillers: ['a', 'an', 'the', 'what', 'how', 'is', 'are', 'does', 'do', 'i', 'my', 'to', 'of', 'if', 'when', 'happens', 'mean'],
   synonyms: [
     {
+      typed: ['tune', 'tuning', 'benchmark', 'statistic', 'measure', 'experiment', 'plot', 'chart', 'graph', 'throughput', 'calculat', 'figure 16'],
+      means: ['ask with numbers'],
+    },
+    {
       typed: ['split brain', 'two leaders', 'multiple leaders', 'zombie', 'stale leader'],
       means: ['partition-minority', 'old-leader-returns', 'cut-in-two', 'half-is-enough', 'three-leaders', 'paused-leader'],
     },

@@ -364,6 +364,10 @@ export const lostLeader = {
     more: (count: number) => `${count > 99 ? 'many' : count} more of this kind`,
     keys: '↑ ↓ choose a change, 1–9 a sentence. Enter or A shows the lines around it. Times with a zone are shown in UTC.',
   },
+  otherTimeout: ({ electionTimeout: { ms, isLogged } }: LeaderReport, change: LeaderChange | undefined) => ({
+    text: `${isLogged ? 'The election timeout is' : 'No line names the election timeout. It’s probably'} ${grouped(Math.round(ms))} ms.`,
+    ask: ['disk', 'cpu', 'stalled', 'blocked', 'timeouts'].includes(change?.cause ?? '') ? 'Would a longer timeout help?' : 'Would a shorter timeout do?',
+  }),
   addLogs: 'Add logs…',
   dropHere: 'or drop them here',
   copy: 'Copy the command',

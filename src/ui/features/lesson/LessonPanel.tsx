@@ -158,6 +158,7 @@ function LessonCard({ lesson: { card } }: { lesson: CourseLesson }) {
   const page = usePage();
   const all = useWords();
   const words = useLessonWords().card;
+  const { ask } = card;
   return (
     <>
       <h2 className={body.question} data-heading tabIndex={-1}>
@@ -173,6 +174,14 @@ function LessonCard({ lesson: { card } }: { lesson: CourseLesson }) {
           <Glossed text={card.rule} /> <SectionTag sections={card.cites} />
         </dd>
       </dl>
+      {ask !== null && (
+        <section className={`${styles.without} ${styles.ask}`}>
+          <p>{ask.text}</p>
+          <Button onClick={() => void import('../../state/numbers/askStore.ts').then(({ askFromLesson }) => askFromLesson(ask))}>
+            {all.app.over.numbers}
+          </Button>
+        </section>
+      )}
       {card.without.length > 0 && (
         <section className={styles.without}>
           <h3>{words.without}</h3>

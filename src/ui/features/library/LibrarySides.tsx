@@ -31,7 +31,7 @@ interface NavProps {
 
 /** The steps, with how many of each were seen; then what stands beside the course. */
 export function Nav({ steps, kept, marks, shown, onGo, onFile }: NavProps) {
-  const { library: words, recent } = useLibraryWords();
+  const { library: words, recent, app } = useLibraryWords();
   const page = usePage();
   const hasLogs = useForeign((state) => state.logs !== null) || hasKeptLogs();
   const rows = (some: readonly LibraryStep[]) =>
@@ -58,6 +58,10 @@ export function Nav({ steps, kept, marks, shown, onGo, onFile }: NavProps) {
       <button type="button" className={styles.row} title={words.fromFileTitle} onClick={onFile}>
         <FolderOpen size={15} aria-hidden />
         {words.fromFile}
+      </button>
+      <button type="button" className={styles.row} onClick={() => showOverRun('numbers')}>
+        <ChartScatter size={15} aria-hidden />
+        {app.over.numbers}
       </button>
       {hasLogs && (
         <button type="button" className={styles.row} onClick={() => void openLogs(page)}>

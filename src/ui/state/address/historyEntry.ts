@@ -3,7 +3,7 @@
 import type { Source } from '../../../session/page/opening.ts';
 
 /** The pages that can be on show in place of the run; what each shows is in ui/app/OverRunPage.tsx. */
-const inPlaceOfRun = ['library', 'course', 'foreign', 'homework'] as const;
+const inPlaceOfRun = ['library', 'course', 'foreign', 'homework', 'numbers'] as const;
 
 export type OverRun = (typeof inPlaceOfRun)[number];
 /** What the page shows of a run: itself, itself in front of a class, or something in its place. */

@@ -29,6 +29,8 @@ export class RunHistory {
   #changing = false;
   /** The browser was asked to go back to the run alone. */
   #returning = false;
+  /** The page has the run of a question's dot for a while. That gets no entry, and the entry's own run comes back afterwards. */
+  #lent = false;
   #moved: Promise<void> = Promise.resolve();
 
   constructor(page: Page) {
@@ -36,7 +38,7 @@ export class RunHistory {
     const there = entryOf(history.state);
     const missed = there === null && location.hash !== hashAtFirst();
     this.#entry = there ?? this.#newRun();
-    if (!missed) this.#write(addressOnShow(page) ?? location.hash);
+    if (!missed) this.#write(addressOfPage(page) ?? location.hash);
     page.watchRuns({ leaves: () => this.#leaves(), opened: () => this.#opened() });
     const follow = (): void => this.#follow();
     page.first.store.subscribe(follow);
@@ -57,7 +59,7 @@ export class RunHistory {
 
   #keep(): void {
     const left = runOnShow(this.#page);
-    if (left === null) return;
+    if (left === null || this.#lent) return;
     this.#left.delete(this.#entry.run);
     this.#left.set(this.#entry.run, left);
     const [oldest] = this.#left.keys();
@@ -71,7 +73,8 @@ export class RunHistory {
 
   #opened(): void {
     this.#changing = false;
-    if (this.#moving) return;
+    this.#lent = !this.#moving && showing() === 'numbers';
+    if (this.#moving || this.#lent) return;
     // A fresh engine has the same run.
     if (isSameRun(this.#left.get(this.#entry.run)?.run ?? null, this.#page.kept())) {
       this.#shown();
@@ -99,6 +102,12 @@ export class RunHistory {
       this.#returning = false;
       this.#entry = { run, shows, above: before !== 'run' && above === 0 ? 0 : above + 1 };
       addressBar.push(this.#entry, addressBar.hash);
+    } else if (before === 'numbers' && (above === 0 || (this.#lent && this.#page.store.getState().second !== null))) {
+      // The question keeps its entry and its address, and the run on the page becomes the reader's.
+      this.#lent = false;
+      this.#entry = this.#newRun();
+      this.#hash = addressOnShow(this.#page) ?? '';
+      addressBar.push(this.#entry, this.#hash);
     } else if (above === 0) {
       this.#entry = { run, shows, above };
       this.#write(addressBar.hash);
@@ -111,7 +120,7 @@ export class RunHistory {
   /** The address has the chapter at which the run stands. */
   #follow(): void {
     if (this.#moving || this.#changing || this.#page.store.getState().playing || this.#page.first.store.getState().story === null) return;
-    const address = addressOnShow(this.#page);
+    const address = addressOfPage(this.#page);
     if (address !== null && address !== addressBar.hash) this.#write(address);
   }
 
@@ -130,7 +139,7 @@ export class RunHistory {
     this.#returning = false;
     this.#moving = true;
     const { hash } = location;
-    const isOpen = entry?.run === this.#entry.run || (await this.#changeRun(entry, hash));
+    const isOpen = (entry?.run === this.#entry.run && !this.#lent) || (await this.#changeRun(entry, hash));
     if (isOpen) this.#entry = entry ?? this.#newRun();
     // What an address names shows itself.
     if (isOpen && entry !== null) await this.#show(entry);
@@ -163,6 +172,11 @@ export class RunHistory {
     if (failure !== null) this.#page.notify('bad', (await loadWords('asked')).share.notOpened(failure));
     return failure === null;
   }
+}
+
+/** Null: the run has no short address, or a question is on show, which writes its own. */
+function addressOfPage(page: Page): string | null {
+  return showing() === 'numbers' ? null : addressOnShow(page);
 }
 
 /** Of the address that the page was loaded from; another may have been typed since, before anybody listened. */

@@ -223,6 +223,7 @@ export function LeaderAnswer({ choice }: { choice: LeaderChoice }) {
       {closeCalls.length > 0 && <CloseCalls choice={choice} />}
       {section(words.sections.looked, report.remarks)}
       <Unsaid choice={choice} />
+      <OtherTimeout choice={choice} />
     </section>
   );
 }
@@ -279,6 +280,17 @@ function CloseCalls({ choice }: { choice: LeaderChoice }) {
         );
       })}
     </>
+  );
+}
+
+/** The way to "Ask with numbers", with this cluster's own. */
+function OtherTimeout({ choice: { report, change } }: { choice: LeaderChoice }) {
+  const words = useForeignWords().lostLeader.otherTimeout(report, change);
+  const ask = (): void => void import('../../../state/numbers/askStore.ts').then(({ askAboutLogs }) => askAboutLogs(report));
+  return (
+    <p className={styles.otherTimeout}>
+      {words.text} <Button onClick={ask}>{words.ask}</Button>
+    </p>
   );
 }
 

@@ -1,0 +1,164 @@
+/** "Ask with numbers": the question at the left, its answer at the right, and under them the run of one dot. */
+import { type CSSProperties, type KeyboardEvent, useEffect, useRef } from 'react';
+import { createPortal } from 'react-dom';
+import type { PlayedDot } from '../../ask/askDots.ts';
+import { plain } from '../../words/text.ts';
+import { Button, Kbd } from '../components/Button.tsx';
+import { Said, Spoken } from '../components/Said.tsx';
+import { AnswerPanel } from '../features/numbers/AnswerPanel.tsx';
+import { CountProgress, LeftOut, QuestionFields, QuestionHead } from '../features/numbers/QuestionRail.tsx';
+import { StatusLine } from '../features/statusLine/StatusLine.tsx';
+import { Transport } from '../features/transport/Transport.tsx';
+import { useNumbersWords, useWords } from '../state/language.tsx';
+import { attend, openOnStage, useAsk } from '../state/numbers/askStore.ts';
+import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
+import { useLayout } from '../state/roomStore.ts';
+import { useTimelineState } from '../state/timelineStore.ts';
+import { ErrorBoundary } from './ErrorBoundary.tsx';
+import type { RunBesideProps } from './ForeignPage.tsx';
+import { OverPanel } from './OverPanel.tsx';
+import { docked } from './panel.ts';
+import { PanelView } from './PanelView.tsx';
+import { usePageTools } from './usePageTools.ts';
+import styles from './NumbersPage.module.css';
+
+export function NumbersPage({ onFile, ...run }: RunBesideProps & { readonly onFile: () => void }) {
+  const page = usePage();
+  const words = useNumbersWords();
+  const isPhone = useLayout() === 'mobile';
+  const hasRun = useAsk(({ played }) => played !== null);
+  useEffect(() => attend(page), [page]);
+  // Esc closes the inspector before it leaves the page.
+  const onKey = (event: KeyboardEvent): void => {
+    if (event.key !== 'Escape' || !hasRun || page.first.store.getState().selection === null) return;
+    page.first.select(null);
+    event.preventDefault();
+  };
+  const inspector = hasRun && <OverPanel place={isPhone ? 'sheet' : 'over'} panels={run.panels} />;
+  if (isPhone)
+    return (
+      <main className={styles.phone} onKeyDown={onKey}>
+        <div className={styles.scroll}>
+          <div className={styles.rail}>
+            <QuestionHead onFile={onFile} />
+            <QuestionFields folds />
+          </div>
+          <AnswerPanel />
+          <div className={styles.padded}>
+            <CountProgress />
+          </div>
+          <DotRun {...run} isPhone />
+          <div className={styles.rail}>
+            <LeftOut />
+          </div>
+        </div>
+        {inspector}
+      </main>
+    );
+  return (
+    <main className={styles.page} onKeyDown={onKey}>
+      <section className={styles.rail} aria-label={words.questions.one} tabIndex={-1}>
+        <QuestionHead onFile={onFile} />
+        <QuestionFields folds={false} />
+        <LeftOut />
+        <CountProgress />
+      </section>
+      <div className={styles.upper}>
+        <AnswerPanel />
+        {inspector}
+      </div>
+      <DotRun {...run} isPhone={false} />
+    </main>
+  );
+}
+
+/** px for the transport, the flags and the axis, and for each node's lane. */
+const TIME = { frame: 118, lane: 22, lanes: 7 };
+
+function DotRun({ panels, transport, isPhone }: RunBesideProps & { readonly isPhone: boolean }) {
+  const words = useNumbersWords();
+  const { parts } = useWords().app;
+  const plan = useAsk((state) => state.plan);
+  const played = useAsk((state) => state.played);
+  // It has its height before a dot is chosen, so that no dot moves away from under the pointer.
+  const lanes = Math.min(TIME.lanes, Math.max(...plan.columns.map(({ settings }) => settings.nodes)));
+  const height = { '--time': `${TIME.frame + TIME.lane * lanes}px` } as CSSProperties;
+  return (
+    <section className={styles.run} style={height} aria-label={words.run.label}>
+      {played === null ? (
+        <p className={styles.none}>{words.run.none(plan)}</p>
+      ) : (
+        <>
+          <DotReason played={played} isPhone={isPhone} />
+          <div className={styles.transport}>
+            <ErrorBoundary part={parts.transport}>{isPhone ? transport : <Transport />}</ErrorBoundary>
+          </div>
+          <div className={styles.timeline}>
+            {docked(panels, 'time').map((panel) => (
+              <PanelView key={panel.id} panel={panel} />
+            ))}
+            <MeasuredSpans played={played} />
+          </div>
+        </>
+      )}
+    </section>
+  );
+}
+
+/** Why the dot is where it is. While the reader steps through its run, the line tells each event instead. */
+function DotReason({ played, isPhone }: { played: PlayedDot; isPhone: boolean }) {
+  const tools = usePageTools();
+  const words = useNumbersWords();
+  const { why } = useWords().app;
+  const plan = useAsk((state) => state.plan);
+  const playing = usePageState((state) => state.playing);
+  const isAtEnd = useClusterState(({ frame }) => frame.eventCount === played.endEvents);
+  const reason = words.why(played);
+  const line = useRef<HTMLDivElement>(null);
+  const isChosen = useAsk(({ asking }) => asking.dot !== null);
+  useEffect(() => {
+    if (isPhone && isChosen) line.current?.scrollIntoView({ block: 'nearest' });
+  }, [played, isPhone, isChosen]);
+  return (
+    <div ref={line} className={styles.reason}>
+      {playing || isAtEnd ? (
+        <>
+          <p className={styles.sentence} title={plain(reason)}>
+            <Said text={reason} />
+          </p>
+          <span className={styles.which}>{words.whichDot(plan, played.dot)}</span>
+          <Button look={isPhone ? 'plain' : 'quiet'} onClick={() => tools.showWhy()}>
+            {why} {!isPhone && <Kbd>W</Kbd>}
+          </Button>
+        </>
+      ) : (
+        <div className={styles.event}>
+          <StatusLine place={isPhone ? 'phone' : 'row'} />
+        </div>
+      )}
+      <Button onClick={() => void openOnStage(tools.page)}>{words.run.whole}</Button>
+      <Spoken text={isChosen ? plain(reason) : ''} quietMs={0} />
+    </div>
+  );
+}
+
+/** The stretches of the timeline that add up to the dot. */
+function MeasuredSpans({ played }: { played: PlayedDot }) {
+  const words = useNumbersWords().run;
+  const plan = useAsk((state) => state.plan);
+  const picture = useTimelineState((state) => state.picture);
+  if (picture === null) return null;
+  const { left, right, width, lanes } = picture.layout;
+  const spans = played.spans.filter(([from, to]) => to > from);
+  const longest = Math.max(...spans.map(([from, to]) => to - from));
+  return createPortal(
+    <div className={styles.spans} style={{ clipPath: `inset(0 ${width - right}px 0 ${left}px)` }}>
+      {spans.map(([from, to]) => (
+        <p key={from} style={{ '--from': from, '--to': to, top: (lanes[0] ?? 0) - 20 } as CSSProperties}>
+          {to - from === longest && <span>{words.span(plan, played, longest)}</span>}
+        </p>
+      ))}
+    </div>,
+    picture.element,
+  );
+}

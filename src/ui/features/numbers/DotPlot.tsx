@@ -1,0 +1,165 @@
+/** The plot of a question, in which every dot can be chosen by pointer or by key, and the same figures as a table. */
+import { type KeyboardEvent, type MouseEvent, useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import type { DotPlace } from '../../../session/numbers/dotCalls.ts';
+import { Spoken } from '../../components/Said.tsx';
+import { useNumbersWords } from '../../state/language.tsx';
+import { chooseDot, useAsk } from '../../state/numbers/askStore.ts';
+import { usePage } from '../../state/PageProvider.tsx';
+import { pointIn } from '../../state/pointing.ts';
+import { pixelRatio, useReducedMotion } from '../../state/roomStore.ts';
+import { useBox } from '../../state/useBox.ts';
+import { onTheme, readPalette } from '../../viz/canvasPalette.ts';
+import { neverEnds, paintPlot } from './paintPlot.ts';
+import { dotByKey, dotNear, leastWidth, placed, type PlacedDot, type PlotForm, plotGeometry, type PlotGeometry } from './plotGeometry.ts';
+import styles from './Numbers.module.css';
+
+export function DotPlot({ form }: { form: PlotForm }) {
+  const words = useNumbersWords();
+  const plan = useAsk((state) => state.plan);
+  const columns = useAsk((state) => state.columns);
+  const answer = useAsk((state) => state.answer);
+  const room = useRef<HTMLDivElement>(null);
+  const box = useBox(room);
+  const geometry = useMemo(() => {
+    const plotted = { plan, columns, answer };
+    return box && plotGeometry(plotted, form, Math.max(box.width, leastWidth(plotted, form)), box.height);
+  }, [plan, columns, answer, form, box]);
+  const never = answer.columns.findLastIndex(neverEnds);
+  const summary = answer.columns[never];
+  return (
+    <>
+      <div ref={room} className={styles.room}>
+        {geometry !== null && <Picture geometry={geometry} />}
+      </div>
+      <p className={styles.caption}>
+        {form === 'curves' ? words.plot.curvesCaption(plan) : words.plot.caption(plan)}
+        {summary !== undefined && answer.advice.kind !== 'noMajority' && answer.advice.kind !== 'noAnswer' && (
+          <strong> {words.neverAt(plan, never, summary)}</strong>
+        )}
+      </p>
+    </>
+  );
+}
+
+function Picture({ geometry }: { geometry: PlotGeometry }) {
+  const page = usePage();
+  const words = useNumbersWords();
+  const plays = !useReducedMotion();
+  const played = useAsk((state) => state.played?.dot ?? null);
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const keys = useId();
+  const [pointed, setPointed] = useState<(DotPlace & { readonly byKey: boolean }) | null>(null);
+  const { width, height, plan } = geometry;
+  useEffect(() => setPointed(null), [plan]);
+  useLayoutEffect(() => {
+    const draw = (): void => {
+      const pen = canvas.current?.getContext('2d');
+      if (!pen) return;
+      const ratio = pixelRatio();
+      Object.assign(pen.canvas, { width: Math.round(geometry.width * ratio), height: Math.round(geometry.height * ratio) });
+      pen.scale(ratio, ratio);
+      paintPlot({ pen, palette: readPalette(pen.canvas), words }, geometry);
+    };
+    draw();
+    return onTheme(draw);
+  }, [geometry, words]);
+
+  const chosen = played && placed(geometry, played);
+  const at = pointed && placed(geometry, pointed);
+  const under = (event: MouseEvent): PlacedDot | null => dotNear(geometry, pointIn(event.currentTarget, event));
+  const choose = (found: PlacedDot | null): void => void (found && chooseDot(page, found.dot, plays));
+  const onKey = (event: KeyboardEvent): void => {
+    if (event.altKey || event.ctrlKey || event.metaKey) return;
+    const next = dotByKey(geometry, at ?? chosen, event.key, event.shiftKey);
+    if (event.key === 'Enter') choose(at ?? chosen);
+    else if (next === undefined) return;
+    else setPointed(next && { ...next.dot, byKey: true });
+    event.preventDefault();
+  };
+  const told = at === null ? '' : words.plot.pointed(at.dot.ms, words.causes[at.dot.cause]);
+  return (
+    <div
+      className={styles.plot}
+      style={{ width, height, cursor: at === null ? undefined : 'pointer' }}
+      role="application"
+      aria-label={words.plot.label(plan)}
+      aria-describedby={keys}
+      tabIndex={0}
+      onKeyDown={onKey}
+      onClick={(event) => choose(under(event))}
+      onPointerMove={(event) => {
+        const found = event.pointerType === 'touch' ? null : under(event);
+        setPointed(found && { ...found.dot, byKey: false });
+      }}
+      onPointerLeave={() => setPointed(null)}
+      onBlur={() => setPointed(null)}
+    >
+      <canvas ref={canvas} style={{ width, height }} aria-hidden />
+      {chosen !== null && <Ring at={chosen} geometry={geometry} text={at === null ? words.plot.thisOne(chosen.dot.ms) : null} isChosen />}
+      {at !== null && <Ring at={at} geometry={geometry} text={told} />}
+      <p id={keys} className="spoken">
+        {words.plot.keys}
+      </p>
+      <Spoken text={at !== null && pointed?.byKey === true ? `${words.whichDot(plan, at.dot)}. ${told}` : ''} quietMs={300} />
+    </div>
+  );
+}
+
+/** px that a ring's words may need at their side, and above it. */
+const NOTE = { width: 250, rise: 44 };
+
+function Ring({
+  at,
+  geometry,
+  text,
+  isChosen = false,
+}: {
+  at: PlacedDot;
+  geometry: PlotGeometry;
+  text: string | null;
+  isChosen?: boolean;
+}) {
+  const isLeft = at.x > geometry.width - NOTE.width && at.x > geometry.width / 2;
+  const isBelow = at.y < geometry.box.top + NOTE.rise;
+  return (
+    <div
+      className={styles.ring}
+      style={{ left: at.x, top: at.y, maxWidth: isLeft ? at.x - 24 : geometry.width - at.x - 24 }}
+      data-chosen={isChosen || undefined}
+      data-left={isLeft || undefined}
+      data-below={isBelow || undefined}
+      aria-hidden
+    >
+      {text !== null && <span>{text}</span>}
+    </div>
+  );
+}
+
+export function FigureTable() {
+  const words = useNumbersWords();
+  const plan = useAsk((state) => state.plan);
+  const [heads = [], ...rows] = words.summaryTable(
+    plan,
+    useAsk((state) => state.answer),
+  );
+  return (
+    <div className={styles.table} role="group" aria-label={words.measures[plan.question.measure].axis} tabIndex={0}>
+      <table>
+        <caption>{words.measures[plan.question.measure].axis}</caption>
+        <thead>
+          <tr>{heads.map((head, i) => (head === '' ? <td key={i} /> : <th key={i}>{head}</th>))}</tr>
+        </thead>
+        <tbody>
+          {rows.map(([name, ...cells], i) => (
+            <tr key={i}>
+              <th scope="row">{name}</th>
+              {cells.map((cell, k) => (
+                <td key={k}>{cell}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}

@@ -1,0 +1,182 @@
+/** The question: which one, its fields, what its model leaves out, and how far the runs have got. */
+import { ChevronDown } from 'lucide-react';
+import { useEffect, useId, useState } from 'react';
+import { builtInQuestion, questionDocuments } from '../../../ask/askLibrary.ts';
+import { type AskField, typedInto } from '../../../ask/askQuestion.ts';
+import type { AskValue } from '../../../ask/askSettings.ts';
+import { askingOf } from '../../../session/numbers/asking.ts';
+import { Button } from '../../components/Button.tsx';
+import { Menu } from '../../components/Menu.tsx';
+import type { MenuEntry } from '../../components/menuEntry.ts';
+import { pageTranslation, useNumbersWords } from '../../state/language.tsx';
+import { ask, countOn, setField, stopCounting, useAsk } from '../../state/numbers/askStore.ts';
+import styles from './Numbers.module.css';
+
+export function QuestionHead({ onFile }: { onFile: () => void }) {
+  const words = useNumbersWords().questions;
+  const { source, question } = useAsk((state) => state.asking);
+  const entries = (): MenuEntry[] => {
+    const all = Object.keys(questionDocuments).flatMap((id) => {
+      const { name = '', columns = [] } = builtInQuestion(id) ?? {};
+      const isPublished = columns.some(({ printed }) => Object.keys(printed).length > 0);
+      return { isPublished, label: pageTranslation(name), checked: id === source, run: () => ask(askingOf(id)) };
+    });
+    return [
+      ...all.filter(({ isPublished }) => !isPublished),
+      'separator',
+      ...all.filter(({ isPublished }) => isPublished),
+      'separator',
+      { label: words.open, detail: words.openDetail, run: onFile },
+    ];
+  };
+  return (
+    <header className={styles.question}>
+      <h2>{pageTranslation(question.name)}</h2>
+      {question.description !== null && <p>{pageTranslation(question.description)}</p>}
+      <Menu
+        label={words.label}
+        align="start"
+        entries={entries}
+        trigger={
+          <Button>
+            {words.choose} <ChevronDown size={14} aria-hidden />
+          </Button>
+        }
+      />
+    </header>
+  );
+}
+
+/** `folds`: to one line with the values, until somebody wants to change them. */
+export function QuestionFields({ folds }: { folds: boolean }) {
+  const words = useNumbersWords();
+  const { question, origins } = useAsk((state) => state.asking);
+  const values = useAsk((state) => state.plan.values);
+  if (question.fields.length === 0) return null;
+  const valueOf = (field: AskField): AskValue => values[field.name] ?? field.value;
+  const fields = (
+    <div className={styles.fields} role="group" aria-label={words.fields.label}>
+      {question.fields.map((field) => (
+        <FieldRow key={`${question.name} ${field.name}`} field={field} value={valueOf(field)} />
+      ))}
+    </div>
+  );
+  if (!folds) return fields;
+  return (
+    <details className={styles.folded} open={origins !== null || undefined}>
+      <summary>
+        <strong>{words.fields.label}</strong>
+        <span className="clip">{question.fields.map((field) => words.value(field.name, valueOf(field))).join(' · ')}</span>
+        <ChevronDown size={16} aria-hidden />
+      </summary>
+      {fields}
+    </details>
+  );
+}
+
+/** What is typed counts after this long without a key, or at once with Enter. */
+const TYPED_MS = 600;
+
+function FieldRow({ field, value }: { field: AskField; value: AskValue }) {
+  const words = useNumbersWords();
+  const id = useId();
+  const origin = useAsk(({ asking }) => asking.origins?.[field.name]);
+  /** Null: the field shows its value. */
+  const [typed, setTyped] = useState<string | null>(null);
+  const [isJudged, setJudged] = useState(false);
+  const take = (text: string): boolean => {
+    const meant = typedInto(field, text);
+    if (meant !== null) setField(field.name, meant);
+    setJudged(true);
+    return meant !== null;
+  };
+  useEffect(() => {
+    const timer = typed === null ? undefined : setTimeout(() => take(typed), TYPED_MS);
+    return () => clearTimeout(timer);
+    // oxlint-disable-next-line react/exhaustive-deps -- only a key starts the wait again
+  }, [typed]);
+  const finish = (): void => void (typed !== null && take(typed) && setTyped(null));
+  const isWrong = isJudged && typed !== null && typedInto(field, typed) === null;
+  const meaning = origin === 'logs' && field.name === 'roundTripMs' ? words.fields.loggedRoundTrip : words.fields.hints[field.name];
+  const hint = isWrong ? words.fields.wrong(words.fieldTakes(field)) : meaning;
+  const text = typed ?? words.value(field.name, value);
+  const choices = field.kind === 'switch' ? [true, false] : field.kind === 'choice' ? (field.choices as readonly AskValue[]) : null;
+  return (
+    <div className={styles.field}>
+      <label htmlFor={id}>
+        {pageTranslation(field.label)} {origin !== undefined && <small data-origin={origin}>{words.fields.origins[origin]}</small>}
+      </label>
+      {choices === null ? (
+        <input
+          id={id}
+          value={text}
+          style={{ width: `${Math.min(18, Math.max(field.kind === 'count' ? 3 : 9, text.length + 1)) + 2}ch` }}
+          autoComplete="off"
+          spellCheck={false}
+          aria-invalid={isWrong || undefined}
+          aria-describedby={`${id}-hint`}
+          onFocus={(event) => event.target.select()}
+          onChange={(event) => {
+            setTyped(event.target.value);
+            setJudged(false);
+          }}
+          onBlur={finish}
+          onKeyDown={(event) => {
+            if (event.key === 'Enter') finish();
+            if (event.key === 'Escape') setTyped(null);
+          }}
+        />
+      ) : (
+        <select id={id} value={String(value)} onChange={(event) => setField(field.name, choices[event.target.selectedIndex] ?? value)}>
+          {choices.map((choice) => (
+            <option key={String(choice)} value={String(choice)}>
+              {words.fields.choices[String(choice)] ?? words.value(field.name, choice)}
+            </option>
+          ))}
+        </select>
+      )}
+      <p id={`${id}-hint`} className={styles.fieldHint} data-wrong={isWrong || undefined} aria-live="polite">
+        {hint}
+      </p>
+    </div>
+  );
+}
+
+export function LeftOut() {
+  const words = useNumbersWords();
+  const { leavesOut } = useAsk((state) => state.asking.question);
+  return (
+    <section className={styles.leftOut}>
+      <h3>{words.leavesOut}</h3>
+      {(leavesOut.length > 0 ? leavesOut : [words.alwaysLeftOut]).map((sentence, i) => (
+        <p key={i}>{pageTranslation(sentence)}</p>
+      ))}
+    </section>
+  );
+}
+
+export function CountProgress() {
+  const words = useNumbersWords().count;
+  const plan = useAsk((state) => state.plan);
+  const count = useAsk((state) => state.count);
+  const made = useAsk(({ columns }) => columns.reduce((sum, own) => sum + own.length, 0));
+  const tookMs = useAsk((state) => state.tookMs);
+  const wanted = useAsk(({ asking }) => asking.question.times);
+  if (count === 'complete')
+    return (
+      <p className={styles.progress}>
+        {words.all(plan, made, tookMs)}
+        {wanted > plan.question.times && `. ${words.fewer(wanted)}`}
+      </p>
+    );
+  const isOn = count === 'counting' || count === 'waiting';
+  return (
+    <div className={styles.progress}>
+      <span>
+        {words.soFar(plan, made)}
+        <progress aria-label={words.label} value={made} max={plan.question.times * plan.columns.length} />
+      </span>
+      <Button onClick={isOn ? stopCounting : countOn}>{isOn ? words.stop : count === 'stopped' ? words.goOn : words.again}</Button>
+    </div>
+  );
+}

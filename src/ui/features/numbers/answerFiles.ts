@@ -1,0 +1,116 @@
+/** An answer as files: every dot, the plot with all that it rests on, or the question itself. The pictures hold the question's link. */
+import { questionDocuments } from '../../../ask/askLibrary.ts';
+import { withRun } from '../../../session/links/runInPicture.ts';
+import { askLink } from '../../../session/numbers/asking.ts';
+import type { Json } from '../../../trace/scenario.ts';
+import type { WordsOf } from '../../../words/catalogue.ts';
+import { runFileName, saveFile, saveText } from '../../state/files.ts';
+import { type AskState, askStore } from '../../state/numbers/askStore.ts';
+import { type Palette, type Pen, readPalette } from '../../viz/canvasPalette.ts';
+import { SvgPen } from '../../viz/svgPen.ts';
+import { paintPlot, type PlotBrush, wrapped } from './paintPlot.ts';
+import { type PlotForm, plotGeometry } from './plotGeometry.ts';
+
+export const answerFormats = ['csv', 'svg', 'png', 'json'] as const;
+
+const SHEET = { width: 1100, plot: 520, margin: 24, sharpness: 2 };
+const SVG = 'http://www.w3.org/2000/svg';
+
+/** @throws Error where the browser can't draw the picture */
+export async function saveAnswer(format: (typeof answerFormats)[number], form: PlotForm, words: WordsOf<'numbers'>): Promise<void> {
+  const state = askStore.getState();
+  const { asking, plan, columns, answer } = state;
+  const name = runFileName(asking.question.name, asking.question.seed, format).replace('.raft.', format === 'json' ? '.question.' : '.');
+  if (format === 'json') return saveText(`${JSON.stringify(documentOf(state), null, 2)}\n`, name, 'application/json');
+  if (format === 'csv') {
+    const { tableText } = await import('../../../session/homework/batch.ts');
+    return saveText(tableText(words.dotTable(plan, columns.flat())), name, 'text/csv');
+  }
+  const canvas = document.createElement('canvas');
+  const ctx = canvas.getContext('2d');
+  if (ctx === null) throw new Error('the browser has no canvas');
+  const palette = lightPalette();
+  const sheet = sheetOf(state, form, { pen: ctx, palette, words });
+  const link = askLink(asking);
+  const { headline } = words.advice(plan, answer);
+  if (format === 'svg') {
+    const pen = new SvgPen((text, font) => Object.assign(ctx, { font }).measureText(text).width);
+    sheet.draw(pen);
+    return saveText(svgText(pen, sheet.height, headline, link), name, 'image/svg+xml');
+  }
+  Object.assign(canvas, { width: SHEET.sharpness * SHEET.width, height: SHEET.sharpness * sheet.height });
+  ctx.scale(SHEET.sharpness, SHEET.sharpness);
+  sheet.draw(ctx);
+  const drawn = await new Promise<Blob | null>((done) => canvas.toBlob(done, 'image/png'));
+  if (drawn === null) throw new Error('the browser has no room for it');
+  return saveFile(new Blob([withRun(new Uint8Array(await drawn.arrayBuffer()), link, headline)], { type: 'image/png' }), name);
+}
+
+/** The question's document, with the reader's numbers in its fields. */
+function documentOf({ asking: { source }, plan }: AskState): unknown {
+  const document = (typeof source === 'string' ? questionDocuments[source] : source) as { fields?: Record<string, Record<string, Json>> };
+  const values: Readonly<Record<string, unknown>> = plan.values;
+  const fields = Object.entries(document.fields ?? {}).map(([name, field]) => [name, { ...field, value: values[name] }] as const);
+  return { ...document, fields: Object.fromEntries(fields) };
+}
+
+/** Paper and slides are light, whatever the page is. Only the root has the light colours, so it takes them for a moment. */
+function lightPalette(): Palette {
+  const root = document.documentElement;
+  const { theme = 'light' } = root.dataset;
+  root.dataset['theme'] = 'light';
+  const palette = readPalette(root);
+  root.dataset['theme'] = theme;
+  return palette;
+}
+
+/** The advice over the plot, and under it the numbers and what they leave out. `brush` only measures. */
+function sheetOf(state: AskState, form: PlotForm, brush: PlotBrush): { readonly height: number; draw(pen: Pen): void } {
+  const { palette, words } = brush;
+  const { plan, answer } = state;
+  const { name, fields, leavesOut } = plan.question;
+  const { headline, detail } = words.advice(plan, answer);
+  const room = SHEET.width - 2 * SHEET.margin;
+  const lines: { readonly text: string; readonly font: string; readonly y: number }[] = [];
+  let y = SHEET.margin - 8;
+  const add = (paragraph: string, px: number, weight = ''): void => {
+    const font = (brush.pen.font = `${weight}${px}px ${palette.fontUi}`);
+    for (const text of wrapped(brush.pen, paragraph, room)) lines.push({ text, font, y: (y += Math.round(1.45 * px)) });
+  };
+  add(
+    `${name} ${fields.map((field) => `· ${field.label} ${words.value(field.name, plan.values[field.name] ?? field.value)}`).join(' ')}`,
+    13,
+  );
+  add(headline, 20, '600 ');
+  add(detail, 13);
+  const top = y + 12;
+  y = top + SHEET.plot;
+  add(form === 'curves' ? words.plot.curvesCaption(plan) : words.plot.caption(plan), 12);
+  y += 6;
+  add(`${words.leavesOut}: ${leavesOut.join(' ') || words.alwaysLeftOut}`, 11);
+  const height = y + SHEET.margin;
+  const draw = (pen: Pen): void => {
+    pen.fillStyle = palette.ground;
+    pen.fillRect(0, 0, SHEET.width, height);
+    for (const line of lines) {
+      Object.assign(pen, { font: line.font, fillStyle: line.font.startsWith('600') ? palette.ink : palette.text2 });
+      pen.fillText(line.text, SHEET.margin, line.y);
+    }
+    pen.translate(SHEET.margin, top);
+    paintPlot({ pen, palette, words }, plotGeometry(state, form, room, SHEET.plot));
+  };
+  return { height, draw };
+}
+
+function svgText({ drawn }: SvgPen, height: number, title: string, link: string): string {
+  const element = (name: string, attributes: Readonly<Record<string, string | number>>, text = ''): Element => {
+    const made = document.createElementNS(SVG, name);
+    for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, String(value));
+    made.textContent = text;
+    return made;
+  };
+  const svg = element('svg', { width: SHEET.width, height, viewBox: `0 0 ${SHEET.width} ${height}`, role: 'img' });
+  svg.append(element('metadata', {}, link), element('title', {}, title));
+  for (const { name, attributes, text } of drawn) svg.append(element(name, attributes, text));
+  return new XMLSerializer().serializeToString(svg);
+}

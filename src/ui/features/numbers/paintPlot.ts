@@ -1,0 +1,243 @@
+/** Draws a question's plot with any pen, so that the page and its saved pictures look alike. */
+import type { ColumnSummary } from '../../../ask/askAnswer.ts';
+import type { PrintedFigures } from '../../../ask/askQuestion.ts';
+import type { WordsOf } from '../../../words/catalogue.ts';
+import { advisedColumn } from '../../state/numbers/askStore.ts';
+import type { Palette, Pen } from '../../viz/canvasPalette.ts';
+import type { Point } from '../../viz/plane.ts';
+import { isByTimeout, type PlotGeometry, shareAt } from './plotGeometry.ts';
+
+export interface PlotBrush {
+  readonly pen: Pen;
+  readonly palette: Palette;
+  readonly words: WordsOf<'numbers'>;
+}
+
+const DOT = { radius: 1.35, alpha: 0.2, among: 1000 };
+const LINE_HEIGHT = 13;
+const TURN = 2 * Math.PI;
+
+interface Lettering {
+  readonly align?: CanvasTextAlign;
+  readonly isStrong?: boolean;
+  readonly isData?: boolean;
+  /** It stands over dots, so it gets a rim of the ground. */
+  readonly isOver?: boolean;
+}
+
+function write({ pen, palette }: PlotBrush, text: string, x: number, y: number, { align = 'center', ...is }: Lettering = {}): void {
+  pen.font = `${is.isStrong === true ? '600 ' : ''}11px ${is.isData === true ? palette.fontData : palette.fontUi}`;
+  pen.textAlign = align;
+  pen.textBaseline = 'middle';
+  if (is.isOver === true) {
+    Object.assign(pen, { strokeStyle: palette.ground, lineWidth: 4 });
+    pen.strokeText(text, x, y);
+  }
+  pen.fillStyle = is.isStrong === true ? palette.ink : palette.text2;
+  pen.fillText(text, x, y);
+}
+
+/** A text in lines no wider than `room`, as far as its words allow. Measured in the pen's font. */
+export function wrapped(pen: Pen, text: string, room: number): string[] {
+  const lines: string[] = [];
+  // A number keeps its unit.
+  for (const word of text.split(/ (?!m?s\b)/)) {
+    const longer = `${lines.at(-1) ?? ''} ${word}`;
+    if (lines.length > 0 && pen.measureText(longer).width <= room) lines[lines.length - 1] = longer;
+    else lines.push(word);
+  }
+  return lines;
+}
+
+/** Null breaks the line. */
+function line(pen: Pen, points: readonly (Point | null)[], colour: string, width: number, dash: number[] = []): void {
+  pen.beginPath();
+  points.forEach((point, i) => point !== null && (points[i - 1] ? pen.lineTo(point.x, point.y) : pen.moveTo(point.x, point.y)));
+  Object.assign(pen, { strokeStyle: colour, lineWidth: width });
+  pen.setLineDash(dash);
+  pen.stroke();
+  pen.setLineDash([]);
+}
+
+function disc(pen: Pen, { x, y }: Point, radius: number): void {
+  pen.beginPath();
+  pen.arc(x, y, radius, 0, TURN);
+  pen.fill();
+}
+
+export function paintPlot(brush: PlotBrush, geometry: PlotGeometry): void {
+  brush.pen.lineJoin = 'round';
+  if (geometry.form === 'curves') return paintCurves(brush, geometry);
+  paintGrounds(brush, geometry);
+  paintDots(brush, geometry);
+  paintShares(brush, geometry);
+  paintLabels(brush, geometry);
+  for (const { column, x } of geometry.shown)
+    for (const [key, ms] of printedOf(geometry, column)) paintPrinted(brush, geometry, key, ms, { x, y: geometry.along(ms) });
+}
+
+function paintGrounds(brush: PlotBrush, geometry: PlotGeometry): void {
+  const { pen, palette, words } = brush;
+  const { box, shown, spread, answer, ticks } = geometry;
+  const advised = answer.advice.kind === 'compare' ? null : advisedColumn(answer);
+  for (const { column, x } of shown) {
+    const summary = answer.columns[column];
+    if (column !== advised && !neverEnds(summary)) continue;
+    pen.fillStyle = column === advised ? palette.soft : palette.sunk;
+    pen.fillRect(x - spread / 2 - 4, box.top - 4, spread + 8, box.bottom - box.top + 4);
+  }
+  const isEmpty = answer.columns.every(({ mean }) => mean === null);
+  for (const ms of isEmpty ? ticks.slice(0, 1) : ticks) {
+    const y = Math.round(geometry.along(ms)) + 0.5;
+    const ends = [box.left, box.right].map((x) => ({ x, y }));
+    line(pen, ends, y >= box.bottom ? palette.dots : palette.soft, 1);
+    if (!isEmpty) write(brush, ms === 0 ? '0' : words.time(ms), box.left - 6, y, { align: 'right', isData: !geometry.isNarrow });
+  }
+}
+
+export function neverEnds(summary: ColumnSummary | undefined): boolean {
+  return summary !== undefined && summary.dots > 0 && summary.never === summary.dots;
+}
+
+function paintDots({ pen, palette }: PlotBrush, geometry: PlotGeometry): void {
+  const { shown, columns, answer, plan, spread } = geometry;
+  pen.fillStyle = palette.ink;
+  // Few dots in a wide column have to be darker to be seen, and many lighter to show their bands.
+  pen.globalAlpha = Math.min(0.6, Math.max(0.1, DOT.alpha * Math.sqrt((DOT.among / plan.question.times) * (spread / 34))));
+  for (const { column } of shown)
+    columns[column]?.forEach(
+      (dot, rank) => dot.ms !== null && dot.ms <= answer.axisMs && disc(pen, geometry.placeOf(dot, rank), DOT.radius),
+    );
+  pen.globalAlpha = 1;
+}
+
+/** Half and 95 of 100: lines where the columns are steps of one number, else a stroke across each. */
+function paintShares(brush: PlotBrush, geometry: PlotGeometry): void {
+  const { pen, palette, words } = brush;
+  const { shown, answer, plan, spread, box, isNarrow } = geometry;
+  const isJoined = plan.question.varies.length === 1 && plan.columns.every(({ values }) => typeof Object.values(values)[0] === 'number');
+  let taken = Infinity;
+  for (const share of ['half', 'p95'] as const) {
+    const points = shown.map(({ column, x }) => {
+      const ms = answer.columns[column]?.[share] ?? null;
+      return ms === null || ms > answer.axisMs ? null : { x, y: geometry.along(ms) };
+    });
+    const strokes = isJoined
+      ? points
+      : points.flatMap((at) => [...[-1, 1].map((way) => at && { ...at, x: at.x + way * (spread / 2 + 4) }), null]);
+    if (share === 'half') line(pen, strokes, palette.ground, 4);
+    line(pen, strokes, palette.ink, share === 'half' ? 1.75 : 1.25, share === 'half' ? [] : [4, 3]);
+    const last = points.findLast((point) => point !== null);
+    if (last !== undefined) {
+      taken = Math.min(last.y - (isNarrow ? 10 : 0), taken - LINE_HEIGHT);
+      const isAtEnd = last === points.at(-1) && !isNarrow;
+      const x = isAtEnd ? box.right + 6 : isNarrow ? last.x - spread / 2 : last.x + spread / 2 + 8;
+      write(brush, words.plot[share], x, taken, { align: isNarrow ? 'right' : 'left', isStrong: true, isOver: true });
+    }
+    const advised = isJoined ? points[shown.findIndex(({ column }) => column === advisedColumn(answer))] : null;
+    if (!advised) continue;
+    pen.fillStyle = palette.ink;
+    disc(pen, advised, 4.5);
+    pen.fillStyle = palette.ground;
+    if (share === 'p95') disc(pen, advised, 3);
+  }
+}
+
+function paintLabels(brush: PlotBrush, geometry: PlotGeometry): void {
+  const { pen, palette, words } = brush;
+  const { shown, answer, plan, box, pitch, isNarrow, width } = geometry;
+  const isNumber = isByTimeout(geometry);
+  const measure = words.measures[plan.question.measure];
+  for (const { column, x } of shown) {
+    const summary = answer.columns[column];
+    if (summary === undefined) continue;
+    const isStrong = column === advisedColumn(answer) && answer.advice.kind !== 'compare';
+    const label = words.column(plan, column);
+    pen.font = `11px ${palette.fontUi}`;
+    const lines = isNumber ? [label.replace(/ ms$/, '')] : wrapped(pen, label, pitch - 8).slice(0, 2);
+    if (column === plan.usual && lines.length === 1) lines.push(plan.question.usual?.label ?? '');
+    lines.forEach((text, i) => {
+      const inside = Math.min(x, width - 2 - pen.measureText(text).width / 2);
+      write(brush, text, i === 0 ? x : inside, box.bottom + 14 + i * LINE_HEIGHT, {
+        isStrong: isStrong && (i === 0 || !isNumber),
+        isData: isNumber && i === 0 && !isNarrow,
+      });
+    });
+    if (summary.figure !== null) write(brush, words.about(summary.figure), x, box.bottom + 44, { isStrong: true });
+    const above = [summary.never > 0 && words.plot.never(summary.never), summary.beyond > 0 && words.plot.longer(summary.beyond)];
+    const told = above.filter((text) => text !== false);
+    // Where columns are close, one count takes two lines, and two counts are one.
+    const tight = told.length === 2 ? words.plot.longer(summary.never + summary.beyond) : (told[0] ?? '');
+    (pitch < 58 ? tight.split(' ').reverse() : told).forEach((text, i) => write(brush, text, x, box.top - 14 - i * (LINE_HEIGHT - 1)));
+  }
+  if (measure.figure === null || answer.columns.every(({ figure }) => figure === null)) return;
+  pen.font = `600 11px ${palette.fontUi}`;
+  const [x, align] = isNarrow ? [0, 'left' as const] : [box.right + 6, 'left' as const];
+  wrapped(pen, measure.figure, 60).forEach((text, i, all) =>
+    write(brush, text, x, box.bottom + 44 - (all.length - 1 - i) * LINE_HEIGHT, { align, isStrong: true }),
+  );
+}
+
+function printedOf({ plan, answer }: PlotGeometry, column: number): [keyof PrintedFigures, number][] {
+  const printed = Object.entries(plan.columns[column]?.printed ?? {}) as [keyof PrintedFigures, number][];
+  return printed.filter(([, ms]) => ms <= answer.axisMs);
+}
+
+/** A published figure, where it stands among ours. */
+function paintPrinted(brush: PlotBrush, { box, isNarrow }: PlotGeometry, key: keyof PrintedFigures, ms: number, { x, y }: Point): void {
+  const { pen, palette, words } = brush;
+  const corners = [0, 1, 2, 3, 4].map((i) => ({ x: x + 5 * Math.cos((i * TURN) / 4), y: y + 5 * Math.sin((i * TURN) / 4) }));
+  line(pen, corners, palette.ground, 5);
+  line(pen, corners, palette.ink, 1.5);
+  if (isNarrow) return;
+  const isLeft = x > box.right - 200;
+  const lettering = { align: isLeft ? 'right' : 'left', isStrong: true, isOver: true } as const;
+  write(brush, words.plot.published(words.printed[key], ms), x + (isLeft ? -10 : 10), y + (y < box.top + 8 ? 11 : 0), lettering);
+}
+
+/** Hues are terms, so curves differ by their dashes. A plot has no more curves than this. */
+export const CURVE_DASHES: readonly number[][] = [[], [7, 3], [1.5, 2.5], [9, 3, 1.5, 3], [3, 3], [14, 4]];
+
+function paintCurves(brush: PlotBrush, geometry: PlotGeometry): void {
+  const { pen, palette, words } = brush;
+  const { box, ticks, columns, answer, plan } = geometry;
+  for (const share of [0, 0.2, 0.4, 0.6, 0.8, 1]) {
+    const y = Math.round(shareAt(box, share)) + 0.5;
+    const ends = [box.left, box.right].map((x) => ({ x, y }));
+    line(pen, ends, share === 0 ? palette.dots : palette.soft, 1);
+    write(brush, words.plot.percent(share), box.left - 6, y, { align: 'right', isData: true });
+  }
+  for (const ms of ticks) {
+    const x = Math.round(geometry.along(ms)) + 0.5;
+    const ends = [box.top, box.bottom].map((y) => ({ x, y }));
+    line(pen, ends, palette.soft, 1);
+    write(brush, ms === 0 ? '0' : words.time(ms), x, box.bottom + 14, {
+      isData: true,
+      align: x > geometry.width - 24 ? 'right' : 'center',
+    });
+  }
+  const names = columns.map((_, column) => words.column(plan, column) + (neverEnds(answer.columns[column]) ? `: ${words.time(null)}` : ''));
+  pen.font = `11px ${palette.fontUi}`;
+  const key = box.right - 12 - Math.max(...names.map((name) => pen.measureText(name).width));
+  columns.forEach((own, column) => {
+    // Dashes get lost on a line of a thousand corners.
+    const every = Math.ceil(own.length / 250);
+    const points = own.flatMap((dot, rank) =>
+      dot.ms !== null && dot.ms <= answer.axisMs && (rank % every === 0 || rank >= own.length - every) ? geometry.placeOf(dot, rank) : [],
+    );
+    const dash = CURVE_DASHES[column] ?? [];
+    line(pen, points, palette.ink, 1.5, dash);
+    const y = box.bottom - 4 - 16 * (columns.length - column);
+    const sample = [key - 46, key - 8].map((x) => ({ x, y }));
+    line(pen, sample, palette.ink, 1.5, dash);
+    write(brush, names[column] ?? '', key, y, { align: 'left', isOver: true });
+  });
+  columns.forEach((own, column) => {
+    for (const [figure, ms] of printedOf(geometry, column)) {
+      // A mean has no share of its own, so it's marked at the height of ours.
+      const ofMean = own.findLastIndex((dot) => dot.ms !== null && dot.ms <= (answer.columns[column]?.mean ?? 0)) / own.length;
+      const share = { half: 0.5, p999: 0.999, longest: 1, mean: ofMean }[figure];
+      if (own.length > 0) paintPrinted(brush, geometry, figure, ms, { x: geometry.along(ms), y: shareAt(box, share) });
+    }
+  });
+}

@@ -1,0 +1,280 @@
+/** "Ask with numbers": the question on show, its dots as they come in, and the dot whose run the page has. */
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import { answerOf, type AskAnswer } from '../../../ask/askAnswer.ts';
+import type { AskDot, AskPlan, PlayedDot } from '../../../ask/askDots.ts';
+import { questionJson } from '../../../ask/askQuestion.ts';
+import type { AskSettingName, AskValue } from '../../../ask/askSettings.ts';
+import type { LeaderReport } from '../../../importers/why/leaderReport.ts';
+import type { CardQuestion } from '../../../scenarios/lesson/lessonDocument.ts';
+import { askOfLogs } from '../../../session/numbers/askOfLogs.ts';
+import { ScenarioDefect } from '../../../scenarios/decode/reader.ts';
+import type { KeptRun } from '../../../session/contract/engineProtocol.ts';
+import type { Page } from '../../../session/contract/page.ts';
+import { untold } from '../../../session/facts/story/untold.ts';
+import { LinkDefect } from '../../../session/links/linkContents.ts';
+import {
+  askAddress,
+  type Asking,
+  askingOf,
+  askingOfCard,
+  FIRST_QUESTION,
+  isAskAddress,
+  planOf,
+  readAskAddress,
+} from '../../../session/numbers/asking.ts';
+import type { DotPlace } from '../../../session/numbers/dotCalls.ts';
+import { DotCount, DotPlayer } from '../../../session/numbers/dotCount.ts';
+import { whileBusy } from '../../../session/page/busy.ts';
+import { failureOf } from '../../../session/page/channel/engineClient.ts';
+import { addressBar } from '../address/runHistory.ts';
+import { loadWords } from '../language.tsx';
+import { showOverRun, uiStore } from '../uiStore.ts';
+
+export interface AskState {
+  readonly asking: Asking;
+  readonly plan: AskPlan;
+  /** Of each column, the shortest first and those that never ended last. */
+  readonly columns: readonly (readonly AskDot[])[];
+  readonly answer: AskAnswer;
+  /** `waiting`: for the page to be on show. `stopped`: by the reader. */
+  readonly count: 'waiting' | 'counting' | 'stopped' | 'complete' | { readonly failed: string };
+  /** Real ms that counting has taken. */
+  readonly tookMs: number;
+  /** The dot whose run the page has; null: it has another run. */
+  readonly played: PlayedDot | null;
+}
+
+function fresh(asking: Asking): AskState {
+  const plan = planOf(asking);
+  return { asking, plan, ...resultOf(plan, []), count: 'waiting', tookMs: 0, played: null };
+}
+
+function resultOf(plan: AskPlan, dots: readonly AskDot[]): Pick<AskState, 'columns' | 'answer'> {
+  const columns = plan.columns.map((): AskDot[] => []);
+  for (const dot of dots) columns[dot.column]?.push(dot);
+  for (const own of columns) own.sort((a, b) => (a.ms ?? Number.MAX_VALUE) - (b.ms ?? Number.MAX_VALUE) || a.number - b.number);
+  return { columns, answer: answerOf(plan, dots) };
+}
+
+export const askStore = createStore<AskState>(() => fresh(askingOf(FIRST_QUESTION)));
+
+export function useAsk<T>(selector: (state: AskState) => T): T {
+  return useStore(askStore, selector);
+}
+
+let counter = new DotCount(askStore.getState().plan);
+const player = new DotPlayer();
+/** The page, while the question is on show. */
+let shownOn: Page | null = null;
+/** Since when dots are being counted, and what will show the next of them. */
+let since = 0;
+let timer: ReturnType<typeof setTimeout> | undefined;
+/** How many runs of dots are being opened. */
+let opening = 0;
+/** What was asked for has yet to be written into the address. */
+let isNewer = false;
+
+export function ask(asking: Asking): void {
+  halt();
+  player.end();
+  askStore.setState(fresh(asking));
+  counter = new DotCount(askStore.getState().plan);
+  if (shownOn === null) isNewer = true;
+  else begin(shownOn);
+}
+
+export function setField(name: AskSettingName, value: AskValue): void {
+  const { asking, plan } = askStore.getState();
+  if (JSON.stringify(plan.values[name]) === JSON.stringify(value)) return;
+  const origins = asking.origins && Object.fromEntries(Object.entries(asking.origins).filter(([field]) => field !== name));
+  ask({ ...asking, values: { ...asking.values, [name]: value }, origins, dot: null });
+}
+
+function begin(page: Page): void {
+  const { asking, count } = askStore.getState();
+  addressBar.rename(askAddress(asking));
+  if (count === 'waiting') countOn();
+  if (asking.dot !== null) void showDot(page, asking.dot, false);
+  else if (count !== 'waiting') showExample();
+}
+
+/** New dots are drawn this often, and less often when there are many. */
+const SHOWN_EVERY = { ms: 120, msPerDot: 0.012 };
+
+export function countOn(): void {
+  since = performance.now();
+  askStore.setState({ count: 'counting' });
+  counter.go({
+    more(isComplete) {
+      if (isComplete) {
+        showDots('complete');
+        showExample();
+      } else timer ??= setTimeout(() => showDots('counting'), SHOWN_EVERY.ms + SHOWN_EVERY.msPerDot * counter.size);
+    },
+    failed: (failed) => showDots({ failed }),
+  });
+}
+
+function halt(): void {
+  counter.stop();
+  clearTimeout(timer);
+  timer = undefined;
+}
+
+export function stopCounting(): void {
+  halt();
+  showDots('stopped');
+}
+
+function showDots(count: AskState['count']): void {
+  clearTimeout(timer);
+  timer = undefined;
+  const { plan, tookMs } = askStore.getState();
+  const now = performance.now();
+  askStore.setState({ ...resultOf(plan, counter.dots), count, tookMs: tookMs + now - since });
+  since = now;
+}
+
+/** The column that the advice speaks of; null: it names none. */
+export function advisedColumn({ advice }: AskAnswer): number | null {
+  return 'column' in advice ? advice.column : null;
+}
+
+/** So that the reader sees that a dot is a run: a slow one of the column that tells most. */
+function showExample(): void {
+  const { asking, answer, columns, plan } = askStore.getState();
+  if (shownOn === null || asking.dot !== null) return;
+  const { advice } = answer;
+  const telling = advice.kind === 'freshRead' ? advice.stalest : advice.kind === 'fewElections' ? plan.usual : advisedColumn(answer);
+  const own = columns[telling ?? 0] ?? [];
+  const dot = own[Math.floor(0.96 * own.length)];
+  // Such a run is too long to open unasked.
+  if (dot !== undefined && dot.ms !== null) void showDot(shownOn, dot, false);
+}
+
+/** The reader's choice, which the address holds from now on. */
+export function chooseDot(page: Page, { column, number }: DotPlace, plays: boolean): Promise<void> {
+  const asking = { ...askStore.getState().asking, dot: { column, number } };
+  askStore.setState({ asking });
+  addressBar.rename(askAddress(asking));
+  return showDot(page, asking.dot, plays);
+}
+
+/** Real ms in which a chosen dot's run plays. */
+const PLAYED_MS = 1500;
+/** A run with more events than this is only shown at its end. */
+const PLAYED_EVENTS = 2000;
+
+function showDot(page: Page, place: DotPlace, plays: boolean): Promise<void> {
+  const { plan } = askStore.getState();
+  const isWanted = (): boolean => shownOn !== null && askStore.getState().plan === plan;
+  return whileBusy(page.store, async () => {
+    const words = await loadWords('numbers');
+    const played = await player.play(plan, place).catch((error: unknown) => {
+      page.notify('bad', words.notPlayed(failureOf(error)));
+      return null;
+    });
+    if (played === null || !isWanted()) return;
+    const title = words.runTitle(plan, place);
+    const story = { ...untold(title, { event: played.endEvents, time: played.endTime }, null), passing: true as const };
+    uiStore.setState({ inSight: true });
+    opening += 1;
+    const isOpen = await open(page, { ...keptOf(played, title), story });
+    opening -= 1;
+    if (!isOpen || !isWanted()) return;
+    askStore.setState({ played });
+    const [from = 0] = played.spans[0] ?? [];
+    if (!plays || played.endEvents > PLAYED_EVENTS || played.endTime <= from) return;
+    page.setSpeed(Number(((played.endTime - from) / PLAYED_MS).toPrecision(1)));
+    page.seekTime(from);
+    page.play();
+  });
+}
+
+function keptOf({ run: { version: _version, commands, ...setup }, endTime, endEvents }: PlayedDot, title: string): KeptRun {
+  const branch = { id: 0, partedAt: 0, partedAfter: 0, begunBy: null, endTime, endEvents, commands };
+  return { setup, title, story: null, branches: [branch], branch: 0, time: endTime, events: endEvents };
+}
+
+async function open(page: Page, run: KeptRun): Promise<boolean> {
+  const failure = await page.openKept(run);
+  if (failure !== null && opening <= 1) page.notify('bad', (await loadWords('asked')).share.notOpened(failure));
+  return failure === null;
+}
+
+/** The dot's run becomes the reader's own, at the moment at which it stands. Back leads to the question. */
+export async function openOnStage(page: Page): Promise<void> {
+  const run = page.kept();
+  if (run !== null) await open(page, { ...run, story: null });
+}
+
+/** The question is on show until what this gives is called. Only then are dots counted. */
+export function attend(page: Page): () => void {
+  // Back, Forward or a reload has brought an address that may hold another question.
+  const { hash } = addressBar;
+  if (!isNewer && isAskAddress(hash) && hash !== askAddress(askStore.getState().asking)) void askAt(page, hash);
+  isNewer = false;
+  shownOn = page;
+  begin(page);
+  // Any other run that is opened wants to be seen.
+  const stop = page.first.store.subscribe((now, before) => {
+    if (now.setup === before.setup || opening > 0) return;
+    uiStore.setState({ inSight: false });
+    showOverRun(null);
+  });
+  return () => {
+    stop();
+    halt();
+    player.end();
+    shownOn = null;
+    if (askStore.getState().count === 'counting') showDots('waiting');
+    askStore.setState({ played: null });
+    uiStore.setState({ inSight: false });
+  };
+}
+
+/** Gives whether the address holds a question. If it doesn't, the page says why. */
+async function askAt(page: Page, hash: string): Promise<boolean> {
+  try {
+    ask(readAskAddress(hash));
+    return true;
+  } catch (error) {
+    if (error instanceof LinkDefect) page.notify('bad', (await loadWords('asked')).share.trouble(error.trouble));
+    else if (error instanceof ScenarioDefect) page.notify('bad', (await loadWords('numbers')).noSuchQuestion);
+    else throw error;
+    return false;
+  }
+}
+
+/** Shows the question that an address holds. Gives whether it does, with a run behind it. */
+export async function openAskAddress(page: Page, hash: string): Promise<boolean> {
+  if (!(await askAt(page, hash))) return false;
+  showOverRun('numbers');
+  return page.kept() !== null;
+}
+
+function showQuestion(asking: Asking): void {
+  ask(asking);
+  showOverRun('numbers');
+}
+
+export async function askAboutLogs(report: LeaderReport): Promise<void> {
+  showQuestion(askOfLogs(report, (await loadWords('numbers')).ofLogs(report)));
+}
+
+export function askFromLesson(card: CardQuestion): void {
+  showQuestion(askingOfCard(card));
+}
+
+/** Shows the question in a file, or says what is wrong with it. */
+export async function openQuestionFile(page: Page, name: string, text: string): Promise<void> {
+  try {
+    const document = questionJson(text);
+    // A text in quotes would be taken for the name of a question.
+    showQuestion(askingOf(typeof document === 'string' ? [document] : document));
+  } catch (error) {
+    if (!(error instanceof ScenarioDefect)) throw error;
+    page.notify('bad', (await loadWords('numbers')).noQuestion(name, error.message));
+  }
+}

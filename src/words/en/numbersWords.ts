@@ -1,0 +1,127 @@
+/** The page "Ask with numbers", around the sentences that it shares with the command line. */
+import type { ColumnSummary } from '../../ask/askAnswer.ts';
+import type { AskPlan, PlayedDot } from '../../ask/askDots.ts';
+import type { AskMeasure } from '../../ask/askQuestion.ts';
+import type { AskSettingName } from '../../ask/askSettings.ts';
+import { grouped } from '../../base/numberText.ts';
+import type { LeaderReport } from '../../importers/why/leaderReport.ts';
+import type { LogQuestionWords } from '../../session/numbers/askOfLogs.ts';
+import type { ValueOrigin } from '../../session/numbers/asking.ts';
+import type { DotPlace } from '../../session/numbers/dotCalls.ts';
+import { askWords } from './askWords.ts';
+import { capital, counted } from './nouns.ts';
+
+const { measures, time } = askWords;
+
+const dotsOf = ({ question }: AskPlan): string => measures[question.measure].dots;
+
+/** What a field means, for a reader who is typing into it. */
+const HINTS: Partial<Record<AskSettingName, string>> = {
+  roundTripMs: 'What ping shows between two nodes. One time, or a range such as 2–8.',
+  writeMs: 'How long one fsync takes: quickest to slowest, such as 1–10.',
+  stallMs: 'How long a disk or a process stands still. If you don’t know, take your slowest fsync.',
+  timeoutMs: 'Each node waits between this time and twice as long. Or give a range.',
+  failing: 'The leader is one of them.',
+};
+
+/** What the stretch on the timeline is. */
+const SPANS: Record<AskMeasure, string> = {
+  failover: 'without a leader',
+  stall: 'without a working leader',
+  write: 'until it’s committed',
+  rollingRestart: 'without a leader',
+  read: 'out of date',
+};
+
+function covered(ms: number): string {
+  const [size, unit] = ms >= 7_200_000 ? [3_600_000, 'hour'] : ms >= 120_000 ? [60_000, 'minute'] : [1000, 'second'];
+  return counted(Math.ceil(ms / size), unit);
+}
+
+export const numbers = {
+  ...askWords,
+  questions: {
+    choose: 'Other questions',
+    label: 'Questions',
+    one: 'Question',
+    open: 'Open a question file…',
+    openDetail: 'Or drop it on this page. To write your own, start from Save › This question.',
+  },
+  fields: {
+    label: 'Your numbers',
+    hints: HINTS,
+    wrong: (takes: string) => `This field takes ${takes}.`,
+    origins: { logs: 'from your logs', assumed: 'assumed' } satisfies Record<ValueOrigin, string>,
+    loggedRoundTrip: 'The quickest election in your logs took this long, so a round trip takes no longer.',
+    choices: { disk: 'the disk', pauses: 'it pauses', busy: 'the machine' } as Partial<Record<string, string>>,
+  },
+  count: {
+    label: 'Runs made',
+    soFar: (plan: AskPlan, made: number) => `${grouped(made)} of ${grouped(plan.question.times * plan.columns.length)} ${dotsOf(plan)}`,
+    all: (plan: AskPlan, made: number, ms: number) =>
+      `${grouped(made)} ${dotsOf(plan)}, run in this page in ${time(Number(ms.toPrecision(2)))}`,
+    fewer: (times: number) => `The file asks for ${grouped(times)} in each column. The command line makes them all.`,
+    stop: 'Stop',
+    goOn: 'Continue',
+    again: 'Try again',
+    stopped: { headline: 'Stopped before there were enough runs for advice.', detail: 'Continue, or change a number.' },
+    failed: (reason: string) => ({ headline: 'The runs couldn’t be made.', detail: `The browser says: ${reason}.` }),
+  },
+  ofLogs: ({ electionTimeout, from, until, isTimed }: LeaderReport): LogQuestionWords => ({
+    timeout: electionTimeout.isLogged ? 'your timeout' : 'the assumed timeout',
+    caveat: `These logs ${isTimed && until > from ? `cover ${covered(until - from)}` : 'may cover little time'}. Over months, a disk or a process will stand still for longer than they show. Enter the longest stall that you know of.`,
+  }),
+  alwaysLeftOut: 'Processors and bandwidth have no limit here, and all nodes are equally far apart.',
+  neverAt: (plan: AskPlan, column: number, summary: ColumnSummary) =>
+    `${capital(askWords.column(plan, column))}: ${measures[plan.question.measure].never}. ${askWords.whyNever(plan, column, summary)}`,
+  answer: 'Answer',
+  views: { label: 'Shown as', dots: 'Dots', curves: 'Curves', table: 'Table' },
+  plot: {
+    label: (plan: AskPlan) => `${measures[plan.question.measure].axis}, one dot for each ${measures[plan.question.measure].dot}`,
+    keys: 'Left and right choose a column. Up and down choose a longer or a shorter run, with Shift the very next one. Enter plays it.',
+    caption(plan: AskPlan): string {
+      const { measure, varies } = plan.question;
+      const by = varies.length === 0 ? '' : `, by ${askWords.varied(plan)}`;
+      const drawn = varies.join() === 'timeoutMs' && typeof plan.columns[0]?.settings.timeoutMs === 'number';
+      return `${measures[measure].axis}${by}${drawn ? ' in ms. Each node waits between this and twice as long' : ''}. Each dot is one ${measures[measure].dot}.`;
+    },
+    curvesCaption: (plan: AskPlan) => `${measures[plan.question.measure].axis}, and how many of the ${dotsOf(plan)} were over by then.`,
+    half: 'half',
+    p95: '95 of 100',
+    longer: (count: number) => `${grouped(count)} longer`,
+    never: (count: number) => `${grouped(count)} never`,
+    percent: (share: number) => `${Math.round(100 * share)} %`,
+    published: (figure: string, ms: number) => `published: ${figure} ${time(ms)}`,
+    thisOne: (ms: number | null) => (ms === null ? 'This one never ended. Below is why.' : `This one: ${time(ms)}. Below is why.`),
+    pointed: (ms: number | null, cause: string) => `${time(ms)}: ${cause}`,
+  },
+  run: {
+    label: 'The run of one dot',
+    none: (plan: AskPlan) => `Click a dot to play that ${measures[plan.question.measure].dot} here, and to see why it went that way.`,
+    span: (plan: AskPlan, { dot }: PlayedDot, ms: number) =>
+      dot.ms === null ? measures[plan.question.measure].never : `${time(ms)} ${SPANS[plan.question.measure]}`,
+    whole: 'Open on the stage',
+  },
+  runTitle: (plan: AskPlan, dot: DotPlace) => capital(askWords.whichDot(plan, dot)),
+  flags: {
+    button: 'For etcd…',
+    buttonTitle: 'Copy this timeout for etcd, Consul, Vault, Nomad or TiKV',
+    title: (timeout: string) => `A timeout of ${timeout} for your system`,
+    system: 'System',
+    text: 'Settings to copy',
+    everyNode: 'Give all nodes the same values.',
+  },
+  save: {
+    label: 'Save',
+    csv: { label: 'CSV', detail: 'Every dot, for a spreadsheet' },
+    svg: { label: 'SVG', detail: 'The plot, for a paper' },
+    png: { label: 'PNG', detail: 'The plot, for a slide or a chat' },
+    json: { label: 'This question', detail: 'A file to change, and to open here again' },
+    incomplete: 'Wait for all runs',
+    failed: (reason: string) => `The picture couldn’t be made: ${reason}.`,
+  },
+  link: { button: 'Link', title: 'A link to this question', detail: 'It holds your numbers, and gives everyone the same dots.' },
+  notPlayed: (reason: string) => `This dot’s run couldn’t be made: ${reason}.`,
+  noSuchQuestion: 'This address names a question that the page doesn’t have. Open Ask with numbers and choose one there.',
+  noQuestion: (file: string, defect: string) => `${file} can’t be opened as a question. ${defect}.`,
+};
