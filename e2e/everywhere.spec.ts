@@ -2,7 +2,9 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test, type Page } from './support/test.ts';
 import { course } from '../src/scenarios/course.ts';
+import { askAddress, askingOf } from '../src/session/numbers/asking.ts';
 import { keys, predict } from './support/lessons.ts';
+import { NumbersDesk, ownQuestion } from './support/numbers.ts';
 import { Playground } from './support/playground.ts';
 import { lineWith, WriteDesk } from './support/writeDesk.ts';
 
@@ -167,3 +169,19 @@ async function drop(page: Page, names: readonly string[]): Promise<void> {
   }, files);
   await page.getByRole('main').dispatchEvent('drop', { dataTransfer: carried });
 }
+
+test('an operator enters a round trip, gets a timeout, and looks at one failure', async ({ page }) => {
+  const playground = await Playground.openCalm(page, `./${askAddress(askingOf(ownQuestion))}`);
+  const desk = new NumbersDesk(page);
+  await desk.answered();
+  await desk.type('round trip', '2');
+  await expect(desk.advice).toHaveText('Take 50 ms.');
+  await desk.answered();
+  expect(String(await desk.save('PNG'))).toContain('Take 50 ms.');
+  await desk.plot.focus();
+  for (const key of ['ArrowRight', 'Enter']) await page.keyboard.press(key);
+  await expect(desk.run).toContainText('of 60 at 150 ms');
+  await playground.idle();
+  await desk.run.getByRole('button', { name: 'Open on the stage' }).click();
+  await playground.expectRole('S1', 'crashed');
+});

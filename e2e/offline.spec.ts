@@ -3,6 +3,7 @@ import { expect, type Page, test as base } from './support/test.ts';
 import { findBrowserWithWindows } from '../tools/browser.mjs';
 import { WHOLE_RAFT } from '../src/own/texts/wholeRaft.ts';
 import { type Deployed, deploy, farHostArguments } from './support/deployed.ts';
+import { NumbersDesk, ownQuestion } from './support/numbers.ts';
 import { Playground } from './support/playground.ts';
 
 const test = base.extend<{ site: Deployed }>({
@@ -42,7 +43,11 @@ const workerOf = (page: Page): Promise<'none' | 'one' | 'and a newer one'> =>
 
 const comeBack = (page: Page): Promise<boolean> => page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
 
-test('after one visit the page works without a connection: its run, the library, lessons, code', async ({ page, site, context }) => {
+test('after one visit the page works without a connection: its run, the library, lessons, code, numbers', async ({
+  page,
+  site,
+  context,
+}) => {
   const playground = await Playground.open(page);
   const leader = await playground.elect();
   await isKept(playground);
@@ -65,6 +70,9 @@ test('after one visit the page works without a connection: its run, the library,
   await expect(page.getByRole('region', { name: 'Lesson' })).toContainText('Step 1 of');
   await playground.cluster.open({ nodes: 3, code: { text: WHOLE_RAFT } });
   expect(await playground.cluster.leader()).toMatch(/^S\d$/);
+  const desk = new NumbersDesk(page);
+  await desk.drop('mine.json', JSON.stringify(ownQuestion));
+  await desk.answered();
   for (const path of ['embed.html', 'embed']) {
     await page.goto(path);
     await expect(page.frameLocator('iframe').first().getByRole('button', { name: 'Play', exact: true })).toBeVisible();

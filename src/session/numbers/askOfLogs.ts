@@ -13,7 +13,13 @@ export interface LogQuestionWords {
   readonly caveat: string;
 }
 
-const SYSTEMS: Partial<Record<LoggedProgram, FlagSystem>> = { etcd: 'etcd', consul: 'Consul', vault: 'Vault', nomad: 'Nomad', tikv: 'TiKV' };
+const SYSTEMS: Partial<Record<LoggedProgram, FlagSystem>> = {
+  etcd: 'etcd',
+  consul: 'Consul',
+  vault: 'Vault',
+  nomad: 'Nomad',
+  tikv: 'TiKV',
+};
 /** A leader that was lost like this stood still for about a timeout at least, whatever the lines have measured. */
 const STALLING: ReadonlySet<LossCause> = new Set(['disk', 'cpu', 'stalled', 'blocked']);
 /** One data centre, and disks that are in order. */

@@ -55,7 +55,7 @@ export function OverRunPage({ shows, panels }: { shows: OverRun; panels: readonl
           </Button>
         </header>
       ) : (
-        <TopBar compact={layout !== 'desktop' || bar !== null} over={shows}>
+        <TopBar compact={layout !== 'desktop' || bar !== null || shows === 'numbers'} over={shows}>
           {bar}
         </TopBar>
       )}

@@ -59,6 +59,8 @@ interface TimelineState {
   readonly rule: RuleId | null;
   /** Events that carry a number on their lane, from 1. */
   readonly numbered: readonly Pick<TraceEvent, 'id' | 'time' | 'node'>[];
+  /** What a run opens with in view, where the page shows it for that part alone. What set it up at time 0 then has no flags. */
+  readonly stretch: readonly [from: number, to: number] | null;
   /** The last one; null: there was none yet. */
   readonly picture: DrawnTimeline | null;
 }

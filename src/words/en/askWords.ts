@@ -277,7 +277,8 @@ const ADVICE: {
     );
     if (apart.length > 0) {
       const percent = Math.ceil(100 * Math.max(...apart));
-      const headline = percent <= 25 ? `These runs come within ${percent} % of the published figures.` : 'These runs differ from the published figures.';
+      const headline =
+        percent <= 25 ? `These runs come within ${percent} % of the published figures.` : 'These runs differ from the published figures.';
       return { headline, detail: published.map(capital).join(' ') };
     }
     if (measure === 'write' && quick.figure !== null && slow.figure !== null)
@@ -295,7 +296,10 @@ const ADVICE: {
 /** Why a shorter timeout gains so little, as the runs show it: at a third of the advised one, or as near to that as was tried. */
 function retries(plan: AskPlan, { columns }: AskAnswer, advised: number): string {
   const timeoutAt = (place: number): number => timingOf(present(plan.columns[place], 'the column').settings).timeout[0];
-  const shorter = Math.max(0, plan.columns.findLastIndex((_, place) => 3 * timeoutAt(place) <= timeoutAt(advised)));
+  const shorter = Math.max(
+    0,
+    plan.columns.findLastIndex((_, place) => 3 * timeoutAt(place) <= timeoutAt(advised)),
+  );
   const [there = 0, here = 0] = [shorter, advised].map((place) => {
     const { causes, dots } = present(columns[place], 'the column');
     return Math.round(100 - (100 * (causes.firstTry ?? 0)) / dots);

@@ -61,7 +61,20 @@ const vocabulary: SearchVocabulary = {
   fillers: ['a', 'an', 'the', 'what', 'how', 'is', 'are', 'does', 'do', 'i', 'my', 'to', 'of', 'if', 'when', 'happens', 'mean'],
   synonyms: [
     {
-      typed: ['tune', 'tuning', 'benchmark', 'statistic', 'measure', 'experiment', 'plot', 'chart', 'graph', 'throughput', 'calculat', 'figure 16'],
+      typed: [
+        'tune',
+        'tuning',
+        'benchmark',
+        'statistic',
+        'measure',
+        'experiment',
+        'plot',
+        'chart',
+        'graph',
+        'throughput',
+        'calculat',
+        'figure 16',
+      ],
       means: ['ask with numbers'],
     },
     {

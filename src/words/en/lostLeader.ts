@@ -366,7 +366,9 @@ export const lostLeader = {
   },
   otherTimeout: ({ electionTimeout: { ms, isLogged } }: LeaderReport, change: LeaderChange | undefined) => ({
     text: `${isLogged ? 'The election timeout is' : 'No line names the election timeout. It’s probably'} ${grouped(Math.round(ms))} ms.`,
-    ask: ['disk', 'cpu', 'stalled', 'blocked', 'timeouts'].includes(change?.cause ?? '') ? 'Would a longer timeout help?' : 'Would a shorter timeout do?',
+    ask: ['disk', 'cpu', 'stalled', 'blocked', 'timeouts'].includes(change?.cause ?? '')
+      ? 'Would a longer timeout help?'
+      : 'Would a shorter timeout do?',
   }),
   addLogs: 'Add logs…',
   dropHere: 'or drop them here',

@@ -1,6 +1,6 @@
 // What stands beside the library's cards: its contents, and where to go on.
 
-import { Bug, ChevronRight, Columns2, FileText, FolderOpen, History } from 'lucide-react';
+import { Bug, ChartScatter, ChevronRight, Columns2, FileText, FolderOpen, History } from 'lucide-react';
 import { sketches } from 'virtual:sketches';
 import type { Page } from '../../../session/contract/page.ts';
 import type { StoryLevel } from '../../../trace/scenario.ts';

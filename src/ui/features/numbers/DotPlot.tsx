@@ -106,7 +106,7 @@ function Picture({ geometry }: { geometry: PlotGeometry }) {
 }
 
 /** px that a ring's words may need at their side, and above it. */
-const NOTE = { width: 250, rise: 44 };
+const NOTE = { width: 250, rise: 70 };
 
 function Ring({
   at,
@@ -124,7 +124,7 @@ function Ring({
   return (
     <div
       className={styles.ring}
-      style={{ left: at.x, top: at.y, maxWidth: isLeft ? at.x - 24 : geometry.width - at.x - 24 }}
+      style={{ left: at.x, top: at.y, maxWidth: isLeft ? at.x - 36 : geometry.width - at.x - 36 }}
       data-chosen={isChosen || undefined}
       data-left={isLeft || undefined}
       data-below={isBelow || undefined}

@@ -115,7 +115,7 @@ export class TimelineController {
     canvas.width = Math.round(layout.width * ratio);
     canvas.height = Math.round(layout.height * ratio);
     // What stands at the right stays there: that is where time goes on.
-    if (this.#view !== null) {
+    if (this.#view !== null && !this.#fitStretch()) {
       if (this.#userScale || this.#cluster.store.getState().story === null)
         this.#set(viewAt(this.#view.k, this.#view.x + layout.right - before.right));
       else this.#set(opened(this.#usualScale(this.#page.store.getState().speed), layout, this.#scene?.timeline.start ?? 0, this.#cursor()));
@@ -141,6 +141,15 @@ export class TimelineController {
     const start = this.#scene?.timeline.start ?? 0;
     this.#set(fitted(this.#layout, start, Math.max(knownEndOf(state), this.#cursor()), this.#limits()));
     this.#draw(null);
+  }
+
+  /** Gives whether the page wants a certain stretch in view. */
+  #fitStretch(): boolean {
+    const { stretch } = timelineStore.getState();
+    if (stretch === null) return false;
+    this.#userScale = true;
+    this.#set(fitted(this.#layout, ...stretch, this.#limits()));
+    return true;
   }
 
   destroy(): void {
@@ -234,7 +243,7 @@ export class TimelineController {
       this.#userScale = false;
       const k = this.#usualScale(speed);
       this.#gestures.limit();
-      this.#set(opened(k, this.#layout, Math.min(start, cursor), cursor));
+      if (!this.#fitStretch()) this.#set(opened(k, this.#layout, Math.min(start, cursor), cursor));
     } else if (cursor !== this.#lastCursor && this.#wanted === null && !this.#busy) {
       if (playing && this.#following) this.#set(follow(this.#view, this.#layout, cursor));
       else if (!playing) this.#revealed(cursor, knownEndOf(state));

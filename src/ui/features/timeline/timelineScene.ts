@@ -316,8 +316,14 @@ export class SceneMaker {
     const { revision } = timeline;
     const knownEnd = Math.max(knownEndOf(state), cursor);
     const complete = (state.events.at(-1)?.id ?? 0) >= state.frame.endEvents;
-    const flags = this.#flags.get([timeline, revision, view.k, layout.flagRows.length], () =>
-      placeFlags(timeline.flags, view.k, layout.flagRows.length, this.#words.flag, widthOf),
+    const flags = this.#flags.get([timeline, revision, view.k, layout.flagRows.length, stretch], () =>
+      placeFlags(
+        timeline.flags.filter(({ at }) => stretch === null || at > 0),
+        view.k,
+        layout.flagRows.length,
+        this.#words.flag,
+        widthOf,
+      ),
     );
     const violations = this.#violations.get([state.frame.invariants], () =>
       state.frame.invariants.flatMap(({ violation }) => (violation === null ? [] : [violation])),

@@ -29,6 +29,7 @@ import { whileBusy } from '../../../session/page/busy.ts';
 import { failureOf } from '../../../session/page/channel/engineClient.ts';
 import { addressBar } from '../address/runHistory.ts';
 import { loadWords } from '../language.tsx';
+import { timelineStore } from '../timelineStore.ts';
 import { showOverRun, uiStore } from '../uiStore.ts';
 
 export interface AskState {
@@ -179,6 +180,7 @@ function showDot(page: Page, place: DotPlace, plays: boolean): Promise<void> {
     const title = words.runTitle(plan, place);
     const story = { ...untold(title, { event: played.endEvents, time: played.endTime }, null), passing: true as const };
     uiStore.setState({ inSight: true });
+    timelineStore.setState({ stretch: stretchOf(played) });
     opening += 1;
     const isOpen = await open(page, { ...keptOf(played, title), story });
     opening -= 1;
@@ -190,6 +192,13 @@ function showDot(page: Page, place: DotPlace, plays: boolean): Promise<void> {
     page.seekTime(from);
     page.play();
   });
+}
+
+/** What was measured, with a little room on both sides. It's never shorter than a few messages. */
+function stretchOf({ spans, endTime, run }: PlayedDot): readonly [number, number] {
+  const [from = 0] = spans[0] ?? [];
+  const length = Math.max(endTime - from, 4 * run.network.latencyMs[1]);
+  return [Math.max(0, endTime - 1.06 * length), endTime + 0.07 * length];
 }
 
 function keptOf({ run: { version: _version, commands, ...setup }, endTime, endEvents }: PlayedDot, title: string): KeptRun {
@@ -230,6 +239,7 @@ export function attend(page: Page): () => void {
     shownOn = null;
     if (askStore.getState().count === 'counting') showDots('waiting');
     askStore.setState({ played: null });
+    timelineStore.setState({ stretch: null });
     uiStore.setState({ inSight: false });
   };
 }

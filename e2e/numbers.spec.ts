@@ -1,0 +1,92 @@
+/** Ask with numbers. Most journeys use a small question of a teacher's, since the page's own make thousands of runs. */
+import { readFile } from 'node:fs/promises';
+import { expect, test } from './support/test.ts';
+import { dotsOf } from '../src/ask/askDots.ts';
+import { runIn } from '../src/session/links/runInPicture.ts';
+import { askAddress, askingOf, planOf } from '../src/session/numbers/asking.ts';
+import { complaints, complaintsInBothThemes } from './support/axe.ts';
+import { NumbersDesk, ownQuestion } from './support/numbers.ts';
+import { Playground } from './support/playground.ts';
+
+const ownAddress = askAddress(askingOf(ownQuestion));
+
+test('a dropped question is answered; a dot plays and tells why; Back and Esc lead to the reader’s own run', async ({ page }) => {
+  const playground = await Playground.open(page);
+  const leader = await playground.elect();
+  const desk = new NumbersDesk(page);
+  await desk.drop('typo.json', JSON.stringify({ ...ownQuestion, measure: 'failure' }));
+  await expect(playground.messages).toContainText('typo.json can’t be opened as a question.');
+  await desk.drop('mine.md', `\uFEFF\`\`\`json\r\n${JSON.stringify(ownQuestion)}\r\n\`\`\`\r\n`);
+  await desk.answered();
+  await expect(page.getByText('Writing to disk takes no time.')).toBeInViewport();
+  expect(await complaintsInBothThemes(page)).toEqual([]);
+
+  await desk.plot.focus();
+  for (const key of ['ArrowRight', 'ArrowRight', 'End', 'Enter']) await page.keyboard.press(key);
+  const longest = [...dotsOf(planOf(askingOf(ownQuestion)))].reduce((a, b) => (b.column === 2 && (b.ms ?? 0) > (a.ms ?? 0) ? b : a));
+  await expect(desk.run).toContainText(`failure ${longest.number} of 60 at 1,000 ms`);
+  await playground.idle();
+  await expect(desk.run).toContainText(/S\d won term \d/);
+  await page.keyboard.press('w');
+  const inspector = page.getByRole('complementary', { name: 'Inspector' });
+  await expect(inspector).toContainText('becomes leader');
+  await page.keyboard.press('Escape');
+  await expect(inspector).toBeHidden();
+
+  await desk.run.getByRole('button', { name: 'Open on the stage' }).click();
+  await playground.expectRole('S1', 'crashed');
+  await page.goBack();
+  await expect(desk.run).toContainText(`failure ${longest.number} of 60`);
+  await playground.idle();
+  await page.keyboard.press('Escape');
+  await expect(desk.plot).toBeHidden();
+  await expect.poll(() => playground.nodes()).toHaveLength(5);
+  await playground.expectRole(leader, 'leader');
+  expect(page.url()).not.toContain('#');
+});
+
+test('a link gives the same dots on any number of workers, and its pictures hold the question', async ({ page }) => {
+  await page.addInitScript(() => Object.defineProperty(navigator, 'hardwareConcurrency', { value: 4 }));
+  const playground = await Playground.openCalm(page, `./${ownAddress}`);
+  const desk = new NumbersDesk(page);
+  await desk.answered();
+  await desk.type('round trip', '999');
+  await expect(page.getByText('This field takes a time or two times from 1 to 200 ms.')).toBeVisible();
+  await desk.type('round trip', '0.15 s');
+  await expect(page.getByText('50 ms: never elected. A round trip of 135 ms doesn’t fit')).toBeVisible();
+  await desk.answered();
+  await page.reload();
+  await expect(page.getByRole('textbox', { name: 'round trip' })).toHaveValue('150 ms');
+  await desk.answered();
+
+  const dots = [...dotsOf(planOf({ ...askingOf(ownQuestion), values: { roundTripMs: 150 } }))].sort((a, b) => a.column - b.column);
+  const rows = String(await desk.save('CSV'))
+    .trim()
+    .split(/\r?\n/)
+    .slice(1);
+  expect(rows.map((row) => row.split(',')[2])).toEqual(dots.map(({ ms }) => String(ms ?? '')));
+  for (const format of ['SVG', 'PNG']) expect(runIn(await desk.save(format))).toBe(new URL(page.url()).hash);
+  await page.getByRole('button', { name: 'For etcd…' }).click();
+  await expect(page.getByRole('textbox', { name: 'Settings to copy' })).toHaveValue('--heartbeat-interval=100 --election-timeout=1000');
+  expect(await complaints(page)).toEqual([]);
+  await page.keyboard.press('Escape');
+
+  await playground.goTo(ownAddress.slice(0, -20));
+  await expect(playground.messages).toContainText('This link was cut off');
+});
+
+test('logs lead to the question with their own numbers; endless work can be stopped; Back leads to the logs', async ({ page }) => {
+  await Playground.open(page);
+  const desk = new NumbersDesk(page);
+  await desk.drop('n2.log', await readFile(new URL('../src/importers/samples/etcd-zap/n2.log', import.meta.url), 'utf8'));
+  await page.getByRole('button', { name: 'Would a shorter timeout do?' }).click();
+  await expect(page.getByRole('textbox', { name: 'longest stall from your logs' })).toHaveValue('267 ms');
+  await expect(page.getByRole('textbox', { name: 'one write to disk assumed' })).toBeVisible();
+  await desk.type('nodes from your logs', '9');
+  await desk.type('one write to disk', '0-5000');
+  await page.getByRole('button', { name: 'Stop' }).click();
+  await expect(desk.advice).toHaveText('Stopped before there were enough runs for advice.');
+  await expect.poll(() => page.workers().filter((worker) => worker.url().includes('dotWorker'))).toEqual([]);
+  await page.goBack();
+  await expect(page.getByRole('region', { name: 'Why the leader changed' })).toBeVisible();
+});

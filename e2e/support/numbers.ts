@@ -1,0 +1,59 @@
+/** "Ask with numbers", by the names that its reader sees. */
+import { readFile } from 'node:fs/promises';
+import { expect, type Locator, type Page } from './test.ts';
+
+/** A teacher's own question, small enough to be answered at once. */
+export const ownQuestion = {
+  version: 1,
+  name: 'Is a short timeout quicker?',
+  measure: 'failover',
+  fields: { roundTripMs: { label: 'round trip', value: 20, range: [1, 200] } },
+  vary: { timeoutMs: [50, 150, 1000] },
+  times: 60,
+  advice: 'timeout',
+  leavesOut: ['Writing to disk takes no time.'],
+};
+
+export class NumbersDesk {
+  readonly page: Page;
+  readonly advice: Locator;
+  readonly plot: Locator;
+  readonly run: Locator;
+
+  constructor(page: Page) {
+    this.page = page;
+    this.advice = page.getByRole('region', { name: 'Answer' }).getByRole('heading');
+    this.plot = page.getByRole('application');
+    this.run = page.getByRole('region', { name: 'The run of one dot' });
+  }
+
+  async drop(name: string, text: string): Promise<void> {
+    const carried = await this.page.evaluateHandle(
+      ([fileName = '', contents = '']) => {
+        const transfer = new DataTransfer();
+        transfer.items.add(new File([contents], fileName));
+        return transfer;
+      },
+      [name, text],
+    );
+    await this.page.getByRole('main').dispatchEvent('drop', { dataTransfer: carried });
+  }
+
+  async type(field: string, text: string): Promise<void> {
+    await this.page.getByRole('textbox', { name: field }).fill(text);
+    await this.page.keyboard.press('Enter');
+  }
+
+  /** All dots are made, and the run of one is under them. */
+  async answered(): Promise<void> {
+    await expect(this.page.getByText('run in this page')).toBeVisible({ timeout: 60_000 });
+    await expect(this.run.getByRole('button', { name: 'Open on the stage' })).toBeVisible();
+  }
+
+  async save(format: string): Promise<Buffer> {
+    await this.page.getByRole('button', { name: 'Save' }).click();
+    const download = this.page.waitForEvent('download');
+    await this.page.getByRole('menuitem', { name: format }).click();
+    return readFile(await (await download).path());
+  }
+}
