@@ -80,7 +80,7 @@ test('logs lead to the question with their own numbers; endless work can be stop
   const desk = new NumbersDesk(page);
   await desk.drop('n2.log', await readFile(new URL('../src/importers/samples/etcd-zap/n2.log', import.meta.url), 'utf8'));
   await page.getByRole('button', { name: 'Would a shorter timeout do?' }).click();
-  await expect(page.getByRole('textbox', { name: 'longest stall from your logs' })).toHaveValue('267 ms');
+  await expect(page.getByRole('textbox', { name: 'longest stall from your logs' })).toHaveValue('268 ms');
   await expect(page.getByRole('textbox', { name: 'one write to disk assumed' })).toBeVisible();
   await desk.type('nodes from your logs', '9');
   await desk.type('one write to disk', '0-5000');

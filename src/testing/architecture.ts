@@ -45,7 +45,20 @@ const barredFrom: Readonly<Record<string, readonly string[]>> = {
  * clusters, `dev` holds pages for looking at parts.
  */
 const partRanks: Readonly<Record<string, Readonly<Record<string, number>>>> = {
-  session: { contract: 0, facts: 1, engine: 2, sandbox: 3, page: 4, driving: 5, foreign: 5, lessons: 5, links: 5, offline: 5, homework: 6 },
+  session: {
+    contract: 0,
+    facts: 1,
+    engine: 2,
+    sandbox: 3,
+    page: 4,
+    driving: 5,
+    foreign: 5,
+    lessons: 5,
+    links: 5,
+    offline: 5,
+    homework: 6,
+    numbers: 6,
+  },
   ui: { styles: 0, viz: 1, state: 2, components: 3, features: 4, app: 5, dev: 6 },
 };
 

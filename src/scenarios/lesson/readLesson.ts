@@ -155,6 +155,7 @@ function readBugHunt(place: DocumentValue, question: string): BugHunt {
       end: readCardSentence(card.at('end')),
       rule: readCardSentence(card.at('rule')),
       cites: readList(card.at('cites'), 'a list of sections').map(readCited),
+      ask: null,
       without: [{ text: bug.seenIn, bug: bug.name }],
     },
     steps: [

@@ -65,7 +65,14 @@ interface TimelineState {
   readonly picture: DrawnTimeline | null;
 }
 
-export const timelineStore = createStore<TimelineState>(() => ({ filter: 'causes', marks: [], rule: null, numbered: [], picture: null }));
+export const timelineStore = createStore<TimelineState>(() => ({
+  filter: 'causes',
+  marks: [],
+  rule: null,
+  stretch: null,
+  numbered: [],
+  picture: null,
+}));
 
 export function useTimelineState<T>(selector: (state: TimelineState) => T): T {
   return useStore(timelineStore, selector);

@@ -4,7 +4,6 @@ import { Suspense, useEffect, useRef, useState } from 'react';
 import type { AskSettings } from '../../../ask/askSettings.ts';
 import { FLAG_SYSTEMS, flagsFor, type FlagSystem } from '../../../ask/systemFlags.ts';
 import { askLink } from '../../../session/numbers/asking.ts';
-import { failureOf } from '../../../session/page/channel/engineClient.ts';
 import { Button } from '../../components/Button.tsx';
 import { Segmented } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -88,7 +87,9 @@ function TakeAlong({ form }: { form: PlotForm }) {
           ...words.save[format],
           disabledReason: isComplete || format === 'json' ? null : words.save.incomplete,
           run: () =>
-            void saveAnswer(format, form, words).catch((error: unknown) => page.notify('bad', words.save.failed(failureOf(error)))),
+            void saveAnswer(format, form, words).catch((error: unknown) =>
+              page.notify('bad', words.save.failed(error instanceof Error ? error.message : String(error))),
+            ),
         }))}
       />
       <Button

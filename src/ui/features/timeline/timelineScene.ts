@@ -312,7 +312,7 @@ export class SceneMaker {
   make(layout: Layout, view: TimelineView, cursor: number, widthOf: (label: string) => number): TimelineScene {
     const state = this.#cluster.store.getState();
     const timeline = timelineOf(this.#cluster);
-    const { filter, rule, numbered } = timelineStore.getState();
+    const { filter, stretch, rule, numbered } = timelineStore.getState();
     const { revision } = timeline;
     const knownEnd = Math.max(knownEndOf(state), cursor);
     const complete = (state.events.at(-1)?.id ?? 0) >= state.frame.endEvents;

@@ -26,7 +26,6 @@ import {
 import type { DotPlace } from '../../../session/numbers/dotCalls.ts';
 import { DotCount, DotPlayer } from '../../../session/numbers/dotCount.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
-import { failureOf } from '../../../session/page/channel/engineClient.ts';
 import { addressBar } from '../address/runHistory.ts';
 import { loadWords } from '../language.tsx';
 import { timelineStore } from '../timelineStore.ts';
@@ -173,7 +172,7 @@ function showDot(page: Page, place: DotPlace, plays: boolean): Promise<void> {
   return whileBusy(page.store, async () => {
     const words = await loadWords('numbers');
     const played = await player.play(plan, place).catch((error: unknown) => {
-      page.notify('bad', words.notPlayed(failureOf(error)));
+      page.notify('bad', words.notPlayed(error instanceof Error ? error.message : String(error)));
       return null;
     });
     if (played === null || !isWanted()) return;
