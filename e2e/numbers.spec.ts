@@ -67,7 +67,7 @@ test('a link gives the same dots on any number of workers, and its pictures hold
   expect(rows.map((row) => row.split(',')[2])).toEqual(dots.map(({ ms }) => String(ms ?? '')));
   for (const format of ['SVG', 'PNG']) expect(runIn(await desk.save(format))).toBe(new URL(page.url()).hash);
   await page.getByRole('button', { name: 'For etcd…' }).click();
-  await expect(page.getByRole('textbox', { name: 'Settings to copy' })).toHaveValue('--heartbeat-interval=100 --election-timeout=1000');
+  await expect(page.getByRole('textbox', { name: 'Settings to copy' })).toHaveValue('--heartbeat-interval=15 --election-timeout=150');
   expect(await complaints(page)).toEqual([]);
   await page.keyboard.press('Escape');
 
@@ -78,7 +78,7 @@ test('a link gives the same dots on any number of workers, and its pictures hold
 test('logs lead to the question with their own numbers; endless work can be stopped; Back leads to the logs', async ({ page }) => {
   await Playground.open(page);
   const desk = new NumbersDesk(page);
-  await desk.drop('n2.log', await readFile(new URL('../src/importers/samples/etcd-zap/n2.log', import.meta.url), 'utf8'));
+  await desk.drop('n3.log', await readFile(new URL('../src/importers/samples/etcd-zap/n3.log', import.meta.url), 'utf8'));
   await page.getByRole('button', { name: 'Would a shorter timeout do?' }).click();
   await expect(page.getByRole('textbox', { name: 'longest stall from your logs' })).toHaveValue('268 ms');
   await expect(page.getByRole('textbox', { name: 'one write to disk assumed' })).toBeVisible();

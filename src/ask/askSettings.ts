@@ -171,3 +171,9 @@ export function stallProofMs(settings: AskSettings): number {
   const [quick, slow] = timingOf(settings).roundTrip;
   return (longestStall(settings) + (slow - quick) / 2) / (1 - settings.heartbeatShare);
 }
+
+/** The other way round: the longest stall that these settings' timeout is sure to outlast. */
+export function stallOutlastedMs(settings: AskSettings): number {
+  const { timeout, roundTrip } = timingOf(settings);
+  return Math.max(0, timeout[0] * (1 - settings.heartbeatShare) - (roundTrip[1] - roundTrip[0]) / 2);
+}

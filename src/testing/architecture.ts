@@ -70,6 +70,7 @@ const threadAllowances: readonly { folder: string; words: readonly string[]; why
   { folder: 'src/session/sandbox', words: ['MessagePort', 'MessageChannel'], why: 'the page talks to the sandbox over ports' },
   { folder: 'src/sandboxWorker.ts', words: [...threadWords], why: 'one script is every worker of the sandbox' },
   { folder: 'src/session/foreign', words: ['Worker'], why: 'other systems’ logs are read in a worker of their own' },
+  { folder: 'src/session/numbers', words: ['Worker'], why: 'a question’s runs are spread over workers' },
   { folder: 'src/cli/ask.ts', words: ['Worker'], why: 'a question’s runs are spread over threads' },
   { folder: 'src/cli/execPrograms.ts', words: ['Worker', 'MessageChannel'], why: 'a thread holds the pipes while a step waits' },
   { folder: 'src/cli/bench', words: [...threadWords], why: 'the bench holds node workers against bare ports' },

@@ -216,7 +216,7 @@ export interface RunStory extends ToldRun {
   readonly lesson?: LessonMark;
   /** The run is homework, or an answer to it. */
   readonly task?: TaskMark;
-  /** The page shows it for a text that is being written, and the next key may bring another. It's no run of the reader's. */
+  /** The page shows it for a text that is being written or for a question's dot, and may soon show another. It's no run of the reader's. */
   readonly passing?: true;
 }
 

@@ -97,7 +97,7 @@ describe('a question from elsewhere', () => {
   it('has what logs show, and assumes the rest', () => {
     const asking = ofLogs('etcd-zap/n1.log', 'etcd-zap/n2.log', 'etcd-zap/n3.log');
     expect(asking.origins).toEqual({ nodes: 'logs', roundTripMs: 'logs', writeMs: 'assumed', stallMs: 'logs', failing: 'assumed' });
-    // n2 wrote that a heartbeat left over 67 ms after the 200 ms that it allows for.
+    // n3 wrote that a heartbeat left over 67 ms after the 200 ms that it allows for.
     expect(asking.values).toMatchObject({ nodes: 3, stallMs: 268 });
     expect(asking.values.roundTripMs).toBeLessThan(5);
   });

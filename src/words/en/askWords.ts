@@ -2,7 +2,7 @@
 import type { AskAdvice, AskAnswer, ColumnSummary } from '../../ask/askAnswer.ts';
 import type { AskDot, AskPlan, DotCause, PlayedDot } from '../../ask/askDots.ts';
 import type { AskField, AskMeasure, PrintedFigures } from '../../ask/askQuestion.ts';
-import { askSettings, type AskSettingName, type AskValue, timingOf } from '../../ask/askSettings.ts';
+import { askSettings, type AskSettingName, type AskValue, stallOutlastedMs, timingOf } from '../../ask/askSettings.ts';
 import type { SystemFlags } from '../../ask/systemFlags.ts';
 import { present } from '../../base/assert.ts';
 import { grouped } from '../../base/numberText.ts';
@@ -189,11 +189,15 @@ const ADVICE: {
     };
     const other = plan.usual === null || plan.usual === given.column ? null : at(plan.usual);
     const against = other?.trippedByStalls
-      ? ', such a stall can set off an election.'
+      ? ', your longest stall can set off an election.'
       : other?.p95 === null
         ? ', many failures never end.'
         : ` it’s ${time(other?.half ?? null)} and ${time(other?.p95 ?? null)}.`;
-    const why = given.shorter === 'gainsLittle' ? retries(plan, answer, given.column) : ' This holds only if no stall is ever longer.';
+    const { settings } = present(plan.columns[given.column], 'the column');
+    const why =
+      given.shorter === 'gainsLittle'
+        ? retries(plan, answer, given.column)
+        : ` At ${name(given.column)}, a stall of more than ${time(Number(stallOutlastedMs(settings).toPrecision(2)))} can set off an election.`;
     return {
       headline: `Take ${name(given.column)}.${given.shorter === null ? '' : shorter[given.shorter]}`,
       detail: `Then ${figures(given.column)}.${other === null ? '' : ` ${withUsual}${against}`}${why}`,
