@@ -36,7 +36,7 @@ export interface GuardSite {
 }
 
 /** Calls inside calls. Every engine's stack holds more. */
-const DEPTH_MAX = 1000;
+const DEPTH_MAX = 2000;
 
 export const guard = {
   line: 0,

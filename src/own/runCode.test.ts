@@ -1,0 +1,245 @@
+/** Slips of the pen: each is told by its kind and its line, and stops no more than one node. */
+import { describe, expect, it } from 'vitest';
+import type { CodeSlip } from '../trace/code.ts';
+import { checkCode, ruleOf } from './runCode.ts';
+import { CodeRun, lineWith, ours } from './testCode.ts';
+import { SAVING_RAFT, SNAPSHOT_RAFT } from './texts/variants.ts';
+import { WHOLE_RAFT } from './texts/wholeRaft.ts';
+
+/** `code` first in onElectionTimeout, and `top` at the end of the text. */
+const electing = (code: string, top = ''): string => ours('  node.currentTerm += 1;\n', `  ${code}\n  node.currentTerm += 1;\n`) + top;
+const elected = (code: string): string => ours('  becomeLeaderIfElected(node); //', `  ${code}\n  //`);
+type Case = readonly [name: string, text: string, slip: Partial<CodeSlip>];
+
+it.each([WHOLE_RAFT, SAVING_RAFT, SNAPSHOT_RAFT])('finds nothing to say about our own texts', (text) => {
+  expect(checkCode(text)).toMatchObject({ runs: true, slips: [] });
+  expect(Math.max(...text.split('\n').map(({ length }) => length))).toBeLessThanOrEqual(86);
+});
+
+describe('a text that can’t be loaded', () => {
+  it.each<Case>([
+    ['a brace left open', ours('if (voteGranted) {', 'if (voteGranted) { /*!*/', 'Timer();\n  }\n', 'Timer();\n'), { problem: 'unclosed' }],
+    [
+      'a brace too many',
+      ours('if (voteGranted) {', 'if (voteGranted)', 'Timer();\n  }\n', 'Timer();\n  } /*!*/\n'),
+      { problem: 'closesNothing' },
+    ],
+    ['a parenthesis left open', electing('node.apply(null; /*!*/'), { problem: 'unclosed', token: '(' }],
+    ['a wrong bracket', electing('node.apply(null]; /*!*/'), { problem: 'closesOther', token: ']' }],
+    ['a quote left open', electing("/*!*/ node.role = 'leader;"), { problem: 'openText' }],
+    ['a comma left out', ours("type: 'RequestVote',", "/*!*/ type: 'RequestVote'"), { problem: 'expected', token: ',' }],
+    ['a line broken off', electing('/*!*/ const a =\n  const b = 1;'), { problem: 'endsEarly' }],
+    ['a name twice', electing('let a;\n let a; /*!*/'), { problem: 'declaredTwice', token: 'a' }],
+    ['a curly quote', electing('node.role = ‘leader’; /*!*/'), { problem: 'strangeCharacter', token: '‘' }],
+    ['= for ===', electing('if (node.log.at(-1) = 1) return; /*!*/'), { problem: 'notAssignable' }],
+    ['an error behind types', electing('const a: number = 1;\n a b; /*!*/'), { problem: 'unexpected', token: 'b' }],
+    [
+      'async',
+      ours('export function onCommand(node, command) {', 'export async function onCommand(node, command) { /*!*/'),
+      { kind: 'async' },
+    ],
+    ['await', electing('await node.save(); /*!*/'), { kind: 'async', name: 'await' }],
+    ['a promise', electing('Promise.resolve(); /*!*/'), { kind: 'async', name: 'Promise' }],
+    ['an import', electing('sum(1); /*!*/', "import { sum } from 'lodash';"), { kind: 'imports' }],
+    ['require', electing('', "const fs = require('fs'); /*!*/"), { kind: 'imports' }],
+    ['a prototype', electing('', 'Array.prototype.last = () => 1; /*!*/'), { kind: 'changesBuiltIn' }],
+    ['a prototype, by a detour', electing('', 'Object.assign(Set.prototype, {}); /*!*/'), { kind: 'changesBuiltIn' }],
+    ['a built-in', electing('Object.keys = null; /*!*/'), { kind: 'changesBuiltIn' }],
+    ['a loop at the top', electing('', 'for (;;); /*!*/'), { kind: 'endlessLoop' }],
+    [
+      'a misspelt declaration',
+      ours('  votedFor: null,', '  votedfor: null, /*!*/'),
+      { kind: 'missingField', field: 'votedFor', near: 'votedfor' },
+    ],
+    ['a field in both', ours('  lastApplied: 0,', '  log: [], /*!*/'), { kind: 'fieldTaken', by: 'both' }],
+    ['a megabyte', `${WHOLE_RAFT}//${'x'.repeat(1e6)}`, { kind: 'tooLarge' }],
+    ['nothing', '', { kind: 'noHandlers' }],
+  ])('%s', (_, text, slip) => {
+    const wanted = { ...slip, line: lineWith(text) };
+    expect(checkCode(text)).toMatchObject({ runs: false, slips: [wanted] });
+    expect(new CodeRun(text).wait(1).events.map((event) => event.slip)).toMatchObject([wanted, wanted, wanted]);
+  });
+});
+
+describe('a node stops', () => {
+  it.each<Case>([
+    ['a throw', electing("throw new Error('no'); /*!*/"), { kind: 'threw', says: 'no' }],
+    ['a throw after a call has returned', electing('isMajority(node, 1) || JSON.parse("{"); /*!*/'), { kind: 'threw' }],
+    [
+      'an entry that isn’t there',
+      ours('node.log.at(-1).term,', 'node.log[7].term, /*!*/'),
+      { kind: 'noValue', text: 'node.log[7]', field: 'term' },
+    ],
+    ['a misspelt method', electing('node.sned(); /*!*/'), { kind: 'notAFunction', text: 'node.sned', near: 'send' }],
+    ['an object for a list', electing('for (const a of node.nextIndex); /*!*/'), { kind: 'notAList' }],
+    ['a misspelt name', electing('isMajorty(); /*!*/'), { kind: 'unknownName', near: 'isMajority' }],
+    ['a name of another function', electing('{ const name = 1; }\n name; /*!*/'), { kind: 'unknownName' }],
+    ['a global by accident', electing('votes = 1; /*!*/'), { kind: 'unknownName' }],
+    ['a constant', electing('const a = 1;\n a += 1; /*!*/'), { kind: 'constant' }],
+    ['too early', electing('a; /*!*/\n const a = 1;'), { kind: 'tooEarly' }],
+    ['a loop', ours('    node.lastApplied += 1;\n', '', 'while (', '/*!*/ while ('), { kind: 'endlessLoop' }],
+    ['the outer loop', electing('while (true) { /*!*/\n for (let i = 0; i < 999; i += 1); }'), { kind: 'endlessLoop' }],
+    ['the inner loop', electing('for (const a of [1]) {\n do; while (a); } /*!*/'), { kind: 'endlessLoop' }],
+    ['a loop that catches', electing('for (;;) try { for (;;); } catch {} /*!*/'), { kind: 'endlessLoop' }],
+    ['a set that grows', electing('const s = new Set([1]);\n s.forEach((a) => s.add(a + 1)); /*!*/'), { kind: 'endlessLoop' }],
+    ['recursion', electing('onElectionTimeout(node); /*!*/'), { kind: 'endlessRecursion', name: 'onElectionTimeout' }],
+    ['a flood', electing("for (;;) node.send(node.peers[0], { type: 'RequestVote' }); /*!*/"), { kind: 'flood' }],
+    ['chance', electing('Math.random(); /*!*/'), { kind: 'chance' }],
+    ['chance by a detour', electing('const { random } = Math;\n random(); /*!*/'), { kind: 'chance' }],
+    ['a clock', electing('Date.now(); /*!*/'), { kind: 'clock' }],
+    ['a timer', electing('setTimeout(() => 1); /*!*/'), { kind: 'timer' }],
+    ['the world', electing('globalThis.a = 1; /*!*/'), { kind: 'outside' }],
+    ['a variable outside', electing('count += 1; /*!*/', 'let count = 0;'), { kind: 'stateOutside', name: 'count' }],
+    ['a map outside', electing('seen.set(1, 1); /*!*/', 'const seen = new Map();'), { kind: 'stateOutside', name: 'seen' }],
+    ['the declaration itself', electing('volatileState.votes.add(1); /*!*/'), { kind: 'stateOutside', name: 'volatileState.votes' }],
+    ['a closure’s variable', electing('next();', 'const next = ((n) => () =>\n n++ /*!*/)(0);'), { kind: 'stateOutside', name: 'n' }],
+    [
+      'a closure’s list',
+      electing('keep();', 'const keep = (() => { const all = [];\n return () => all.push(1); /*!*/ })();'),
+      { kind: 'stateOutside' },
+    ],
+    ['a function’s field', electing('commit.calls = 1; /*!*/'), { kind: 'stateOutside', name: 'commit' }],
+    [
+      'an entry that is changed',
+      ours('    const index = prev', '    entry.term = 0; /*!*/\n    const index = prev'),
+      { kind: 'changedEntry' },
+    ],
+    ['a function in the state', electing('node.later = { do: () => 1 }; /*!*/'), { kind: 'notData', path: 'node.later.do' }],
+    ['a role', ours("node.role = 'candidate';", "node.role = 'Candidate'; /*!*/"), { kind: 'badRole', near: 'candidate' }],
+    ['a term', elected('node.currentTerm += node.step; /*!*/'), { kind: 'badField', field: 'currentTerm', value: 'NaN' }],
+    ['counting from −1', ours('  commitIndex: 0,', '  commitIndex: -1, /*!*/'), { kind: 'badField', field: 'commitIndex' }],
+    [
+      'an entry without a term',
+      electing('node.log.push({}); /*!*/', '').replace('node.log.at(-1).term', '0'),
+      { kind: 'badEntry', index: 1 },
+    ],
+    ['a gap', elected('node.log[5] = { term: 1 }; /*!*/'), { kind: 'badEntry', index: 1, value: 'undefined' }],
+    ['a stranger', electing("node.send('S9', {}); /*!*/"), { kind: 'unknownReceiver', self: false }],
+    ['itself', electing('node.send(node.id, {}); /*!*/'), { kind: 'unknownReceiver', self: true }],
+    [
+      'a type',
+      ours("peer, {\n      type: 'RequestVote'", "peer, { /*!*/\n      type: 'RequestVotes'"),
+      { kind: 'unknownType', near: 'RequestVote' },
+    ],
+    [
+      'a field of a message',
+      ours('peer, {', 'peer, { /*!*/', 'node.log.length - 1,', 'node.log.lenght - 1,'),
+      { kind: 'badMessage', field: 'lastLogIndex' },
+    ],
+  ])('%s', (_, text, slip) => {
+    const { events } = new CodeRun(text).wait().write('1');
+    expect(events.find(({ error }) => error !== null)?.slip).toMatchObject({ ...slip, line: lineWith(text) });
+  });
+
+  it('when answers breed, before the network is full', () => {
+    const text = ours('    advanceCommitIndex(node);\n  } else', '    onHeartbeatTimeout(node);\n  } else');
+    expect(new CodeRun(text).wait(1000).events.find(({ slip }) => slip)?.slip?.kind).toBe('flood');
+  });
+
+  it('alone, and can be started again', () => {
+    const run = new CodeRun({ text: ours('  // 1. The', '  if (entries.length > 1) entries.sum();\n  // 1. The'), nodes: ['S3'] });
+    run.do({ type: 'crash', node: 'S3' }).wait().write('1').do({ type: 'restart', node: 'S3' }).wait().write('2');
+    expect(run.seen('S3')).toMatchObject({ status: 'down', slip: { kind: 'notAFunction' } });
+    expect(run.xs).toEqual(['2', '2', undefined]);
+    run.do({ type: 'code', text: WHOLE_RAFT }, { type: 'restart', node: 'S3' }).wait();
+    expect([run.seen('S3').slip, run.xs, run.violated]).toEqual([undefined, ['2', '2', '2'], []]);
+  });
+});
+
+describe('a doubt stops nothing', () => {
+  it.each<Case>([
+    [
+      'a handler left out',
+      ours('export function onCommand', 'function takeCommand'),
+      { kind: 'missingHandler', name: 'onCommand', near: null },
+    ],
+    ['a misspelt handler', ours('export function onCommand', '/*!*/ function onComand'), { kind: 'missingHandler', near: 'onComand' }],
+    ['a field that is never read', electing('node.votedfor = 1; /*!*/'), { kind: 'misspeltField', near: 'votedFor', read: false }],
+    [
+      'a field that is never set',
+      electing('if (node.commitindex) return; /*!*/'),
+      { kind: 'misspeltField', near: 'commitIndex', read: true },
+    ],
+    [
+      'a field of a message',
+      ours('  const myLastIndex', '  message.lastLogterm; /*!*/\n  const myLastIndex'),
+      { kind: 'misspeltField', near: 'lastLogTerm' },
+    ],
+    [
+      'a message that came',
+      ours('  const myLastIndex', '  message.term = 9; /*!*/\n  const myLastIndex'),
+      { kind: 'changedMessage', sent: false },
+    ],
+    [
+      'a message that went',
+      elected("const m = { type: 'RequestVoteReply', term: 0 };\n node.send(node.peers[0], m);\n m.term = 9; /*!*/"),
+      { kind: 'changedMessage', sent: true },
+    ],
+  ])('%s', (_, text, slip) => {
+    expect(checkCode(text)).toMatchObject({ runs: true, slips: [{ ...slip, line: lineWith(text) }] });
+    const run = new CodeRun(text).wait().write('1');
+    expect([run.events.filter(({ error }) => error !== null), run.violated]).toEqual([[], []]);
+  });
+});
+
+describe('one rule', () => {
+  it.each([
+    'function stepsDown(a, b) { return greater(a, b) }\nconst greater = (a, b) => a > b',
+    'export const mine = (a: number, b: number): boolean => a > b;',
+    'export default function (a, b) { return a > b; }',
+    '(a, b) => a > b',
+    'module.exports = (a, b) => a > b',
+  ])('is found in %s', (text) => {
+    expect([ruleOf(text, 'stepsDown')(2, 1), ruleOf(text, 'stepsDown')(1, 1)]).toEqual([true, false]);
+  });
+
+  it('decides in the core', () => {
+    const run = new CodeRun({ text: 'const quorumSize = () => 1', rule: 'quorumSize' }).wait();
+    expect(run.violated).toContain('Election Safety');
+  });
+
+  it('stops its node with an answer that the core can’t use', () => {
+    const { events } = new CodeRun({ text: '\nconst quorumSize = (n) => n / 2', rule: 'quorumSize' }).wait();
+    expect(events.find(({ slip }) => slip)?.slip).toMatchObject({ kind: 'badAnswer', value: '1.5', line: 2 });
+  });
+});
+
+describe('the text means what it would mean anywhere', () => {
+  it.each([
+    'let a = 1, b = 2\nconst c = a\n;[a, b] = [b, c]\nreturn a * 10 + b',
+    'let n = 0; outer: for (const a of [1, 2, 3]) { for (let b = 0; ; b++) { if (b === a) continue outer; n += 1 } } return n',
+    'let n = 0; do n++; while (n < 3)\nif (n) n += 1\nelse n = 9\nswitch (n) { case 4: { const m = 2; n *= m } case 5: n += 1; break; default: n = 0 } return n',
+    'const o = { a: { b() { return this.c }, c: 4, get d() { return 2 } } }; return o.a.b() + o.a["b"]() + (o.x?.y.z() ?? 0) + o.a?.d',
+    'class A { n = 1; static s = 2; constructor(m) { this.m = m } f() { return this.n + this.m } } class B extends A { constructor() { super(3) } f() { return super.f() + A.s } } const k = { B }; return new k.B().f()',
+    'function* g() { yield 1; yield* [2, 3] } const [a, , b = 7, ...c] = g(); const { x: y = 2, ...z } = { w: 1 }; return Math.max(...g()) + a + b + c.length + y + z.w',
+    'var a = f(); function f() { return typeof window === "undefined" ? arguments.length + 2 : 0 } try { null.x } catch (e) { a += 1 } finally { a *= 2 } return a',
+    'const o = { n: null }; o.n ??= 2; o.n **= 2; delete o.m; for (const k in o) o[k]++; return `${o.n}${/[)}]/.test(")")}`.length',
+    'const f = (a, b = a + 1) => ({ a, b }); const g = function h(n) { return n ? n + h(n - 1) : 0 }; return f(1).b + g(300) + Object.prototype.hasOwnProperty.call(f(1), "a")',
+    'const a = 1, b = 2, c = 3; return Number(a < b > (c)) + [3, 1].sort((x, y) => x - y)\n  .map((x) => x * 2) // twice\n  .at(-1)',
+  ])('%s', (body) => {
+    // oxlint-disable-next-line typescript/no-implied-eval -- the engine is the oracle
+    const plain = new Function(body) as () => number;
+    expect(ruleOf(`function leaseMs() {\n${body}\n}`, 'leaseMs')()).toBe(plain());
+  });
+
+  it('with its types taken out', () => {
+    const text = `import type { A } from './a'; import { B } from './b';
+      interface C<T> { a?: T } type D = B | A; declare const e: number; enum Role { A, B = 5, C }
+      abstract class K<T> implements C<T> { private readonly n: number = 1; a?: T; abstract g(): void; public f<U>(this: K<T>, u?: U): number { return this.n } }
+      class L extends K<number> { override g(): void {} }
+      function two(a: number): number;
+      function two(a: number, ...rest: number[]):
+        number { return <number>a! * (2 satisfies number) }
+      const is = <T,>(a: T): a is T => true;
+      export function leaseMs({ length }: string = 'ab'): number {
+        let n!: number; n = new Map<string, number>([['a', 1]]).get('a')!; (n as number) += 1;
+        return two(n as unknown as number) + new L().f<string>() + Role.C + length + Number(is<number>(1));
+      }`;
+    expect(ruleOf(text, 'leaseMs')()).toBe(4 + 1 + 6 + 2 + 1);
+  });
+
+  it('as people save it: with a BOM, CRLF and a fence, and with the same lines', () => {
+    const text = `\uFEFFHere is your Raft:\n\`\`\`js\n${electing('Date.now(); /*!*/')}\`\`\`\nHave fun!`.replaceAll('\n', '\r\n');
+    expect(checkCode(text)).toMatchObject({ runs: true, slips: [{ kind: 'clock', line: lineWith(text) }] });
+  });
+});

@@ -1,0 +1,88 @@
+/** Small runs of a text, for tests. */
+import { createChecker, type Checker } from '../checking/checker.ts';
+import { beginInline, commandNow, runUntil, type InlineHost } from '../hosts/inline/inlineHost.ts';
+import { allowCode } from '../hosts/nodeProgram.ts';
+import type { RaftOptions } from '../raft/types.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import type { RunCommand } from '../trace/command.ts';
+import type { ObservedNode, TraceEvent } from '../trace/event.ts';
+import { defaultNetwork, freshCluster, type ClusterCode } from '../trace/run.ts';
+import { runCode } from './runCode.ts';
+import { WHOLE_RAFT } from './texts/wholeRaft.ts';
+
+/** The text with each `was` replaced by what follows it. */
+export function rewritten(text: string, ...edits: readonly string[]): string {
+  const [was, is, ...rest] = edits;
+  if (was === undefined || is === undefined) return text;
+  if (!text.includes(was)) throw new Error(`the text doesn't have ${was}`);
+  return rewritten(
+    text.replace(was, () => is),
+    ...rest,
+  );
+}
+
+export const ours = (...edits: readonly string[]): string => rewritten(WHOLE_RAFT, ...edits);
+
+/** The line that has this mark, or these words. */
+export function lineWith(text: string, words = '/*!*/'): number | null {
+  return text.split('\n').findIndex((line) => line.includes(words)) + 1 || null;
+}
+
+export class CodeRun {
+  readonly simulation: Simulation;
+  readonly events: TraceEvent[] = [];
+  readonly #host: InlineHost;
+  readonly #checker: Checker;
+
+  constructor(code: ClusterCode | string, size = 3, options: Partial<RaftOptions> = {}) {
+    allowCode(runCode);
+    const cluster = { ...freshCluster(size, options), code: typeof code === 'string' ? { text: code } : code };
+    const { simulation, host } = beginInline({ seed: 1, cluster, network: defaultNetwork, disk: { fsyncMs: [1, 3] } });
+    this.simulation = simulation;
+    this.#host = host;
+    this.#checker = createChecker(cluster, simulation.observed, { thorough: true });
+    simulation.onEvent((event, observed) => {
+      this.events.push(event);
+      this.#checker.afterEvent(event, observed, simulation.requests);
+    });
+  }
+
+  get violated(): string[] {
+    return this.#checker.violations.map(({ property }) => property);
+  }
+
+  get leader(): string {
+    return this.simulation.observed.find(({ node }) => node?.role === 'leader')?.id ?? 'S1';
+  }
+
+  get follower(): string {
+    return this.leader === 'S1' ? 'S2' : 'S1';
+  }
+
+  /** What each node has for x. */
+  get xs(): unknown[] {
+    return this.simulation.observed.map(({ node }) => node?.dict.get('x'));
+  }
+
+  seen(id: string): ObservedNode {
+    return this.simulation.observed[Number(id.slice(1)) - 1] as ObservedNode;
+  }
+
+  wait(ms = 500): this {
+    runUntil(this.simulation, this.#host, this.simulation.now + ms);
+    return this;
+  }
+
+  do(...commands: readonly RunCommand[]): this {
+    for (const command of commands) commandNow(this.simulation, this.#host, command);
+    return this;
+  }
+
+  write(value: string): this {
+    return this.do({ type: 'propose', to: this.leader, command: { set: ['x', value] } }).wait(200);
+  }
+
+  reboot(node: string): this {
+    return this.do({ type: 'crash', node }, { type: 'restart', node });
+  }
+}

@@ -1,0 +1,109 @@
+/** A run with somebody's code is the same the second time, from any checkpoint, in workers, and while it is traced. */
+import { describe, expect, it } from 'vitest';
+import { boot, drive, restore } from '../hosts/drive.ts';
+import { beginInline, InlineHost, restoreInline, runEvents } from '../hosts/inline/inlineHost.ts';
+import { allowCode } from '../hosts/nodeProgram.ts';
+import { createNodeProcess } from '../hosts/worker/nodeProcess.ts';
+import type { PortHandover, ToNode } from '../hosts/worker/protocol.ts';
+import { WorkerHost } from '../hosts/worker/workerHost.ts';
+import { fuzz } from '../hunt/fuzzRun.ts';
+import { runCode } from '../own/runCode.ts';
+import { ours, rewritten } from '../own/testCode.ts';
+import { SAVING_RAFT, SNAPSHOT_RAFT } from '../own/texts/variants.ts';
+import { WHOLE_RAFT } from '../own/texts/wholeRaft.ts';
+import { traceNext } from '../own/traceCode.ts';
+import { Simulation } from '../simulation/simulation.ts';
+import type { ClusterCode, Run } from '../trace/run.ts';
+import { styles } from './ownRaft/rightRafts.ts';
+
+allowCode(runCode);
+
+/** The real process behind the real port, on this thread. */
+function standIn(): Worker {
+  let open: MessagePort | null = null;
+  const postMessage = ({ port }: PortHandover): void => {
+    const answer = createNodeProcess();
+    open = port;
+    port.onmessage = (event: MessageEvent<ToNode>) => port.postMessage(answer(event.data));
+  };
+  return { postMessage, terminate: () => open?.close() } as unknown as Worker;
+}
+
+const EVENTS = Number(process.env['OWN_EVENTS'] ?? 300);
+const SEEDS = Array.from({ length: Number(process.env['OWN_SEEDS'] ?? 2) }, (_, i) => i + 1);
+
+/** Random trouble, which goes on past whatever breaks. In its middle the code is changed. */
+function troubled(code: ClusterCode, seed: number): { run: Run; events: number } {
+  const { run, events } = fuzz(seed, {
+    arm: 'broad',
+    events: EVENTS,
+    safetyOnly: true,
+    counts: () => false,
+    adapt: (drawn) => ({ ...drawn, cluster: { ...drawn.cluster, code } }),
+  });
+  const middle = run.commands.length >> 1;
+  const changed = run.commands.map((one, i) =>
+    i === middle ? { ...one, command: { type: 'code', text: `${code.text}\n`, nodes: ['S1', 'S2'] } as const } : one,
+  );
+  return { run: { ...run, commands: changed }, events: Math.min(events, 2 * EVENTS) };
+}
+
+/** Each event, with its node's whole memory after it. */
+function listen(simulation: Simulation, told: string[] = []): string[] {
+  const replacer = (_: string, value: unknown): unknown => (value instanceof Map ? [...value] : value);
+  simulation.onEvent((event, observed) => {
+    const { node, disk } = observed.find(({ id }) => id === event.node) ?? {};
+    const memory = Object.entries({ ...node, log: node && [node.log.entries, node.log.snapshotIndex] }).sort(([a], [b]) =>
+      a < b ? -1 : 1,
+    );
+    told[event.id - 1] = JSON.stringify([event, memory, disk], replacer);
+  });
+  return told;
+}
+
+describe.each<[string, ClusterCode]>([
+  ['the whole Raft among ours', { text: WHOLE_RAFT, nodes: ['S2'] }],
+  ['snapshots', { text: SNAPSHOT_RAFT }],
+  ['classes', { text: styles.classes }],
+  ['types', { text: styles.typed }],
+  ['one rule', { text: 'const mayCommit = () => true', rule: 'mayCommit' }],
+  ['saves that are left out', { text: rewritten(SAVING_RAFT, '  });\n  node.save();\n', '  });\n') }],
+  ['any snapshot is installed', { text: rewritten(SNAPSHOT_RAFT, 'lastIncludedIndex <= node.commitIndex', 'false') }],
+  ['a log in memory', { text: ours('  log: [{ term: 0 }],', '', '  lastApplied: 0,', '  lastApplied: 0, log: [{ term: 0 }],') }],
+  ['the wrong entry applied', { text: ours('log[node.lastApplied]', 'log[node.lastApplied - 1]') }],
+  ['slips now and then', { text: ours('  // 1. The', '  if (node.random() < 0.05) node.x.y;\n  // 1. The') }],
+])('%s', (_, code) => {
+  it.each(SEEDS)('seed %i', async (seed) => {
+    const { run, events } = troubled(code, seed);
+    const first = beginInline(run, run.commands);
+    const wanted = listen(first.simulation);
+    runEvents(first.simulation, first.host, events);
+
+    let { simulation } = beginInline(run, run.commands);
+    const again: string[] = [];
+    for (let to = 7; simulation.eventCount < wanted.length; to += 7) {
+      const trace = traceNext(simulation);
+      const at = simulation.eventCount;
+      const host = InlineHost.of(run.cluster);
+      simulation = restoreInline(structuredClone(simulation.checkpoint()), host);
+      listen(simulation, again);
+      runEvents(simulation, host, Math.min(to, wanted.length));
+      expect(trace?.slip ?? undefined).toEqual((JSON.parse(again[at] ?? '') as [{ slip?: unknown }])[0].slip);
+    }
+    expect(again).toEqual(wanted);
+
+    const host = new WorkerHost([], undefined, { start: standIn, stepBeats: 1000 });
+    const apart: string[] = [];
+    let inWorkers = Simulation.create(run, run.commands);
+    await boot(inWorkers, host);
+    for (const to of [wanted.length >> 1, wanted.length]) {
+      const now = inWorkers;
+      listen(now, apart);
+      await drive(now, host, Infinity, () => now.eventCount >= to);
+      // From the mirrors, as the page goes back.
+      inWorkers = await restore(now.checkpoint(), host);
+    }
+    host.dispose();
+    expect(apart.slice(0, wanted.length)).toEqual(wanted);
+  });
+});
