@@ -90,6 +90,8 @@ function slippedOf(error: unknown): Slipped {
   if (error instanceof Slipped) return error;
   const line = (guard.thrown === error ? guard.thrownAt : guard.line) || null;
   const says = error instanceof Error ? error.message : typeof error === 'string' ? error : described(error);
+  const early = error instanceof ReferenceError ? /['`](\w+)'.* before initialization/.exec(says) : null;
+  if (early !== null) return new Slipped({ kind: 'tooEarly', name: early[1] ?? '', line });
   if (/call stack|too much recursion/i.test(says)) return new Slipped({ kind: 'endlessRecursion', name: null, line });
   if (error instanceof TypeError && /read.?only|not extensible|non-configurable|unable to delete/i.test(says)) {
     return new Slipped({ kind: 'stateOutside', name: null, line });

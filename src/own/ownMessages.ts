@@ -42,7 +42,22 @@ function alias(said: OwnFields, name: RegExp, fits: (value: unknown) => boolean 
 }
 
 const isBoolean = (value: unknown): boolean => typeof value === 'boolean';
-const YES = /^ok$|grant|vote|accept|succe|agree|yes|^ack|install|result/i;
+
+/** A yes or no under another name. */
+function answerIn(said: OwnFields): unknown {
+  const no = alias(said, /reject|refus|fail|den[iy]/i, isBoolean);
+  return no === undefined ? alias(said, /^ok$|grant|vote|accept|succe|agree|yes|^ack|install|result/i, isBoolean) : no === false;
+}
+
+/** Where the entries of a message attach: before the first of them, or where a field with a telling name says. */
+function indexBefore({ said, process: { node, module, memory } }: Sending): unknown {
+  const entries = (alias(said, /./, Array.isArray) ?? []) as unknown[];
+  const place = entries.length > 0 && Array.isArray(node['log']) ? node['log'].lastIndexOf(entries[0]) : -1;
+  if (place >= module.base) return memory.log.snapshotIndex + place - module.base;
+  const named = alias(said, /^(?!.*(term|commit)).*(prev|before|after|prefix|index|idx)/i);
+  return named ?? Math.max(0, lastIndex(memory.log) - entries.length);
+}
+
 const ownLog = ({ process }: Sending) => process.memory.log;
 const isCurrent = ({ asked, process }: Sending): boolean => asked['term'] === process.node['currentTerm'];
 const askedIndex = ({ asked }: Sending): number => (asked['prevLogIndex'] as number | undefined) ?? 0;
@@ -67,23 +82,19 @@ const FIELDS: Readonly<Record<MessageType, readonly MessageField[]>> = {
     FOR_TERM,
     field('voteGranted', 'boolean', (sending) => {
       const { said, process, message } = sending;
-      return alias(said, YES, isBoolean) ?? (isCurrent(sending) && process.node['votedFor'] === message['to']);
+      return answerIn(said) ?? (isCurrent(sending) && process.node['votedFor'] === message['to']);
     }),
   ],
   PreVote: [TERM, NO_ROUND, ...LAST_LOG],
-  PreVoteReply: [TERM, FOR_TERM, ROUND, field('voteGranted', 'boolean', ({ said }) => alias(said, YES, isBoolean) ?? false)],
+  PreVoteReply: [TERM, FOR_TERM, ROUND, field('voteGranted', 'boolean', ({ said }) => answerIn(said) ?? false)],
   AppendEntries: [
     TERM,
-    field('prevLogIndex', 'whole', (sending) => {
-      const { said } = sending;
-      const count = (alias(said, /./, Array.isArray) as unknown[] | undefined)?.length ?? 0;
-      const named = alias(said, /(prev|before|prefix|after).*(index|idx|len)/i);
-      if (named === undefined) sending.message['guessed'] = true;
-      return named ?? Math.max(0, lastIndex(ownLog(sending)) - count);
-    }),
+    field('prevLogIndex', 'whole', indexBefore),
     field('prevLogTerm', 'whole', (sending) => {
       return (
-        alias(sending.said, /(prev|before|prefix|after).*term/i) ?? termAt(ownLog(sending), sending.message['prevLogIndex'] as number) ?? 0
+        alias(sending.said, /(prev|before|prefix|after|^log).*term/i) ??
+        termAt(ownLog(sending), sending.message['prevLogIndex'] as number) ??
+        0
       );
     }),
     field('entries', 'entries', ({ said }) => alias(said, /./, Array.isArray) ?? []),
@@ -96,7 +107,7 @@ const FIELDS: Readonly<Record<MessageType, readonly MessageField[]>> = {
     field('success', 'boolean', (sending) => {
       const [log, index] = [ownLog(sending), askedIndex(sending)];
       const matches = index < log.snapshotIndex || termAt(log, index) === sending.asked['prevLogTerm'];
-      return alias(sending.said, YES, isBoolean) ?? (isCurrent(sending) && matches);
+      return answerIn(sending.said) ?? (isCurrent(sending) && matches);
     }),
     // The checkers hold a node to what it confirms, so an answer to a guessed place confirms nothing.
     field('matchIndex', 'hint', (sending) =>
@@ -124,7 +135,7 @@ const FIELDS: Readonly<Record<MessageType, readonly MessageField[]>> = {
     TERM,
     FOR_TERM,
     field('lastIncludedIndex', 'hint', ({ asked }) => asked['lastIncludedIndex'] ?? 0),
-    field('installed', 'boolean', (sending) => alias(sending.said, YES, isBoolean) ?? isCurrent(sending)),
+    field('installed', 'boolean', (sending) => answerIn(sending.said) ?? isCurrent(sending)),
     field('nextOffset', 'core', () => 0),
     ROUND,
   ],

@@ -1,9 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { foretell } from '../hosts/inline/foretell.ts';
+import { cloneNode } from '../raft/clone.ts';
+import type { NodeStart } from '../raft/node.ts';
 import { paperRules } from '../raft/rules.ts';
+import { Simulation } from '../simulation/simulation.ts';
 import { changedLines, type CodeMark } from '../trace/code.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
+import { defaultDisk, defaultNetwork, freshCluster } from '../trace/run.ts';
+import { ExecRunner } from './execNode.ts';
 import { NO_CONSTANTS, pack, unpack } from './packedValue.ts';
 import { CodeRun, lineWith, ours, rewritten } from './testCode.ts';
 import { SAVING_RAFT, SNAPSHOT_RAFT } from './texts/variants.ts';
@@ -240,5 +245,44 @@ describe('what is said of a step', () => {
       { round: 1 },
       { round: 2, to: { text: '1' } },
     ]);
+  });
+});
+
+describe('a program that keeps its state to itself', () => {
+  /** It stands for election with a term that it counts up by `step`. */
+  function counting(step: () => number): (terms: number[]) => void {
+    let term = 0;
+    const runner = new ExecRunner((_, line) => {
+      term = line.includes('"start"') ? 0 : term + step();
+      return JSON.stringify({ save: { currentTerm: term } });
+    });
+    const program = runner.run({ text: '' }, paperRules);
+    const start = Simulation.create({
+      seed: 1,
+      cluster: freshCluster(3),
+      network: defaultNetwork,
+      disk: defaultDisk,
+    }).boot()[0] as NodeStart;
+    return (terms) => {
+      const node = program.create(start);
+      program.step(node, { kind: 'campaign', now: 0 });
+      for (const one of [cloneNode(node), node, node]) {
+        program.step(one, { kind: 'campaign', now: 0 });
+        terms.push(one.currentTerm);
+      }
+    };
+  }
+
+  it('is copied by hearing everything again', () => {
+    const terms: number[] = [];
+    counting(() => 1)(terms);
+    expect(terms).toEqual([2, 2, 3]);
+  });
+
+  it('is found out when it answers differently then', () => {
+    let step = 0;
+    expect(() => counting(() => (step += 1))([])).toThrow(
+      expect.objectContaining({ slip: { kind: 'differs', input: 'electionTimeout', line: null } }),
+    );
   });
 });

@@ -159,6 +159,8 @@ function call({ process }: OwnStep, name: string, given?: unknown): void {
   const handler = process.module.handlers[name];
   if (handler === undefined) return;
   watching.by?.calls(name, process.node);
+  // What goes wrong in its parameters has this line.
+  guard.line = process.module.lines.get(name) ?? 0;
   guarded(handler, process.node, given);
   guard.line = 0;
 }

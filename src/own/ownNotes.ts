@@ -122,7 +122,9 @@ function tellHeard(telling: Telling, heard: Message): void {
 function tellVote(telling: Telling, heard: RequestVote): void {
   const { step, memory, before, notes } = telling;
   const answer = answerOf(step, 'RequestVoteReply');
-  if (answer === undefined) return heard.term < before.currentTerm ? undefined : unlike(telling, 'ignores', 'mayVoteFor');
+  // A node that has a leader may ignore the request. P6
+  if (answer === undefined)
+    return heard.term < before.currentTerm || before.leaderId !== null ? undefined : unlike(telling, 'ignores', 'mayVoteFor');
   const values = {
     candidate: heard.from,
     messageTerm: heard.term,
