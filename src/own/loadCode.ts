@@ -71,7 +71,6 @@ export function loadText(text: string, rewriterOf = (source: string) => new Rewr
   for (const [name, hook] of Object.entries({ ...guards, ...hooks })) given[`$$${name}`] = hook;
   const load = (): OwnFields => {
     // The inner function lets the text declare a name that is given to it.
-    // oxlint-disable-next-line typescript/no-implied-eval -- running people's code is what this file is for
     const run = new Function(...Object.keys(given), `"use strict";return (()=>{${rewriter.program(tree)}})()`);
     const top = (run as (...args: unknown[]) => OwnFields)(...Object.values(given));
     for (const one of later) one();
