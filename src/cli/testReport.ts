@@ -1,7 +1,7 @@
 /** The verdicts on somebody's Raft as lines for a terminal or as JSON, and a failed test's run as a link or a scenario. */
 import { printable } from '../base/quote.ts';
 import { beginInline, runEvents } from '../hosts/inline/inlineHost.ts';
-import { isSentence, labTestsOfPart, stageOfTest } from '../judging/testList.ts';
+import { isSentence, stageOfTest } from '../judging/testList.ts';
 import type { CodeJudgement, TestFinding, TestVerdict } from '../judging/testVerdict.ts';
 import { exportScenario, printScenario } from '../scenarios/export/export.ts';
 import { type ExportedRun, exportedRun } from '../scenarios/export/exportedRun.ts';
@@ -79,7 +79,7 @@ function verdictLines(verdict: TestVerdict, file: JudgedFile, { links }: ReportW
 function groupOf({ test }: TestVerdict): string {
   if (isSentence(test)) return ownTests.stages[stageOfTest(test)];
   if (test === 'kept') return 'Kept runs';
-  return Object.values(labTestsOfPart).some((names) => (names as readonly string[]).includes(test)) ? 'The MIT lab' : 'Whole runs';
+  return test === 'sameAgain' ? 'Made again' : test === 'randomFaults' ? 'Random faults' : 'The MIT lab';
 }
 
 /** One mistake fails many of the lab's tests in the same way, so only this many are told at length. */
@@ -90,7 +90,8 @@ export class TestReport {
   readonly #file: JudgedFile;
   readonly #wishes: ReportWishes;
   readonly #print: (text: string) => void;
-  #group: TestVerdict[] = [];
+  readonly #group: TestVerdict[] = [];
+  #hasFailed = false;
 
   constructor(file: JudgedFile, wishes: ReportWishes, print: (text: string) => void) {
     this.#file = file;
@@ -112,18 +113,16 @@ export class TestReport {
     const counts = ownTests.counts(asked);
     const failed = asked.filter(({ status }) => status === 'failed');
     // What a test waits for is told by the one that fails, unless that is in a stage that wasn't asked for.
-    const waiting = this.hasFailed || failed.length > 0 ? undefined : asked.find(({ status }) => status === 'waiting');
+    const waiting = this.#hasFailed || failed.length > 0 ? undefined : asked.find(({ status }) => status === 'waiting');
     const lines = asked
       .filter((each) => verbose || each === waiting || (each.finding !== null && each.status !== 'waiting'))
       .flatMap((each) => {
         const isRepeat = !isSentence(each.test) && failed.indexOf(each) >= LONG_FAILURES_TOLD && !verbose && !links;
         return verdictLines(each, this.#file, this.#wishes, isRepeat || (each.status === 'waiting' && each !== waiting));
       });
-    this.hasFailed ||= failed.length > 0 || waiting !== undefined;
+    this.#hasFailed ||= failed.length > 0 || waiting !== undefined;
     this.#print(`${[`${groupOf(group[0])}: ${counts}`, ...lines].join('\n')}\n`);
   }
-
-  hasFailed = false;
 
   end(judgement: CodeJudgement): void {
     this.#flush();

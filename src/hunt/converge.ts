@@ -98,6 +98,8 @@ export function converge(run: WatchedRun): void {
   pass(run, 4 * high);
   if (run.isForeign && !restsUnasked(run)) return;
   propose(run);
+  // Code may gather commands, and put them into its log with the next heartbeat.
+  if (run.isForeign) pass(run, high);
   until(run, patience(run), () => {
     const waits = newestLeader(run)?.node;
     // Without a no-op only a new command commits the old ones, in every term anew.

@@ -59,7 +59,7 @@ const asJavaScript: CodeReading = {
 };
 
 /** About a second of one core, and half as much again once something is found. */
-const RANDOM_BUDGET = { events: 120_000, polish: 60_000 };
+const RANDOM_BUDGET = { events: 70_000, polish: 50_000 };
 
 /** They take as long as all the others together, so their verdicts come last. */
 const SLOW: readonly LabTestId[] = ['Figure8', 'UnreliableAgree', 'Figure8Unreliable', 'ReliableChurn', 'UnreliableChurn'];

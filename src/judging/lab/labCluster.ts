@@ -19,8 +19,8 @@ export const ELECTION_MS = 1000;
 /** The lab's SnapShotInterval: each server takes a snapshot whenever this many more entries are applied. */
 export const SNAPSHOT_INTERVAL = 10;
 
-/** How long a slow Raft gets on a reliable network, after the lab's own time is up. */
-const PATIENCE_MS = 120_000;
+/** What a slow Raft gets on a reliable network, after the lab's own time is up: back by an entry a heartbeat, and forward again. */
+const PATIENCE = { ms: 10_000, msPerEntry: 300 };
 const MOST_EVENTS = 400_000;
 
 export interface LabStart {
@@ -68,6 +68,7 @@ export class LabCluster extends JudgedRun {
   readonly #counts: number[];
   readonly #agreed: string[] = [];
   #disagreed: TestMismatch | null = null;
+  readonly #waiting = new Map<NodeId, { readonly state: string; readonly count: number }>();
   readonly #toCompact: NodeId[] = [];
   readonly #toDelay: number[] = [];
 
@@ -204,13 +205,21 @@ export class LabCluster extends JudgedRun {
     this.do({ type: 'propose', to, command: { append: [LIST, String(command)] } });
     const { node } = this.seen(to);
     if (node === null) return null;
-    const { entries, snapshotIndex } = node.log;
-    const hasSnapshot = snapshotIndex > 0;
-    let index = hasSnapshot ? this.applied(to).length : 0;
-    for (let at = hasSnapshot ? node.lastApplied - snapshotIndex : 0; at < entries.length; at += 1) {
-      if (commandIn((entries[at] ?? { command: null }) as Entry) !== null) index += 1;
-    }
+    const open = node.log.entries.slice(node.lastApplied - node.log.snapshotIndex) as readonly Entry[];
+    const commands = open.map(commandIn).filter((each) => each !== null);
+    // A leader may gather commands, and put them into its log with its next heartbeat.
+    const gathered = commands.at(-1) === String(command) ? 0 : this.#gathered(to, open.length + node.lastApplied);
+    const index = this.applied(to).length + commands.length + gathered;
     return { index, term: node.currentTerm };
+  }
+
+  /** Counts one more command that a leader has taken since its log got to `lastIndex`. */
+  #gathered(leader: NodeId, lastIndex: number): number {
+    const state = `${lastIndex} in ${this.seen(leader).node?.currentTerm}`;
+    const known = this.#waiting.get(leader);
+    const count = known?.state === state ? known.count + 1 : 1;
+    this.#waiting.set(leader, { state, count });
+    return count;
   }
 
   /** How many servers have applied something at `index`, and what. */
@@ -261,9 +270,11 @@ export class LabCluster extends JudgedRun {
     const began = this.now;
     const allowed = retry ? 10_000 : 2000;
     let isOverdue = false;
-    for (let server = 0, index = -1; this.now - began < allowed + PATIENCE_MS; server += 1) {
+    let patience = PATIENCE.ms;
+    for (let server = 0, index = -1; this.now - began < allowed + patience; server += 1) {
       if (!isOverdue && this.now - began >= allowed) {
         isOverdue = true;
+        patience += PATIENCE.msPerEntry * Math.max(...this.simulation.observed.map(({ disk }) => disk.log.entries.length));
         this.longReordering = false;
         this.setUnreliable(false);
       }

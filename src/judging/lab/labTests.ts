@@ -30,7 +30,7 @@ function* churn(c: LabCluster): LabTask {
       const mine = next();
       const index = c.servers.reduce((last, server) => c.propose(server, mine)?.index ?? last, -1);
       if (index === -1) yield 79 + me * 17;
-      for (const patience of index === -1 ? [] : [10, 20, 50, 100, 200]) {
+      for (const patience of index === -1 ? [] : [30, 50, 100, 200]) {
         yield patience;
         if (c.nCommitted(index).count > 0) break;
       }

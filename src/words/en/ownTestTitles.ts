@@ -246,7 +246,9 @@ export const sentenceWords: Readonly<Record<SentenceId, SentenceWords>> = {
   oldEntryIsNotCounted: [
     'An entry from an earlier term isn’t committed by counting its copies.',
     'Even on a majority, a later leader can still replace it. Figure 8 shows how.',
-    '',
+    'S2 wins with an entry from term 2 in its log, and copies it to S1.',
+    'S2 and S1 have an entry from term 2. S2 wins and takes x, which S1 hasn’t got yet.',
+    'S2 wins with 70 entries from term 1 in its log, and copies them to S1.',
   ],
   newEntryCommitsOld: [
     'An entry from the leader’s own term commits all before it.',
