@@ -86,6 +86,8 @@ export const sentencesOfStage = {
     'votesAfterSnapshot',
     'sendsSnapshot',
     'installsSnapshot',
+    'snapshotIsHeartbeat',
+    'oldLeadersSnapshotIsRefused',
     'snapshotKeepsTail',
     'snapshotDeletesConflicts',
     'oldSnapshotChangesNothing',

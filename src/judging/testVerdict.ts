@@ -98,6 +98,7 @@ interface SmallMismatches {
   elected: { node: NodeId; wanted: boolean; votes: number; size: number };
   notElected: { node: NodeId };
   unsent: { node: NodeId; to: readonly NodeId[] };
+  resent: { node: NodeId; to: NodeId; command: string };
   timer: { node: NodeId; wanted: boolean };
   log: { node: NodeId; wanted: readonly string[]; got: readonly string[] };
   entryTerm: { node: NodeId; index: LogIndex; wanted: Term; got: Term };

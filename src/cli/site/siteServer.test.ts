@@ -3,7 +3,7 @@ import { get } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type HandedFile, serveSite, type SiteServer } from './siteServer.ts';
+import { type HandedFile, serveSite, type SiteServer, WatchedFile } from './siteServer.ts';
 
 const policy = '<meta http-equiv="Content-Security-Policy" content="default-src &#39;none&#39;; connect-src &#39;none&#39;">';
 const script = 'export const words = "many, many, many words";\n'.repeat(100);
@@ -26,7 +26,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-async function started(files: readonly HandedFile[] = []): Promise<string> {
+async function started(files: readonly HandedFile[] | WatchedFile = []): Promise<string> {
   const server = await serveSite(folder, { port: 0, host: '127.0.0.1' }, files);
   servers.push(server);
   return `http://127.0.0.1:${server.port}`;
@@ -89,4 +89,22 @@ it('doesn’t hand them to a page that has another name lead to this machine', a
     );
   expect(await statusFor(`localhost:${site.port}`)).toBe(200);
   expect(await statusFor('example.org')).toBe(403);
+});
+
+it('sends a watched file to its own page, which may reach that one address', async () => {
+  const watched = new WatchedFile('my-raft.js');
+  watched.tell('one');
+  const site = await started(watched);
+  const address = `${site}/handed/watched`;
+  const allowed = `connect-src ${address.replace('127.0.0.1', 'localhost')} ${address}`;
+  expect((await fetch(site)).headers.get('content-security-policy')).toBe(`default-src 'none'; ${allowed}`);
+  const reader = (await fetch(address)).body?.pipeThrough(new TextDecoderStream()).getReader();
+  expect((await reader?.read())?.value).toContain('data: {"name":"my-raft.js","text":"one"}');
+  watched.tell('two');
+  expect((await reader?.read())?.value).toContain('"two"');
+  await reader?.cancel();
+  const status = await new Promise((told) =>
+    get(address, { headers: { host: 'other.example' } }, (each) => told(each.resume().statusCode)),
+  );
+  expect(status).toBe(403);
 });

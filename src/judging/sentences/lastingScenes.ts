@@ -130,15 +130,34 @@ function leaveBehind(c: SmallCluster, leader: NodeId): void {
   });
 }
 
-function catchesUpBySnapshot(leader: NodeId): SmallScene {
-  return scene({}, (c) => {
-    leaveBehind(c, leader);
-    c.only(...c.ids);
-    c.expectAllApply(leader, ['x', 'y']);
-    c.only('S1', YOURS);
-    c.write(leader, 'z');
-    c.expectAllApply(leader, ['x', 'y', 'z'], ['S1', YOURS]);
-  });
+/** The third node has never heard of the leader, or lacks nothing but the snapshot's last entry. */
+function catchesUpBySnapshot(leader: NodeId): SmallScene[] {
+  const byOne = (c: SmallCluster): void => {
+    establish(c, leader);
+    commit(c, leader, ['x']);
+    commit(c, leader, ['y'], ['S3']);
+    c.given(() => compact(c, leader));
+  };
+  return [(c: SmallCluster) => leaveBehind(c, leader), byOne].map((prepare) =>
+    scene({}, (c) => {
+      prepare(c);
+      c.only(...c.ids);
+      c.expectAllApply(leader, ['x', 'y']);
+      const { commitIndex: got, log } = c.node(YOURS);
+      if (got < log.snapshotIndex) c.mismatch({ kind: 'commitIndex', node: YOURS, wanted: log.snapshotIndex, got });
+      c.only('S1', YOURS);
+      c.write(leader, 'z');
+      c.expectAllApply(leader, ['x', 'y', 'z'], ['S1', YOURS]);
+    }),
+  );
+}
+
+/** S1 and S2 reach each other, until S1's snapshot is under way. Says whether it is. */
+function sendSnapshot(c: SmallCluster): boolean {
+  const isSent = (): boolean => c.underWay('S1', YOURS).some(({ message }) => message.type === 'InstallSnapshot');
+  c.only('S1', YOURS);
+  c.lead('S1', isSent);
+  return isSent();
 }
 
 /** All have applied x and y, and S2 has them in a snapshot. */
@@ -188,8 +207,36 @@ export const snapshotScenes: Record<SentenceOf<'snapshots'>, readonly SmallScene
       expectVote(c, YOURS, true, { voter: 'S3', byLogs: true });
     }),
   ],
-  sendsSnapshot: [catchesUpBySnapshot(YOURS)],
-  installsSnapshot: [catchesUpBySnapshot('S1')],
+  sendsSnapshot: catchesUpBySnapshot(YOURS),
+  installsSnapshot: catchesUpBySnapshot('S1'),
+  snapshotIsHeartbeat: [
+    scene({}, (c) => {
+      leaveBehind(c, 'S1');
+      if (sendSnapshot(c)) c.expectTimer(YOURS, true, () => c.hop());
+    }),
+    scene({}, (c) => {
+      c.only(YOURS);
+      c.stand(YOURS);
+      c.hop();
+      leaveBehind(c, 'S1');
+      if (!sendSnapshot(c)) return;
+      c.hop();
+      c.expectRole(YOURS, 'follower');
+    }),
+  ],
+  oldLeadersSnapshotIsRefused: [
+    scene({}, (c) => {
+      leaveBehind(c, 'S1');
+      if (!sendSnapshot(c)) return;
+      const late = c.keep('messages', 'S1', YOURS, () => undefined);
+      c.only(YOURS);
+      for (let i = 0; i < 2; i += 1) c.stand(YOURS);
+      c.only('S1', YOURS);
+      c.release(late);
+      c.expectRole(YOURS, 'candidate');
+      c.expectApplied(YOURS, []);
+    }),
+  ],
   snapshotKeepsTail: [
     scene({ size: 5 }, (c) => {
       // S2 gets x and z before x is committed, and its answers are late. So S1 sends it a snapshot of x.

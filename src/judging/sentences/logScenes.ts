@@ -318,6 +318,17 @@ export const repairScenes: Record<SentenceOf<'repair'>, readonly SmallScene[]> =
       c.drop('S1');
       c.expectAllApply(YOURS, ['x'], ['S1']);
     }),
+    scene(
+      {},
+      (c) => {
+        establish(c, YOURS);
+        copy(c, YOURS, ['x'], ['S1']);
+        c.beat(YOURS);
+        const isSent = c.underWay(YOURS, 'S1').some(({ message }) => JSON.stringify(message).includes('"x"'));
+        if (isSent) c.mismatch({ kind: 'resent', node: YOURS, to: 'S1', command: 'x' });
+      },
+      'remark',
+    ),
   ],
   confirmsOnlyChecked: [
     rejoining([1], [1, 1], (c) => {

@@ -246,6 +246,16 @@ export const subtleMistakes: readonly WrongRaft[] = [
     'myLastIndex = lastIndex(node)',
     'myLastIndex = node.log.length - 1',
   ]),
+  snapshots(
+    'takes an old leader’s snapshot',
+    'oldLeadersSnapshotIsRefused',
+    without('  if (term < node.currentTerm) return reply(false);\n'),
+  ),
+  snapshots('keeps the timer for a snapshot', 'snapshotIsHeartbeat', ['  node.resetElectionTimer();\n\n  if (last', '  if (last']),
+  assistant('an assistant’s, which takes snapshots only from a later term', 'sendsSnapshot', [
+    'msg.term >= node.currentTerm',
+    'msg.term > node.currentTerm',
+  ]),
   snapshots('never sends its snapshot', 'sendsSnapshot', ['return sendSnapshot(node, peer)', 'return']),
   snapshots('stores entries that its snapshot covers', 'lateEntriesAfterSnapshot', without('    if (place <= 0) return;\n')),
   assistant(

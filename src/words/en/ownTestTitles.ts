@@ -208,10 +208,11 @@ export const sentenceWords: Readonly<Record<SentenceId, SentenceWords>> = {
     'S2’s answers are late, so S1 sends its entries again along with new ones.',
   ],
   sendsAgain: [
-    'What gets lost is sent again.',
+    'What gets lost is sent again, until it’s confirmed.',
     'No client should have to write again to get an earlier command through.',
     'S2 leads. Its first messages with x and y are lost.',
     'S2 leads. S1 has x, and its answer is lost.',
+    'S2 leads, and S1 has confirmed x.',
   ],
   confirmsOnlyChecked: [
     'An answer confirms only what its message carried or checked.',
@@ -356,11 +357,24 @@ export const sentenceWords: Readonly<Record<SentenceId, SentenceWords>> = {
     'A leader sends its snapshot when the entries are gone.',
     'Nothing else can bring that follower up to date.',
     'S2 leads, and has x and y only in its snapshot. S1 lacks them.',
+    'S2 leads, and has x and y only in its snapshot. S1 lacks y.',
   ],
   installsSnapshot: [
     'A follower takes its data from the leader’s snapshot.',
     'It will never get those entries one by one.',
     'S1 leads, and has x and y only in its snapshot. S2 lacks them.',
+    'S1 leads, and has x and y only in its snapshot. S2 lacks y.',
+  ],
+  snapshotIsHeartbeat: [
+    'A snapshot from the leader counts as a heartbeat.',
+    'A node that is far behind may get nothing else.',
+    'S2 gets S1’s snapshot.',
+    'S2 stands in the term that S1 has won, and gets S1’s snapshot.',
+  ],
+  oldLeadersSnapshotIsRefused: [
+    'A snapshot from an earlier term is refused.',
+    'Its sender is no longer the leader.',
+    'S1’s snapshot arrives when S2 already stands in a later term.',
   ],
   snapshotKeepsTail: [
     'Entries after a snapshot stay if the log agrees with it.',

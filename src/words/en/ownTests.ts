@@ -71,6 +71,7 @@ const contrasts: { readonly [K in TestMismatch['kind']]: (of: Extract<TestMismat
     say`${node(of.node)} should send a message to every other node.`,
     say`${nodes(of.to)} ${agree(of.to.length, 'gets', 'get')} none.`,
   ],
+  resent: (of) => [say`nextIndex for ${node(of.to)} should be past ${of.command} now.`, say`${node(of.node)} sends ${of.command} again.`],
   timer: (of) =>
     of.wanted
       ? [say`${node(of.node)} should restart its election timer.`, say`It doesn’t.`]
@@ -88,7 +89,7 @@ const contrasts: { readonly [K in TestMismatch['kind']]: (of: Extract<TestMismat
     say`${capital(inWords(of.holders))} of ${inWords(of.size)} nodes ${agree(of.holders, 'has', 'have')} ${of.command}, and ${node(of.node)} ${of.wanted ? 'should' : 'must not'} commit it.`,
     of.wanted ? say`It never does.` : say`It does.`,
   ],
-  commitIndex: (of) => [say`${node(of.node)}’s commitIndex should stay at ${of.wanted}.`, say`It falls to ${of.got}.`],
+  commitIndex: (of) => [say`${node(of.node)}’s commitIndex should be at least ${of.wanted}.`, say`It’s ${of.got}.`],
   snapshot: (of) => [
     say`${node(of.node)}’s snapshot should end with entry ${of.wanted}.`,
     of.got === 0 ? say`It has no snapshot.` : say`It ends with entry ${of.got}.`,

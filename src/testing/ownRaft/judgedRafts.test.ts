@@ -1,0 +1,158 @@
+/**
+ * The judge on right and wrong Rafts. With JUDGE_WHOLE=1, every right one also goes through the lab and random faults,
+ * which takes some minutes.
+ */
+import { describe, expect, test } from 'vitest';
+import { finish } from '../../base/pieces.ts';
+import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
+import { allowCode, programOf } from '../../hosts/nodeProgram.ts';
+import { hunt } from '../../hunt/hunt.ts';
+import { judgeCode } from '../../judging/judgeCode.ts';
+import { unsteadiness } from '../../judging/lab/playLab.ts';
+import { scenesOf } from '../../judging/sentences/judgeSentences.ts';
+import { judgedStages, type SentenceId, sentencesOfStage, stageOfTest } from '../../judging/testList.ts';
+import type { CodeJudgement, JudgeRequest, TestVerdict } from '../../judging/testVerdict.ts';
+import { runCode } from '../../own/runCode.ts';
+import { SNAPSHOT_RAFT } from '../../own/texts/variants.ts';
+import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
+import { ownTests } from '../../words/en/ownTests.ts';
+import { sentenceWords } from '../../words/en/ownTestTitles.ts';
+import { plain } from '../../words/text.ts';
+import { edited, rightRafts, styles } from './rightRafts.ts';
+import { commonMistakes, subtleMistakes, type WrongRaft } from './wrongRafts.ts';
+
+allowCode(runCode);
+
+const judged = (text: string, more: Partial<JudgeRequest> = {}): CodeJudgement =>
+  finish(judgeCode({ code: { text }, quick: true, ...more }));
+const failed = ({ verdicts }: CodeJudgement): TestVerdict[] => verdicts.filter(({ status }) => status === 'failed');
+const notPassed = ({ verdicts }: CodeJudgement): string[] =>
+  verdicts.filter(({ status }) => status === 'failed' || status === 'waiting').map((each) => `${each.test}: ${said(each)}`);
+const mistake = (does: string): string => commonMistakes.find((each) => each.does === does)?.text ?? '';
+
+function said(verdict: TestVerdict | undefined): string {
+  const told = verdict && ownTests.finding(verdict);
+  return told ? `${plain(told.should)} ${plain(told.did)}`.trim() : '';
+}
+
+/** The stages after the one that tells a mistake can't come first, and are left out for speed. */
+function upToItsStage({ text, told }: WrongRaft): CodeJudgement {
+  return judged(text, { stages: judgedStages.slice(0, judgedStages.indexOf(stageOfTest(told)) + 1) });
+}
+
+describe('a right Raft is never condemned', () => {
+  const quick = process.env.JUDGE_WHOLE !== '1';
+  test.each(Object.entries(rightRafts))('%s', { timeout: 300_000 }, (_, text) => {
+    expect(notPassed(judged(text, { quick }))).toEqual([]);
+  });
+
+  test('ours passes every test that there is, with no remark', { timeout: 120_000 }, () => {
+    const { verdicts, randomRuns } = judged(SNAPSHOT_RAFT, { quick: false });
+    expect(verdicts.filter(({ status, finding }) => status !== 'passed' || finding !== null)).toEqual([]);
+    expect(randomRuns).toBeGreaterThan(50);
+  });
+
+  test('ours passes as S2 among our nodes', () => {
+    const { verdicts } = judged('', { code: { text: SNAPSHOT_RAFT, nodes: ['S2'] } });
+    expect(verdicts.filter(({ status }) => status !== 'passed')).toEqual([]);
+  });
+
+  test('what etcd does too is a remark', () => {
+    const remarks = judged(styles.assistant, { stages: ['vote'] }).verdicts.filter(({ finding }) => finding !== null);
+    expect(remarks).toMatchObject([{ test: 'refusalKeepsTimer', status: 'passed' }]);
+  });
+});
+
+describe('the first test that fails names the rule', () => {
+  test.each(commonMistakes)('$does', (wrong) => {
+    const judgement = upToItsStage(wrong);
+    expect(failed(judgement)[0]?.test).toBe(wrong.told);
+    expect(failed(judgement)[0]?.finding?.line).toBeGreaterThan(0);
+    if (wrong.breaks !== true || ['unsafe', 'losesData'].includes(judgement.worst?.finding?.harm ?? '')) return;
+    expect(finish(hunt({ code: { text: wrong.text }, safetyOnly: true }, 1, { events: 70_000, polish: 0 })).find?.harm.kind).toBe(
+      'violated',
+    );
+  });
+
+  test.each(subtleMistakes)('$does', (wrong) => {
+    expect(failed(upToItsStage(wrong))[0]?.test).toBe(wrong.told);
+  });
+});
+
+describe('a verdict', () => {
+  const comparesLengths = mistake('compares only lengths');
+
+  test('says what should have happened and what did, and names the line', () => {
+    const [verdict, ...others] = failed(judged(comparesLengths));
+    expect(others).toEqual([]);
+    expect(said(verdict)).toBe(
+      'S1’s log ends with entry 2, from term 2. S2’s log ends with entry 3, from term 1. So S2 has to vote for S1. S1 doesn’t get the vote.',
+    );
+    expect(comparesLengths.split('\n')[(verdict?.finding?.line ?? 0) - 1]).toContain('lastLogIndex >= myLastIndex');
+  });
+
+  test('has a run that comes to that very event', () => {
+    const { run, event, node } = failed(judged(comparesLengths))[0]?.finding ?? expect.unreachable();
+    const { simulation, host } = beginInline(run, run.commands);
+    const events: unknown[] = [];
+    simulation.onEvent((each) => events.push(each));
+    runEvents(simulation, host, event);
+    expect(events.at(-1)).toMatchObject({ id: event, node, message: { message: { type: 'RequestVote', from: 'S1', to: 'S2' } } });
+  });
+
+  test('names the deciding line of a text that was never ours', () => {
+    const text = edited(styles.literal, ['length * 2 > n.peers.length + 1', 'length * 2 >= n.peers.length + 1']);
+    const line = failed(judged(text, { stages: ['stand'] }))[0]?.finding?.line ?? 0;
+    expect(text.split('\n')[line - 1]).toContain('length * 2 >=');
+  });
+
+  test('is the same the second time', () => {
+    expect(judged(mistake('truncates always'))).toEqual(judged(mistake('truncates always')));
+  });
+
+  test('tells a slip of the pen once', () => {
+    const judgement = judged(edited(WHOLE_RAFT, ['node.votes.add(from)', 'node.votes.push(from)']));
+    expect(failed(judgement)).toMatchObject([{ finding: { mismatch: { kind: 'stopped' }, line: 82 } }]);
+  });
+
+  test('keeps “differs” apart from “loses data”', () => {
+    expect(judged(mistake('keeps the timer when it votes')).worst?.finding?.harm).toBe('differs');
+    expect(judged(mistake('commits old terms by counting')).worst).toMatchObject({ test: 'figure8', finding: { harm: 'losesData' } });
+  });
+});
+
+test('the first stages pass while the later functions are unwritten', () => {
+  const text = WHOLE_RAFT.slice(0, WHOLE_RAFT.indexOf('// ── Replication')).replace('  onHeartbeatTimeout(node);\n', '');
+  const judgement = judged('', { code: { text, nodes: ['S2'] }, stages: ['stand', 'vote'] });
+  expect(judgement.verdicts.filter(({ status }) => status !== 'passed')).toEqual([]);
+});
+
+test('a kept run fails until its mistake is mended', () => {
+  const text = mistake('votes for all who ask');
+  const { find } = finish(hunt({ code: { text } }, 1, { polish: 0 }));
+  const kept = [{ name: 'two votes', find: find?.kept ?? expect.unreachable() }];
+  expect(judged(text, { stages: [], kept }).verdicts).toMatchObject([{ name: 'two votes', status: 'failed' }]);
+  expect(judged(WHOLE_RAFT, { stages: [], kept }).verdicts).toMatchObject([{ status: 'passed' }]);
+});
+
+test('state outside the node shows from a checkpoint, or in the second run', () => {
+  const core = programOf({ bugs: [] });
+  const madeWith = (lives: { get(key: object): number | undefined; set(key: object, steps: number): unknown }): unknown => {
+    const step: typeof core.step = (node, input) => {
+      const steps = (lives.get(node) ?? 0) + 1;
+      lives.set(node, steps);
+      const outcome = core.step(node, input);
+      return steps % 7 === 0 && input.kind === 'timer' ? { ...outcome, sendNow: [] } : outcome;
+    };
+    return finish(unsteadiness({ program: { create: (start) => core.create(start), step } }))?.mismatch;
+  };
+  let shared = 0;
+  expect(madeWith(new WeakMap())).toEqual({ kind: 'unsteady', made: 'fromCheckpoint' });
+  expect(madeWith({ get: () => shared, set: (_, steps) => (shared = steps) })).toEqual({ kind: 'unsteady', made: 'again' });
+});
+
+test('a stage has at most twelve sentences, and no sentence tells of a run that isn’t there', () => {
+  for (const stage of judgedStages) expect(sentencesOfStage[stage].length).toBeLessThanOrEqual(12);
+  for (const [id, words] of Object.entries(sentenceWords))
+    expect(words.length - 2, id).toBeLessThanOrEqual(scenesOf[id as SentenceId].length);
+});
