@@ -61,6 +61,9 @@ const asJavaScript: CodeReading = {
 /** About a second of one core, and half as much again once something is found. */
 const RANDOM_BUDGET = { events: 70_000, polish: 50_000 };
 
+/** To trace an event, its run is made again up to there in one piece. */
+const MOST_TRACED = 10_000;
+
 /** They take as long as all the others together, so their verdicts come last. */
 const SLOW: readonly LabTestId[] = ['Figure8', 'UnreliableAgree', 'Figure8Unreliable', 'ReliableChurn', 'UnreliableChurn'];
 
@@ -146,7 +149,10 @@ class Judge {
     }
     // What a long run shows is mostly the late effect of a mistake, and its own event would name an innocent line.
     const isExplained = this.verdicts.some((each) => each.status === 'failed' && isSentence(each.test));
-    return isExplained || node === null ? null : lineInTrace(mismatch, lens.trace(run, event), text);
+    if (isExplained) return null;
+    const bare = (each: string): string => each.replaceAll(/\/\/.*|\/\*[^]*?\*\/|\s/g, '');
+    const changed = mendingChange(text, lens.rightTexts, (other) => lens.rightTexts.some((right) => bare(right) === bare(other)));
+    return changed?.line ?? (node === null || event > MOST_TRACED ? null : lineInTrace(mismatch, lens.trace(run, event), text));
   }
 
   #compiled(code: ClusterCode): JudgedProgram {

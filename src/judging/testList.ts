@@ -62,6 +62,7 @@ export const sentencesOfStage = {
   forgotten: [
     'oldEntryIsNotCounted',
     'newEntryCommitsOld',
+    'keepsUncommitted',
     'oldAnswerIsVoid',
     'leadsAfresh',
     'commitNeverFalls',

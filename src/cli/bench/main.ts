@@ -12,6 +12,7 @@ import { benchCore, benchEtcd } from './coreBench.ts';
 import { benchExplore, benchFuzz, benchLinearizability, benchShortRuns, type ShortRunFigures } from './searchBench.ts';
 import { huntRows } from './huntBench.ts';
 import type { CodeFigures } from './pageBench.ts';
+import { judgeRows } from './judgeBench.ts';
 import { benchImport } from './importBench.ts';
 import { benchRecording, benchSeek, benchSimulation, peakMemoryMb, type SeekFigures } from './simulationBench.ts';
 import { type BenchRow, count, formatTable, median, ratio } from './benchTable.ts';
@@ -270,7 +271,21 @@ else {
   const sections = new Set(
     named.length > 0
       ? named
-      : ['core', 'simulation', 'seek', 'fuzz', 'hunt', 'explore', 'linearizability', 'import', 'ask', 'workers', 'page', 'sandbox'],
+      : [
+          'core',
+          'simulation',
+          'seek',
+          'fuzz',
+          'hunt',
+          'explore',
+          'linearizability',
+          'import',
+          'ask',
+          'judge',
+          'workers',
+          'page',
+          'sandbox',
+        ],
   );
   const rows = [
     ...(sections.has('core') ? coreRows(etcdSource) : []),
@@ -281,6 +296,7 @@ else {
     ...(sections.has('explore') ? exploreRows() : []),
     ...(sections.has('linearizability') ? linearizabilityRows() : []),
     ...(sections.has('ask') ? askRows() : []),
+    ...(sections.has('judge') ? judgeRows() : []),
     ...(sections.has('import') ? importRows() : []),
     ...(['workers', 'page', 'sandbox'].some((name) => sections.has(name)) ? await browserRows(sections) : []),
   ];

@@ -4,7 +4,7 @@
  */
 import type { Pieces } from '../../base/pieces.ts';
 import { type JudgedProgram, TestEnded } from '../judgedRun.ts';
-import { judgedStages, type SentenceId, sentencesOfStage } from '../testList.ts';
+import { type JudgedStage, judgedStages, type SentenceId, sentencesOfStage, stageOfTest } from '../testList.ts';
 import type { TestFinding, TestVerdict } from '../testVerdict.ts';
 import { standScenes, voteScenes } from './electionScenes.ts';
 import { diskScenes, holdOutScenes, snapshotScenes } from './lastingScenes.ts';
@@ -109,6 +109,18 @@ function tellSlipsOnce(played: Map<SentenceId, Played | null>): void {
     played.set('announcesItself', { is: 'failed', finding: { ...announces.finding, isEarly: false } });
 }
 
+const stageOfProperty: Readonly<Record<string, JudgedStage>> = {
+  'One Vote': 'vote',
+  'Log Matching': 'repair',
+  'Commit Rule': 'forgotten',
+  'Persist Before Send': 'disk',
+};
+
+/** Whether the test's stage is the one that teaches the property which broke. */
+function isAbout(test: SentenceId, { mismatch }: TestFinding): boolean {
+  return mismatch.kind === 'property' && stageOfProperty[mismatch.violation.property] === stageOfTest(test);
+}
+
 /** Without a plain failure, the first test that saw something certainly wrong fails. */
 function firstToBlame(played: Map<SentenceId, Played | null>): SentenceId | undefined {
   const first = (is: (each: Played) => boolean): SentenceId | undefined => [...played].find(([, each]) => each !== null && is(each))?.[0];
@@ -116,6 +128,7 @@ function firstToBlame(played: Map<SentenceId, Played | null>): SentenceId | unde
     first(({ is }) => is === 'failed') ??
     first(({ is }) => is === 'elsewhere') ??
     first(({ is, finding }) => is === 'early' && (finding.harm !== 'differs' || ['log', 'applied'].includes(finding.mismatch.kind))) ??
+    [...played].find(([test, each]) => each?.is === 'broken' && isAbout(test, each.finding))?.[0] ??
     first(({ is }) => is === 'broken')
   );
 }

@@ -274,7 +274,7 @@ export const repairScenes: Record<SentenceOf<'repair'>, readonly SmallScene[]> =
     rejoining([3, 3], [1, 2, 2, 2, 2], isRepaired),
     rejoining([1, 1, 1], [1, 2, 2, 2, 2, 2], isRepaired),
   ],
-  lateMessageDeletesNothing: [(c: SmallCluster) => c.write('S1', 'x'), (c: SmallCluster) => c.beat('S1')].map((send) =>
+  lateMessageDeletesNothing: [(c: SmallCluster) => c.write('S1', 'v', 'w', 'x'), (c: SmallCluster) => c.beat('S1')].map((send) =>
     scene({}, (c) => {
       establish(c, 'S1');
       const late = c.keep('copies', 'S1', YOURS, () => send(c));
@@ -341,16 +341,18 @@ export const repairScenes: Record<SentenceOf<'repair'>, readonly SmallScene[]> =
       c.release(answers);
       c.expectCommitted('S1', 'x', false);
     }),
-    scene({}, (c) => {
-      establish(c, YOURS, ['S1']);
-      const answers = c.keep('messages', 'S1', YOURS, () => {
-        c.write(YOURS, 'x');
-        c.hop();
-      });
-      c.keep('messages', YOURS, 'S1', () => c.write(YOURS, 'y'));
-      c.release(answers);
-      c.expectCommitted(YOURS, 'y', false);
-    }),
+    ...(['messages', 'copies'] as const).map((late) =>
+      scene({}, (c) => {
+        establish(c, YOURS, ['S1']);
+        const answers = c.keep(late, 'S1', YOURS, () => {
+          c.write(YOURS, 'x');
+          c.hop(2);
+        });
+        c.keep('messages', YOURS, 'S1', () => c.write(YOURS, 'y'));
+        c.release(answers);
+        c.expectCommitted(YOURS, 'y', false);
+      }),
+    ),
   ],
   commitsOnlyChecked: [
     rejoining([1, 2], [1, 1, 1, 1], appliesOnlyLeaders),
@@ -421,7 +423,7 @@ const beforeFigure8 = { logs: [[1, 2], [1, 2], [1], [1], [1, 3]] };
 
 export const forgottenScenes: Record<SentenceOf<'forgotten'>, readonly SmallScene[]> = {
   oldEntryIsNotCounted: [
-    scene({ logs: [[1], [1, 2]], term: 3 }, (c) => {
+    scene({ logs: [[1], [1, 2]] }, (c) => {
       c.elect(YOURS, ['S1']);
       c.given(() => c.expectCopies(YOURS, 'S1'));
       c.linger(YOURS);
@@ -456,6 +458,22 @@ export const forgottenScenes: Record<SentenceOf<'forgotten'>, readonly SmallScen
       establish(c, YOURS);
       c.write(YOURS, 'x');
       c.expectAllApply(YOURS, [...commandsOf([1, 2]), 'x']);
+    }),
+  ],
+  keepsUncommitted: [
+    scene({}, (c) => {
+      establish(c, YOURS);
+      copy(c, YOURS, ['x'], ['S1', 'S3']);
+      copy(c, YOURS, ['y'], []);
+      c.only('S3');
+      c.restart('S3');
+      c.stand('S3');
+      c.only(YOURS, 'S3');
+      c.beat(YOURS);
+      c.hop(2);
+      c.expectLog(YOURS, ['x', 'y']);
+      c.elect(YOURS, ['S3']);
+      c.expectLog(YOURS, ['x', 'y']);
     }),
   ],
   oldAnswerIsVoid: [

@@ -1,6 +1,6 @@
 /**
  * The judge on right and wrong Rafts. With JUDGE_WHOLE=1, every right one also goes through the lab and random faults,
- * which takes some minutes.
+ * and so do the later wrong ones, which takes some minutes.
  */
 import { describe, expect, test } from 'vitest';
 import { finish } from '../../base/pieces.ts';
@@ -18,6 +18,7 @@ import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
 import { ownTests } from '../../words/en/ownTests.ts';
 import { sentenceWords } from '../../words/en/ownTestTitles.ts';
 import { plain } from '../../words/text.ts';
+import { laterRight, laterWrong } from './laterRafts.ts';
 import { edited, rightRafts, styles } from './rightRafts.ts';
 import { commonMistakes, subtleMistakes, type WrongRaft } from './wrongRafts.ts';
 
@@ -40,9 +41,10 @@ function upToItsStage({ text, told }: WrongRaft): CodeJudgement {
   return judged(text, { stages: judgedStages.slice(0, judgedStages.indexOf(stageOfTest(told)) + 1) });
 }
 
+const quick = process.env.JUDGE_WHOLE !== '1';
+
 describe('a right Raft is never condemned', () => {
-  const quick = process.env.JUDGE_WHOLE !== '1';
-  test.each(Object.entries(rightRafts))('%s', { timeout: 300_000 }, (_, text) => {
+  test.each(Object.entries({ ...rightRafts, ...laterRight }))('%s', { timeout: 300_000 }, (_, text) => {
     expect(notPassed(judged(text, { quick }))).toEqual([]);
   });
 
@@ -77,6 +79,13 @@ describe('the first test that fails names the rule', () => {
   test.each(subtleMistakes)('$does', (wrong) => {
     expect(failed(upToItsStage(wrong))[0]?.test).toBe(wrong.told);
   });
+});
+
+test.skipIf(quick).each(Object.entries(laterWrong))('a Raft is caught that %s', { timeout: 300_000 }, (_, text) => {
+  const verdicts = judgeCode({ code: { text } });
+  let next = verdicts.next();
+  while (next.done !== true && next.value?.status !== 'failed') next = verdicts.next();
+  expect(next.done).toBe(false);
 });
 
 describe('a verdict', () => {

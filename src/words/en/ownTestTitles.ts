@@ -198,7 +198,7 @@ export const sentenceWords: Readonly<Record<SentenceId, SentenceWords>> = {
   lateMessageDeletesNothing: [
     'An AppendEntries that comes late deletes nothing.',
     'The leader may already have counted the entries that came after it.',
-    'S2 has x, y and z. Then a copy of the message with only x arrives.',
+    'S2 has v to z. Then copies of the messages with v, w and x arrive.',
     'S2 has y and z. Then a copy of an earlier heartbeat arrives.',
   ],
   storesOnce: [
@@ -219,6 +219,7 @@ export const sentenceWords: Readonly<Record<SentenceId, SentenceWords>> = {
     'Beyond that, the two logs may differ.',
     'S2 confirms a heartbeat, and has an old entry where S1 now puts x.',
     'S2 leads. S1’s answer to x arrives after S2 has taken y.',
+    'S2 leads. A copy of S1’s answer to x arrives after S2 has taken y.',
   ],
   commitsOnlyChecked: [
     'A follower commits no further than the message has checked.',
@@ -255,6 +256,11 @@ export const sentenceWords: Readonly<Record<SentenceId, SentenceWords>> = {
     'An entry from the leader’s own term commits all before it.',
     'That’s the only way in which old entries get committed.',
     'S2 leads with two entries from earlier terms, and takes x.',
+  ],
+  keepsUncommitted: [
+    'A node keeps its uncommitted entries when it steps down or wins.',
+    'They may be committed without its knowing.',
+    'S2 leads and takes y, which isn’t committed yet. It hears of a later term, and then wins again.',
   ],
   oldAnswerIsVoid: [
     'An answer from an earlier term doesn’t count.',

@@ -1,0 +1,175 @@
+/** Rafts that were written after the judge's tests, to see how it does on what it wasn't made for. Model-written and model-labelled. */
+import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../own/texts/variants.ts';
+import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
+import { after, backTo, batchOf, before, edited, noOp, optimistic, persistent, styles, type TextEdit, volatile } from './rightRafts.ts';
+
+const ours = (...edits: readonly TextEdit[]): string => edited(WHOLE_RAFT, ...edits);
+const STORES = 'if (node.log[index]?.term !== entry.term) node.log.splice(index, Infinity, entry);';
+
+export const laterRight: Readonly<Record<string, string>> = {
+  'no placeholder in the log': edited(
+    WHOLE_RAFT.replaceAll('node.log.length - 1', 'node.log.length').replaceAll('node.log.at(-1).term', '(node.log.at(-1)?.term ?? 0)'),
+    ['log: [{ term: 0 }]', 'log: []'],
+    ['node.nextIndex[peer] = node.log.length', 'node.nextIndex[peer] = node.log.length + 1'],
+    ['node.log[prevLogIndex].term', 'node.log[prevLogIndex - 1]?.term ?? 0'],
+    ['slice(prevLogIndex + 1)', 'slice(prevLogIndex)'],
+    ['node.log[prevLogIndex]?.term !== prevLogTerm', 'prevLogIndex > 0 && node.log[prevLogIndex - 1]?.term !== prevLogTerm'],
+    ['prevLogIndex + 1 + i', 'prevLogIndex + i'],
+    ['node.log[index].term', 'node.log[index - 1].term'],
+    ['node.log[node.lastApplied]', 'node.log[node.lastApplied - 1]'],
+  ),
+  'one message under way to each peer': ours(
+    volatile('busy: {}'),
+    [
+      'command });\n  onHeartbeatTimeout(node);',
+      'command });\n  for (const peer of node.peers) if (!node.busy[peer]) sendEntries(node, peer);',
+    ],
+    after('function sendEntries(node, peer) {\n', '  node.busy[peer] = true;\n'),
+    before('  if (success) {', '  node.busy[from] = false;\n'),
+    after('    advanceCommitIndex(node);\n', '    if (node.nextIndex[from] < node.log.length) sendEntries(node, from);\n'),
+  ),
+  'deletes the conflict when it refuses': ours([
+    'prevLogTerm) return reply({ success: false });',
+    'prevLogTerm) {\n    node.log.splice(prevLogIndex);\n    return reply({ success: false });\n  }',
+  ]),
+  'gives up when a majority refuses': ours(
+    volatile('refusals: new Set()'),
+    after('  node.votes = new Set([node.id]);\n', '  node.refusals = new Set();\n'),
+    before(
+      '  if (voteGranted) node.votes.add',
+      "  if (!voteGranted && isMajority(node, node.refusals.add(from).size)) return void (node.role = 'follower');\n",
+    ),
+  ),
+  'ignores whatever comes from an earlier term': ours(
+    ['if (term < node.currentTerm) return reply({ success: false });', 'if (term < node.currentTerm) return;'],
+    before('  const myLastIndex', '  if (term < node.currentTerm) return;\n'),
+  ),
+  'answers only when it votes': ours([
+    "  node.send(from, { type: 'RequestVoteReply'",
+    "  if (voteGranted) node.send(from, { type: 'RequestVoteReply'",
+  ]),
+  'applies when the next message or heartbeat comes': ours(
+    ['index);\n  while (', 'index);\n}\n\nfunction applyAll(node) {\n  while ('],
+    after('onMessage(node, { term }) {\n', '  applyAll(node);\n'),
+    after('export function onHeartbeatTimeout(node) {\n', '  applyAll(node);\n'),
+  ),
+  'counts its restarts on disk, with an empty entry and batches': ours(
+    persistent('elections: 0'),
+    after('  node.currentTerm += 1;\n', '  node.elections += 1;\n'),
+    noOp('{ term: node.currentTerm, command: {} }'),
+    batchOf(5),
+  ),
+  'backs up by chance': ours(
+    backTo('node.matchIndex[from] + 1 + Math.floor(node.random() * (node.nextIndex[from] - node.matchIndex[from] - 1))'),
+  ),
+  'has itself in matchIndex': ours(
+    [
+      'const holders = node.peers.filter((peer) => node.matchIndex[peer] >= index);',
+      'const holders = Object.values(node.matchIndex).filter((match) => match >= index);',
+    ],
+    ['holders.length + 1', 'holders.length'],
+    after('function advanceCommitIndex(node) {\n', '  node.matchIndex[node.id] = node.log.length - 1;\n'),
+  ),
+};
+
+export const laterWrong: Readonly<Record<string, string>> = {
+  'counts voters by the first letter and a digit below 6': ours([
+    'node.matchIndex[peer] >= index',
+    "node.matchIndex[peer > 'S5' ? 'S5' : peer] >= index",
+  ]),
+  'raises its term by one for a higher term': ours(['  node.currentTerm = term;', '  node.currentTerm += 1;']),
+  'steps down for a higher term only if it is two ahead, as leader': ours(
+    after('onMessage(node, { term }) {\n', "  if (node.role === 'leader' && term === node.currentTerm + 1) return;\n"),
+  ),
+  'frees its vote when its timer was restarted by a second request': ours([
+    '    node.votedFor = from;',
+    '    node.votedFor = node.votedFor === from ? null : from;',
+  ]),
+  'takes the first entry’s term for the last': ours([
+    'myLastTerm = node.log.at(-1).term',
+    'myLastTerm = (node.log[1] ?? node.log[0]).term',
+  ]),
+  'votes for any log after a restart': ours(volatile('hasHeard: false'), after('  node.leaderId = from;\n', '  node.hasHeard = true;\n'), [
+    'isFree && isUpToDate',
+    'isFree && (isUpToDate || !node.hasHeard)',
+  ]),
+  'votes for any log of its former leader': ours(volatile('former: null'), after('  node.leaderId = from;\n', '  node.former = from;\n'), [
+    'isFree && isUpToDate',
+    'isFree && (isUpToDate || node.former === from)',
+  ]),
+  'begins matchIndex at its commitIndex': ours(['node.matchIndex[peer] = 0', 'node.matchIndex[peer] = node.commitIndex']),
+  'begins matchIndex at its last index': ours(['node.matchIndex[peer] = 0', 'node.matchIndex[peer] = node.log.length - 1']),
+  'keeps nextIndex from its last term': ours(['node.nextIndex[peer] = node.log.length', 'node.nextIndex[peer] ??= node.log.length']),
+  'adds up what is confirmed': ours(
+    ['reply({ success: true, matchIndex })', 'reply({ success: true, matchIndex: entries.length })'],
+    ['Math.max(node.matchIndex[from], matchIndex)', 'Math.min(node.log.length - 1, node.matchIndex[from] + matchIndex)'],
+  ),
+  'looks for a conflict in the first entry only': ours([
+    STORES,
+    'if (node.log[index] === undefined || (i === 0 && node.log[index].term !== entry.term)) node.log.splice(index, Infinity, entry);',
+  ]),
+  'cuts its log after the last entry of a message with several': ours(
+    before('  // 5. ', '  if (entries.length > 2) node.log.length = prevLogIndex + entries.length + 1;\n'),
+  ),
+  'accepts a later term at the entry before': ours([
+    'node.log[prevLogIndex]?.term !== prevLogTerm',
+    '!(node.log[prevLogIndex]?.term >= prevLogTerm)',
+  ]),
+  'commits before it checks': ours(before('  // 2. ', '  commit(node, Math.min(leaderCommit, prevLogIndex, node.log.length - 1));\n')),
+  'commits entries from the term before its own': ours([
+    'node.log[index].term === node.currentTerm',
+    'node.log[index].term >= node.currentTerm - 1',
+  ]),
+  'deletes what isn’t committed when it steps down': ours(
+    before('  node.votedFor = null;\n  node.role', "  if (node.role === 'leader') node.log.length = node.commitIndex + 1;\n"),
+  ),
+  'deletes what isn’t committed when it wins': ours(
+    after("  node.role = 'leader';\n", '  if (node.commitIndex > 0) node.log.length = node.commitIndex + 1;\n'),
+  ),
+  'gives old entries its own term when it wins': ours(
+    after(
+      "  node.role = 'leader';\n",
+      '  node.log = node.log.map((entry, i) => (i > node.commitIndex ? { ...entry, term: node.currentTerm } : entry));\n',
+    ),
+  ),
+  'sends no heartbeat to a peer that has everything': ours([
+    'node.peers) sendEntries(node, peer);',
+    'node.peers) if (node.matchIndex[peer] === 0 || node.matchIndex[peer] < node.log.length - 1) sendEntries(node, peer);',
+  ]),
+  'gives a peer up after twenty unanswered messages': ours(
+    volatile('unanswered: {}'),
+    after(
+      'function sendEntries(node, peer) {\n',
+      '  node.unanswered[peer] = (node.unanswered[peer] ?? 0) + 1;\n  if (node.unanswered[peer] > 20) return;\n',
+    ),
+    before('  if (success) {', '  node.unanswered[from] = 0;\n'),
+  ),
+  'is optimistic, and never takes nextIndex back': ours(optimistic, backTo('node.nextIndex[from]')),
+  'keeps indexes in a byte': ours(['reply({ success: true, matchIndex })', 'reply({ success: true, matchIndex: matchIndex & 255 })']),
+  'applies at most eight commands and skips the rest': ours(
+    after('Math.max(node.commitIndex, index);\n', '  node.lastApplied = Math.max(node.lastApplied, node.commitIndex - 8);\n'),
+  ),
+  'saves its vote after it has answered': edited(
+    SAVING_RAFT,
+    ['    node.votedFor = from;\n    node.save();\n', '    node.votedFor = from;\n'],
+    after('voteGranted });\n', '  node.save();\n'),
+  ),
+  'saves entries after it has confirmed them': edited(
+    SAVING_RAFT,
+    ['entry);\n  });\n  node.save();', 'entry);\n  });'],
+    after('  reply({ success: true, matchIndex });\n', '  node.save();\n'),
+  ),
+  'keeps lastApplied when it installs a snapshot': edited(SNAPSHOT_RAFT, ['  node.lastApplied = lastIncludedIndex;\n', '']),
+  'gives its snapshot’s last entry its own term': edited(SNAPSHOT_RAFT, [
+    '[{ term: lastIncludedTerm }, ...later]',
+    '[{ term: node.currentTerm }, ...later]',
+  ]),
+  'an assistant’s, which takes a snapshot’s answer for its whole log': edited(styles.assistant, [
+    'recordMatch(node, msg.from, msg.upTo)',
+    'recordMatch(node, msg.from, getLastLogIndex(node))',
+  ]),
+  'with classes, which keeps its votes for the next election': edited(styles.classes, [
+    'node.peers.map(() => false)',
+    'node.peers.map((_, place) => node.granted[place] === true)',
+  ]),
+};
