@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
+import { complaints } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 import { expect, test } from './support/test.ts';
+import { lineWith, WriteDesk } from './support/writeDesk.ts';
 
 test('a hunt finds a bug of the zoo, and its run opens with the mistake, without it, and side by side', async ({ page }) => {
   test.slow();
@@ -45,4 +47,37 @@ test('a hunt finds a bug of the zoo, and its run opens with the mistake, without
   await button('Back to my run').click();
   await expect(page.getByRole('button', { name: /^bug on: / })).toBeHidden();
   expect(await playground.nodes()).toHaveLength(5);
+});
+
+test('the background hunt names the line that was broken, and says when it is mended', async ({ page }) => {
+  test.slow();
+  const desk = await WriteDesk.open(page);
+  const status = page.getByTestId('hunt-status');
+  const rail = page.getByTestId('found');
+  const button = (name: string | RegExp) => rail.getByRole('button', { name });
+  await desk.change('isFree && isUpToDate', 'isFree && true');
+  const alarm = page.getByRole('banner').getByRole('button', { name: 'Found: Leader Completeness' });
+  await expect(alarm).toBeVisible({ timeout: 60_000 });
+  expect(await desk.playground.nodes()).toHaveLength(5);
+
+  await alarm.click();
+  await expect(rail).toContainText(`Your line ${lineWith('isFree && isUpToDate')} did it.`);
+  await expect(desk.text.locator('.cm-tone-blamed').first()).toContainText('isFree && true');
+  await expect(page.getByTestId('invariants-pill')).toContainText('Leader Completeness');
+  expect(await complaints(page, '[data-testid=found]')).toEqual([]);
+  await button('Keep as a test').click();
+  await button('Without the mistake').click();
+  await expect(page.getByTestId('invariants-pill')).toContainText('hold');
+  await button('Side by side').click();
+  await expect(page.getByTestId('invariants-pill')).toHaveText([/Leader Completeness/, /hold|5\/5/]);
+  await page.getByRole('button', { name: 'Close the comparison' }).click();
+
+  await desk.change('isFree && true', 'isFree && true && true');
+  await expect(rail).toContainText('It still breaks after your change.');
+  await desk.change('true && true', 'isUpToDate');
+  await expect(rail.getByRole('heading')).toHaveText('Mended');
+  await expect(button('Kept as a test')).toBeVisible();
+  await button('Back to my run').click();
+  await expect(desk.whoRuns).toHaveText('All five nodes run this.');
+  await expect(status).toContainText(/\d runs in the background: nothing broken/);
 });

@@ -122,7 +122,7 @@ function reportOf(find: HuntFind, seed: number): string[] {
     return `  ${i + 1}. ${plain(title)} ${plain(detail)}`.trimEnd() + (moment.line === null ? '' : ` (line ${moment.line})`);
   });
   const lines = [
-    `${find.property}: ${plain(hunting.title(find))}`,
+    `${hunting.label(find)}: ${plain(hunting.title(find))}`,
     plain(hunting.harm(find)),
     ...(blame === null ? [] : [blame, `  ${find.blame?.line} | ${source?.trim()}`]),
     ...moments,

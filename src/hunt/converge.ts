@@ -225,7 +225,8 @@ function difference(run: WatchedRun): ClusterLag | null {
     const from = Math.max(node.log.snapshotIndex, first.log.snapshotIndex);
     if (tail(node, from) !== tail(first, from)) return differs('log');
     if (JSON.stringify(node.config) !== JSON.stringify(first.config)) return differs('members');
-    if (JSON.stringify([...node.sessions]) !== JSON.stringify([...first.sessions])) return differs('sessions');
+    // Code need not apply an empty entry, and then its sessions count entries otherwise.
+    if (!run.isForeign && JSON.stringify([...node.sessions]) !== JSON.stringify([...first.sessions])) return differs('sessions');
     if (JSON.stringify([...node.dict].sort()) !== JSON.stringify([...first.dict].sort())) return differs('data');
   }
   return null;

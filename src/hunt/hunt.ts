@@ -154,6 +154,7 @@ class Search {
       adapt: this.find === null || keepsSetup ? adapt : (drawn) => adapt(withWholeSnapshots(drawn)),
       instead,
       counts: (harm: Harm) => counts(harm) && gravity(harm) >= least,
+      spares: true,
       safetyOnly: safetyOnly || known > 0,
       mostEvents: known > 0 ? POLISH_RUN_EVENTS : RUN_EVENTS,
       ...(this.#hasDeparted ? {} : { watch: this.#novelty.watch }),

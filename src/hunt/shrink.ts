@@ -20,6 +20,8 @@ import { type RunTerms, WatchedRun } from './watchedRun.ts';
 /** Starting a run costs about as much as this many events. */
 const START_EVENTS = 10;
 const SHRINK_EVENTS = 50_000;
+/** A replay that ends with a wait has many more events, and cheaper ones. */
+const WAIT_TIMES = 3;
 /** Between two pieces. */
 const PIECE_EVENTS = 2000;
 
@@ -34,13 +36,13 @@ export function runFor(quarry: Quarry, setup: RunSetup, wanted: Harm, terms: Run
 }
 
 /**
- * The smallest trial that `mostEvents` events of replays come to, in which the same property fails and the paper's rules
+ * The smallest trial that a budget of replays comes to, in which the same property fails and the paper's rules
  * are clean. null: not even the run itself is like that. It yields the events that it has spent since it last did.
  */
-export function* shrink(quarry: Quarry, failed: FailedRun, mostEvents = SHRINK_EVENTS): Pieces<number, ShrinkTrial | null> {
+export function* shrink(quarry: Quarry, failed: FailedRun): Pieces<number, ShrinkTrial | null> {
   const { finding } = failed;
   const timed = timedTrial(failed);
-  const shrinking = new Shrinking(quarry, timed, finding.harm, mostEvents);
+  const shrinking = new Shrinking(quarry, timed, finding.harm, SHRINK_EVENTS * (timed.wait === null ? 1 : WAIT_TIMES));
   const starts = timed.wait === null && finding.event > 0 ? [...trialsByHand(failed, quarry.rules), timed] : [timed];
   if (!(yield* shrinking.takeFirst(starts, true))) return null;
   const ofSetup = quarry.keepsSetup ? [] : [plainOptions, fewerNodes];

@@ -149,19 +149,27 @@ function blame({ blame: of }: HuntFind): string | null {
   return of.by === 'gap' ? `Something is missing after your line ${of.line}.` : `Begin to look at your line ${of.line}.`;
 }
 
+/** In two or three words: the property, or what is wrong where that has no name in the paper. */
+function label({ harm, property }: HuntFind): string {
+  if (harm.kind === 'violated') return property;
+  if (harm.kind === 'misled' || harm.kind === 'wrongResult') return 'Wrong answer';
+  return harm.kind === 'stopped' ? 'A node stops' : 'No progress';
+}
+
 const runs = (count: number): string => `${grouped(count)} ${agree(count, 'run', 'runs')}`;
 const steps = ({ scenario }: HuntFind): string => counted(scenario.steps?.length ?? 0, 'step');
 
 export const hunting = {
   title: ({ harm }: HuntFind): Text => told(titles, harm),
   harm: ({ harm }: HuntFind): Text => harmText(harm),
+  label,
   moment,
   blame,
   origin: (find: HuntFind) =>
     `Random run ${grouped(find.origin.run)} broke after ${grouped(find.origin.events)} events. It’s down to ${steps(find)}.`,
   nothingWrong: (count: number) => `Nothing wrong: ${runs(count)}.`,
   testName: (find: HuntFind) => `Never again: ${plain(told(titles, find.harm))}`,
-  runTitle: ({ property }: HuntFind) => `Found: ${property}`,
+  runTitle: (find: HuntFind) => `Found: ${label(find)}`,
   find: {
     moments: 'How it comes about',
     line: (line: number) => `Line ${line}`,
@@ -181,7 +189,7 @@ export const hunting = {
     with: 'With the mistake',
     isWithout: 'The same steps, with every node following the paper.',
     sideBySide: 'Side by side',
-    withoutTitle: ({ property }: HuntFind) => `Found: ${property}, by the paper’s rules`,
+    withoutTitle: (find: HuntFind) => `Found: ${label(find)}, by the paper’s rules`,
     keep: 'Keep',
     share: 'Share',
     keepTest: 'Keep as a test',
@@ -200,8 +208,8 @@ export const hunting = {
     waits: 'Random runs will try your code in the background',
     status: (count: number) => `${runs(count)} in the background: nothing broken`,
     shrinks: 'A run in the background broke something. Making it short …',
-    broken: ({ property }: HuntFind) => `Found in the background: ${property}`,
-    alarm: ({ property }: HuntFind) => `Found: ${property}`,
+    broken: (find: HuntFind) => `Found in the background: ${label(find)}`,
+    alarm: (find: HuntFind) => `Found: ${label(find)}`,
     alarmTitle: 'A run in the background broke this. Click to see it.',
     more: 'Keep looking',
     stuck: 'A run in the background didn’t come back and was ended',
@@ -211,7 +219,7 @@ export const hunting = {
     isMended: (find: HuntFind) =>
       `With your change, the same ${steps(find)} ${find.scenario.steps?.length === 1 ? 'breaks' : 'break'} nothing.`,
     was: (title: string) => `Before the change: ${title}.`,
-    next: ({ property }: HuntFind) => `Show the next find: ${property}`,
+    next: (find: HuntFind) => `Show the next find: ${label(find)}`,
     better: (find: HuntFind) => `Show a better one: ${steps(find)}`,
     still: 'It still breaks after your change.',
     nothing: 'Nothing has been found in this text.',

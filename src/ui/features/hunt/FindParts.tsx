@@ -42,7 +42,7 @@ export function useShowing(find: HuntFind): () => Promise<boolean> {
   };
 }
 
-export function Moments({ find, onGo }: { find: HuntFind; onGo?: (moment: FindMoment) => void }) {
+export function Moments({ find }: { find: HuntFind }) {
   const page = usePage();
   const words = useHuntWords();
   const show = useShowing(find);
@@ -52,7 +52,6 @@ export function Moments({ find, onGo }: { find: HuntFind; onGo?: (moment: FindMo
     if (!(await show())) return;
     page.pause();
     page.first.seekEvent(moment.event.id);
-    onGo?.(moment);
   };
   if (find.moments.length === 0) return null;
   return (

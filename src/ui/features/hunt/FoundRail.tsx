@@ -8,7 +8,7 @@ import { plain } from '../../../words/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { Said, Spoken } from '../../components/Said.tsx';
-import { deskStore, goToLine, type LineMark, markLines, showRail, useDesk } from '../../state/code/desk.ts';
+import { deskStore, type LineMark, markLines, showRail, useDesk } from '../../state/code/desk.ts';
 import { dropTest, isSameTest, keepTest, useKeptTests } from '../../state/code/keptTests.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { showTab, uiStore } from '../../state/uiStore.ts';
@@ -33,7 +33,7 @@ async function openFound(page: Page, words: HuntWords): Promise<void> {
   if (find === null) return;
   if (!(await showFind(page, find, words.runTitle(find)))) return page.notify('bad', words.find.notOpened);
   showRail(RAIL);
-  if (find.blame !== null) goToLine(find.blame.line);
+  showTab('right', 'code');
   showTab('phone', 'rail');
 }
 
@@ -161,12 +161,12 @@ function Found({ find }: { find: HuntFind }) {
   useEffect(() => {
     // With the first key the lines may have moved.
     if (!isCurrent) return undefined;
-    markLines(RAIL, { lines: lineMarks(find), head: <MarksHead find={find} />, alone: true });
+    markLines(RAIL, { lines: lineMarks(find), head: <MarksHead find={find} /> });
     return () => markLines(RAIL, null);
   }, [find, isCurrent]);
   return (
     <>
-      <Moments find={find} onGo={({ line }) => line !== null && isCurrent && goToLine(line)} />
+      <Moments find={find} />
       <FindNotes find={find} />
       <div className={styles.buttons}>
         <PaperButtons find={find} />

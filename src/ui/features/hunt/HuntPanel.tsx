@@ -163,7 +163,7 @@ function Found({ find, note }: { find: HuntFind; note: string | null }) {
   return (
     <>
       <p className={styles.text}>
-        <strong>{find.property}.</strong> <Said text={words.harm(find)} still /> {blame}
+        <strong>{words.label(find)}.</strong> <Said text={words.harm(find)} still /> {blame}
       </p>
       <div className={styles.acts}>
         <PlayFind find={find} />

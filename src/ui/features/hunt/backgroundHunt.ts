@@ -36,6 +36,10 @@ export function useBackground<T>(selector: (state: BackgroundState) => T): T {
   return useStore(backgroundStore, selector);
 }
 
+function isOf({ run }: HuntFind, code: ClusterCode | null): boolean {
+  return code === null || run.cluster.code?.text === code.text;
+}
+
 class BackgroundHunt {
   #name: string | null = null;
   #code: ClusterCode | null = null;
@@ -63,7 +67,7 @@ class BackgroundHunt {
     }
     this.#code = code;
     [this.#round, this.#rounds, this.#runs] = [0, isOurs ? 1 : ROUNDS, 0];
-    backgroundStore.setState(({ find }) => ({ phase: find === null ? 'waiting' : 'checking', runs: 0 }));
+    backgroundStore.setState(({ find }) => ({ phase: find === null || isOf(find, code) ? 'waiting' : 'checking', runs: 0 }));
     this.#begin(QUIET_MS);
   }
 
