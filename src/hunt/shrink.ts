@@ -18,7 +18,7 @@ import { type FailedRun, play, timedTrial, type ShrinkTrial, trialsByHand } from
 import { type RunTerms, WatchedRun } from './watchedRun.ts';
 
 /** Starting a run costs about as much as this many events. */
-const START_EVENTS = 10;
+const START_EVENTS = 30;
 const SHRINK_EVENTS = 50_000;
 /** A replay that ends with a wait has many more events, and cheaper ones. */
 const WAIT_TIMES = 3;

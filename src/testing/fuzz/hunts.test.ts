@@ -1,0 +1,157 @@
+/** The hunt finds what is there, makes it short, names the line, and leaves what is right alone. Budgets are in events. */
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { present } from '../../base/assert.ts';
+import { finish } from '../../base/pieces.ts';
+import { huntProgram } from '../../cli/huntProgram.ts';
+import { allowCode } from '../../hosts/nodeProgram.ts';
+import { findAgain } from '../../hunt/explainFind.ts';
+import { hunt } from '../../hunt/hunt.ts';
+import type { HuntBudget, HuntFind, HuntTarget } from '../../hunt/huntFind.ts';
+import { replayFind } from '../../hunt/replayFind.ts';
+import { runCode } from '../../own/runCode.ts';
+import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
+import { decodeScenario } from '../../scenarios/decode/decode.ts';
+import { runScenario } from '../../scenarios/runner.ts';
+import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
+import { readLink } from '../../session/links/link.ts';
+import { codeLens } from '../../session/sandbox/huntJob.ts';
+import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
+import { wording } from '../../words/en/steps.ts';
+import { edited, rightRafts } from '../ownRaft/rightRafts.ts';
+
+allowCode(runCode);
+
+function found(target: HuntTarget, budget: HuntBudget = {}, lens = codeLens()): HuntFind {
+  return present(finish(hunt(target, 1, { events: 600_000, polish: 0, ...budget }, lens)).find, 'a find');
+}
+
+function violatedBy(text: string): string[] {
+  const scenario = decodeScenario(text);
+  return runScenario(scenario, createInlineWorld(scenario.setup), wording).state.violations.map(({ property }) => property);
+}
+
+const stepsOf = ({ scenario }: HuntFind): number => scenario.steps?.length ?? Infinity;
+const lineWith = (text: string, part: string): number => text.split('\n').findIndex((line) => line.includes(part)) + 1;
+const withText = (was: string, is: string): { code: { text: string } } => ({ code: { text: edited(WHOLE_RAFT, [was, is]) } });
+
+describe('a bug of the zoo', () => {
+  it.each([
+    ['votes-blindly', 'Leader Completeness', 6],
+    ['truncates-always', 'Truncation Safety', 24],
+    ['no-deduplication', 'Linearizability', 12],
+  ])('%s is shown by hand, as %s in at most %i steps, which are clean without it', (bug, property, most) => {
+    const find = found({ bugs: [bug] }, { polish: 15_000 });
+    expect([find.property, find.run.network.mode, find.run.cluster.nodes.length]).toEqual([property, 'manual', 3]);
+    expect(stepsOf(find)).toBeLessThanOrEqual(most);
+    expect(find.moments.map(({ part }) => part)).toContain('mistake');
+    expect(violatedBy(JSON.stringify(find.scenario))).toContain(property);
+    expect(violatedBy(JSON.stringify({ ...find.scenario, cluster: { ...find.scenario.cluster, bugs: [] } }))).toEqual([]);
+  });
+
+  it('goes on from a broken promise to the two leaders that come of it, and finds the same again', () => {
+    const target = { bugs: ['half-is-enough'] };
+    expect(found(target).harm).not.toMatchObject({ violation: { detail: { kind: 'secondLeader' } } });
+    const worse = found(target, { polish: 15_000 });
+    expect(worse.harm).toMatchObject({ violation: { detail: { kind: 'secondLeader' } } });
+    expect(found(target, { polish: 15_000 })).toEqual(worse);
+  });
+
+  it('that breaks no property is kept with the leader that never comes', () => {
+    const { kept, harm } = found({ bugs: ['learners-refuse-votes'] });
+    expect(replayFind(kept).harm).toEqual(harm);
+    expect(harm.kind).toBe('noLeader');
+    expect(replayFind({ ...kept, scenario: { ...kept.scenario, cluster: { ...kept.scenario.cluster, bugs: [] } } }).harm).toBeNull();
+  });
+
+  it('isn’t found without the trouble that it needs, and a given cluster stays as it is', () => {
+    const bugs = ['returns-with-empty-disk'];
+    expect(finish(hunt({ bugs, faults: ['partitions', 'messages'] }, 1, { runs: 40 }))).toMatchObject({ runs: 40, find: null });
+    const setup = { cluster: freshCluster(4, { preVote: true }), network: defaultNetwork, disk: defaultDisk };
+    const { nodes, options } = found({ bugs, setup }).run.cluster;
+    expect([nodes.length, options]).toEqual([4, setup.cluster.options]);
+  });
+});
+
+describe('somebody’s code', () => {
+  it('has the changed line blamed, which follows the text until the find is mended', () => {
+    const { code } = withText('isFree && isUpToDate', 'isFree');
+    const find = found({ code });
+    const line = lineWith(WHOLE_RAFT, 'isFree && isUpToDate');
+    expect(find).toMatchObject({ property: 'Leader Completeness', blame: { line, by: 'change' }, alike: 'votes-blindly' });
+    expect(find.moments.find(({ part }) => part === 'mistake')).toMatchObject({ line, departure: { aspect: 'grants', paper: false } });
+    expect(finish(findAgain(find, { text: `\n\n${code.text}` }, codeLens()))?.blame?.line).toBe(line + 2);
+    expect(finish(findAgain(find, { text: WHOLE_RAFT }, codeLens()))).toBeNull();
+  });
+
+  it('has its line named by the first step that differs from the paper’s, where no right text is like it', () => {
+    const { code } = withText('  node.leaderId = from;\n', '  node.leaderId = from;\n  node.votedFor = undefined;\n');
+    const { blame } = found({ code }, {}, { ...codeLens(), rightTexts: [] });
+    expect(blame).toMatchObject({ line: lineWith(code.text, 'votedFor = undefined'), by: 'trace' });
+  });
+
+  it.each([
+    ['stopped', 'node.nextIndex[peer] - 1;', 'node.nextIndex[peer];'],
+    ['noCommit', 'isMajority(node, holders.length + 1)', 'holders.length === node.peers.length'],
+    ['unequal', 'commit(node, Math.min(leaderCommit', 'if (entries.length > 0) commit(node, Math.min(leaderCommit'],
+  ])('is found %s, too', (kind, was, is) => {
+    expect(found(withText(was, is))).toMatchObject({ harm: { kind }, blame: { line: lineWith(WHOLE_RAFT, was) } });
+  });
+
+  it('is blamed at its own node among ours, and as one rule', () => {
+    const { code } = withText('isFree && isUpToDate', 'isFree');
+    expect(found({ code: { ...code, nodes: ['S2'] } }).moments.find(({ part }) => part === 'mistake')?.event.node).toBe('S2');
+    const rule = { rule: 'mayCommit', text: 'function mayCommit(entryTerm, currentTerm) {\n  return true;\n}' };
+    expect(found({ code: rule })).toMatchObject({ property: 'Commit Rule', blame: { line: 2 } });
+  });
+
+  it.each(Object.entries(rightRafts).filter((_, i) => i % 5 === 0))('is never condemned when it’s right: %s', (_name, text) => {
+    expect(finish(hunt({ code: { text } }, 3, { events: 12_000 })).find).toBeNull();
+  });
+});
+
+describe('the command', () => {
+  function call(...args: string[]): { code: number; out: string; said: string } {
+    let [out, said] = ['', ''];
+    const code = huntProgram(args, { print: (text) => (out += text), complain: (line) => (said += `${line}\n`) });
+    return { code, out, said };
+  }
+  function file(name: string, text: string | Buffer): string {
+    const path = join(mkdtempSync(join(tmpdir(), 'hunt-')), name);
+    writeFileSync(path, text);
+    return path;
+  }
+
+  it('fails for a wrong Raft, however its file was saved, with the line and a link', () => {
+    const { text } = withText('isFree && isUpToDate', 'isFree').code;
+    const { code, out, said } = call(file('raft.js', Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`, 'utf16le')), '--as', 'link');
+    expect(code).toBe(1);
+    expect(said).toContain(`Your line ${lineWith(WHOLE_RAFT, 'isFree && isUpToDate')} did it.`);
+    expect(readLink(out.trim()).run.setup.cluster.code?.text).toBe(text);
+  });
+
+  it('passes when nothing is wrong, and shares seeds among shards', () => {
+    const { code, out, said } = call('--core', '--seeds', '1..4', '--shard', '2/2', '--runs', '5');
+    expect([code, out, said.match(/^seed \d/gm)]).toEqual([0, '', ['seed 1', 'seed 3']]);
+    expect(said).toMatch(/\nNothing wrong: 10 runs\.\n$/);
+  });
+
+  it.each([
+    [['votes-blindy'], 'votes-blindly'],
+    [['--core', '--faults', 'crash'], 'crashes'],
+    [['--core', '--shard', '3/4'], 'no seed'],
+    [['--runs', '5'], 'What should be hunted?'],
+    [['missing.js'], 'can’t be read'],
+  ])('refuses %j with a sentence', (args, part) => {
+    expect(call(...args)).toMatchObject({ code: 2, out: '', said: expect.stringContaining(part) as string });
+  });
+
+  it('runs no code that came in a scenario unasked, and names the line of a text that can’t run', () => {
+    const scenario = file('run.json', JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2'], code: { text: WHOLE_RAFT } } }));
+    expect(call(scenario)).toMatchObject({ code: 2, said: expect.stringContaining('--run-code') as string });
+    expect(call(scenario, '--run-code', '--runs', '10').code).toBe(0);
+    expect(call(file('raft.js', '\nexport function onMessage( {')).said).toContain('raft.js:2: ');
+  });
+});
