@@ -56,7 +56,7 @@ test('the background hunt names the line that was broken, and says when it is me
   const rail = page.getByTestId('found');
   const button = (name: string | RegExp) => rail.getByRole('button', { name });
   await desk.change('isFree && isUpToDate', 'isFree && true');
-  const alarm = page.getByRole('banner').getByRole('button', { name: 'Found: Leader Completeness' });
+  const alarm = page.getByRole('banner').getByRole('button', { name: 'Leader Completeness' });
   await expect(alarm).toBeVisible({ timeout: 60_000 });
   expect(await desk.playground.nodes()).toHaveLength(5);
 

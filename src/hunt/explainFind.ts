@@ -36,7 +36,7 @@ export function* explained(
 ): Pieces<null, Omit<HuntFind, 'origin'>> {
   const watched = runFor(quarry, setup, wanted, { compares: true });
   const seen = watch(watched);
-  const { finding, simulation, passed } = playKept(steps, watched);
+  const { finding, simulation, passed, infected } = playKept(steps, watched);
   const { property, harm, event, time } = present(finding, 'the harm of a find');
   const whole = simulation.run();
   const run = { ...whole, commands: whole.commands.filter(({ afterEvents }) => afterEvents < event) };
@@ -48,7 +48,7 @@ export function* explained(
     lens?.trace(run, id)?.lines.some(({ line }) => line === changed?.line) === true;
   yield null;
   const upTo = seen.slice(0, event);
-  const mistake = mistakeIn(upTo, harm, changed === null ? null : ranThere) ?? upTo[(passed[0]?.event ?? 0) - 1] ?? null;
+  const mistake = mistakeIn(upTo, harm, changed === null ? null : ranThere) ?? upTo[(infected[0] ?? passed[0]?.event ?? 0) - 1] ?? null;
   const lineIn = ({ event: { id, command }, departure, part }: Omit<FindMoment, 'line'>): number | null => {
     if (code === undefined || lens === undefined) return null;
     if (departure !== null && command?.type === 'restart') return changed?.line ?? lineOfField(code.text, departure.aspect);

@@ -179,7 +179,7 @@ export const hunting = {
       string
     >,
     ran: 'The lines that did it',
-    prepared: 'It begins with terms and logs that an earlier part of that run left behind.',
+    prepared: 'The nodes begin with terms and logs on their disks.',
     alike: (bug: string) => `The zoo’s bug ${bug} goes wrong in the same way.`,
     seenIn: (systems: string) => `Seen in ${systems}.`,
     show: 'Show it',
@@ -209,8 +209,7 @@ export const hunting = {
     status: (count: number) => `${runs(count)} in the background: nothing broken`,
     shrinks: 'A run in the background broke something. Making it short …',
     broken: (find: HuntFind) => `Found in the background: ${label(find)}`,
-    alarm: (find: HuntFind) => `Found: ${label(find)}`,
-    alarmTitle: 'A run in the background broke this. Click to see it.',
+    alarmTitle: 'Found in the background. Click to see the run.',
     more: 'Keep looking',
     stuck: 'A run in the background didn’t come back and was ended',
     tryAgain: 'Try again',

@@ -60,8 +60,8 @@ export function HuntStatus() {
   useEffect(() => () => backgroundHunt().follow(null, null, false), []);
   useEffect(() => {
     if (find === null || !hunts || rail === RAIL) return undefined;
-    const { alarm, alarmTitle: title } = words.background;
-    uiStore.setState({ alarm: { label: alarm(find), title, open: () => void openFound(page, words) } });
+    const title = words.background.alarmTitle;
+    uiStore.setState({ alarm: { label: words.label(find), title, open: () => void openFound(page, words) } });
     return () => uiStore.setState({ alarm: null });
   }, [page, words, find, hunts, rail]);
   if (!hunts) return null;
@@ -167,13 +167,13 @@ function Found({ find }: { find: HuntFind }) {
   return (
     <>
       <Moments find={find} />
-      <FindNotes find={find} />
       <div className={styles.buttons}>
         <PaperButtons find={find} />
         <KeepTest find={find} />
         <KeepMenu find={find} label={words.find.share} />
       </div>
       {isWithout && <p className={styles.without}>{words.find.isWithout}</p>}
+      <FindNotes find={find} />
     </>
   );
 }

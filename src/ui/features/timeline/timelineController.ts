@@ -175,7 +175,10 @@ export class TimelineController {
         if (state.selection === before.selection) this.#goOn(null);
         else this.#draw(null);
       }),
-      timelineStore.subscribe(() => this.#draw(null)),
+      // A find is short, and is read as a whole.
+      timelineStore.subscribe(({ numbered }, before) =>
+        numbered !== before.numbered && numbered.length > 0 ? this.fit() : this.#draw(null),
+      ),
     );
     this.#undo.push(
       onTheme(() => {
