@@ -149,6 +149,11 @@ export const editor = {
     all: (marks: readonly CodeMark[]) =>
       marks.map((mark) => ('result' in mark && 'text' in mark ? `${mark.text}: ` : '') + markSaid(mark)).join('\n'),
   },
+  /** At the editor's edges. */
+  beyond: {
+    above: (lines: number) => `↑ ${lines} more ran`,
+    below: (lines: number) => `↓ ${lines} more ran`,
+  },
   spoken: {
     trace: traceSaid,
     slip: (slip: CodeSlip) => `${slip.line === null ? '' : `Line ${slip.line}: `}${slipSentence(slip)}`,

@@ -98,8 +98,48 @@ export function CodeEditor({ name, label, text, onChange, marks = NO_MARKS, look
         placed[i]?.lane && createPortal(<span className={styles.values}>{lane}</span>, placed[i].lane, `lane ${line}`),
         placed[i]?.note && createPortal(note, placed[i].note, `note ${line}`),
       ])}
+      {view !== null && look === 'file' && <OutOfSight view={view} marks={marks} />}
     </div>
   );
+}
+
+/** One step runs through several functions, and some of them are above or below what is in sight. */
+function OutOfSight({ view, marks }: { view: EditorView; marks: readonly LineMark[] }) {
+  const { beyond: words } = useEditorWords();
+  const [sight, setSight] = useState({ first: 1, last: Infinity });
+  useLayoutEffect(() => {
+    const { scrollDOM } = view;
+    const lineAt = (y: number): number => view.state.doc.lineAt(view.lineBlockAtHeight(y * view.scaleY).from).number;
+    const look = (): void =>
+      setSight({ first: lineAt(scrollDOM.scrollTop), last: lineAt(scrollDOM.scrollTop + scrollDOM.clientHeight - 12) });
+    const sizes = new ResizeObserver(look);
+    for (const element of [scrollDOM, view.contentDOM]) sizes.observe(element);
+    scrollDOM.addEventListener('scroll', look, { passive: true });
+    return () => {
+      sizes.disconnect();
+      scrollDOM.removeEventListener('scroll', look);
+    };
+  }, [view]);
+  const ran = marks.some(({ tone }) => tone === 'ran') ? marks : [];
+  const sides = { above: ran.filter(({ line }) => line < sight.first).toReversed(), below: ran.filter(({ line }) => line > sight.last) };
+  return (['above', 'below'] as const).map((side) => {
+    const [next] = sides[side];
+    return (
+      next !== undefined && (
+        <button
+          key={side}
+          type="button"
+          className={styles.beyond}
+          data-side={side}
+          tabIndex={-1}
+          onMouseDown={(event) => event.preventDefault()}
+          onClick={() => handleOf(view).show(next.line)}
+        >
+          {words[side](sides[side].length)}
+        </button>
+      )
+    );
+  });
 }
 
 /** One line of code outside an editor. */

@@ -49,8 +49,7 @@ export function MarkedText({ shown, onEditor, children, unfolded, ...props }: Ma
   }, [goal, editor]);
 
   // The text never moves away under somebody who types.
-  const chief = marks.find(({ tone }) => tone === 'blamed') ?? marks.find(({ tone }) => tone === 'decided');
-  const line = chief?.line ?? traced.at(-1)?.line;
+  const line = marks.find(({ tone }) => tone === 'blamed')?.line ?? shown.chief;
   const follow = useEffectEvent(() => {
     if (line !== undefined && editor !== null && (stepped.current || !editor.hasFocus())) editor.show(line, stretchAround(traced, line));
     stepped.current = false;

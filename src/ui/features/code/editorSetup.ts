@@ -25,7 +25,7 @@ import {
 } from '@codemirror/language';
 import { search, searchKeymap } from '@codemirror/search';
 import { Annotation, EditorState, type Extension, type StateEffect, type Text } from '@codemirror/state';
-import { Decoration, EditorView, highlightSpecialChars, type KeyBinding, keymap, lineNumbers } from '@codemirror/view';
+import { Decoration, EditorView, highlightSpecialChars, type KeyBinding, keymap, lineNumbers, tooltips } from '@codemirror/view';
 import { highlightCode, tags } from '@lezer/highlight';
 import { HANDLERS, type InterfaceMember, NODE_FIELDS, NODE_MEMBERS } from '../../../own/texts/nodeInterface.ts';
 import type { WordsOf } from '../../../words/catalogue.ts';
@@ -149,6 +149,8 @@ export function editorSetup({ words, label, numbered, readOnly, fixed }: EditorS
     closeBrackets(),
     highlightSpecialChars(),
     autocompletion({ override: [ownNames, (context) => (context.explicit ? localCompletionSource(context) : null)], icons: false }),
+    // Fixed places would be wrong on a page with larger type, which is zoomed.
+    tooltips({ position: 'absolute', ...(numbered && { tooltipSpace: ({ dom }) => dom.getBoundingClientRect() }) }),
     EditorView.lineWrapping,
     // The cursor's line keeps room for a note under it.
     numbered ? EditorView.scrollMargins.of(({ scrollDOM }) => ({ top: 18, bottom: Math.min(100, scrollDOM.clientHeight / 3) })) : [],

@@ -112,6 +112,12 @@ export function outcomeOf({ lines, marks, decided, slip, cut }: CodeTrace): Code
   return endsThere && !marks.some(isDeed) ? 'ignores' : null;
 }
 
+/** The line to bring into sight: the one that decided, unless the step had done all that it does by then. */
+export function chiefLine({ marks, decided, lines }: CodeTrace): number | undefined {
+  const last = marks.findLastIndex(isDeed);
+  return (marks[decided !== null && (last < 0 || last > decided) ? decided : last] ?? lines.at(-1))?.line;
+}
+
 /** The lines that ran without a long gap around `line`: as a rule, its function. */
 export function stretchAround(lines: readonly TracedLine[], line: number): [from: number, to: number] {
   const GAP = 6;

@@ -12,6 +12,7 @@ import { useEditorWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { hasValues, LineValues, SlipNote } from './LineValues.tsx';
 import {
+  chiefLine,
   type ChosenRounds,
   firstBreach,
   withSuspect,
@@ -63,6 +64,8 @@ export interface DeskMarks {
   readonly isOther: boolean;
   /** Of that step; none if it ran another text. */
   readonly traced: readonly TracedLine[];
+  /** Of those, the one to bring into sight. */
+  readonly chief: number | undefined;
   /** By line. */
   readonly marks: readonly LineMark[];
   /** About no single line. */
@@ -113,6 +116,8 @@ export function useDeskMarks(room: 'wide' | 'brief'): DeskMarks {
       run,
       isOther: run !== null && trace === null && !waits,
       traced,
+      chief:
+        trace === null || all.length === 0 ? undefined : traced === all ? chiefLine(trace) : traced.find(({ decided }) => decided)?.line,
       marks: merged([...ran, ...[...given.values()].flatMap(({ lines }) => lines), ...slips.filter(({ line }) => line > 0)]),
       general: slips.findLast(({ line }) => line === 0)?.note,
       turn: (line, by) => traced.filter((each) => each.line === line).forEach((each) => choose(each, each.round + by)),

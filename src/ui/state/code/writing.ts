@@ -18,6 +18,14 @@ import { keptText, MY_RAFT } from './keptTexts.ts';
 /** After the last key. Checking the text and making the run again take the rest of half a second. */
 const REST_MS = 350;
 
+/** Somebody who has typed `node.` is reading the suggestions. With the next line that is JavaScript, and it would stop a node. */
+const CHOOSING_MS = 3000;
+
+function restAfter(before: string, text: string): number {
+  const [line = 1] = changedLines(before, text);
+  return text.split('\n', line).at(-1)?.endsWith('node.') === true ? CHOOSING_MS : REST_MS;
+}
+
 export const myRaft: TextToOpen = { name: MY_RAFT, start: WHOLE_RAFT };
 /** The name of a text that came with a run. */
 export const GUEST = 'guest';
@@ -95,7 +103,7 @@ class Writing {
       if (now.open?.kept !== before.open?.kept) {
         writingStore.setState(nothing);
         this.#take(0, false);
-      } else if (now.text !== before.text) this.#take(REST_MS, true);
+      } else if (now.text !== before.text) this.#take(restAfter(before.text, now.text), true);
     });
     this.#remember();
     this.#adopt();
@@ -118,6 +126,13 @@ class Writing {
       await this.#page.first.command({ type: 'code', text: whole, lines: changedLines(before, whole), ...(to && { nodes: to }) });
       if (nodes === undefined) writingStore.setState({ before: null });
     });
+  }
+
+  /** The editor says it at the text, for as long as it's true. */
+  #dismissStuck(): void {
+    for (const { id, told } of this.#page.store.getState().notices) {
+      if (typeof told === 'object' && told.kind === 'refused' && told.reason.kind === 'codeStuck') this.#page.dismissNotice(id);
+    }
   }
 
   #remember(): void {
@@ -172,6 +187,7 @@ class Writing {
     if (remakes && open.remakes !== false && (had !== text || code.text !== text)) {
       const end = await (await this.#page.code()).remake({ ...code, text });
       if (end === 'stopped' && !signal.aborted) writingStore.setState({ checked: { ...checked, runs: false, stuck: true } });
+      if (end === 'stopped') this.#dismissStuck();
       if (end !== 'done') return;
       const remadeAt = this.#page.first.store.getState().frame.eventCount;
       writingStore.setState({ before: before?.ran === true && code.rule === undefined ? before.text : null, remadeAt });

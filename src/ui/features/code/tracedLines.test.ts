@@ -1,0 +1,55 @@
+import { expect, it } from 'vitest';
+import type { Message } from '../../../raft/messages.ts';
+import type { CodeMark, CodeTrace } from '../../../trace/code.ts';
+import { chiefLine, outcomeOf, stretchAround, tracedLines, withSuspect } from './tracedLines.ts';
+
+const tested = (line: number, round = 1): CodeMark => ({
+  kind: 'tested',
+  line,
+  round,
+  text: 'x',
+  value: { text: `${round}` },
+  result: false,
+});
+const set = (line: number, round = 1): CodeMark => ({
+  kind: 'set',
+  line,
+  round,
+  field: 'votedFor',
+  from: { text: 'null' },
+  to: { text: 'S1' },
+});
+const refusal = { type: 'RequestVoteReply', from: 'S2', to: 'S1', term: 1, voteGranted: false } as Message;
+
+function traceOf(marks: readonly CodeMark[], decided: number | null): CodeTrace {
+  const rounds = new Map(marks.map(({ line, round }) => [line, round]));
+  const lines = [...rounds].map(([line, count]) => ({ line, rounds: count }));
+  return { node: 'S2', text: '', handlers: [], lines, marks, decided, cut: false, slip: null };
+}
+
+it('shows the round that decided, and turns the lines of one loop together', () => {
+  const trace = traceOf([set(1), ...[1, 2, 3].flatMap((round) => [tested(3, round), set(4, round)])], 3);
+  const shown = (chosen: Record<number, number>) => tracedLines(trace, chosen).map(({ marks, decided }) => [marks[0]?.round, decided]);
+  expect(shown({}).flat()).toEqual([1, false, 2, true, 2, false]);
+  expect(shown({ 3: 1 }).flat()).toEqual([1, false, 1, false, 1, false]);
+});
+
+it('says what came of a decision only where that is certain', () => {
+  expect(outcomeOf(traceOf([tested(5), { kind: 'sent', line: 6, round: 1, message: refusal }], 0))).toBe('refuses');
+  expect(outcomeOf(traceOf([tested(5)], 0))).toBe('ignores');
+  expect(outcomeOf(traceOf([tested(5), tested(9)], 0))).toBeNull();
+  expect(outcomeOf(traceOf([set(2), tested(5)], 1))).toBeNull();
+});
+
+it('brings into sight what the step did, rather than a last question that changed nothing', () => {
+  expect(chiefLine(traceOf([tested(5), set(6)], 0))).toBe(5);
+  const trace = traceOf([set(2), set(6), tested(50)], 2);
+  expect(chiefLine(trace)).toBe(6);
+  expect(stretchAround(tracedLines(trace, {}), 6)).toEqual([2, 6]);
+});
+
+it('suspects a changed line only if it is the only one that ran', () => {
+  const lines = tracedLines(traceOf([set(2), set(6), tested(50)], 2), {});
+  const deciding = (changed: number[]) => withSuspect(lines, changed).find(({ decided }) => decided)?.line;
+  expect([deciding([6, 99]), deciding([2, 6]), deciding([])]).toEqual([6, 50, 50]);
+});
