@@ -48,6 +48,13 @@ test.describe('a newcomer', () => {
     await expect(desk.strip).not.toContainText('One Vote');
     await expect(playground.facts).toContainText('S2');
 
+    // Browsers each have their own way with the end of a line that has a note under it, and with several lines at once.
+    await desk.change('if (voteGranted) {', 'if (voteGranted {');
+    await expect(desk.slip).toBeVisible();
+    await page.keyboard.type(' x');
+    await page.keyboard.insertText('a\nb');
+    await expect(desk.text.locator('.cm-line', { hasText: 'node.votedFor = from;' })).toHaveText('    node.votedFor = from;');
+
     await page.goBack();
     await expect(page.getByRole('button', { name: 'Start' })).toBeVisible();
   });

@@ -61,14 +61,16 @@ test('slips get their line, the nodes go on, and a change can begin now', async 
 test('nothing replaces the reader’s text for good: no link, reset, file or other tab', async ({ page, context, browser }) => {
   const desk = await WriteDesk.open(page);
   await desk.change('A whole Raft', 'Ann’s Raft');
+  // Several lines in one input, far from the first line that the editor has drawn.
+  await desk.change('// ── Replication', '// a\n// b');
   await page.keyboard.press('Escape');
   await page.keyboard.press('Shift+S');
   const link = await page.getByRole('dialog', { name: 'Share' }).getByRole('textbox', { name: 'Link' }).inputValue();
   await page.keyboard.press('Escape');
-  const anns = WHOLE_RAFT.replace('A whole Raft', 'Ann’s Raft');
+  const anns = WHOLE_RAFT.replace('A whole Raft', 'Ann’s Raft').replace('// ── Replication', '// a\n// b');
 
   await desk.choose(/^Reset/);
-  await expect(desk.text).toContainText('A whole Raft');
+  await expect(desk.text).toContainText('// ── Replication');
   await desk.choose('Earlier versions…');
   await page.getByRole('button', { name: 'Go back to this version' }).click();
   expect(await desk.downloaded()).toBe(anns);
@@ -85,7 +87,7 @@ test('nothing replaces the reader’s text for good: no link, reset, file or oth
   await bob.change('A whole Raft', 'Bob’s Raft');
   await bob.page.goto(link);
   const held = bob.page.getByRole('dialog', { name: 'This run comes with code' });
-  await expect(held).toContainText('except for line 1');
+  await expect(held).toContainText(/except for lines 1, \d+ and \d+/);
   await expect(held).toContainText('Ann’s Raft');
   await held.getByRole('button', { name: 'Run it', exact: true }).click();
   await bob.change('Ann’s Raft', 'Ann’s changed Raft');

@@ -15,7 +15,7 @@ import { MY_RAFT } from '../../state/code/keptTexts.ts';
 import { downloadText, openWrite } from '../../state/code/openWrite.ts';
 import { GUEST, laterTexts, textOfRun, useWriting, writingOf } from '../../state/code/writing.ts';
 import { useAllWords, useEditorWords } from '../../state/language.tsx';
-import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import styles from './DeskEditor.module.css';
 import { MessageMark } from './LineValues.tsx';
 import { firstBreach, stoppingEvent } from './tracedLines.ts';
@@ -114,15 +114,15 @@ export function StepStrip({
   );
 }
 
-/** What the nodes run now. The commands of a run are no part of its store, so this looks again whenever the run has grown. */
-function useTextOfRun(): string | undefined {
-  const page = usePage();
-  return useClusterState(() => textOfRun(page));
+/** For selectors that read the run's commands. Those are no part of the cluster's store, and the page has them a moment after it. */
+function usePageWithCommands(): Page {
+  usePageState(({ pending }) => pending === 0);
+  return usePage();
 }
 
 /** Beside the tabs: who runs the text. */
 export function WhoRuns() {
-  const page = usePage();
+  const page = usePageWithCommands();
   const { who: words } = useEditorWords();
   const text = useDesk((state) => state.text);
   const busy = useWriting((state) => state.busy);
@@ -135,7 +135,7 @@ export function WhoRuns() {
   );
   const running = useClusterState(({ frame, setup }) => {
     const own = (id: string): boolean => setup.cluster.code?.nodes?.includes(id) !== false;
-    return frame.nodes.filter(({ id }) => own(id) && textOfRun(page, id) === text).map(({ id }) => id);
+    return frame.nodes.filter(({ id }) => own(id) && textOfRun(page, id, frame.eventCount) === text).map(({ id }) => id);
   }, 'shallow');
   const slipLine = useWriting(({ checked }) => checked?.slips[0]?.line ?? null);
   const line = useClusterState((state) => stoppingEvent(state)?.slip?.line ?? null);
@@ -166,7 +166,7 @@ export function WhoRuns() {
 
 /** The second way to take a change: the past stays as it was, and the nodes get the new text now, all at once or one by one. */
 export function FromNowOn() {
-  const page = usePage();
+  const page = usePageWithCommands();
   const { later: words } = useEditorWords();
   const text = useDesk((state) => state.text);
   const offered = useWriting(({ before, checked }) => before !== null && checked?.runs === true);
@@ -196,11 +196,11 @@ export function FromNowOn() {
 
 /** Above the text, when it isn't saved, isn't the reader's own, or isn't what the run was made with. */
 export function DeskRemarks({ open }: { open: OpenText }) {
-  const page = usePage();
+  const page = usePageWithCommands();
   const { remarks: words } = useEditorWords();
   const saved = useStore(open.kept.store, (state) => state.saved);
   const text = useDesk((state) => state.text);
-  const ran = useTextOfRun();
+  const ran = useClusterState(() => textOfRun(page));
   const isSettled = useWriting(({ busy, checked }) => !busy && checked?.text === text && checked.runs);
   return (
     <>

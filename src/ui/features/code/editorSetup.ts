@@ -119,6 +119,16 @@ function leave(view: EditorView): boolean {
   return true;
 }
 
+/**
+ * Dictation and a phone's clipboard bring several lines in one input. If the browser inserts them, CodeMirror reads all that it has drawn
+ * back into the text, and loses a line break where that begins.
+ */
+function insertLines({ inputType, data, cancelable }: InputEvent, view: EditorView): boolean {
+  if (inputType !== 'insertText' || data?.includes('\n') !== true || !cancelable || view.state.readOnly) return false;
+  view.dispatch(view.state.replaceSelection(plainCode(data)), { scrollIntoView: true, userEvent: 'input.paste' });
+  return true;
+}
+
 const writing: readonly KeyBinding[] = [
   { key: 'Tab', run: (view) => acceptCompletion(view) || indentMore(view), shift: indentLess },
   { key: 'Escape', run: leave },
@@ -160,6 +170,7 @@ export function editorSetup({ words, label, numbered, readOnly, fixed }: EditorS
     EditorView.contentAttributes.of({ 'aria-label': label, 'aria-description': words.keys, tabindex: '0' }),
     // The page opens a file that is dropped, wherever it lands.
     EditorView.domEventHandlers({ drop: ({ dataTransfer }) => (dataTransfer?.files.length ?? 0) > 0 }),
+    EditorView.domEventHandlers({ beforeinput: insertLines }),
     keymap.of([
       ...closeBracketsKeymap,
       ...(numbered ? [...searchKeymap, ...foldKeymap] : []),

@@ -120,12 +120,14 @@ class Writing {
     const { whole } = deskStore.getState();
     const { code } = this.#page.first.store.getState().setup.cluster;
     if (before === null || whole === null || code === undefined) return;
+    writingStore.setState({ busy: true });
+    const { signal } = this.#work;
     await whileBusy(this.#page.store, async () => {
       if (code.text !== before && (await (await this.#page.code()).remake({ ...code, text: before })) !== 'done') return;
       const to = nodes ?? code.nodes;
       await this.#page.first.command({ type: 'code', text: whole, lines: changedLines(before, whole), ...(to && { nodes: to }) });
       if (nodes === undefined) writingStore.setState({ before: null });
-    });
+    }).finally(() => this.#rest(signal));
   }
 
   /** The editor says it at the text, for as long as it's true. */
@@ -168,9 +170,14 @@ class Writing {
     const { signal } = this.#work;
     const rest = new Promise((resolve) => setTimeout(resolve, afterMs));
     writingStore.setState({ busy: true });
-    void whileBusy(this.#page.store, () => rest.then(() => (signal.aborted ? undefined : this.#check(remakes, signal)))).finally(() => {
-      if (signal === this.#work.signal) writingStore.setState({ busy: false });
-    });
+    void whileBusy(this.#page.store, () => rest.then(() => (signal.aborted ? undefined : this.#check(remakes, signal)))).finally(() =>
+      this.#rest(signal),
+    );
+  }
+
+  /** Unless a newer change is on its way by now. */
+  #rest(work: AbortSignal): void {
+    if (work === this.#work.signal) writingStore.setState({ busy: false });
   }
 
   async #check(remakes: boolean, signal: AbortSignal): Promise<void> {
