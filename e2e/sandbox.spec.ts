@@ -101,23 +101,23 @@ test('code that never comes back is ended, in a node’s worker and in the engin
   expect(await cluster.now()).toMatchObject({ event: after.event, nodes: after.nodes });
 });
 
-test('a link’s code waits for a click, once, and in another page as well', async ({ page, browser, baseURL }) => {
+test('a link’s code waits for a click, once, and in another page as well', async ({ page, baseURL }) => {
   const author = await Playground.open(page, { nodes: 3, code: { text: `${WHOLE_RAFT}// By a stranger.` } });
   const leader = await author.cluster.leader();
   const link = await author.cluster.link();
 
-  const context = await browser.newContext();
-  const reader = await context.newPage();
-  await reader.goto(`${baseURL}${link}`);
-  const runIt = reader.getByRole('button', { name: 'Run it', exact: true });
+  // Now this browser is a reader's, who has never seen the text.
+  await page.evaluate(() => localStorage.clear());
+  await page.goto('about:blank');
+  await page.goto(`${baseURL}${link}`);
+  const runIt = page.getByRole('button', { name: 'Run it', exact: true });
   await expect(runIt).toBeVisible();
-  await expect(reader.locator('iframe')).toHaveCount(0);
+  await expect(page.locator('iframe')).toHaveCount(0);
   await runIt.click();
-  await expect(reader.getByTestId(`node-${leader}`)).toHaveAccessibleName(/leader/);
-  await reader.goto('about:blank');
-  await reader.goto(`${baseURL}${link}`);
-  await expect(reader.getByTestId(`node-${leader}`)).toHaveAccessibleName(/leader/);
-  await context.close();
+  await expect(page.getByTestId(`node-${leader}`)).toHaveAccessibleName(/leader/);
+  await page.goto('about:blank');
+  await page.goto(`${baseURL}${link}`);
+  await expect(page.getByTestId(`node-${leader}`)).toHaveAccessibleName(/leader/);
 
   // With the least that docs/embedding.md asks for.
   const around = `<iframe title="run" width="900" height="600" sandbox="allow-scripts allow-same-origin" src="${baseURL}?embed=1${link}"></iframe>`;

@@ -48,7 +48,7 @@ const laneOf = (): JobLane =>
 
 beforeEach(() => {
   workers = [];
-  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'setTimeout', 'clearTimeout', 'performance'] });
 });
 afterEach(() => {
   for (const { port } of workers) port.close();
@@ -85,7 +85,7 @@ it('cancels a job that runs and one that waits, and says no more of either', asy
   expect([onProgress.mock.calls.length, letGo - before, workers.length]).toEqual([1, 1, 1]);
 });
 
-it('ends a silent worker after three beats but never an idle one, and gives the next job a fresh worker', async () => {
+it('ends a silent worker after three beats but never an idle one, and gives the next job a fresh worker, which goes after long rest', async () => {
   const lane = laneOf();
   await lane.run({ job: 'count', input: 1 }, {});
   vi.advanceTimersByTime(100 * BEAT_MS);
@@ -99,6 +99,8 @@ it('ends a silent worker after three beats but never an idle one, and gives the 
   vi.advanceTimersByTime(BEAT_MS);
   expect([await stuck, await next]).toEqual([{ is: 'stuck' }, { is: 'done', result: 'counted' }]);
   expect(workers.map(({ ended }) => ended)).toEqual([true, false]);
+  vi.advanceTimersByTime(3_600_000);
+  expect(workers.map(({ ended }) => ended)).toEqual([true, true]);
 });
 
 it('ends a worker that floods the page, or whose progress can’t be read', async () => {

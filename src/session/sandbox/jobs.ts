@@ -18,6 +18,9 @@ interface QueuedJob extends JobOptions<never> {
   readonly end: (end: JobEnd<unknown>) => void;
 }
 
+/** A worker that has had nothing to do for this long gives its memory back. */
+const WARM_MS = 5 * 60_000;
+
 /** One worker, which stays warm between its jobs. After its death the next job gets a fresh one, and no job is tried twice. */
 export class JobLane {
   readonly #start: StartThread;
@@ -25,6 +28,7 @@ export class JobLane {
   #waiting: QueuedJob[] = [];
   /** A job that was cancelled stays here until the worker has let go of it. */
   #running: QueuedJob | null = null;
+  #cooling: ReturnType<typeof setTimeout> | undefined;
 
   constructor(start: StartThread) {
     this.#start = start;
@@ -52,7 +56,14 @@ export class JobLane {
 
   #next(): void {
     this.#running = this.#waiting.shift() ?? null;
-    if (this.#running === null) return;
+    clearTimeout(this.#cooling);
+    if (this.#running === null) {
+      this.#cooling = setTimeout(() => {
+        this.#thread?.end();
+        this.#thread = null;
+      }, WARM_MS);
+      return;
+    }
     this.#thread ??= this.#start('jobs', {
       hear: (report) => this.#hear(report as JobReport),
       died: (death) => {
