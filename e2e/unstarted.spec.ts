@@ -1,3 +1,4 @@
+import { Playground } from './support/playground.ts';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test, type Page } from './support/test.ts';
@@ -89,4 +90,12 @@ test('nor on a server that forbids inline styles and scripts, and addresses as s
   expect(await seenWhileStarting(page)).toEqual([]);
   await page.getByRole('button', { name: 'Play', exact: true }).first().click();
   await expect(page.getByRole('heading', { name: /leads term 1/ }).first()).toBeVisible();
+});
+
+test('on a server without the sandbox’s file, the page says so and plays runs without code', async ({ page }) => {
+  await page.route('**/sandbox.html', (route) => route.fulfill({ status: 404 }));
+  await page.goto('./#write');
+  const { messages, cluster } = new Playground(page);
+  await expect(messages).toContainText('sandbox.html is missing');
+  expect(await cluster.leader()).toMatch(/^S\d$/);
 });

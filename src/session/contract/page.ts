@@ -62,8 +62,11 @@ export interface Page {
   /** Goes back to where the last act was undone, unless something else was done since. */
   redo(): void;
 
-  /** Shows a new run before its first event, paused, at a speed that suits; the old one is kept until the new one is up. */
-  newRun(setup: RunSetup): Promise<void>;
+  /**
+   * Shows a new run before its first event, paused, at a speed that suits; the old one is kept until the new one is up. Gives whether it
+   * came up; if not, the page has said why.
+   */
+  newRun(setup: RunSetup): Promise<boolean>;
   /** Opens a scenario document. A broken one changes nothing and says what is wrong and where. */
   openScenario(text: string, fileName: string): Promise<boolean>;
   /** The run on show, whole: what decides it, all its branches, and the moment. Null: none was opened yet. */

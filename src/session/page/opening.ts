@@ -20,8 +20,9 @@ export async function openFirst(page: Page, sources: readonly Source[]): Promise
   for (const source of sources) {
     // Whatever goes wrong there, a page has a run.
     const isOpen = await source(page).catch(() => false);
-    // While a link's code waited for a click, the reader may have opened something else.
-    if (isOpen || page.store.getState().phase === 'ready') return;
+    // A run's code may have failed to start. And while it waited for a click, the reader may have opened something else.
+    const { phase, pending } = page.store.getState();
+    if (phase === 'ready' || (isOpen && (phase === 'failed' || pending > 0))) return;
   }
   await page.newRun(firstRun);
 }

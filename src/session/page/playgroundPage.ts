@@ -220,10 +220,12 @@ class PlaygroundPage implements Page {
     this.#undo.redo();
   }
 
-  async newRun(setup: RunSetup): Promise<void> {
+  async newRun(setup: RunSetup): Promise<boolean> {
     this.pause();
     if (this.first.isTroubled) this.#replaceEngine();
-    if (await this.#show({ op: 'open', setup })) this.#opened();
+    const opened = await this.#show({ op: 'open', setup });
+    if (opened) this.#opened();
+    return opened;
   }
 
   async openScenario(text: string, fileName: string): Promise<boolean> {

@@ -5,7 +5,6 @@ import type { KeptRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { fileText, plainCode } from '../../../session/foreign/decodeBytes.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
-import { failureOf } from '../../../session/page/channel/engineClient.ts';
 import { isTrusted, trustCode } from '../../../session/page/code/consent.ts';
 import { firstRun } from '../../../session/page/opening.ts';
 import { loadWords } from '../language.tsx';
@@ -46,15 +45,10 @@ async function openRun(page: Page, toOpen: TextToOpen): Promise<boolean> {
   for (const each of new Set([text, WHOLE_RAFT])) {
     trustCode(each);
     kept.runs(each);
-    const failure = await page.newRun({ ...firstRun, cluster: { ...firstRun.cluster, code: { text: each } } }).then(
-      () => null,
-      (error: unknown) => failureOf(error),
-    );
-    if (failure === null) {
+    if (await page.newRun({ ...firstRun, cluster: { ...firstRun.cluster, code: { text: each } } })) {
       page.play();
       return true;
     }
-    if (each === WHOLE_RAFT) page.notify('bad', (await loadWords('asked')).run.notStarted(failure));
   }
   return false;
 }
