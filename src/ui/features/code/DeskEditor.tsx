@@ -54,7 +54,7 @@ export function MarkedText({ shown, onEditor, children, unfolded, ...props }: Ma
     if (line !== undefined && editor !== null && (stepped.current || !editor.hasFocus())) editor.show(line, stretchAround(traced, line));
     stepped.current = false;
   });
-  useEffect(follow, [editor, line, run?.event]);
+  useEffect(() => follow(), [editor, line, run?.event]);
   // But a note under their own line comes into sight.
   useEffect(() => {
     if (editor?.hasFocus() === true && marks.some((mark) => mark.note !== undefined && mark.line === editor.cursorLine()))
