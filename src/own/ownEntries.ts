@@ -77,11 +77,14 @@ export function entryOf(written: unknown, index: number, constants: Constants): 
   return Object.freeze(isPlain ? { index, term, command } : { index, term, command, written: pack(written, constants) });
 }
 
-const unpacked = new WeakMap<OwnEntry, object>();
+/** For each loaded text apart: an entry may be an instance of one of its classes. */
+const unpackedFor = new WeakMap<Constants, WeakMap<OwnEntry, object>>();
 
 /** `entry` as the code reads it. */
 export function writtenOf(entry: OwnEntry, constants: Constants): object {
   if (entry.written === undefined) return Object.isFrozen(entry) ? entry : frozenWhole(entry);
+  let unpacked = unpackedFor.get(constants);
+  if (unpacked === undefined) unpackedFor.set(constants, (unpacked = new WeakMap()));
   let written = unpacked.get(entry);
   if (written === undefined) unpacked.set(entry, (written = frozenWhole(unpack(entry.written, constants) as object)));
   return written;

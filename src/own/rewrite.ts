@@ -68,7 +68,11 @@ export class Rewriter {
   }
 
   /** The condition of `owner`. */
-  protected condition(node: Node, _owner: Node): string {
+  protected condition(node: Node, owner: Node): string {
+    // `while (entry = list.pop())` is meant.
+    if (owner.type === 'IfStatement' && node.type === 'AssignmentExpression' && node.operator === '=') {
+      this.slips.push({ kind: 'assignsInCondition', name: this.textOf(node.left), line: lineOf(node) });
+    }
     return this.emit(node);
   }
 

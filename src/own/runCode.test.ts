@@ -154,6 +154,7 @@ describe('a doubt stops nothing', () => {
       { kind: 'missingHandler', name: 'onCommand', near: null },
     ],
     ['a misspelt handler', ours('export function onCommand', '/*!*/ function onComand'), { kind: 'missingHandler', near: 'onComand' }],
+    ['= in a condition', electing('if (node.leaderId = null) return; /*!*/'), { kind: 'assignsInCondition', name: 'node.leaderId' }],
     ['a field that is never read', electing('node.votedfor = 1; /*!*/'), { kind: 'misspeltField', near: 'votedFor', read: false }],
     [
       'a field that is never set',

@@ -250,7 +250,9 @@ const hooks = {
   tested({ line, text, negated, ofTerms, variable }: Place<'part'>, since: number, value: unknown): unknown {
     if (recording?.cut === false) {
       const result = Boolean(value) !== negated;
-      recording.part({ kind: 'tested', text, value: valueOf(value, ofTerms), result }, line, recording.originOf(variable, since));
+      // `!isFree` turns the answer round, so it decides itself.
+      const origin = negated && variable !== null ? undefined : recording.originOf(variable, since);
+      recording.part({ kind: 'tested', text, value: valueOf(value, ofTerms), result }, line, origin);
     }
     return negated ? !value : value;
   },

@@ -12,8 +12,9 @@ import { ours, rewritten } from '../own/testCode.ts';
 import { SAVING_RAFT, SNAPSHOT_RAFT } from '../own/texts/variants.ts';
 import { WHOLE_RAFT } from '../own/texts/wholeRaft.ts';
 import { traceNext } from '../own/traceCode.ts';
+import { readLink, writeLink } from '../session/links/link.ts';
 import { Simulation } from '../simulation/simulation.ts';
-import type { ClusterCode, Run } from '../trace/run.ts';
+import { defaultDisk, defaultNetwork, freshCluster, RUN_VERSION, type ClusterCode, type Run } from '../trace/run.ts';
 import { styles } from './ownRaft/rightRafts.ts';
 
 allowCode(runCode);
@@ -65,6 +66,12 @@ describe.each<[string, ClusterCode]>([
   ['the whole Raft among ours', { text: WHOLE_RAFT, nodes: ['S2'] }],
   ['snapshots', { text: SNAPSHOT_RAFT }],
   ['classes', { text: styles.classes }],
+  [
+    'entries of a class',
+    {
+      text: `${ours('{ term: node.currentTerm, command }', 'Object.assign(new Entry(), { term: node.currentTerm, command })', '  // 1. The', '  node.last = entries[0];\n  // 1. The')}class Entry {}`,
+    },
+  ],
   ['types', { text: styles.typed }],
   ['one rule', { text: 'const mayCommit = () => true', rule: 'mayCommit' }],
   ['saves that are left out', { text: rewritten(SAVING_RAFT, '  });\n  node.save();\n', '  });\n') }],
@@ -106,4 +113,23 @@ describe.each<[string, ClusterCode]>([
     host.dispose();
     expect(apart.slice(0, wanted.length)).toEqual(wanted);
   });
+});
+
+it('keeps new code from now on in a link, for little more than what has changed', () => {
+  const cluster = { ...freshCluster(3), code: { text: WHOLE_RAFT } };
+  const setup = { seed: 1, cluster, network: defaultNetwork, disk: defaultDisk };
+  const command = { type: 'code', text: ours('term <= node', 'term < node'), nodes: ['S2'], lines: [36, 36] } as const;
+  const branch = {
+    id: 0,
+    partedAt: 0,
+    partedAfter: 0,
+    begunBy: null,
+    endTime: 0,
+    endEvents: 1,
+    commands: [{ time: 0, afterEvents: 0, command }],
+  };
+  const run = { setup, title: null, story: null, branches: [branch], branch: 0, time: 0, events: 1 };
+  const link = writeLink({ run, made: { core: RUN_VERSION, seen: null }, view: null, told: null });
+  expect(readLink(link).run.branches[0]?.commands).toEqual(branch.commands);
+  expect(link.length).toBeLessThan(500);
 });

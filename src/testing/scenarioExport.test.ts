@@ -3,6 +3,8 @@ import { createPrng, nextBelow } from '../base/prng.ts';
 import { trouble } from '../hunt/fuzzRun.ts';
 import { compareSchedule } from '../cli/fuzz/schedules.ts';
 import { runUntil } from '../hosts/inline/inlineHost.ts';
+import { allowCode } from '../hosts/nodeProgram.ts';
+import { runCode } from '../own/runCode.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { exportScenario, printScenario } from '../scenarios/export/export.ts';
 import { exportedRun, type ExportedRun } from '../scenarios/export/exportedRun.ts';
@@ -79,6 +81,8 @@ describe('an exported run', () => {
         settings: { fsyncMs: [1, 9], waitsForDisk: true, pauses: { everyMs: [5, 9], forMs: [1, 3] }, busy: 0.5 },
       },
       { type: 'clockRate', node: 'S1', rate: 1.5 },
+      { type: 'code', text: '(a, b) =>\n  b > a', nodes: ['S2'], lines: [1, 2] },
+      { type: 'code', text: '(a, b) => a < b' },
       { type: 'heal', links: [{ from: 'S1', to: 'S2' }] },
       {
         type: 'cut',
@@ -145,7 +149,9 @@ describe('an exported run', () => {
       maxSessions: 4,
     };
     const cluster = { nodes: [{ ...prepared, id: 'S1' }, { ...prepared, id: 'S2' }, 'S3'], options, bugs: ['no-deduplication'] };
-    const text = JSON.stringify({ version: 1, cluster, disk: { fsyncMs: [4, 4] } });
+    const code = { text: '(a, b) => a < b', rule: 'isStale', nodes: ['S1'] };
+    const text = JSON.stringify({ version: 1, cluster: { ...cluster, code }, disk: { fsyncMs: [4, 4] } });
+    allowCode(runCode);
     const world = createInlineWorld(decodeScenario(text).setup);
     for (const command of commands) {
       world.simulation.command(command);

@@ -81,6 +81,8 @@ type TextDoubt =
   | { readonly kind: 'missingHandler'; readonly name: string; readonly near: string | null }
   /** `read`: nothing ever sets it. Else nothing ever reads it. */
   | { readonly kind: 'misspeltField'; readonly field: string; readonly near: string; readonly read: boolean }
+  /** `name = …` stands where a condition is asked for. */
+  | { readonly kind: 'assignsInCondition'; readonly name: string }
   | { readonly kind: 'changedMessage'; readonly text: string; readonly sent: boolean };
 
 /** Of a program in another language. `says`: the end of what it wrote to standard error. */

@@ -126,6 +126,7 @@ const sentences: { readonly [Kind in CodeSlip['kind']]: (slip: CodeSlip & { read
       ? `There’s no function ${name} yet, so the node does nothing in that case.`
       : `${near} is never called. Did you mean ${name}?`,
   misspeltField: ({ field, near, read }) => `${read ? `Nothing ever sets ${field}` : `Nothing ever reads ${field}`}.${meant(near)}`,
+  assignsInCondition: ({ name }) => `A single = gives ${name} a new value. To compare, write ===.`,
   changedMessage: ({ text, sent }) =>
     sent
       ? `The message has already been sent, so its receiver won’t see this change to ${text}. Set the field before you send.`
