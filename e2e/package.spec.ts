@@ -62,6 +62,29 @@ test('a test from the manual passes in a fresh project; broken, it fails with a 
   });
 });
 
+test('the page follows a Raft that is saved in another editor, and a failed test’s link opens its run', async ({ page }) => {
+  test.setTimeout(600_000);
+  npm(folder, 'install', packed);
+  const main = join(folder, 'node_modules/raft-playground/lib/main.mjs');
+  const file = join(folder, 'my-raft.js');
+  const watching = spawn(process.execPath, [main, 'test', '--new', file, '--watch', '--no-open', '--port', '0', '--stage', 'vote']);
+  try {
+    await page.goto(await addressSaid(watching.stderr.iterator({ destroyOnReturn: false })));
+    await expect(page.locator('[data-editor]')).toContainText('A whole Raft');
+    writeFileSync(file, readFileSync(file, 'utf8').replace('A whole Raft', 'My Raft').replace('&& isFree', ''));
+    await expect(page.locator('[data-editor]')).toContainText('My Raft');
+  } finally {
+    watching.kill();
+  }
+  const { status, stdout } = spawnSync(process.execPath, [main, 'test', file, '--stage', 'vote', '--link'], { encoding: 'utf8' });
+  expect(status).toBe(1);
+  await withProgram([/'(#v1\S+)'/.exec(stdout)?.[1] ?? ''], async (address) => {
+    await page.goto(address);
+    await page.getByRole('button', { name: 'Run it', exact: true }).click();
+    await expect(page.getByTestId('clock')).toHaveText(/^0\.0[1-9]/);
+  });
+});
+
 /** What it prints, however it ends. */
 function playwright(): string {
   const { CI: _ci, SITE_PORT: _port, ...env } = process.env;

@@ -6,9 +6,9 @@ import { present } from '../../base/assert.ts';
 import type { Entry, NodeId, RaftOptions, Role, Term } from '../../raft/types.ts';
 import type { Envelope, ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId, MessageId } from '../../trace/names.ts';
-import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../trace/run.ts';
+import { defaultDisk, defaultNetwork, defaultOptions, freshCluster, type RunSetup } from '../../trace/run.ts';
 import { commandIn, type JudgedProgram, JudgedRun, LIST } from '../judgedRun.ts';
-import type { CodeHarm, TestMismatch } from '../testVerdict.ts';
+import type { CodeHarm, TestFinding, TestMismatch } from '../testVerdict.ts';
 
 /** How the nodes stand when a test begins. */
 export interface SmallStart {
@@ -346,6 +346,17 @@ export class SmallCluster extends JudgedRun {
   }
 
   // What has to be so
+
+  /** The stage takes its speed and its scale from the timeouts. So the run that is played has the shortest ones that still never run out. */
+  override finding(...given: Parameters<JudgedRun['finding']>): TestFinding {
+    const finding = super.finding(...given);
+    const { run } = finding;
+    const heartbeatMs = Math.max(defaultOptions.heartbeatMs, this.now + LATENCY_MS);
+    if (heartbeatMs >= run.cluster.options.heartbeatMs) return finding;
+    const low = Math.max(defaultOptions.electionTimeoutMs[0], heartbeatMs + defaultOptions.heartbeatMs);
+    const options = { ...run.cluster.options, heartbeatMs, electionTimeoutMs: [low, 2 * low] as const };
+    return { ...finding, run: { ...run, cluster: { ...run.cluster, options } } };
+  }
 
   /** What goes wrong in here is another test's subject. */
   given<T>(prepare: () => T): T {

@@ -106,6 +106,7 @@ describe('a verdict', () => {
     const events: unknown[] = [];
     simulation.onEvent((each) => events.push(each));
     runEvents(simulation, host, event);
+    expect(run.cluster.options.electionTimeoutMs).toEqual([150, 300]);
     expect(events.at(-1)).toMatchObject({ id: event, node, message: { message: { type: 'RequestVote', from: 'S1', to: 'S2' } } });
   });
 
