@@ -83,7 +83,11 @@ function lineInTrace(mismatch: TestMismatch, trace: CodeTrace | null, text: stri
     mark.kind === 'did'
       ? (mismatch.kind === 'timer' && mark.what === 'resetElectionTimer') || (mismatch.kind === 'applied' && mark.what === 'apply')
       : mark.kind === 'set' && mark.field.split(/[.[]/)[0] === fieldOf[mismatch.kind] && mark.from.text !== mark.to.text;
-  const line = (marks.findLast(didIt) ?? marks[trace?.decided ?? -1] ?? marks.findLast(({ kind }) => kind === 'called'))?.line;
+  // A term is onMessage's business, and all else is that of the message's own handler, even if that does nothing yet.
+  const own = marks.findLastIndex(({ kind }) => kind === 'called');
+  const [from, to] = mismatch.kind === 'term' && own > 0 ? [0, own] : [own, Infinity];
+  const decided = trace?.decided ?? -1;
+  const line = (marks.findLast(didIt) ?? marks[decided >= from && decided < to ? decided : from])?.line;
   if (line !== undefined) return line;
   // No handler has run: the node has come back from a crash without something.
   return text.split('\n').findIndex((each) => /\bpersistentState\b.*=/.test(each)) + 1 || null;

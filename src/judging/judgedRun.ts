@@ -112,7 +112,7 @@ export class JudgedRun {
   /** What a node has applied in this life, or has from a snapshot. */
   applied(id: NodeId): readonly string[] {
     const list = this.seen(id).node?.dict.get(LIST);
-    return typeof list === 'object' ? (list as readonly string[]) : [];
+    return typeof list === 'object' ? list : [];
   }
 
   /** Does it, unless it can't be done now. */

@@ -7,8 +7,9 @@ import { type JudgedProgram, TestEnded } from '../judgedRun.ts';
 import { type JudgedStage, judgedStages, type SentenceId, sentencesOfStage, stageOfTest } from '../testList.ts';
 import type { TestFinding, TestVerdict } from '../testVerdict.ts';
 import { standScenes, voteScenes } from './electionScenes.ts';
+import { forgottenScenes } from './forgottenScenes.ts';
 import { diskScenes, holdOutScenes, snapshotScenes } from './lastingScenes.ts';
-import { copyScenes, forgottenScenes, repairScenes } from './logScenes.ts';
+import { copyScenes, repairScenes } from './logScenes.ts';
 import { SmallCluster, type SmallScene } from './smallCluster.ts';
 
 export const scenesOf: Readonly<Record<SentenceId, readonly SmallScene[]>> = {

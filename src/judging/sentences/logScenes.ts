@@ -1,9 +1,7 @@
-/** The stages Copy, Repair and The forgotten rule. No test counts on an index, since a new leader may add an empty entry. §8 */
+/** The stages Copy and Repair. No test counts on an index, since a new leader may add an empty entry. §8 */
 import type { NodeId, Term } from '../../raft/types.ts';
-import type { MessageId } from '../../trace/names.ts';
 import type { SentenceOf } from '../testList.ts';
-import { times } from './electionScenes.ts';
-import { commandsOf, isSame, scene, type SmallCluster, type SmallScene, YOURS } from './smallCluster.ts';
+import { isSame, scene, type SmallCluster, type SmallScene, YOURS } from './smallCluster.ts';
 
 /** It wins, and its first messages have been answered. */
 export function establish(c: SmallCluster, leader: NodeId, voters?: NodeId[]): void {
@@ -197,7 +195,7 @@ function hearsLeader(c: SmallCluster): void {
 }
 
 /** S2 stands in the term that S1 wins, and then hears S1. */
-function followAsCandidate(c: SmallCluster): void {
+export function followAsCandidate(c: SmallCluster): void {
   c.only(YOURS);
   c.stand(YOURS);
   c.hop();
@@ -387,186 +385,5 @@ export const repairScenes: Record<SentenceOf<'repair'>, readonly SmallScene[]> =
   figure7: [
     figure7With(YOURS, figure7.with(0, figure7[1] ?? []).with(1, figure7[0] ?? [])),
     figure7With('S1', figure7.with(1, figure7[6] ?? []).with(6, figure7[1] ?? [])),
-  ],
-};
-
-function expectNoOldCommit(c: SmallCluster): void {
-  const violation = c.violations.find(({ detail }) => detail.kind === 'commitsOfOldTerm' && detail.node === YOURS);
-  if (violation !== undefined) c.fail({ kind: 'property', violation }, 'unsafe', { event: violation.event, node: YOURS });
-}
-
-/** S2 leads and copies to S1 alone. S3 replaces those entries. S2 leads again, and only S4 has its z. */
-function leadTwice(c: SmallCluster, answers: 'messages' | 'copies'): MessageId[] {
-  return c.given(() => {
-    establish(c, YOURS);
-    c.only(YOURS, 'S1');
-    const kept = c.keep(answers, 'S1', YOURS, () => {
-      c.write(YOURS, 't', 'u', 'v', 'w', 'x');
-      c.lead(YOURS, () => c.log('S1').includes('x'), answers === 'copies' ? 8 : 1);
-      c.talk();
-    });
-    establish(c, 'S3', ['S4', 'S5']);
-    copy(c, 'S3', ['y'], [YOURS, 'S4', 'S5']);
-    establish(c, YOURS, ['S4', 'S5']);
-    copy(c, YOURS, ['z'], ['S4']);
-    return kept;
-  });
-}
-
-/** Figure 8 (a) to (c): S2 is the paper's S1, and its entry from term 2 is on a majority. */
-function figure8(c: SmallCluster): void {
-  c.elect(YOURS, ['S1', 'S3']);
-  c.given(() => c.lead(YOURS, () => c.log('S3').includes('b2')));
-}
-
-const beforeFigure8 = { logs: [[1, 2], [1, 2], [1], [1], [1, 3]] };
-
-export const forgottenScenes: Record<SentenceOf<'forgotten'>, readonly SmallScene[]> = {
-  oldEntryIsNotCounted: [
-    scene({ logs: [[1], [1, 2]] }, (c) => {
-      c.elect(YOURS, ['S1']);
-      c.given(() => c.expectCopies(YOURS, 'S1'));
-      c.linger(YOURS);
-      expectNoOldCommit(c);
-    }),
-    scene(
-      {
-        logs: [
-          [1, 2],
-          [1, 2],
-        ],
-        term: 3,
-      },
-      (c) => {
-        c.elect(YOURS, ['S1']);
-        const answers = c.keep('messages', 'S1', YOURS, () => c.lead(YOURS, () => false, 1));
-        c.keep('messages', YOURS, 'S1', () => c.write(YOURS, 'x'));
-        c.release(answers);
-        expectNoOldCommit(c);
-      },
-    ),
-    // A leader that begins with an empty entry gets this far only if old entries fill a whole message.
-    scene({ logs: [[], times(70, 1)], term: 3 }, (c) => {
-      c.elect(YOURS, ['S1']);
-      c.given(() => c.expectCopies(YOURS, 'S1'));
-      c.talk();
-      expectNoOldCommit(c);
-    }),
-  ],
-  newEntryCommitsOld: [
-    scene({ logs: [[1], [1, 2], [1]], term: 3 }, (c) => {
-      establish(c, YOURS);
-      c.write(YOURS, 'x');
-      c.expectAllApply(YOURS, [...commandsOf([1, 2]), 'x']);
-    }),
-  ],
-  keepsUncommitted: [
-    scene({}, (c) => {
-      establish(c, YOURS);
-      copy(c, YOURS, ['x'], ['S1', 'S3']);
-      copy(c, YOURS, ['y'], []);
-      c.only('S3');
-      c.restart('S3');
-      c.stand('S3');
-      c.only(YOURS, 'S3');
-      c.beat(YOURS);
-      c.hop(2);
-      c.expectLog(YOURS, ['x', 'y']);
-      c.elect(YOURS, ['S3']);
-      c.expectLog(YOURS, ['x', 'y']);
-    }),
-  ],
-  oldAnswerIsVoid: [
-    scene({ size: 5 }, (c) => {
-      const late = leadTwice(c, 'messages');
-      c.only(YOURS, 'S1');
-      c.release(late, () => c.expectCommitted(YOURS, 'z', false));
-    }),
-  ],
-  leadsAfresh: [
-    scene({ size: 5 }, (c) => {
-      leadTwice(c, 'copies');
-      c.expectCommitted(YOURS, 'z', false);
-      c.only(...c.ids);
-      c.expectAllApply(YOURS, ['y', 'z']);
-    }),
-  ],
-  commitNeverFalls: [
-    scene({}, (c) => {
-      establish(c, 'S1');
-      const late = c.keep('copies', 'S1', YOURS, () => c.write('S1', 'x'));
-      c.write('S1', 'y');
-      c.given(() => c.expectAllApply('S1', ['x', 'y']));
-      const wanted = c.node(YOURS).commitIndex;
-      c.release(late, () => {
-        const got = c.node(YOURS).commitIndex;
-        if (got < wanted) c.mismatch({ kind: 'commitIndex', node: YOURS, wanted, got });
-      });
-      c.linger('S1');
-      c.expectApplied(YOURS, ['x', 'y']);
-    }),
-  ],
-  followingKeepsVote: [
-    scene({}, (c) => {
-      c.given(() => followAsCandidate(c));
-      // Noting the leader as its vote keeps a node from voting again just as well.
-      if (c.node(YOURS).votedFor !== 'S1') c.expectVotedFor(YOURS, YOURS);
-    }),
-    scene({}, (c) => {
-      establish(c, 'S1');
-      c.expectVotedFor(YOURS, 'S1');
-    }),
-  ],
-  lateVoteChangesNothing: [
-    scene({ size: 5 }, (c) => {
-      const late = c.keep('messages', 'S5', YOURS, () => c.elect(YOURS));
-      c.talk();
-      copy(c, YOURS, ['x'], ['S1']);
-      c.only(YOURS, 'S5');
-      c.keep('messages', YOURS, 'S5', () => c.release(late));
-      c.only(YOURS, 'S3');
-      c.lead(YOURS, () => c.hasCommitted(YOURS, 'x'));
-      c.expectCommitted(YOURS, 'x', true);
-    }),
-    scene({ size: 5, terms: { S5: 4 } }, (c) => {
-      c.only(YOURS, 'S1', 'S3');
-      c.stand(YOURS);
-      c.hop();
-      const late = ['S1', 'S3'].flatMap((voter) => c.keep('messages', voter, YOURS, () => undefined));
-      c.only('S5', YOURS);
-      c.stand('S5');
-      c.hop();
-      c.given(() => c.expectRole(YOURS, 'follower'));
-      c.only(YOURS, 'S1', 'S3');
-      c.release(late, () => c.expectRole(YOURS, 'follower'));
-    }),
-  ],
-  figure8: [
-    scene(beforeFigure8, (c) => {
-      figure8(c);
-      c.talk();
-      // With an entry from its own term on a majority this is (e) already.
-      if (c.node('S3').log.entries.at(-1)?.term !== 2) return;
-      const told = [...c.applied(YOURS)];
-      c.do({ type: 'crash', node: YOURS });
-      c.elect('S5', ['S3', 'S4']);
-      c.do({ type: 'restart', node: YOURS });
-      c.only(...c.ids);
-      c.write('S5', 'x');
-      c.expectAllApply('S5', ['a1', 'b3', 'x']);
-      if (told.includes('b2')) c.fail(c.brokenFinding()?.mismatch ?? { kind: 'applied', node: YOURS, wanted: [], got: told }, 'losesData');
-    }),
-    scene(beforeFigure8, (c) => {
-      figure8(c);
-      c.write(YOURS, 'x');
-      c.expectAllApply(YOURS, ['a1', 'b2', 'x'], ['S1', 'S3']);
-      c.do({ type: 'crash', node: YOURS });
-      c.only(...c.ids);
-      for (let attempt = 0; attempt < 2 && !c.leads('S5'); attempt += 1) {
-        c.tryToStand('S5');
-        c.hop(2);
-      }
-      if (c.leads('S5')) c.expectRole('S5', 'candidate');
-    }),
   ],
 };

@@ -154,12 +154,12 @@ export class SmallCluster extends JudgedRun {
   /** The clients' commands in a node's log. */
   log(id: NodeId): string[] {
     const { node, disk } = this.seen(id);
-    return (node ?? disk).log.entries.map((entry) => commandIn(entry as Entry)).filter((command) => command !== null);
+    return (node ?? disk).log.entries.map((entry) => commandIn(entry)).filter((command) => command !== null);
   }
 
   hasCommitted(id: NodeId, command: string): boolean {
     const { log, commitIndex } = this.node(id);
-    return log.entries.some((entry) => entry.index <= commitIndex && commandIn(entry as Entry) === command);
+    return log.entries.some((entry) => entry.index <= commitIndex && commandIn(entry) === command);
   }
 
   underWay(from?: NodeId, to?: NodeId): Envelope[] {

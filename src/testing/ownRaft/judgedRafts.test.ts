@@ -116,6 +116,12 @@ describe('a verdict', () => {
     expect(text.split('\n')[line - 1]).toContain('length * 2 >=');
   });
 
+  test('names the handler that doesn’t answer', () => {
+    const text = styles.typed.replace(/(?<=onRequestVote = .*\n)[^]*?(?=^\};)/m, '');
+    const { finding } = failed(judged('', { code: { text, nodes: ['S2'] }, stages: ['vote'] }))[0] ?? expect.unreachable();
+    expect(text.split('\n')[(finding?.line ?? 0) - 1]).toContain('onRequestVote =');
+  });
+
   test('is the same the second time', () => {
     expect(judged(mistake('truncates always'))).toEqual(judged(mistake('truncates always')));
   });
