@@ -2,9 +2,11 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test } from './support/test.ts';
 import { dotsOf } from '../src/ask/askDots.ts';
+import { course } from '../src/scenarios/course.ts';
 import { runIn } from '../src/session/links/runInPicture.ts';
 import { askAddress, askingOf, planOf } from '../src/session/numbers/asking.ts';
 import { complaints, complaintsInBothThemes } from './support/axe.ts';
+import { keys, predict, readOn } from './support/lessons.ts';
 import { NumbersDesk, ownQuestion } from './support/numbers.ts';
 import { Playground } from './support/playground.ts';
 
@@ -89,4 +91,21 @@ test('logs lead to the question with their own numbers; endless work can be stop
   await expect.poll(() => page.workers().filter((worker) => worker.url().includes('dotWorker'))).toEqual([]);
   await page.goBack();
   await expect(page.getByRole('region', { name: 'Why the leader changed' })).toBeVisible();
+});
+
+test('lesson 3 ends at the paper’s figure, and Esc leads back to its card', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await Playground.openCalm(page, './#lesson=random-timeouts&at=5');
+  const lesson = page.getByRole('region', { name: 'Lesson' });
+  const last = course[2]?.steps.at(-1);
+  if (last?.kind !== 'predict') throw new Error('lesson 3 ends with a question');
+  await predict(lesson, last, true, keys);
+  await readOn(lesson, keys);
+  await lesson.getByRole('button', { name: 'Finish' }).click();
+  await lesson.getByRole('button', { name: 'Ask with numbers' }).click();
+  await new NumbersDesk(page).answered();
+  await expect(page.getByRole('region', { name: 'Answer' })).toContainText('287 ms as published');
+  await page.keyboard.press('Escape');
+  await expect(lesson.getByRole('heading', { name: 'One node has to ask first.' })).toBeVisible();
+  await expect(page).toHaveURL(/#lesson=random-timeouts/);
 });

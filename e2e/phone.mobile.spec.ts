@@ -1,5 +1,7 @@
 import { expect, test, type Page } from './support/test.ts';
+import { askAddress, askingOf } from '../src/session/numbers/asking.ts';
 import { complaintsInBothThemes } from './support/axe.ts';
+import { NumbersDesk, ownQuestion } from './support/numbers.ts';
 import { Playground } from './support/playground.ts';
 
 const view = (page: Page, name: string) => page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name, exact: true }).tap();
@@ -90,4 +92,17 @@ test('in every view what is to be touched is large enough, and axe finds nothing
     expect(small, name).toEqual([]);
     expect(await complaintsInBothThemes(page), name).toEqual([]);
   }
+});
+
+test('a question’s fields fold to one line, and a tap on a dot tells its run', async ({ page }) => {
+  await Playground.openCalm(page, `./${askAddress(askingOf(ownQuestion))}`);
+  const desk = new NumbersDesk(page);
+  await desk.answered();
+  await expect(page.getByRole('textbox', { name: 'round trip' })).toBeHidden();
+  await page.getByText('Your numbers').tap();
+  await expect(page.getByRole('textbox', { name: 'round trip' })).toHaveValue('20 ms');
+  const { width = 0, height = 0 } = (await desk.plot.boundingBox()) ?? {};
+  await desk.plot.tap({ position: { x: 0.83 * width, y: 0.5 * height } });
+  await expect(desk.run.getByText('of 60 at 1,000 ms')).toBeInViewport();
+  expect(await complaintsInBothThemes(page)).toEqual([]);
 });

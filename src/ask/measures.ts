@@ -14,8 +14,14 @@ export type DotReason =
   /** `up` of `nodes` are no majority. */
   | { readonly kind: 'noMajority'; readonly up: number; readonly nodes: number }
   | { readonly kind: 'failover'; readonly elections: ElectionStory }
-  /** `node` led, and stood still for `stallMs`. */
-  | { readonly kind: 'stall'; readonly node: NodeId; readonly stallMs: number; readonly elections: ElectionStory }
+  /** `node` led, and stood still for `stallMs`. `steppedDown`: CheckQuorum then ended its lead, before any election did. */
+  | {
+      readonly kind: 'stall';
+      readonly node: NodeId;
+      readonly stallMs: number;
+      readonly steppedDown: boolean;
+      readonly elections: ElectionStory;
+    }
   /** `last`: whose copy made the majority; null: the write was never committed. `stalledMs`: the leader itself stood still. */
   | {
       readonly kind: 'write';
@@ -120,6 +126,11 @@ function stall(trial: TrialRun): Measured {
   const before = trial.term;
   const stallMs = trial.between(timing.stall);
   const [gaps, story] = [trial.watchGaps(), trial.watchElections()];
+  let steppedDown = false;
+  trial.simulation.onEvent((event, observed) => {
+    const own = event.node === node ? observed.find(({ id }) => id === node)?.node : null;
+    if (own?.role === 'follower' && own.currentTerm === before) steppedDown = true;
+  });
   trial.give({ type: 'pause', node });
   // A node that was replaced long ago comes back as a follower, and changes nothing.
   const replaced = trial.until(() => trial.leader() !== null, stallMs);
@@ -129,7 +140,13 @@ function stall(trial: TrialRun): Measured {
     trial.pass(timing.roundTrip[1] + 2 * timing.write[1]);
   }
   const ended = awaitLeader(trial) !== null;
-  return { spans: gaps(), ended, reason: { kind: 'stall', node, stallMs, elections: story() }, elections: trial.term - before, tally };
+  return {
+    spans: gaps(),
+    ended,
+    reason: { kind: 'stall', node, stallMs, steppedDown, elections: story() },
+    elections: trial.term - before,
+    tally,
+  };
 }
 
 function awaitLeader(trial: TrialRun): NodeId | null {

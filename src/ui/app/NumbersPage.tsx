@@ -27,6 +27,7 @@ export function NumbersPage({ onFile, ...run }: RunBesideProps & { readonly onFi
   const words = useNumbersWords();
   const isPhone = useLayout() === 'mobile';
   const hasRun = useAsk(({ played }) => played !== null);
+  const lanes = useAsk(({ plan }) => Math.min(TIME.lanes, Math.max(...plan.columns.map(({ settings }) => settings.nodes))));
   useEffect(() => attend(page), [page]);
   // Esc closes the inspector before it leaves the page.
   const onKey = (event: KeyboardEvent): void => {
@@ -47,7 +48,7 @@ export function NumbersPage({ onFile, ...run }: RunBesideProps & { readonly onFi
           <div className={styles.padded}>
             <CountProgress />
           </div>
-          <DotRun {...run} isPhone />
+          <DotRun {...run} lanes={lanes} isPhone />
           <div className={styles.rail}>
             <LeftOut />
           </div>
@@ -56,7 +57,7 @@ export function NumbersPage({ onFile, ...run }: RunBesideProps & { readonly onFi
       </main>
     );
   return (
-    <main className={styles.page} onKeyDown={onKey}>
+    <main className={styles.page} data-many-lanes={lanes > 3 || undefined} onKeyDown={onKey}>
       <section className={styles.rail} aria-label={words.questions.one} tabIndex={-1}>
         <QuestionHead onFile={onFile} />
         <QuestionFields folds={false} />
@@ -67,7 +68,7 @@ export function NumbersPage({ onFile, ...run }: RunBesideProps & { readonly onFi
         <AnswerPanel />
         {inspector}
       </div>
-      <DotRun {...run} isPhone={false} />
+      <DotRun {...run} lanes={lanes} isPhone={false} />
     </main>
   );
 }
@@ -75,13 +76,12 @@ export function NumbersPage({ onFile, ...run }: RunBesideProps & { readonly onFi
 /** px for the transport, the flags and the axis, and for each node's lane. */
 const TIME = { frame: 118, lane: 22, lanes: 7 };
 
-function DotRun({ panels, transport, isPhone }: RunBesideProps & { readonly isPhone: boolean }) {
+function DotRun({ panels, transport, lanes, isPhone }: RunBesideProps & { readonly lanes: number; readonly isPhone: boolean }) {
   const words = useNumbersWords();
   const { parts } = useWords().app;
   const plan = useAsk((state) => state.plan);
   const played = useAsk((state) => state.played);
   // It has its height before a dot is chosen, so that no dot moves away from under the pointer.
-  const lanes = Math.min(TIME.lanes, Math.max(...plan.columns.map(({ settings }) => settings.nodes)));
   const height = { '--time': `${TIME.frame + TIME.lane * lanes}px` } as CSSProperties;
   return (
     <section className={styles.run} style={height} aria-label={words.run.label}>
@@ -155,7 +155,7 @@ function MeasuredSpans({ played }: { played: PlayedDot }) {
     <div className={styles.spans} style={{ clipPath: `inset(0 ${width - right}px 0 ${left}px)` }}>
       {spans.map(([from, to]) => (
         <p key={from} style={{ '--from': from, '--to': to, top: (lanes[0] ?? 0) - 20 } as CSSProperties}>
-          {to - from === longest && <span>{words.span(plan, played, longest)}</span>}
+          {to - from === longest && <span>{words.span(plan, played)}</span>}
         </p>
       ))}
     </div>,

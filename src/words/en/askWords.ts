@@ -111,7 +111,13 @@ const MEASURES: Record<AskMeasure, MeasureWords> = {
   failover: { dot: 'failure', dots: 'failures', axis: 'Time without a leader', never: 'never elected', figure: null },
   stall: { dot: 'stall', dots: 'stalls', axis: 'Time without a working leader', never: 'never elected', figure: 'elections a day' },
   write: { dot: 'write', dots: 'writes', axis: 'Time until a write is committed', never: 'never committed', figure: 'commands a second' },
-  rollingRestart: { dot: 'restart', dots: 'restarts', axis: 'Time without a leader, in all', never: 'never elected', figure: null },
+  rollingRestart: {
+    dot: 'rolling restart',
+    dots: 'rolling restarts',
+    axis: 'Time without a leader, in all',
+    never: 'never elected',
+    figure: null,
+  },
   read: { dot: 'read', dots: 'reads', axis: 'Time since the value was overwritten', never: 'no answer', figure: 'ms to answer' },
 };
 
@@ -138,10 +144,10 @@ const CAUSES: Record<DotCause, string> = {
 };
 
 const PRINTED: Record<keyof PrintedFigures, string> = {
-  half: 'half within',
+  half: 'median',
   mean: 'mean',
-  p999: '999 of 1,000 within',
-  longest: 'longest',
+  p999: '99.9th percentile',
+  longest: 'longest time',
 };
 
 function printedKeys(printed: PrintedFigures): (keyof PrintedFigures)[] {
@@ -213,15 +219,18 @@ const ADVICE: {
           ? 'less than one election a day'
           : `about ${about(perDay)} ${agree(Number(about(perDay)), 'election', 'elections')} a day`;
     const calm =
-      given.column === 0
-        ? 'None of these timeouts leads to an election.'
-        : `From ${given.column === null ? '' : name(given.column)} on there are none.`;
+      given.column === 0 ? 'None of these timeouts leads to an election.' : `With ${name(given.column ?? 0)} or more, expect none.`;
+    const before = (given.column ?? 0) - 1;
+    const risk =
+      before >= 0 && at(before).figure === 0 && at(before).trippedByStalls
+        ? ` At ${name(before)} these runs had none, but the longest stall could set one off.`
+        : '';
     return {
       headline: `${withUsual || `With ${name(place)}`}, expect ${at(place).never > 0 ? 'long times without a leader' : count}.`,
       detail:
         given.column === null
           ? 'Even the longest of these timeouts doesn’t prevent them all.'
-          : `${calm} A longer timeout also takes longer to notice a real crash.`,
+          : `${calm}${risk} With a longer timeout, the nodes also take longer to notice a real crash.`,
     };
   },
   slowNodes(given, { plan, at, figures }) {
@@ -273,7 +282,7 @@ const ADVICE: {
         : '';
     const published = plan.columns.flatMap(({ printed }, place) =>
       printedKeys(printed).map(
-        (key) => `${name(place)}: ${PRINTED[key]} ${time(at(place)[key])} here, ${time(printed[key] ?? null)} as published.`,
+        (key) => `With ${name(place)}, the ${PRINTED[key]} is ${time(at(place)[key])} here and ${time(printed[key] ?? null)} as published.`,
       ),
     );
     const apart = plan.columns.flatMap(({ printed }, place) =>
@@ -283,12 +292,12 @@ const ADVICE: {
       const percent = Math.ceil(100 * Math.max(...apart));
       const headline =
         percent <= 25 ? `These runs come within ${percent} % of the published figures.` : 'These runs differ from the published figures.';
-      return { headline, detail: published.map(capital).join(' ') };
+      return { headline, detail: published.join(' ') };
     }
     if (measure === 'write' && quick.figure !== null && slow.figure !== null)
       return {
-        headline: `At most ${about(quick.figure)} commands a second, with ${columnNamed(plan, given.column)}.`,
-        detail: `One takes about ${time(quick.half)}. With ${columnNamed(plan, given.slowest)} it’s ${about(slow.figure)} a second and ${time(slow.half)}.${growth}`,
+        headline: `At most ${about(quick.figure)} commands a second from ${counted(plan.columns[given.column]?.settings.clients ?? 0, 'client')}.`,
+        detail: `That’s with ${columnNamed(plan, given.column)}, where a command takes about ${time(quick.half)}. With ${columnNamed(plan, given.slowest)} it’s ${about(slow.figure)} a second and ${time(slow.half)}.${growth}`,
       };
     return {
       headline: `${capital(columnNamed(plan, given.column))} is the quickest: half of the ${dots} are over in ${time(quick.half)}.`,

@@ -63,6 +63,7 @@ export function reasonText(reason: DotReason, ms: number | null): Text {
       const stood = say`${node(reason.node)} stalled for ${time(reason.stallMs)}.`;
       return joined([
         stood,
+        reason.steppedDown ? say`It hadn’t heard from a majority for a whole timeout, so it stepped down.` : [],
         reason.elections.waitedMs === null ? say`No election began, so it still leads.` : elections(reason.elections, ms),
       ]);
     }

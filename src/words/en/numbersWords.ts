@@ -53,7 +53,7 @@ export const numbers = {
     wrong: (takes: string) => `This field takes ${takes}.`,
     origins: { logs: 'from your logs', assumed: 'assumed' } satisfies Record<ValueOrigin, string>,
     loggedRoundTrip: 'The quickest election in your logs took this long, so a round trip takes no longer.',
-    choices: { disk: 'the disk', pauses: 'it pauses', busy: 'the machine' } as Partial<Record<string, string>>,
+    choices: { disk: 'its disk', pauses: 'its process', busy: 'its machine', leader: 'the leader' } as Partial<Record<string, string>>,
   },
   count: {
     label: 'Runs made',
@@ -89,7 +89,7 @@ export const numbers = {
     half: 'half',
     p95: '95 of 100',
     longer: (count: number) => `${grouped(count)} longer`,
-    never: (count: number) => `${grouped(count)} never`,
+    never: ({ question }: AskPlan, count: number) => `${grouped(count)} ${question.measure === 'read' ? 'unanswered' : 'never'}`,
     percent: (share: number) => `${Math.round(100 * share)} %`,
     published: (figure: string, ms: number) => `published: ${figure} ${time(ms)}`,
     thisOne: (ms: number | null) => (ms === null ? 'This one never ended. Below is why.' : `This one: ${time(ms)}. Below is why.`),
@@ -98,8 +98,10 @@ export const numbers = {
   run: {
     label: 'The run of one dot',
     none: (plan: AskPlan) => `Click a dot to play that ${measures[plan.question.measure].dot} here, and to see why it went that way.`,
-    span: (plan: AskPlan, { dot }: PlayedDot, ms: number) =>
-      dot.ms === null ? measures[plan.question.measure].never : `${time(ms)} ${SPANS[plan.question.measure]}`,
+    span: (plan: AskPlan, { dot, spans }: PlayedDot) =>
+      dot.ms === null
+        ? measures[plan.question.measure].never
+        : `${time(dot.ms)} ${SPANS[plan.question.measure]}${spans.length > 1 ? ', in all' : ''}`,
     whole: 'Open on the stage',
   },
   runTitle: (plan: AskPlan, dot: DotPlace) => capital(askWords.whichDot(plan, dot)),

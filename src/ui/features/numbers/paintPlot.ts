@@ -164,7 +164,7 @@ function paintLabels(brush: PlotBrush, geometry: PlotGeometry): void {
       });
     });
     if (summary.figure !== null) write(brush, words.about(summary.figure), x, box.bottom + 44, { isStrong: true });
-    const above = [summary.never > 0 && words.plot.never(summary.never), summary.beyond > 0 && words.plot.longer(summary.beyond)];
+    const above = [summary.never > 0 && words.plot.never(plan, summary.never), summary.beyond > 0 && words.plot.longer(summary.beyond)];
     const told = above.filter((text) => text !== false);
     // Where columns are close, one count takes two lines, and two counts are one.
     const tight = told.length === 2 ? words.plot.longer(summary.never + summary.beyond) : (told[0] ?? '');
@@ -195,8 +195,8 @@ function paintPrinted(brush: PlotBrush, { box, isNarrow }: PlotGeometry, key: ke
   write(brush, words.plot.published(words.printed[key], ms), x + (isLeft ? -10 : 10), y + (y < box.top + 8 ? 11 : 0), lettering);
 }
 
-/** Hues are terms, so curves differ by their dashes. A plot has no more curves than this. */
-export const CURVE_DASHES: readonly number[][] = [[], [7, 3], [1.5, 2.5], [9, 3, 1.5, 3], [3, 3], [14, 4]];
+/** Hues are terms, so curves differ by their dashes and greys. A plot has no more curves than this. */
+export const CURVE_DASHES: readonly number[][] = [[], [], [1.5, 2.5], [3, 3], [9, 4], [12, 4]];
 
 function paintCurves(brush: PlotBrush, geometry: PlotGeometry): void {
   const { pen, palette, words } = brush;
@@ -226,10 +226,11 @@ function paintCurves(brush: PlotBrush, geometry: PlotGeometry): void {
       dot.ms !== null && dot.ms <= answer.axisMs && (rank % every === 0 || rank >= own.length - every) ? geometry.placeOf(dot, rank) : [],
     );
     const dash = CURVE_DASHES[column] ?? [];
-    line(pen, points, palette.ink, 1.5, dash);
+    const [colour, weight] = column % 2 === 0 ? [palette.ink, 1.5] : [palette.dots, 2.5];
+    line(pen, points, colour, weight, dash);
     const y = box.bottom - 4 - 16 * (columns.length - column);
     const sample = [key - 46, key - 8].map((x) => ({ x, y }));
-    line(pen, sample, palette.ink, 1.5, dash);
+    line(pen, sample, colour, weight, dash);
     write(brush, names[column] ?? '', key, y, { align: 'left', isOver: true });
   });
   columns.forEach((own, column) => {

@@ -86,12 +86,13 @@ function timeScale({ plan, columns, answer: { axisMs } }: Plotted, range: readon
     return { scale, ticks: scale.ticks(Math.max(2, Math.min(6, room))) };
   }
   const least = Math.min(axisMs / 10, ...columns.map((own) => own.find(({ ms }) => ms !== null && ms > 0)?.ms ?? Infinity));
-  const low = 10 ** Math.floor(Math.log10(least));
+  const power = 10 ** Math.floor(Math.log10(least));
+  const low = power * ([5, 2].find((step) => step * power <= least) ?? 1);
   const scale = scaleLog([low, axisMs], range).clamp(true);
   const decades = Math.log10(axisMs / low);
   const steps = 3 * decades <= 1.6 * room ? [1, 2, 5] : [1];
-  const ticks = Array.from({ length: Math.ceil(decades) + 1 }, (_, i) => steps.map((step) => step * low * 10 ** i)).flat();
-  return { scale: (ms: number) => scale(Math.max(low, ms)), ticks: ticks.filter((ms) => ms <= 1.001 * axisMs) };
+  const ticks = Array.from({ length: Math.ceil(decades) + 2 }, (_, i) => steps.map((step) => step * power * 10 ** i)).flat();
+  return { scale: (ms: number) => scale(Math.max(low, ms)), ticks: ticks.filter((ms) => ms >= 0.999 * low && ms <= 1.001 * axisMs) };
 }
 
 function columnsShown(plotted: Plotted, { left, right }: Box, form: PlotForm): PlotGeometry['shown'] {
