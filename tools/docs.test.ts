@@ -29,7 +29,7 @@ function pathsIn(text: string): string[] {
 }
 
 /** What a build makes. */
-const made = ['dist/', 'lib/', 'embed.html'];
+const made = ['dist/', 'lib/', 'embed.html', 'sandbox.html'];
 const isThere = (path: string): boolean => existsSync(join(root, path));
 
 it.each(documents)('%s names files that are there', (document) => {
