@@ -6,7 +6,7 @@ import { askAddress, askingOf } from '../src/session/numbers/asking.ts';
 import { keys, predict } from './support/lessons.ts';
 import { NumbersDesk, ownQuestion } from './support/numbers.ts';
 import { Playground } from './support/playground.ts';
-import { lineWith, WriteDesk } from './support/writeDesk.ts';
+import { lineWith, VOTE, WriteDesk } from './support/writeDesk.ts';
 
 test.describe('a newcomer', () => {
   test.use({ newcomer: true });
@@ -191,4 +191,39 @@ test('an operator enters a round trip, gets a timeout, and looks at one failure'
   await playground.idle();
   await desk.run.getByRole('button', { name: 'Open on the stage' }).click();
   await playground.expectRole('S1', 'crashed');
+});
+
+test('a learner writes the vote by themselves, in a working cluster', async ({ page }) => {
+  test.slow();
+  const desk = new WriteDesk(page);
+  await page.goto('./#write=vote');
+  const rail = page.getByRole('region', { name: 'Task' });
+  const failed = rail.locator('[data-open]');
+  await expect(failed).toContainText('The first to ask in a term gets the vote.');
+  await expect(desk.whoRuns).toContainText('S2 runs this');
+
+  // Lengths alone: one test is left, and its run is on the stage.
+  await desk.write(VOTE.replace(/lastLogTerm === mine.*;/, 'lastLogIndex >= node.log.length - 1;'));
+  await expect(failed).toContainText('A later last term beats a longer log.');
+  await expect(desk.strip).toContainText('S2 answers S1');
+  await expect(desk.text.locator('.cm-line.cm-tone-blamed')).toContainText('isNew');
+  await page.keyboard.press('ControlOrMeta+Enter');
+  await expect(desk.text.locator('.cm-line.cm-tone-blamed')).toBeHidden();
+  await expect(desk.text.locator('.cm-line.cm-tone-blamed')).toContainText('isNew');
+
+  await desk.retype(
+    'lastLogIndex >= node.log.length - 1;',
+    'lastLogTerm === mine ? lastLogIndex >= node.log.length - 1 : lastLogTerm > mine;',
+  );
+  await expect(page.locator('[data-tests]')).toContainText(/All \d+ tests pass/);
+  await expect(rail.getByRole('radio', { name: 'S2 is yours' })).toBeChecked();
+  await expect(page.getByRole('heading', { name: /S1 leads term 1/ })).toBeVisible();
+
+  // The next function builds on it, also after a reload.
+  await rail.getByRole('button', { name: 'Next' }).click();
+  await expect(rail).toContainText('What does a higher term change?');
+  await expect(page).toHaveURL(/#write=terms$/);
+  await page.reload();
+  await expect(rail).toContainText('What does a higher term change?');
+  expect(await desk.downloaded()).toContain('voteGranted: yes');
 });

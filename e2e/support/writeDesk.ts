@@ -10,6 +10,16 @@ export function lineWith(code: string): number {
   return line;
 }
 
+/** The body of onRequestVote, as a learner might write it. */
+export const VOTE = [
+  'const mine = node.log.at(-1).term;',
+  'const isNew = lastLogTerm === mine ? lastLogIndex >= node.log.length - 1 : lastLogTerm > mine;',
+  'const yes = term === node.currentTerm && (node.votedFor ?? from) === from && isNew;',
+  'if (yes) node.votedFor = from;',
+  'if (yes) node.resetElectionTimer();',
+  "node.send(from, { type: 'RequestVoteReply', term: node.currentTerm, voteGranted: yes });",
+].join('\n');
+
 export class WriteDesk {
   readonly playground: Playground;
   readonly text: Locator;
@@ -46,6 +56,12 @@ export class WriteDesk {
 
   /** Finds `old` with the editor's search, and types over it. */
   async change(old: string, typed: string): Promise<void> {
+    await this.retype(old, typed);
+    await this.playground.idle();
+  }
+
+  /** The same, where the run may play on afterwards. */
+  async retype(old: string, typed: string): Promise<void> {
     const { keyboard } = this.page;
     await this.text.focus();
     await keyboard.press('ControlOrMeta+Home');
@@ -58,7 +74,15 @@ export class WriteDesk {
     await expect(this.text).toBeFocused();
     await keyboard.insertText(typed);
     await expect(this.text).toContainText(typed.trim().split('\n')[0] ?? '');
-    await this.playground.idle();
+  }
+
+  /** At the cursor, line by line. */
+  async write(code: string): Promise<void> {
+    await expect(this.text).toBeFocused();
+    for (const [i, line] of code.split('\n').entries()) {
+      if (i > 0) await this.page.keyboard.press('Enter');
+      await this.page.keyboard.insertText(line);
+    }
   }
 
   /** An entry of the menu at the text's name. */

@@ -33,11 +33,12 @@ export function blameByChange(kept: KeptFind, code: ClusterCode, rightTexts: rea
   return mendingChange(code.text, rightTexts, (text) => replayFind(kept, { ...code, text }).harm === null);
 }
 
-/** The one change in `code` without which the text `isRight`; null: there is none. */
+/** The one change in `code` without which the text `isRight`; null: there is none. Of several lines it names `suspect`, or the first. */
 export function mendingChange(
   code: string,
   rightTexts: readonly string[],
   isRight: (text: string) => boolean,
+  suspect: number | null = null,
 ): Omit<FindBlame, 'effectLine'> | null {
   const lines = code.split('\n');
   if (lines.length > MOST_LINES) return null;
@@ -55,6 +56,7 @@ export function mendingChange(
   const moved = single === undefined && small.length === changes.length && sizeOf(small) <= 2 * LONGEST_CHANGE && mends(small);
   const change = single ?? (moved ? small.find(({ from, to }) => to > from) : undefined);
   if (change === undefined) return null;
+  if (suspect !== null && suspect > change.from && suspect <= change.to) return { line: suspect, by: 'change' };
   const written = lines.slice(change.from, change.to).findIndex((line) => codeOf(line) !== '');
   if (written >= 0) return { line: change.from + written + 1, by: 'change' };
   return { line: Math.max(1, lines.slice(0, change.from).findLastIndex((line) => codeOf(line) !== '') + 1), by: 'gap' };

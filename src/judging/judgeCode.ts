@@ -147,9 +147,9 @@ class Judge {
     const { text } = this.#code;
     if (isSentence(test)) {
       const code = run.cluster.code ?? this.#code;
-      const proven = mendingChange(text, lens.rightTexts, (other) => passesScene(test, scene, this.#compiled({ ...code, text: other })));
-      if (proven !== null) return proven.line;
-      return lineInTrace(mismatch, lens.trace(run, event), text);
+      const traced = lineInTrace(mismatch, lens.trace(run, event), text);
+      const passes = (other: string): boolean => passesScene(test, scene, this.#compiled({ ...code, text: other }));
+      return mendingChange(text, lens.rightTexts, passes, traced)?.line ?? traced;
     }
     // What a long run shows is mostly the late effect of a mistake, and its own event would name an innocent line.
     const isExplained = this.verdicts.some((each) => each.status === 'failed' && isSentence(each.test));

@@ -32,7 +32,7 @@ export interface RuleExercise<R extends keyof Rules = keyof Rules> {
   readonly meaning?: (answer: unknown, ...args: Parameters<Rules[R]>) => unknown;
   /** The commonest first. */
   readonly mistakes: readonly RuleMistake<R>[];
-  /** Runs of the zoo, the library or ruleHarm.ts in which the rule matters. The first one is on the stage to begin with. */
+  /** Runs of knownRuns.ts in which the rule matters. The first one is on the stage to begin with. */
   readonly runs: readonly [string, ...string[]];
 }
 
@@ -269,7 +269,7 @@ export const ruleExercises = [
       { name: 'wholeLog', decides: (_lastNew, lastIndex) => lastIndex, seenIn: [raftos] },
       { name: 'tooFew', decides: (lastNew) => lastNew - 1, seenIn: [] },
     ],
-    runs: ['commits-own-last-index', 'figure-7'],
+    runs: ['old-tail', 'figure-7'],
   }),
   exercise({
     rule: 'countsAck',
@@ -322,7 +322,7 @@ export const ruleExercises = [
       { name: 'asTold', decides: (leaderCommit) => leaderCommit, seenIn: [] },
       { name: 'allNew', decides: (_leaderCommit, lastNew) => lastNew, seenIn: [] },
     ],
-    runs: ['commits-own-last-index', 'one-copy-ahead'],
+    runs: ['old-tail', 'one-copy-ahead'],
   }),
   exercise({
     rule: 'mayCommit',

@@ -5,16 +5,14 @@ import { beginInline, runEvents, runOne } from '../../hosts/inline/inlineHost.ts
 import { paperRules } from '../../raft/rules.ts';
 import type { NodeId, RequestOp } from '../../raft/types.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import { libraryGroups } from '../../scenarios/library.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import { StepFailure } from '../../scenarios/world.ts';
-import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { ObservedNode } from '../../trace/event.ts';
 import type { Run } from '../../trace/run.ts';
-import type { ScenarioDocument } from '../../trace/scenario.ts';
 import type { Violation } from '../../trace/verdict.ts';
+import { knownRunText } from './knownRuns.ts';
 import { answerOf, caseOf, type RuleCase, UnusableAnswer, type WrittenRule } from './ruleCases.ts';
 import type { RuleExercise } from './ruleExercises.ts';
 
@@ -38,7 +36,7 @@ export interface AskedCase extends RuleCase {
 }
 
 export interface RuleRunOutcome {
-  /** Its name in the zoo or the library. */
+  /** Its name in knownRuns.ts. */
   readonly name: string;
   /** Without the rule's text: whoever shows it adds that. */
   readonly run: Run;
@@ -54,65 +52,6 @@ const LEADERLESS_TIMEOUTS = 10;
 /** How many times the paper's events a run may have. */
 const ENDLESS_TIMES = 5;
 const ENDLESS_LEAST = 500;
-
-/** For common mistakes that neither the zoo nor the library shows. */
-const ownRuns: Readonly<Record<string, ScenarioDocument>> = {
-  'long-old-log': {
-    version: 1,
-    cluster: {
-      nodes: [
-        { id: 'S1', term: 2, log: [1, 2], commitIndex: 2 },
-        { id: 'S2', term: 2, log: [1, 2], commitIndex: 2 },
-        { id: 'S3', term: 2, log: [1, 1, 1, 1], commitIndex: 1 },
-      ],
-    },
-    network: { mode: 'manual' },
-    steps: [{ campaign: 'S3' }, { quiesce: true }],
-  },
-  'short-new-log': {
-    version: 1,
-    cluster: {
-      nodes: [
-        { id: 'S1', term: 2, log: [1, 2], commitIndex: 2 },
-        { id: 'S2', term: 2, log: [1, 1, 1], commitIndex: 1 },
-        { id: 'S3', term: 2, log: [1, 2], commitIndex: 2, up: false },
-      ],
-    },
-    steps: [{ campaign: 'S1' }, { run: 1500 }],
-  },
-  'slow-retry': {
-    version: 1,
-    cluster: { nodes: ['S1', 'S2', 'S3'] },
-    network: { mode: 'manual' },
-    steps: [
-      { campaign: 'S1' },
-      { quiesce: true },
-      ...[1, 2, 1].flatMap((seq) => [
-        { propose: { to: 'S1', append: ['list', `${seq}`], client: 'Ann', seq } } as const,
-        { quiesce: true } as const,
-      ]),
-    ],
-  },
-  'one-copy-ahead': {
-    version: 1,
-    cluster: { nodes: ['S1', 'S2', 'S3', 'S4', 'S5'] },
-    network: { mode: 'manual' },
-    steps: [
-      { campaign: 'S1' },
-      { quiesce: true },
-      {
-        partition: [
-          ['S1', 'S2'],
-          ['S3', 'S4', 'S5'],
-        ],
-      },
-      { propose: { to: 'S1', set: ['x', '1'] } },
-      { quiesce: true },
-      { campaign: 'S3' },
-      { quiesce: true },
-    ],
-  },
-};
 
 interface Played extends Omit<RuleRunOutcome, 'harm'> {
   readonly violation: Violation | null;
@@ -162,8 +101,7 @@ function harmOf(theirs: Played, right: Played): RuleHarm | null {
 }
 
 function play(exercise: RuleExercise, written: WrittenRule, name: string, eventsMost: number): Played {
-  const known = [...zooScenarios, ...libraryGroups.flatMap(({ scenarios }) => scenarios)].find(({ id }) => id === name);
-  const scenario = decodeScenario(known?.text ?? JSON.stringify(present(ownRuns[name], `the run ${name}`)));
+  const scenario = decodeScenario(knownRunText(name));
   const setup = { ...scenario.setup, cluster: { ...scenario.setup.cluster, bugs: [] } };
   const cases = new CaseWatch(exercise, written);
   const { simulation, host } = beginInline(setup, [], { ...paperRules, [exercise.rule]: cases.ask });

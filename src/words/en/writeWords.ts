@@ -1,8 +1,9 @@
 /** Around the course "Write Raft": its rails, the verdict on a rule, and a Raft as homework. */
 import { grouped } from '../../base/numberText.ts';
+import { stepsOfStage } from '../../judging/course/courseSteps.ts';
 import type { RuleHunt, RuleScene } from '../../judging/rules/judgeRule.ts';
 import type { RuleCase } from '../../judging/rules/ruleCases.ts';
-import type { ExerciseRule, SeenIn } from '../../judging/rules/ruleExercises.ts';
+import type { SeenIn } from '../../judging/rules/ruleExercises.ts';
 import type { AskedCase } from '../../judging/rules/ruleHarm.ts';
 import { type JudgedStage, judgedStages } from '../../judging/testList.ts';
 import type { RequestOp } from '../../raft/types.ts';
@@ -16,12 +17,11 @@ import { agree, capital, clip, counted, inWords, node, requestNouns } from './no
 import { ownTests } from './ownTests.ts';
 import { ruleTasks } from './ruleTasks.ts';
 import { slipSentence } from './slips.ts';
-import { violation } from './violations.ts';
 
 const request = (op: RequestOp): string => requestNouns[op];
 
 const harms: Sentences<NonNullable<RuleScene['harm']>> = {
-  broken: ({ violation: { property, detail } }) => say`That breaks ${property}: ${violation(detail)}`,
+  broken: ({ violation }) => say`In this run that breaks ${violation.property}.`,
   stopped: (harm) => say`In this run ${node(harm.node)} can’t go on with that answer, and stops.`,
   endless: () => say`In this run the nodes answer each other without end.`,
   leaderless: () => say`With the paper’s rule this run gets a leader. With yours it’s left without one.`,
@@ -33,7 +33,7 @@ const harms: Sentences<NonNullable<RuleScene['harm']>> = {
 function harmOfRule({ harm }: RuleScene, hunted: RuleHunt | null): Text {
   if (harm !== null) return told(harms, harm);
   if (hunted?.isOver !== true) return say`Looking for a run in which that does harm: ${grouped(hunted?.runs ?? 0)} tried.`;
-  return say`That did no harm in ${grouped(hunted.runs)} random runs. It still differs from the paper, and one run more may show why.`;
+  return say`That did no harm in ${grouped(hunted.runs)} random runs. It still isn’t the paper’s rule.`;
 }
 
 const MONTHS = 'January February March April May June July August September October November December'.split(' ');
@@ -158,7 +158,6 @@ export const write = {
   },
 
   rule: {
-    runTitle: (rule: ExerciseRule) => `Your rule: ${ruleTasks[rule].name}`,
     place: (number: number, of: number) => `rule ${number} of ${of}`,
     inHand: (at: AskedCase | null) => (at === null ? 'What a node has in hand' : `What ${at.node} has in hand at event ${at.event}`),
     /** Stands for the node in a case that isn't on the stage. */
@@ -189,6 +188,12 @@ export const write = {
       stage === 'holdOut'
         ? 'They get a file with empty functions. It has to pass all tests, the MIT lab’s among them. Snapshots are optional.'
         : `They get a whole Raft with this stage’s gaps, and no hints. ${stageTasks[stage].about}`,
+    toDo: (stage: JudgedStage) =>
+      stage === 'holdOut'
+        ? 'Write the empty functions, from Figure 2 of the paper. Snapshots are optional.'
+        : stepsOfStage(stage)
+            .map(({ id }) => stepTasks[id].text)
+            .join('\n'),
     label: 'Homework',
     answerOf: (name: string) => `${clip(name, 40)}’s answer`,
     changed: 'You’ve changed the code, so this is no longer the verdict on what was handed in.',

@@ -1,5 +1,5 @@
 /** What the course makes of several features: the column of one rule, and a rule or a step in front of a class. */
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { linesOf } from '../../../judging/course/stepTexts.ts';
 import { Late } from '../../components/lazyPart.tsx';
 import { Said } from '../../components/Said.tsx';
@@ -7,7 +7,7 @@ import { DeskEditor } from '../../features/code/DeskEditor.tsx';
 import { Coded, useCoursePlace } from '../../features/write/CourseRail.tsx';
 import { RealSystems, Ruling } from '../../features/write/RuleRail.tsx';
 import { useTests } from '../../features/write/TestList.tsx';
-import { deskStore } from '../../state/code/desk.ts';
+import { deskStore, goToLine } from '../../state/code/desk.ts';
 import { useWriteWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import { takeClicker } from '../../state/presenting/talk.ts';
@@ -86,19 +86,29 @@ function PresentedPlace({ place }: { place: CoursePlace }) {
   });
   const task = place.is === 'rule' ? words.rules[place.exercise.rule] : words.steps[place.step.id];
   const writes = place.is === 'step' ? place.step.writes : null;
-  // The text is folded anew after a press, and not after each key.
-  // oxlint-disable-next-line react/exhaustive-deps
-  const unfolded = useMemo(() => (writes === null ? undefined : linesOf(deskStore.getState().text, writes)), [writes, undos]);
+  // After each press the step's function is in sight, and the keys stay the room's.
+  useEffect(() => {
+    const [lines] = linesOf(deskStore.getState().text, writes ?? []);
+    if (lines === undefined) return undefined;
+    goToLine(Math.ceil((lines[0] + lines[1]) / 2));
+    const stop = deskStore.subscribe(({ goal }) => {
+      if (goal !== null) return;
+      stop();
+      document.querySelector<HTMLElement>('[data-presenter]')?.focus();
+    });
+    return stop;
+  }, [writes, undos]);
   return (
     <>
-      <section className={styles.code} data-presented-code>
+      <section className={styles.code}>
         {place.is === 'rule' ? (
           <>
             <DeskEditor look="rule" fixed={SIGNATURE} />
             <Ruling place={place} />
+            <RealSystems place={place} />
           </>
         ) : (
-          <DeskEditor unfolded={unfolded} />
+          <DeskEditor />
         )}
       </section>
       <section className={styles.slide} aria-live="polite">
@@ -108,7 +118,7 @@ function PresentedPlace({ place }: { place: CoursePlace }) {
             <Coded text={beats[undos.length - 1]?.hint ?? task.text} />
           </p>
         </div>
-        {place.is === 'rule' ? <RealSystems place={place} /> : <PresentedTest />}
+        {place.is === 'step' && <PresentedTest />}
       </section>
     </>
   );

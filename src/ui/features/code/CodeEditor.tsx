@@ -179,7 +179,7 @@ function handleOf(view: EditorView): EditorHandle {
   return {
     goTo: (number) => {
       const line = lineOf(number);
-      const anchor = line.from + Math.max(0, line.text.search(/\S/));
+      const anchor = line.from + line.text.search(/\S|$/);
       view.dispatch({
         selection: { anchor },
         effects: [...unfoldsAt(view.state, anchor), EditorView.scrollIntoView(anchor, { y: 'center' })],

@@ -228,8 +228,12 @@ export class TimelineController {
   }
 
   #usualScale(speed: number): number {
-    const { setup, story } = this.#cluster.store.getState();
+    const { setup, story, frame } = this.#cluster.store.getState();
     const axis = axisOf({ setup });
+    // A test's cluster has timers that never run out, so they say nothing of how long it takes.
+    if (story?.passing === true && story.speed !== null) {
+      return storyScale(axis, usualScale(axis, this.#layout, speed, 0), this.#layout, frame.endTime * 1.2);
+    }
     const usual = usualScale(axis, this.#layout, speed, setup.cluster.options.electionTimeoutMs[1]);
     if (story === null || story.changed) return usual;
     return storyScale(axis, usual, this.#layout, positionOf(axis, { id: story.end.event, time: story.end.time }));

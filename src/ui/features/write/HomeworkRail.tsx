@@ -12,7 +12,7 @@ import { useWriteWords } from '../../state/language.tsx';
 import { showOverRun } from '../../state/uiStore.ts';
 import { homeworkAt } from '../../state/write/ownVerdicts.ts';
 import styles from './CourseRail.module.css';
-import { RailFrame, ResetButton, Shortfall } from './CourseRail.tsx';
+import { Coded, RailFrame, ResetButton, Shortfall } from './CourseRail.tsx';
 import { TestList, useTests } from './TestList.tsx';
 
 export function HomeworkRail() {
@@ -30,7 +30,10 @@ export function HomeworkRail() {
   return (
     <RailFrame key={place} head={head} foot={answer === null ? <HandIn task={task} /> : <Judged answer={answer} />}>
       <h2 className={styles.question}>{task.title}</h2>
-      <p className={styles.text}>{task.text === '' ? words.asked(task.stage) : task.text}</p>
+      {task.text !== '' && <p className={styles.text}>{task.text}</p>}
+      <p className={styles.text}>
+        <Coded text={words.toDo(task.stage)} />
+      </p>
       <Shortfall />
       <TestList stage={task.stage} />
     </RailFrame>

@@ -64,14 +64,16 @@ export function Ruling({ place }: { place: RulePlace }) {
   const { exercise } = place;
   const task = rules[exercise.rule];
   const isJudged = useDesk((state) => state.text === text);
+  const isEmpty = verdict?.is === 'unwritten';
   const gives = isJudged && (verdict?.is === 'wrong' || verdict?.is === 'right') ? told?.gives : undefined;
   useEffect(() => {
     const line = text.split('\n').findLastIndex((each) => /\breturn\b/.test(each)) + 1;
     const isOneReturn = text.match(/\breturn\b/g)?.length === 1;
     const lines = gives === undefined || !isOneReturn ? [] : [{ line, tone: 'decided', lane: <strong>{gives}</strong> } as const];
-    markLines('rule', { lines, alone: true });
+    // The empty line shows where to write.
+    markLines('rule', { lines: isEmpty ? [{ line: 2, tone: 'decided' }] : lines, alone: true });
     return () => markLines('rule', null);
-  }, [text, gives]);
+  }, [text, gives, isEmpty]);
 
   const is = verdict?.is ?? 'unwritten';
   const Mark = marks[is];
@@ -88,17 +90,15 @@ export function Ruling({ place }: { place: RulePlace }) {
       {is === 'unwritten' && <p>{`${situation} ${words.how}`}</p>}
       {is === 'right' && <p>{`${task.protects} ${words.clean}`}</p>}
       {verdict?.is === 'wrong' && told !== null && (
-        <>
-          <p>{`${situation} ${words.gives(told)}`}</p>
-          <p>
-            <Said still text={words.harm(verdict.scene, verdict.hunted)} />{' '}
-            {verdict.scene.harm !== null && (
-              <button type="button" title="Ctrl Enter" onClick={() => void followRule(page).play()}>
-                {testList.play}
-              </button>
-            )}
-          </p>
-        </>
+        <p>
+          {`${situation} ${words.gives(told)} `}
+          <Said still text={words.harm(verdict.scene, verdict.hunted)} />{' '}
+          {verdict.scene.harm !== null && (
+            <button type="button" title="Ctrl Enter" onClick={() => void followRule(page).play()}>
+              {testList.play}
+            </button>
+          )}
+        </p>
       )}
     </div>
   );

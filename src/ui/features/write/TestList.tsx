@@ -156,7 +156,8 @@ function Finding({ verdict }: { verdict: TestVerdict }) {
     if (!isStart) place.current?.parentElement?.scrollIntoView({ block: 'nearest' });
   }, [isStart]);
   const text = tests.finding(verdict);
-  const line = verdict.finding?.line ?? null;
+  // Before anything is written, the line would be one of ours, or give a flaw away.
+  const line = isStart ? null : (verdict.finding?.line ?? null);
   if (text === null) return null;
   const play = (): void => {
     if (isPhone) showTab('phone', 'code');

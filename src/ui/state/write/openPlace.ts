@@ -108,7 +108,7 @@ async function openHomework(page: Page, place: string): Promise<boolean> {
 async function openAnswer(page: Page, place: string): Promise<boolean> {
   const { name, code, task } = readCodeAnswer(`#${place}`);
   const title = (await loadWords('write')).homework.answerOf(name);
-  if (!(await showRun(page, clusterAtWork(title, { text: code }, null, task.stage === 'snapshots'), false))) return false;
+  if (!(await showRun(page, clusterAtWork(title, { text: code }, 'S1', task.stage === 'snapshots'), false))) return false;
   writingOf(page);
   const kept = openText({ name: nameOf('answer', place), start: code, place });
   // The verdict is about what was handed in, whatever the reader has tried on it since.

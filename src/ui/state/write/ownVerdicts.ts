@@ -102,7 +102,7 @@ export async function workingRun(text: string, all = false): Promise<StageRun> {
   return clusterAtWork(
     isOne ? cluster.one(YOURS) : cluster.all,
     code,
-    step?.leads === true ? YOURS : null,
+    step?.leads === true ? YOURS : 'S1',
     stageAt(open?.place) === 'snapshots',
   );
 }
@@ -250,7 +250,9 @@ class TestFollower {
     const finding = openTestOf(state)?.finding;
     const { frame, story } = this.#page.first.store.getState();
     const isThere = story?.passing === true && story.end.event === finding?.event && frame.eventCount === finding.event;
-    const line = isThere && state.text === deskStore.getState().text ? finding.line : null;
+    const { text, open } = deskStore.getState();
+    const isStart = open?.place !== undefined && text === open.start;
+    const line = isThere && state.text === text && !isStart ? finding.line : null;
     if (line === (deskStore.getState().marks.get('tests')?.lines[0]?.line ?? null)) return;
     markLines('tests', line === null ? null : { lines: [{ line, tone: 'blamed' }] });
   }

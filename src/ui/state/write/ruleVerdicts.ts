@@ -51,9 +51,8 @@ class RuleFollower {
 
   /** Plays the run on the stage up to where it shows the harm. */
   async play(): Promise<void> {
-    const { place, scene } = ruleStore.getState();
-    const open = coursePlaceOf(place ?? undefined);
-    if (open?.is === 'rule' && scene !== null) await playRun(this.#page, await stageRunOf(open, scene));
+    const { scene } = ruleStore.getState();
+    if (scene !== null) await playRun(this.#page, await stageRunOf(scene));
   }
 
   #take(afterMs: number, opens = false): Promise<boolean> {
@@ -72,7 +71,7 @@ class RuleFollower {
       if (isShown || signal.aborted || ruleStore.getState().scene !== null) return isShown;
       // The reader left in the middle of a line, so the stage begins as it did at first.
       const end = await startJob('rule', { rule: place.exercise.rule, text: open.start, shown: null }, { signal });
-      return end.is === 'done' && end.result.is === 'unwritten' && this.#show(place, end.result.scene, signal);
+      return end.is === 'done' && end.result.is === 'unwritten' && this.#show(end.result.scene, signal);
     });
   }
 
@@ -85,7 +84,7 @@ class RuleFollower {
         if (verdict.is === 'right') keepPlace(place.id, { done: true });
         setFailedTest(verdict.is === 'wrong' ? () => void this.play() : null);
         if (!('scene' in verdict)) return resolve(false);
-        if (verdict.scene.name !== shown) resolve(whileBusy(this.#page.store, () => this.#show(place, verdict.scene, signal)));
+        if (verdict.scene.name !== shown) resolve(whileBusy(this.#page.store, () => this.#show(verdict.scene, signal)));
         shown = verdict.scene.name;
       };
       trustCode(text);
@@ -97,8 +96,8 @@ class RuleFollower {
     });
   }
 
-  async #show(place: RulePlace, scene: RuleScene, signal: AbortSignal): Promise<boolean> {
-    const run = await stageRunOf(place, scene);
+  async #show(scene: RuleScene, signal: AbortSignal): Promise<boolean> {
+    const run = await stageRunOf(scene);
     if (signal.aborted) return false;
     deskStore.getState().open?.kept.runs(scene.run.cluster.code?.text ?? '');
     ruleStore.setState({ scene });
@@ -106,8 +105,8 @@ class RuleFollower {
   }
 }
 
-async function stageRunOf({ exercise }: RulePlace, { run, event, events }: RuleScene): Promise<StageRun> {
-  return { title: (await loadWords('write')).rule.runTitle(exercise.rule), run, event, events };
+async function stageRunOf({ run, event, events }: RuleScene): Promise<StageRun> {
+  return { title: (await loadWords('write')).list.oneRule, run, event, events };
 }
 
 const followers = new WeakMap<Page, RuleFollower>();

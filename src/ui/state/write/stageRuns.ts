@@ -18,6 +18,10 @@ export interface StageRun {
   readonly events?: EventId;
 }
 
+/** The small tests fire timers by hand, and set them so long that they never run out. Only their messages take time, 10 ms each. */
+const hasIdleTimers = ({ cluster, network }: Run): boolean => network.mode === 'timed' && cluster.options.electionTimeoutMs[0] >= 10_000;
+const HOPS_SPEED = 1 / 100;
+
 /** What was put there last, and how many commands it came with. */
 let shown: { readonly title: string; readonly commands: number } | null = null;
 
@@ -30,10 +34,13 @@ export async function showRun(page: Page, { title, run, event, events = event }:
   const commands = all.filter(({ afterEvents }) => afterEvents < events);
   if (isOwn && setup.cluster.code !== undefined) trustCode(setup.cluster.code.text);
   const branch = { id: 0, partedAt: 0, partedAfter: 0, begunBy: null, endTime: 0, endEvents: events, commands };
-  const story = { ...untold(title, { event, time: 0 }, null), passing: true as const };
+  const story = { ...untold(title, { event, time: 0 }, hasIdleTimers(run) ? HOPS_SPEED : null), passing: true as const };
   const failure = await page.openKept({ setup, title, story, branches: [branch], branch: 0, time: 0, events: event });
-  if (failure === null) shown = { title, commands: commands.length };
-  else if (isOwn) page.notify('bad', (await loadWords('asked')).share.notOpened(failure));
+  if (failure === null) {
+    shown = { title, commands: commands.length };
+    // Only the run that was made knows when its event is, and time doesn't play past the story's end.
+    page.first.store.setState(({ frame }) => ({ story: { ...story, end: { event, time: frame.time } } }));
+  } else if (isOwn) page.notify('bad', (await loadWords('asked')).share.notOpened(failure));
   return failure === null;
 }
 
@@ -52,20 +59,23 @@ export function isOnStage(page: Page, { title, run, event }: StageRun): boolean 
   return now?.title === title && now.events === event && JSON.stringify([now.setup.cluster, has]) === JSON.stringify([run.cluster, given]);
 }
 
-/** As many events as somebody will watch. A longer run is played from this far before its end. */
-const WATCHED = 60;
+/** As much as somebody will watch. A longer run is played from this far before the event. */
+const WATCHED = { events: 60, hopsMs: 80 };
 
 export async function playRun(page: Page, run: StageRun): Promise<void> {
   if (!(await showRun(page, run))) return;
-  page.first.seekEvent(Math.max(0, run.event - WATCHED));
+  const { time } = page.first.store.getState().frame;
+  if (!hasIdleTimers(run.run)) page.first.seekEvent(Math.max(0, run.event - WATCHED.events));
+  else if (time > WATCHED.hopsMs) page.seekTime(time - WATCHED.hopsMs);
+  else page.seekStart();
   page.play();
 }
 
 /** Five nodes and a client that keeps writing. `first`: the node that asks for votes before the others do. */
-export function clusterAtWork(title: string, code: ClusterCode, first: string | null, takesSnapshots: boolean): StageRun {
+export function clusterAtWork(title: string, code: ClusterCode, first: string, takesSnapshots: boolean): StageRun {
   const given: RunCommand[] = [
     { type: 'startClient', client: 'C1', settings: defaultClient },
-    ...(first === null ? [] : [{ type: 'campaign', node: first } as const]),
+    { type: 'campaign', node: first },
   ];
   const options = { ...firstRun.cluster.options, snapshotThreshold: takesSnapshots ? 4 : null };
   const commands = given.map((command, afterEvents) => ({ time: 0, afterEvents, command }));

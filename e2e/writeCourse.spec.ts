@@ -1,0 +1,98 @@
+/** Learning by writing: one rule from wrong to solved, a lecture by clicker, and a Raft as homework. */
+import { complaints } from './support/axe.ts';
+import { Playground } from './support/playground.ts';
+import { expect, test } from './support/test.ts';
+import { VOTE, WriteDesk } from './support/writeDesk.ts';
+
+test('one rule: a wrong answer shows its harm and who had it, the right one the same run clean', async ({ page }) => {
+  const desk = new WriteDesk(page);
+  await page.goto('./#write=rule/followerCommit');
+  const verdict = page.locator('[data-verdict]');
+  const rail = page.getByRole('region', { name: 'Task' });
+  await expect(verdict).toContainText('returns nothing yet');
+  await expect(desk.text).toBeFocused();
+  await page.keyboard.insertText('return Math.min(leaderCommit, lastIndex);');
+  await expect(verdict).toContainText('Your rule gives 4, and should give 2. In this run that breaks State Machine Safety.');
+  await expect(page.getByRole('banner')).toContainText('State Machine Safety');
+  await expect(page.getByRole('listitem').filter({ hasText: 'ScyllaDB' })).toContainText('#9965');
+  expect(await complaints(page)).toEqual([]);
+
+  // Hints, then the solution, which gives way to the reader's text again.
+  for (const name of ['Hint', 'Hint', 'Solution']) await rail.getByRole('button', { name, exact: true }).click();
+  await expect(verdict).toContainText('That’s right.');
+  await rail.getByRole('button', { name: 'Bring my text back' }).click();
+  await expect(verdict).toHaveAttribute('data-verdict', 'wrong');
+  await desk.text.getByText('Math').click();
+  await page.keyboard.press('End');
+  await page.keyboard.press('Shift+Home');
+  await page.keyboard.insertText('return lastNew < leaderCommit ? lastNew : leaderCommit;');
+  await expect(verdict).toContainText('right in all');
+  await expect(page.getByRole('banner')).toContainText('properties hold');
+  await expect(page.getByText('ScyllaDB')).toBeHidden();
+
+  await rail.getByRole('button', { name: 'Next' }).click();
+  await expect(page).toHaveURL(/#write=rule\/mayCommit$/);
+  await expect(verdict).toContainText('returns nothing yet');
+  await desk.playground.idle();
+  await rail.getByRole('button', { name: 'Show to a class' }).click();
+  const room = page.locator('[data-presenter]');
+  await expect(room).toContainText('Is a majority of copies enough?');
+  await page.keyboard.press('PageDown');
+  await expect(room).toContainText('LogCabin');
+  await page.keyboard.press('PageUp');
+  await expect(room).toContainText('returns nothing yet');
+  await room.getByRole('button', { name: /End|Leave/ }).click();
+
+  // One step back, however many runs the rule has shown.
+  await expect(rail).toBeVisible();
+  await desk.playground.idle();
+  await page.goBack();
+  await expect(desk.text).toContainText('lastNew < leaderCommit');
+  await expect(verdict).toContainText('That’s right.');
+  await rail.getByRole('button', { name: 'All stages' }).click();
+  await expect(page.getByRole('button', { name: /One rule/ })).toContainText('1 of 20');
+});
+
+test('a stage as homework comes back as a link, and its code runs only at the teacher’s click', async ({ page, browser, baseURL }) => {
+  test.slow();
+  const playground = await Playground.open(page);
+  await playground.find('homework', /set a task/);
+  const form = page.getByRole('form', { name: 'Task' });
+  await form.getByRole('radio', { name: 'Hand in a Raft' }).click();
+  await form.getByRole('combobox', { name: 'what they write' }).selectOption({ label: 'Stage 2: Vote' });
+  await form.getByRole('button', { name: 'Copy the task’s link' }).click();
+  const taskLink = await form.getByRole('textbox', { name: 'Link' }).inputValue();
+
+  const home = await browser.newContext({ ...(baseURL === undefined ? {} : { baseURL }), viewport: { width: 1280, height: 720 } });
+  const student = new WriteDesk(await home.newPage());
+  await student.page.goto(taskLink);
+  const rail = student.page.getByRole('region', { name: 'Task' });
+  const handIn = async (name: string, verdict: RegExp): Promise<string> => {
+    await rail.getByRole('textbox', { name: 'Your name' }).fill(name);
+    await rail.getByRole('button', { name: 'Hand in' }).click();
+    await expect(rail.getByRole('status')).toHaveText(verdict);
+    return rail.getByRole('textbox', { name: 'Link' }).inputValue();
+  };
+  await student.write(VOTE);
+  const half = await handIn('Ann', /^\d+ of \d+ tests pass/);
+  await student.retype(
+    "// The message's own handler runs after this.",
+    "if (term > node.currentTerm) Object.assign(node, { currentTerm: term, votedFor: null, role: 'follower' });",
+  );
+  const whole = await handIn('Ben', /^All \d+ tests pass/);
+  await home.close();
+
+  await page.getByRole('textbox', { name: 'Links or a table' }).fill(`${half}\n${whole}`);
+  await page.getByRole('button', { name: 'Judge answers' }).click();
+  await expect(page.getByRole('row', { name: 'Ben' })).toContainText('not run');
+  await page.getByRole('button', { name: 'Open the code of Ben' }).click();
+  await page.getByRole('button', { name: 'Run it', exact: true }).click();
+  const told = page.getByRole('region', { name: 'Task' });
+  await expect(told).toContainText('Ben’s answer');
+  await expect(told.getByRole('status')).toHaveText(/^All \d+ tests pass/);
+  await told.getByRole('button', { name: 'All answers' }).click();
+  await page.getByRole('button', { name: 'Run them' }).click();
+  await expect(page.getByRole('row', { name: 'Ann' })).toContainText(/not yet.*first to fail/);
+  await expect(page.getByRole('row', { name: 'Ben' })).toContainText('passed');
+  expect(await complaints(page)).toEqual([]);
+});
