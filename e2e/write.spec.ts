@@ -7,6 +7,7 @@ import { lineWith, WriteDesk } from './support/writeDesk.ts';
 test('a message shows the lines that made it, to eyes, keys and screen readers', async ({ page }) => {
   const desk = await WriteDesk.open(page);
   const { playground, strip, text } = desk;
+  await desk.toFirstLeader();
   await expect(strip).toContainText(/S2 gets S\d’s vote/);
   await expect(desk.decided).toContainText(/3 > 2\.5 yes: S2 leads/);
   await expect(page.getByText(/Line \d+: 3 > 2\.5, yes, S2 leads\./)).toBeAttached();
@@ -33,6 +34,7 @@ test('a message shows the lines that made it, to eyes, keys and screen readers',
 test('slips get their line, the nodes go on, and a change can begin now', async ({ page }) => {
   const desk = await WriteDesk.open(page);
   const { playground, slip, whoRuns } = desk;
+  await desk.toFirstLeader();
   await desk.change('if (voteGranted) {', 'if (voteGranted {');
   await expect(slip).toContainText('Meanwhile the nodes run your last whole text.');
   await expect(page.locator('.cm-lineNumbers .cm-tone-warn').first()).toHaveText(String(lineWith('if (voteGranted) {')));
@@ -59,6 +61,7 @@ test('slips get their line, the nodes go on, and a change can begin now', async 
 });
 
 test('nothing replaces the reader’s text for good: no link, reset, file or other tab', async ({ page, context, browser }) => {
+  test.slow();
   const desk = await WriteDesk.open(page);
   await desk.change('A whole Raft', 'Ann’s Raft');
   // Several lines in one input, far from the first line that the editor has drawn.
@@ -81,7 +84,8 @@ test('nothing replaces the reader’s text for good: no link, reset, file or oth
   const saved = `\uFEFF${WHOLE_RAFT.replace('A whole Raft', 'From a file').replaceAll('\n', '\r\n')}`;
   await (await chooser).setFiles({ name: 'raft.ts', mimeType: 'text/plain', buffer: Buffer.from(saved, 'utf16le') });
   await expect.poll(() => desk.downloaded()).toBe(WHOLE_RAFT.replace('A whole Raft', 'From a file'));
-  await tab.page.close();
+  // Each page tests and hunts in the background.
+  await Promise.all([tab.page.close(), page.close()]);
 
   const bob = await WriteDesk.open(await browser.newPage());
   await bob.change('A whole Raft', 'Bob’s Raft');

@@ -37,19 +37,27 @@ export class WriteDesk {
     this.decided = this.text.locator('.cm-line.cm-tone-decided');
   }
 
-  /** At its address, paused after the first election. */
+  /** At its address, paused wherever the run has come to. */
   static async open(page: Page): Promise<WriteDesk> {
     const desk = new WriteDesk(page);
     await page.goto('./#write');
-    await desk.settle();
+    await desk.#pause();
     return desk;
   }
 
-  /** The run plays from the start, and how far it has come depends on the machine. */
-  async settle(): Promise<void> {
+  async #pause(): Promise<void> {
     await expect(this.strip).toBeVisible();
     await this.page.getByRole('button', { name: 'Pause', exact: true }).click();
     await this.playground.idle();
+  }
+
+  /** Goes to the end of the first election. The run plays from the start, and how far it has come depends on the machine. */
+  async settle(): Promise<void> {
+    await this.#pause();
+    await this.toFirstLeader();
+  }
+
+  async toFirstLeader(): Promise<void> {
     await this.playground.key('Home');
     await this.playground.cluster.leader();
   }

@@ -15,6 +15,7 @@ export interface EditorHandle {
   goTo(line: number): void;
   /** Scrolls as little as it takes to show the lines from … to, or at least `line`. The cursor stays. */
   show(line: number, around?: readonly [from: number, to: number]): void;
+  /** With room for a note under its line. */
   showCursor(): void;
   /** Types at the cursor. */
   insert(text: string): void;
@@ -41,6 +42,7 @@ export interface CodeEditorProps {
 }
 
 const left = new Map<string, { readonly state: EditorState; readonly scroll: StateEffect<unknown> }>();
+const NOTE_PX = 100;
 const NO_MARKS: readonly LineMark[] = [];
 
 export function CodeEditor({ name, label, text, onChange, marks = NO_MARKS, look = 'file', fixed, unfolded, ref }: CodeEditorProps) {
@@ -196,7 +198,10 @@ function handleOf(view: EditorView): EditorHandle {
       if (top(first) >= scrollTop && bottom(last) + 8 <= scrollTop + clientHeight) return;
       view.dispatch({ effects: EditorView.scrollIntoView(lineOf(Math.round((first + last) / 2)).from, { y: 'center' }) });
     },
-    showCursor: () => view.dispatch({ scrollIntoView: true }),
+    showCursor: () =>
+      view.dispatch({
+        effects: EditorView.scrollIntoView(view.state.selection.main.head, { yMargin: Math.min(NOTE_PX, view.scrollDOM.clientHeight / 3) }),
+      }),
     insert: (text) => view.dispatch(view.state.replaceSelection(text), { scrollIntoView: true, userEvent: 'input.type' }),
     hasFocus: () => view.hasFocus,
     cursorLine: () => view.state.doc.lineAt(view.state.selection.main.head).number,

@@ -162,8 +162,6 @@ export function editorSetup({ words, label, numbered, readOnly, fixed }: EditorS
     // Fixed places would be wrong on a page with larger type, which is zoomed.
     tooltips({ position: 'absolute', ...(numbered && { tooltipSpace: ({ dom }) => dom.getBoundingClientRect() }) }),
     EditorView.lineWrapping,
-    // The cursor's line keeps room for a note under it.
-    numbered ? EditorView.scrollMargins.of(({ scrollDOM }) => ({ top: 18, bottom: Math.min(100, scrollDOM.clientHeight / 3) })) : [],
     EditorView.clipboardInputFilter.of(plainCode),
     EditorState.tabSize.of(2),
     EditorState.phrases.of(words.phrases),

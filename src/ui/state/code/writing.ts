@@ -130,13 +130,6 @@ class Writing {
     }).finally(() => this.#rest(signal));
   }
 
-  /** The editor says it at the text, for as long as it's true. */
-  #dismissStuck(): void {
-    for (const { id, told } of this.#page.store.getState().notices) {
-      if (typeof told === 'object' && told.kind === 'refused' && told.reason.kind === 'codeStuck') this.#page.dismissNotice(id);
-    }
-  }
-
   #remember(): void {
     const { open, rail } = deskStore.getState();
     if (open === null) return;
@@ -194,7 +187,6 @@ class Writing {
     if (remakes && open.remakes !== false && (had !== text || code.text !== text)) {
       const end = await (await this.#page.code()).remake({ ...code, text });
       if (end === 'stopped' && !signal.aborted) writingStore.setState({ checked: { ...checked, runs: false, stuck: true } });
-      if (end === 'stopped') this.#dismissStuck();
       if (end !== 'done') return;
       const remadeAt = this.#page.first.store.getState().frame.eventCount;
       writingStore.setState({ before: before?.ran === true && code.rule === undefined ? before.text : null, remadeAt });
