@@ -68,13 +68,13 @@ function tell(result: FuzzResult | ToldFuzzResult, args: FuzzArgs): void {
   console.log(`  ${callOf('fuzz')} --seed ${seed}${optionsOf(args)}`);
   if (args.first !== args.last || !('harm' in finding)) return;
   const quarry = quarryOf({ bugs: args.bugs });
-  console.error(`leaving out commands of ${run.commands.length} …`);
+  console.error('making it small …');
   const trial = 'waiting' in result && finding.harm.kind !== 'overlong' ? finish(shrink(quarry, { ...result, finding })) : null;
   const small = trial && runFor(quarry, trial.setup, finding.harm);
   if (trial !== null && small !== null) play(small, trial);
   if (!small?.finding) return console.log(`  Its ${run.commands.length} commands can't be reduced.`);
   const shrunk = small.simulation.run();
-  console.log(`\n${shrunk.commands.length} of ${run.commands.length} commands are enough, event ${small.finding.event}:`);
+  console.log(`\nA smaller run shows it, too. Commands: ${shrunk.commands.length}, events: ${small.finding.event}.`);
   console.log(`  ${plain(harmText(small.finding.harm))}\n`);
   for (const event of eventsOfRun(shrunk, small.finding.event)) {
     console.log(`${String(event.id).padStart(6)} ${event.time.toFixed(3).padStart(10)} ms  ${plain(en.happened(event))}`);
