@@ -91,13 +91,15 @@ export const forgottenScenes: Record<SentenceOf<'forgotten'>, readonly SmallScen
       c.expectLog(YOURS, ['x', 'y']);
     }),
   ],
-  oldAnswerIsVoid: [
+  // A leader that sends a few entries at a time gets far only if it's answered, so the second time copies come late.
+  oldAnswerIsVoid: (['messages', 'copies'] as const).map((answers) =>
     scene({ size: 5 }, (c) => {
-      const late = leadTwice(c, 'messages');
+      const late = leadTwice(c, answers);
+      c.given(() => c.expectCommitted(YOURS, 'z', false));
       c.only(YOURS, 'S1');
       c.release(late, () => c.expectCommitted(YOURS, 'z', false));
     }),
-  ],
+  ),
   leadsAfresh: [
     scene({ size: 5 }, (c) => {
       leadTwice(c, 'copies');

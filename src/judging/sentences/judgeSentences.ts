@@ -9,8 +9,8 @@ import type { TestFinding, TestVerdict } from '../testVerdict.ts';
 import { standScenes, voteScenes } from './electionScenes.ts';
 import { forgottenScenes } from './forgottenScenes.ts';
 import { diskScenes, holdOutScenes, snapshotScenes } from './lastingScenes.ts';
-import { copyScenes, repairScenes } from './logScenes.ts';
-import { SmallCluster, type SmallScene } from './smallCluster.ts';
+import { copy, copyScenes, establish, repairScenes } from './logScenes.ts';
+import { SmallCluster, type SmallScene, YOURS } from './smallCluster.ts';
 
 export const scenesOf: Readonly<Record<SentenceId, readonly SmallScene[]>> = {
   ...standScenes,
@@ -61,9 +61,9 @@ export function passesScene(test: SentenceId, scene: number, judged: JudgedProgr
   return played !== undefined && play(played, judged) === null;
 }
 
-/** Whether the code and our nodes understand each other's AppendEntries. */
+/** Whether the code can follow a leader of ours. */
 function followsOurs(amongOurs: JudgedProgram): boolean {
-  return [...scenesOf.appliesInOrder, ...scenesOf.deletesConflicts].every((scene) => play(scene, amongOurs) === null);
+  return [...scenesOf.appliesInOrder.slice(0, 1), ...scenesOf.deletesConflicts].every((scene) => play(scene, amongOurs) === null);
 }
 
 function playScene(scene: SmallScene, { judged, amongOurs }: SentenceCast): Played | null {
@@ -78,12 +78,37 @@ function playScene(scene: SmallScene, { judged, amongOurs }: SentenceCast): Play
   return play(scene, amongOurs()) === null ? { ...played, is: 'elsewhere' } : played;
 }
 
+/** With what the code's own fields on disk change: with its log, with an election, or never. */
+function ownFieldsFollow(judged: JudgedProgram): 'log' | 'term' | null {
+  const seen: string[] = [];
+  const look = (c: SmallCluster): number => seen.push(JSON.stringify(c.seen(YOURS).disk.fields));
+  const probe = (c: SmallCluster): void => {
+    for (const leader of [YOURS, 'S1', YOURS]) {
+      establish(c, leader);
+      look(c);
+      copy(c, leader, ['x'], c.othersThan(leader));
+      look(c);
+    }
+  };
+  play({ start: {}, play: probe }, judged);
+  if (seen.length < 6 || seen.some((each, i) => i % 2 === 1 && each !== seen[i - 1])) return 'log';
+  return new Set(seen).size > 1 ? 'term' : null;
+}
+
+/** Whether the finding may come from the prepared disk alone. Two leaders or two votes never do. */
+function isUnsure({ start }: SmallScene, { mismatch, broke }: TestFinding, { judged, keepsMore }: SentenceCast): boolean {
+  if (!keepsMore || Object.keys(start).every((part) => part === 'size' || part === 'options')) return false;
+  const property = (mismatch.kind === 'property' ? mismatch.violation : broke)?.property;
+  if (property === 'Election Safety' || property === 'One Vote') return false;
+  const follows = ownFieldsFollow(judged);
+  return follows === 'log' || (follows === 'term' && property === undefined);
+}
+
 function* playTest(test: SentenceId, cast: SentenceCast): Pieces<null, Played | null> {
   let worst: Played | null = null;
   for (const [scene, each] of scenesOf[test].entries()) {
     const seen = playScene(each, cast);
-    const isPrepared = Object.keys(each.start).some((part) => part !== 'size' && part !== 'options');
-    const played: Played | null = seen !== null && cast.keepsMore && isPrepared ? { ...seen, is: 'unsure' } : seen;
+    const played: Played | null = seen !== null && isUnsure(each, seen.finding, cast) ? { ...seen, is: 'unsure' } : seen;
     yield null;
     if (played === null || (worst !== null && weights.indexOf(played.is) <= weights.indexOf(worst.is))) continue;
     worst = { is: played.is, finding: { ...played.finding, scene } };

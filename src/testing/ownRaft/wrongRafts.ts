@@ -274,6 +274,17 @@ export const subtleMistakes: readonly WrongRaft[] = [
   ),
   typed('in TypeScript, which sorts as texts', 'largeNumbers', ['.sort((a, b) => b - a)', '.sort().reverse()']),
   typed('in TypeScript, which counts answers from earlier terms', 'oldAnswerIsVoid', without(' || m.request.term !== node.currentTerm')),
+  wrong('counts answers from earlier terms, two entries at a time', 'oldAnswerIsVoid', noOp('{ term: node.currentTerm }'), batchOf(2), [
+    "'leader' || term !== node.currentTerm",
+    "'leader'",
+  ]),
+  wrong(
+    'counts a vote twice, with a field of its own on disk',
+    'voteCountsOnce',
+    persistent('elections: 0'),
+    after('  node.currentTerm += 1;\n', '  node.elections += 1;\n'),
+    ['node.votes.add(from)', 'node.votes.add(from + node.votes.size)'],
+  ),
   classes('with classes, and a majority for odd sizes', 'halfIsTooFew', ['Math.ceil(this', 'Math.floor(this']),
   classes(
     'with classes, which truncates always',

@@ -42,7 +42,7 @@ function commands(list: readonly string[], other: readonly string[]): Text {
 const inSeconds = (ms: number): string => `${Math.round(ms / 1000)} s`;
 
 const limits = {
-  ms: (amount: number) => `${inSeconds(amount)} for a command`,
+  ms: (amount: number) => `${Math.ceil(amount / 100) / 10} s for a command`,
   bytes: (amount: number) => `${grouped(amount)} bytes of messages`,
   requests: (amount: number) => counted(amount, 'request'),
   logBytes: (amount: number) => `${grouped(amount)} bytes of log`,
