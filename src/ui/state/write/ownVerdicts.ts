@@ -108,7 +108,7 @@ export async function workingRun(text: string, all = false): Promise<StageRun> {
 }
 
 async function runOfTest(verdict: TestVerdict | null): Promise<StageRun | null> {
-  if (verdict?.finding == null) return null;
+  if (verdict === null || verdict.finding === null) return null;
   const { run, event } = verdict.finding;
   return { title: (await loadWords('ownTests')).titleOf(verdict), run, event };
 }
