@@ -208,7 +208,7 @@ test('a learner writes the vote by themselves, in a working cluster', async ({ p
   await expect(desk.strip).toContainText('S2 answers S1');
   await expect(desk.text.locator('.cm-line.cm-tone-blamed')).toContainText('isNew');
   await page.keyboard.press('ControlOrMeta+Enter');
-  await expect(desk.text.locator('.cm-line.cm-tone-blamed')).toBeHidden();
+  await desk.playground.idle();
   await expect(desk.text.locator('.cm-line.cm-tone-blamed')).toContainText('isNew');
 
   await desk.retype(

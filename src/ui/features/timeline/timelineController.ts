@@ -230,7 +230,7 @@ export class TimelineController {
   #usualScale(speed: number): number {
     const { setup, story, frame } = this.#cluster.store.getState();
     const axis = axisOf({ setup });
-    // A test's cluster has timers that never run out, so they say nothing of how long it takes.
+    // A short test is over long before its timers run out, so they say nothing of how long it takes.
     if (story?.passing === true && story.speed !== null) {
       return storyScale(axis, usualScale(axis, this.#layout, speed, 0), this.#layout, frame.endTime * 1.2);
     }

@@ -18,8 +18,9 @@ export interface StageRun {
   readonly events?: EventId;
 }
 
-/** The small tests fire timers by hand, and set them so long that they never run out. Only their messages take time, 10 ms each. */
-const hasIdleTimers = ({ cluster, network }: Run): boolean => network.mode === 'timed' && cluster.options.electionTimeoutMs[0] >= 10_000;
+/** In the tests of one sentence nothing waits for a timer. Only their messages take time, 10 ms each. */
+const isHops = ({ cluster, network }: Run): boolean =>
+  cluster.code?.rule === undefined && network.mode === 'timed' && network.latencyMs.every((ms) => ms === 10);
 const HOPS_SPEED = 1 / 100;
 
 /** What was put there last, and how many commands it came with. */
@@ -34,7 +35,7 @@ export async function showRun(page: Page, { title, run, event, events = event }:
   const commands = all.filter(({ afterEvents }) => afterEvents < events);
   if (isOwn && setup.cluster.code !== undefined) trustCode(setup.cluster.code.text);
   const branch = { id: 0, partedAt: 0, partedAfter: 0, begunBy: null, endTime: 0, endEvents: events, commands };
-  const story = { ...untold(title, { event, time: 0 }, hasIdleTimers(run) ? HOPS_SPEED : null), passing: true as const };
+  const story = { ...untold(title, { event, time: 0 }, isHops(run) ? HOPS_SPEED : null), passing: true as const };
   const failure = await page.openKept({ setup, title, story, branches: [branch], branch: 0, time: 0, events: event });
   if (failure === null) {
     shown = { title, commands: commands.length };
@@ -65,7 +66,7 @@ const WATCHED = { events: 60, hopsMs: 80 };
 export async function playRun(page: Page, run: StageRun): Promise<void> {
   if (!(await showRun(page, run))) return;
   const { time } = page.first.store.getState().frame;
-  if (!hasIdleTimers(run.run)) page.first.seekEvent(Math.max(0, run.event - WATCHED.events));
+  if (!isHops(run.run)) page.first.seekEvent(Math.max(0, run.event - WATCHED.events));
   else if (time > WATCHED.hopsMs) page.seekTime(time - WATCHED.hopsMs);
   else page.seekStart();
   page.play();
