@@ -45,6 +45,13 @@ const groups = [
 /** The page's entry lists all that may be fetched later, so each character counts; these tell one version of a file from the next. */
 const fileNames = { chunkFileNames: 'assets/[name]-[hash:7].js', assetFileNames: 'assets/[name]-[hash:7][extname]' };
 
+/**
+ * The entry would list every script that each later part imports, and every visitor would load that list. Without it a part
+ * that is wanted takes one round trip more. Style sheets are listed in any case.
+ * @type {import('vite').ModulePreloadOptions}
+ */
+const modulePreload = { polyfill: false, resolveDependencies: (_file, scripts, { hostType }) => (hostType === 'html' ? scripts : []) };
+
 /** For the workers: each in one script behind its entry, but for what it fetches later; and what the network's shares with the nodes'. */
 const workerSplitting = {
   groups: [
@@ -64,6 +71,7 @@ export function chunksPlugin() {
     apply: /** @type {const} */ ('build'),
     config: () => ({
       build: {
+        modulePreload,
         rolldownOptions: {
           output: { ...fileNames, codeSplitting: { groups: groups.map((group, i) => ({ ...group, priority: groups.length - i })) } },
         },

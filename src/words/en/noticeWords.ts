@@ -34,16 +34,10 @@ function text(fact: NoticeFact): string {
       return plain(refused(fact.reason));
     case 'refusedByA':
       return `Commands go to both clusters, and A can’t do this one. ${plain(refused(fact.reason))}`;
-    case 'onlyInA':
-      return `Only A did it: ${describeRunCommand(fact.command)}. In B: ${plain(refused(fact.reason))}`;
     case 'leftOut':
       return `With this code ${fact.count === 1 ? 'one step doesn’t fit' : `${fact.count} steps don’t fit. The first is`}: ${describeRunCommand(fact.command)}. ${plain(refused(fact.reason))}`;
     case 'noLeaderToCrash':
       return `No node leads ${fact.inB ? 'in B ' : ''}right now, so there is no leader to crash.`;
-    case 'crashesFollowerInB': {
-      const there = fact.leader === null ? 'no node leads' : `${fact.leader} leads`;
-      return `${fact.crashed} crashes in both clusters. In B ${there}, so B doesn’t lose its leader.`;
-    }
     case 'branched':
       return 'You changed the past, so this is a new branch. The old future is still there.';
     case 'undone':
@@ -70,10 +64,12 @@ function text(fact: NoticeFact): string {
       return `${fact.node} stopped: ${fact.reason}. The run goes on without it.`;
     case 'processNotStarted':
       return `${fact.node} didn’t start: ${fact.reason}.`;
+    case 'onlyInA':
+    case 'crashesFollowerInB':
     case 'twinNotStarted':
     case 'twinLost':
     case 'twinSilent':
-      return ofTwin(fact);
+      return ofComparison(fact);
     case 'outside':
       return outside(fact.nodes);
     case 'notNow':
@@ -91,8 +87,16 @@ function text(fact: NoticeFact): string {
   }
 }
 
-function ofTwin(fact: Extract<NoticeFact, { kind: 'twinNotStarted' | 'twinLost' | 'twinSilent' }>): string {
+type ComparisonKind = 'onlyInA' | 'crashesFollowerInB' | 'twinNotStarted' | 'twinLost' | 'twinSilent';
+
+function ofComparison(fact: Extract<NoticeFact, { kind: ComparisonKind }>): string {
   switch (fact.kind) {
+    case 'onlyInA':
+      return `Only A did it: ${describeRunCommand(fact.command)}. In B: ${plain(refused(fact.reason))}`;
+    case 'crashesFollowerInB': {
+      const there = fact.leader === null ? 'no node leads' : `${fact.leader} leads`;
+      return `${fact.crashed} crashes in both clusters. In B ${there}, so B doesn’t lose its leader.`;
+    }
     case 'twinNotStarted':
       return `The second cluster couldn’t start: ${failed(fact.reason)}`;
     case 'twinLost':
