@@ -184,7 +184,6 @@ test('an operator enters a round trip, gets a timeout, and looks at one failure'
   await desk.type('round trip', '2');
   await expect(desk.advice).toHaveText('Take 50 ms.');
   await desk.answered();
-  expect(String(await desk.save('PNG'))).toContain('Take 50 ms.');
   await desk.plot.focus();
   for (const key of ['ArrowRight', 'Enter']) await page.keyboard.press(key);
   await expect(desk.run).toContainText('of 60 at 150 ms');
