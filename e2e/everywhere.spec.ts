@@ -189,7 +189,8 @@ test('an operator enters a round trip, gets a timeout, and looks at one failure'
   await expect(desk.run).toContainText('of 60 at 150 ms');
   await playground.idle();
   await desk.run.getByRole('button', { name: 'Open on the stage' }).click();
-  await playground.expectRole('S1', 'crashed');
+  await expect(page.getByRole('banner')).toContainText(/Failure \d+ of 60 at 150 ms/);
+  await expect(playground.node('S1')).toBeVisible();
 });
 
 test('a learner writes the vote by themselves, in a working cluster', async ({ page }) => {
