@@ -52,6 +52,7 @@ test('a hunt finds a bug of the zoo, and its run opens with the mistake, without
 test('the background hunt names the line that was broken, and says when it is mended', async ({ page }) => {
   test.slow();
   const desk = await WriteDesk.open(page);
+  await desk.toFirstLeader();
   const status = page.getByTestId('hunt-status');
   const rail = page.getByTestId('found');
   const button = (name: string | RegExp) => rail.getByRole('button', { name });
