@@ -225,5 +225,6 @@ test('a learner writes the vote by themselves, in a working cluster', async ({ p
   await expect(page).toHaveURL(/#write=terms$/);
   await page.reload();
   await expect(rail).toContainText('What does a higher term change?');
-  expect(await desk.downloaded()).toContain('voteGranted: yes');
+  await desk.retype('voteGranted: yes }', 'voteGranted: !yes }');
+  await expect(desk.text).toContainText('term: node.currentTerm, voteGranted: !yes });');
 });
