@@ -88,7 +88,8 @@ function pastUntrue({ setup }: MadeRun, events: readonly TraceEvent[], changes: 
   const end = moments.at(-1);
   if (end === undefined) return found;
   const timeline = new TimelineBuilder().update({ events, changes, setup, frame: end.frame });
-  const led = reigns(timeline, end.at);
+  // Past the end, so that a leader who steps down with the last event differs from one who still leads.
+  const led = reigns(timeline, end.at + 1);
   for (const [i, { event, at, frame }] of moments.entries()) {
     // Of several events at one place the last is what is seen there.
     if (moments[i + 1]?.at === at || events[event]?.time === frame.time) continue;
@@ -103,7 +104,7 @@ function pastUntrue({ setup }: MadeRun, events: readonly TraceEvent[], changes: 
     const term = timeline.terms.findLast((mark) => mark.at <= at)?.term;
     if (term !== termOnShow(frame)) found.push(`event ${event}: the strip has term ${term}, not ${termOnShow(frame)}`);
     const reigning = led
-      .filter(({ from, to }) => from <= at && (at < to || to === end.at))
+      .filter(({ from, to }) => from <= at && at < to)
       .map(({ name }) => name)
       .sort();
     const leaders = leadersOf(frame)
