@@ -37,5 +37,5 @@ test('Figure 2 lights the rule that decides, and tells what would come without i
 
   // What was seen is remembered over runs.
   await page.getByRole('button', { name: 'Course' }).click();
-  await expect(page.getByRole('region', { name: 'Rules you have seen at work' })).toContainText(/[1-9]\d* of 51/);
+  await expect(page.getByRole('region', { name: 'Rules you have seen at work' })).toContainText(/[1-9]\d* of 52/);
 });
