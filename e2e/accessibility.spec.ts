@@ -2,7 +2,7 @@ import { expect, test, type Page } from './support/test.ts';
 import { complaintsInBothThemes } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ everything: true, contextOptions: { reducedMotion: 'reduce' } });
 
 async function busyPage(page: Page): Promise<Playground> {
   const playground = await Playground.open(page);

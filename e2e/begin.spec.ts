@@ -2,6 +2,8 @@
 import { expect, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 const invitation = (page: Page) => page.getByRole('region', { name: 'Three ways in' });
 const happened = (page: Page) => page.getByRole('group', { name: 'What just happened' });
 const stepBy = (page: Page, grain: string) =>

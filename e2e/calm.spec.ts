@@ -4,8 +4,6 @@ import { complaints, complaintsInBothThemes } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 
-test.use({ newcomer: true });
-
 const CONTROLS = 'button, a, input, select, textarea, summary, [role=button], [role=slider], [role=tab]';
 
 function partsOf(page: Page) {

@@ -1,6 +1,8 @@
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 test('a value that is set reaches the dict of every node; its client is told when the leader crashes before', async ({ page }) => {
   const playground = await Playground.open(page);
   await playground.elect();

@@ -1,6 +1,8 @@
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 test('on a phone a client stands on the stage, and its history under the timeline', async ({ page }) => {
   const playground = await Playground.open(page);
   await page.getByRole('button', { name: 'More', exact: true }).click();

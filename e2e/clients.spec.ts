@@ -1,6 +1,8 @@
 import { expect, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 /** What a client does is chosen in a window; `fill` changes its defaults. */
 async function addClient(
   page: Page,

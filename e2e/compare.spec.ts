@@ -2,6 +2,8 @@ import { expect, type Locator, type Page, test } from './support/test.ts';
 import { complaintsInBothThemes } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 const side = (page: Page, letter: 'A' | 'B'): Locator => page.getByRole('region', { name: `Cluster ${letter}, ` });
 const figure = (page: Page, label: string): Locator => page.getByRole('row', { name: label }).getByRole('cell');
 

@@ -6,7 +6,7 @@ import { finger, openLesson, playLesson, readOn } from './support/lessons.ts';
 import { Playground } from './support/playground.ts';
 import { Visitor } from './support/visitor.ts';
 
-test.use({ newcomer: true, contextOptions: { reducedMotion: 'reduce' } });
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 /** Between them they ask in every way there is. */
 for (const id of ['first-election', 'old-leader-returns', 'figure-8']) {

@@ -5,8 +5,6 @@ import { Playground } from './support/playground.ts';
 import { expect, type Page, test } from './support/test.ts';
 import { WriteDesk } from './support/writeDesk.ts';
 
-test.use({ newcomer: true });
-
 /** Ends the tab's process as a full memory does, without `pagehide`. */
 async function crash(page: Page): Promise<void> {
   const session = await page.context().newCDPSession(page);

@@ -1,6 +1,8 @@
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 test('once it plays, a leader appears by itself', async ({ page }) => {
   const playground = new Playground(page);
   await playground.load();

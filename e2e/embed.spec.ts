@@ -4,6 +4,8 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test, type FrameLocator, type Page } from './support/test.ts';
 
+test.use({ everything: true });
+
 let server: Server;
 let course: string;
 

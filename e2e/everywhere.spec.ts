@@ -10,8 +10,10 @@ import { playStory, shippedStory } from './support/stories.ts';
 import { Visitor } from './support/visitor.ts';
 import { lineWith, VOTE, WriteDesk } from './support/writeDesk.ts';
 
+test.use({ everything: true });
+
 test.describe('a newcomer', () => {
-  test.use({ newcomer: true });
+  test.use({ everything: false });
 
   test('starts, stores a value, crashes the leader, and finds the value still there', async ({ page }) => {
     const playground = await Playground.openCalm(page);

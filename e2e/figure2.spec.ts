@@ -1,6 +1,8 @@
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 test('Figure 2 lights the rule that decides, and tells what would come without it', async ({ page }) => {
   test.slow();
   const playground = await Playground.open(page);

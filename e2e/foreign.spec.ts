@@ -5,6 +5,8 @@ import { expect, type Page, test } from './support/test.ts';
 import { complaints } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 /** Drops files on the page, whatever is on show. */
 async function drop(
   page: Page,
@@ -110,7 +112,7 @@ test('three logs of etcd are one cluster: they say why the leader was lost; a li
 });
 
 test.describe('a new visitor', () => {
-  test.use({ newcomer: true });
+  test.use({ everything: false });
 
   test('drops a zip with too many entries, and is told the limit', async ({ page }) => {
     const zip = zipSync(Object.fromEntries(Array.from({ length: 5001 }, (_, i) => [`${i}.log`, Uint8Array.of(10)])), { level: 0 });
@@ -158,7 +160,7 @@ test('a history that isn’t linearizable opens at the answer that no order expl
 });
 
 test.describe('a new visitor', () => {
-  test.use({ newcomer: true });
+  test.use({ everything: false });
 
   test('sees a violation above every view, and nothing green without evidence', async ({ page }) => {
     await Playground.open(page);

@@ -1,6 +1,8 @@
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 test('a cut in one click, everything by its words, and the way back', async ({ page }) => {
   const playground = await Playground.open(page);
   const leader = await playground.elect();

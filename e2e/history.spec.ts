@@ -3,6 +3,8 @@ import { readFile } from 'node:fs/promises';
 import { expect, type Page, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 const clock = (page: Page): Promise<string> => page.getByTestId('clock').innerText();
 
 test('Back closes the course and the library and Forward opens them again, over the run that was there', async ({ page }) => {

@@ -7,6 +7,8 @@ import { answerOf, linkTo, makeTask } from '../src/session/homework/testClass.ts
 import { complaints } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 // Text from a stranger is text.
 const NAME = 'Ben <b>Osei</b>';
 
@@ -83,7 +85,7 @@ test('the table numbers the rows that its notes name, and its totals are the com
 });
 
 test.describe('a student', () => {
-  test.use({ newcomer: true });
+  test.use({ everything: false });
 
   /** Opens a task whose goal is that a follower becomes leader, and gives that follower's name. */
   async function begin(playground: Playground, rules: Partial<Task>): Promise<{ sheet: Locator; follower: string }> {

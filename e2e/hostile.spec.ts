@@ -1,6 +1,8 @@
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 const markup = '<img src=x onerror="document.title=\'broken\'"><b>bold</b>';
 
 test.afterEach(async ({ page }) => {

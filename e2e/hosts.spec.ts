@@ -4,6 +4,8 @@ import type { Script } from '../src/testing/browser/traces.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../src/trace/run.ts';
 import { serveHarness } from '../tools/harness.mjs';
 
+test.use({ everything: true });
+
 let site: Awaited<ReturnType<typeof serveHarness>>;
 
 test.beforeAll(async () => {

@@ -4,6 +4,8 @@ import { Playground } from './support/playground.ts';
 import { expect, test } from './support/test.ts';
 import { lineWith, WriteDesk } from './support/writeDesk.ts';
 
+test.use({ everything: true });
+
 test('a hunt finds a bug of the zoo, and its run opens with the mistake, without it, and side by side', async ({ page }) => {
   test.slow();
   const playground = await Playground.open(page);

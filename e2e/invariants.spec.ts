@@ -1,6 +1,8 @@
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 test('the list of invariants opens: the paper’s five and at least eight more, and all hold', async ({ page }) => {
   const playground = await Playground.open(page);
   await playground.elect();

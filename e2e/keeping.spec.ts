@@ -2,6 +2,8 @@
 import { expect, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 const clock = async (page: Page): Promise<number> => Number.parseFloat(await page.getByTestId('clock').innerText());
 
 /** All that says which moment of which run it is. */

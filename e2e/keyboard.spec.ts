@@ -2,6 +2,8 @@
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 test('a whole experiment by keyboard alone', async ({ page }) => {
   const playground = new Playground(page);
   await playground.load();

@@ -9,7 +9,7 @@ const panel = (page: Page) => page.getByRole('region', { name: 'Lesson' });
 const question = (page: Page) => panel(page).getByRole('heading', { level: 2 });
 const row = (page: Page, name: RegExp) => page.getByRole('main').getByRole('button', { name });
 
-test.use({ newcomer: true, contextOptions: { reducedMotion: 'reduce' } });
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 async function press(page: Page, ...keys: string[]): Promise<void> {
   for (const key of keys) await page.keyboard.press(key);

@@ -3,6 +3,8 @@ import { expect, test } from './support/test.ts';
 import { complaintsInBothThemes } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 test('search by section, open by keyboard, a seen mark that stays, and back to the same moment', async ({ page }) => {
   test.slow();
   const playground = await Playground.open(page);

@@ -2,6 +2,8 @@
 import { expect, showEverything, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 /** Opens Share and gives the link, which is copied by then. */
 async function share(page: Page): Promise<string> {
   await page.keyboard.press('Shift+S');

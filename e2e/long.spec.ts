@@ -1,6 +1,8 @@
 import { expect, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 const cluster = { nodes: ['S1', 'S2', 'S3'] };
 const endless = JSON.stringify({ version: 1, cluster, steps: [{ run: 1e9 }] });
 const duplicates = JSON.stringify({

@@ -2,6 +2,8 @@ import { expect, test } from './support/test.ts';
 import { addNode, chooseMembership, expectPlace, seat } from './support/members.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 test('a node is added, listens as a learner, and votes once it has caught up', async ({ page }) => {
   const playground = await Playground.open(page, { nodes: 3, seed: 7 });
   await playground.elect();

@@ -1,6 +1,8 @@
 import { expect, test } from './support/test.ts';
 import { middleOf, Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 /** A leader has just been given `x=1`; time stands still with the four copies of it on their way. */
 async function withEntriesFlying(playground: Playground): Promise<{ leader: string; to: string }> {
   // Event by event: how fast the machine is would else decide where heartbeats fly.

@@ -10,6 +10,8 @@ import { keys, predict, readOn } from './support/lessons.ts';
 import { NumbersDesk, ownQuestion } from './support/numbers.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 const ownAddress = askAddress(askingOf(ownQuestion));
 
 test('a dropped question is answered; a dot plays and tells why; Back and Esc lead to the reader’s own run', async ({ page }) => {

@@ -24,6 +24,8 @@ const test = base.extend<{ site: Deployed }>({
   serviceWorkers: 'allow',
 });
 
+test.use({ everything: true });
+
 /** Waits until the page says that it works without a connection. */
 async function isKept({ page }: Playground): Promise<void> {
   await page.keyboard.press('?');

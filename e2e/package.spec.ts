@@ -8,6 +8,8 @@ import { expect, test } from './support/test.ts';
 import { root } from '../tools/bootstrap.mjs';
 import { browserArguments } from '../tools/browser.mjs';
 
+test.use({ everything: true });
+
 const logs = ['n1.log', 'n2.log', 'n3.log'].map((name) => join(root, 'src/importers/samples/etcd-text', name));
 const npm = (folder: string, ...args: string[]): string =>
   // On Windows npm is a batch file, which only a shell can start.

@@ -1,6 +1,8 @@
 import { expect, test } from './support/test.ts';
 import { middleOf, Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 /** Sliced on the stage: the leader and its neighbour on one side, so two of five decide nothing and the other three elect. */
 test('a leader cut off with the minority commits nothing; the majority goes on; healed, its entry is overwritten', async ({ page }) => {
   const playground = await Playground.open(page);

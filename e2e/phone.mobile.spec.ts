@@ -4,6 +4,8 @@ import { complaintsInBothThemes } from './support/axe.ts';
 import { NumbersDesk, ownQuestion } from './support/numbers.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 const view = (page: Page, name: string) => page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name, exact: true }).tap();
 
 async function noSidewaysScroll(page: Page): Promise<void> {

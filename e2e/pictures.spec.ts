@@ -19,12 +19,12 @@ const moments = {
   question: '#lesson=figure-8&at=2',
 };
 
-/** A newcomer gets the calm page; the others show everything. */
+/** Two looks have the calm page, and two show everything. */
 const looks = {
-  light: { viewport: { width: 1440, height: 900 }, newcomer: true },
-  dark: { viewport: { width: 1440, height: 900 }, colorScheme: 'dark' },
-  projector: { viewport: { width: 1280, height: 720 } },
-  phone: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, newcomer: true },
+  light: { viewport: { width: 1440, height: 900 } },
+  dark: { viewport: { width: 1440, height: 900 }, colorScheme: 'dark', everything: true },
+  projector: { viewport: { width: 1280, height: 720 }, everything: true },
+  phone: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true },
 } as const;
 
 for (const [look, options] of Object.entries(looks)) {

@@ -3,7 +3,7 @@ import { expect, type Page, test } from './support/test.ts';
 import { complaints } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 
-test.use({ viewport: { width: 1280, height: 720 }, contextOptions: { reducedMotion: 'reduce' } });
+test.use({ everything: true, viewport: { width: 1280, height: 720 }, contextOptions: { reducedMotion: 'reduce' } });
 
 /** Texts that are to be seen and smaller than 16 px of the window. */
 const smallTexts = (page: Page): Promise<string[]> =>

@@ -2,6 +2,8 @@
 import { expect, test, type Locator } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 test('the raftos lab', async ({ page }) => {
   const playground = await Playground.open(page);
   await playground.newRun({ size: 3, preset: 'raftos', seed: 1 });

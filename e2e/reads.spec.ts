@@ -2,6 +2,8 @@ import { expect, test } from './support/test.ts';
 import { nameClient, read } from './support/members.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 test('reads through the log, by ReadIndex, by lease and locally', async ({ page }) => {
   const playground = await Playground.open(page, { nodes: 3, seed: 7 });
   const leader = await playground.elect();

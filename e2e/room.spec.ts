@@ -2,6 +2,8 @@
 import { expect, type Page, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 const sizes = [
   [2560, 1440],
   [1920, 1080],

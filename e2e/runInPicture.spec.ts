@@ -3,6 +3,8 @@ import { readFile } from 'node:fs/promises';
 import { expect, showEverything, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 /** Saves the picture that Share shows; gives its bytes as text, one character each. */
 async function savePicture(page: Page, format: 'PNG' | 'SVG'): Promise<string> {
   await page.keyboard.press('Shift+S');

@@ -6,6 +6,8 @@ import { classOf, electing, showAnswers } from './support/codeAnswers.ts';
 import { Playground } from './support/playground.ts';
 import { expect, test } from './support/test.ts';
 
+test.use({ everything: true });
+
 const servers: Server[] = [];
 test.afterEach(() => {
   for (const server of servers.splice(0)) server.close().closeAllConnections();

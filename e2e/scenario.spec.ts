@@ -2,6 +2,8 @@ import { readFile } from 'node:fs/promises';
 import { expect, type Page, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 async function exported(page: Page, how = 'Download the scenario'): Promise<{ name: string; text: string }> {
   await page.getByRole('button', { name: 'Export' }).click();
   const download = page.waitForEvent('download');

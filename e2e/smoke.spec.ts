@@ -5,6 +5,8 @@ import { extname, join } from 'node:path';
 import { expect, test, type Page } from './support/test.ts';
 import { builtSite } from '../tools/site.mjs';
 
+test.use({ everything: true });
+
 /** Collects what a visitor's console would show in red. */
 function complaintsOf(page: Page): string[] {
   const complaints: string[] = [];

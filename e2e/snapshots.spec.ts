@@ -2,6 +2,8 @@ import { expect, test } from './support/test.ts';
 import { chooseMembership } from './support/members.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 test('a snapshot by hand; a follower that needs what is gone gets it chunk by chunk', async ({ page }) => {
   const playground = await Playground.open(page, { nodes: 3, seed: 7 });
   const leader = await playground.elect();

@@ -1,6 +1,8 @@
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 test('a node on the stage: click selects, its menu acts, its badge restarts it', async ({ page }) => {
   const playground = await Playground.open(page);
   const leader = await playground.elect();

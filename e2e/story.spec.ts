@@ -3,6 +3,8 @@ import { expect, type Page, test } from './support/test.ts';
 import { complaintsInBothThemes } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 const rail = (page: Page) => page.getByRole('region', { name: 'Story' });
 const chapter = (page: Page, letter: string) =>
   rail(page)

@@ -1,6 +1,8 @@
 import { expect, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 const background = (page: Page): Promise<string> => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
 
 async function choose(page: Page, theme: string): Promise<void> {

@@ -1,6 +1,8 @@
 import { expect, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 const time = (page: Page) => page.getByRole('region', { name: 'Time' });
 const button = (page: Page, name: string) => time(page).getByRole('button', { name, exact: true });
 

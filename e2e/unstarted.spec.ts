@@ -4,6 +4,8 @@ import { pathToFileURL } from 'node:url';
 import { expect, test, type Page } from './support/test.ts';
 import { builtSite } from '../tools/site.mjs';
 
+test.use({ everything: true });
+
 /** Everything that can be read on the page. */
 async function words(page: Page): Promise<string> {
   return (await page.locator('body').innerText()).replace(/\s+/g, ' ').trim();

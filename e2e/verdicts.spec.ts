@@ -4,8 +4,6 @@ import { complaints } from './support/axe.ts';
 import { expect, test } from './support/test.ts';
 import { WriteDesk } from './support/writeDesk.ts';
 
-test.use({ newcomer: true });
-
 const VERDICTS = ['passed', 'remark', 'failed'].map((status) => `[data-status=${status}], [data-tests=${status}]`).join();
 
 test('verdicts turn grey with the keystroke, and stay so when a result for the older text arrives', async ({ page }) => {

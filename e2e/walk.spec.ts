@@ -8,6 +8,8 @@ import { zooScenarios } from '../src/scenarios/scenarioZoo.ts';
 import { Playground } from './support/playground.ts';
 import { type Moment, momentsOf, type NodeTruth } from './support/truth.ts';
 
+test.use({ everything: true });
+
 /** Runs that share a page. */
 const TOGETHER = 24;
 

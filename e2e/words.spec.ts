@@ -2,6 +2,8 @@
 import { expect, test } from './support/test.ts';
 import { unbracketed } from './support/unbracketed.ts';
 
+test.use({ everything: true });
+
 /** What a run itself holds: commands, node names, the lab’s file names, units. */
 const data = /^(\(Ctrl\+K\)|[\d–]+ ms|tail -f|\.log|\.storage|\.state_machine|x|ms|s|kB)$/;
 

@@ -6,6 +6,8 @@ import { readFile } from 'node:fs/promises';
 import { expect, test, type Locator, type Page, type Worker } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 /** Done in the thread itself, in a task of its own: the browser ends no thread while a debugger's command runs in it. */
 const waysToDie = {
   'loops without end': () => {

@@ -4,6 +4,8 @@ import { Playground } from './support/playground.ts';
 import { expect, test } from './support/test.ts';
 import { lineWith, WriteDesk } from './support/writeDesk.ts';
 
+test.use({ everything: true });
+
 test('a tap changes one of the lines that ran, and the whole text is a tap away', async ({ page }) => {
   await Playground.openCalm(page);
   await page.getByRole('button', { name: 'More' }).tap();

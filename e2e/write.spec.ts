@@ -4,6 +4,8 @@ import { complaints, complaintsInBothThemes } from './support/axe.ts';
 import { expect, test } from './support/test.ts';
 import { lineWith, WriteDesk } from './support/writeDesk.ts';
 
+test.use({ everything: true });
+
 test('a message shows the lines that made it, to eyes, keys and screen readers', async ({ page }) => {
   const desk = await WriteDesk.open(page);
   const { playground, strip, text } = desk;

@@ -4,6 +4,8 @@ import { Playground } from './support/playground.ts';
 import { expect, test } from './support/test.ts';
 import { VOTE, WriteDesk } from './support/writeDesk.ts';
 
+test.use({ everything: true });
+
 test('one rule: a wrong answer shows its harm and who had it, the right one the same run clean', async ({ page }) => {
   const desk = new WriteDesk(page);
   await page.goto('./#write=rule/followerCommit');

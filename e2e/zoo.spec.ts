@@ -1,6 +1,8 @@
 import { expect, type Page, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
+test.use({ everything: true });
+
 /** The list of all invariants, from the pill. */
 async function invariant(page: Page, name: string) {
   await page.getByTestId('invariants-pill').click();

@@ -21,7 +21,7 @@ const variants = [
 
 for (const { name, reducedMotion, hand } of variants) {
   test.describe(name, { tag: '@full' }, () => {
-    test.use({ newcomer: true, contextOptions: { reducedMotion } });
+    test.use({ contextOptions: { reducedMotion } });
     test.describe.configure({ timeout: 900_000 });
 
     test('Write Raft, from the first rule to the stress tests', async ({ page }) => {

@@ -6,7 +6,6 @@ import { test } from '../support/test.ts';
 import { Visitor } from '../support/visitor.ts';
 import { solveAndGoOn, writePlaces } from '../support/writeCourse.ts';
 
-test.use({ newcomer: true });
 test.describe.configure({ timeout: 300_000 });
 
 for (const key of ['scenario/raftos-lab', 'scenario/figure-8-overwritten', 'bug/lease-never-ends', 'comparison/pre-vote']) {

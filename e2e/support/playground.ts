@@ -5,6 +5,7 @@
 import { expect, type Locator, type Page } from 'playwright/test';
 import type { NewCluster } from '../../src/cli/playwright/playwright.ts';
 import { RaftCluster } from '../../src/cli/playwright/raftCluster.ts';
+import { untilMatches } from './waiting.ts';
 
 /** What is chosen in the window for a new run. */
 export interface RunChoice {
@@ -52,7 +53,7 @@ export class Playground {
     return playground;
   }
 
-  /** Opens the calm page, in a test that has `newcomer: true`. */
+  /** Opens the page as a new visitor finds it, or at an address. */
   static async openCalm(page: Page, address = './'): Promise<Playground> {
     const playground = new Playground(page);
     await page.goto(address);
@@ -94,7 +95,7 @@ export class Playground {
 
   /** Nothing plays and the engine owes no answer. */
   async idle(): Promise<void> {
-    await expect(this.page.locator('html')).toHaveAttribute('data-idle', 'true');
+    await untilMatches(this.page, 'html[data-idle=true]');
   }
 
   /** Chooses how fast virtual time goes. */

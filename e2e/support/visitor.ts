@@ -21,7 +21,7 @@ export class Visitor {
     page.on('pageerror', ({ message }) => this.#errors.push(message));
   }
 
-  /** Opens the first screen, in a test that has `newcomer: true`. Animations play every frame, but their clock runs faster. */
+  /** Opens the first screen. Animations play every frame, but their clock runs faster. */
   static async arrive(page: Page, hand: Hand = mouse): Promise<Visitor> {
     const visitor = new Visitor(page, hand);
     await page.addInitScript((factor) => {
