@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { typeCircles, violations } from '../src/testing/architecture.ts';
+import { parseSources, typeCircles, violations } from '../src/testing/architecture.ts';
 import { root } from './bootstrap.mjs';
 
 const paths = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
@@ -13,7 +13,7 @@ const paths = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8'
 /** May only fall. */
 const mostTypeCircles = 0;
 
-const files = new Map(paths.map((path) => [path, readFileSync(join(root, path), 'utf8')]));
+const files = parseSources(new Map(paths.map((path) => [path, readFileSync(join(root, path), 'utf8')])));
 const found = violations(files);
 const circles = typeCircles(files);
 for (const { path, line, rule, message } of found) {

@@ -2,12 +2,14 @@
 // against the same function by `npm run boundaries`.
 
 import { describe, expect, test } from 'vitest';
-import { type BrokenRule, typeCircles, violations } from './architecture.ts';
+import { type BrokenRule, parseSources, typeCircles, violations } from './architecture.ts';
+
+const violationsIn = (files: ReadonlyMap<string, string>): BrokenRule[] => violations(parseSources(files));
 
 type Planted = readonly [what: string, path: string, text: string];
 
 function rulesBroken(path: string, text: string): BrokenRule['rule'][] {
-  return violations(new Map([[path, text]])).map(({ rule }) => rule);
+  return violationsIn(new Map([[path, text]])).map(({ rule }) => rule);
 }
 
 const planted: Partial<Record<BrokenRule['rule'], readonly Planted[]>> = {
@@ -68,12 +70,12 @@ test('the rule "cycle" catches files that need each other, once', () => {
     ['src/raft/b.ts', `import './c.ts';`],
     ['src/raft/c.ts', `import './a.ts';`],
   ]);
-  expect(violations(files).map(({ rule }) => rule)).toEqual(['cycle']);
+  expect(violationsIn(files).map(({ rule }) => rule)).toEqual(['cycle']);
 });
 
 describe('the rule "name"', () => {
   const broken = (first: string, second: string, path = 'src/trace/b.ts') =>
-    violations(
+    violationsIn(
       new Map([
         ['src/raft/a.ts', first],
         [path, second],
@@ -105,7 +107,7 @@ describe('the rule "name"', () => {
 
 describe('the wall between the page and its workers', () => {
   const page = (text: string, rest: Readonly<Record<string, string>> = {}) =>
-    violations(new Map(Object.entries({ 'src/main.tsx': `import './session/page/a.ts';`, 'src/session/page/a.ts': text, ...rest })));
+    violationsIn(new Map(Object.entries({ 'src/main.tsx': `import './session/page/a.ts';`, 'src/session/page/a.ts': text, ...rest })));
 
   test.each([
     ['the engine', `import { Engine } from '../engine/engine.ts';`],
@@ -141,7 +143,7 @@ describe('the wall between the page and its workers', () => {
   });
 
   test('stands between the page and the workers only', () => {
-    expect(violations(new Map([['src/session/engine/a.ts', `import '../../simulation/simulation.ts';`]]))).toEqual([]);
+    expect(violationsIn(new Map([['src/session/engine/a.ts', `import '../../simulation/simulation.ts';`]]))).toEqual([]);
   });
 });
 
@@ -150,7 +152,7 @@ test('types may refer to each other in a circle', () => {
     ['src/raft/a.ts', `import type { B } from './b.ts';`],
     ['src/raft/b.ts', `import { type A } from './a.ts';`],
   ]);
-  expect(violations(files)).toEqual([]);
+  expect(violationsIn(files)).toEqual([]);
 });
 
 test('files that need each other’s types are one circle, whoever else needs them', () => {
@@ -161,12 +163,12 @@ test('files that need each other’s types are one circle, whoever else needs th
     ['src/raft/d.ts', `export type D = 1;`],
     ['src/raft/e.ts', `import type { A } from './a.ts';`],
   ]);
-  expect(typeCircles(files)).toEqual([['src/raft/a.ts', 'src/raft/b.ts', 'src/raft/c.ts']]);
+  expect(typeCircles(parseSources(files))).toEqual([['src/raft/a.ts', 'src/raft/b.ts', 'src/raft/c.ts']]);
 });
 
 test('a violation names its file and line', () => {
   const files = new Map([['src/raft/log.ts', `// one\nimport '../simulation/run.ts';`]]);
-  expect(violations(files)).toMatchObject([{ path: 'src/raft/log.ts', line: 2 }]);
+  expect(violationsIn(files)).toMatchObject([{ path: 'src/raft/log.ts', line: 2 }]);
 });
 
 describe('what is lawful passes', () => {

@@ -116,10 +116,13 @@ type Facts = SourceFacts & { readonly path: string };
 /**
  * @param files text by path, relative to the project's top folder with `/` (as `src/raft/log.ts`); every
  *   TypeScript file of src/, tests included
- * @returns what breaks a rule, in the order of the files
  */
-export function violations(files: ReadonlyMap<string, string>): BrokenRule[] {
-  const all: Facts[] = [...files].map(([path, text]) => ({ path, ...readSource(path, text, threadWords) }));
+export function parseSources(files: ReadonlyMap<string, string>): Facts[] {
+  return [...files].map(([path, text]) => ({ path, ...readSource(path, text, threadWords) }));
+}
+
+/** What breaks a rule, in the order of the files. */
+export function violations(all: readonly Facts[]): BrokenRule[] {
   return [...all.flatMap((file) => violationsOf(file)), ...holesInWall(all), ...cycles(all), ...sharedNames(all)];
 }
 
@@ -279,12 +282,11 @@ function sharedNames(all: readonly Facts[]): BrokenRule[] {
  * Groups of files that need each other's types, the tests aside: each is one idea in several files, or a noun in the
  * wrong one. Their number is held by tools/boundaries.ts and may only fall.
  */
-export function typeCircles(files: ReadonlyMap<string, string>): string[][] {
+export function typeCircles(all: readonly Facts[]): string[][] {
   const targets = new Map(
-    [...files]
-      .filter(([path]) => !isTest(path))
-      .map(([path, text]) => {
-        const { edges } = readSource(path, text, threadWords);
+    all
+      .filter(({ path }) => !isTest(path))
+      .map(({ path, edges }) => {
         return [
           path,
           edges

@@ -41,7 +41,13 @@ export interface ExportedType {
  */
 export function readSource(path: string, text: string, words: ReadonlySet<string>): SourceFacts {
   const kind = path.endsWith('x') ? ts.ScriptKind.TSX : ts.ScriptKind.TS;
-  const file = ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true, kind);
+  const file = ts.createSourceFile(
+    path,
+    text,
+    { languageVersion: ts.ScriptTarget.Latest, jsDocParsingMode: ts.JSDocParsingMode.ParseNone },
+    true,
+    kind,
+  );
   const edges: Edge[] = [];
   const mentions: Mention[] = [];
   const globs: number[] = [];
