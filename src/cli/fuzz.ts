@@ -2,19 +2,18 @@
  * `npm run fuzz`: random runs with every invariant checked after every event.
  * A failure is told with the one command that shows it again.
  */
+import { accessSync, constants, mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { bugNameOf } from './bugArgument.ts';
-import { callOf } from './terminal.ts';
+import { callersFile, callOf } from './terminal.ts';
 import { fuzzActs } from './acts/actsProgram.ts';
 import { defaultEvents, parseArgs, type FuzzArgs, seedsIn } from './fuzz/args.ts';
 import { fuzz, type FuzzResult } from '../hunt/fuzzRun.ts';
-import { finish } from '../base/pieces.ts';
 import { beginInline, runEvents } from '../hosts/inline/inlineHost.ts';
-import { quarryOf } from '../hunt/quarry.ts';
-import { runFor, shrink } from '../hunt/shrink.ts';
-import { play } from '../hunt/shrinkTrial.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { EventId } from '../trace/names.ts';
 import type { Run } from '../trace/run.ts';
+import { type FuzzCounterexample, reduced, scenarioText } from './fuzz/counterexample.ts';
 import { huntZoo } from './fuzz/huntFailure.ts';
 import { fuzzSchedules, type ToldFuzzResult } from './fuzz/schedules.ts';
 import { FuzzTally } from './fuzz/tally.ts';
@@ -32,6 +31,7 @@ function main(args: FuzzArgs): number {
   args.bugs.forEach(bugNameOf);
   const { first, last, arm, events } = args;
   if (args.zoo !== null) return huntZoo(first, last - first + 1, args.zoo, { arm, events }, (line) => console.log(line)) ? 0 : 1;
+  if (args.out !== null) makeFolder(args.out);
   return fuzzSeeds(args);
 }
 
@@ -60,22 +60,43 @@ function tell(result: FuzzResult | ToldFuzzResult, args: FuzzArgs): void {
   const { seed, finding, run } = result;
   if (finding === null) return;
   const detail = 'harm' in finding ? plain(harmText(finding.harm)) : finding.detail;
+  const command = `${callOf('fuzz')} --seed ${seed}${optionsOf(args)}`;
   console.log(`\nseed ${seed} (${result.arm}): ${finding.property}, event ${finding.event} at ${finding.time} ms\n  ${detail}`);
-  console.log(`  ${callOf('fuzz')} --seed ${seed}${optionsOf(args)}`);
-  if (args.first !== args.last || !('harm' in finding)) return;
-  const quarry = quarryOf({ bugs: args.bugs });
+  console.log(`  ${command}`);
+  const isAlone = args.first === args.last;
+  const save = (counterexample: FuzzCounterexample): void => {
+    if (args.out === null) return;
+    const text = scenarioText(
+      { ...counterexample, detail: `${counterexample.detail} Found by: ${command}` },
+      `Seed ${seed}: ${finding.property}`,
+    );
+    writeFileSync(join(callersFile(args.out, 'fuzz'), `seed-${seed}.json`), text);
+  };
+  // The whole run is saved first, so that it's there even if reducing it fails or is interrupted.
+  save({ run, event: finding.event, detail });
+  if (args.out !== null) console.log(`  Saved as ${join(args.out, `seed-${seed}.json`)}`);
+  if (!('waiting' in result) || (!isAlone && args.out === null)) return;
   console.error('making it small …');
-  const trial = 'waiting' in result && finding.harm.kind !== 'overlong' ? finish(shrink(quarry, { ...result, finding })) : null;
-  const small = trial && runFor(quarry, trial.setup, finding.harm);
-  if (trial !== null && small !== null) play(small, trial);
-  if (!small?.finding) return console.log(`  Its ${run.commands.length} commands can't be reduced.`);
-  const shrunk = small.simulation.run();
-  console.log(`\nA smaller run shows it, too. Commands: ${shrunk.commands.length}, events: ${small.finding.event}.`);
-  console.log(`  ${plain(harmText(small.finding.harm))}\n`);
-  for (const event of eventsOfRun(shrunk, small.finding.event)) {
+  const small = reduced(result, args.bugs);
+  if (small === null) return console.log(`  Its ${run.commands.length} commands can't be reduced.`);
+  save(small);
+  if (!isAlone) return;
+  console.log(`\nA smaller run shows it, too. Commands: ${small.run.commands.length}, events: ${small.event}.`);
+  console.log(`  ${small.detail}\n`);
+  for (const event of eventsOfRun(small.run, small.event)) {
     console.log(`${String(event.id).padStart(6)} ${event.time.toFixed(3).padStart(10)} ms  ${plain(en.happened(event))}`);
   }
-  console.log(`\n${JSON.stringify(shrunk)}`);
+  console.log(`\n${JSON.stringify(small.run)}`);
+}
+
+/** Before the first run, so that hours of fuzzing don't end with a file that can't be written. */
+function makeFolder(folder: string): void {
+  try {
+    mkdirSync(callersFile(folder, 'fuzz'), { recursive: true });
+    accessSync(callersFile(folder, 'fuzz'), constants.W_OK);
+  } catch (error) {
+    throw new RangeError(`--out can’t write into ${folder}: ${error instanceof Error ? error.message : String(error)}`);
+  }
 }
 
 /** Events 1 to `last` of `run`; of a long run only commands and the end. */

@@ -20,11 +20,13 @@ export interface FuzzArgs {
   readonly cones: number | null;
   /** Instead of random runs, random acts at the page's engine (cli/acts/). */
   readonly acts: boolean;
+  /** The folder that gets a scenario file for each failure; null: none is written. */
+  readonly out: string | null;
 }
 
 export const defaultEvents = 1500;
 
-export const usage = `${callOf('fuzz')} [--seed N | --seeds A..B] [--shard i/n] [--arm NAME] [--events N] [--bug NAME] [--schedules N] [--zoo N]
+export const usage = `${callOf('fuzz')} [--seed N | --seeds A..B] [--shard i/n] [--arm NAME] [--events N] [--bug NAME] [--schedules N] [--zoo N] [--out FOLDER]
 ${callOf('fuzz')} --acts A..B [--shard i/n]
 
   --seed N       one run, with the story of its failure
@@ -39,6 +41,7 @@ ${callOf('fuzz')} --acts A..B [--shard i/n]
   --bug NAME     with this bug of the zoo switched on
   --schedules N  compare each run with its schedule instead, and N of its events with what led to them
   --zoo N        how many of the seeds it takes to find each bug of the zoo, from N starting seeds, a thousand apart
+  --out FOLDER   saves each failure there as a scenario file, seed-N.json, reduced where that is possible
   --acts A..B    random sequences of what a person does at the page; each run is exported, opened again and compared.
                  One alone (--acts N) is told with the fewest acts that show it`;
 
@@ -55,6 +58,7 @@ export function parseArgs(words: readonly string[]): FuzzArgs {
     bugs: [],
     cones: null,
     acts: false,
+    out: null,
   };
   for (let i = 0; i < words.length; i += 2) {
     const [option = '', value = ''] = [words[i], words[i + 1]];
@@ -73,7 +77,7 @@ export function* seedsIn({ first, last, shard, shards }: FuzzArgs): Generator<nu
 /** These options ask for a check that `--acts` or `--zoo` wouldn't make, so exit code 0 would claim too much. */
 function refuseIgnored({ acts, zoo }: FuzzArgs, words: readonly string[]): void {
   if (!acts && zoo === null) return;
-  const ignored = acts ? ['--bug', '--arm', '--schedules', '--zoo'] : ['--bug', '--schedules'];
+  const ignored = acts ? ['--bug', '--arm', '--schedules', '--zoo', '--out'] : ['--bug', '--schedules', '--out'];
   const given = ignored.find((option) => words.includes(option));
   if (given !== undefined) throw new RangeError(`${acts ? '--acts' : '--zoo'} can’t be combined with ${given}.`);
 }
@@ -101,6 +105,8 @@ function parseOption(option: string, value: string, before: FuzzArgs): Partial<F
     }
     case '--schedules':
       return { cones: whole(option, value) };
+    case '--out':
+      return value === '' ? wrong(option, value, 'a folder') : { out: value };
     case '--bug':
       return { bugs: [...before.bugs, value] };
     default:

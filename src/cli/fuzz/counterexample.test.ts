@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { present } from '../../base/assert.ts';
+import { fuzz, type FuzzResult } from '../../hunt/fuzzRun.ts';
+import { decodeScenario } from '../../scenarios/decode/decode.ts';
+import { kindsOnly } from '../../scenarios/decodedScenario.ts';
+import { runScenario } from '../../scenarios/runner.ts';
+import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
+import { reduced, scenarioText } from './counterexample.ts';
+
+const bugs = ['votes-blindly'];
+
+function firstFailure(): FuzzResult {
+  for (let seed = 1; seed <= 300; seed += 1) {
+    const result = fuzz(seed, { bugs, arm: 'swarm' });
+    if (result.finding !== null) return result;
+  }
+  throw new Error('No seed shows the bug.');
+}
+
+function violatedBy(text: string): string[] {
+  const scenario = decodeScenario(text);
+  const world = createInlineWorld(scenario.setup);
+  runScenario(scenario, world, kindsOnly);
+  return world.violations().map(({ property }) => property);
+}
+
+it('the scenario of a failed run breaks the same invariant, whole and reduced', () => {
+  const result = firstFailure();
+  const { event, property } = present(result.finding, 'the finding');
+  const small = present(reduced(result, bugs), 'a smaller run');
+  expect(small.event).toBeLessThan(event);
+  expect(violatedBy(scenarioText({ run: result.run, event, detail: 'whole' }, 'whole'))).toContain(property);
+  expect(violatedBy(scenarioText(small, 'reduced'))).toContain(property);
+});

@@ -1,0 +1,40 @@
+/** Reduces a run that the fuzzer found, and writes it as a scenario. */
+import { finish } from '../../base/pieces.ts';
+import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
+import type { FuzzResult } from '../../hunt/fuzzRun.ts';
+import { quarryOf } from '../../hunt/quarry.ts';
+import { runFor, shrink } from '../../hunt/shrink.ts';
+import { play } from '../../hunt/shrinkTrial.ts';
+import { exportScenario, printScenario } from '../../scenarios/export/export.ts';
+import { exportedRun } from '../../scenarios/export/exportedRun.ts';
+import type { EventId } from '../../trace/names.ts';
+import type { Run } from '../../trace/run.ts';
+import { harmText } from '../../words/en/huntWords.ts';
+import { plain } from '../../words/text.ts';
+
+export interface FuzzCounterexample {
+  readonly run: Run;
+  /** The event at which it fails. */
+  readonly event: EventId;
+  /** What is wrong, as a sentence. */
+  readonly detail: string;
+}
+
+/** A smaller run that fails in the same way; null if there is none. */
+export function reduced(result: FuzzResult, bugs: readonly string[]): FuzzCounterexample | null {
+  const { finding } = result;
+  if (finding === null || finding.harm.kind === 'overlong') return null;
+  const quarry = quarryOf({ bugs });
+  const trial = finish(shrink(quarry, { ...result, finding }));
+  if (trial === null) return null;
+  const small = runFor(quarry, trial.setup, finding.harm);
+  play(small, trial);
+  return small.finding && { run: small.simulation.run(), event: small.finding.event, detail: plain(harmText(small.finding.harm)) };
+}
+
+/** The text of a scenario file that plays the run up to the event at which it fails. */
+export function scenarioText({ run, event, detail }: FuzzCounterexample, name: string): string {
+  const { simulation, host } = beginInline(run, run.commands);
+  runEvents(simulation, host, event);
+  return printScenario({ ...exportScenario(exportedRun(simulation, name)), description: detail });
+}
