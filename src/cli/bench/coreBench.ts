@@ -1,9 +1,5 @@
-// The core alone: three nodes in one thread, disks and network in memory, as the etcd peer is measured.
+// The core alone: three nodes in one thread, disks and network in memory, as etcdThroughput.go measures etcd's library.
 
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { createPrng } from '../../base/prng.ts';
 import type { NodeInput } from '../../raft/contract.ts';
 import { emptyLog } from '../../raft/log.ts';
@@ -15,9 +11,7 @@ import type { NodeId } from '../../raft/types.ts';
 import { defaultOptions } from '../../trace/run.ts';
 
 export interface CoreFigures {
-  readonly window: number;
   readonly entries: number;
-  readonly entriesPerSecond: number;
   readonly messagesPerEntry: number;
 }
 
@@ -83,7 +77,6 @@ export function benchCore(window: number, entries: number): CoreFigures {
   if (leader.role !== 'leader') throw new Error(`${leader.id} did not become leader`);
   const value = 'v'.repeat(VALUE_LENGTH);
   const before = trio.messages;
-  const began = performance.now();
   for (let done = 0; done < entries;) {
     for (let i = 0; i < window && done < entries; i += 1) {
       done += 1;
@@ -97,37 +90,11 @@ export function benchCore(window: number, entries: number): CoreFigures {
       trio.deliverAll();
     }
   }
-  const seconds = (performance.now() - began) / 1000;
   for (const { id, lastApplied } of trio.nodes) {
     if (lastApplied !== entries + 1) throw new Error(`${id} applied ${lastApplied} of ${entries + 1}`);
   }
   return {
-    window,
     entries,
-    entriesPerSecond: entries / seconds,
     messagesPerEntry: (trio.messages - before) / entries,
   };
-}
-
-// etcd's Raft on the same machine, where Go and Debian's package of it are installed.
-
-/** Entries per second by window; null when the peer can't be built here. `source`: its main.go. */
-export function benchEtcd(source: string, windows: readonly number[]): Map<number, number> | null {
-  const program = join(mkdtempSync(join(tmpdir(), 'etcd-raft-')), 'etcd-raft-bench');
-  try {
-    execFileSync('go', ['build', '-o', program, source], {
-      env: { ...process.env, GO111MODULE: 'off', GOPATH: '/usr/share/gocode' },
-      stdio: 'ignore',
-    });
-    return new Map(windows.map((window) => [window, run(program, window)]));
-  } catch {
-    return null;
-  }
-}
-
-function run(program: string, window: number): number {
-  const said = execFileSync(program, ['-window', String(window)], { encoding: 'utf8' });
-  const found = /(\d+) committed\+applied entries\/s/.exec(said);
-  if (found?.[1] === undefined) throw new Error(`the peer says nothing of its speed: ${said}`);
-  return Number(found[1]);
 }

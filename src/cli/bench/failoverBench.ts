@@ -6,7 +6,8 @@ import type { FlagSystem } from '../../ask/systems.ts';
 import { present } from '../../base/assert.ts';
 import { type BenchRow, count, median, ratio } from './benchTable.ts';
 import { hasEtcd } from './etcdCluster.ts';
-import { etcdFailovers, hasHashicorpRaft, hashicorpFailovers } from './realFailover.ts';
+import { hasGoLibrary } from './goProgram.ts';
+import { etcdFailovers, hashicorpFailovers } from './realFailover.ts';
 
 interface Comparison {
   readonly system: FlagSystem;
@@ -42,7 +43,7 @@ export async function failoverRows(): Promise<BenchRow[]> {
       system: 'hashicorp/raft' as const,
       nodes,
       preVote: false,
-      measure: hasHashicorpRaft() ? () => hashicorpFailovers(nodes, HASHICORP_TRIALS) : null,
+      measure: hasGoLibrary('github.com/hashicorp/raft') ? () => hashicorpFailovers(nodes, HASHICORP_TRIALS) : null,
     })),
   ];
   // One after the other, so that a failure of one leaves no processes of another behind.

@@ -1,14 +1,17 @@
-/**
- * `npm run bench`: the table of docs/performance.md. Options: names
- * of sections (core, simulation, seek, fuzz, hunt, explore, linearizability, import, ask, failover, workers, page, sandbox), and `--etcd FILE` with the main.go of
- * the peer to compare with.
- */
+/** `npm run bench`: the table of docs/performance.md, or a comparison with another commit. */
 import { execFileSync } from 'node:child_process';
-import { cpus } from 'node:os';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { cpus, tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { dotsOf, planQuestion } from '../../ask/askDots.ts';
 import { builtInQuestion } from '../../ask/askLibrary.ts';
 import { present } from '../../base/assert.ts';
-import { benchCore, benchEtcd } from './coreBench.ts';
+import { Misuse } from '../terminal.ts';
+import { rowsAgainstCommit } from './againstCommit.ts';
+import { coreRows } from './againstEtcd.ts';
+import { BENCH_USAGE, type BenchArguments, readBenchArguments } from './benchArguments.ts';
+import { commitId } from './sourceTree.ts';
+import { timeWorkload, type Workload, WORKLOAD_COMMAND } from './workloads.ts';
 import { benchExplore, benchFuzz, benchLinearizability, benchShortRuns, type ShortRunFigures } from './searchBench.ts';
 import { failoverRows } from './failoverBench.ts';
 import { huntRows } from './huntBench.ts';
@@ -18,25 +21,8 @@ import { benchImport } from './importBench.ts';
 import { benchRecording, benchSeek, benchSimulation, peakMemoryMb, type SeekFigures } from './simulationBench.ts';
 import { type BenchRow, count, formatTable, median, ratio } from './benchTable.ts';
 
-const WINDOWS = [1, 64, 1024];
-const CORE_ENTRIES = 200_000;
 /** RaftScope's model runs this many virtual seconds a second on a machine like ours. */
 const RAFTSCOPE = 225;
-
-function coreRows(etcdSource: string): BenchRow[] {
-  const peer = benchEtcd(etcdSource, WINDOWS);
-  return WINDOWS.map((window) => {
-    benchCore(window, CORE_ENTRIES / 4);
-    const { entriesPerSecond, messagesPerEntry } = benchCore(window, CORE_ENTRIES);
-    const theirs = peer?.get(window);
-    return {
-      what: `core, 3 nodes, 64-byte commands, window ${window}: entries a second`,
-      figure: `${count(entriesPerSecond)} (${messagesPerEntry.toFixed(2)} messages each)`,
-      against:
-        theirs === undefined ? 'etcd’s Raft is not installed here' : `etcd’s Raft ${count(theirs)}: ${ratio(entriesPerSecond / theirs)}`,
-    };
-  });
-}
 
 const ALONE = ['simulation-once', 'simulation-warm', 'simulation-held', 'recording', 'short-once', 'short-warm', 'seek-once'] as const;
 type Alone = (typeof ALONE)[number];
@@ -262,35 +248,9 @@ async function browserRows(sections: ReadonlySet<string>): Promise<BenchRow[]> {
   return rows;
 }
 
-const args = process.argv.slice(2);
-const kindAlone = ALONE.find((kind) => kind === args[0]);
-if (kindAlone !== undefined) await runAlone(kindAlone);
-else {
-  const etcdAt = args.indexOf('--etcd');
-  const etcdSource = etcdAt < 0 ? '../shared/peers/etcd-raft/main.go' : (args[etcdAt + 1] ?? '');
-  const named = args.filter((arg, i) => !arg.startsWith('--') && (etcdAt < 0 || i !== etcdAt + 1));
-  const sections = new Set(
-    named.length > 0
-      ? named
-      : [
-          'core',
-          'simulation',
-          'seek',
-          'fuzz',
-          'hunt',
-          'explore',
-          'linearizability',
-          'import',
-          'ask',
-          'failover',
-          'judge',
-          'workers',
-          'page',
-          'sandbox',
-        ],
-  );
-  const rows = [
-    ...(sections.has('core') ? coreRows(etcdSource) : []),
+async function allRows({ sections, etcd, rounds }: BenchArguments, scratch: string): Promise<BenchRow[]> {
+  return [
+    ...(sections.has('core') ? await coreRows(etcd, rounds, scratch) : []),
     ...(sections.has('simulation') ? simulationRows() : []),
     ...(sections.has('seek') ? seekRows() : []),
     ...(sections.has('fuzz') ? fuzzRows() : []),
@@ -303,9 +263,33 @@ else {
     ...(sections.has('import') ? importRows() : []),
     ...(['workers', 'page', 'sandbox'].some((name) => sections.has(name)) ? await browserRows(sections) : []),
   ];
+}
+
+async function report(given: BenchArguments): Promise<string> {
+  const scratch = mkdtempSync(join(tmpdir(), 'raft-bench-'));
+  process.once('exit', () => rmSync(scratch, { recursive: true, force: true }));
   const processor = cpus()[0]?.model ?? 'unknown processor';
-  process.stdout.write(
-    `${formatTable(rows)}\n\nNode ${process.version}, ${cpus().length} × ${processor}, ${new Date().toISOString().slice(0, 10)}\n`,
-  );
-  process.exit(0);
+  const machine = `Node ${process.version}, ${cpus().length} × ${processor}, ${new Date().toISOString().slice(0, 10)}`;
+  if (given.against === null) return `${formatTable(await allRows(given, scratch))}\n\n${machine}`;
+  const commit = commitId(given.against);
+  const table = formatTable(await rowsAgainstCommit({ ...given, commit, scratch }));
+  const method = `The working tree against ${commit}, in processor time: medians of ${given.rounds} rounds by turns.`;
+  return `${table}\n\n${method}\nA ratio is here ÷ there, with its 95 % confidence interval.\n${machine}`;
+}
+
+const args = process.argv.slice(2);
+const kindAlone = ALONE.find((kind) => kind === args[0]);
+if (kindAlone !== undefined) await runAlone(kindAlone);
+else if (args[0] === WORKLOAD_COMMAND) console.log(await timeWorkload(JSON.parse(args[1] ?? '') as Workload, args[2] ?? ''));
+else {
+  try {
+    const given = readBenchArguments(args);
+    console.log(given.help ? BENCH_USAGE : await report(given));
+    // The page's server is still listening.
+    process.exit(0);
+  } catch (error) {
+    if (!(error instanceof Misuse)) throw error;
+    console.error(error.message);
+    process.exit(2);
+  }
 }

@@ -1,31 +1,18 @@
 /** Failover times of real systems with a timeout of 1 s: the installed etcd, and a program of ours on Debian's hashicorp/raft. */
 import { execFile } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { EtcdCluster } from './etcdCluster.ts';
+import { withGoProgram } from './goProgram.ts';
 
 const run = promisify(execFile);
 
-const GOPATH = '/usr/share/gocode';
-
-export const hasHashicorpRaft = (): boolean => existsSync(join(GOPATH, 'src/github.com/hashicorp/raft'));
-
 /** In ms. @throws where Go or the library is missing */
-export async function hashicorpFailovers(nodes: number, trials: number): Promise<number[]> {
-  const folder = mkdtempSync(join(tmpdir(), 'hashicorp-failover-'));
-  try {
-    const program = join(folder, 'failover');
-    await run('go', ['build', '-o', program, 'src/cli/bench/hashicorpFailover.go'], {
-      env: { ...process.env, GO111MODULE: 'off', GOPATH },
-    });
+export function hashicorpFailovers(nodes: number, trials: number): Promise<number[]> {
+  return withGoProgram('src/cli/bench/hashicorpFailover.go', async (program) => {
     const { stdout } = await run(program, [`-nodes=${nodes}`, `-trials=${trials}`]);
     return stdout.trim().split('\n').map(Number);
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  });
 }
 
 const ETCD_CLUSTERS = 4;

@@ -1,0 +1,44 @@
+/** The sources that a comparison measures: the working tree, or another commit in a temporary folder. */
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { ensureInstalled, root } from '../../../tools/bootstrap.mjs';
+import { bundle } from '../../../tools/programs.mjs';
+import { Misuse } from '../terminal.ts';
+
+/** The short id of a commit, branch or tag. @throws Misuse if the repository has none of that name */
+export function commitId(name: string): string {
+  try {
+    const args = ['rev-parse', '--quiet', '--verify', '--short', '--end-of-options', `${name}^{commit}`];
+    return execFileSync('git', args, { cwd: root, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] }).trim();
+  } catch {
+    throw new Misuse(`Git finds no commit "${name}" here. A shallow clone needs \`git fetch --unshallow\` first.`);
+  }
+}
+
+/** Writes the commit's files and packages under `scratch`, and changes nothing in the repository. @returns their folder */
+export async function checkOut(commit: string, scratch: string): Promise<string> {
+  const folder = join(scratch, commit);
+  mkdirSync(folder);
+  const options = { cwd: root, env: { ...process.env, GIT_INDEX_FILE: join(scratch, 'index') } };
+  execFileSync('git', ['read-tree', commit], options);
+  execFileSync('git', ['checkout-index', '--all', `--prefix=${folder}/`], options);
+  if (!existsSync(join(folder, 'src/cli/bench'))) throw new Misuse(`Commit ${commit} has no benchmarks in src/cli/bench.`);
+  const lockOf = (top: string): string => readFileSync(join(top, 'package-lock.json'), 'utf8');
+  if (lockOf(folder) === lockOf(root)) symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');
+  else await ensureInstalled(folder);
+  return folder;
+}
+
+/** Bundles the benchmark file of `folder` that exports that function. @returns the bundle; null if no file exports it */
+export async function bundleOfExport(folder: string, exportName: string, outDir: string): Promise<string | null> {
+  const benchmarks = join(folder, 'src/cli/bench');
+  const file = readdirSync(benchmarks, { withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ name }) => join(benchmarks, name))
+    .find((path) => readFileSync(path, 'utf8').includes(`export function ${exportName}(`));
+  if (file === undefined) return null;
+  const module = join(outDir, `${exportName}.mjs`);
+  if (!existsSync(module)) await bundle({ [exportName]: file }, outDir);
+  return module;
+}
