@@ -57,7 +57,13 @@ export async function findBrowserWithWindows() {
 }
 
 /**
- * Finds a browser or installs one.
+ * @typedef {object} MissingBrowser
+ * @property {string} title
+ * @property {string[]} packages what root could install with apt-get to get it; empty where that wouldn't help
+ */
+
+/**
+ * Finds Chromium or installs it.
  * @param {(line: string) => void} say told what is being tried
  * @returns {Promise<string>} its path
  * @throws {Error} with one sentence for the reader when none can be had
@@ -68,29 +74,30 @@ export async function ensureBrowser(say) {
   if (named && found !== process.env[named]) say(`${named} names ${process.env[named]}, which does not start.`);
   if (found !== null && (await findBrowserWithWindows()) !== null) return found;
 
-  say('No whole Chromium found; installing the one that Playwright brings …');
-  run(process.execPath, [join(root, 'node_modules', 'playwright', 'cli.js'), 'install', 'chromium'], 5 * 60_000);
-  if ((await findBrowserWithWindows()) === null) {
-    installWithApt(['chromium'], () => say('That one cannot be had or does not start here; installing chromium with apt-get …'));
-    // An older Debian has no browser without windows.
+  if (installWithApt(['chromium'], () => say('Installing chromium with apt-get …'))) {
+    // An older Debian has no headless shell, so it's a step of its own.
     installWithApt(['chromium-headless-shell']);
+  }
+  if ((await findBrowserWithWindows()) === null) {
+    say('No Chromium found; trying to download the one that Playwright uses …');
+    const download = [join(root, 'node_modules', 'playwright', 'cli.js'), 'install', 'chromium'];
+    spawnSync(process.execPath, download, { timeout: 5 * 60_000, stdio: 'ignore' });
   }
   const installed = await findBrowser();
   if (installed !== null) return installed;
-  throw new Error(
-    `The browser tests need Chromium or Chrome: install one, or set CHROMIUM_PATH to its program file.${aptAdvice(['chromium'])}`,
-  );
+  throw new Error('This needs Chromium or Chrome: install one, or set CHROMIUM_PATH to its program file.');
 }
 
-const hasApt = () => existsSync('/etc/debian_version');
+export const hasApt = () => existsSync('/etc/debian_version');
 
 /**
- * The tests never call sudo themselves.
+ * The tests never call sudo, so a user without root is told the packages. For root they were tried already.
+ * @param {string} title
  * @param {string[]} packages
- * @returns {string} a sentence with the command for a user without root; empty where `installWithApt` has had its try, or can't work
+ * @returns {MissingBrowser}
  */
-export function aptAdvice(packages) {
-  return hasApt() && process.getuid?.() !== 0 ? ` Installing needs root; on Debian: sudo apt-get install ${packages.join(' ')}` : '';
+export function missingBrowser(title, packages) {
+  return { title, packages: hasApt() && process.getuid?.() !== 0 ? packages : [] };
 }
 
 let aptIsUpdated = false;
@@ -104,10 +111,10 @@ let aptIsUpdated = false;
 export function installWithApt(packages, say) {
   if (process.getuid?.() !== 0 || !hasApt()) return false;
   say?.();
-  if (!aptIsUpdated) run('apt-get', ['update'], 5 * 60_000);
+  if (!aptIsUpdated) aptGet(['update'], 5 * 60_000);
   aptIsUpdated = true;
   // A Debian without a desktop has no font at all, and a page without letters cannot be tested.
-  run('apt-get', ['install', '-y', '--no-install-recommends', ...packages, 'fonts-liberation'], 15 * 60_000);
+  aptGet(['install', '-y', '--no-install-recommends', ...packages, 'fonts-liberation'], 15 * 60_000);
   return true;
 }
 
@@ -128,8 +135,9 @@ function starts(path) {
   return spawnSync(path, ['--version'], { timeout: 30_000, stdio: 'ignore' }).status === 0;
 }
 
-/** @param {string} command @param {string[]} args @param {number} timeout in ms */
-function run(command, args, timeout) {
-  // What installers print is no result of ours: it goes to standard error.
-  spawnSync(command, args, { timeout, stdio: ['ignore', 2, 2], env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } });
+/** Shows apt-get's output only if it fails. @param {string[]} args @param {number} timeout in ms */
+function aptGet(args, timeout) {
+  const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
+  const { status, stderr } = spawnSync('apt-get', args, { timeout, stdio: ['ignore', 'ignore', 'pipe'], env, encoding: 'utf8' });
+  if (status !== 0) process.stderr.write(`apt-get ${args.join(' ')} failed.\n${stderr ?? ''}`);
 }

@@ -1,135 +1,110 @@
 // Runs suites and ends with one line that sums them up: `N passed, N failed`.
 //
-//   node tools/test.mjs all                everything, as `npm test` and CI do
-//   node tools/test.mjs check              all but the browser tests
-//   node tools/test.mjs unit src/raft      one suite; what follows its name goes to its program
+//   node tools/test.mjs quick [--save FILE]   `npm test`: every feature; FILE gets the results
+//   node tools/test.mjs full [--after FILE]   `npm run test:full`: every case; with FILE, only what the quick tier didn't run
+//   node tools/test.mjs check                 the quick tier without the browser tests
+//   node tools/test.mjs unit src/raft         one suite; what follows its name goes to its program
+//
+// FULL=1 makes any of them run the full tier's cases.
 
-import { spawn } from 'node:child_process';
-import { mkdirSync } from 'node:fs';
-import { ensureInstalled, giveUp, root } from './bootstrap.mjs';
-import { reportFolder, suites } from './suites.mjs';
-import { inWords, settled, sum } from './tally.mjs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { parseArgs } from 'node:util';
+import { ensureInstalled, giveUp } from './bootstrap.mjs';
+import { prepare } from './testRunner/prerequisites.mjs';
+import { Progress } from './testRunner/progress.mjs';
+import { runSuite } from './testRunner/runSuite.mjs';
+import { suites } from './testRunner/suites.mjs';
+import { failureText, leftOutSentence, suiteLine, timeLines } from './testRunner/summary.mjs';
+import { bothTiers, isFailed, skipsAsFailures, totalLine } from './testRunner/tally.mjs';
 
-/** @typedef {import('./suites.mjs').Suite} Suite */
-/** @typedef {import('./tally.mjs').Count} Count */
+/** @typedef {import('./testRunner/suites.mjs').Suite} Suite */
+/** @typedef {import('./testRunner/tally.mjs').TestResult} TestResult */
 
-const [which = 'all', ...extra] = process.argv.slice(2);
-const known = suites(String(process.pid));
-const one = known.find(({ name }) => name === which);
-if (one === undefined && which !== 'all' && which !== 'check') {
-  giveUp(`There is no suite "${which}"; there are all, check, ${known.map(({ name }) => name).join(', ')}.`);
+const groups = ['quick', 'full', 'check'];
+const [which = 'quick', ...extra] = process.argv.slice(2);
+const single = suites.find(({ name }) => name === which);
+if (single === undefined && !groups.includes(which)) {
+  giveUp(`There is no suite "${which}"; there are ${[...groups, ...suites.map(({ name }) => name)].join(', ')}.`);
 }
+const { save, after } = single === undefined ? groupOptions() : {};
+const isFull = which === 'full' || process.env.FULL === '1';
+const quickResults = after === undefined ? [] : savedResults(after);
 
 await ensureInstalled();
-mkdirSync(reportFolder, { recursive: true });
-const counts =
-  one === undefined ? await runMany(known.filter(({ needsBrowser }) => which === 'all' || !needsBrowser)) : [await runAlone(one)];
-const total = sum(counts);
-process.stdout.write(`\n${inWords(total)}\n`);
-process.exitCode = total.failed > 0 ? 1 : 0;
+const started = performance.now();
+const progress = new Progress();
+/** @type {import('./testRunner/runSuite.mjs').SuiteRun[]} */
+const runs = [];
+/** @type {import('./browser.mjs').MissingBrowser[]} */
+const missingBrowsers = [];
 
-/**
- * Those that need one core each go two at a time, the browser tests by themselves at the end: they measure
- * what a user sees, and should not have to share.
- * @param {Suite[]} list
- * @returns {Promise<Count[]>}
- */
-async function runMany(list) {
-  const shared = list.filter(({ needsBrowser }) => !needsBrowser);
-  // The longest first, so that two lanes end at about the same time.
-  const waiting = [...shared].sort((a, b) => Number(b.name === 'unit') - Number(a.name === 'unit'));
-  /** @type {Count[]} */
-  const counts = [];
+if (single !== undefined) await run(single);
+else {
+  const chosen = suites.filter(({ framework, needsBrowser }) => (after === undefined || framework) && (which !== 'check' || !needsBrowser));
+  const waiting = chosen.filter(({ needsBrowser }) => !needsBrowser);
   const lane = async () => {
-    for (let suite = waiting.shift(); suite !== undefined; suite = waiting.shift()) counts.push(await runQuietly(suite));
+    for (let suite = waiting.shift(); suite !== undefined; suite = waiting.shift()) await run(suite);
   };
   await Promise.all([lane(), lane()]);
-  for (const suite of list) {
-    if (suite.needsBrowser) counts.push(await runAlone(suite));
-  }
-  return counts;
+  for (const suite of chosen) if (suite.needsBrowser) await run(suite);
 }
+progress.stop();
 
-/**
- * Shows the output only where something failed, in one piece.
- * @param {Suite} suite
- */
-async function runQuietly(suite) {
-  const started = Date.now();
-  const { exitCode, output } = await run(suite, 'pipe');
-  const count = settled(suite.count(exitCode), exitCode);
-  if (count.failed > 0) process.stdout.write(`\n── ${suite.name} ──\n${output.trimEnd()}\n`);
-  sayOutcome(suite, count, started);
-  return count;
-}
+/** @type {TestResult[]} */
+const results = [
+  ...runs.flatMap((each) => each.results),
+  // A suite that was asked for by name has to run, and so does Chromium on a CI machine.
+  ...missingBrowsers.map(({ title }) => {
+    const isRequired = (single !== undefined && runs.length === 0) || (title === 'Chromium' && process.env.CI !== undefined);
+    return /** @type {const} */ ({ id: title, outcome: isRequired ? 'failed' : 'skipped' });
+  }),
+];
+if (save !== undefined) writeFileSync(save, JSON.stringify(results));
+const all = bothTiers(quickResults, results);
+// Both frameworks report a test that a filter leaves out as skipped, so only an unfiltered run can forbid skips.
+const forbidsSkips = isFull && (single === undefined || extra.every((argument) => argument.startsWith('--shard')));
+const leftOut = single === undefined || forbidsSkips || missingBrowsers.length > 0 ? leftOutSentence(missingBrowsers, all) : null;
+const lines = [
+  ...(single === undefined ? timeLines(runs, (performance.now() - started) / 1000) : []),
+  ...(leftOut === null ? [] : [forbidsSkips ? `${leftOut} In the full tier that is a failure.` : leftOut]),
+];
+const counted = forbidsSkips ? skipsAsFailures(all) : all;
+process.stdout.write(`\n${[...lines, totalLine(counted)].join('\n')}\n`);
+process.exitCode = counted.some(isFailed) ? 1 : 0;
 
-/**
- * Shows the output as it comes.
- * @param {Suite} suite
- */
-async function runAlone(suite) {
-  const started = Date.now();
-  const { sentences, lacking, canRun } = await prepareBrowsers(suite);
-  for (const sentence of sentences) process.stdout.write(`${sentence}\n`);
-  const counts = [lacking];
-  if (canRun) {
-    const { exitCode } = await run(suite, 'inherit');
-    counts.push(settled(suite.count(exitCode), exitCode));
-  }
-  const count = sum(counts);
-  sayOutcome(suite, count, started);
-  return count;
-}
-
-/**
- * Finds or installs what the suite runs in. Chromium has to be there. One of the others may be missing, but not where everything is
- * to be tested.
- * @param {Suite} suite
- * @returns {Promise<{ sentences: string[], lacking: Count, canRun: boolean }>} why browsers are missing, and how each counts
- */
-async function prepareBrowsers(suite) {
-  const say = (/** @type {string} */ line) => process.stderr.write(`${line}\n`);
-  const none = { passed: 0, failed: 0, skipped: 0 };
-  if (suite.needsBrowser === 'chromium') {
-    const { ensureBrowser } = await import('./browser.mjs');
-    try {
-      suite.env = { ...suite.env, CHROMIUM_PATH: await ensureBrowser(say) };
-    } catch (error) {
-      return { sentences: [error instanceof Error ? error.message : String(error)], lacking: { ...none, failed: 1 }, canRun: false };
-    }
-  }
-  if (suite.needsBrowser !== 'others') return { sentences: [], lacking: none, canRun: true };
-  const { ensureOthers, otherBrowsers } = await import('./browsers/found.mjs');
-  const sentences = ensureOthers(say);
-  const lacking = { ...none, [process.env.CI === undefined ? 'skipped' : 'failed']: sentences.length };
-  return { sentences, lacking, canRun: sentences.length < otherBrowsers.length };
-}
-
-/** @param {Suite} suite @param {Count} count @param {number} started */
-function sayOutcome(suite, count, started) {
-  const mark = count.failed > 0 ? '✘' : '✔';
-  const seconds = ((Date.now() - started) / 1000).toFixed(1);
-  process.stdout.write(`${mark} ${suite.name.padEnd(10)} ${inWords(count).padEnd(24)} ${seconds.padStart(6)} s   ${suite.what}\n`);
-}
-
-/**
- * @param {Suite} suite
- * @param {'pipe' | 'inherit'} output
- * @returns {Promise<{ exitCode: number, output: string }>}
- */
-function run(suite, output) {
-  const tests = suite.tests === undefined || extra.some((argument) => argument.includes('.spec')) ? [] : [suite.tests];
-  return new Promise((resolve) => {
-    const child = spawn(process.execPath, [...suite.command, ...tests, ...extra], {
-      cwd: root,
-      env: { ...process.env, ...suite.env },
-      stdio: ['ignore', output, output],
-    });
-    /** @type {Buffer[]} */
-    const chunks = [];
-    child.stdout?.on('data', (chunk) => chunks.push(chunk));
-    child.stderr?.on('data', (chunk) => chunks.push(chunk));
-    child.on('error', (error) => resolve({ exitCode: 1, output: error.message }));
-    child.on('close', (code) => resolve({ exitCode: code ?? 1, output: Buffer.concat(chunks).toString() }));
+/** A single suite shows its output as it comes. Of several, only one that fails shows it. @param {Suite} suite */
+async function run(suite) {
+  const { env, missing, canRun } = await prepare(suite, isFull, (line) => progress.print(line));
+  missingBrowsers.push(...missing);
+  if (!canRun) return;
+  let output = '';
+  if (single === undefined) progress.running.set(suite.name, () => suite.framework?.progress(output) ?? '');
+  const finished = await runSuite(suite, {
+    args: single !== undefined ? extra : after !== undefined ? (suite.framework?.addedByFullTier() ?? []) : [],
+    env: { ...env, ...(isFull ? { FULL: '1' } : {}) },
+    ...(single === undefined ? { onOutput: (text) => (output = text) } : {}),
   });
+  progress.running.delete(suite.name);
+  if (single === undefined && finished.results.some(isFailed)) progress.print(failureText(finished));
+  progress.print(suiteLine(finished));
+  runs.push(finished);
+}
+
+/** @returns {{ save?: string, after?: string }} */
+function groupOptions() {
+  try {
+    return parseArgs({ args: extra, options: { [which === 'full' ? 'after' : 'save']: { type: 'string' } } }).values;
+  } catch {
+    giveUp(`The tests can’t take "${extra.join(' ')}". To run some of them: npm run unit -- FILE, or npm run e2e -- FILE.`);
+  }
+}
+
+/** @param {string} file @returns {TestResult[]} one failure if the quick tier didn't get as far as saving its results */
+function savedResults(file) {
+  try {
+    return JSON.parse(readFileSync(file, 'utf8'));
+  } catch {
+    process.stdout.write(`${file} has no results of \`npm test -- --save\`, which counts as a failure.\n`);
+    return [{ id: file, outcome: 'failed' }];
+  }
 }

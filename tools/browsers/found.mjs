@@ -5,11 +5,11 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { cacheFolder, root } from '../bootstrap.mjs';
-import { aptAdvice, installWithApt } from '../browser.mjs';
+import { installWithApt, missingBrowser } from '../browser.mjs';
 
 /** @typedef {'firefox' | 'webkit'} OtherBrowser */
 
-/** @type {Record<OtherBrowser, { title: string, packages: string[], find: () => Record<string, string> | null, missing: string }>} `find`: its variables */
+/** @type {Record<OtherBrowser, { title: string, packages: string[], find: () => Record<string, string> | null }>} `find`: its variables */
 const browsers = {
   firefox: {
     title: 'Firefox',
@@ -19,13 +19,11 @@ const browsers = {
       const found = process.env.FIREFOX_PATH ?? onPath('firefox-esr') ?? onPath('firefox') ?? (existsSync(usual) ? usual : null);
       return found !== null && starts(found, '--version') ? { FIREFOX_PATH: found } : null;
     },
-    missing: 'there is none here. Install it, or set FIREFOX_PATH to its program file.',
   },
   webkit: {
-    title: 'WebKit, the engine of Safari,',
+    title: 'WebKit',
     packages: ['webkit2gtk-driver', 'xvfb'],
     find: () => (onPath('WebKitWebDriver') !== null && onPath('Xvfb') !== null ? {} : null),
-    missing: 'that needs Linux with the programs WebKitWebDriver and Xvfb.',
   },
 };
 
@@ -55,15 +53,15 @@ export function findOther(name) {
 /**
  * Finds the other browsers, or installs them where that can be done without asking.
  * @param {(line: string) => void} say told what is being tried
- * @returns {string[]} a sentence for each that can't be had
+ * @returns {import('../browser.mjs').MissingBrowser[]} those that can't be had
  */
 export function ensureOthers(say) {
   return otherBrowsers.flatMap((name) => {
     if (findOther(name) !== null) return [];
-    const { title, packages, missing } = browsers[name];
-    if (process.platform === 'win32') return [`${title} is not tested: the tests don’t support it on Windows.`];
+    const { title, packages } = browsers[name];
+    if (process.platform === 'win32') return [{ title, packages: [] }];
     installWithApt(packages, () => say(`Installing ${packages.join(' and ')} with apt-get …`));
-    return findOther(name) === null ? [`${title} is not tested: ${missing}${aptAdvice(packages)}`] : [];
+    return findOther(name) === null ? [missingBrowser(title, packages)] : [];
   });
 }
 

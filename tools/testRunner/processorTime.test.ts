@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest';
+import { parseStat, TreeTime } from './processorTime.mjs';
+
+/** The ticks counted for the tree of process 10. Each sample lists `[pid, parent, ticks]`. */
+function ticksOf(...samples: [number, number, number][][]): number {
+  const time = new TreeTime(10);
+  for (const sample of samples) time.add(sample.map(([pid, parent, ticks]) => ({ pid, parent, ticks })));
+  return time.ticks;
+}
+
+test('descendants count, in whatever order they are listed, and other processes do not', () => {
+  expect(
+    ticksOf([
+      [5, 11, 4],
+      [10, 1, 1],
+      [11, 10, 2],
+      [20, 1, 100],
+    ]),
+  ).toBe(7);
+});
+
+test('a child that its parent waited for counts once', () => {
+  expect(
+    ticksOf(
+      [
+        [10, 1, 1],
+        [11, 10, 20],
+      ],
+      [[10, 1, 26]],
+    ),
+  ).toBe(26);
+});
+
+test('an orphan counts, also after it has ended', () => {
+  expect(
+    ticksOf(
+      [
+        [10, 1, 1],
+        [11, 10, 0],
+        [12, 11, 20],
+      ],
+      [
+        [10, 1, 1],
+        [12, 1, 30],
+      ],
+      [[10, 1, 1]],
+      [[10, 1, 3]],
+    ),
+  ).toBe(33);
+});
+
+test('a process number that another program gets later does not count', () => {
+  expect(
+    ticksOf(
+      [
+        [10, 1, 1],
+        [11, 10, 2],
+      ],
+      [[10, 1, 3]],
+      [
+        [10, 1, 3],
+        [11, 1, 100],
+      ],
+    ),
+  ).toBe(3);
+});
+
+test('a line of /proc is read whatever the program is called', () => {
+  const line = '4321 (Web (a) b) S 4300 4321 1 0 -1 4194560 100 200 0 0 7 3 20 10 20 0 11 0 555';
+  expect(parseStat(line)).toEqual({ pid: 4321, parent: 4300, ticks: 40 });
+});

@@ -1,0 +1,121 @@
+// What is checked, and by which program.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { cacheFolder, root } from '../bootstrap.mjs';
+import { resultsOfPlaywright, resultsOfVitest } from './tally.mjs';
+
+const bin = (/** @type {string} */ path) => join(root, 'node_modules', path);
+const tool = (/** @type {string} */ name) => join(root, 'tools', name);
+
+/**
+ * @typedef {object} Suite
+ * @property {string} name
+ * @property {string} what one phrase for the reader
+ * @property {string[]} command arguments for Node
+ * @property {Record<string, string>} [env]
+ * @property {'chromium' | 'others'} [needsBrowser]
+ * @property {string} [tests] what it runs when no file is named
+ * @property {Framework} [framework] without one, the suite is a single test: its exit code
+ *
+ * @typedef {object} Framework
+ * @property {(file: string) => { args: string[], env: Record<string, string> }} reportTo makes it write its JSON report there
+ * @property {(report: any) => import('./tally.mjs').TestResult[]} results
+ * @property {(output: string) => string} progress how far it is, from its output so far
+ * @property {() => string[]} addedByFullTier arguments that select the tests that the full tier adds or enlarges
+ */
+
+/** @type {(output: string, pattern: RegExp) => number} */
+const countOf = (output, pattern) => output.match(pattern)?.length ?? 0;
+const failedNote = (/** @type {number} */ failed) => (failed > 0 ? ` (${failed} failed)` : '');
+
+/** @type {Framework} */
+const vitest = {
+  reportTo: (file) => ({ args: ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`], env: {} }),
+  results: resultsOfVitest,
+  progress: (output) => `${countOf(output, /^ [✓❯↓] \S+ \(\d+ test/gm)} files${failedNote(countOf(output, /^ ❯ \S+ \(\d+ test/gm))}`,
+  addedByFullTier: () =>
+    ['src', 'tools']
+      .flatMap((folder) => readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((path) => join(folder, path)))
+      .filter((path) => /\.test\.tsx?$/.test(path))
+      .filter((path) => /\.full\.test\./.test(path) || /\/sweep\.ts';$/m.test(readFileSync(join(root, path), 'utf8'))),
+};
+
+/** @type {Framework} */
+const playwright = {
+  reportTo: (file) => ({ args: [], env: { PLAYWRIGHT_JSON_OUTPUT_FILE: file } }),
+  results: resultsOfPlaywright,
+  progress: (output) => {
+    const total = /^Running (\d+) test/m.exec(output)?.[1];
+    const [done, failed] = [countOf(output, /^ +(✓|ok|✘|x|-) +\d+ \[/gm), countOf(output, /^ +(✘|x) +\d+ \[/gm)];
+    return total === undefined ? 'starting' : `${done} of ${total} tests${failedNote(failed)}`;
+  },
+  addedByFullTier: () => ['--grep', '@full'],
+};
+
+/** The type checker and the linter's type checker are Go programs. With a larger heap they collect garbage less often. */
+const goHeap = { GOGC: '400' };
+
+/** In the order in which they start: the longest first, and the build before what needs it. @type {Suite[]} */
+export const suites = [
+  {
+    name: 'unit',
+    what: 'unit and property tests',
+    command: [bin('vitest/vitest.mjs'), 'run'],
+    framework: vitest,
+  },
+  {
+    name: 'types',
+    what: 'TypeScript, each environment under its own libraries',
+    // Several checkers of one project would each work out the types that they share.
+    command: [bin('@typescript/native/bin/tsc'), '--build', '--checkers', '1'],
+    env: goHeap,
+  },
+  {
+    name: 'lint',
+    what: 'Oxlint, with types',
+    // Node 20 can't read its configuration by itself.
+    command: ['--import', 'tsx', bin('oxlint/bin/oxlint'), '--deny-warnings'],
+    env: goHeap,
+  },
+  {
+    name: 'format',
+    what: 'code as Oxfmt writes it, which is Prettier’s form',
+    command: [bin('oxfmt/bin/oxfmt'), '--check'],
+  },
+  {
+    name: 'boundaries',
+    what: 'who may import whom',
+    command: ['--import', 'tsx', tool('boundaries.ts')],
+  },
+  {
+    name: 'deadcode',
+    what: 'files, exports and packages that nobody uses',
+    command: [bin('knip/bin/knip.js'), '--config', 'tools/knip.json', '--cache', '--cache-location', join(cacheFolder, 'knip')],
+  },
+  {
+    name: 'build',
+    what: 'the production build',
+    command: [tool('build.mjs')],
+  },
+  {
+    name: 'size',
+    what: 'the scripts of the first load',
+    command: [tool('size.mjs')],
+  },
+  {
+    name: 'e2e',
+    what: 'user journeys in Chromium',
+    command: [bin('playwright/cli.js'), 'test', '--config', 'e2e/playwright.config.ts'],
+    needsBrowser: 'chromium',
+    framework: playwright,
+  },
+  {
+    name: 'browsers',
+    what: 'the main journeys in Firefox and WebKit',
+    command: [bin('playwright/cli.js'), 'test', '--config', 'e2e/browsers.config.ts'],
+    tests: '(everywhere|sandbox).spec.ts',
+    needsBrowser: 'others',
+    framework: playwright,
+  },
+];

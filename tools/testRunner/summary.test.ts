@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { suites } from './suites.mjs';
+import { leftOutSentence } from './summary.mjs';
+
+const progressOf = (name: string, output: string) => suites.find((suite) => suite.name === name)?.framework?.progress(output);
+
+test('one sentence names every browser and test that was left out, and what would install them', () => {
+  const browsers = [
+    { title: 'Firefox', packages: ['firefox-esr'] },
+    { title: 'WebKit', packages: ['webkit2gtk-driver', 'xvfb'] },
+  ];
+  const sentence = leftOutSentence(browsers, [
+    { id: 'a', outcome: 'skipped', file: 'signals.test.ts' },
+    { id: 'b', outcome: 'skipped', file: 'signals.test.ts' },
+    { id: 'c', outcome: 'passed', file: 'log.test.ts' },
+    { id: 'Firefox', outcome: 'skipped' },
+  ]);
+  expect(sentence).toMatch(/Firefox and WebKit.*apt-get install firefox-esr webkit2gtk-driver xvfb.* 2 tests of signals\.test\.ts that/);
+  expect(sentence).not.toMatch(/\. |\n/);
+});
+
+test('nothing is said when everything ran, and apt-get is not named where it would not help', () => {
+  expect(leftOutSentence([], [{ id: 'a', outcome: 'passed', file: 'log.test.ts' }])).toBeNull();
+  expect(leftOutSentence([{ title: 'WebKit', packages: [] }], [])).toMatch(/WebKit.*tools\/README\.md/);
+});
+
+test('progress counts finished files and tests, and failures', () => {
+  const unit =
+    ' ✓ src/a.test.ts (3 tests) 5ms\n     ✓ a slow test  400ms\n ❯ src/b.test.ts (1 test | 1 failed) 5ms\n ❯ src/b.test.ts:3:5\n';
+  expect(progressOf('unit', unit)).toBe('2 files (1 failed)');
+  const e2e = 'Running 9 tests using 2 workers\n\n  ✓   1 [desktop] › a (1s)\n  ✘   2 [mobile] › b (2s)\n';
+  expect(progressOf('e2e', e2e)).toBe('2 of 9 tests (1 failed)');
+});

@@ -1,0 +1,97 @@
+// Reads the reports of Vitest and Playwright and adds them up. These are plain functions, so that the rule "nothing that went
+// wrong may look right" is itself tested: a suite that crashed, or ran nothing, counts as one failure.
+
+import { basename } from 'node:path';
+
+/**
+ * @typedef {object} TestResult
+ * @property {string} id the same for a test in both tiers
+ * @property {'passed' | 'failed' | 'skipped'} outcome
+ * @property {string} [file] the name of its file; a suite that is one command has none
+ * @property {number} [seconds] by the clock
+ */
+
+/**
+ * @param {any} report what Vitest's JSON reporter wrote, null when it wrote nothing
+ * @returns {TestResult[]}
+ */
+export function resultsOfVitest(report) {
+  return (report?.testResults ?? []).flatMap((/** @type {any} */ { name = '', status, assertionResults = [] }) => {
+    const file = basename(name);
+    /** @type {TestResult[]} */
+    const results = assertionResults.map((/** @type {any} */ test) => ({
+      id: `${name} ${test.fullName}`,
+      outcome: outcomeOfVitest(test.status),
+      file,
+      seconds: (test.duration ?? 0) / 1000,
+    }));
+    // A file that fails without a failed test didn't load, or broke in a hook.
+    return status === 'failed' && !results.some(isFailed) ? [...results, { id: name, outcome: 'failed', file }] : results;
+  });
+}
+
+/** @param {string} status @returns {TestResult['outcome']} */
+function outcomeOfVitest(status) {
+  if (status === 'passed') return 'passed';
+  return ['pending', 'skipped', 'todo', 'disabled'].includes(status) ? 'skipped' : 'failed';
+}
+
+/**
+ * @param {any} report what Playwright's JSON reporter wrote, null when it wrote nothing
+ * @returns {TestResult[]}
+ */
+export function resultsOfPlaywright(report) {
+  /** @type {(suite: any) => any[]} */
+  const specsOf = (suite) => [...(suite?.specs ?? []), ...(suite?.suites ?? []).flatMap(specsOf)];
+  /** @type {Record<string, TestResult['outcome']>} */
+  const outcomes = { expected: 'passed', skipped: 'skipped' };
+  const tests = specsOf(report).flatMap(({ file = '', title, tests }) =>
+    tests.map((/** @type {any} */ { projectName, status, results }) => ({
+      id: `${projectName} ${file} ${title}`,
+      outcome: outcomes[status] ?? 'failed',
+      file: basename(file),
+      seconds: (results?.[0]?.duration ?? 0) / 1000,
+    })),
+  );
+  // Errors outside of any test: a file that doesn't load, a server that doesn't start.
+  const errors = (report?.errors ?? []).map((/** @type {any} */ { message }) => ({ id: message, outcome: 'failed' }));
+  return [...tests, ...errors];
+}
+
+/**
+ * Checks results against the exit code of the program that they came from.
+ * @param {TestResult[]} results
+ * @param {number} exitCode
+ * @param {string} suite its name
+ * @returns {TestResult[]} with at least one failure when the program failed, or when nothing ran
+ */
+export function withExitCode(results, exitCode, suite) {
+  const mustFail = exitCode !== 0 || results.every(({ outcome }) => outcome === 'skipped');
+  return mustFail && !results.some(isFailed) ? [...results, { id: suite, outcome: 'failed' }] : results;
+}
+
+/** The full tier has to run every test. @param {TestResult[]} results @returns {TestResult[]} */
+export function skipsAsFailures(results) {
+  return results.map((result) => (result.outcome === 'skipped' ? { ...result, outcome: 'failed' } : result));
+}
+
+/**
+ * A test that passed with a sample and ran again with every case counts once. A failure always counts.
+ * @param {TestResult[]} quick
+ * @param {TestResult[]} added
+ */
+export function bothTiers(quick, added) {
+  const repeated = new Set(added.map(({ id }) => id));
+  return [...quick.filter(({ id, outcome }) => outcome !== 'passed' || !repeated.has(id)), ...added];
+}
+
+/** @param {TestResult} result */
+export function isFailed({ outcome }) {
+  return outcome === 'failed';
+}
+
+/** @param {TestResult[]} results @returns {string} `N passed, N failed`, and how many were skipped if any were */
+export function totalLine(results) {
+  const count = (/** @type {TestResult['outcome']} */ wanted) => results.filter(({ outcome }) => outcome === wanted).length;
+  return `${count('passed')} passed, ${count('failed')} failed${count('skipped') > 0 ? `, ${count('skipped')} skipped` : ''}`;
+}

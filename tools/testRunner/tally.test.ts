@@ -1,0 +1,62 @@
+import { describe, expect, test } from 'vitest';
+import { bothTiers, resultsOfPlaywright, resultsOfVitest, skipsAsFailures, type TestResult, totalLine, withExitCode } from './tally.mjs';
+
+const passed = (id: string): TestResult => ({ id, outcome: 'passed' });
+const failed = (id: string): TestResult => ({ id, outcome: 'failed' });
+const skipped = (id: string): TestResult => ({ id, outcome: 'skipped' });
+
+test('the total line names skipped tests only where there are some', () => {
+  expect(totalLine([passed('a'), passed('b'), failed('c')])).toBe('2 passed, 1 failed');
+  expect(totalLine([passed('a'), skipped('b')])).toBe('1 passed, 0 failed, 1 skipped');
+});
+
+describe('nothing that went wrong looks right', () => {
+  test('a program that fails after all its tests passed counts as one failure', () => {
+    expect(totalLine(withExitCode([passed('a')], 1, 'unit'))).toBe('1 passed, 1 failed');
+    expect(totalLine(withExitCode([passed('a')], 0, 'unit'))).toBe('1 passed, 0 failed');
+  });
+
+  test('a suite in which nothing ran, or everything was skipped, has failed', () => {
+    expect(totalLine(withExitCode([], 0, 'unit'))).toBe('0 passed, 1 failed');
+    expect(totalLine(withExitCode([skipped('a')], 0, 'unit'))).toBe('0 passed, 1 failed, 1 skipped');
+  });
+
+  test('failures that were counted are not counted twice', () => {
+    expect(totalLine(withExitCode([failed('a'), failed('b')], 1, 'unit'))).toBe('0 passed, 2 failed');
+  });
+
+  test('a report that was never written has no results', () => {
+    expect([resultsOfVitest(null), resultsOfPlaywright(null)]).toEqual([[], []]);
+  });
+
+  test('in the full tier a skipped test is a failure', () => {
+    expect(totalLine(skipsAsFailures([passed('a'), skipped('b')]))).toBe('1 passed, 1 failed');
+  });
+});
+
+describe('the total of both tiers', () => {
+  test('counts a test that ran in both once', () => {
+    expect(totalLine(bothTiers([passed('a'), passed('b')], [passed('b'), passed('c')]))).toBe('3 passed, 0 failed');
+  });
+
+  test('keeps a failure of either tier, also when the same test passed in the other', () => {
+    expect(totalLine(bothTiers([failed('a'), passed('b')], [passed('a'), failed('b')]))).toBe('1 passed, 2 failed');
+  });
+});
+
+describe("Vitest's report", () => {
+  test('is counted by test', () => {
+    const assertionResults = ['passed', 'passed', 'failed', 'pending', 'todo'].map((status) => ({ status }));
+    expect(totalLine(resultsOfVitest({ testResults: [{ status: 'failed', assertionResults }] }))).toBe('2 passed, 1 failed, 2 skipped');
+  });
+
+  test('a file that does not load is a failure', () => {
+    expect(totalLine(resultsOfVitest({ testResults: [{ status: 'failed', assertionResults: [] }] }))).toBe('0 passed, 1 failed');
+  });
+});
+
+test("Playwright's report is counted by test at any depth, and errors outside of tests are failures", () => {
+  const spec = (status: string) => ({ file: 'a.spec.ts', title: status, tests: [{ projectName: 'desktop', status }] });
+  const suites = [{ specs: [spec('expected'), spec('skipped')], suites: [{ specs: ['expected', 'unexpected', 'flaky'].map(spec) }] }];
+  expect(totalLine(resultsOfPlaywright({ suites, errors: [{ message: 'no server' }] }))).toBe('2 passed, 3 failed, 1 skipped');
+});
