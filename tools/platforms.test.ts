@@ -48,17 +48,27 @@ it('on Windows nobody is told to install a browser that the tests wouldn’t use
   Object.defineProperty(process, 'platform', { value: 'win32' });
   onTestFinished(() => void Object.defineProperty(process, 'platform', { value: platform }));
   const said: string[] = [];
-  const sentences = ensureOthers((line) => said.push(line));
+  const missing = ensureOthers((line) => said.push(line));
   expect(said).toEqual([]);
-  expect(sentences).toEqual([expect.stringMatching(/^Firefox.*Windows/), expect.stringMatching(/^WebKit.*Windows/)]);
+  expect(missing).toEqual(['Firefox', 'WebKit'].map((title) => ({ title, packages: [] })));
 });
 
 it('the workflow installs WebKit’s driver as root before the tests, and uses no action made for Node 20', () => {
   const workflow = readFileSync(join(root, '.github/workflows/ci.yml'), 'utf8');
-  expect(workflow).toMatch(/sudo apt-get install .*webkit2gtk-driver xvfb[^]*run: \.ci\/run/);
+  expect(workflow).toMatch(/sudo apt-get install .*webkit2gtk-driver xvfb[^]*run: npm test/);
   expect(workflow).toMatch(/pages:\n[^]*permissions:\n\s+contents: read/);
-  const oldest: Readonly<Record<string, number>> = { checkout: 6, 'setup-node': 6, 'deploy-pages': 5, 'upload-pages-artifact': 5 };
-  const used = [...`${workflow}${readFileSync(join(root, 'docs/commands.md'), 'utf8')}`.matchAll(/actions\/([\w-]+)@v(\d+)/g)];
+  const oldest: Readonly<Record<string, number>> = {
+    checkout: 6,
+    'setup-node': 6,
+    'deploy-pages': 5,
+    'upload-pages-artifact': 5,
+    'upload-artifact': 6,
+  };
+  const used = [
+    ...`${workflow}${['.github/workflows/fuzz.yml', 'docs/commands.md'].map((path) => readFileSync(join(root, path), 'utf8')).join()}`.matchAll(
+      /actions\/([\w-]+)@v(\d+)/g,
+    ),
+  ];
   expect(used.length).toBeGreaterThan(4);
   expect(used.filter(([, name = '', major]) => Number(major) < (oldest[name] ?? 0)).map(([action]) => action)).toEqual([]);
 });

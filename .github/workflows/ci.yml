@@ -1,32 +1,76 @@
 name: CI
 on:
   push:
-    branches: [main]
   pull_request:
 
 permissions:
   contents: read
 
+concurrency:
+  group: ci-${{ github.ref }}
+  cancel-in-progress: ${{ github.ref != 'refs/heads/main' }}
+
 jobs:
-  test:
-    # A fixed version, because the names of the packages below change between releases.
-    runs-on: ubuntu-24.04
-    timeout-minutes: 120
+  quick:
+    name: npm test on ${{ matrix.os }}
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, macos-15, windows-2025]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
           node-version: 20
-      # The runner has Chrome and Firefox. Its user isn't root, so the tests can't install the rest themselves.
+      # The runners have Chrome and Firefox. Their user isn't root, so the tests can't install the rest themselves.
       - name: Install WebKit
+        if: runner.os == 'Linux'
         run: |
           sudo apt-get update
           sudo apt-get install -y --no-install-recommends webkit2gtk-driver xvfb fonts-liberation
-      - run: .ci/run
+      - run: npm test
+
+  # The quick jobs run the static checks and the build. These run every case of the three test suites.
+  full:
+    name: full tier, ${{ matrix.suite }} ${{ matrix.shard }}
+    if: github.event_name == 'pull_request' || github.ref == 'refs/heads/main'
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: [unit, e2e]
+        shard: [1/3, 2/3, 3/3]
+        include:
+          - suite: browsers
+            shard: 1/1
+    runs-on: ubuntu-24.04
+    # Debian as root, where the tests install etcd, Go and the browsers that they are written against.
+    container:
+      image: node:20-bookworm
+      # tools/signals.test.ts makes process namespaces, and Chromium needs more shared memory than a container's default.
+      options: --init --privileged --shm-size=2g
+    timeout-minutes: 30
+    env:
+      FULL: '1'
+      # Firefox doesn't start as root in a home folder that belongs to another user.
+      HOME: /root
+    steps:
+      - uses: actions/checkout@v6
+      # The checkout belongs to the runner's user, and some tests call git.
+      - run: git config --global --add safe.directory '*'
+      - run: npm run ${{ matrix.suite }} -- --shard=${{ matrix.shard }}
+      - name: Upload the screenshots of failed tests
+        if: failure() && matrix.suite != 'unit'
+        uses: actions/upload-artifact@v7
+        with:
+          name: failures-${{ matrix.suite }}-${{ strategy.job-index }}
+          path: node_modules/.cache/raft-playground/e2e-results
+          include-hidden-files: true
 
   pages:
     if: github.ref == 'refs/heads/main'
-    needs: test
+    needs: [quick, full]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
