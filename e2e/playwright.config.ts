@@ -7,6 +7,8 @@ const executablePath = process.env.CHROMIUM_PATH || (await findBrowser());
 const report = process.env.PLAYWRIGHT_JSON_OUTPUT_FILE;
 // Workers read this file again, after the server has said its port.
 const port = process.env.SITE_PORT ?? '0';
+// Animations cost processor time. A test about motion asks for it: `test.use({ reducedMotion: 'no-preference' })`.
+const contextOptions = { reducedMotion: 'reduce' } as const;
 
 export default defineConfig({
   testDir: '.',
@@ -29,11 +31,11 @@ export default defineConfig({
     screenshot: 'only-on-failure',
   },
   projects: [
-    { name: 'desktop', testIgnore: '**/*.mobile.spec.ts', use: { viewport: { width: 1440, height: 900 } } },
+    { name: 'desktop', testIgnore: '**/*.mobile.spec.ts', use: { viewport: { width: 1440, height: 900 }, contextOptions } },
     {
       name: 'mobile',
       testMatch: '**/*.mobile.spec.ts',
-      use: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, deviceScaleFactor: 2 },
+      use: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, deviceScaleFactor: 2, contextOptions },
     },
   ],
   webServer: {

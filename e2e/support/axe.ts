@@ -1,17 +1,28 @@
 /** What axe has to say of a page, in a form that a failing test shows well. */
-import { AxeBuilder } from '@axe-core/playwright';
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import type { Page } from 'playwright/test';
 
 /** Rules whose answer depends on the theme. */
 const ofColours = ['color-contrast', 'link-in-text-block'];
 
+/** The version of axe that `@axe-core/playwright` depends on. */
+function minifiedAxe(): string {
+  const builder = createRequire(import.meta.url).resolve('@axe-core/playwright');
+  return readFileSync(createRequire(builder).resolve('axe-core/axe.min.js'), 'utf8');
+}
+
 export async function complaints(page: Page, within = 'html', rules?: string[]): Promise<string[]> {
-  // What is still fading in has too little contrast.
-  await page.evaluate(() => {
+  const hasAxe = await page.evaluate(() => {
+    // What is still fading in has too little contrast.
     for (const animation of document.getAnimations()) if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();
+    return 'axe' in window;
   });
-  // Told of frames, and of all that is well, it takes three times as long.
-  const axe = new AxeBuilder({ page }).include(within).setLegacyMode(true);
+  // AxeBuilder would evaluate the unminified source twice for every check. It gets an empty script, and the page gets axe once.
+  if (!hasAxe) await page.evaluate(`${minifiedAxe()}; undefined`);
+  const { AxeBuilder } = await import('@axe-core/playwright');
+  // With frames, and with details of all that passes, a check takes three times as long.
+  const axe = new AxeBuilder({ page, axeSource: 'undefined' }).include(within).setLegacyMode(true);
   const { violations } = await axe.options({ resultTypes: ['violations'], ...(rules === undefined ? {} : { runOnly: rules }) }).analyze();
   return violations.flatMap(({ id, help, nodes }) =>
     nodes.map((node) => `${id}: ${help}: ${node.target.join(' ')}: ${node.html.slice(0, 160)}`),

@@ -5,7 +5,7 @@
 import { expect, type Locator, type Page } from 'playwright/test';
 import type { NewCluster } from '../../src/cli/playwright/playwright.ts';
 import { RaftCluster } from '../../src/cli/playwright/raftCluster.ts';
-import { untilMatches } from './waiting.ts';
+import { untilElementMatches, untilMatches } from './waiting.ts';
 
 /** What is chosen in the window for a new run. */
 export interface RunChoice {
@@ -145,7 +145,7 @@ export class Playground {
 
   /** A button that has just appeared, or changed its meaning, takes no click yet. */
   async ready(button: Locator): Promise<void> {
-    await expect(button.and(this.page.locator(':not([data-fresh])'))).toBeVisible();
+    await untilElementMatches(button, ':not([data-fresh])');
   }
 
   /** Clicks one of the calm page's three buttons. */

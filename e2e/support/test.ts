@@ -1,6 +1,8 @@
 /** Playwright's `test`, on the page that a new visitor gets. */
-import { test as plainTest } from 'playwright/test';
+import type { BrowserContext, BrowserContextOptions } from 'playwright/test';
+import { test as packageTest } from '../../src/cli/playwright/playwright.ts';
 import { showEverything } from '../../src/cli/playwright/showEverything.ts';
+import { WarmContext } from './warmContext.ts';
 
 export { expect, type FrameLocator, type Locator, type Page, type Worker } from 'playwright/test';
 export { showEverything };
@@ -8,15 +10,49 @@ export { showEverything };
 interface PageOptions {
   /** The visitor has chosen *Show everything*. */
   readonly everything: boolean;
-  /** The test needs a browser context that no other test has used. */
+  /** The test needs a browser context that no other test has used: an empty cache and a new process. */
   readonly fresh: boolean;
 }
 
-export const test = plainTest.extend<PageOptions>({
+interface WorkerFixtures {
+  /** The contexts that wait for another test, by their options. */
+  readonly warmContexts: Map<string, WarmContext>;
+}
+
+/** A fixture of Playwright that its types leave out: all options that `browser.newContext()` applies in this test. */
+interface CombinedOptions {
+  readonly _combinedContextOptions: BrowserContextOptions;
+}
+
+// Playwright starts another worker and browser for every set of worker fixtures. By extending the package's `test`, journeys have the
+// same set as the tests that use `cluster.ts`.
+const baseTest = packageTest.extend<CombinedOptions>({});
+
+export const test = baseTest.extend<PageOptions, WorkerFixtures>({
+  playgroundAddress: [`http://127.0.0.1:${process.env['SITE_PORT'] ?? '0'}/`, { scope: 'worker' }],
   everything: [false, { option: true }],
   fresh: [false, { option: true }],
-  context: async ({ context, everything }, use) => {
-    if (everything) await showEverything(context);
-    await use(context);
+  warmContexts: [({}, use) => use(new Map()), { scope: 'worker' }],
+  context: async ({ browser, browserName, warmContexts, _combinedContextOptions: options, everything, fresh }, use, testInfo) => {
+    const newContext = async (): Promise<BrowserContext> => {
+      const context = await browser.newContext();
+      if (everything) await showEverything(context);
+      return context;
+    };
+    // A reset empties only the storage of the usual site, and removes no service worker.
+    const isUsual = options.baseURL === testInfo.project.use.baseURL && options.serviceWorkers === 'block';
+    if (fresh || browserName !== 'chromium' || !isUsual) {
+      const context = await newContext();
+      await use(context);
+      await context.close();
+      return;
+    }
+    const key = JSON.stringify({ ...options, everything });
+    const warm = warmContexts.get(key) ?? (await WarmContext.of(await newContext()));
+    warmContexts.delete(key);
+    await use(warm.context);
+    if (testInfo.status === 'passed' && (await warm.reset())) warmContexts.set(key, warm);
+    else await warm.context.close();
   },
+  page: async ({ context }, use) => use(context.pages()[0] ?? (await context.newPage())),
 });
