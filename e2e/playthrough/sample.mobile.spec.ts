@@ -6,6 +6,7 @@ import { test } from '../support/test.ts';
 import { Visitor } from '../support/visitor.ts';
 import { solveAndGoOn, writePlaces } from '../support/writeCourse.ts';
 
+test.use({ reducedMotion: 'no-preference' });
 test.describe.configure({ timeout: 300_000 });
 
 for (const key of ['scenario/raftos-lab', 'scenario/figure-8-overwritten', 'bug/lease-never-ends', 'comparison/pre-vote']) {
