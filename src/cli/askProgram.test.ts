@@ -12,6 +12,7 @@ import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { runScenario } from '../scenarios/runner.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { Simulation } from '../simulation/simulation.ts';
+import { fullOnly, sampleOf, sweep } from '../testing/sweep.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { askWords } from '../words/en/askWords.ts';
 import { wording } from '../words/en/steps.ts';
@@ -68,8 +69,8 @@ function gapsOf(events: readonly TraceEvent[]): number {
 describe('a dot', () => {
   it.each(Object.keys(questionDocuments))('of %s plays as a scenario with the same measure, and breaks no invariant', async (id) => {
     const plan = planQuestion(present(builtInQuestion(id), id));
-    for (const column of [1, plan.columns.length - 1])
-      for (const number of [1, 2, 3]) {
+    for (const column of sampleOf([1, plan.columns.length - 1], 1))
+      for (const number of sweep([1], [1, 2, 3])) {
         const played = playDot(plan, column, number);
         const scenario = decodeScenario((await call(id, '--play', `${column + 1}:${number}`)).out);
         const events: TraceEvent[] = [];
@@ -89,7 +90,7 @@ describe('a dot', () => {
   it('names the terms in which the vote was split', () => {
     const plan = planQuestion(present(builtInQuestion('election-timeout'), 'the question'));
     const dot = present(
-      [...dotsOf(plan, { from: 1, to: 20 })].find(({ column, elections }) => column === 6 && elections === 3),
+      Array.from({ length: 20 }, (_, i) => playDot(plan, 6, i + 1).dot).find(({ elections }) => elections === 3),
       'a dot',
     );
     expect(plain(askWords.why(playDot(plan, 6, dot.number)))).toMatch(
@@ -100,7 +101,7 @@ describe('a dot', () => {
 
 describe('npm run ask', () => {
   it.each(Object.keys(questionDocuments))('answers %s in whole sentences', async (id) => {
-    const { code, out } = await call(id, '--times', '2');
+    const { code, out } = await call(id, '--times', sweep('1', '2'));
     expect([code, out]).toEqual([0, expect.stringContaining('What this leaves out')]);
     expect(out).not.toMatch(/undefined|NaN|null|nobody|Infinity|Counting/);
   });
@@ -168,7 +169,7 @@ describe('npm run ask', () => {
     expect(await call(...args)).toEqual({ code: 2, out: '', err: expect.stringContaining(sentence) as string });
   });
 
-  it('makes the same dots on three threads', { timeout: 120_000 }, async () => {
+  fullOnly(it)('makes the same dots on three threads', { timeout: 120_000 }, async () => {
     const args = ['election-timeout', '--times', '100', '--csv'];
     const out = execFileSync(process.execPath, ['tools/cli.mjs', 'ask', ...args, '--threads', '3'], { encoding: 'utf8' });
     expect(out).toBe((await call(...args)).out);

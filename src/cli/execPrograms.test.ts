@@ -1,9 +1,11 @@
 /** `test --exec`: the examples pass, and a program that breaks the protocol gets a sentence. */
-import { spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
+import { requireProgram } from '../testing/installed.ts';
+import { fullOnly } from '../testing/sweep.ts';
 import { testProgram } from './testProgram.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'exec-'));
@@ -17,15 +19,15 @@ async function tested(command: string, args: readonly string[], patienceMs = 60_
   return { code, said };
 }
 
-const lacks = (program: string, ...args: string[]): boolean => spawnSync(program, args).status !== 0;
-
-it.skipIf(lacks('python3', '--version'))('passes the example in Python', { timeout: 120_000 }, async () => {
+fullOnly(it)('passes the example in Python', { timeout: 600_000 }, async () => {
+  requireProgram('python3');
   expect(await tested('python3 docs/examples/raft_node.py', ['--quick'])).toMatchObject({ code: 0 });
 });
 
-it.skipIf(lacks('go', 'version'))('passes the example in Go', { timeout: 120_000 }, async () => {
+fullOnly(it)('passes the example in Go', { timeout: 600_000 }, async () => {
+  requireProgram('go');
   const built = join(folder, 'node');
-  expect(lacks('go', 'build', '-o', built, 'docs/examples/raft_node.go')).toBe(false);
+  execFileSync('go', ['build', '-o', built, 'docs/examples/raft_node.go']);
   expect(await tested(`"${built}"`, ['--quick'])).toMatchObject({ code: 0 });
 });
 

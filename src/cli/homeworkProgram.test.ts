@@ -11,6 +11,7 @@ import type { GradingOptions } from '../session/homework/codeGrading.ts';
 import { writeCodeAnswer } from '../session/homework/codeHomework.ts';
 import { writeTask } from '../session/homework/taskLinks.ts';
 import { answerOf, linkTo, makeTask } from '../session/homework/testClass.ts';
+import { fullOnly } from '../testing/sweep.ts';
 import { homeworkProgram } from './homeworkProgram.ts';
 import { packageVersion } from './packageFolder.ts';
 
@@ -71,7 +72,7 @@ it('runs no student’s code unless it is told to', async () => {
   expect(await homework([file, '--run-code', '--seed', 'x'])).toMatchObject({ code: 2, printed: '' });
 });
 
-it('judges each Raft again, also one that can’t be loaded', async () => {
+fullOnly(it)('judges each Raft again, also one that can’t be loaded', async () => {
   const file = answers('vote', { Ann: solutionOfStage('vote'), Ben: startOfStage('vote'), Cy: 'function (' });
   const { code, printed } = await homework([file, '--run-code']);
   expect(code).toBe(1);
@@ -80,7 +81,7 @@ it('judges each Raft again, also one that can’t be loaded', async () => {
   );
 });
 
-it('lets no answer change the grade of the next, by a polyfill or by filling the memory', async () => {
+fullOnly(it)('lets no answer change the grade of the next, by a polyfill or by filling the memory', async () => {
   const codes = {
     polyfill: `const lists = Object.getPrototypeOf([]);\nlists.at = function (i) { return this[i]; };\n${WHOLE_RAFT}`,
     loop: electing("const all = []; while (node.role !== 'leader') all.push(new Array(1e6).fill(0.5));"),
@@ -101,7 +102,7 @@ it('passes no wrong Raft that patches built-ins to hide its failures', async () 
   expect(await verdicts('vote', { cheat: ours('&& isFree', '') + hides })).toEqual({ cheat: 'notYet' });
 });
 
-it('leaves a node nothing of another node or of its life before a crash, and lets it use what it inherits', async () => {
+fullOnly(it)('leaves a node nothing of another node or of its life before a crash, and lets it use what it inherits', async () => {
   const looks = `
     const memo = /./;
     const thrown = (act) => { try { act(); } catch (error) { return error; } };

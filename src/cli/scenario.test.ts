@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { WHOLE_RAFT } from '../own/texts/wholeRaft.ts';
+import { sampleOf } from '../testing/sweep.ts';
 import type { Pace } from './terminal.ts';
 import { scenarioProgram } from './scenarioProgram.ts';
 
@@ -48,11 +49,16 @@ const steady: Pace = { now: () => 0, breathe: () => Promise.resolve(), isCalledO
 const run = (steps: readonly unknown[], ...more: string[]) => scenario([fileOf({ ...head, steps }), ...more]);
 
 describe('as a process', () => {
-  it.each([
-    [0, { ...head, steps: election }, ''],
-    [1, { ...head, steps: [{ expect: { time: 1 } }] }, 'step 1 of 1 (steps[0]): time: expected 1, got 0\n'],
-    [2, { ...head, version: 3 }, 'version: expected the version 1, found 3\n'],
-  ])('ends with %i, says the same, and keeps standard output clean', async (status, document, stderr) => {
+  it.each(
+    sampleOf(
+      [
+        [0, { ...head, steps: election }, ''],
+        [1, { ...head, steps: [{ expect: { time: 1 } }] }, 'step 1 of 1 (steps[0]): time: expected 1, got 0\n'],
+        [2, { ...head, version: 3 }, 'version: expected the version 1, found 3\n'],
+      ],
+      ([status]) => status === 1,
+    ),
+  )('ends with %i, says the same, and keeps standard output clean', async (status, document, stderr) => {
     const args = [fileOf(document)];
     expect(spawned(args)).toEqual({ status, stdout: (await scenario(args)).stdout, stderr });
   });

@@ -6,6 +6,7 @@ import { UNCOUNTED_MEMORY } from '../own/testCode.ts';
 import { WHOLE_RAFT } from '../own/texts/wholeRaft.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { readLink } from '../session/links/link.ts';
+import { sampleOf } from '../testing/sweep.ts';
 import { startCodeProcess } from './codeProcesses.ts';
 import { type FileTestOrder, testFile } from './testFile.ts';
 import { testProgram, type TestSurroundings } from './testProgram.ts';
@@ -102,10 +103,15 @@ test('code that never comes back is ended', { timeout: 120_000 }, async () => {
   expect([code, out]).toEqual([1, expect.stringContaining('didn’t come back')]);
 });
 
-test.each([
-  ['in a loop', 'const all = []; while (node.role !== "leader") all.push(new Array(1e6).fill(0.5));', 'number'],
-  ['where the instrumentation can’t see it', UNCOUNTED_MEMORY, 'object'],
-])('code that fills the memory %s is ended with a sentence', { timeout: 120_000 }, async (_, code, lineType) => {
+test.each(
+  sampleOf(
+    [
+      ['in a loop', 'const all = []; while (node.role !== "leader") all.push(new Array(1e6).fill(0.5));', 'number'],
+      ['where the instrumentation can’t see it', UNCOUNTED_MEMORY, 'object'],
+    ],
+    1,
+  ),
+)('code that fills the memory %s is ended with a sentence', { timeout: 120_000 }, async (_, code, lineType) => {
   const ended = await run([file('full.js', WHOLE_RAFT.replace('node.currentTerm += 1;', code)), '--json'], { start: startCodeProcess });
   const { passed, slips } = JSON.parse(ended.out) as { passed: boolean; slips: { line: number | null; says: string }[] };
   expect([ended.code, passed, typeof slips[0]?.line]).toEqual([1, false, lineType]);

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { finish } from '../base/pieces.ts';
 import { createPrng, nextBelow, type Prng } from '../base/prng.ts';
+import { sweep } from '../testing/sweep.ts';
 import { readForeign } from './read.ts';
 import { recognise } from './sniff.ts';
 import { answerOf, decode, excerpts, judged, readNamed, readSamples, readTexts, sample } from './testRead.ts';
@@ -65,9 +66,7 @@ describe('a text', () => {
   });
 });
 
-/** `READER_RUNS=200000` looks for longer. */
-const RUNS = Number(process.env['READER_RUNS'] ?? 2000);
-const TIME_ALLOWED = 60 * RUNS;
+const RUNS = sweep(200, 2000);
 const names = ['etcd-text/n1.log', 'etcd-zap/n2.log', 'etcdTla.ndjson', 'hashicorp/server2.log', 'lab.log', 'jepsen.log'];
 const insane = [
   '99999999999999999999',
@@ -108,7 +107,7 @@ function mutated(lines: readonly string[], prng: Prng): Uint8Array {
   return bytes;
 }
 
-it(`reads and judges ${RUNS} broken texts, and keeps no more than they hold`, { timeout: TIME_ALLOWED }, () => {
+it(`reads and judges ${RUNS} broken texts, and keeps no more than they hold`, () => {
   const prng = createPrng(1, 0x666f72);
   const samples = names.map((name) => new TextDecoder().decode(sample(name)).split('\n'));
   for (const files of excerpts().values()) samples.push(files.flatMap(([, text]) => text.split('\n')));
@@ -142,7 +141,7 @@ const sayNothing = [
   '\tmain.go:12 +0x1d',
 ];
 
-it('gives the same answer with lines added that say nothing', { timeout: TIME_ALLOWED }, () => {
+it('gives the same answer with lines added that say nothing', () => {
   const prng = createPrng(2, 0x666f72);
   const whole = Object.entries(savedAs).filter(([name]) => !name.startsWith('broken'));
   const cases = [...excerpts().values(), ...whole.map(([name, save]) => [[name, save(storyAsText)] as const])];

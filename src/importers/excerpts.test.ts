@@ -1,5 +1,6 @@
 // Logs as people have them: a lawful one breaks no rule, and its unlawful neighbour does.
 import { describe, expect, it } from 'vitest';
+import { sweep } from '../testing/sweep.ts';
 import { knownAfter } from './known.ts';
 import { answerOf, decode, excerpts, judged, messagesOf, readNamed, readTexts, sample, spansOf } from './testRead.ts';
 import type { ForeignTrace } from './foreignTrace.ts';
@@ -62,7 +63,7 @@ describe('an excerpt', () => {
   it.each(['etcd-text/n', 'etcd-zap/n', 'hashicorp/server'])('of %s breaks no rule, however it is cut, doubled or joined', (name) => {
     const files = [1, 2, 3].map((n) => decode(sample(`${name}${n}.log`), 'utf-8').split(/(?<=\n)/));
     const wrong = (texts: readonly string[]): string[] => answer(...texts).filter((said) => !said.includes(' leads '));
-    for (let step = 2; step < 12; step += 1) {
+    for (let step = 2; step < sweep(3, 12); step += 1) {
       const thinned = files.map((lines) => lines.filter((_, i) => i % step !== 0).join(''));
       const ends = files.map((lines, n) => lines.slice(step * (n + 3)).join(''));
       for (const texts of [thinned, ends, [...ends, ...thinned], [ends.join('')], ends.map((text) => text + text)])

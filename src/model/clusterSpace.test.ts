@@ -1,6 +1,7 @@
 // The reductions are argued in clusterSpace.ts, symmetry.ts and isSpent; here they are held against a
 // search without them, where one is small enough to come to an end.
 import { describe, expect, it } from 'vitest';
+import { sampleOf } from '../testing/sweep.ts';
 import { ClusterSpace } from './clusterSpace.ts';
 import { coreMachine } from './coreMachine.ts';
 import { testedBounds } from './exploration.ts';
@@ -47,11 +48,16 @@ function explored<Node, Message>(machine: NodeMachine<Node, Message>, symmetry: 
 const small = { ...testedBounds, terms: 1, entries: 1, crashes: 1 };
 
 describe('states that differ only in names', () => {
-  it.each([
-    ['the model', of(modelMachine(small))],
-    ['the core', of(coreMachine(small))],
-    ['the core with slow disks', of(coreMachine({ ...small, slowDisks: true, entries: 0 }))],
-  ])('are as many as are left out: %s', { timeout: 120_000 }, (_what, exploring) => {
+  it.each(
+    sampleOf(
+      [
+        ['the model', of(modelMachine(small))],
+        ['the core', of(coreMachine(small))],
+        ['the core with slow disks', of(coreMachine({ ...small, slowDisks: true, entries: 0 }))],
+      ],
+      1,
+    ),
+  )('are as many as are left out: %s', { timeout: 120_000 }, (_what, exploring) => {
     const [one, all] = [exploring(true, true).result, exploring(false, true).result];
     expect(one.represented).toBe(all.states);
     expect(all.represented).toBe(all.states);
@@ -60,11 +66,16 @@ describe('states that differ only in names', () => {
 });
 
 describe('answering at once and forgetting what is spent', () => {
-  it.each([
-    ['the model, one entry and a crash', of(modelMachine(small))],
-    ['the core, one entry', of(coreMachine({ ...small, crashes: 0, anyAppends: false }))],
-    ['the core, a crash', of(coreMachine({ ...small, entries: 0 }))],
-  ])('reaches the same nodes beside each other: %s', { timeout: 120_000 }, (_what, exploring) => {
+  it.each(
+    sampleOf(
+      [
+        ['the model, one entry and a crash', of(modelMachine(small))],
+        ['the core, one entry', of(coreMachine({ ...small, crashes: 0, anyAppends: false }))],
+        ['the core, a crash', of(coreMachine({ ...small, entries: 0 }))],
+      ],
+      ([what]) => what === 'the core, a crash',
+    ),
+  )('reaches the same nodes beside each other: %s', { timeout: 120_000 }, (_what, exploring) => {
     const [few, many] = [exploring(false, true), exploring(false, false)];
     expect([...few.nodes].filter((nodes) => !many.nodes.has(nodes))).toEqual([]);
     expect([...many.nodes].filter((nodes) => !few.nodes.has(nodes))).toEqual([]);

@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { paperRules, type Rules } from '../raft/rules.ts';
+import { fullOnly, sampleOf } from '../testing/sweep.ts';
 import { exploreCore, testedBounds, unmatchedStep } from './exploration.ts';
 import { coreMachine } from './coreMachine.ts';
 
 // The counts are exact: a search is deterministic. They change when the core does something else than before in some
 // state, or when the bounds or the reductions change; then look at why before writing the new ones.
 describe('the real core, every interleaving within the bounds, every invariant, every step a step of the model', () => {
-  it('three nodes, two terms, two entries, one crash', { timeout: 300_000 }, () => {
+  fullOnly(it)('three nodes, two terms, two entries, one crash', { timeout: 300_000 }, () => {
     const { counterexample, complete, states, represented, transitions, depth } = exploreCore(testedBounds);
     expect(counterexample).toBeNull();
     expect({ complete, states, represented, transitions, depth }).toEqual({
@@ -18,12 +19,17 @@ describe('the real core, every interleaving within the bounds, every invariant, 
     });
   });
 
-  it.each([
-    ['only what its leaders send', { anyAppends: false, entries: 1 }, 5_426],
-    ['a no-op in each term', { noOp: true, entries: 0 }, 19_744],
-    ['elections on slow disks', { slowDisks: true, entries: 0 }, 11_621],
-    ['one term on slow disks', { slowDisks: true, terms: 1, entries: 1 }, 32_320],
-  ])('smaller, with %s', { timeout: 120_000 }, (_what, change, count) => {
+  it.each(
+    sampleOf(
+      [
+        ['only what its leaders send', { anyAppends: false, entries: 1 }, 5_426],
+        ['a no-op in each term', { noOp: true, entries: 0 }, 19_744],
+        ['elections on slow disks', { slowDisks: true, entries: 0 }, 11_621],
+        ['one term on slow disks', { slowDisks: true, terms: 1, entries: 1 }, 32_320],
+      ],
+      1,
+    ),
+  )('smaller, with %s', { timeout: 120_000 }, (_what, change, count) => {
     const { counterexample, complete, states } = exploreCore({ ...testedBounds, ...change });
     expect(counterexample).toBeNull();
     expect([complete, states]).toEqual([true, count]);
@@ -52,7 +58,7 @@ describe('a broken rule is found, with a shortest schedule', () => {
     ['earlier terms are listened to', { isStale: () => false }, 'Assertion', 5],
   ];
   // What may be forgotten is argued from the paper's rules, so without them nothing is.
-  it.each(broken)('%s', { timeout: 60_000 }, (_what, rule, violates, actions) => {
+  it.each(sampleOf(broken, ([, , , actions]) => actions <= 5))('%s', { timeout: 60_000 }, (_what, rule, violates, actions) => {
     const { counterexample } = exploreCore(testedBounds, { ...paperRules, ...rule }, { reduced: false, refine: false });
     // Read it: npx vitest run src/model/core.test.ts
     console.log([counterexample?.violation, ...(counterexample?.schedule ?? [])].join('\n  '));

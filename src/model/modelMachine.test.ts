@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import { fullOnly, sampleOf } from '../testing/sweep.ts';
 import { exploreModel } from './exploration.ts';
 import { modelRules, type ModelRules } from './modelMachine.ts';
 
 const bounds = { nodes: 3, terms: 2, entries: 2, crashes: 1 };
 
 describe('the abstract model, three nodes, two terms, two entries, one crash', () => {
-  it('holds every invariant in every state', () => {
+  fullOnly(it)('holds every invariant in every state', () => {
     const { counterexample, complete, states, represented, transitions, depth } = exploreModel(bounds);
     expect(counterexample).toBeNull();
     expect({ complete, states, represented, transitions, depth }).toEqual({
@@ -23,9 +24,12 @@ describe('the abstract model, three nodes, two terms, two entries, one crash', (
     ['votes are given without comparing logs', { upToDate: () => true }, 'Leader Completeness', 12],
     ['entries of earlier terms are committed by counting', { mayCommit: () => true }, 'Commit Rule', 12],
   ];
-  it.each(broken)('finds the shortest way to where it goes wrong when %s', (_what, rule, violates, actions) => {
-    const { counterexample } = exploreModel(bounds, { ...modelRules, ...rule });
-    expect(counterexample?.violation).toContain(violates);
-    expect(counterexample?.schedule.length).toBe(actions);
-  });
+  it.each(sampleOf(broken, ([, , , actions]) => actions <= 4))(
+    'finds the shortest way to where it goes wrong when %s',
+    (_what, rule, violates, actions) => {
+      const { counterexample } = exploreModel(bounds, { ...modelRules, ...rule });
+      expect(counterexample?.violation).toContain(violates);
+      expect(counterexample?.schedule.length).toBe(actions);
+    },
+  );
 });

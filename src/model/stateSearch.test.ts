@@ -59,7 +59,7 @@ describe('a table of rows', () => {
   it('keeps 200,000 rows apart, numbered as they came, with where they came from', () => {
     const table = new RowTable(3);
     const row = (i: number): Int32Array => Int32Array.of(i % 7, i % 1000, Math.floor(i / 7));
-    for (let i = 0; i < 200_000; i += 1) expect(table.add(row(i), i - 1)).toBe(true);
+    expect(Array.from({ length: 200_000 }, (_, i) => table.add(row(i), i - 1)).indexOf(false)).toBe(-1);
     const read = new Int32Array(3);
     for (const i of [0, 1, 65_535, 65_536, 199_999]) {
       table.read(i, read);

@@ -1,13 +1,14 @@
 /** What a person does at the page, at the worst times: the run that comes of it is exported, opened again, and is the same. */
 import { describe, expect, it } from 'vitest';
 import { runActs } from '../cli/acts/actsProgram.ts';
+import { sweep } from './sweep.ts';
 
-const SLICES = 10;
-const SEQUENCES = 25;
+const SLICES = sweep(1, 10);
+const SEQUENCES = sweep(4, 25);
 
 describe('random acts at the engine', () => {
   it.each(Array.from({ length: SLICES }, (_, i) => 1 + i * SEQUENCES))(
-    'make a run that is the same when it is opened again, event by event (25 sequences from %i)',
+    `make a run that is the same when it is opened again, event by event (${SEQUENCES} sequences from %i)`,
     async (first) => {
       for (let seed = first; seed < first + SEQUENCES; seed += 1) {
         const { difference } = await runActs(seed);

@@ -163,6 +163,8 @@ function complaintAboutPath(path: string, { kind, specifier }: Edge): Complaint 
   if (to === null) return { rule: 'place', message: `reaches ${target}, which is no part of src/` };
   // A thread is started at its composition root, by its address.
   if (to === 'main' && kind === 'url') return null;
+  // Tests of every folder size their loops with it, and ask for the programs that they need.
+  if (/\.test\.tsx?$/.test(path) && /^src\/testing\/(sweep|installed)\.ts$/.test(target)) return null;
   const from = placeOf(path);
   if (from === null || from === to) return from !== null && from in partRanks ? complaintInside(from, path, target) : null;
   const mayImport = barredFrom[from] === undefined ? isLower(to, from) : !barredFrom[from].includes(to);

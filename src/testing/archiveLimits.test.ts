@@ -12,6 +12,7 @@ import { type NamedFile, unpack } from '../session/foreign/archives.ts';
 import { decodeBytes } from '../session/foreign/decodeBytes.ts';
 import { lookAt, take } from '../session/foreign/sources.ts';
 import { importers } from '../words/en/importerWords.ts';
+import { sampleOf } from './sweep.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'limits-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -50,11 +51,16 @@ async function judgeSaved(...before: string[]): Promise<{ code: number; notes: s
   return { code, notes: said.filter((line) => line.includes('archive')).join('\n') };
 }
 
-it.each([
-  ['zip', zip],
-  ['tar', tar],
-  ['tar.gz', (all: Entries) => gzipSync(tar(all))],
-])('judge opens a %s with 5,000 entries, and names the limit at one more', async (_, pack) => {
+it.each(
+  sampleOf(
+    [
+      ['zip', zip],
+      ['tar', tar],
+      ['tar.gz', (all: Entries) => gzipSync(tar(all))],
+    ],
+    1,
+  ),
+)('judge opens a %s with 5,000 entries, and names the limit at one more', async (_, pack) => {
   expect(await judge(pack(entries(5000)))).toEqual({ code: 0, notes: '' });
   expect((await judge(pack(entries(5001)))).notes).toContain('5,000 entries');
 });

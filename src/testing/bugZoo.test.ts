@@ -14,6 +14,7 @@ import { zooScenarios } from '../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { ObservedNode } from '../trace/event.ts';
 import { wording } from '../words/en/steps.ts';
+import { sampleOf } from './sweep.ts';
 
 /** A run in which nobody leads for so many of the longest election timeouts, though a majority could, isn't live. */
 const LIVENESS_TIMEOUTS = 10;
@@ -118,7 +119,9 @@ describe('a leader doesn’t repeat one message for ever', () => {
       'with %j, whatever the bug',
       (options) => {
         const most = 1.5 * eventsOf(steps, options, []);
-        const spinning = bugZoo.filter(({ name }) => eventsOf(steps, options, [name]) > most).map(({ name }) => name);
+        const spinning = sampleOf(bugZoo, 3)
+          .filter(({ name }) => eventsOf(steps, options, [name]) > most)
+          .map(({ name }) => name);
         expect(spinning).toEqual([]);
       },
     );

@@ -9,6 +9,7 @@ import type { PreparedNode } from '../trace/run.ts';
 import type { Violation } from '../trace/verdict.ts';
 import { prepared, terms } from './preparedLogs.ts';
 import { createRandomRun } from './randomRun.ts';
+import { sampleOf, sweep } from './sweep.ts';
 
 interface Watched {
   readonly quick: Checker;
@@ -55,7 +56,7 @@ function watchRandomRun({ moves, rules = {}, until, ...options }: WatchOptions):
 const namesOf = (violations: readonly Violation[]): string[] => [...new Set(violations.map(({ property }) => property))].sort();
 
 describe('the paper’s rules', () => {
-  it.each(Array.from({ length: 60 }, (_, i) => i + 1))('break nothing in random run %i', (seed) => {
+  it.each(Array.from({ length: sweep(4, 60) }, (_, i) => i + 1))('break nothing in random run %i', (seed) => {
     const { quick, thorough } = watchRandomRun({ seed, moves: 1200 });
     expect(quick.violations).toEqual([]);
     expect(thorough.violations).toEqual([]);
@@ -82,7 +83,7 @@ describe('the paper’s rules, from the paper’s figures', () => {
     ['Figure 8 (c)', figure8c],
   ] as const;
   it.each(starts)('break nothing from %s on', (_, nodes) => {
-    for (let seed = 1; seed <= 10; seed += 1) {
+    for (let seed = 1; seed <= sweep(1, 10); seed += 1) {
       const { quick, thorough } = watchRandomRun({ seed, moves: 800, nodes });
       expect(quick.violations, `seed ${seed}`).toEqual([]);
       expect(thorough.violations, `seed ${seed}`).toEqual([]);
@@ -158,16 +159,19 @@ function seedThatShows({ rules, breaks, size }: Mistake): number | null {
 }
 
 describe('a mistake in one rule', () => {
-  it.each(mistakes)('$name breaks $breaks', (mistake) => {
-    const { rules, breaks, size } = mistake;
-    const seed = seedThatShows(mistake);
-    expect(seed, `no seed up to ${MOST_SEEDS}`).not.toBeNull();
-    const options = { seed: seed ?? 0, moves: MISTAKE_MOVES, ...(size === undefined ? {} : { size }) };
-    const { quick, first } = watchRandomRun({ ...options, rules, until: breaks });
-    expect(namesOf(quick.violations)).toContain(breaks);
-    // Up to the first violation, both ways of checking say the same at the same event.
-    expect(namesOf(first?.quick ?? [])).toEqual(namesOf(first?.thorough ?? []));
-    const withTheRuleBack = watchRandomRun(options);
-    expect(withTheRuleBack.quick.violations).toEqual([]);
-  });
+  it.each(sampleOf(mistakes, ({ rules }) => [forgetsItsVote, cutsAlways, passesVotesOver].includes(rules)))(
+    '$name breaks $breaks',
+    (mistake) => {
+      const { rules, breaks, size } = mistake;
+      const seed = seedThatShows(mistake);
+      expect(seed, `no seed up to ${MOST_SEEDS}`).not.toBeNull();
+      const options = { seed: seed ?? 0, moves: MISTAKE_MOVES, ...(size === undefined ? {} : { size }) };
+      const { quick, first } = watchRandomRun({ ...options, rules, until: breaks });
+      expect(namesOf(quick.violations)).toContain(breaks);
+      // Up to the first violation, both ways of checking say the same at the same event.
+      expect(namesOf(first?.quick ?? [])).toEqual(namesOf(first?.thorough ?? []));
+      const withTheRuleBack = watchRandomRun(options);
+      expect(withTheRuleBack.quick.violations).toEqual([]);
+    },
+  );
 });

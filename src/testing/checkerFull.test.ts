@@ -6,9 +6,10 @@
 import { describe, expect, it } from 'vitest';
 import { trouble } from '../hunt/fuzzRun.ts';
 import { createChecker, type Checker } from '../checking/checker.ts';
+import { sweep } from './sweep.ts';
 
-const SEEDS_PER_TEST = 20;
-const TESTS = 6;
+const SEEDS_PER_TEST = sweep(6, 20);
+const TESTS = sweep(1, 6);
 
 describe('the paper’s rules with everything on', () => {
   const batches = Array.from({ length: TESTS }, (_, i) => 5001 + i * SEEDS_PER_TEST);

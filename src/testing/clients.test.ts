@@ -10,6 +10,7 @@ import type { RunCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { type ClusterSetup, defaultDisk, defaultNetwork, freshCluster, freshNode } from '../trace/run.ts';
 import type { Simulation } from '../simulation/simulation.ts';
+import { sweep } from './sweep.ts';
 
 class Bench {
   readonly simulation: Simulation;
@@ -234,7 +235,7 @@ describe('a leader that can commit', () => {
   /** Time in which a client asks every node twice and waits in vain for each. */
   const boundMs = (nodes: number) => 2 * nodes * (defaultClient.timeoutMs + defaultClient.thinkMs[1]);
 
-  it.each(Array.from({ length: 200 }, (_, seed) => seed))(
+  it.each(Array.from({ length: sweep(10, 200) }, (_, seed) => seed))(
     'serves every client within a bounded time, whoever names whom (seed %i)',
     (seed) => {
       const { bench, lost } = withLosses(seed);

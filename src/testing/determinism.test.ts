@@ -9,8 +9,9 @@ import { freshCluster, defaultNetwork, type Run, type RunSetup } from '../trace/
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
 import { dataDifference } from './dataDifference.ts';
 import { replayRun, traceOfRun } from './replayRun.ts';
+import { sweep } from './sweep.ts';
 
-const SEEDS = Array.from({ length: 12 }, (_, i) => i + 1);
+const SEEDS = Array.from({ length: sweep(2, 12) }, (_, i) => i + 1);
 
 interface Recorded {
   readonly run: Run;

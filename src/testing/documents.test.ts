@@ -3,8 +3,9 @@
 import { describe, expect, it } from 'vitest';
 import { hostileDocument } from '../cli/documents/mutate.ts';
 import { tryDocument, type DocumentTrial } from '../cli/documents/tryDocument.ts';
+import { sweep } from './sweep.ts';
 
-const READ = 9000;
+const READ = sweep(300, 9000);
 const RUN_EVERY = 6;
 const EVENTS = 5000;
 

@@ -6,6 +6,7 @@ import type { Page } from '../session/contract/page.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import type { ScenarioDocument, ScenarioState, StepDocument } from '../trace/scenario.ts';
 import { drivenPage, ELECTION, errorOf, manualScenario, raftWith, scenarioCommand, TIMEOUT_LINE, UNDECIDED_STEPS } from './drivenPage.ts';
+import { sampleOf } from './sweep.ts';
 
 let page: Page;
 let driver: PlaygroundDriver;
@@ -18,7 +19,7 @@ const unknownBecause = (text: string) => ({ verdict: 'unknown', reasons: [expect
 const zooText = (bug: string): string => zooScenarios.find(({ id }) => id === bug)?.text ?? '';
 const FALSE_EXPECT = manualScenario([...ELECTION, { expect: { nodes: { S1: { term: 42 } } } }, { crash: 'S3' }]);
 
-describe.each(zooScenarios)('the zoo’s $id', ({ text }) => {
+describe.each(sampleOf(zooScenarios, ({ id }) => id === 'forgets-its-vote'))('the zoo’s $id', ({ text }) => {
   const document = JSON.parse(text) as ScenarioDocument;
   it.each([
     ['with its bug', document],

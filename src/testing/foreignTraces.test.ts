@@ -11,7 +11,9 @@ import type { CheckVerdict } from '../importers/checks/checkVerdict.ts';
 import { knownAfter } from '../importers/known.ts';
 import { readForeign } from '../importers/read.ts';
 import type { ForeignTrace } from '../importers/foreignTrace.ts';
+import { requireProgram } from './installed.ts';
 import { etcdHistories } from './linearizability/etcdHistories.ts';
+import { fullOnly, sampleOf, sweep } from './sweep.ts';
 import { randomTrace, scenarioTrace } from './traceCheck/testTraces.ts';
 
 const decoder = new TextDecoder();
@@ -35,7 +37,7 @@ interface Node {
 }
 
 describe('a full trace of ours', () => {
-  it.each([1, 2, 3, 4, 5, 6, 7, 8])('of random run %i ends with each node as it was, and breaks no rule', (seed) => {
+  it.each(sweep([1], [1, 2, 3, 4, 5, 6, 7, 8]))('of random run %i ends with each node as it was, and breaks no rule', (seed) => {
     const text = randomTrace({ seed, events: 600 });
     const trace = read(text);
     const last = JSON.parse(text.trimEnd().split('\n').at(-1) ?? '') as { nodes: Record<string, Node> };
@@ -76,17 +78,19 @@ function jepsenText(events: ReturnType<typeof etcdHistories>[number]['events']):
 }
 
 it('gives every recorded etcd history its verdict', () => {
-  const verdicts = etcdHistories().map(({ name, linearizable, events }) => [
+  const histories = etcdHistories();
+  const verdicts = sampleOf(histories, 10).map(({ name, linearizable, events }) => [
     name,
     wrong(read(jepsenText(events))).length === 0,
     linearizable,
   ]);
-  expect(verdicts).toHaveLength(60);
+  expect(histories).toHaveLength(60);
   expect(verdicts.filter(([, found, known]) => found !== known)).toEqual([]);
 });
 
 /** Go, Rust and Java were run by hand when the text was written: they take seconds to compile. */
-it.skipIf(spawnSync('python3', ['--version']).status !== 0)('reads what the documented Python prints', () => {
+fullOnly(it)('reads what the documented Python prints', () => {
+  requireProgram('python3');
   const doc = readFileSync(join(library, '..', '..', 'docs', 'foreign-traces.md'), 'utf8');
   const trace = read(spawnSync('python3', ['-c', /```python\n(.*?)```/s.exec(doc)?.[1] ?? ''], { encoding: 'utf8' }).stderr);
   expect(trace.files[0]?.format).toBe('raftLine');

@@ -20,6 +20,7 @@ import type { MessageId } from '../trace/names.ts';
 import type { Run } from '../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
 import { dataDifference } from './dataDifference.ts';
+import { sweep } from './sweep.ts';
 
 const EVENTS = 900;
 
@@ -184,10 +185,11 @@ describe('what is foretold happens', () => {
     ],
   ] as const)('%s, whatever it is', (_, zoo, seeds) => {
     const told = new Told();
-    for (let seed = 1; seed <= seeds; seed += 1) {
+    for (let seed = 1; seed <= sweep(3, seeds); seed += 1) {
       expect(compare(seed, zoo[seed % zoo.length] ?? [], told)).toBeNull();
     }
-    const missing = [...types, ...inputs, 'crash', 'restart', 'campaign', 'heartbeat'].filter((what) => (told.counts.get(what) ?? 0) < 3);
+    const wanted = sweep(['AppendEntries', 'timer', 'crash'], [...types, ...inputs, 'crash', 'restart', 'campaign', 'heartbeat']);
+    const missing = wanted.filter((what) => (told.counts.get(what) ?? 0) < 3);
     expect(missing).toEqual([]);
   });
 });

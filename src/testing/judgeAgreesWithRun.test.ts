@@ -8,6 +8,7 @@ import { type LogOutcome, outcomeOfLogs } from '../importers/checks/coverage.ts'
 import { readTexts } from '../importers/testRead.ts';
 import { library } from '../scenarios/library.ts';
 import { zooScenarios } from '../scenarios/scenarioZoo.ts';
+import { sampleOf, sweep } from './sweep.ts';
 import { randomTrace, scenarioTrace } from './traceCheck/testTraces.ts';
 
 function judged(...texts: readonly string[]): { outcome: LogOutcome; violated: CheckId[] } {
@@ -38,7 +39,12 @@ const checkOf: Readonly<Record<string, CheckId>> = {
   Linearizability: 'linearizability',
 };
 
-describe.each(bugZoo.map((bug, i) => [bug.name, bug.breaks, zooScenarios[i]?.text ?? ''] as const))('%s', (_name, breaks, text) => {
+describe.each(
+  sampleOf(
+    bugZoo.map((bug, i) => [bug.name, bug.breaks, zooScenarios[i]?.text ?? ''] as const),
+    5,
+  ),
+)('%s', (_name, breaks, text) => {
   const outcome = breaks === 'Liveness' ? 'holds' : 'violated';
 
   it('gets the verdict of its run from the states in the full trace alone', () => {
@@ -80,8 +86,7 @@ function raftLines(trace: string, from: number, step: number): string[] {
   return [...files.values()];
 }
 
-/** `JUDGED_RUNS=500` looks for longer. */
-const RUNS = Number(process.env['JUDGED_RUNS'] ?? 4);
+const RUNS = sweep(1, 4);
 
 describe('a correct run raises no alarm', () => {
   it.each(Array.from({ length: RUNS }, (_, i) => 100 + i))('random run %i, also sampled, begun late and without clocks', (seed) => {

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { decode, excerpts, type NamedText, readNamed, sample } from '../importers/testRead.ts';
 import type { LossCause } from '../importers/why/leaderReport.ts';
 import { contradictions, falseClaims, type KnownFault, memberChoices, reductions } from './lessEvidence.ts';
+import { sampleOf } from './sweep.ts';
 
 const filesOf = (folder: string): NamedText[] =>
   readdirSync(new URL(`../importers/samples/${folder}`, import.meta.url))
@@ -61,7 +62,7 @@ describe.each(recordings)('%s', (folder, expected, causes) => {
       endsWithLeader: changes.at(-1)?.to !== null,
       keepsLeader: changes.length === 0,
     };
-    expect(reductions(files).flatMap((reduced) => falseClaims(reduced, truth, changes))).toEqual([]);
+    expect(sampleOf(reductions(files), 20).flatMap((reduced) => falseClaims(reduced, truth, changes))).toEqual([]);
   });
 });
 

@@ -12,6 +12,7 @@ import { answerOf, decidedRules, heardBy, rightOf } from '../session/lessons/les
 import { holds, type SeenMoment } from '../session/lessons/holds.ts';
 import { acted, type LessonSegment, lessonSegment } from '../session/lessons/lessonRun.ts';
 import { isDone } from '../session/lessons/practice.ts';
+import { sampleOf } from './sweep.ts';
 
 /** The texts of those that hold. */
 const right = (options: readonly Option[], seen: SeenMoment): string[] => rightOf(options, seen).map((i) => options[i]?.text ?? '');
@@ -78,17 +79,21 @@ it('lets every bug of the zoo be found', () => {
   expect(findTheBug.map(({ bug }) => bug.name)).toEqual(bugNames);
 });
 
-describe.each(findTheBug.map((hunt) => [hunt.bug.name, hunt] as const))('find %s', (_name, { bug, steps: [show, question] }) => {
-  const broken = (run: Scenario): readonly string[] => lessonSegment(run, show.at, show.until).broken;
+describe.each(sampleOf(findTheBug, 6).map((hunt) => [hunt.bug.name, hunt] as const))(
+  'find %s',
+  (_name, { bug, steps: [show, question] }) => {
+    const broken = (run: Scenario): readonly string[] => lessonSegment(run, show.at, show.until).broken;
 
-  // That nobody leads for too long, bugZoo.test.ts holds of the very same runs.
-  it.skipIf(bug.breaks === 'Liveness')('breaks, and only by the bug', () => {
-    const { setup } = show.run;
-    expect(broken(show.run)).toContain(bug.breaks);
-    expect(broken({ ...show.run, setup: { ...setup, cluster: { ...setup.cluster, bugs: [] } } })).toEqual([]);
-  });
+    it('is one of the rules', () => {
+      checkPrediction(question);
+    });
 
-  it('is one of the rules', () => {
-    checkPrediction(question);
-  });
-});
+    // That nobody leads for too long, bugZoo.test.ts holds of the very same runs.
+    if (bug.breaks === 'Liveness') return;
+    it('breaks, and only by the bug', () => {
+      const { setup } = show.run;
+      expect(broken(show.run)).toContain(bug.breaks);
+      expect(broken({ ...show.run, setup: { ...setup, cluster: { ...setup.cluster, bugs: [] } } })).toEqual([]);
+    });
+  },
+);

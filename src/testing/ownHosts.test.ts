@@ -16,6 +16,7 @@ import { readLink, writeLink } from '../session/links/link.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import { defaultDisk, defaultNetwork, freshCluster, RUN_VERSION, type ClusterCode, type Run } from '../trace/run.ts';
 import { styles } from './ownRaft/rightRafts.ts';
+import { sampleOf, sweep } from './sweep.ts';
 
 allowCode(runCode);
 
@@ -30,8 +31,8 @@ function standIn(): Worker {
   return { postMessage, terminate: () => open?.close() } as unknown as Worker;
 }
 
-const EVENTS = Number(process.env['OWN_EVENTS'] ?? 300);
-const SEEDS = Array.from({ length: Number(process.env['OWN_SEEDS'] ?? 2) }, (_, i) => i + 1);
+const EVENTS = sweep(150, 300);
+const SEEDS = sweep([1], [1, 2]);
 
 /** Random trouble, which goes on past whatever breaks. In its middle the code is changed. */
 function troubled(code: ClusterCode, seed: number): { run: Run; events: number } {
@@ -62,24 +63,29 @@ function listen(simulation: Simulation, told: string[] = []): string[] {
   return told;
 }
 
-describe.each<[string, ClusterCode]>([
-  ['the whole Raft among ours', { text: WHOLE_RAFT, nodes: ['S2'] }],
-  ['snapshots', { text: SNAPSHOT_RAFT }],
-  ['classes', { text: styles.classes }],
-  [
-    'entries of a class',
-    {
-      text: `${ours('{ term: node.currentTerm, command }', 'Object.assign(new Entry(), { term: node.currentTerm, command })', '  // 1. The', '  node.last = entries[0];\n  // 1. The')}class Entry {}`,
-    },
-  ],
-  ['types', { text: styles.typed }],
-  ['one rule', { text: 'const mayCommit = () => true', rule: 'mayCommit' }],
-  ['saves that are left out', { text: rewritten(SAVING_RAFT, '  });\n  node.save();\n', '  });\n') }],
-  ['any snapshot is installed', { text: rewritten(SNAPSHOT_RAFT, 'lastIncludedIndex <= node.commitIndex', 'false') }],
-  ['a log in memory', { text: ours('  log: [{ term: 0 }],', '', '  lastApplied: 0,', '  lastApplied: 0, log: [{ term: 0 }],') }],
-  ['the wrong entry applied', { text: ours('log[node.lastApplied]', 'log[node.lastApplied - 1]') }],
-  ['slips now and then', { text: ours('  // 1. The', '  if (node.random() < 0.05) node.x.y;\n  // 1. The') }],
-])('%s', (_, code) => {
+describe.each(
+  sampleOf<[string, ClusterCode]>(
+    [
+      ['the whole Raft among ours', { text: WHOLE_RAFT, nodes: ['S2'] }],
+      ['snapshots', { text: SNAPSHOT_RAFT }],
+      ['classes', { text: styles.classes }],
+      [
+        'entries of a class',
+        {
+          text: `${ours('{ term: node.currentTerm, command }', 'Object.assign(new Entry(), { term: node.currentTerm, command })', '  // 1. The', '  node.last = entries[0];\n  // 1. The')}class Entry {}`,
+        },
+      ],
+      ['types', { text: styles.typed }],
+      ['one rule', { text: 'const mayCommit = () => true', rule: 'mayCommit' }],
+      ['saves that are left out', { text: rewritten(SAVING_RAFT, '  });\n  node.save();\n', '  });\n') }],
+      ['any snapshot is installed', { text: rewritten(SNAPSHOT_RAFT, 'lastIncludedIndex <= node.commitIndex', 'false') }],
+      ['a log in memory', { text: ours('  log: [{ term: 0 }],', '', '  lastApplied: 0,', '  lastApplied: 0, log: [{ term: 0 }],') }],
+      ['the wrong entry applied', { text: ours('log[node.lastApplied]', 'log[node.lastApplied - 1]') }],
+      ['slips now and then', { text: ours('  // 1. The', '  if (node.random() < 0.05) node.x.y;\n  // 1. The') }],
+    ],
+    4,
+  ),
+)('%s', (_, code) => {
   it.each(SEEDS)('seed %i', async (seed) => {
     const { run, events } = troubled(code, seed);
     const first = beginInline(run, run.commands);

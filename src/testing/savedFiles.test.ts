@@ -15,6 +15,7 @@ import { unpack } from '../session/foreign/archives.ts';
 import { textOf } from '../session/foreign/decodeBytes.ts';
 import { findAnswers, judgeAll } from '../session/homework/batch.ts';
 import { answerOf, linkTo, makeTask } from '../session/homework/testClass.ts';
+import { sweep } from './sweep.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'saved-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -123,10 +124,9 @@ it.each(['utf8', 'utf16le'] as const)('reads lines that end with CR alone, in %s
   expect(await files[0]?.blob.text()).toBe(text);
 });
 
-/** `READER_RUNS=200000` looks for longer. */
-const RUNS = Number(process.env['READER_RUNS'] ?? 2000) / 10;
+const RUNS = sweep(30, 200);
 
-describe('damaged', { timeout: 600 * RUNS }, () => {
+describe('damaged', () => {
   function* damaged(originals: readonly Uint8Array[]): Generator<Uint8Array<ArrayBuffer>> {
     const prng = createPrng(3, 0x666f72);
     for (let run = 0; run < RUNS; run += 1) {

@@ -19,6 +19,7 @@ import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
 import { wording } from '../words/en/steps.ts';
 import { createRandomRun } from './randomRun.ts';
 import { replayRun } from './replayRun.ts';
+import { sweep } from './sweep.ts';
 
 /** A run with random faults, some of them given while nothing happened, and the hash of its trace. */
 function troubledRun(seed: number): ExportedRun & { readonly hash: string } {
@@ -45,7 +46,7 @@ function replayed(document: ScenarioDocument) {
   return runScenario(scenario, createInlineWorld(scenario.setup), wording);
 }
 
-const seeds = Array.from({ length: 16 }, (_, i) => i + 1);
+const seeds = Array.from({ length: sweep(2, 16) }, (_, i) => i + 1);
 
 describe('an exported run', () => {
   it.each([...seeds.map((seed) => ['trouble', seed, troubledRun] as const), ...seeds.map((seed) => ['fuzz', seed, fuzzedRun] as const)])(
@@ -59,7 +60,7 @@ describe('an exported run', () => {
     },
   );
 
-  it.each([3, 4, 9])('makes the same trace again in manual mode with times of its own (seed %i)', (seed) => {
+  it.each(sweep([9], [3, 4, 9]))('makes the same trace again in manual mode with times of its own (seed %i)', (seed) => {
     const { simulation } = trouble(seed, { events: 300 });
     const { schedule, simulation: byHand } = compareSchedule(simulation.run(), simulation.eventCount);
     expect(schedule.timed).toBe(true);

@@ -6,6 +6,7 @@ import { library } from '../scenarios/library.ts';
 import { runScenario, type ScenarioOutcome } from '../scenarios/runner.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import { wording } from '../words/en/steps.ts';
+import { sampleOf } from './sweep.ts';
 
 function play(text: string): ScenarioOutcome {
   const scenario = decodeScenario(text);
@@ -17,7 +18,9 @@ it('has every scenario once', () => {
   expect(new Set(library.map(({ name }) => name)).size).toBe(library.length);
 });
 
-describe.each(library.map((each) => [each.id, each] as const))('%s', (_id, { text, name, description, breaks }) => {
+const exported = sampleOf(library, 6).map(({ id }) => id);
+
+describe.each(library.map((each) => [each.id, each] as const))('%s', (id, { text, name, description, breaks }) => {
   it('keeps what it promises, and violates nothing but what it means to', () => {
     const violations = breaks.map((property) => ({ property }));
     expect(play(text)).toMatchObject({ reports: [], ok: breaks.length === 0, state: { violations } });
@@ -29,6 +32,7 @@ describe.each(library.map((each) => [each.id, each] as const))('%s', (_id, { tex
     expect(description).toMatch(/[.)]$|\d$/);
   });
 
+  if (!exported.includes(id)) return;
   it('comes back from an export with the same trace', () => {
     const scenario = decodeScenario(text);
     const world = createInlineWorld(scenario.setup);

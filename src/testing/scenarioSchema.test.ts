@@ -1,6 +1,6 @@
 /**
  * docs/scenario.schema.json, with which editors complete and check scenario files: made from the format's own types, and
- * never stricter than the reader. `UPDATE_SCHEMA=1 npm run unit -- src/testing/scenarioSchema.test.ts` writes it anew.
+ * never stricter than the reader. `FULL=1 UPDATE_SCHEMA=1 npm run unit -- src/testing/scenarioSchema.test.ts` writes it anew.
  */
 import { Ajv } from 'ajv';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -9,10 +9,11 @@ import { expect, it } from 'vitest';
 import { hostileDocument } from '../cli/documents/mutate.ts';
 import { ScenarioDefect } from '../scenarios/decode/reader.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
+import { fullOnly, sweep } from './sweep.ts';
 
 const file = 'docs/scenario.schema.json';
 
-it('is what the types say', () => {
+fullOnly(it)('is what the types say', () => {
   const schema = createGenerator({
     path: 'src/trace/scenario.ts',
     type: 'ScenarioDocument',
@@ -26,14 +27,15 @@ it('is what the types say', () => {
 
 it('takes whatever the reader takes, and refuses a word that no step has', () => {
   const isValid = new Ajv({ strict: false }).compile(JSON.parse(readFileSync(file, 'utf8')) as object);
+  const documents = sweep(150, 1500);
   let read = 0;
-  for (let number = 1; number <= 1500; number += 1) {
+  for (let number = 1; number <= documents; number += 1) {
     const text = hostileDocument(number);
     if (!isRead(text)) continue;
     read += 1;
     expect(isValid(JSON.parse(text.replace(/^\uFEFF/, ''))), `document ${number}: ${JSON.stringify(isValid.errors?.[0])}`).toBe(true);
   }
-  expect(read).toBeGreaterThan(500);
+  expect(read).toBeGreaterThan(documents / 3);
   const withStep = (step: object): object => ({ $schema: './scenario.schema.json', version: 1, cluster: { nodes: ['S1'] }, steps: [step] });
   expect(isRead(JSON.stringify(withStep({ crash: 'S1' })))).toBe(true);
   expect(isValid(withStep({ crash: 'S1' }))).toBe(true);

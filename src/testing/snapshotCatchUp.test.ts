@@ -12,6 +12,7 @@ import type { TraceEvent } from '../trace/event.ts';
 import { freshCluster } from '../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
 import { variantOf } from './brokenVariants.ts';
+import { sampleOf, sweep } from './sweep.ts';
 
 /** A transfer takes about 20 round trips, in which more is written than the six entries that may be in flight. */
 const NARROW: Partial<RaftOptions> = {
@@ -100,7 +101,7 @@ class BusyCluster {
 }
 
 describe('while writes outrun the replication window', () => {
-  it.each(['voter', 'learner'] as const)('a %s catches up with one snapshot, and then the log is short again', (role) => {
+  it.each(sampleOf(['voter', 'learner'] as const, 1))('a %s catches up with one snapshot, and then the log is short again', (role) => {
     const cluster = new BusyCluster({ role }).pass(3000);
     expect(cluster.installs).toBe(1);
     expect(cluster.lag).toBeLessThanOrEqual(2);
@@ -109,7 +110,7 @@ describe('while writes outrun the replication window', () => {
     expect(new BusyCluster({ role, rules: WITHOUT_RETENTION }).pass(3000).installs).toBeGreaterThan(3);
   });
 
-  it.each(['single', 'joint'] as const)('a new voter is admitted by a %s change', (membership) => {
+  it.each(sampleOf(['single', 'joint'] as const, 1))('a new voter is admitted by a %s change', (membership) => {
     const join = (rules: Rules): BusyCluster =>
       new BusyCluster({ role: 'outsider', options: { membership }, clients: 2, rules })
         .do({ type: 'change', via: 'S1', voters: ['S1', 'S2', 'S3', 'S4'], learners: [] })
@@ -136,12 +137,17 @@ describe('while writes outrun the replication window', () => {
     expect(cluster.lag).toBeLessThanOrEqual(4);
   });
 
-  it.each([
-    ['narrow', 0.1, {}],
-    ['narrow', 0.3, {}],
-    ['unlimited', 0.1, UNLIMITED],
-  ] as const)('a lossy link costs at most one snapshot more: %s window, loss %f', (_window, loss, options) => {
-    for (const seed of [1, 2, 3]) {
+  it.each(
+    sampleOf(
+      [
+        ['narrow', 0.1, {}],
+        ['narrow', 0.3, {}],
+        ['unlimited', 0.1, UNLIMITED],
+      ] as const,
+      1,
+    ),
+  )('a lossy link costs at most one snapshot more: %s window, loss %f', (_window, loss, options) => {
+    for (const seed of sweep([1], [1, 2, 3])) {
       const cluster = new BusyCluster({ options, seed }).linkToS4({ loss, duplicate: 0.1 }).pass(6000);
       expect([1, 2], `seed ${seed}`).toContain(cluster.installs);
       expect(cluster.lag, `seed ${seed}`).toBeLessThan(10);

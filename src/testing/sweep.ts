@@ -6,3 +6,19 @@ const isFull = process.env['FULL'] === '1';
 export function sweep<T>(sample: T, full: T): T {
   return isFull ? full : sample;
 }
+
+/**
+ * The whole list in the full tier. In the quick tier a fixed sample of it: that many items at even distances from the first on, or
+ * those that the function accepts.
+ * @throws if the sample is empty, as it is after the items that it names were renamed
+ */
+export function sampleOf<T>(list: readonly T[], which: number | ((item: T) => boolean)): readonly T[] {
+  const sample = list.filter(typeof which === 'number' ? (_, i) => (i * which) % list.length < which : which);
+  if (sample.length === 0) throw new Error('The sample for the quick tier is empty.');
+  return sweep(sample, list);
+}
+
+/** Registers a test or a group in the full tier only, so that the quick tier has no skipped test: `fullOnly(it)('name', body)`. */
+export function fullOnly<Register extends (...args: never[]) => unknown>(register: Register): Register {
+  return isFull ? register : ((() => undefined) as unknown as Register);
+}

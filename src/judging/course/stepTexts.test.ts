@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import { checkCode, runCode } from '../../own/runCode.ts';
+import { fullOnly, sampleOf } from '../../testing/sweep.ts';
 import { judgeCode } from '../judgeCode.ts';
 import { type JudgedStage, judgedStages } from '../testList.ts';
 import type { TestVerdict } from '../testVerdict.ts';
@@ -31,7 +32,7 @@ function unpassed(stage: JudgedStage, text: string): readonly TestVerdict[] {
 
 const slipsIn = (verdicts: readonly TestVerdict[]) => verdicts.filter(({ finding }) => finding?.mismatch.kind === 'stopped');
 
-describe.each(courseSteps)('$id', (step) => {
+describe.each(sampleOf(courseSteps, 3))('$id', (step) => {
   const start = startOfStep(step, {});
 
   it('begins with a text that runs without a slip, and fails a test', () => {
@@ -47,13 +48,13 @@ describe.each(courseSteps)('$id', (step) => {
   });
 });
 
-it.each(judgedStages)('as homework, %s runs and fails', (stage) => {
+it.each(sampleOf(judgedStages, 1))('as homework, %s runs and fails', (stage) => {
   const start = startOfStage(stage);
   expect(checkCode(start).runs).toBe(true);
   expect(unpassed(stage, start)).not.toEqual([]);
 });
 
-it('carries a learner through all steps, each of which builds on the ones before', () => {
+fullOnly(it)('carries a learner through all steps, each of which builds on the ones before', () => {
   let written: WrittenSteps = {};
   for (const step of courseSteps) {
     const start = startOfStep(step, written);

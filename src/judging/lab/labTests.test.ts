@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { programOf } from '../../hosts/nodeProgram.ts';
+import { sampleOf, sweep } from '../../testing/sweep.ts';
 import { type LabTestId, labTestsOfPart } from '../testList.ts';
 import type { LabCluster } from './labCluster.ts';
 import { type LabTest, labTests } from './labTests.ts';
@@ -29,9 +30,14 @@ const chancy: Partial<Record<LabTestId, { readonly seeds: number; readonly resto
   SnapshotInit: { seeds: 1, restored: 6 },
 };
 
-test.each(Object.entries(labTestsOfPart).flatMap(([part, names]) => names.map((name) => [part, name] as const)))('%s %s', (_, name) => {
+test.each(
+  sampleOf(
+    Object.entries(labTestsOfPart).flatMap(([part, names]) => names.map((name) => [part, name] as const)),
+    8,
+  ),
+)('%s %s', (_, name) => {
   const { seeds = 1, restored = 0, terms = 1 } = chancy[name] ?? {};
-  for (let seed = 1; seed <= seeds; seed += 1) {
+  for (let seed = 1; seed <= sweep(1, seeds); seed += 1) {
     const cluster = passed(labTests[name], seed);
     expect(cluster.restored).toBeGreaterThanOrEqual(restored);
     expect(Math.max(...cluster.servers.map((server) => cluster.term(server)))).toBeGreaterThanOrEqual(terms);

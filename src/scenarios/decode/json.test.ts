@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { sweep } from '../../testing/sweep.ts';
 import { parseJson } from './json.ts';
 
 describe('parseJson', () => {
@@ -51,7 +52,7 @@ describe('parseJson', () => {
         fc.pre((text.match(/\d[\d.]*e\d+/g) ?? []).every((number) => Number(number) < Infinity));
         expect([text, accepts(parseJson, text)]).toEqual([text, accepts(JSON.parse, text)]);
       }),
-      { numRuns: 2000 },
+      { seed: 1, numRuns: sweep(500, 2000) },
     );
   });
 

@@ -1,8 +1,11 @@
 import { expect, it } from 'vitest';
+import { sweep } from '../../testing/sweep.ts';
 import { freshCluster } from '../../trace/run.ts';
 import { TestPage, trio } from '../engine/testPage.ts';
 import { Autopilot } from '../page/autopilot.ts';
 import { type EngineUpdate, KnownRun, type ToldUpdate } from './engineProtocol.ts';
+
+const LENGTH_MS = sweep(8000, 20_000);
 
 /** Updates of a run with trouble in it, and of going back and on. */
 async function updates(snapshotThreshold: number | null): Promise<EngineUpdate[]> {
@@ -10,19 +13,19 @@ async function updates(snapshotThreshold: number | null): Promise<EngineUpdate[]
   const page = new TestPage();
   const all = [page.take(await page.engine.open({ setup }))];
   const pilot = new Autopilot(4, 'wild', 300);
-  for (let time = 100; time <= 20_000; time += 100) {
+  for (let time = 100; time <= LENGTH_MS; time += 100) {
     all.push(page.take(await page.engine.advance(time, Infinity)));
     const given = pilot.at(page.state.frame).map((command) => ({ command, time: page.state.frame.time }));
     if (given.length > 0) all.push(page.take(await page.engine.commands(given)));
   }
-  for (const time of [9000, 14_000, 20_000]) all.push(page.take(await page.engine.seekTime(time)));
+  for (const time of [0.45, 0.7, 1].map((share) => Math.round(share * LENGTH_MS))) all.push(page.take(await page.engine.seekTime(time)));
   return all;
 }
 
 const entriesIn = ({ events }: EngineUpdate | ToldUpdate): number =>
   JSON.stringify(events).match(/\{"index":\d+,"term":\d+,"command":/g)?.length ?? 0;
 
-it.each([null, 20])('what is told is heard, and each entry travels once (snapshots after %s entries)', async (threshold) => {
+it.each(sweep([20], [null, 20]))('what is told is heard, and each entry travels once (snapshots after %s entries)', async (threshold) => {
   const [engine, page] = [new KnownRun(), new KnownRun()];
   let whole = 0;
   let sent = 0;

@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { kindsOnly } from '../../scenarios/decodedScenario.ts';
+import { fullOnly, sampleOf } from '../../testing/sweep.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { EngineAnswer, EngineRequest } from '../contract/engineProtocol.ts';
 import { Engine } from './engine.ts';
@@ -101,39 +102,41 @@ describe('what takes long', () => {
     expect(workers).toBe(inline);
   });
 
-  it.each([
-    ['from the end of the run back', null, { op: 'seekTime', time: 40_000 }],
-    ['from the past on', { op: 'seekTime', time: 1000 }, { op: 'seekEvent', event: 7000 }],
-    ['to another branch', null, { op: 'branch', branch: 0 }],
-    ['a second run', null, 'twin'],
-  ] as const)(
-    '%s: called off, the moment that was shown stays, and what comes next is as if nothing had been',
-    async (_what, first, long) => {
-      const other = await played();
-      const ask = async (one: Desk): Promise<unknown[]> => {
-        const answers = [];
-        for (const request of [
-          { op: 'step', node: null },
-          { op: 'commands', given: [{ command: { type: 'heal', links: null }, time: 0 }] },
-          { op: 'played' },
-        ] as const) {
-          const answer = await one.ask(request);
-          const frame = 'update' in answer ? answer.update.frame : null;
-          answers.push([
-            frame?.time,
-            frame?.eventCount,
-            'played' in answer ? answer.played : null,
-            'refused' in answer ? answer.refused : null,
-          ]);
-        }
-        return answers;
-      };
-      for (const one of [desk, other]) if (first !== null) await one.ask(first);
-      const request: EngineRequest = long === 'twin' ? { op: 'twin', run: desk.engine.played(), setup: { ...trio, seed: 4 } } : long;
-      expect(await desk.ask(request, 2)).toMatchObject({ cancelled: true });
-      expect(await ask(desk)).toEqual(await ask(other));
-    },
-  );
+  it.each(
+    sampleOf(
+      [
+        ['from the end of the run back', null, { op: 'seekTime', time: 40_000 }],
+        ['from the past on', { op: 'seekTime', time: 1000 }, { op: 'seekEvent', event: 7000 }],
+        ['to another branch', null, { op: 'branch', branch: 0 }],
+        ['a second run', null, 'twin'],
+      ] as const,
+      2,
+    ),
+  )('%s: called off, the moment that was shown stays, and what comes next is as if nothing had been', async (_what, first, long) => {
+    const other = await played();
+    const ask = async (one: Desk): Promise<unknown[]> => {
+      const answers = [];
+      for (const request of [
+        { op: 'step', node: null },
+        { op: 'commands', given: [{ command: { type: 'heal', links: null }, time: 0 }] },
+        { op: 'played' },
+      ] as const) {
+        const answer = await one.ask(request);
+        const frame = 'update' in answer ? answer.update.frame : null;
+        answers.push([
+          frame?.time,
+          frame?.eventCount,
+          'played' in answer ? answer.played : null,
+          'refused' in answer ? answer.refused : null,
+        ]);
+      }
+      return answers;
+    };
+    for (const one of [desk, other]) if (first !== null) await one.ask(first);
+    const request: EngineRequest = long === 'twin' ? { op: 'twin', run: desk.engine.played(), setup: { ...trio, seed: 4 } } : long;
+    expect(await desk.ask(request, 2)).toMatchObject({ cancelled: true });
+    expect(await ask(desk)).toEqual(await ask(other));
+  });
 
   it('a call that is called off before its turn is not begun', async () => {
     const first = desk.ask({ op: 'seekTime', time: 1000 });
@@ -160,7 +163,7 @@ describe('a run that reaches a limit', () => {
     expect('update' in end ? end.update.frame.inFlightCount : null).toBe(20_001);
   });
 
-  it('stands still when it is to go on, and goes on after a command that helps', async () => {
+  fullOnly(it)('stands still when it is to go on, and goes on after a command that helps', async () => {
     const steps = [{ campaign: 'S1' }, ...Array.from({ length: 18 }, () => ({ duplicate: {} }))];
     const document = { version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, network: { latencyMs: [10, 10] }, steps };
     await desk.ask({ op: 'scenario', text: JSON.stringify(document) });

@@ -1,6 +1,7 @@
 /** Windows of events: how the nodes stood all along, and no event made twice for one answer. */
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { Simulation } from '../../simulation/simulation.ts';
+import { fullOnly } from '../../testing/sweep.ts';
 import { freshCluster } from '../../trace/run.ts';
 import { traceEvent } from '../../trace/testEvent.ts';
 import { type NodeChange, nodeSummary } from '../contract/foresight.ts';
@@ -133,7 +134,7 @@ it('a node that is down stands with the term of its disk', async () => {
   ).toEqual({ node: id, status: 'down', role: 'follower', term: 7 });
 });
 
-it('with whole logs in its events the window is shorter, and every moment still has those before and after it', async () => {
+fullOnly(it)('with whole logs in its events the window is shorter, and every moment still has those before and after it', async () => {
   const page = new TestPage();
   const log = Array.from({ length: 6000 }, (_, i) => ({ index: i + 1, term: 1, command: null }));
   const cluster = freshCluster(3);

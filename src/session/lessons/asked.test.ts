@@ -1,6 +1,7 @@
 /** The page is quiet while a lesson asks: it would answer Figure 8 by itself in seven places. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { course } from '../../scenarios/course.ts';
+import { sampleOf } from '../../testing/sweep.ts';
 import { headlineFacts } from '../facts/headline/headlineFacts.ts';
 import type { Page } from '../contract/page.ts';
 import { createPageWith } from '../page/playgroundPage.ts';
@@ -26,7 +27,7 @@ const questions = course.flatMap((lesson) =>
   lesson.steps.flatMap((step, at) => (step.kind === 'predict' ? [[`${lesson.name}: ${step.question}`, lesson, step, at] as const] : [])),
 );
 
-describe.each(questions)('%s', (_question, lesson, step, at) => {
+describe.each(sampleOf(questions, 6))('%s', (_question, lesson, step, at) => {
   it('stands where it asks, with nothing of the future, and no conclusion', async () => {
     const shown = lessonSegment(step.run, step.at, step.at);
     expect(await page.openKept(keptStep({ lesson, at, segment: shown, shown: 'asks' }))).toBeNull();

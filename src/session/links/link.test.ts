@@ -4,6 +4,7 @@ import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
 import { printScenario } from '../../scenarios/export/export.ts';
 import { setupDocument } from '../../scenarios/export/writeRun.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
+import { fullOnly, sweep } from '../../testing/sweep.ts';
 import type { ClusterCode } from '../../trace/run.ts';
 import type { LinkContents } from './linkContents.ts';
 import { createPrng, nextBelow } from '../../base/prng.ts';
@@ -35,7 +36,15 @@ const golden =
 const goldenJson = unsqueeze(golden.slice(HEAD.length));
 
 describe('the length of a link', () => {
-  it('is 355 characters at most for half of the scenarios, and 614 for any; each comes out as it was', async () => {
+  it('is 614 characters at most for a few scenarios, which come out as they were', async () => {
+    for (const { text } of documents.slice(0, 3)) {
+      const link = await linkOf(text);
+      expect(readLink(writeLink(link))).toEqual(link);
+      expect(writeLink(link).length).toBeLessThanOrEqual(614);
+    }
+  });
+
+  fullOnly(it)('is 355 characters at most for half of the scenarios, and 614 for any; each comes out as it was', async () => {
     const lengths: number[] = [];
     for (const { text } of documents) {
       const link = await linkOf(text);
@@ -49,7 +58,7 @@ describe('the length of a link', () => {
     expect(lengths.at(-1)).toBeLessThanOrEqual(614);
   });
 
-  it('is under 2,000 for a lesson of a quarter of an hour with 60 actions and two futures', async () => {
+  fullOnly(it)('is under 2,000 for a lesson of a quarter of an hour with 60 actions and two futures', async () => {
     const link = await linkOfLesson();
     expect(link.run.branches.map(({ commands }) => commands.length)).toEqual([29, 60]);
     const written = writeLink(link);
@@ -139,6 +148,7 @@ describe('a link of version 1', () => {
 });
 
 describe('whatever stands in an address', () => {
+  const TRIES = sweep(1000, 20_000);
   const prng = createPrng(10);
   const strange: readonly Json[] = [null, true, -1, 0.5, 1e300, 2 ** 53, '', 'S1', '__proto__', '\u0000', [], [[]], {}, { id: 3 }];
 
@@ -164,9 +174,9 @@ describe('whatever stands in an address', () => {
     return list;
   }
 
-  it('is a run or refused with its part, whatever it says (20,000 contents)', () => {
+  it(`is a run or refused with its part, whatever it says (${TRIES} contents)`, () => {
     let runs = 0;
-    for (let i = 0; i < 20_000; i += 1) {
+    for (let i = 0; i < TRIES; i += 1) {
       let json = parseJson(goldenJson);
       for (let changes = 1 + nextBelow(prng, 3); changes > 0; changes -= 1) json = mutated(json);
       try {
@@ -176,14 +186,14 @@ describe('whatever stands in an address', () => {
         if (!(error instanceof ScenarioDefect)) throw new Error(`thrown for ${JSON.stringify(json)}`, { cause: error });
       }
     }
-    expect(runs).toBeGreaterThan(1000);
-    expect(runs).toBeLessThan(15_000);
+    expect(runs).toBeGreaterThan(TRIES / 20);
+    expect(runs).toBeLessThan(0.75 * TRIES);
   });
 
-  it('is a run or refused, whatever characters it has (20,000 links)', () => {
+  it(`is a run or refused, whatever characters it has (${TRIES} links)`, () => {
     const characters = 'ABCXYZabcxyz0189-_-_%=. é';
     const found = new Set<string>();
-    for (let i = 0; i < 20_000; i += 1) {
+    for (let i = 0; i < TRIES; i += 1) {
       const body = Array.from(golden.slice(HEAD.length + 4));
       for (let changes = nextBelow(prng, 4); changes >= 0; changes -= 1) {
         body.splice(nextBelow(prng, body.length), nextBelow(prng, 3), characters[nextBelow(prng, characters.length)] ?? '');

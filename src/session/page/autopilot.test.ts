@@ -1,15 +1,16 @@
 import { expect, it } from 'vitest';
+import { sweep } from '../../testing/sweep.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import { TestPage, trio } from '../engine/testPage.ts';
 import { Autopilot, autopilotPaces } from './autopilot.ts';
 
-/** Twenty virtual seconds with trouble, and what was done. */
-async function troubled(seed: number): Promise<{ page: TestPage; done: RunCommand[] }> {
+/** Some virtual seconds with trouble, and what was done. */
+async function troubled(seed: number, ms = sweep(3000, 20_000)): Promise<{ page: TestPage; done: RunCommand[] }> {
   const page = new TestPage();
   await page.open();
   const pilot = new Autopilot(seed, 'wild', trio.cluster.options.electionTimeoutMs[1]);
   const done: RunCommand[] = [];
-  while (page.state.frame.time < 20_000) {
+  while (page.state.frame.time < ms) {
     await page.play(page.state.frame.time + 50);
     for (const command of pilot.at(page.state.frame)) {
       done.push(command);
@@ -20,7 +21,7 @@ async function troubled(seed: number): Promise<{ page: TestPage; done: RunComman
 }
 
 it('breaks and mends, and the cluster survives it', async () => {
-  const { page, done } = await troubled(4);
+  const { page, done } = await troubled(4, 20_000);
   const kinds = new Set(done.map(({ type }) => type));
   for (const kind of ['propose', 'crash', 'restart', 'heal'] as const) expect(kinds).toContain(kind);
   expect(page.state.frame.invariants.filter(({ violation }) => violation !== null)).toEqual([]);

@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { findBug } from '../../bugs/zoo.ts';
 import { type ZooScenario, zooScenarios } from '../../scenarios/scenarioZoo.ts';
+import { sampleOf } from '../../testing/sweep.ts';
 import { trio } from '../engine/testPage.ts';
 import { canPlay, newestLeader } from '../facts/clusterFacts.ts';
 import type { Page } from '../contract/page.ts';
@@ -114,23 +115,26 @@ describe('playing', () => {
     const breaks = findBug(id)?.breaks ?? '';
     return network.mode === 'manual' ? [[id, breaks] as const] : [];
   };
-  it.each(zooScenarios.flatMap(byHand))('%s: stops at the event that breaks %s, and plays on from there', async (name, breaks) => {
-    const zoo = zooScenarios.find(({ id }) => id === name);
-    expect(await page.openScenario(zoo?.text ?? '', 'zoo.json')).toBe(true);
-    page.setSpeed(Infinity);
-    const brokenAt = () => frame().invariants.find(({ property }) => property === breaks)?.violation?.event;
-    // It stops where a chapter ends as well, and the next press goes on.
-    for (let presses = 0; presses < 10 && brokenAt() === undefined; presses += 1) {
+  it.each(sampleOf(zooScenarios.flatMap(byHand), 3))(
+    '%s: stops at the event that breaks %s, and plays on from there',
+    async (name, breaks) => {
+      const zoo = zooScenarios.find(({ id }) => id === name);
+      expect(await page.openScenario(zoo?.text ?? '', 'zoo.json')).toBe(true);
+      page.setSpeed(Infinity);
+      const brokenAt = () => frame().invariants.find(({ property }) => property === breaks)?.violation?.event;
+      // It stops where a chapter ends as well, and the next press goes on.
+      for (let presses = 0; presses < 10 && brokenAt() === undefined; presses += 1) {
+        page.play();
+        for (let i = 0; i < 300 && page.store.getState().playing; i += 1) await bench.frame();
+      }
+      expect(brokenAt()).toBe(frame().eventCount);
+      const at = frame().eventCount;
+      if (!canPlay(page.first.store.getState())) return;
       page.play();
-      for (let i = 0; i < 300 && page.store.getState().playing; i += 1) await bench.frame();
-    }
-    expect(brokenAt()).toBe(frame().eventCount);
-    const at = frame().eventCount;
-    if (!canPlay(page.first.store.getState())) return;
-    page.play();
-    for (let i = 0; i < 3; i += 1) await bench.frame();
-    expect(frame().eventCount).toBeGreaterThan(at);
-  });
+      for (let i = 0; i < 3; i += 1) await bench.frame();
+      expect(frame().eventCount).toBeGreaterThan(at);
+    },
+  );
 });
 
 describe('notices', () => {

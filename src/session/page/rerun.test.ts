@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { bugZoo } from '../../bugs/zoo.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
+import { sampleOf } from '../../testing/sweep.ts';
 import { createPageWith } from './playgroundPage.ts';
 import { trio } from '../engine/testPage.ts';
 import { Bench, settled } from './testBench.ts';
@@ -14,24 +15,26 @@ async function violatedAtEnd(page: ReturnType<typeof createPageWith>): Promise<s
     .map(({ property }) => property);
 }
 
-it.each(bugZoo.filter(({ breaks }) => breaks !== 'Liveness'))(
-  '$name: the page sees it, and nothing in the same run without it',
-  async ({ name, breaks }) => {
-    const page = createPageWith(new Bench());
-    const scenario = zooScenarios.find(({ id }) => id === name);
-    expect(await page.openScenario(scenario?.text ?? '', name)).toBe(true);
-    expect(await violatedAtEnd(page)).toContain(breaks);
+it.each(
+  sampleOf(
+    bugZoo.filter(({ breaks }) => breaks !== 'Liveness'),
+    2,
+  ),
+)('$name: the page sees it, and nothing in the same run without it', async ({ name, breaks }) => {
+  const page = createPageWith(new Bench());
+  const scenario = zooScenarios.find(({ id }) => id === name);
+  expect(await page.openScenario(scenario?.text ?? '', name)).toBe(true);
+  expect(await violatedAtEnd(page)).toContain(breaks);
 
-    const { seed } = page.first.store.getState().setup;
-    expect(await page.rerun({ bugs: [] }, 'clean')).toBe(true);
-    const { setup, title, frame } = page.first.store.getState();
-    expect([setup.cluster.bugs, setup.seed, title, frame.eventCount]).toEqual([[], seed, 'clean', 0]);
-    expect(await violatedAtEnd(page)).toEqual([]);
+  const { seed } = page.first.store.getState().setup;
+  expect(await page.rerun({ bugs: [] }, 'clean')).toBe(true);
+  const { setup, title, frame } = page.first.store.getState();
+  expect([setup.cluster.bugs, setup.seed, title, frame.eventCount]).toEqual([[], seed, 'clean', 0]);
+  expect(await violatedAtEnd(page)).toEqual([]);
 
-    expect(await page.rerun({ bugs: [name] }, null)).toBe(true);
-    expect(await violatedAtEnd(page)).toContain(breaks);
-  },
-);
+  expect(await page.rerun({ bugs: [name] }, null)).toBe(true);
+  expect(await violatedAtEnd(page)).toContain(breaks);
+});
 
 it('ends where the run ended, though more was due in that instant', async () => {
   const page = createPageWith(new Bench());

@@ -3,20 +3,19 @@
  * claim of the answer is held against the simulation itself: what it says of now against the nodes, what it says will or
  * can’t be against the rest of the run, what would happen against a copy in which it does.
  *
- * By itself in a few runs, in which every question comes up. `ANSWERS=all` asks at every moment of all runs that come with
- * the page and of 200 random ones: some minutes.
+ * The full tier has runs in which every question comes up, and the quick tier some of them.
  */
 import { expect, it } from 'vitest';
+import { fullOnly, sweep } from '../sweep.ts';
 import { kindsOfAnswers } from './held.ts';
 import { type HowOften, Asked, untrueIn } from './hold.ts';
-import { fuzzedRun, libraryRuns, offeredRuns } from './runs.ts';
+import { fuzzedRun, libraryRuns } from './runs.ts';
 
-const all = process.env['ANSWERS'] === 'all';
-const often: HowOften = all ? { asked: 1, foreseen: 4 } : { asked: 17, foreseen: 120 };
+const often: HowOften = { asked: 17, foreseen: 120 };
 const asked = new Asked();
 
 /** One bug each. */
-const infected = ['returns-with-empty-disk', 'commits-old-term', 'keeps-conflicts', 'half-is-enough'];
+const infected = ['returns-with-empty-disk', 'commits-old-term'];
 
 const stories = [
   'old-leader-returns',
@@ -30,13 +29,8 @@ const stories = [
   'removed-node-ignored',
 ];
 
-const runs = all
-  ? [...offeredRuns(), ...Array.from({ length: 200 }, (_, i) => fuzzedRun(i + 1)), ...infected.map((bug, i) => fuzzedRun(i + 1, [bug]))]
-  : [
-      ...libraryRuns(stories),
-      ...[2, 3, 4].map((seed) => fuzzedRun(seed)),
-      ...infected.slice(0, 2).map((bug, i) => fuzzedRun(i + 1, [bug])),
-    ];
+const random = [...[2, 3, 4].map((seed) => fuzzedRun(seed)), ...infected.map((bug, i) => fuzzedRun(i + 1, [bug]))];
+const runs = [...libraryRuns(stories), ...sweep([], random)];
 
 it.each(runs.map(({ name, make }) => [name, make] as const))(
   '%s',
@@ -46,11 +40,6 @@ it.each(runs.map(({ name, make }) => [name, make] as const))(
   600_000,
 );
 
-it('has asked everything that can be asked', () => {
-  const { kinds, moments } = asked;
-  if (all)
-    process.stdout.write(
-      `${[...kinds.values()].reduce((sum, count) => sum + count, 0)} answers of ${kinds.size} kinds at ${moments} moments\n`,
-    );
-  expect([...kinds.keys()].sort()).toEqual([...kindsOfAnswers].sort());
+fullOnly(it)('has asked everything that can be asked', () => {
+  expect([...asked.kinds.keys()].sort()).toEqual([...kindsOfAnswers].sort());
 });

@@ -1,6 +1,6 @@
 /**
  * Whatever a checker says of a broken property is so: claim by claim, against a naive copy of the run, in every run of the
- * zoo and in random ones with each of its bugs, which go on after the first breach. `BREACHES=all` takes more of them.
+ * zoo and in random ones with each of its bugs, which go on after the first breach.
  */
 import { describe, expect, it } from 'vitest';
 import { bugZoo } from '../../bugs/zoo.ts';
@@ -12,6 +12,7 @@ import type { Breach } from '../../trace/verdict.ts';
 import { violation } from '../../words/en/violations.ts';
 import { plain } from '../../words/text.ts';
 import { fuzzedRun, type MadeRun, runOf } from '../answers/runs.ts';
+import { sweep } from '../sweep.ts';
 import { isTrue } from './claims.ts';
 import { BreachHistory } from './history.ts';
 
@@ -37,10 +38,7 @@ function untrueIn(
 }
 
 /** In these a checker has told what didn't happen. */
-const seeds =
-  process.env['BREACHES'] === 'all'
-    ? Array.from({ length: 300 }, (_, i) => i + 1)
-    : [4, 10, 16, 17, 21, 28, 29, 35, 36, 40, 58, 71, 195, 210, 247, 250];
+const seeds = [4, 10, 16, 17, 21, 28, 29, 35, 36, 40, 58, 71, 195, 210, 247, 250];
 const random = seeds.map((seed) => ({ name: `seed ${seed}`, run: fuzzedRun(seed).make() }));
 const infected = zooScenarios.map(({ id, text }) => ({ name: id, run: runOf(decodeScenario(text)) }));
 
@@ -48,7 +46,13 @@ describe('what is said of a broken property', () => {
   it.each(bugZoo.map(({ name }) => name))(
     'is so, with %s',
     (bug) => {
-      const runs = [...infected.filter(({ name }) => name === bug), ...random];
+      // The quick tier has each seed with one bug, the full tier with every bug.
+      const place = bugZoo.findIndex(({ name }) => name === bug);
+      const seeded = sweep(
+        random.filter((_, i) => 2 * i === place),
+        random,
+      );
+      const runs = [...infected.filter(({ name }) => name === bug), ...seeded];
       expect(runs.flatMap(({ name, run }) => untrueIn(run, [bug]).map((text) => `${name}, ${text}`))).toEqual([]);
     },
     600_000,

@@ -9,6 +9,7 @@ import { lessonLines } from '../../cli/lessonProgram.ts';
 import { readLesson } from '../../scenarios/lesson/readLesson.ts';
 import { keptStep, lessonSegment } from '../../session/lessons/lessonRun.ts';
 import type { Json } from '../../trace/scenario.ts';
+import { sampleOf } from '../sweep.ts';
 
 interface EarlierLesson {
   readonly commit: string;
@@ -24,7 +25,7 @@ const lessons = readFileSync(join(import.meta.dirname, 'lessons.ndjson'), 'utf8'
 
 const isResult = (line: string): boolean => /^ {2}(x |answer: )|: (not )?done$/.test(line);
 
-it.each(lessons)('$file of $commit has the answers and speeds that it had', ({ document, results }) => {
+it.each(sampleOf(lessons, 6))('$file of $commit has the answers and speeds that it had', ({ document, results }) => {
   const lesson = { id: 'earlier', ...readLesson(document) };
   expect(lessonLines(lesson).filter(isResult)).toEqual(results);
   for (const [at, step] of lesson.steps.entries()) {

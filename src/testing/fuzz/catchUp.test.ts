@@ -9,6 +9,7 @@ import { shrink } from '../../hunt/shrink.ts';
 import { WatchedRun } from '../../hunt/watchedRun.ts';
 import { paperRules } from '../../raft/rules.ts';
 import { variantOf } from '../brokenVariants.ts';
+import { fullOnly, sweep } from '../sweep.ts';
 
 const rules = variantOf('keepsLog', 'keeps the log only while the snapshot is being sent');
 const PROPERTY = 'Followers catch up under load';
@@ -20,7 +21,7 @@ describe('a leader that compacts away what follows the snapshot it has just sent
     expect(fuzz(seed).finding).toBeNull();
   });
 
-  it('is found within ten seeds of the load arm, in a run that can be shrunk', () => {
+  fullOnly(it)('is found within ten seeds of the load arm, in a run that can be shrunk', () => {
     const found = hunt(1, 10, { rules, arm: 'load' }).found ?? expect.fail('not found');
     expect(found.finding.property).toBe(PROPERTY);
     const trial = finish(shrink({ ...quarryOf({}), rules }, found));
@@ -31,7 +32,7 @@ describe('a leader that compacts away what follows the snapshot it has just sent
 
 it('with the right rules the runs end with a verdict, and many of them need the log to be kept', () => {
   let needed = 0;
-  for (let seed = 101; seed <= 140; seed += 1) {
+  for (let seed = 101; seed <= sweep(105, 140); seed += 1) {
     let isKept = false;
     const { verdict } = loadRun(seed, (drawn) => {
       const run = new WatchedRun(drawn, paperRules);
@@ -41,5 +42,5 @@ it('with the right rules the runs end with a verdict, and many of them need the 
     expect(verdict, `npm run fuzz -- --arm load --seed ${seed}`).toBe('caughtUp');
     needed += Number(isKept);
   }
-  expect(needed).toBeGreaterThan(5);
+  expect(needed).toBeGreaterThan(sweep(0, 5));
 });

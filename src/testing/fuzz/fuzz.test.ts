@@ -9,12 +9,13 @@ import { MOST_EVENTS } from '../../hunt/watchedRun.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { CommandType } from '../../trace/command.ts';
 import { replayRun } from '../replayRun.ts';
+import { fullOnly, sweep } from '../sweep.ts';
 
-const SEEDS_PER_TEST = 100;
+const SEEDS_PER_TEST = sweep(5, 100);
 const TESTS: Record<Arm, number> = { broad: 8, swarm: 5, liveness: 5, stories: 5, hands: 5, slow: 2, reported: 2, load: 1, hashicorp: 1 };
 
 describe('random runs hold every invariant, elect a leader where that is possible, and become equal', () => {
-  const batches = ARMS.flatMap((arm) => Array.from({ length: TESTS[arm] }, (_, i) => [arm, 1 + i * SEEDS_PER_TEST] as const));
+  const batches = ARMS.flatMap((arm) => Array.from({ length: sweep(1, TESTS[arm]) }, (_, i) => [arm, 1 + i * SEEDS_PER_TEST] as const));
   it.each(batches)(`%s: seeds from %i, ${SEEDS_PER_TEST} of them`, (arm, first) => {
     for (let seed = first; seed < first + SEEDS_PER_TEST; seed += 1) {
       const { finding } = fuzz(seed, { arm, events: 900 });
@@ -26,12 +27,12 @@ describe('random runs hold every invariant, elect a leader where that is possibl
 describe('the random runs', () => {
   it('are the same for the same seed', () => {
     for (const arm of ARMS)
-      for (const seed of [1, 2, 3]) expect(fuzz(seed, { arm, events: 300 })).toEqual(fuzz(seed, { arm, events: 300 }));
+      for (const seed of sweep([1], [1, 2, 3])) expect(fuzz(seed, { arm, events: 300 })).toEqual(fuzz(seed, { arm, events: 300 }));
   });
 
   it('are the same with the same bug, those that go on from where it mattered too', () => {
     const bugs = ['drops-stale-pre-votes'];
-    for (let seed = 1; seed <= 20; seed += 1) expect(fuzz(seed, { bugs })).toEqual(fuzz(seed, { bugs }));
+    for (let seed = 1; seed <= sweep(4, 20); seed += 1) expect(fuzz(seed, { bugs })).toEqual(fuzz(seed, { bugs }));
   });
 
   it('share the arms out by seed, each in every shard', () => {
@@ -51,7 +52,7 @@ describe('the random runs', () => {
     expect(MOST_EVENTS).toBeGreaterThan(100_000);
   });
 
-  it('come to what is rare: every command, every role, conflicts, joint troubles of all kinds', () => {
+  fullOnly(it)('come to what is rare: every command, every role, conflicts, joint troubles of all kinds', () => {
     const commands = new Set<CommandType>();
     const seen = new Set<string>();
     for (let seed = 1; seed <= 200; seed += 1) {

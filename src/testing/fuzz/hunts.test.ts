@@ -21,6 +21,7 @@ import { codeLens } from '../../session/sandbox/huntJob.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { wording } from '../../words/en/steps.ts';
 import { edited, rightRafts } from '../ownRaft/rightRafts.ts';
+import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 
 allowCode(runCode);
 
@@ -38,11 +39,16 @@ const lineWith = (text: string, part: string): number => text.split('\n').findIn
 const withText = (was: string, is: string): { code: { text: string } } => ({ code: { text: edited(WHOLE_RAFT, [was, is]) } });
 
 describe('a bug of the zoo', () => {
-  it.each([
-    ['votes-blindly', 'Leader Completeness', 6],
-    ['truncates-always', 'Truncation Safety', 24],
-    ['no-deduplication', 'Linearizability', 12],
-  ])('%s is shown by hand, as %s in at most %i steps, which are clean without it', (bug, property, most) => {
+  it.each(
+    sampleOf(
+      [
+        ['votes-blindly', 'Leader Completeness', 6],
+        ['truncates-always', 'Truncation Safety', 24],
+        ['no-deduplication', 'Linearizability', 12],
+      ],
+      1,
+    ),
+  )('%s is shown by hand, as %s in at most %i steps, which are clean without it', (bug, property, most) => {
     const find = found({ bugs: [bug] }, { polish: 15_000 });
     expect([find.property, find.run.network.mode, find.run.cluster.nodes.length]).toEqual([property, 'manual', 3]);
     expect(stepsOf(find)).toBeLessThanOrEqual(most);
@@ -51,7 +57,7 @@ describe('a bug of the zoo', () => {
     expect(violatedBy(JSON.stringify({ ...find.scenario, cluster: { ...find.scenario.cluster, bugs: [] } }))).toEqual([]);
   });
 
-  it('goes on from a broken promise to the two leaders that come of it, and finds the same again', () => {
+  fullOnly(it)('goes on from a broken promise to the two leaders that come of it, and finds the same again', () => {
     const target = { bugs: ['half-is-enough'] };
     expect(found(target).harm).not.toMatchObject({ violation: { detail: { kind: 'secondLeader' } } });
     const worse = found(target, { polish: 15_000 });
@@ -59,7 +65,7 @@ describe('a bug of the zoo', () => {
     expect(found(target, { polish: 15_000 })).toEqual(worse);
   });
 
-  it('that breaks no property is kept with the leader that never comes', () => {
+  fullOnly(it)('that breaks no property is kept with the leader that never comes', () => {
     const { kept, harm } = found({ bugs: ['learners-refuse-votes'] });
     expect(replayFind(kept).harm).toEqual(harm);
     expect(harm.kind).toBe('noLeader');
@@ -92,23 +98,33 @@ describe('somebody’s code', () => {
     expect(blame).toMatchObject({ line: lineWith(code.text, 'votedFor = undefined'), by: 'trace' });
   });
 
-  it.each([
-    ['stopped', 'node.nextIndex[peer] - 1;', 'node.nextIndex[peer];'],
-    ['noCommit', 'isMajority(node, holders.length + 1)', 'holders.length === node.peers.length'],
-    ['unequal', 'commit(node, Math.min(leaderCommit', 'if (entries.length > 0) commit(node, Math.min(leaderCommit'],
-  ])('is found %s, too', (kind, was, is) => {
+  it.each(
+    sampleOf(
+      [
+        ['stopped', 'node.nextIndex[peer] - 1;', 'node.nextIndex[peer];'],
+        ['noCommit', 'isMajority(node, holders.length + 1)', 'holders.length === node.peers.length'],
+        ['unequal', 'commit(node, Math.min(leaderCommit', 'if (entries.length > 0) commit(node, Math.min(leaderCommit'],
+      ],
+      1,
+    ),
+  )('is found %s, too', (kind, was, is) => {
     expect(found(withText(was, is))).toMatchObject({ harm: { kind }, blame: { line: lineWith(WHOLE_RAFT, was) } });
   });
 
-  it('is blamed at its own node among ours, and as one rule', () => {
+  fullOnly(it)('is blamed at its own node among ours, and as one rule', () => {
     const { code } = withText('isFree && isUpToDate', 'isFree');
     expect(found({ code: { ...code, nodes: ['S2'] } }).moments.find(({ part }) => part === 'mistake')?.event.node).toBe('S2');
     const rule = { rule: 'mayCommit', text: 'function mayCommit(entryTerm, currentTerm) {\n  return true;\n}' };
     expect(found({ code: rule })).toMatchObject({ property: 'Commit Rule', blame: { line: 2 } });
   });
 
-  it.each(Object.entries(rightRafts).filter((_, i) => i % 5 === 0))('is never condemned when it’s right: %s', (_name, text) => {
-    expect(finish(hunt({ code: { text } }, 3, { events: 12_000 })).find).toBeNull();
+  it.each(
+    sampleOf(
+      Object.entries(rightRafts).filter((_, i) => i % 5 === 0),
+      1,
+    ),
+  )('is never condemned when it’s right: %s', (_name, text) => {
+    expect(finish(hunt({ code: { text } }, 3, { events: sweep(3000, 12_000) })).find).toBeNull();
   });
 });
 

@@ -5,6 +5,7 @@ import { fuzz, type FuzzOptions } from '../../hunt/fuzzRun.ts';
 import { hunt, type FuzzFailure } from '../../cli/fuzz/huntFailure.ts';
 import type { Rules } from '../../raft/rules.ts';
 import { variantOf } from '../brokenVariants.ts';
+import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 
 /** The first run from seed 1 on in which something is wrong. @throws if there is none */
 function firstFinding(options: FuzzOptions, most = 300): FuzzFailure {
@@ -14,7 +15,11 @@ function firstFinding(options: FuzzOptions, most = 300): FuzzFailure {
 }
 
 describe('every bug of the zoo is found from seed 1 on, and the seed that finds it is clean without it', () => {
-  it.each(bugZoo.map(({ name, breaks }) => [name, breaks] as const))('%s: %s', (name, breaks) => {
+  it.each(
+    sampleOf(bugZoo, ({ name }) => ['votes-blindly', 'half-is-enough', 'no-deduplication'].includes(name)).map(
+      ({ name, breaks }) => [name, breaks] as const,
+    ),
+  )('%s: %s', (name, breaks) => {
     const { seed, arm, finding } = firstFinding({ bugs: [name] });
     if (breaks === 'Liveness') expect(['Liveness', 'A leader emerges', 'All become equal']).toContain(finding.property);
     expect(fuzz(seed, { bugs: [name] })).toMatchObject({ arm, finding });
@@ -22,7 +27,7 @@ describe('every bug of the zoo is found from seed 1 on, and the seed that finds 
   });
 });
 
-describe('so is what was once seen by tests of the core alone', () => {
+fullOnly(describe)('so is what was once seen by tests of the core alone', () => {
   const cases: readonly [rule: keyof Rules, does: string, property: string][] = [
     ['countsAck', 'counts acknowledgements of earlier terms', 'Match Index'],
     ['confirmsLeadership', 'reads without a round', 'Linearizability'],
@@ -38,7 +43,7 @@ describe('so is what was once seen by tests of the core alone', () => {
 
 describe('a majority without a leader', () => {
   it('is nobody’s fault where the paper’s rules have none either, or the mistake has no part in it', () => {
-    for (let seed = 1; seed <= 200; seed += 1) {
+    for (let seed = 1; seed <= sweep(10, 200); seed += 1) {
       const { finding } = fuzz(seed, { bugs: ['lease-without-drift'], arm: 'liveness' });
       expect([null, 'Linearizability'], `seed ${seed}`).toContain(finding?.property ?? null);
     }
@@ -61,7 +66,7 @@ describe('long runs of everything at once find', () => {
     ['isStale', 'takes messages of earlier terms as current', 'No node stops by itself'],
   ];
 
-  it.each(cases)('that %s %s: %s', (rule, does, property) => {
+  it.each(sampleOf(cases, 2))('that %s %s: %s', (rule, does, property) => {
     expect(firstFinding({ rules: variantOf(rule, does), arm: 'broad' }).finding.property).toBe(property);
   });
 });

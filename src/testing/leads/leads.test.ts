@@ -19,7 +19,8 @@ import { reigns } from '../../ui/features/compare/paintCompare.ts';
 import { headline } from '../../words/en/headline.ts';
 import { plain } from '../../words/text.ts';
 import { eventsOf, momentsOf } from '../answers/moments.ts';
-import { fuzzedRun, type MadeRun, offeredRuns } from '../answers/runs.ts';
+import { fuzzedRun, libraryRuns, type MadeRun, offeredRuns } from '../answers/runs.ts';
+import { sweep } from '../sweep.ts';
 import { formsOf, whoLeads } from './whoLeads.ts';
 import { canCommit } from './trial.ts';
 
@@ -152,7 +153,10 @@ it('a leader with three of five leads for as long as you like while the other tw
   expect([terms.size > 10, commit]).toEqual([true, 2]);
 });
 
-describe.each([...offeredRuns(), ...Array.from({ length: 12 }, (_, i) => fuzzedRun(i + 1))])('$name', ({ make }) => {
+const offered = sweep(() => libraryRuns(['old-leader-returns', 'paused-leader', 'transfer', 'joint-consensus']), offeredRuns)();
+const runs = [...offered, ...Array.from({ length: sweep(1, 12) }, (_, i) => fuzzedRun(i + 1))];
+
+describe.each(runs)('$name', ({ make }) => {
   it('no two views disagree about who leads, and they are right', () => {
     expect(untrue(make())).toEqual([]);
   });

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type DictCall, dictModel } from '../../checking/linearizability/objectModel.ts';
 import { createLinearizability, type Linearizability } from '../../checking/linearizability/linearizability.ts';
+import { sweep } from '../sweep.ts';
 import { anyHistory, bruteForce, feed, type TestEvent } from './randomHistories.ts';
 
 function fed(events: readonly TestEvent[]): Linearizability<DictCall> {
@@ -24,7 +25,7 @@ describe('against a checker that tries every order', () => {
           expect(check.verdict()).toBe(inWords(right));
         }
       }),
-      { numRuns: 1_000 },
+      { seed: 1, numRuns: sweep(100, 1000) },
     );
   });
 
@@ -33,7 +34,7 @@ describe('against a checker that tries every order', () => {
       fc.property(anyHistory(40, lies), (events) => {
         expect(fed(events).verdict()).toBe(inWords(bruteForce(events)));
       }),
-      { numRuns: 300 },
+      { seed: 1, numRuns: sweep(20, 300) },
     );
   });
 });
@@ -52,7 +53,7 @@ describe('a clone', () => {
         expect(third.verdict()).toBe('linearizable');
         expect(third.size).toBe(fed(events).size);
       }),
-      { numRuns: 80 },
+      { seed: 1, numRuns: sweep(8, 80) },
     );
   });
 });

@@ -15,6 +15,7 @@ import { codeBatchOf } from '../../session/homework/codeBatch.ts';
 import { gradeAnswer, type GradingOptions, PATIENCE_MS } from '../../session/homework/codeGrading.ts';
 import { resultOf, writeCodeAnswer } from '../../session/homework/codeHomework.ts';
 import { write } from '../../words/en/writeWords.ts';
+import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 import { laterStyles, rightRafts, styles } from './rightRafts.ts';
 
 const TWO_VOTES = ours('&& isFree', '');
@@ -39,18 +40,28 @@ function direct(request: JudgeRequest) {
 }
 
 describe('the grader, without the code', () => {
-  it.each([
-    ['classes', styles.classes],
-    ['snapshots', SNAPSHOT_RAFT],
-    ['two votes', TWO_VOTES],
-    ['a log that isn’t persistent', ours('  log: [{ term: 0 }],', '', '  lastApplied: 0,', '  lastApplied: 0, log: [{ term: 0 }],')],
-    ['a throw', ours('node.votes.add(from)', 'node.votes.push(from)')],
-  ])('gives the editor’s verdicts: %s', { timeout: 120_000 }, (_, text) => {
-    const request = { code: { text }, quick: true, seed: 20_240 };
+  it.each(
+    sampleOf(
+      [
+        ['classes', styles.classes],
+        ['snapshots', SNAPSHOT_RAFT],
+        ['two votes', TWO_VOTES],
+        ['a log that isn’t persistent', ours('  log: [{ term: 0 }],', '', '  lastApplied: 0,', '  lastApplied: 0, log: [{ term: 0 }],')],
+        ['a throw', ours('node.votes.add(from)', 'node.votes.push(from)')],
+      ],
+      ([name]) => name === 'two votes',
+    ),
+  )('gives the editor’s verdicts: %s', { timeout: 120_000 }, (_, text) => {
+    const request: JudgeRequest = {
+      code: { text },
+      quick: true,
+      seed: 20_240,
+      ...sweep({ stages: ['vote', 'copy', 'disk'] as const }, {}),
+    };
     expect(statuses(graded(request))).toEqual(statuses(direct(request)));
   });
 
-  it('follows the lab, checkpoints and random faults', { timeout: 600_000 }, () => {
+  fullOnly(it)('follows the lab, checkpoints and random faults', { timeout: 600_000 }, () => {
     const all = statuses(graded({ code: { text: WHOLE_RAFT }, stages: ['holdOut'], seed: 3_000_000_019 }));
     expect(all).toEqual(expect.arrayContaining(['Figure8 passed', 'sameAgain passed', 'randomFaults passed']));
     expect(all.filter((each) => !/passed|skipped/.test(each))).toEqual([]);

@@ -1,7 +1,4 @@
-/**
- * The judge on right and wrong Rafts. With JUDGE_WHOLE=1, every right one also goes through the lab and random faults,
- * and so do the later wrong ones, which takes some minutes.
- */
+/** The judge on right and wrong Rafts. The quick tier has a few of each, and leaves out the lab and random faults. */
 import { describe, expect, test } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
@@ -10,7 +7,7 @@ import { hunt } from '../../hunt/hunt.ts';
 import { judgeCode } from '../../judging/judgeCode.ts';
 import { unsteadiness } from '../../judging/lab/playLab.ts';
 import { scenesOf } from '../../judging/sentences/judgeSentences.ts';
-import { judgedStages, type SentenceId, sentencesOfStage, stageOfTest } from '../../judging/testList.ts';
+import { type JudgedStage, judgedStages, type SentenceId, sentencesOfStage, stageOfTest } from '../../judging/testList.ts';
 import type { CodeJudgement, JudgeRequest, TestVerdict } from '../../judging/testVerdict.ts';
 import { runCode } from '../../own/runCode.ts';
 import { SNAPSHOT_RAFT } from '../../own/texts/variants.ts';
@@ -18,6 +15,7 @@ import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
 import { ownTests } from '../../words/en/ownTests.ts';
 import { sentenceWords } from '../../words/en/ownTestTitles.ts';
 import { plain } from '../../words/text.ts';
+import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 import { laterRight, laterWrong } from './laterRafts.ts';
 import { legalVariants } from './legalVariants.ts';
 import { edited, rightRafts, styles } from './rightRafts.ts';
@@ -42,14 +40,12 @@ function upToItsStage({ text, told }: WrongRaft): CodeJudgement {
   return judged(text, { stages: judgedStages.slice(0, judgedStages.indexOf(stageOfTest(told)) + 1) });
 }
 
-const quick = process.env.JUDGE_WHOLE !== '1';
-
 describe('a right Raft is never condemned', () => {
-  test.each(Object.entries({ ...rightRafts, ...laterRight, ...legalVariants }))('%s', { timeout: 300_000 }, (_, text) => {
-    expect(notPassed(judged(text, { quick }))).toEqual([]);
+  test.each(sampleOf(Object.entries({ ...rightRafts, ...laterRight, ...legalVariants }), 2))('%s', { timeout: 300_000 }, (_, text) => {
+    expect(notPassed(judged(text))).toEqual([]);
   });
 
-  test('ours passes every test that there is, with no remark', { timeout: 120_000 }, () => {
+  fullOnly(test)('ours passes every test that there is, with no remark', { timeout: 120_000 }, () => {
     const { verdicts, randomRuns } = judged(SNAPSHOT_RAFT, { quick: false });
     expect(verdicts.filter(({ status, finding }) => status !== 'passed' || finding !== null)).toEqual([]);
     expect(randomRuns).toBeGreaterThan(50);
@@ -67,7 +63,7 @@ describe('a right Raft is never condemned', () => {
 });
 
 describe('the first test that fails names the rule', () => {
-  test.each(commonMistakes)('$does', (wrong) => {
+  test.each(sampleOf(commonMistakes, 3))('$does', (wrong) => {
     const judgement = upToItsStage(wrong);
     expect(failed(judgement)[0]?.test).toBe(wrong.told);
     expect(failed(judgement)[0]?.finding?.line).toBeGreaterThan(0);
@@ -77,12 +73,12 @@ describe('the first test that fails names the rule', () => {
     );
   });
 
-  test.each(subtleMistakes)('$does', (wrong) => {
+  test.each(sampleOf(subtleMistakes, 2))('$does', (wrong) => {
     expect(failed(upToItsStage(wrong))[0]?.test).toBe(wrong.told);
   });
 });
 
-test.skipIf(quick).each(Object.entries(laterWrong))('a Raft is caught that %s', { timeout: 300_000 }, (_, text) => {
+fullOnly(test.each(Object.entries(laterWrong)))('a Raft is caught that %s', { timeout: 300_000 }, (_, text) => {
   const verdicts = judgeCode({ code: { text } });
   let next = verdicts.next();
   while (next.done !== true && next.value?.status !== 'failed') next = verdicts.next();
@@ -91,9 +87,11 @@ test.skipIf(quick).each(Object.entries(laterWrong))('a Raft is caught that %s', 
 
 describe('a verdict', () => {
   const comparesLengths = mistake('compares only lengths');
+  /** The quick tier runs only the stage that shows the mistake. */
+  const within = (stage: JudgedStage): Partial<JudgeRequest> => sweep({ stages: [stage] }, {});
 
   test('says what should have happened and what did, and names the line', () => {
-    const [verdict, ...others] = failed(judged(comparesLengths));
+    const [verdict, ...others] = failed(judged(comparesLengths, within('vote')));
     expect(others).toEqual([]);
     expect(said(verdict)).toBe(
       'S1’s log ends with entry 2, from term 2. S2’s log ends with entry 3, from term 1. So S2 has to vote for S1. S1 doesn’t get the vote.',
@@ -102,7 +100,7 @@ describe('a verdict', () => {
   });
 
   test('has a run that comes to that very event', () => {
-    const { run, event, node } = failed(judged(comparesLengths))[0]?.finding ?? expect.unreachable();
+    const { run, event, node } = failed(judged(comparesLengths, within('vote')))[0]?.finding ?? expect.unreachable();
     const { simulation, host } = beginInline(run, run.commands);
     const events: unknown[] = [];
     simulation.onEvent((each) => events.push(each));
@@ -142,7 +140,8 @@ describe('a verdict', () => {
   });
 
   test('is the same the second time', () => {
-    expect(judged(mistake('truncates always'))).toEqual(judged(mistake('truncates always')));
+    const judgement = (): CodeJudgement => judged(mistake('truncates always'), within('repair'));
+    expect(judgement()).toEqual(judgement());
   });
 
   test('tells a slip of the pen once', () => {
@@ -151,8 +150,11 @@ describe('a verdict', () => {
   });
 
   test('keeps “differs” apart from “loses data”', () => {
-    expect(judged(mistake('restarts the timer on any request')).worst?.finding?.harm).toBe('differs');
-    expect(judged(mistake('commits old terms by counting')).worst).toMatchObject({ test: 'figure8', finding: { harm: 'losesData' } });
+    expect(judged(mistake('restarts the timer on any request'), within('vote')).worst?.finding?.harm).toBe('differs');
+    expect(judged(mistake('commits old terms by counting'), within('forgotten')).worst).toMatchObject({
+      test: 'figure8',
+      finding: { harm: 'losesData' },
+    });
   });
 });
 

@@ -13,6 +13,7 @@ import { runCode } from '../../own/runCode.ts';
 import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
 import { resultOf } from '../../session/homework/codeHomework.ts';
 import { ownTests } from '../../words/en/ownTests.ts';
+import { sampleOf, sweep } from '../sweep.ts';
 import { legalVariants } from './legalVariants.ts';
 import { before, edited, laterStyles, styles, type TextEdit } from './rightRafts.ts';
 import { commonMistakes, subtleMistakes } from './wrongRafts.ts';
@@ -35,40 +36,55 @@ function printed(judgement: CodeJudgement): string {
 }
 
 describe('a harmless deviation is a remark', () => {
-  test.each([
-    ['has terms of its own, like ballots in Paxos', 'stand', 'standsOnTimeout'],
-    ['answers a repeated request for its vote with no', 'vote', 'mayAskAgain'],
-    ['keeps the timer when it votes', 'vote', 'voteRestartsTimer'],
-    ['waits for its first heartbeat', 'copy', 'announcesItself'],
-    ['lets a late answer set matchIndex back', 'repair', 'lateAnswerTakesNothingBack'],
-    ['counts votes as leader too', 'forgotten', 'lateVoteChangesNothing'],
-    ['lets commitIndex fall', 'forgotten', 'commitNeverFalls'],
-    ['asks for votes first and saves then', 'stand', 'standsOnTimeout'],
-    ['forgets matchIndex at a refusal', 'repair', 'lateRefusalDoesNoHarm'],
-    ['frees the vote for itself when it has lost', 'forgotten', 'followingKeepsVote'],
-    ['takes the data of an old leader’s snapshot, and nothing else', 'snapshots', 'oldLeadersSnapshotIsRefused'],
-  ] as const)('%s', (name, stage, id) => {
+  test.each(
+    sampleOf(
+      [
+        ['has terms of its own, like ballots in Paxos', 'stand', 'standsOnTimeout'],
+        ['answers a repeated request for its vote with no', 'vote', 'mayAskAgain'],
+        ['keeps the timer when it votes', 'vote', 'voteRestartsTimer'],
+        ['waits for its first heartbeat', 'copy', 'announcesItself'],
+        ['lets a late answer set matchIndex back', 'repair', 'lateAnswerTakesNothingBack'],
+        ['counts votes as leader too', 'forgotten', 'lateVoteChangesNothing'],
+        ['lets commitIndex fall', 'forgotten', 'commitNeverFalls'],
+        ['asks for votes first and saves then', 'stand', 'standsOnTimeout'],
+        ['forgets matchIndex at a refusal', 'repair', 'lateRefusalDoesNoHarm'],
+        ['frees the vote for itself when it has lost', 'forgotten', 'followingKeepsVote'],
+        ['takes the data of an old leader’s snapshot, and nothing else', 'snapshots', 'oldLeadersSnapshotIsRefused'],
+      ] as const,
+      3,
+    ),
+  )('%s', (name, stage, id) => {
     const judgement = judged(legal(name), stage);
     expect(verdictOn(judgement, id)).toMatchObject({ status: 'passed', finding: { harm: 'differs' } });
     expect(tallyOf(judgement.verdicts)).toMatchObject({ remarks: 1, failed: 0, waiting: 0 });
     expect(printed(judgement)).toMatch(/^ {2}! [^]*\n\d+ tests pass, 1 remark/m);
   });
 
-  test.each([
-    ['learns from its followers what is committed', 'Persist3'],
-    ['has one batch under way, the newest command first', 'ConcurrentStarts'],
-  ] as const)('in the lab: %s', (name, id) => {
+  test.each(
+    sampleOf(
+      [
+        ['learns from its followers what is committed', 'Persist3'],
+        ['has one batch under way, the newest command first', 'ConcurrentStarts'],
+      ] as const,
+      1,
+    ),
+  )('in the lab: %s', (name, id) => {
     const code = { text: legal(name) };
     expect(finish(playLab(labTests[id], { code, program: programOf({ bugs: [], code }) })).finding).toBeNull();
   });
 
-  test.each([
-    'forgets matchIndex at a refusal',
-    'gives way to a rival with a later name',
-    'as the leader, sends first and saves then',
-    'asks for votes first and saves then',
-  ])('under random faults: %s', (name) => {
-    expect(finish(hunt({ code: { text: legal(name) } }, 1, { events: 25_000, polish: 0 })).find?.harm).toBeUndefined();
+  test.each(
+    sampleOf(
+      [
+        'forgets matchIndex at a refusal',
+        'gives way to a rival with a later name',
+        'as the leader, sends first and saves then',
+        'asks for votes first and saves then',
+      ],
+      1,
+    ),
+  )('under random faults: %s', (name) => {
+    expect(finish(hunt({ code: { text: legal(name) } }, 1, { events: sweep(3000, 25_000), polish: 0 })).find?.harm).toBeUndefined();
   });
 });
 
@@ -152,64 +168,72 @@ describe('among our nodes, code with other messages', () => {
 
 describe('what is legal excuses no mistake', () => {
   const etcdLike = (edit: TextEdit): string => edited(styles.etcdLike, edit);
-  test.each([
-    ['pre-vote, and two votes', etcdLike(['r.votedFor === null && r.lead === null', 'r.lead === null']), 'vote', 'secondGetsNone'],
-    [
-      'pre-vote, and no timer for a heartbeat',
-      etcdLike(['  follow(r, m.term, m.from);', "  Object.assign(r, { role: 'follower', lead: m.from });"]),
-      'copy',
-      'leaderRestartsTimer',
-    ],
-    [
-      'entries with a field of their own, and old terms that are committed by counting',
-      edited(laterStyles['hashicorpLike'] ?? '', ['if (termAt(r, index) === r.currentTerm) ', '']),
-      'forgotten',
-      'oldEntryIsNotCounted',
-    ],
-    [
-      'entries with a field of their own, and no command that is applied',
-      edited(laterStyles['hashicorpLike'] ?? '', ["entry.kind === 'command'", "entry.kind === 'cmd'"]),
-      'forgotten',
-      'newEntryCommitsOld',
-    ],
-    [
-      'asking before saving, and no save at all',
-      edited(legal('asks for votes first and saves then'), ['  node.save();\n  becomeLeaderIfElected', '  becomeLeaderIfElected']),
-      'disk',
-      'keepsTerm',
-    ],
-    [
-      'skipped terms, and no votes',
-      edited(legal('has terms of its own, like ballots in Paxos'), ['isFree && isUpToDate', 'false']),
-      'vote',
-      'firstGetsVote',
-    ],
-    [
-      'a leader that steps down with a quorum',
-      edited(
-        WHOLE_RAFT,
-        ['  }\n  onHeartbeatTimeout(node);', '  }\n  for (const peer of node.peers) sendEntries(node, peer);'],
-        before('  for (const peer of node.peers) sendEntries(node, peer);\n}\n\n/** I send', "  return void (node.role = 'follower');\n"),
-      ),
-      'copy',
-      'sendsHeartbeats',
-    ],
-    [
-      'a leader that steps down and frees its vote',
-      edited(legal('sends only with heartbeats, and steps down after two without a quorum'), [
-        "else node.role = 'follower';",
-        "else Object.assign(node, { role: 'follower', votedFor: null });",
-      ]),
-      'repair',
-      null,
-    ],
-    [
-      'snapshots that are never taken',
-      edited(legal('takes a snapshot only if it saves five entries'), ['>= 5', '>= Infinity']),
-      'snapshots',
-      'compacts',
-    ],
-  ] as const)('%s', (_, text, stage, id) => {
+  test.each(
+    sampleOf(
+      [
+        ['pre-vote, and two votes', etcdLike(['r.votedFor === null && r.lead === null', 'r.lead === null']), 'vote', 'secondGetsNone'],
+        [
+          'pre-vote, and no timer for a heartbeat',
+          etcdLike(['  follow(r, m.term, m.from);', "  Object.assign(r, { role: 'follower', lead: m.from });"]),
+          'copy',
+          'leaderRestartsTimer',
+        ],
+        [
+          'entries with a field of their own, and old terms that are committed by counting',
+          edited(laterStyles['hashicorpLike'] ?? '', ['if (termAt(r, index) === r.currentTerm) ', '']),
+          'forgotten',
+          'oldEntryIsNotCounted',
+        ],
+        [
+          'entries with a field of their own, and no command that is applied',
+          edited(laterStyles['hashicorpLike'] ?? '', ["entry.kind === 'command'", "entry.kind === 'cmd'"]),
+          'forgotten',
+          'newEntryCommitsOld',
+        ],
+        [
+          'asking before saving, and no save at all',
+          edited(legal('asks for votes first and saves then'), ['  node.save();\n  becomeLeaderIfElected', '  becomeLeaderIfElected']),
+          'disk',
+          'keepsTerm',
+        ],
+        [
+          'skipped terms, and no votes',
+          edited(legal('has terms of its own, like ballots in Paxos'), ['isFree && isUpToDate', 'false']),
+          'vote',
+          'firstGetsVote',
+        ],
+        [
+          'a leader that steps down with a quorum',
+          edited(
+            WHOLE_RAFT,
+            ['  }\n  onHeartbeatTimeout(node);', '  }\n  for (const peer of node.peers) sendEntries(node, peer);'],
+            before(
+              '  for (const peer of node.peers) sendEntries(node, peer);\n}\n\n/** I send',
+              "  return void (node.role = 'follower');\n",
+            ),
+          ),
+          'copy',
+          'sendsHeartbeats',
+        ],
+        [
+          'a leader that steps down and frees its vote',
+          edited(legal('sends only with heartbeats, and steps down after two without a quorum'), [
+            "else node.role = 'follower';",
+            "else Object.assign(node, { role: 'follower', votedFor: null });",
+          ]),
+          'repair',
+          null,
+        ],
+        [
+          'snapshots that are never taken',
+          edited(legal('takes a snapshot only if it saves five entries'), ['>= 5', '>= Infinity']),
+          'snapshots',
+          'compacts',
+        ],
+      ] as const,
+      2,
+    ),
+  )('%s', (_, text, stage, id) => {
     const failed = judged(text, stage).verdicts.filter(({ status }) => status === 'failed');
     if (id === null) expect(failed[0]?.finding?.mismatch).toMatchObject({ violation: { property: 'One Vote' } });
     else expect(failed.map((each) => each.test)).toContain(id);

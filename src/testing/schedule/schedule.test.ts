@@ -12,6 +12,7 @@ import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { StepDocument } from '../../trace/scenario.ts';
 import { wording } from '../../words/en/steps.ts';
 import { createRandomRun } from '../randomRun.ts';
+import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 import { checkTrace } from '../traceCheck/checkTrace.ts';
 import { scenarioTrace } from '../traceCheck/testTraces.ts';
 
@@ -31,11 +32,11 @@ const stepsOf = (seed: number): readonly StepDocument[] => {
 };
 
 describe('a schedule', () => {
-  it.each(SEEDS)('ends as its run does, and a cone comes to its event (seed %i, clocks looked at)', (seed) => {
+  it.each(sampleOf(SEEDS, 2))('ends as its run does, and a cone comes to its event (seed %i, clocks looked at)', (seed) => {
     expect(fuzzSchedules(seed, { events: 400 }, 2).finding).toBeNull();
   });
 
-  it.each(SEEDS)('ends as its run does, and a cone comes to its event (seed %i, clocks hardly looked at)', (seed) => {
+  it.each(sampleOf(SEEDS, 2))('ends as its run does, and a cone comes to its event (seed %i, clocks hardly looked at)', (seed) => {
     const { run, events } = untimedRun(seed);
     expect(compareSchedule(run, events).differences).toEqual([]);
     expect(compareCone(run, events - (seed % 7)).differences).toEqual([]);
@@ -116,12 +117,12 @@ describe('a schedule', () => {
     for (const part of [1, 17, 90]) expect(compareSchedule(run, part).differences).toEqual([]);
   });
 
-  it.each(['forgets-its-vote', 'truncates-always', 'half-is-enough', 'counts-stale-votes', 'changes-members-too-early'])(
+  it.each(sampleOf(['forgets-its-vote', 'truncates-always', 'half-is-enough', 'counts-stale-votes', 'changes-members-too-early'], 1))(
     'violates what the run violates, at the same event, with %s',
     (bug) => {
       const found = SEEDS.map((seed) => trouble(seed, { bugs: [bug], events: 500 })).filter(({ finding }) => finding !== null);
       expect(found.length).toBeGreaterThan(0);
-      for (const { simulation, finding } of found.slice(0, 4)) {
+      for (const { simulation, finding } of found.slice(0, sweep(1, 4))) {
         const run = simulation.run();
         const whole = compareSchedule(run, simulation.eventCount);
         expect(whole.differences).toEqual([]);
@@ -130,13 +131,13 @@ describe('a schedule', () => {
     },
   );
 
-  it.each([1, 2, 6, 14])('has a trace that holds when it is checked from outside (seed %i)', (seed) => {
+  it.each(sweep([1], [1, 2, 6, 14]))('has a trace that holds when it is checked from outside (seed %i)', (seed) => {
     const { simulation } = trouble(seed, { events: 400 });
     const { document } = compareSchedule(simulation.run(), simulation.eventCount).schedule;
     expect(checkTrace(scenarioTrace(printScenario(document)))).toEqual([]);
   });
 
-  it('is explicit: no chance is left, and no step waits for time', () => {
+  fullOnly(it)('is explicit: no chance is left, and no step waits for time', () => {
     const untimed = SEEDS.map(stepsOf).filter((steps) => steps.length > 0);
     expect(untimed.length).toBeGreaterThan(SEEDS.length / 2);
     const actions = new Set(untimed.flat().flatMap((step) => Object.keys(step)));

@@ -9,6 +9,7 @@ import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { ScenarioDocument } from '../../trace/scenario.ts';
 import { wording } from '../../words/en/steps.ts';
+import { sampleOf } from '../sweep.ts';
 
 const makeWorld: MakeWorld = (setup, commands) => createInlineWorld(setup, { commands });
 
@@ -24,7 +25,10 @@ function played(text: string) {
   return { run, state, events: world.simulation.eventCount };
 }
 
-const zoo = bugZoo.map((bug, i) => [bug.name, bug, zooScenarios[i]?.text ?? ''] as const);
+const zoo = sampleOf(
+  bugZoo.map((bug, i) => [bug.name, bug, zooScenarios[i]?.text ?? ''] as const),
+  4,
+);
 
 it.each(zoo)('the schedule of %s is the same run', (_name, _bug, text) => {
   const { run, events } = played(text);

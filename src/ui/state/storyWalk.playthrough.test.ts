@@ -11,6 +11,7 @@ import type { Page } from '../../session/contract/page.ts';
 import { placeIn } from '../../session/facts/story/storyFacts.ts';
 import { createPageWith } from '../../session/page/playgroundPage.ts';
 import { Bench, settled } from '../../session/page/testBench.ts';
+import { sampleOf } from '../../testing/sweep.ts';
 import type { StoryMoment } from '../../trace/scenario.ts';
 import { goToMoment, isToldOut, nextInStory, previousInStory, storyRail } from './storyWalk.ts';
 
@@ -20,6 +21,9 @@ const stories: readonly { id: string; text: string; options?: SetupChange['optio
   ...comparisons.map((each) => ({ ...each, id: `comparison=${each.id}` })),
 ];
 const lab = 'scenario=raftos-lab';
+/** The lab, a story on a manual network, a bug and a comparison. */
+const isInSample = ({ id }: { id: string }): boolean =>
+  [lab, 'scenario=figure-7', 'bug=forgets-its-vote', 'comparison=pre-vote'].includes(id);
 
 afterEach(() => {
   vi.unstubAllGlobals();
@@ -58,21 +62,24 @@ describe.each([
   ['with motion', false],
   ['with reduced motion', true],
 ])('Next, %s', (_name, reducedMotion) => {
-  it.each(stories.map(({ id }) => id))('stops at the end of every chapter of %s, and then opens the ending', async (id) => {
-    const { bench, page, story } = await openStory(id, reducedMotion);
-    const stops: StoryMoment[] = [];
-    // Playback also stops at the first violation of each property.
-    for (let presses = story.chapters.length + story.violations.length + 1; presses > 0; presses -= 1) {
-      if (isToldOut(page.first.store.getState())) break;
+  it.each(sampleOf(stories, isInSample).map(({ id }) => id))(
+    'stops at the end of every chapter of %s, and then opens the ending',
+    async (id) => {
+      const { bench, page, story } = await openStory(id, reducedMotion);
+      const stops: StoryMoment[] = [];
+      // Playback also stops at the first violation of each property.
+      for (let presses = story.chapters.length + story.violations.length + 1; presses > 0; presses -= 1) {
+        if (isToldOut(page.first.store.getState())) break;
+        await pressNext(bench, page);
+        stops.push(momentOf(page));
+        const second = page.store.getState().second?.store.getState().frame;
+        if (second !== undefined) expect(second.time, 'the time of the second cluster').toBe(momentOf(page).time);
+      }
+      expect(stops).toEqual(expect.arrayContaining([...story.chapters.map(({ until }) => until), story.end]));
       await pressNext(bench, page);
-      stops.push(momentOf(page));
-      const second = page.store.getState().second?.store.getState().frame;
-      if (second !== undefined) expect(second.time, 'the time of the second cluster').toBe(momentOf(page).time);
-    }
-    expect(stops).toEqual(expect.arrayContaining([...story.chapters.map(({ until }) => until), story.end]));
-    await pressNext(bench, page);
-    expect(storyRail.getState().ending).toBe(story);
-  });
+      expect(storyRail.getState().ending).toBe(story);
+    },
+  );
 });
 
 // In the lab, each of the first four chapters ends after a `run` step, and the next begins with a command.

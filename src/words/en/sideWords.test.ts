@@ -5,6 +5,7 @@ import { plainLog } from '../../session/facts/headline/leaderFacts.ts';
 import { whyEntry } from '../../session/facts/why/whyEntry.ts';
 import { questionOf, whysOf } from '../../session/facts/why/whyNode.ts';
 import { offeredQuestion, turnOffers } from '../../session/facts/yourTurn.ts';
+import { sweep } from '../../testing/sweep.ts';
 import { defaultDisk, defaultNetwork, defaultOptions, freshCluster } from '../../trace/run.ts';
 import { plain } from '../text.ts';
 import { headline } from './headline.ts';
@@ -98,8 +99,9 @@ it('calls a leader with three of five the leader, for ten seconds in which the o
   const { id, currentTerm, config } = reader.page.leader;
   const others = config.voters.filter((voter) => voter !== id);
   await reader.page.command({ type: 'partition', groups: [[id, ...others.slice(2)], others.slice(0, 2)] }, reader.time);
-  for (let ms = 0; ms < 10_000; ms += 10) {
-    await reader.waits(10);
+  const stepMs = sweep(100, 10);
+  for (let ms = 0; ms < 10_000; ms += stepMs) {
+    await reader.waits(stepMs);
     expect(reader.words).toMatch(new RegExp(`^${id} leads term ${currentTerm}(, with three of five)?\\. `));
   }
   expect(reader.words).toMatch(/for votes and can’t win\..* Why can’t S\d win\?$/);
@@ -107,7 +109,7 @@ it('calls a leader with three of five the leader, for ten seconds in which the o
 
 it('offers only questions that the inspector answers', async () => {
   const seen = new Set<string>();
-  for (const seed of [1, 2, 3]) {
+  for (const seed of sweep([1], [1, 2, 3])) {
     const reader = await Reader.afterElection(5, seed);
     for (const row of [0, 2, 0, 1, 2, 1, 1, 0, 2, 1, 2]) {
       await reader.clicks(row);

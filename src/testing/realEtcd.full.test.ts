@@ -4,7 +4,8 @@ import { finish } from '../base/pieces.ts';
 import { judgeForeign } from '../importers/checks/checkForeign.ts';
 import { readTexts } from '../importers/testRead.ts';
 import type { ForeignTrace } from '../importers/foreignTrace.ts';
-import { EtcdCluster, type EtcdMember, hasEtcd } from '../cli/bench/etcdCluster.ts';
+import { EtcdCluster, type EtcdMember } from '../cli/bench/etcdCluster.ts';
+import { requireProgram } from './installed.ts';
 
 interface EtcdScene {
   readonly cluster: EtcdCluster;
@@ -81,8 +82,8 @@ async function attempt(
 }
 
 describe.concurrent('a real etcd', { timeout: (ELECTION_TIMEOUTS.length + 1) * ATTEMPT_MS }, () => {
-  it.for(Object.entries(faults))('breaks no rule, and its logs say: %s', async ([expected, fault], { expect, skip }) => {
-    if (!hasEtcd()) skip('etcd isn’t installed here (Debian: etcd-server)');
+  it.for(Object.entries(faults))('breaks no rule, and its logs say: %s', async ([expected, fault], { expect }) => {
+    requireProgram('etcd');
     const answers: (string | undefined)[] = [];
     for (const timeout of ELECTION_TIMEOUTS) {
       const { trace, term } = (await attempt(fault, timeout)) ?? {};

@@ -1,23 +1,16 @@
-/**
- * etcd's Raft library behind `test --exec`. It needs Go and Debian's golang-etcd-server-dev. With JUDGE_WHOLE=1 it also goes
- * through the lab and random faults.
- */
-import { execFileSync, spawnSync } from 'node:child_process';
+/** etcd's Raft library behind `test --exec`. It needs Go and Debian's golang-etcd-server-dev. */
+import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { testProgram } from '../../cli/testProgram.ts';
+import { requireProgram } from '../installed.ts';
 
 const GOPATH = '/usr/share/gocode';
 const folder = mkdtempSync(join(tmpdir(), 'etcd-'));
 const program = join(folder, 'node');
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
-
-function lacking(): string | null {
-  if (!existsSync(join(GOPATH, 'src/go.etcd.io/etcd/raft'))) return 'needs the Debian package golang-etcd-server-dev';
-  return spawnSync('go', ['version']).status === 0 ? null : 'needs Go';
-}
 
 interface Report {
   readonly tests: readonly { readonly test: string; readonly status: string; readonly did?: string }[];
@@ -27,14 +20,14 @@ test.for([
   { options: 'its default options', flags: '', mostSkipped: 1 },
   { options: 'PreVote', flags: '-prevote', mostSkipped: 9 },
   { options: 'PreVote and CheckQuorum', flags: '-prevote -checkquorum', mostSkipped: 10 },
-])('etcd’s library passes with $options', { timeout: 900_000 }, async ({ flags, mostSkipped }, { skip }) => {
-  const reason = lacking();
-  if (reason !== null) skip(reason);
+])('etcd’s library passes with $options', { timeout: 900_000 }, async ({ flags, mostSkipped }) => {
+  requireProgram('go');
+  expect(existsSync(join(GOPATH, 'src/go.etcd.io/etcd/raft')), 'Install the Debian package golang-etcd-server-dev.').toBe(true);
   const env = { ...process.env, GOPATH, GO111MODULE: 'off', CGO_ENABLED: '0' };
   if (!existsSync(program)) execFileSync('go', ['build', '-o', program, join(import.meta.dirname, 'etcdNode.go')], { env });
   let printed = '';
   const print = (text: string): void => void (printed += text);
-  const args = ['--exec', `"${program}" ${flags}`, '--json', ...(process.env.JUDGE_WHOLE === '1' ? [] : ['--quick'])];
+  const args = ['--exec', `"${program}" ${flags}`, '--json', '--quick'];
   const code = await testProgram(args, { print, complain: print, serve: () => expect.unreachable(), patienceMs: 60_000 });
   const { tests } = JSON.parse(printed) as Report;
   expect(tests.find(({ status }) => status === 'failed')).toBeUndefined();

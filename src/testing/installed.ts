@@ -1,0 +1,14 @@
+/** Programs that tests of the full tier need. A missing one fails the test, and the message says what to install. */
+import { spawnSync } from 'node:child_process';
+
+const programs = {
+  etcd: { args: ['--version'], debianPackage: 'etcd-server' },
+  go: { args: ['version'], debianPackage: 'golang-go' },
+  python3: { args: ['--version'], debianPackage: 'python3' },
+  unshare: { args: ['--version'], debianPackage: 'util-linux' },
+};
+
+export function requireProgram(name: keyof typeof programs): void {
+  const { args, debianPackage } = programs[name];
+  if (spawnSync(name, args).status !== 0) throw new Error(`This test needs ${name}. Install the Debian package ${debianPackage}.`);
+}
