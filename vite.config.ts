@@ -47,5 +47,6 @@ export default defineConfig({
     // Only what hangs is to end by these: two slow cores may be shared with whatever else runs.
     testTimeout: 180_000,
     hookTimeout: 180_000,
+    expect: { poll: { timeout: 170_000, interval: 10 } },
   },
 });

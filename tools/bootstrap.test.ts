@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { cacheFolderOf, nodeIsRecentEnough, takeLock } from './bootstrap.mjs';
 
 let folder = '';
@@ -28,11 +28,16 @@ test('of two that want the lock, the second has it only after the first gave it 
   const path = join(folder, 'deep', 'lock');
   const order: string[] = [];
   const release = await takeLock(path);
+  const waits = new Promise<void>((resolve) => {
+    const write = vi.spyOn(process.stderr, 'write').mockImplementation(() => (resolve(), true));
+    onTestFinished(() => write.mockRestore());
+  });
   const second = takeLock(path).then((releaseSecond) => {
     order.push('second');
     releaseSecond();
   });
-  await new Promise((resolve) => setTimeout(resolve, 300));
+  // The second says that it waits, once it has found the lock taken.
+  await Promise.race([waits, second]);
   order.push('first gives back');
   release();
   await second;

@@ -21,7 +21,9 @@ export async function bundledProgram(name, entry) {
   const fingerprint = fingerprintOf(['package-lock.json', 'tools/programs.mjs', ...folders.map((folder) => `src/${folder}`)]);
   const folder = await builtOnce(`cli-${name}`, fingerprint, (outDir) =>
     // Playwright finds its own files from where it lies.
-    bundle({ main: entry, ...(name === 'playground' || name === 'homework' ? childEntries : {}) }, outDir, { external: ['playwright'] }),
+    bundle({ main: entry, ...(['playground', 'homework', 'codeProcesses'].includes(name) ? childEntries : {}) }, outDir, {
+      external: ['playwright'],
+    }),
   );
   return pathToFileURL(join(folder, 'main.mjs')).href;
 }

@@ -3,7 +3,9 @@ import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { requireProgram } from '../src/testing/installed.ts';
+import { fullOnly } from '../src/testing/sweep.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'signals-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -34,7 +36,13 @@ async function endOf(child: ChildProcessWithoutNullStreams, stop: () => void): P
 
 const namespace = [...(process.getuid?.() === 0 ? [] : ['--map-root-user']), '--pid', '--kill-child'];
 
-describe.runIf(spawnSync('unshare', [...namespace, 'true']).status === 0)('as process 1', () => {
+fullOnly(describe.runIf(process.platform === 'linux'))('as process 1', () => {
+  beforeAll(() => {
+    requireProgram('unshare');
+    const { status, stderr } = spawnSync('unshare', [...namespace, 'true'], { encoding: 'utf8' });
+    expect(status, `These tests need the right to create a PID namespace. ${stderr}`).toBe(0);
+  });
+
   it.each([
     ['SIGINT', 130],
     ['SIGTERM', 143],

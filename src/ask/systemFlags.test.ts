@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { present } from '../base/assert.ts';
 import { createPrng, nextBelow, nextUnit } from '../base/prng.ts';
+import { sweep } from '../testing/sweep.ts';
 import { advisedTimeout, answerOf } from './askAnswer.ts';
 import { type AskDot, type AskPlan, dotsOf, planQuestion } from './askDots.ts';
 import { builtInQuestion } from './askLibrary.ts';
@@ -54,9 +55,10 @@ const RULES: Record<FlagSystem, SystemRules> = {
 };
 
 describe('whatever the runs show', () => {
+  const CASES = sweep(60, 400);
   /** Random inputs, with made-up dots that favour a random column, and often the shortest timeout. */
   function* cases(system: FlagSystem | null) {
-    for (let seed = 1; seed <= 400; seed += 1) {
+    for (let seed = 1; seed <= CASES; seed += 1) {
       const prng = createPrng(seed, 1);
       const between = (low: number, high: number): number => Number((low * (high / low) ** nextUnit(prng)).toPrecision(3));
       const roundTripMs = between(0.1, 2000);
@@ -89,7 +91,7 @@ describe('whatever the runs show', () => {
       ).toEqual([]);
       expect(flags.timeoutMs).toBeGreaterThanOrEqual(150);
     }
-    expect(exported).toBeGreaterThan(250);
+    expect(exported).toBeGreaterThan(0.625 * CASES);
   });
 
   it('the headline without a system keeps ten round trips and 150 ms', () => {

@@ -14,6 +14,7 @@ import { answerOf, linkTo, makeTask } from '../session/homework/testClass.ts';
 import { fullOnly } from '../testing/sweep.ts';
 import { homeworkProgram } from './homeworkProgram.ts';
 import { packageVersion } from './packageFolder.ts';
+import { bundledStart } from './testBundledProcess.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
 
@@ -32,6 +33,7 @@ async function homework(args: string[], more: Partial<GradingOptions> = {}): Pro
     print: (text) => void (said.printed += text),
     complain: (text) => void (said.complaint += text),
     patienceMs: 120_000,
+    start: await bundledStart(),
     ...more,
   });
   return { code, ...said };

@@ -6,8 +6,8 @@ import { UNCOUNTED_MEMORY } from '../own/testCode.ts';
 import { WHOLE_RAFT } from '../own/texts/wholeRaft.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { readLink } from '../session/links/link.ts';
-import { sampleOf } from '../testing/sweep.ts';
-import { startCodeProcess } from './codeProcesses.ts';
+import { fullOnly, sampleOf } from '../testing/sweep.ts';
+import { bundledStart } from './testBundledProcess.ts';
 import { type FileTestOrder, testFile } from './testFile.ts';
 import { testProgram, type TestSurroundings } from './testProgram.ts';
 
@@ -69,11 +69,16 @@ test('its run is given as a link, and as a scenario that --kept plays with other
   expect((await run([file('right.js', WHOLE_RAFT), '--stage', 'stand', '--kept', kept])).code).toBe(0);
 });
 
-test.each([
-  ['a byte order mark and CRLF', `\uFEFF${TWO_VOTES.replaceAll('\n', '\r\n')}`],
-  ['UTF-16', Buffer.from(`\uFEFF${TWO_VOTES}`, 'utf16le')],
-  ['a Markdown fence', `\`\`\`js\n${TWO_VOTES}\`\`\`\n`],
-])('a file with %s gets the verdicts of a clean one', async (_, contents) => {
+test.each(
+  sampleOf(
+    [
+      ['a byte order mark and CRLF', `\uFEFF${TWO_VOTES.replaceAll('\n', '\r\n')}`],
+      ['UTF-16', Buffer.from(`\uFEFF${TWO_VOTES}`, 'utf16le')],
+      ['a Markdown fence', `\`\`\`js\n${TWO_VOTES}\`\`\`\n`],
+    ],
+    1,
+  ),
+)('a file with %s gets the verdicts of a clean one', async (_, contents) => {
   const clean = await run([file('saved.js', TWO_VOTES), '--stage', 'vote']);
   expect(await run([file('saved.js', contents), '--stage', 'vote'])).toEqual(clean);
 });
@@ -99,20 +104,17 @@ test('a syntax error is told with its line', async () => {
 
 test('code that never comes back is ended', { timeout: 120_000 }, async () => {
   const text = WHOLE_RAFT.replace('node.currentTerm += 1;', "/(a+)+b/.test('a'.repeat(60));");
-  const { code, out } = await run([file('stuck.js', text)], { patienceMs: 300, start: startCodeProcess });
+  const { code, out } = await run([file('stuck.js', text)], { patienceMs: 300, start: await bundledStart() });
   expect([code, out]).toEqual([1, expect.stringContaining('didn’t come back')]);
 });
 
-test.each(
-  sampleOf(
-    [
-      ['in a loop', 'const all = []; while (node.role !== "leader") all.push(new Array(1e6).fill(0.5));', 'number'],
-      ['where the instrumentation can’t see it', UNCOUNTED_MEMORY, 'object'],
-    ],
-    1,
-  ),
+fullOnly(
+  test.each([
+    ['in a loop', 'const all = []; while (node.role !== "leader") all.push(new Array(1e6).fill(0.5));', 'number'],
+    ['where the instrumentation can’t see it', UNCOUNTED_MEMORY, 'object'],
+  ]),
 )('code that fills the memory %s is ended with a sentence', { timeout: 120_000 }, async (_, code, lineType) => {
-  const ended = await run([file('full.js', WHOLE_RAFT.replace('node.currentTerm += 1;', code)), '--json'], { start: startCodeProcess });
+  const ended = await run([file('full.js', WHOLE_RAFT.replace('node.currentTerm += 1;', code)), '--json'], { start: await bundledStart() });
   const { passed, slips } = JSON.parse(ended.out) as { passed: boolean; slips: { line: number | null; says: string }[] };
   expect([ended.code, passed, typeof slips[0]?.line]).toEqual([1, false, lineType]);
   expect(slips[0]?.says).toContain('too much memory');
@@ -124,13 +126,10 @@ test('--watch hands the page each text that is saved', async () => {
   const { code } = await run([name, '--watch', '--stage', 'stand'], { serve: () => Promise.resolve((text) => void shown.push(text)) });
   expect(code).toBeNull();
   await expect
-    .poll(
-      () => {
-        file('watched.js', TWO_VOTES);
-        return shown;
-      },
-      { timeout: 20_000 },
-    )
+    .poll(() => {
+      file('watched.js', TWO_VOTES);
+      return shown;
+    })
     .toEqual([WHOLE_RAFT, TWO_VOTES]);
   unwatchFile(name);
 });

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { finish } from '../base/pieces.ts';
 import { createPrng, nextBelow, type Prng } from '../base/prng.ts';
-import { sweep } from '../testing/sweep.ts';
+import { sampleOf, sweep } from '../testing/sweep.ts';
 import { readForeign } from './read.ts';
 import { recognise } from './sniff.ts';
 import { answerOf, decode, excerpts, judged, readNamed, readSamples, readTexts, sample } from './testRead.ts';
@@ -66,7 +66,7 @@ describe('a text', () => {
   });
 });
 
-const RUNS = sweep(200, 2000);
+const RUNS = sweep(100, 2000);
 const names = ['etcd-text/n1.log', 'etcd-zap/n2.log', 'etcdTla.ndjson', 'hashicorp/server2.log', 'lab.log', 'jepsen.log'];
 const insane = [
   '99999999999999999999',
@@ -167,23 +167,28 @@ it('gives the same answer with lines added that say nothing', () => {
 });
 
 // A pattern that goes back over what it has read would take hours here.
-it.each([
-  ['a', 'raft2026/11/27 17:44:19 INFO: a1 [', '] became follower'],
-  ['[', 'I181218 18:38:55.202325 123 raft/raft.go:785 ', ''],
-  ['[a/', 'I181218 18:38:55.202325 123 raft/raft.go:785 ', ''],
-  ['timeout from ', '2026-12-18T04:03:21.165Z [WARN]  agent.server.raft: ', ''],
-  ['a.', '2026-12-18T04:03:21.165Z [WARN]  ', ''],
-  ['> ', '', ''],
-  ['""', 'Time,Line\n1,"', ''],
-  ['[a ', 'INFO raft_id: 1 ', ''],
-  ['1', '0 :invoke :read nil\n', ' :ok'],
-  [' ', '0 :invoke :write [', '"'],
-  ['jepsen.', '', ' - 1 :invoke :read nil'],
-  ['[', 'INFO  jepsen.util - 0 :invoke :write ', ''],
-  ['\t1 ', 'INFO  jepsen.util - 0 :invoke :write 1', ''],
-  ['S1 to T1 ', '000012 VOTE S1 ', ''],
-  ['\\"', '[2021/06/01 10:40:13.123 +08:00] [INFO] [raft.go:923] ["', ''],
-])('ends with a line of a million times %j', (many, before, after) => {
+it.each(
+  sampleOf(
+    [
+      ['a', 'raft2026/11/27 17:44:19 INFO: a1 [', '] became follower'],
+      ['[', 'I181218 18:38:55.202325 123 raft/raft.go:785 ', ''],
+      ['[a/', 'I181218 18:38:55.202325 123 raft/raft.go:785 ', ''],
+      ['timeout from ', '2026-12-18T04:03:21.165Z [WARN]  agent.server.raft: ', ''],
+      ['a.', '2026-12-18T04:03:21.165Z [WARN]  ', ''],
+      ['> ', '', ''],
+      ['""', 'Time,Line\n1,"', ''],
+      ['[a ', 'INFO raft_id: 1 ', ''],
+      ['1', '0 :invoke :read nil\n', ' :ok'],
+      [' ', '0 :invoke :write [', '"'],
+      ['jepsen.', '', ' - 1 :invoke :read nil'],
+      ['[', 'INFO  jepsen.util - 0 :invoke :write ', ''],
+      ['\t1 ', 'INFO  jepsen.util - 0 :invoke :write 1', ''],
+      ['S1 to T1 ', '000012 VOTE S1 ', ''],
+      ['\\"', '[2021/06/01 10:40:13.123 +08:00] [INFO] [raft.go:923] ["', ''],
+    ],
+    4,
+  ),
+)('ends with a line of a million times %j', (many, before, after) => {
   const line = `${before}${many.repeat(1_000_000 / many.length)}${after}\n`;
   const trace = readTexts(`${before}\n${line}`, line + etcd);
   expect(trace.files).toHaveLength(2);

@@ -22,6 +22,7 @@ describe('the real core, every interleaving within the bounds, every invariant, 
   it.each(
     sampleOf(
       [
+        ['one term and one entry', { terms: 1, entries: 1 }, 368],
         ['only what its leaders send', { anyAppends: false, entries: 1 }, 5_426],
         ['a no-op in each term', { noOp: true, entries: 0 }, 19_744],
         ['elections on slow disks', { slowDisks: true, entries: 0 }, 11_621],

@@ -4,7 +4,7 @@ import { runActs } from '../cli/acts/actsProgram.ts';
 import { sweep } from './sweep.ts';
 
 const SLICES = sweep(1, 10);
-const SEQUENCES = sweep(4, 25);
+const SEQUENCES = sweep(3, 25);
 
 describe('random acts at the engine', () => {
   it.each(Array.from({ length: SLICES }, (_, i) => 1 + i * SEQUENCES))(

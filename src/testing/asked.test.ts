@@ -22,6 +22,7 @@ import { logs } from '../words/en/logWords.ts';
 import { stageNodes } from '../words/en/stageWords.ts';
 import { plain } from '../words/text.ts';
 import { CONCLUSION } from './conclusions.ts';
+import { sampleOf } from './sweep.ts';
 
 /** All that the page says of the moment on show, apart from the lesson. */
 function saidOn({ first, store }: Page): string[] {
@@ -52,7 +53,7 @@ beforeEach(() => {
   page = createPageWith(new Bench());
 });
 
-describe.each(questions)('%s', (_question, lesson, step, at) => {
+describe.each(sampleOf(questions, 8))('%s', (_question, lesson, step, at) => {
   it('is asked by a page that concludes nothing', async () => {
     await page.openKept(keptStep({ lesson, at, segment: lessonSegment(step.run, step.at, step.at), shown: 'asks' }));
     expect(saidOn(page).filter((said) => CONCLUSION.test(said))).toEqual([]);

@@ -4,6 +4,7 @@ import { WHOLE_RAFT } from '../own/texts/wholeRaft.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import type { ActionName, ScenarioDocument, StepDocument } from '../trace/scenario.ts';
 import { drivenPage, ELECTION, manualScenario, scenarioCommand } from './drivenPage.ts';
+import { sweep } from './sweep.ts';
 
 let driver: PlaygroundDriver;
 beforeEach(async () => {
@@ -41,7 +42,7 @@ const examples: Readonly<Record<ActionName, ScenarioDocument>> = {
   stopClient: timed({ startClient: { client: 'c1' } }, { stopClient: 'c1' }),
   deliver: manual(WRITE, { deliver: { to: 'S2' } }),
   drop: manual(WRITE, { drop: { newest: true, count: 1 } }),
-  duplicate: manual(WRITE, ...Array.from({ length: 10 }, () => ({ duplicate: {} })), { drop: {} }),
+  duplicate: manual(WRITE, ...Array.from({ length: sweep(3, 10) }, () => ({ duplicate: {} })), { drop: {} }),
   hold: timed(WRITE, { hold: {} }),
   delay: timed(WRITE, { delay: { byMs: 30 } }),
   settle: timed(WRITE, { settle: true }),

@@ -3,6 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import type { StepDocument } from '../trace/scenario.ts';
 import { drivenPage, ELECTION, errorOf, raftWith, TIMEOUT_LINE } from './drivenPage.ts';
+import { fullOnly } from './sweep.ts';
 
 let driver: PlaygroundDriver;
 beforeEach(async () => {
@@ -38,7 +39,7 @@ describe('a request to a leader that is cut off', () => {
   });
 });
 
-it('a request keeps its own answer while hundreds of others come after it', async () => {
+fullOnly(it)('a request keeps its own answer while hundreds of others come after it', async () => {
   await play(...ELECTION, { pause: 'S2' });
   for (const client of ['a', 'b', 'c'])
     await play({ startClient: { client, reads: 'local', does: 'mixed', thinkMs: [0, 0], latencyMs: [0.1, 0.1], timeoutMs: 1 } });

@@ -79,7 +79,7 @@ function jepsenText(events: ReturnType<typeof etcdHistories>[number]['events']):
 
 it('gives every recorded etcd history its verdict', () => {
   const histories = etcdHistories();
-  const verdicts = sampleOf(histories, 10).map(({ name, linearizable, events }) => [
+  const verdicts = sampleOf(histories, 4).map(({ name, linearizable, events }) => [
     name,
     wrong(read(jepsenText(events))).length === 0,
     linearizable,

@@ -7,6 +7,7 @@ import type { NodeInput, Outcome } from '../raft/contract.ts';
 import type { NodeId } from '../raft/types.ts';
 import { hostChecks, hostFailures } from './hostChecks.ts';
 import { hostContract } from './hostContract.ts';
+import { fullOnly } from './sweep.ts';
 
 /**
  * Stands in for a Web Worker with a node worker in it: the real node process,
@@ -30,7 +31,7 @@ class NodeWorkerStandIn {
 vi.stubGlobal('Worker', NodeWorkerStandIn);
 afterAll(() => vi.unstubAllGlobals());
 
-hostContract('InlineHost', () => new InlineHost());
+fullOnly(hostContract)('InlineHost', () => new InlineHost());
 // In threads of their own the same checks run in a browser.
 hostContract('WorkerHost without its threads', () => new WorkerHost());
 

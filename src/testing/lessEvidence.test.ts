@@ -62,7 +62,7 @@ describe.each(recordings)('%s', (folder, expected, causes) => {
       endsWithLeader: changes.at(-1)?.to !== null,
       keepsLeader: changes.length === 0,
     };
-    expect(sampleOf(reductions(files), 20).flatMap((reduced) => falseClaims(reduced, truth, changes))).toEqual([]);
+    expect(sampleOf(reductions(files), 6).flatMap((reduced) => falseClaims(reduced, truth, changes))).toEqual([]);
   });
 });
 
@@ -72,7 +72,7 @@ const others = [
   ...excerpts(),
 ].filter(([, files]) => files.length > 1);
 
-it.each(others)('bounds the time without a leader from some members of %s as from all', (_, files) => {
+it.each(sampleOf(others, 4))('bounds the time without a leader from some members of %s as from all', (_, files) => {
   const whole = readNamed(files).why.flatMap(({ changes }) => changes);
   const found = memberChoices(files).flatMap((chosen) =>
     readNamed(chosen)

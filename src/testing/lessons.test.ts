@@ -59,7 +59,7 @@ it.each([
   expect(new Set(all.map(({ number }) => number)).size).toBe(all.length);
 });
 
-describe.each([...course, ...challenges].map((lesson) => [`${lesson.number} ${lesson.name}`, lesson] as const))(
+describe.each([...sampleOf(course, 5), ...sampleOf(challenges, 2)].map((lesson) => [`${lesson.number} ${lesson.name}`, lesson] as const))(
   '%s',
   (_name, { id, steps }) => {
     it.each(steps.map((step, i) => [i + 1, step.kind, step] as const))('step %d (%s)', (_number, _kind, step) => {

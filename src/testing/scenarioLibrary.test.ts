@@ -18,9 +18,7 @@ it('has every scenario once', () => {
   expect(new Set(library.map(({ name }) => name)).size).toBe(library.length);
 });
 
-const exported = sampleOf(library, 6).map(({ id }) => id);
-
-describe.each(library.map((each) => [each.id, each] as const))('%s', (id, { text, name, description, breaks }) => {
+describe.each(sampleOf(library, 12).map((each) => [each.id, each] as const))('%s', (_id, { text, name, description, breaks }) => {
   it('keeps what it promises, and violates nothing but what it means to', () => {
     const violations = breaks.map((property) => ({ property }));
     expect(play(text)).toMatchObject({ reports: [], ok: breaks.length === 0, state: { violations } });
@@ -32,7 +30,6 @@ describe.each(library.map((each) => [each.id, each] as const))('%s', (id, { text
     expect(description).toMatch(/[.)]$|\d$/);
   });
 
-  if (!exported.includes(id)) return;
   it('comes back from an export with the same trace', () => {
     const scenario = decodeScenario(text);
     const world = createInlineWorld(scenario.setup);

@@ -27,7 +27,7 @@ fullOnly(it)('is what the types say', () => {
 
 it('takes whatever the reader takes, and refuses a word that no step has', () => {
   const isValid = new Ajv({ strict: false }).compile(JSON.parse(readFileSync(file, 'utf8')) as object);
-  const documents = sweep(150, 1500);
+  const documents = sweep(60, 1500);
   let read = 0;
   for (let number = 1; number <= documents; number += 1) {
     const text = hostileDocument(number);

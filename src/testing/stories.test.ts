@@ -15,6 +15,7 @@ import { ChapterEnds } from '../session/engine/scenarioRun.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { Chapter, StoryPointer } from '../trace/scenario.ts';
 import { wording } from '../words/en/steps.ts';
+import { sampleOf } from './sweep.ts';
 
 type Nodes = ReturnType<typeof nodeStates>;
 
@@ -57,7 +58,7 @@ const offered = Object.entries({ library, zoo: zooScenarios, comparisons }).flat
   documents.map(({ id, text }) => [`${where}: ${id}`, decodeScenario(text)] as const),
 );
 
-describe.each(offered)('%s', (_id, scenario) => {
+describe.each(sampleOf(offered, 20))('%s', (_id, scenario) => {
   it('ends every chapter later than the one before, and shows there what is to be looked at', () => {
     const chapters = play(scenario);
     expect(chapters).not.toEqual([]);

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { createPrng, nextBelow } from '../base/prng.ts';
 import type { Entry } from '../raft/types.ts';
+import { sweep } from '../testing/sweep.ts';
 import { KnownEntries, type ToldEntries } from './knownEntries.ts';
 
 const entry = (index: number, term = 1): Entry => ({ index, term, command: { set: ['x', `${index} of ${term}`] } });
@@ -25,7 +26,7 @@ it('whatever is told is heard: logs that part, gaps, entries that were forgotten
   const ends = [new KnownEntries(), new KnownEntries()] as const;
   const logs = [log(40), log(3), [entry(900), entry(901)]];
   ends.forEach((end) => end.begin(log(2)));
-  for (let i = 0; i < 5000; i += 1) {
+  for (let i = 0; i < sweep(1000, 5000); i += 1) {
     const from = nextBelow(prng, 2);
     const which = nextBelow(prng, logs.length);
     const entries = logs[which] ?? [];

@@ -105,9 +105,9 @@ it.runIf(existsSync('/proc/self/fd'))('closes the files of a connection that is 
     readdirSync('/proc/self/fd').filter((fd) => existsSync(`/proc/self/fd/${fd}`) && readlinkSync(`/proc/self/fd/${fd}`) === path).length;
   // The second and third request wait behind the first.
   const { socket } = await sendRaw(['/large.bin', '/handed/0', '/large.bin'].map(requestFor).join(''));
-  await expect.poll(opened, { timeout: 60_000 }).toBe(3);
+  await expect.poll(opened).toBe(3);
   socket.resetAndDestroy();
-  await expect.poll(opened, { timeout: 60_000 }).toBe(0);
+  await expect.poll(opened).toBe(0);
 });
 
 it('goes on telling a watched file after one of its pages has broken off', async () => {

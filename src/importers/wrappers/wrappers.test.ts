@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { sampleOf } from '../../testing/sweep.ts';
 import { readTexts } from '../testRead.ts';
 import { mayHoldRecords, recordLines } from './envelopes.ts';
 import { savedAs, storyAs, storyAsText } from './testWrappers.ts';
@@ -21,7 +22,7 @@ const programs = {
 
 const told = (text: string): unknown[] => readTexts(text).events.map(({ time, kind, says }) => [time, kind, says]);
 
-describe.each(Object.entries(programs))('a story in %s', (_, lines) => {
+describe.each(sampleOf(Object.entries(programs), 1))('a story in %s', (_, lines) => {
   const plain = told(`${lines.join('\n')}\n`);
 
   it('has its leader at its time, also with the newest line first', () => {

@@ -32,7 +32,7 @@ function unpassed(stage: JudgedStage, text: string): readonly TestVerdict[] {
 
 const slipsIn = (verdicts: readonly TestVerdict[]) => verdicts.filter(({ finding }) => finding?.mismatch.kind === 'stopped');
 
-describe.each(sampleOf(courseSteps, 3))('$id', (step) => {
+describe.each(sampleOf(courseSteps, 2))('$id', (step) => {
   const start = startOfStep(step, {});
 
   it('begins with a text that runs without a slip, and fails a test', () => {

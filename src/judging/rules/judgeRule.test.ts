@@ -3,7 +3,7 @@ import { finish } from '../../base/pieces.ts';
 import { ClientHistory } from '../../checking/linearizability/clientHistory.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import { runCode } from '../../own/runCode.ts';
-import { sampleOf } from '../../testing/sweep.ts';
+import { sampleOf, sweep } from '../../testing/sweep.ts';
 import { judgeRule, type RuleVerdict } from './judgeRule.ts';
 import { inHand, tableOf, type WrittenRule } from './ruleCases.ts';
 import { exerciseOf, type RuleExercise, ruleExercises, ruleText } from './ruleExercises.ts';
@@ -12,7 +12,7 @@ import { firstHarm } from './ruleHarm.ts';
 allowCode(runCode);
 
 const exercises = ruleExercises as readonly RuleExercise[];
-const SHORT = { events: 3000, polish: 0 };
+const SHORT = { events: sweep(1000, 3000), polish: 0 };
 
 function verdictOn(rule: string, body: string, budget = SHORT): RuleVerdict {
   return finish(judgeRule({ rule, text: ruleText(exerciseOf(rule) as RuleExercise, body), shown: null }, budget));

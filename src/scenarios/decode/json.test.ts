@@ -10,6 +10,7 @@ describe('parseJson', () => {
         const text = JSON.stringify(value, null, indent);
         expect(JSON.stringify(parseJson(text))).toBe(JSON.stringify(JSON.parse(text)));
       }),
+      { seed: 1 },
     );
   });
 

@@ -49,7 +49,7 @@ describe('a window of events', () => {
     }
   });
 
-  it('is made once: no event twice for one seek', async () => {
+  fullOnly(it)('is made once: no event twice for one seek', async () => {
     const page = await played(150_000);
     const made: number[] = [];
     let all = 0;

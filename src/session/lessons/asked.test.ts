@@ -27,7 +27,7 @@ const questions = course.flatMap((lesson) =>
   lesson.steps.flatMap((step, at) => (step.kind === 'predict' ? [[`${lesson.name}: ${step.question}`, lesson, step, at] as const] : [])),
 );
 
-describe.each(sampleOf(questions, 6))('%s', (_question, lesson, step, at) => {
+describe.each(sampleOf(questions, 4))('%s', (_question, lesson, step, at) => {
   it('stands where it asks, with nothing of the future, and no conclusion', async () => {
     const shown = lessonSegment(step.run, step.at, step.at);
     expect(await page.openKept(keptStep({ lesson, at, segment: shown, shown: 'asks' }))).toBeNull();

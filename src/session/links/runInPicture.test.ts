@@ -78,12 +78,19 @@ it('any bytes are read to an end: cut off, changed or random', () => {
   };
   for (let end = 0; end <= png.length; end += 1) expect(isRead(png.subarray(0, end))).toBe(true);
   const bytes = fc.uint8Array({ maxLength: 200 });
-  fc.assert(fc.property(bytes, isRead));
-  fc.assert(fc.property(bytes, (random) => isRead(Buffer.concat([signature, random]))));
-  fc.assert(fc.property(fc.nat(png.length - 1), fc.nat(255), (at, byte) => isRead(png.with(at, byte))));
+  fc.assert(fc.property(bytes, isRead), { seed: 1 });
+  fc.assert(
+    fc.property(bytes, (random) => isRead(Buffer.concat([signature, random]))),
+    { seed: 1 },
+  );
+  fc.assert(
+    fc.property(fc.nat(png.length - 1), fc.nat(255), (at, byte) => isRead(png.with(at, byte))),
+    { seed: 1 },
+  );
   fc.assert(
     fc.property(fc.constantFrom('zTXt', 'iTXt', 'tEXt'), bytes, (name, random) =>
       isRead(Buffer.concat([signature, part(name, Buffer.concat([Buffer.from('Raft Playground run\0\x01'), random]))])),
     ),
+    { seed: 1 },
   );
 });

@@ -6,7 +6,7 @@
  * The full tier has runs in which every question comes up, and the quick tier some of them.
  */
 import { expect, it } from 'vitest';
-import { fullOnly, sweep } from '../sweep.ts';
+import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 import { kindsOfAnswers } from './held.ts';
 import { type HowOften, Asked, untrueIn } from './hold.ts';
 import { fuzzedRun, libraryRuns } from './runs.ts';
@@ -30,7 +30,7 @@ const stories = [
 ];
 
 const random = [...[2, 3, 4].map((seed) => fuzzedRun(seed)), ...infected.map((bug, i) => fuzzedRun(i + 1, [bug]))];
-const runs = [...libraryRuns(stories), ...sweep([], random)];
+const runs = [...libraryRuns(sampleOf(stories, 3)), ...sweep([], random)];
 
 it.each(runs.map(({ name, make }) => [name, make] as const))(
   '%s',

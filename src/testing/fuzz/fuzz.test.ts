@@ -11,7 +11,7 @@ import type { CommandType } from '../../trace/command.ts';
 import { replayRun } from '../replayRun.ts';
 import { fullOnly, sweep } from '../sweep.ts';
 
-const SEEDS_PER_TEST = sweep(5, 100);
+const SEEDS_PER_TEST = sweep(4, 100);
 const TESTS: Record<Arm, number> = { broad: 8, swarm: 5, liveness: 5, stories: 5, hands: 5, slow: 2, reported: 2, load: 1, hashicorp: 1 };
 
 describe('random runs hold every invariant, elect a leader where that is possible, and become equal', () => {

@@ -2,13 +2,13 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { present } from '../../base/assert.ts';
 import { finish } from '../../base/pieces.ts';
 import { huntProgram } from '../../cli/huntProgram.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import { findAgain } from '../../hunt/explainFind.ts';
-import { hunt } from '../../hunt/hunt.ts';
+import * as hunts from '../../hunt/hunt.ts';
 import type { HuntBudget, HuntFind, HuntTarget } from '../../hunt/huntFind.ts';
 import { replayFind } from '../../hunt/replayFind.ts';
 import { runCode } from '../../own/runCode.ts';
@@ -24,6 +24,8 @@ import { edited, rightRafts } from '../ownRaft/rightRafts.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 
 allowCode(runCode);
+
+const { hunt } = hunts;
 
 function found(target: HuntTarget, budget: HuntBudget = {}, lens = codeLens()): HuntFind {
   return present(finish(hunt(target, 1, { events: 600_000, polish: 0, ...budget }, lens)).find, 'a find');
@@ -49,7 +51,7 @@ describe('a bug of the zoo', () => {
       1,
     ),
   )('%s is shown by hand, as %s in at most %i steps, which are clean without it', (bug, property, most) => {
-    const find = found({ bugs: [bug] }, { polish: 15_000 });
+    const find = found({ bugs: [bug] }, { polish: sweep(3000, 15_000) });
     expect([find.property, find.run.network.mode, find.run.cluster.nodes.length]).toEqual([property, 'manual', 3]);
     expect(stepsOf(find)).toBeLessThanOrEqual(most);
     expect(find.moments.map(({ part }) => part)).toContain('mistake');
@@ -74,7 +76,8 @@ describe('a bug of the zoo', () => {
 
   it('isn’t found without the trouble that it needs, and a given cluster stays as it is', () => {
     const bugs = ['returns-with-empty-disk'];
-    expect(finish(hunt({ bugs, faults: ['partitions', 'messages'] }, 1, { runs: 40 }))).toMatchObject({ runs: 40, find: null });
+    const runs = sweep(8, 40);
+    expect(finish(hunt({ bugs, faults: ['partitions', 'messages'] }, 1, { runs }))).toMatchObject({ runs, find: null });
     const setup = { cluster: freshCluster(4, { preVote: true }), network: defaultNetwork, disk: defaultDisk };
     const { nodes, options } = found({ bugs, setup }).run.cluster;
     expect([nodes.length, options]).toEqual([4, setup.cluster.options]);
@@ -124,7 +127,7 @@ describe('somebody’s code', () => {
       1,
     ),
   )('is never condemned when it’s right: %s', (_name, text) => {
-    expect(finish(hunt({ code: { text } }, 3, { events: sweep(3000, 12_000) })).find).toBeNull();
+    expect(finish(hunt({ code: { text } }, 3, { events: sweep(1000, 12_000) })).find).toBeNull();
   });
 });
 
@@ -141,8 +144,19 @@ describe('the command', () => {
   }
 
   it('fails for a wrong Raft, however its file was saved, with the line and a link', () => {
+    // The command has no option for how long a find is polished, which takes most of its time.
+    const polish = sweep({ polish: 0 }, {});
+    const spy = vi
+      .spyOn(hunts, 'hunt')
+      .mockImplementation((target, seed, budget, lens) => hunt(target, seed, { ...budget, ...polish }, lens));
+    onTestFinished(() => spy.mockRestore());
     const { text } = withText('isFree && isUpToDate', 'isFree').code;
-    const { code, out, said } = call(file('raft.js', Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`, 'utf16le')), '--as', 'link');
+    const { code, out, said } = call(
+      file('raft.js', Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`, 'utf16le')),
+      '--as',
+      'link',
+      ...sweep(['--events', '20000'], []),
+    );
     expect(code).toBe(1);
     expect(said).toContain(`Your line ${lineWith(WHOLE_RAFT, 'isFree && isUpToDate')} did it.`);
     expect(readLink(out.trim()).run.setup.cluster.code?.text).toBe(text);

@@ -16,7 +16,7 @@ function firstFinding(options: FuzzOptions, most = 300): FuzzFailure {
 
 describe('every bug of the zoo is found from seed 1 on, and the seed that finds it is clean without it', () => {
   it.each(
-    sampleOf(bugZoo, ({ name }) => ['votes-blindly', 'half-is-enough', 'no-deduplication'].includes(name)).map(
+    sampleOf(bugZoo, ({ name }) => ['forgets-its-vote', 'half-is-enough'].includes(name)).map(
       ({ name, breaks }) => [name, breaks] as const,
     ),
   )('%s: %s', (name, breaks) => {

@@ -138,7 +138,7 @@ it('a leader with three of five leads for as long as you like while the other tw
     while (runOne(time));
     simulation.command(command);
   }
-  while (runOne(10_300));
+  while (runOne(sweep(5300, 10_300)));
   const said = new Set<string>();
   const terms = new Set<number>();
   let commit = 0;
@@ -153,7 +153,7 @@ it('a leader with three of five leads for as long as you like while the other tw
   expect([terms.size > 10, commit]).toEqual([true, 2]);
 });
 
-const offered = sweep(() => libraryRuns(['old-leader-returns', 'paused-leader', 'transfer', 'joint-consensus']), offeredRuns)();
+const offered = sweep(() => libraryRuns(['old-leader-returns', 'paused-leader', 'transfer']), offeredRuns)();
 const runs = [...offered, ...Array.from({ length: sweep(1, 12) }, (_, i) => fuzzedRun(i + 1))];
 
 describe.each(runs)('$name', ({ make }) => {

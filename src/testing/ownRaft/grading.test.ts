@@ -56,7 +56,7 @@ describe('the grader, without the code', () => {
       code: { text },
       quick: true,
       seed: 20_240,
-      ...sweep({ stages: ['vote', 'copy', 'disk'] as const }, {}),
+      ...sweep({ stages: ['vote'] as const }, {}),
     };
     expect(statuses(graded(request))).toEqual(statuses(direct(request)));
   });
@@ -138,7 +138,7 @@ it('seed 271246: a repeated command right after an entry that the code doesn’t
   expect(run.violated).toEqual([]);
 });
 
-it('says in a row’s note and in the CSV which tests a pass doesn’t cover', () => {
+fullOnly(it)('says in a row’s note and in the CSV which tests a pass doesn’t cover', () => {
   const code = laterStyles['hashicorpLike'] ?? expect.unreachable();
   const request: JudgeRequest = { code: { text: code }, stages: ['repair', 'snapshots'] };
   const report = graded(request);

@@ -41,7 +41,7 @@ function upToItsStage({ text, told }: WrongRaft): CodeJudgement {
 }
 
 describe('a right Raft is never condemned', () => {
-  test.each(sampleOf(Object.entries({ ...rightRafts, ...laterRight, ...legalVariants }), 2))('%s', { timeout: 300_000 }, (_, text) => {
+  test.each(sampleOf(Object.entries({ ...rightRafts, ...laterRight, ...legalVariants }), 1))('%s', { timeout: 300_000 }, (_, text) => {
     expect(notPassed(judged(text))).toEqual([]);
   });
 
@@ -63,7 +63,7 @@ describe('a right Raft is never condemned', () => {
 });
 
 describe('the first test that fails names the rule', () => {
-  test.each(sampleOf(commonMistakes, 3))('$does', (wrong) => {
+  test.each(sampleOf(commonMistakes, 2))('$does', (wrong) => {
     const judgement = upToItsStage(wrong);
     expect(failed(judgement)[0]?.test).toBe(wrong.told);
     expect(failed(judgement)[0]?.finding?.line).toBeGreaterThan(0);

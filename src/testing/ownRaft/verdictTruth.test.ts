@@ -115,10 +115,15 @@ describe('a test that didn’t ask its question is no pass', () => {
       expect(verdictOn(judgement, id).status).toBe('skipped');
   });
 
-  test.each([
-    ['left out', WHOLE_RAFT],
-    ['skipped', legal('takes a snapshot only if it saves five entries')],
-  ])('when all tests are %s, nothing has passed', (_, text) => {
+  test.each(
+    sampleOf(
+      [
+        ['left out', WHOLE_RAFT],
+        ['skipped', legal('takes a snapshot only if it saves five entries')],
+      ],
+      1,
+    ),
+  )('when all tests are %s, nothing has passed', (_, text) => {
     const judgement = judged(text, 'snapshots');
     expect(isPassed(judgement)).toBe(false);
     expect(printed(judgement)).not.toMatch(/pass|✓/);
@@ -138,11 +143,16 @@ describe('among our nodes, code with other messages', () => {
   const amongOurs = (text: string, ...stages: JudgedStage[]): CodeJudgement =>
     finish(judgeCode({ code: { text, nodes: ['S2'] }, quick: true, stages }));
 
-  test.each([
-    ['etcdLike', 'stand', 'standsAgain', { preVotes: true }],
-    ['etcdLike', 'repair', 'backsUp', { fields: expect.arrayContaining(['refused', 'hint']) }],
-    ['typed', 'copy', 'copiesCommands', { fields: expect.arrayContaining(['request']), preVotes: false }],
-  ] as const)('skips what can’t be judged, and says why: %s, %s', (style, stage, id, difference) => {
+  test.each(
+    sampleOf(
+      [
+        ['etcdLike', 'stand', 'standsAgain', { preVotes: true }],
+        ['etcdLike', 'repair', 'backsUp', { fields: expect.arrayContaining(['refused', 'hint']) }],
+        ['typed', 'copy', 'copiesCommands', { fields: expect.arrayContaining(['request']), preVotes: false }],
+      ] as const,
+      1,
+    ),
+  )('skips what can’t be judged, and says why: %s, %s', (style, stage, id, difference) => {
     const judgement = amongOurs(styles[style], stage);
     expect(verdictOn(judgement, id)).toMatchObject({ status: 'skipped', finding: { mismatch: { kind: 'otherFormat', ...difference } } });
     expect(tallyOf(judgement.verdicts)).toMatchObject({ failed: 0, waiting: 0 });
@@ -241,14 +251,19 @@ describe('what is legal excuses no mistake', () => {
 });
 
 describe('a failure claims the harm that its run shows', () => {
-  test.each([
-    ['restarts the timer on any request', 'vote', 'refusalKeepsTimer', 'differs'],
-    // The leader and S3 still have the entries that S2 has cut off.
-    ['truncates always', 'repair', 'lateMessageDeletesNothing', 'unsafe'],
-    ['commits old terms by counting', 'forgotten', 'oldEntryIsNotCounted', 'unsafe'],
-    ['commits old terms by counting', 'forgotten', 'figure8', 'losesData'],
-    ['applies only the last of several', 'copy', 'appliesInOrder', 'losesData'],
-  ] as const)('%s, in %s: %s', (does, stage, id, harm) => {
+  test.each(
+    sampleOf(
+      [
+        ['restarts the timer on any request', 'vote', 'refusalKeepsTimer', 'differs'],
+        // The leader and S3 still have the entries that S2 has cut off.
+        ['truncates always', 'repair', 'lateMessageDeletesNothing', 'unsafe'],
+        ['commits old terms by counting', 'forgotten', 'oldEntryIsNotCounted', 'unsafe'],
+        ['commits old terms by counting', 'forgotten', 'figure8', 'losesData'],
+        ['applies only the last of several', 'copy', 'appliesInOrder', 'losesData'],
+      ] as const,
+      3,
+    ),
+  )('%s, in %s: %s', (does, stage, id, harm) => {
     expect(verdictOn(judged(wrong(does), stage), id).finding?.harm).toBe(harm);
   });
 

@@ -1,6 +1,7 @@
 // Whatever is changed in a trace that holds, the check that is there for it says so.
 
 import { describe, expect, it } from 'vitest';
+import { sampleOf } from '../sweep.ts';
 import { checkNames, checkTrace } from './checkTrace.ts';
 import type { Line, TracedNode } from './format.ts';
 import { scenarioTrace } from './testTraces.ts';
@@ -284,10 +285,11 @@ const changes: readonly [check: string, what: string, change: (lines: Draft[]) =
   ],
 ];
 
+// The quick tier has the first change of each check.
 describe('a trace that somebody changed', () => {
   it('held before', () => expect(checkTrace(trace)).toEqual([]));
 
-  it.each(changes)('%s: %s', (check, _what, change) => {
+  it.each(sampleOf(changes, (change) => change === changes.find(([check]) => check === change[0])))('%s: %s', (check, _what, change) => {
     const lines = trace
       .trimEnd()
       .split('\n')

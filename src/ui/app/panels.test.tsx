@@ -104,7 +104,7 @@ describe('a panel is one entry', () => {
     expect(drawn('wide', [over])).not.toContain('planted');
     page.first.select({ kind: 'node', node: 'S1' });
     // Its place comes in a file of its own.
-    await vi.waitFor(() => expect(drawn('wide', [over])).toContain('planted-over | = planted at over'));
+    await expect.poll(() => drawn('wide', [over])).toContain('planted-over | = planted at over');
   });
 
   it('each of a side has a tab, and the one that is chosen is on show', () => {

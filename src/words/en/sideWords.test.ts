@@ -99,7 +99,7 @@ it('calls a leader with three of five the leader, for ten seconds in which the o
   const { id, currentTerm, config } = reader.page.leader;
   const others = config.voters.filter((voter) => voter !== id);
   await reader.page.command({ type: 'partition', groups: [[id, ...others.slice(2)], others.slice(0, 2)] }, reader.time);
-  const stepMs = sweep(100, 10);
+  const stepMs = sweep(250, 10);
   for (let ms = 0; ms < 10_000; ms += stepMs) {
     await reader.waits(stepMs);
     expect(reader.words).toMatch(new RegExp(`^${id} leads term ${currentTerm}(, with three of five)?\\. `));

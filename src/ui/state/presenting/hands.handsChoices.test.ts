@@ -1,13 +1,14 @@
 import { expect, it } from 'vitest';
 import { course } from '../../../scenarios/course.ts';
 import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import { sampleOf } from '../../../testing/sweep.ts';
 import { choicesOf, rightChoice } from './hands.ts';
 
 const questions = course.flatMap(({ name, steps }) =>
   steps.filter((step): step is PredictStep => step.kind === 'predict').map((step) => [`${name}: ${step.question}`, step] as const),
 );
 
-it.each(questions)('%s can be answered by hands, and by one digit', (_name, step) => {
+it.each(sampleOf(questions, 12))('%s can be answered by hands, and by one digit', (_name, step) => {
   const choices = choicesOf(step);
   expect(choices.length).toBeGreaterThanOrEqual(3);
   expect(choices.length).toBeLessThanOrEqual(9);

@@ -1,4 +1,4 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { type Notes, notesEnd, roomEnd, type ToNotes } from './notesLine.ts';
 
 const notes: Notes = {
@@ -24,11 +24,11 @@ it('tells notes that open late what is on show, hears their keys, and says when 
   const room = roomEnd('one', (key) => keys.push(key));
   room.show(notes);
   const late = notesEnd('one', (each) => told.push(each));
-  await vi.waitFor(() => expect(told).toEqual([{ is: 'notes', notes }]));
+  await expect.poll(() => told).toEqual([{ is: 'notes', notes }]);
   late.press('PageDown');
-  await vi.waitFor(() => expect(keys).toEqual(['PageDown']));
+  await expect.poll(() => keys).toEqual(['PageDown']);
   room.close();
-  await vi.waitFor(() => expect(told.at(-1)).toEqual({ is: 'gone' }));
+  await expect.poll(() => told.at(-1)).toEqual({ is: 'gone' });
   late.close();
 });
 
@@ -38,7 +38,7 @@ it('keeps two presentations apart', async () => {
   const ends = [notesEnd('one', (each) => one?.push(each)), notesEnd('other', (each) => other?.push(each))];
   rooms[0]?.show(notes);
   rooms[1]?.show({ ...notes, name: 'Lesson 12' });
-  await vi.waitFor(() => expect([one?.length, other?.length]).not.toContain(0));
+  await expect.poll(() => [one?.length, other?.length]).not.toContain(0);
   expect(JSON.stringify(one)).not.toContain('Lesson 12');
   for (const end of [...rooms, ...ends]) end.close();
 });

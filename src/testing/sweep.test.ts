@@ -1,0 +1,43 @@
+/** The runner finds what the full tier adds by the import of sweep.ts, so no test may learn its size in another way. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { fullOnly, sampleOf, sweep } from './sweep.ts';
+
+const root = join(import.meta.dirname, '..', '..');
+const sources = ['src', 'tools', 'e2e']
+  .flatMap((folder) => readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((path) => `${folder}/${path}`))
+  .filter((path) => /\.(tsx?|mjs)$/.test(path))
+  .map((path) => ({ path: path.replaceAll('\\', '/'), text: readFileSync(join(root, path), 'utf8') }));
+const isUnitTest = (path: string): boolean => /\.test\.tsx?$/.test(path);
+
+it('only unit tests import sweep.ts: a support module takes sizes as parameters', () => {
+  const importers = sources.filter(({ text }) => /(from |import\()'[^']*\/sweep\.ts'/.test(text)).map(({ path }) => path);
+  expect(importers).toContain('src/testing/acts.test.ts');
+  expect(importers.filter((path) => !isUnitTest(path))).toEqual([]);
+});
+
+it('tests and their support modules read from the environment only whether to rewrite an expected file', () => {
+  const isForTests = (path: string): boolean => isUnitTest(path) || /^src\/testing\/|\/test[A-Z]\w*\.ts$/.test(path);
+  // Handing the whole environment to a child process is no reading.
+  const reads = sources
+    .filter(({ path }) => isForTests(path))
+    .flatMap(({ path, text }) =>
+      [...text.matchAll(/(?<!\.\.\.)\b(?:process|import\.meta)\.env\b(?:\.|\[')?(\w*)/g)].map(([, name]) => `${path}: ${name}`),
+    );
+  expect(reads.filter((read) => !/: UPDATE_\w+$/.test(read))).toEqual(['src/testing/sweep.ts: FULL']);
+});
+
+it('a sample is spread over its list or chosen by a function, and is never empty', () => {
+  const digits = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
+  expect(sampleOf(digits, 3)).toEqual(sweep([0, 4, 7], digits));
+  expect(sampleOf(digits, 12)).toEqual(digits);
+  expect(sampleOf(digits, (digit) => digit === 5)).toEqual(sweep([5], digits));
+  expect(() => sampleOf(digits, (digit) => digit > 9)).toThrow('empty');
+});
+
+it('a test of the full tier is registered there only', () => {
+  const registered: string[] = [];
+  fullOnly((name: string) => registered.push(name))('a large search');
+  expect(registered).toEqual(sweep([], ['a large search']));
+});
