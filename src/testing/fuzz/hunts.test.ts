@@ -151,12 +151,7 @@ describe('the command', () => {
       .mockImplementation((target, seed, budget, lens) => hunt(target, seed, { ...budget, ...polish }, lens));
     onTestFinished(() => spy.mockRestore());
     const { text } = withText('isFree && isUpToDate', 'isFree').code;
-    const { code, out, said } = call(
-      file('raft.js', Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`, 'utf16le')),
-      '--as',
-      'link',
-      ...sweep(['--events', '20000'], []),
-    );
+    const { code, out, said } = call(file('raft.js', Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`, 'utf16le')), '--as', 'link');
     expect(code).toBe(1);
     expect(said).toContain(`Your line ${lineWith(WHOLE_RAFT, 'isFree && isUpToDate')} did it.`);
     expect(readLink(out.trim()).run.setup.cluster.code?.text).toBe(text);
