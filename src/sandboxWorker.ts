@@ -15,6 +15,7 @@ import { Engine } from './session/engine/engine.ts';
 import { answerAboutCode } from './session/engine/handlerRun.ts';
 import { createHandler } from './session/engine/handle.ts';
 import { type JobOrder, jobTable, serveJobs } from './session/sandbox/jobTable.ts';
+import { probeWork, untilProbed } from './session/sandbox/probe.ts';
 import { wording } from './words/en/steps.ts';
 
 const ALIVE_MS = 200;
@@ -67,7 +68,7 @@ function beEngine(port: MessagePort): void {
   const say = (answer: EngineAnswer): void => port.postMessage(answer);
   const start = (name: string): Worker => new NodeWorker(script, { name });
   // One host for all runs, so that the nodes' workers are warm when the code changes.
-  const host = new WorkerHost([], () => say({ lost: true }), { start, stepBeats: STEP_BEATS });
+  const host = new WorkerHost([], () => say({ lost: true }), { start, stepBeats: STEP_BEATS, mayBeSlow: untilProbed(start) });
   const engine = new Engine((bugs) => host.reusedFor(bugs), now, breathe);
   const answer = createHandler(engine, say, () => Promise.resolve(wording), answerAboutCode(engine));
   port.onmessage = ({ data }: MessageEvent<EngineCall | EngineCancel | EnginePing>) => {
@@ -107,6 +108,7 @@ self.addEventListener('unhandledrejection', (event) => event.preventDefault());
 self.addEventListener(
   'message',
   ({ data: { port, role } }: MessageEvent<PortHandover & { readonly role?: string }>) => {
+    if (role === 'probe') return port.postMessage(probeWork());
     if (role === 'answer' || role === 'grader') return beGrading(role, port);
     freezeBuiltIns();
     if (role === 'engine') return beEngine(port);

@@ -88,6 +88,23 @@ it('a worker that gives no answer for 4 seconds is ended, and its process lost',
   expect(host.idleLoss()).toBeNull();
 });
 
+it('an overdue worker is waited for while it may only be slow', async () => {
+  host.dispose();
+  const mayBeSlow = vi.fn((_call: object) => true);
+  host = new WorkerHost([], undefined, { start: (name) => new Worker('', { name }), stepBeats: 3, mayBeSlow });
+  await host.start(start('S1'));
+  worker(1).dumb = true;
+  const step = lossOf(host.step('S1', beat));
+  vi.advanceTimersByTime(3 * BEAT_MS);
+  expect(mayBeSlow).not.toHaveBeenCalled();
+  vi.advanceTimersByTime(40 * BEAT_MS);
+  expect(worker(1).ended).toBe(false);
+  expect(new Set(mayBeSlow.mock.calls.flat()).size).toBe(1);
+  mayBeSlow.mockReturnValue(false);
+  vi.advanceTimersByTime(BEAT_MS);
+  expect(await step).toBeInstanceOf(ProcessLost);
+});
+
 it('while the waiting thread has no time itself, nobody is taken for dead', async () => {
   worker(0).dumb = true;
   const step = lossOf(host.step('S1', beat));

@@ -46,6 +46,8 @@ export interface NodeThreads {
   readonly start: (name: string) => Worker;
   /** How many beats a step may take. */
   readonly stepBeats: number;
+  /** Asked at each beat for which a call is overdue, with an object that stands for the call. True: the worker gets another beat. */
+  readonly mayBeSlow?: (call: object) => boolean;
 }
 
 const usualThreads: NodeThreads = {
@@ -195,7 +197,8 @@ export class WorkerHost implements NodeHost {
       if (process.waiting === null) continue;
       process.quiet = inTime ? process.quiet + 1 : 0;
       const { most } = process;
-      if (process.quiet >= most) this.#lose(id, process, `its worker gave no answer for ${(most * BEAT_MS) / 1000} seconds`);
+      if (process.quiet < most || this.#threads.mayBeSlow?.(process.waiting) === true) continue;
+      this.#lose(id, process, `its worker gave no answer for ${(most * BEAT_MS) / 1000} seconds`);
     }
   };
 

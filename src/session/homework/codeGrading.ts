@@ -69,7 +69,7 @@ function tryOnce(task: CodeTask, code: string, { start, seed, signal }: GradingO
           else if (role === 'answer' && /out of memory/i.test(death.error)) end({ kind: 'outOfMemory' });
           else fail(death.error);
         },
-        // The deadlines here take the place of the thread's own watch, which allows only a second and a half.
+        // The deadlines here take the place of the thread's own watch, which allows only a few seconds.
         owes: () => false,
       });
       cleanUps.push(() => {

@@ -9,7 +9,7 @@ import { checkCode } from '../../own/runCode.ts';
 
 /**
  * Input, progress and result are plain data. All that a job yields reaches the page in order, except null and undefined, which only say
- * that it is alive. A job yields often: it can be cancelled only there, and after a second of silence it counts as stuck.
+ * that it is alive. A job yields often: it can be cancelled only there, and after a few seconds of silence it counts as stuck.
  * `now` gives real milliseconds.
  */
 export type SandboxJob<Input = never, Progress = unknown, Result = unknown> = (input: Input, now: () => number) => Pieces<Progress, Result>;

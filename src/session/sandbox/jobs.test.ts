@@ -27,9 +27,40 @@ const table: Record<string, SandboxJob> = {
 /** The workers that were started. One that is told `hang` says nothing more. */
 let workers: { ended: boolean; hangs: boolean; port: MessagePort }[] = [];
 
+/** The probes that were started. One answers when the test says so. */
+let probes: { ended: boolean; answer(): Promise<void> }[] = [];
+
+function openProbe(port: MessagePort): () => void {
+  const probe = {
+    ended: false,
+    async answer() {
+      port.postMessage(1);
+      await portsDelivered();
+    },
+  };
+  probes.push(probe);
+  return () => {
+    probe.ended = true;
+    port.close();
+  };
+}
+
+/** Node delivers messages of ports once in each turn of its event loop. */
+async function portsDelivered(): Promise<void> {
+  for (let turn = 0; turn < 2; turn += 1) await new Promise((turned) => setImmediate(turned));
+}
+
+/** Starts a job whose worker says nothing more. */
+function hang(lane: JobLane): Promise<{ end: Promise<unknown> }> {
+  return new Promise((began) => {
+    const end = lane.run({ job: 'hang', input: null }, { onProgress: () => began({ end }) });
+  });
+}
+
 const laneOf = (): JobLane =>
   new JobLane((role, listener) =>
-    sandboxThread(role, listener, (_role, port) => {
+    sandboxThread(role, listener, (opened, port) => {
+      if (opened === 'probe') return openProbe(port);
       const worker = { ended: false, hangs: false, port };
       workers.push(worker);
       let ms = 0;
@@ -47,7 +78,7 @@ const laneOf = (): JobLane =>
   );
 
 beforeEach(() => {
-  workers = [];
+  [workers, probes] = [[], []];
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'setTimeout', 'clearTimeout', 'performance'] });
 });
 afterEach(() => {
@@ -85,22 +116,42 @@ it('cancels a job that runs and one that waits, and says no more of either', asy
   expect([onProgress.mock.calls.length, letGo - before, workers.length]).toEqual([1, 1, 1]);
 });
 
-it('ends a silent worker after three beats but never an idle one, and gives the next job a fresh worker, which goes after long rest', async () => {
+it('ends a silent worker after three beats and a probe but never an idle one, and gives the next job a fresh worker, which goes after long rest', async () => {
   const lane = laneOf();
   await lane.run({ job: 'count', input: 1 }, {});
   vi.advanceTimersByTime(100 * BEAT_MS);
-  let stuck!: Promise<unknown>;
-  await new Promise((began) => {
-    stuck = lane.run({ job: 'hang', input: null }, { onProgress: began });
-  });
+  const { end: stuck } = await hang(lane);
   const next = lane.run({ job: 'count', input: 1 }, {});
   vi.advanceTimersByTime(2 * BEAT_MS);
+  expect(probes).toEqual([]);
+  vi.advanceTimersByTime(BEAT_MS);
+  await probes[0]?.answer();
   expect(workers.map(({ ended }) => ended)).toEqual([false]);
   vi.advanceTimersByTime(BEAT_MS);
+  expect(probes.map(({ ended }) => ended)).toEqual([true]);
   expect([await stuck, await next]).toEqual([{ is: 'stuck' }, { is: 'done', result: 'counted' }]);
   expect(workers.map(({ ended }) => ended)).toEqual([true, false]);
   vi.advanceTimersByTime(3_600_000);
   expect(workers.map(({ ended }) => ended)).toEqual([true, true]);
+});
+
+it('waits for a silent worker while the machine is too slow to finish a probe, and needs a new probe for the next silence', async () => {
+  const lane = laneOf();
+  await hang(lane);
+  vi.advanceTimersByTime(40 * BEAT_MS);
+  expect([...workers, ...probes].map(({ ended }) => ended)).toEqual([false, false]);
+  await probes[0]?.answer();
+  workers[0]?.port.postMessage(null);
+  await portsDelivered();
+  vi.advanceTimersByTime(40 * BEAT_MS);
+  expect([...workers, ...probes].map(({ ended }) => ended)).toEqual([false, true, false]);
+});
+
+it('ends a silent worker when its probe never starts', async () => {
+  const { end } = await hang(laneOf());
+  vi.advanceTimersByTime(130 * BEAT_MS);
+  expect(await end).toEqual({ is: 'stuck' });
+  expect(probes.map(({ ended }) => ended)).toEqual([true]);
 });
 
 it('ends a worker that floods the page, or whose progress can’t be read', async () => {

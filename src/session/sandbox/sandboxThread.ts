@@ -21,10 +21,13 @@ export interface SandboxThread {
   end(): void;
 }
 
-export type SandboxRole = 'engine' | 'jobs' | 'answer' | 'grader';
+export type SandboxRole = 'engine' | 'jobs' | 'answer' | 'grader' | 'probe';
 export type StartThread = (role: SandboxRole, listener: ThreadListener) => SandboxThread;
 
-/** A worker at work says `null` several times a second. Three beats are between one second and one and a half. */
+/**
+ * A worker at work says `null` several times a second. After three silent beats, which are between one second and one and a half, a
+ * probe is started: see probe.ts.
+ */
 const SILENT_BEATS = 3;
 /** Its script may have to be fetched first. */
 const LOAD_BEATS = 120;
@@ -40,8 +43,16 @@ export function sandboxThread(role: SandboxRole, listener: ThreadListener, open:
   const pulse = new Pulse();
   let [quiet, most, heard] = [0, LOAD_BEATS, 0];
   let isOver = false;
+  let probe: SandboxThread | null = null;
+  let isProbeDone = false;
+  const endProbe = (): void => {
+    probe?.end();
+    [probe, isProbeDone] = [null, false];
+  };
+  const probeDone = (): void => void (isProbeDone = true);
   const end = (): void => {
     isOver = true;
+    endProbe();
     clearInterval(watch);
     port.close();
     close();
@@ -57,13 +68,15 @@ export function sandboxThread(role: SandboxRole, listener: ThreadListener, open:
     quiet = pulse.beat(performance.now()) && listener.owes() ? quiet + 1 : 0;
     if (quiet < most) return;
     if (most === LOAD_BEATS) fail('the sandbox did not start');
-    else die({ is: 'stuck' });
+    else if (isProbeDone) die({ is: 'stuck' });
+    else probe ??= sandboxThread('probe', { hear: probeDone, died: probeDone, owes: () => !isProbeDone }, open);
   }, BEAT_MS);
   const close = open(role, port2, fail);
   port.onmessageerror = () => fail('what the sandbox said could not be read');
   port.onmessage = ({ data }: MessageEvent<unknown>) => {
     if (isOver) return;
     [quiet, most, heard] = [0, SILENT_BEATS, heard + 1];
+    endProbe();
     try {
       if (heard > MESSAGES_MAX) fail('the sandbox sent messages without end');
       else if (data !== null) listener.hear(data);
