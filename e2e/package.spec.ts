@@ -20,10 +20,14 @@ test.describe.configure({ mode: 'default' });
 
 let packedIn = '';
 let packed = '';
+/** The packed file, installed once for the tests that only read and run it. */
+let home = '';
 test.beforeAll(() => {
   test.setTimeout(600_000);
   packedIn = mkdtempSync(join(tmpdir(), 'packed-'));
   packed = join(packedIn, npm(root, 'pack', '--silent', '--pack-destination', packedIn).trim());
+  npm(packedIn, 'install', packed);
+  home = join(packedIn, 'node_modules/raft-playground');
 });
 test.afterAll(() => rmSync(packedIn, { recursive: true, force: true }));
 
@@ -42,78 +46,83 @@ const { version } = JSON.parse(readFileSync(join(root, 'node_modules/@playwright
   readonly version: string;
 };
 
-test('a test from the manual passes in a fresh project; broken, it fails with a command that opens its run', async ({ page }) => {
-  test.setTimeout(600_000);
-  const [, example = ''] = /```ts\n([^]*?)```/.exec(readFileSync(join(root, 'docs/playwright.md'), 'utf8')) ?? [];
-  npm(folder, 'install', packed, `@playwright/test@${version}`);
-  writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
-  const launchOptions = { args: browserArguments(), executablePath: process.env['CHROMIUM_PATH'] };
-  // Beside other tests on a slow machine the page may take its time.
-  const config = { timeout: 120_000, use: { launchOptions } };
-  writeFileSync(join(folder, 'playwright.config.ts'), `export default ${JSON.stringify(config)};`);
-  writeFileSync(join(folder, 'cluster.spec.ts'), example);
-  expect(playwright()).toContain('1 passed');
+test(
+  'a test from the manual passes in a fresh project; broken, it fails with a command that opens its run',
+  { tag: '@full' },
+  async ({ page }) => {
+    test.setTimeout(600_000);
+    const [, example = ''] = /```ts\n([^]*?)```/.exec(readFileSync(join(root, 'docs/playwright.md'), 'utf8')) ?? [];
+    npm(folder, 'install', packed, `@playwright/test@${version}`);
+    writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
+    const launchOptions = { args: browserArguments(), executablePath: process.env['CHROMIUM_PATH'] };
+    // Beside other tests on a slow machine the page may take its time.
+    const config = { timeout: 120_000, use: { launchOptions } };
+    writeFileSync(join(folder, 'playwright.config.ts'), `export default ${JSON.stringify(config)};`);
+    writeFileSync(join(folder, 'cluster.spec.ts'), example);
+    expect(playwright()).toContain('1 passed');
 
-  writeFileSync(join(folder, 'cluster.spec.ts'), example.replace('toHold', 'not.toHold'));
-  const said = playwright();
-  expect(said).toContain('1 failed');
-  const [, link = ''] = /npx raft-playground "(#v1\S+)"/.exec(said) ?? [];
-  await withProgram([link], async (address) => {
-    await page.goto(address);
-    // Where the test was, and not at the beginning.
-    await expect(page.getByTestId('clock')).toHaveText(/^0\.[1-9]/);
-  });
-});
+    writeFileSync(join(folder, 'cluster.spec.ts'), example.replace('toHold', 'not.toHold'));
+    const said = playwright();
+    expect(said).toContain('1 failed');
+    const [, link = ''] = /npx raft-playground "(#v1\S+)"/.exec(said) ?? [];
+    await withProgram(join(folder, 'node_modules/raft-playground'), [link], async (address) => {
+      await page.goto(address);
+      // Where the test was, and not at the beginning.
+      await expect(page.getByTestId('clock')).toHaveText(/^0\.[1-9]/);
+    });
+  },
+);
 
-test('the page follows a Raft that is saved in another editor, and a failed test’s link opens its run', async ({ page }) => {
-  test.setTimeout(600_000);
-  const main = join(installed(), 'lib/main.mjs');
-  const file = join(folder, 'my-raft.js');
-  const watching = spawn(process.execPath, [main, 'test', '--new', file, '--watch', '--no-open', '--port', '0', '--stage', 'vote']);
-  try {
-    await page.goto(await addressSaid(watching.stderr.iterator({ destroyOnReturn: false })));
-    await expect(page.locator('[data-editor]')).toContainText('A whole Raft');
-    writeFileSync(file, readFileSync(file, 'utf8').replace('A whole Raft', 'My Raft').replace('&& isFree', ''));
-    await expect(page.locator('[data-editor]')).toContainText('My Raft');
-  } finally {
-    watching.kill();
-  }
-  const { status, stdout } = spawnSync(process.execPath, [main, 'test', file, '--stage', 'vote', '--link'], { encoding: 'utf8' });
-  expect(status).toBe(1);
-  await withProgram([/'(#v1\S+)'/.exec(stdout)?.[1] ?? ''], async (address) => {
-    await page.goto(address);
-    await page.getByRole('button', { name: 'Run it', exact: true }).click();
-    await expect(page.getByTestId('clock')).toHaveText(/^0\.0[1-9]/);
-  });
-});
+test(
+  'the page follows a Raft that is saved in another editor, and a failed test’s link opens its run',
+  { tag: '@full' },
+  async ({ page }) => {
+    test.setTimeout(600_000);
+    const main = join(home, 'lib/main.mjs');
+    const file = join(folder, 'my-raft.js');
+    const watching = spawn(process.execPath, [main, 'test', '--new', file, '--watch', '--no-open', '--port', '0', '--stage', 'vote']);
+    try {
+      await page.goto(await addressSaid(watching.stderr.iterator({ destroyOnReturn: false })));
+      await expect(page.locator('[data-editor]')).toContainText('A whole Raft');
+      writeFileSync(file, readFileSync(file, 'utf8').replace('A whole Raft', 'My Raft').replace('&& isFree', ''));
+      await expect(page.locator('[data-editor]')).toContainText('My Raft');
+    } finally {
+      watching.kill();
+    }
+    const { status, stdout } = spawnSync(process.execPath, [main, 'test', file, '--stage', 'vote', '--link'], { encoding: 'utf8' });
+    expect(status).toBe(1);
+    await withProgram(home, [/'(#v1\S+)'/.exec(stdout)?.[1] ?? ''], async (address) => {
+      await page.goto(address);
+      await page.getByRole('button', { name: 'Run it', exact: true }).click();
+      await expect(page.getByTestId('clock')).toHaveText(/^0\.0[1-9]/);
+    });
+  },
+);
 
-/** Installs the packed file, and gives its folder. */
-function installed(): string {
-  npm(folder, 'install', packed);
-  return join(folder, 'node_modules/raft-playground');
-}
+test(
+  'the packed file has everything that its documents and usage texts refer to, and no script that npm warns of',
+  { tag: '@full' },
+  () => {
+    const files = readdirSync(home, { recursive: true, encoding: 'utf8' });
+    const named = (file: string, shape: RegExp): string[] =>
+      [...readFileSync(join(home, file), 'utf8').matchAll(shape)].map(([, path = '']) => path);
+    const linked = files
+      .filter((file) => file.endsWith('.md'))
+      .flatMap((file) => named(file, /\]\(([^)#:\s]+)(?:#[^)\s]*)?\)/g).map((path) => join(dirname(file), path)));
+    const inUsage = files.filter((file) => file.endsWith('.mjs')).flatMap((file) => named(file, /\b(docs\/[\w/.-]+\w)/g));
+    expect(linked).toContain(join('docs', 'playwright.md'));
+    expect(inUsage).toContain('docs/foreign-traces.md');
+    expect([...linked, ...inUsage].filter((path) => !existsSync(join(home, path)))).toEqual([]);
 
-test('the packed file has everything that its documents and usage texts refer to, and no script that npm warns of', () => {
-  const home = installed();
-  const files = readdirSync(home, { recursive: true, encoding: 'utf8' });
-  const named = (file: string, shape: RegExp): string[] =>
-    [...readFileSync(join(home, file), 'utf8').matchAll(shape)].map(([, path = '']) => path);
-  const linked = files
-    .filter((file) => file.endsWith('.md'))
-    .flatMap((file) => named(file, /\]\(([^)#:\s]+)(?:#[^)\s]*)?\)/g).map((path) => join(dirname(file), path)));
-  const inUsage = files.filter((file) => file.endsWith('.mjs')).flatMap((file) => named(file, /\b(docs\/[\w/.-]+\w)/g));
-  expect(linked).toContain(join('docs', 'playwright.md'));
-  expect(inUsage).toContain('docs/foreign-traces.md');
-  expect([...linked, ...inUsage].filter((path) => !existsSync(join(home, path)))).toEqual([]);
+    const scriptsIn = (top: string): string[] =>
+      Object.keys((JSON.parse(readFileSync(join(top, 'package.json'), 'utf8')) as { readonly scripts: object }).scripts);
+    expect(scriptsIn(home).filter((name) => /^(?:prepare|(?:pre|post)?install)$/.test(name))).toEqual([]);
+    expect(scriptsIn(root)).toContain('prepare');
+  },
+);
 
-  const scriptsIn = (top: string): string[] =>
-    Object.keys((JSON.parse(readFileSync(join(top, 'package.json'), 'utf8')) as { readonly scripts: object }).scripts);
-  expect(scriptsIn(home).filter((name) => /^(?:prepare|(?:pre|post)?install)$/.test(name))).toEqual([]);
-  expect(scriptsIn(root)).toContain('prepare');
-});
-
-test('every command that takes files expands a pattern in quotes, which is how cmd passes it', async ({ request }) => {
-  const main = join(installed(), 'lib/main.mjs');
+test('every command that takes files expands a pattern in quotes, which is how cmd passes it', { tag: '@full' }, async ({ request }) => {
+  const main = join(home, 'lib/main.mjs');
   mkdirSync(join(folder, 'files'));
   writeFileSync(join(folder, 'files/one.txt'), 'no command can use this\n');
   for (const command of ['test', 'judge', 'scenario', 'ask', 'homework', 'hunt', 'lesson']) {
@@ -123,7 +132,7 @@ test('every command that takes files expands a pattern in quotes, which is how c
     });
     expect(byPattern).toEqual(byName);
   }
-  await withProgram(['--port', '0', "'files/*.txt'"], async (address) => {
+  await withProgram(home, ['--port', '0', "'files/*.txt'"], async (address) => {
     expect(await (await request.get(new URL('/handed/', address).href)).json()).toEqual(['one.txt']);
   });
 });
@@ -138,8 +147,9 @@ function playwright(): string {
   }).stdout;
 }
 
-async function withProgram(args: readonly string[], look: (address: string) => Promise<void>): Promise<void> {
-  const program = spawn(process.execPath, [join(folder, 'node_modules/raft-playground/lib/main.mjs'), '--no-open', ...args], {
+/** Runs the program of the package that is installed at `installed`. */
+async function withProgram(installed: string, args: readonly string[], look: (address: string) => Promise<void>): Promise<void> {
+  const program = spawn(process.execPath, [join(installed, 'lib/main.mjs'), '--no-open', ...args], {
     cwd: folder,
   });
   try {
@@ -150,11 +160,11 @@ async function withProgram(args: readonly string[], look: (address: string) => P
 }
 
 for (const [name, source] of sources) {
-  test(`${name} puts logs on the screen with one line`, async ({ page }) => {
+  test(`${name} puts logs on the screen with one line`, { tag: '@full' }, async ({ page }) => {
     // Installing from git builds the package first.
     test.setTimeout(600_000);
     npm(folder, 'install', '--allow-git=root', source());
-    await withProgram(logs, async (address) => {
+    await withProgram(join(folder, 'node_modules/raft-playground'), logs, async (address) => {
       await page.goto(address);
       await expect(page.getByRole('banner')).toContainText('3 logs of etcd Raft');
     });
