@@ -7,8 +7,6 @@ export default defineConfig({
   ...chromium,
   // They draw without a graphics card.
   timeout: 180_000,
-  // The sandbox ends a worker that is silent for a second or so of real time. In WebKit, a busy machine can be enough for that.
-  workers: 1,
   expect: { ...chromium.expect, timeout: 60_000 },
   projects: otherBrowsers.flatMap((name) => {
     const executablePath = findOther(name);

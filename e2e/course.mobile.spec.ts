@@ -10,7 +10,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 /** Between them they ask in every way there is. */
 for (const id of ['first-election', 'old-leader-returns', 'figure-8']) {
-  test(`the lesson ${id} by touch`, async ({ page }) => {
+  test(`the lesson ${id} by touch`, { tag: id === 'first-election' ? [] : '@full' }, async ({ page }) => {
     test.slow();
     const lesson = course.find((each) => each.id === id);
     if (lesson === undefined) throw new Error(`no lesson ${id}`);
@@ -20,7 +20,7 @@ for (const id of ['first-election', 'old-leader-returns', 'figure-8']) {
   });
 }
 
-test('a story stands under its stage, and Next waits until a chapter has been in view', async ({ page }) => {
+test('a story stands under its stage, and Next waits until a chapter has been in view', { tag: '@full' }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   const playground = await Playground.openCalm(page, './#scenario=old-leader-returns&at=b');
   const story = page.getByRole('region', { name: 'Story' });

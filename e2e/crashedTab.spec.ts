@@ -1,9 +1,12 @@
 /** A tab that dies while somebody's code runs: nothing is lost, and no other tab runs that code by itself. */
 import { WHOLE_RAFT } from '../src/own/texts/wholeRaft.ts';
 import { classOf, electing, showAnswers } from './support/codeAnswers.ts';
+import { withoutTimersFrom } from './support/pace.ts';
 import { Playground } from './support/playground.ts';
 import { expect, type Page, test } from './support/test.ts';
 import { WriteDesk } from './support/writeDesk.ts';
+
+test.use({ fresh: true });
 
 /** Ends the tab's process as a full memory does, without `pagehide`. */
 async function crash(page: Page): Promise<void> {
@@ -15,14 +18,9 @@ async function crash(page: Page): Promise<void> {
 }
 
 /** No trial ends and no deadline passes, however slow the machine is. */
-async function withoutLongTimers(page: Page): Promise<void> {
-  await page.addInitScript(() => {
-    const later = setTimeout;
-    Object.assign(window, { setTimeout: (work: () => void, ms = 0) => (ms < 10_000 ? later(work, ms) : 0) });
-  });
-}
+const withoutLongTimers = (page: Page): Promise<void> => withoutTimersFrom(page, 10_000);
 
-test('a text that was running when its tab crashed waits for a click in a new tab', async ({ context }) => {
+test('a text that was running when its tab crashed waits for a click in a new tab', { tag: '@full' }, async ({ context }) => {
   test.slow();
   const first = await context.newPage();
   await withoutLongTimers(first);
@@ -31,18 +29,19 @@ test('a text that was running when its tab crashed waits for a click in a new ta
   await crash(first);
 
   const next = await context.newPage();
+  const { text } = await WriteDesk.prepare(next);
   await next.goto('./#write');
   const held = next.getByRole('dialog', { name: 'Run this code again?' });
   await expect(held).toContainText('A hungry Raft');
   await expect(next.locator('iframe')).toHaveCount(0);
   await held.getByRole('button', { name: 'Run it', exact: true }).click();
-  await expect(new WriteDesk(next).text).toContainText('A hungry Raft');
+  await expect(text).toContainText('A hungry Raft');
   await next.getByRole('button', { name: 'Pause', exact: true }).click();
   await new Playground(next).idle();
   await expect(next.getByText('didn’t come back')).toHaveCount(0);
 });
 
-test('a class’s grades and seed outlive the tab, and the answer under way isn’t run again', async ({ context }) => {
+test('a class’s grades and seed outlive the tab, and the answer under way isn’t run again', { tag: '@full' }, async ({ context }) => {
   test.slow();
   const first = await context.newPage();
   await withoutLongTimers(first);

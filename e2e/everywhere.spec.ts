@@ -5,6 +5,7 @@ import { course } from '../src/scenarios/course.ts';
 import { askAddress, askingOf } from '../src/session/numbers/asking.ts';
 import { keys, predict } from './support/lessons.ts';
 import { NumbersDesk, ownQuestion } from './support/numbers.ts';
+import { paceFrames } from './support/pace.ts';
 import { Playground } from './support/playground.ts';
 import { playStory, shippedStory } from './support/stories.ts';
 import { Visitor } from './support/visitor.ts';
@@ -13,9 +14,10 @@ import { lineWith, VOTE, WriteDesk } from './support/writeDesk.ts';
 test.use({ everything: true });
 
 test.describe('a newcomer', () => {
-  test.use({ everything: false });
+  test.use({ everything: false, contextOptions: { reducedMotion: 'no-preference' } });
 
   test('starts, stores a value, crashes the leader, and finds the value still there', async ({ page }) => {
+    await paceFrames(page, 'sparse');
     const playground = await Playground.openCalm(page);
     const now = page.getByRole('region', { name: 'Now' });
     await page.getByRole('button', { name: 'Start' }).press('Enter');
@@ -34,15 +36,15 @@ test.describe('a newcomer', () => {
     await expect(now.getByTestId('why')).toContainText(`Why does ${second} lead?`);
   });
 
-  test('plays The raftos lab from its first sentence to its last', async ({ page }) => {
+  test('plays The raftos lab from its first sentence to its last', { tag: '@full' }, async ({ page }) => {
     test.slow();
-    await playStory(await Visitor.arrive(page), shippedStory('scenario/raftos-lab'));
+    await playStory(await Visitor.arrive(page), shippedStory('scenario/raftos-lab'), '10×');
   });
 
-  test('breaks one line of a working Raft, sees what that breaks and why, and mends it', async ({ page }) => {
+  test('breaks one line of a working Raft, sees what that breaks and why, and mends it', { tag: '@full' }, async ({ page }) => {
+    const desk = await WriteDesk.prepare(page);
     const playground = await Playground.openCalm(page);
     await page.getByRole('button', { name: 'Write Raft' }).click();
-    const desk = new WriteDesk(page);
     await expect(desk.strip).toContainText(`in line ${lineWith('term <= node')}, change <= to <`);
     await desk.settle();
     await expect(desk.whoRuns).toHaveText('All five nodes run this.');
@@ -69,54 +71,58 @@ test.describe('a newcomer', () => {
   });
 });
 
-test('a run: elect, crash, cut, write, go back and do something else, share it, and load the page again', async ({ page }) => {
-  test.slow();
-  const playground = await Playground.open(page);
-  // Words that explain themselves can be told from others.
-  await expect(page.getByRole('button', { name: 'commit index', exact: true })).toHaveCSS('text-decoration-style', 'dotted');
-  const first = await playground.elect();
-  await playground.key('c');
-  await playground.expectRole(first, 'crashed');
-  const second = await playground.elect();
-  await playground.restart(first);
+test(
+  'a run: elect, crash, cut, write, go back and do something else, share it, and load the page again',
+  { tag: '@full' },
+  async ({ page }) => {
+    test.slow();
+    const playground = await Playground.open(page);
+    // Words that explain themselves can be told from others.
+    await expect(page.getByRole('button', { name: 'commit index', exact: true })).toHaveCSS('text-decoration-style', 'dotted');
+    const first = await playground.elect();
+    await playground.key('c');
+    await playground.expectRole(first, 'crashed');
+    const second = await playground.elect();
+    await playground.restart(first);
 
-  // The leader and a neighbour on one side: what it takes there can't commit.
-  const ring = await playground.nodes();
-  const companion = ring[(ring.indexOf(second) + 1) % ring.length] ?? '';
-  const majority = await playground.others(second, companion);
-  await playground.slice([second, companion]);
-  await playground.send({ key: 'x', value: 'lost', to: second });
-  await expect(playground.cell(second, 3)).toHaveText(/x←lost/);
-  expect(majority).toContain(await playground.cluster.leader());
-  await playground.send({ key: 'x', value: 'kept' });
-  await playground.cluster.agreement(...majority);
-  await playground.expectDicts(majority, 'x', 'kept');
-  await expect(playground.dict(second, 'x')).not.toContainText(/lost|kept/);
+    // The leader and a neighbour on one side: what it takes there can't commit.
+    const ring = await playground.nodes();
+    const companion = ring[(ring.indexOf(second) + 1) % ring.length] ?? '';
+    const majority = await playground.others(second, companion);
+    await playground.slice([second, companion]);
+    await playground.send({ key: 'x', value: 'lost', to: second });
+    await expect(playground.cell(second, 3)).toHaveText(/x←lost/);
+    expect(majority).toContain(await playground.cluster.leader());
+    await playground.send({ key: 'x', value: 'kept' });
+    await playground.cluster.agreement(...majority);
+    await playground.expectDicts(majority, 'x', 'kept');
+    await expect(playground.dict(second, 'x')).not.toContainText(/lost|kept/);
 
-  const branches = page.getByRole('button', { name: /^Branch: / });
-  await playground.key('Home');
-  await playground.cluster.leader();
-  await playground.crash(majority.find((node) => node !== first) ?? '');
-  await expect(branches).toHaveAccessibleName(/one of 2$/);
-  const there = await standing(playground);
+    const branches = page.getByRole('button', { name: /^Branch: / });
+    await playground.key('Home');
+    await playground.cluster.leader();
+    await playground.crash(majority.find((node) => node !== first) ?? '');
+    await expect(branches).toHaveAccessibleName(/one of 2$/);
+    const there = await standing(playground);
 
-  await page.keyboard.press('Shift+S');
-  const link = await page.getByRole('dialog', { name: 'Share' }).getByRole('textbox', { name: 'Link' }).inputValue();
-  await page.keyboard.press('Escape');
-  await playground.key('End');
-  await page.reload();
-  await expect(playground.playButton('Play')).toBeVisible();
-  await playground.idle();
-  await expect(branches).toHaveAccessibleName(/one of 2$/);
+    await page.keyboard.press('Shift+S');
+    const link = await page.getByRole('dialog', { name: 'Share' }).getByRole('textbox', { name: 'Link' }).inputValue();
+    await page.keyboard.press('Escape');
+    await playground.key('End');
+    await page.reload();
+    await expect(playground.playButton('Play')).toBeVisible();
+    await playground.idle();
+    await expect(branches).toHaveAccessibleName(/one of 2$/);
 
-  await page.goto('about:blank');
-  await page.goto(link);
-  await expect(playground.playButton('Play')).toBeVisible();
-  await playground.idle();
-  expect(await standing(playground)).toBe(there);
-});
+    await page.goto('about:blank');
+    await page.goto(link);
+    await expect(playground.playButton('Play')).toBeVisible();
+    await playground.idle();
+    expect(await standing(playground)).toBe(there);
+  },
+);
 
-test('a reload right after an action keeps that action', async ({ page }) => {
+test('a reload right after an action keeps that action', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.open(page, { nodes: 3 });
   const { cluster } = playground;
   await cluster.leader();
@@ -133,7 +139,7 @@ test('a reload right after an action keeps that action', async ({ page }) => {
   expect(await cluster.now()).toMatchObject({ event, nodes });
 });
 
-test('what comes with the page: a lesson’s question, a story, a comparison', async ({ page }) => {
+test('what comes with the page: a lesson’s question, a story, a comparison', { tag: '@full' }, async ({ page }) => {
   test.slow();
   const playground = await Playground.open(page);
   const [lesson] = course;
@@ -162,7 +168,7 @@ test('what comes with the page: a lesson’s question, a story, a comparison', a
   await expect(page.getByRole('region', { name: 'Cluster' })).toBeVisible();
 });
 
-test('in other places: a run inside another page, and the logs of another system', async ({ page }) => {
+test('in other places: a run inside another page, and the logs of another system', { tag: '@full' }, async ({ page }) => {
   test.slow();
   await page.goto('./embed.html');
   const element = page.getByTitle('An old leader returns', { exact: true });
@@ -203,7 +209,7 @@ async function drop(page: Page, names: readonly string[]): Promise<void> {
   await page.getByRole('main').dispatchEvent('drop', { dataTransfer: carried });
 }
 
-test('an operator enters a round trip, gets a timeout, and looks at one failure', async ({ page }) => {
+test('an operator enters a round trip, gets a timeout, and looks at one failure', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.openCalm(page, `./${askAddress(askingOf(ownQuestion))}`);
   const desk = new NumbersDesk(page);
   await desk.answered();
@@ -219,9 +225,9 @@ test('an operator enters a round trip, gets a timeout, and looks at one failure'
   await expect(playground.node('S1')).toBeVisible();
 });
 
-test('a learner writes the vote by themselves, in a working cluster', async ({ page }) => {
+test('a learner writes the vote by themselves, in a working cluster', { tag: '@full' }, async ({ page }) => {
   test.slow();
-  const desk = new WriteDesk(page);
+  const desk = await WriteDesk.prepare(page);
   await page.goto('./#write=vote');
   const rail = page.getByRole('region', { name: 'Task' });
   const failed = rail.locator('[data-open]');

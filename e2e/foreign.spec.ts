@@ -45,76 +45,80 @@ test('one member’s log gets no more of an answer than it shows, and nothing in
   await expect(answer).not.toContainText('missing');
 });
 
-test('three logs of etcd are one cluster: they say why the leader was lost; a line selects node, message and moment; a vote given twice is found in the text', async ({
-  page,
-}) => {
-  const playground = await Playground.open(page);
-  const logs = await samples('etcd-text/', ['n1.log', 'n2.log', 'n3.log']);
-  await drop(page, logs.slice(1));
-  const answer = page.getByRole('region', { name: 'Why the leader changed' });
-  await expect(answer).toContainText('The log of bdae… is missing.');
-  await drop(page, logs.slice(0, 1), answer.getByText('or drop them here'));
-  await expect(answer.getByRole('heading', { level: 2 })).toHaveText('n1’s process ended. No node led for 1.1 to 1.4 s.');
-  const behind = page.getByRole('region', { name: 'The lines behind it' });
-  await behind.getByRole('button', { name: 'n2.log:76' }).first().click();
-  await expect(answer.getByRole('button', { name: 'refused new connections', pressed: true })).toBeVisible();
-  expect(await complaints(page)).toEqual([]);
-  await page.keyboard.press('5');
-  await page.keyboard.press('a');
-  await expect(behind.getByRole('option', { selected: true })).toContainText('n3 lost leader n1');
-  await page.keyboard.press('a');
-  await page.keyboard.press('ArrowDown');
-  await expect(answer.getByRole('heading', { level: 2 })).toContainText('n3 handed over to n1, as asked.');
+test(
+  'three logs of etcd are one cluster: they say why the leader was lost; a line selects node, message and moment; a vote given twice is found in the text',
+  { tag: '@full' },
+  async ({ page }) => {
+    const playground = await Playground.open(page);
+    const logs = await samples('etcd-text/', ['n1.log', 'n2.log', 'n3.log']);
+    await drop(page, logs.slice(1));
+    const answer = page.getByRole('region', { name: 'Why the leader changed' });
+    await expect(answer).toContainText('The log of bdae… is missing.');
+    await drop(page, logs.slice(0, 1), answer.getByText('or drop them here'));
+    await expect(answer.getByRole('heading', { level: 2 })).toHaveText('n1’s process ended. No node led for 1.1 to 1.4 s.');
+    const behind = page.getByRole('region', { name: 'The lines behind it' });
+    await behind.getByRole('button', { name: 'n2.log:76' }).first().click();
+    await expect(answer.getByRole('button', { name: 'refused new connections', pressed: true })).toBeVisible();
+    expect(await complaints(page)).toEqual([]);
+    await page.keyboard.press('5');
+    await page.keyboard.press('a');
+    await expect(behind.getByRole('option', { selected: true })).toContainText('n3 lost leader n1');
+    await page.keyboard.press('a');
+    await page.keyboard.press('ArrowDown');
+    await expect(answer.getByRole('heading', { level: 2 })).toContainText('n3 handed over to n1, as asked.');
 
-  await page.getByRole('button', { name: 'Stage and lines' }).click();
-  const lines = page.getByRole('listbox', { name: 'Lines of the file' });
-  await expect(page.getByRole('banner')).toContainText('3 logs of etcd Raft');
-  await expect(page.getByRole('banner')).toContainText('5 of 5 checked rules hold, 8 unchecked');
-  await expect(lines.getByRole('option', { selected: true })).toContainText('n1 became leader at term 4');
+    await page.getByRole('button', { name: 'Stage and lines' }).click();
+    const lines = page.getByRole('listbox', { name: 'Lines of the file' });
+    await expect(page.getByRole('banner')).toContainText('3 logs of etcd Raft');
+    await expect(page.getByRole('banner')).toContainText('5 of 5 checked rules hold, 8 unchecked');
+    await expect(lines.getByRole('option', { selected: true })).toContainText('n1 became leader at term 4');
 
-  await lines.getByRole('option', { name: 'received MsgVoteResp from n3 at term 4' }).click();
-  await expect(page.getByRole('heading', { name: 'n1 has the vote of n3 in term 4.' })).toBeVisible();
-  await expect(page.getByRole('img', { name: 'n1, candidate, term 4' })).toBeVisible();
-  await page.getByRole('button', { name: 'n3.log:120' }).click();
-  await expect(lines.getByRole('option', { selected: true })).toContainText('cast MsgVote for n1');
-  await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('3');
-  await expect(lines.getByRole('option', { selected: true })).toContainText('n1');
-  expect(await complaints(page)).toEqual([]);
+    await lines.getByRole('option', { name: 'received MsgVoteResp from n3 at term 4' }).click();
+    await expect(page.getByRole('heading', { name: 'n1 has the vote of n3 in term 4.' })).toBeVisible();
+    await expect(page.getByRole('img', { name: 'n1, candidate, term 4' })).toBeVisible();
+    await page.getByRole('button', { name: 'n3.log:120' }).click();
+    await expect(lines.getByRole('option', { selected: true })).toContainText('cast MsgVote for n1');
+    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('3');
+    await expect(lines.getByRole('option', { selected: true })).toContainText('n1');
+    expect(await complaints(page)).toEqual([]);
 
-  // The same logs, but n3 gives its vote in term 4 to n2 as well, which never asked for it.
-  const [n1, n2, n3] = logs;
-  const twice = (n3?.text ?? '')
-    .split('\n')
-    .flatMap((line) =>
-      line.includes('cast MsgVote for bdae9bbc11dd390d') && line.endsWith('at term 4')
-        ? [line, line.replace('for bdae9bbc11dd390d', 'for 2943212f5e2cf73')]
-        : [line],
+    // The same logs, but n3 gives its vote in term 4 to n2 as well, which never asked for it.
+    const [n1, n2, n3] = logs;
+    const twice = (n3?.text ?? '')
+      .split('\n')
+      .flatMap((line) =>
+        line.includes('cast MsgVote for bdae9bbc11dd390d') && line.endsWith('at term 4')
+          ? [line, line.replace('for bdae9bbc11dd390d', 'for 2943212f5e2cf73')]
+          : [line],
+      );
+    await drop(
+      page,
+      [n1, n2, n3 === undefined ? undefined : { name: n3.name, text: twice.join('\r\n') }].filter((file) => file !== undefined),
     );
-  await drop(
-    page,
-    [n1, n2, n3 === undefined ? undefined : { name: n3.name, text: twice.join('\r\n') }].filter((file) => file !== undefined),
-  );
-  await expect(page.getByRole('banner')).toContainText('2 of 5 violated');
-  await expect(lines.getByRole('option', { selected: true })).toContainText('cast MsgVote for n2');
-  await expect(page.getByRole('region', { name: 'Verdicts' })).toContainText(/votes for .*n3\.log:120.* and for .*n3\.log:121.* in term 4/);
+    await expect(page.getByRole('banner')).toContainText('2 of 5 violated');
+    await expect(lines.getByRole('option', { selected: true })).toContainText('cast MsgVote for n2');
+    await expect(page.getByRole('region', { name: 'Verdicts' })).toContainText(
+      /votes for .*n3\.log:120.* and for .*n3\.log:121.* in term 4/,
+    );
 
-  // What nobody knows changes nothing, and says what was tried.
-  await drop(page, [{ name: 'notes.txt', text: 'dear diary\r\ntoday the cluster\r\nfell over\r\n<img src=x>' }]);
-  const dialog = page.getByRole('dialog', { name: 'Nothing here can be read' });
-  await expect(dialog).toContainText('today the cluster');
-  await expect(dialog).toContainText('hashicorp/raft');
-  await dialog.getByRole('button', { name: 'Close' }).last().click();
-  await expect(page.getByRole('banner')).toContainText('2 of 5 violated');
-  await page.getByRole('button', { name: 'Back to the run' }).click();
-  await playground.idle();
-  expect(await playground.nodes()).toHaveLength(5);
-});
+    // What nobody knows changes nothing, and says what was tried.
+    await drop(page, [{ name: 'notes.txt', text: 'dear diary\r\ntoday the cluster\r\nfell over\r\n<img src=x>' }]);
+    const dialog = page.getByRole('dialog', { name: 'Nothing here can be read' });
+    await expect(dialog).toContainText('today the cluster');
+    await expect(dialog).toContainText('hashicorp/raft');
+    await dialog.getByRole('button', { name: 'Close' }).last().click();
+    await expect(page.getByRole('banner')).toContainText('2 of 5 violated');
+    await page.getByRole('button', { name: 'Back to the run' }).click();
+    await playground.idle();
+    expect(await playground.nodes()).toHaveLength(5);
+  },
+);
 
 test.describe('a new visitor', () => {
   test.use({ everything: false });
 
-  test('drops a zip with too many entries, and is told the limit', async ({ page }) => {
+  test('drops a zip with too many entries, and is told the limit', { tag: '@full' }, async ({ page }) => {
     const zip = zipSync(Object.fromEntries(Array.from({ length: 5001 }, (_, i) => [`${i}.log`, Uint8Array.of(10)])), { level: 0 });
     await Playground.open(page);
     const carried = await page.evaluateHandle((base64) => {
@@ -129,7 +133,7 @@ test.describe('a new visitor', () => {
   });
 });
 
-test('a dropped folder is opened, with logs that are packed, wrapped and newest first', async ({ page }, testInfo) => {
+test('a dropped folder is opened, with logs that are packed, wrapped and newest first', { tag: '@full' }, async ({ page }, testInfo) => {
   const folder = testInfo.outputPath('logs');
   await mkdir(`${folder}/old`, { recursive: true });
   for (const { name, text } of await samples('etcd-text/', ['n1.log', 'n2.log', 'n3.log'])) {
@@ -147,7 +151,7 @@ test('a dropped folder is opened, with logs that are packed, wrapped and newest 
   await expect(page.getByRole('region', { name: 'Verdicts' })).toContainText('n1.log has its newest line first');
 });
 
-test('a history that isn’t linearizable opens at the answer that no order explains', async ({ page }) => {
+test('a history that isn’t linearizable opens at the answer that no order explains', { tag: '@full' }, async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
   await Playground.open(page);
   await drop(page, await samples('', ['jepsen.log']));
@@ -162,7 +166,7 @@ test('a history that isn’t linearizable opens at the answer that no order expl
 test.describe('a new visitor', () => {
   test.use({ everything: false });
 
-  test('sees a violation above every view, and nothing green without evidence', async ({ page }) => {
+  test('sees a violation above every view, and nothing green without evidence', { tag: '@full' }, async ({ page }) => {
     await Playground.open(page);
     const finding = page.getByRole('region', { name: 'Result of the checks' });
     const badge = page.getByRole('banner').locator('[data-outcome]');
@@ -195,7 +199,7 @@ test.describe('a new visitor', () => {
   });
 });
 
-test('a log that nobody knows is read with an expression, which can’t hang the page', async ({ page }) => {
+test('a log that nobody knows is read with an expression, which can’t hang the page', { tag: '@full' }, async ({ page }) => {
   await Playground.open(page);
   const text = [
     'boot',
@@ -242,7 +246,7 @@ test('a log that nobody knows is read with an expression, which can’t hang the
   );
 });
 
-test('our nodes follow three logs of etcd beside them, each side with its own time', async ({ page }) => {
+test('our nodes follow three logs of etcd beside them, each side with its own time', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.open(page);
   await drop(page, await samples('etcd-text/', ['n1.log', 'n2.log', 'n3.log']));
   const line = page.getByRole('listbox', { name: 'Lines of the file' }).getByRole('option', { selected: true });

@@ -5,6 +5,7 @@ import { judge } from '../src/session/homework/judgeAnswer.ts';
 import { readAnswer, writeTask } from '../src/session/homework/taskLinks.ts';
 import { answerOf, linkTo, makeTask } from '../src/session/homework/testClass.ts';
 import { complaints } from './support/axe.ts';
+import { paceFrames } from './support/pace.ts';
 import { Playground } from './support/playground.ts';
 
 test.use({ everything: true });
@@ -12,7 +13,7 @@ test.use({ everything: true });
 // Text from a stranger is text.
 const NAME = 'Ben <b>Osei</b>';
 
-test('a task from this run, done on a phone, comes back as a link and is judged', async ({ page, browser, baseURL }) => {
+test('a task from this run, done on a phone, comes back as a link and is judged', { tag: '@full' }, async ({ page, browser, baseURL }) => {
   test.slow();
   const playground = await Playground.open(page);
   const leader = await playground.elect();
@@ -35,6 +36,7 @@ test('a task from this run, done on a phone, comes back as a link and is judged'
   });
   await showEverything(phone);
   const student = new Playground(await phone.newPage());
+  await paceFrames(student.page, 'sparse');
   await student.page.goto(taskLink);
   const sheet = student.page.getByRole('region', { name: 'Homework' });
   await sheet.getByRole('textbox', { name: 'Your name' }).fill(NAME);
@@ -72,7 +74,7 @@ test('a task from this run, done on a phone, comes back as a link and is judged'
   await playground.expectRole(leader, 'crashed');
 });
 
-test('the table numbers the rows that its notes name, and its totals are the command’s', async ({ page }) => {
+test('the table numbers the rows that its notes name, and its totals are the command’s', { tag: '@full' }, async ({ page }) => {
   const task = await makeTask();
   const [ada = '', bob = ''] = [await answerOf(task, 'Ada'), await answerOf(task, 'Bob')].map(linkTo);
   const playground = await Playground.open(page);
@@ -103,7 +105,7 @@ test.describe('a student', () => {
     return { sheet, follower };
   }
 
-  test('can’t do what the task forbids, by button, menu or key, and is told why', async ({ page }) => {
+  test('can’t do what the task forbids, by button, menu or key, and is told why', { tag: '@full' }, async ({ page }) => {
     const playground = new Playground(page);
     const { sheet, follower } = await begin(playground, { allowed: ['timeout'] });
     const acts = page.getByRole('group', { name: 'What you can do' });
@@ -130,17 +132,21 @@ test.describe('a student', () => {
     await expect(sheet).toContainText('You’ve reached all goals.');
   });
 
-  test('is offered the actions that the task allows, and no link that is older than the last of them', async ({ page }) => {
-    const { sheet } = await begin(new Playground(page), { allowed: ['pause', 'cut'] });
-    const acts = page.getByRole('group', { name: 'What you can do' });
-    await expect(acts.getByRole('button', { disabled: false })).toHaveText(['Pause', 'Isolate', '', 'Why?']);
-    await sheet.getByRole('button', { name: 'Hand in' }).click();
-    await expect(sheet.getByRole('textbox', { name: 'Link' })).toBeVisible();
-    await acts.getByRole('button', { name: 'Isolate' }).click();
-    await expect(acts.getByRole('button', { name: 'Reconnect' })).toBeEnabled();
-    await expect(sheet.getByRole('button', { name: 'Hand in again' })).toBeEnabled();
-    await expect(sheet.getByRole('textbox', { name: 'Link' })).toBeHidden();
-  });
+  test(
+    'is offered the actions that the task allows, and no link that is older than the last of them',
+    { tag: '@full' },
+    async ({ page }) => {
+      const { sheet } = await begin(new Playground(page), { allowed: ['pause', 'cut'] });
+      const acts = page.getByRole('group', { name: 'What you can do' });
+      await expect(acts.getByRole('button', { disabled: false })).toHaveText(['Pause', 'Isolate', '', 'Why?']);
+      await sheet.getByRole('button', { name: 'Hand in' }).click();
+      await expect(sheet.getByRole('textbox', { name: 'Link' })).toBeVisible();
+      await acts.getByRole('button', { name: 'Isolate' }).click();
+      await expect(acts.getByRole('button', { name: 'Reconnect' })).toBeEnabled();
+      await expect(sheet.getByRole('button', { name: 'Hand in again' })).toBeEnabled();
+      await expect(sheet.getByRole('textbox', { name: 'Link' })).toBeHidden();
+    },
+  );
 
   test('keeps a link while time passes, until its verdict is no longer the run’s', async ({ page }) => {
     const playground = new Playground(page);
@@ -165,7 +171,7 @@ test.describe('a student', () => {
     await expect(link).toBeVisible();
   });
 
-  test('isn’t asked to hand in an answer that is over a limit, and can undo', async ({ page }) => {
+  test('isn’t asked to hand in an answer that is over a limit, and can undo', { tag: '@full' }, async ({ page }) => {
     const playground = new Playground(page);
     const { sheet, follower } = await begin(playground, { allowed: actionKinds, most: { actions: 1, ms: 500 } });
     const handIn = sheet.getByRole('button', { name: 'Hand in' });

@@ -32,29 +32,33 @@ test('markup in a key and a value is shown as text', async ({ page }) => {
   await expect(page).toHaveTitle(/Raft/);
 });
 
-test('an empty key, a value that is too long and a command to a crashed node are refused with a sentence', async ({ page }) => {
-  const playground = await Playground.open(page);
-  await playground.elect();
-  await playground.send({ key: '', value: '1' });
-  const problem = page.getByRole('form', { name: 'Client request' }).getByRole('alert');
-  await expect(problem).toHaveText('The key is empty; give it a name, such as x.');
-  await playground.send({ key: 'x', value: 'v'.repeat(10_240) });
-  await expect(problem).toHaveText('The value is 10,240 characters long; at most 8,192 are allowed.');
-  await expect(page.getByText('nothing sent yet')).toBeVisible();
-  await playground.send({ key: 'x', value: 'v'.repeat(8_192) });
-  await expect(problem).toBeHidden();
-  const { leader } = await playground.cluster.agreement();
-  await expect(playground.newestRequest).toContainText('done at index 2');
+test(
+  'an empty key, a value that is too long and a command to a crashed node are refused with a sentence',
+  { tag: '@full' },
+  async ({ page }) => {
+    const playground = await Playground.open(page);
+    await playground.elect();
+    await playground.send({ key: '', value: '1' });
+    const problem = page.getByRole('form', { name: 'Client request' }).getByRole('alert');
+    await expect(problem).toHaveText('The key is empty; give it a name, such as x.');
+    await playground.send({ key: 'x', value: 'v'.repeat(10_240) });
+    await expect(problem).toHaveText('The value is 10,240 characters long; at most 8,192 are allowed.');
+    await expect(page.getByText('nothing sent yet')).toBeVisible();
+    await playground.send({ key: 'x', value: 'v'.repeat(8_192) });
+    await expect(problem).toBeHidden();
+    const { leader } = await playground.cluster.agreement();
+    await expect(playground.newestRequest).toContainText('done at index 2');
 
-  const [down = ''] = await playground.others(leader ?? '');
-  await playground.crash(down);
-  await playground.send({ key: 'x', value: '1', to: down });
-  await expect(playground.newestRequest).toContainText(`${down} is down`);
-  await playground.crashLeader.click();
-  await playground.idle();
-  await playground.send({ key: 'x', value: '1' });
-  await expect(problem).toContainText('no leader right now');
-});
+    const [down = ''] = await playground.others(leader ?? '');
+    await playground.crash(down);
+    await playground.send({ key: 'x', value: '1', to: down });
+    await expect(playground.newestRequest).toContainText(`${down} is down`);
+    await playground.crashLeader.click();
+    await playground.idle();
+    await playground.send({ key: 'x', value: '1' });
+    await expect(problem).toContainText('no leader right now');
+  },
+);
 
 const brokenFiles: readonly [what: string, text: string, sentence: RegExp][] = [
   ['no JSON', '{ "version": 1,, }', /broken\.json: line 1, column 16/],
@@ -67,7 +71,7 @@ const brokenFiles: readonly [what: string, text: string, sentence: RegExp][] = [
   ['a picture', '\u0089PNG\r\n\u0000', /broken\.json: line 1, column 1/],
 ];
 
-test('a broken scenario file changes nothing and says what and where', async ({ page }) => {
+test('a broken scenario file changes nothing and says what and where', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.open(page);
   const leader = await playground.elect();
   await playground.send({ key: 'kept', value: 'yes' });
@@ -82,37 +86,41 @@ test('a broken scenario file changes nothing and says what and where', async ({ 
   }
 });
 
-test('an impossible cluster is refused with sentences, and the run stays; an even one is allowed, with a warning', async ({ page }) => {
-  const playground = await Playground.open(page);
-  const leader = await playground.elect();
-  await page.getByRole('button', { name: 'New run' }).click();
-  const dialog = page.getByRole('dialog', { name: 'New run' });
-  await dialog.getByRole('button', { name: 'More settings' }).click();
-  await dialog.getByRole('textbox', { name: 'Election timeout, lowest' }).fill('900');
-  await dialog.getByRole('textbox', { name: 'Heartbeat' }).fill('soon');
-  await dialog.getByRole('textbox', { name: 'Loss' }).fill('250');
-  await expect(dialog).toContainText('the lowest (900 ms) is above the highest (300 ms)');
-  await expect(dialog).toContainText('Heartbeat: expected a number from 1 to 60000 ms, found “soon”.');
-  await expect(dialog).toContainText('Loss: expected a number from 0 to 100 %, found “250”.');
-  await expect(dialog.getByRole('textbox', { name: 'Loss' })).toHaveAttribute('aria-invalid', 'true');
-  await expect(dialog.getByRole('button', { name: 'Start' })).toBeDisabled();
-  await dialog.getByRole('textbox', { name: 'Loss' }).press('Enter');
-  await expect(dialog).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(dialog).toBeHidden();
-  expect(await playground.leader()).toBe(leader);
+test(
+  'an impossible cluster is refused with sentences, and the run stays; an even one is allowed, with a warning',
+  { tag: '@full' },
+  async ({ page }) => {
+    const playground = await Playground.open(page);
+    const leader = await playground.elect();
+    await page.getByRole('button', { name: 'New run' }).click();
+    const dialog = page.getByRole('dialog', { name: 'New run' });
+    await dialog.getByRole('button', { name: 'More settings' }).click();
+    await dialog.getByRole('textbox', { name: 'Election timeout, lowest' }).fill('900');
+    await dialog.getByRole('textbox', { name: 'Heartbeat' }).fill('soon');
+    await dialog.getByRole('textbox', { name: 'Loss' }).fill('250');
+    await expect(dialog).toContainText('the lowest (900 ms) is above the highest (300 ms)');
+    await expect(dialog).toContainText('Heartbeat: expected a number from 1 to 60000 ms, found “soon”.');
+    await expect(dialog).toContainText('Loss: expected a number from 0 to 100 %, found “250”.');
+    await expect(dialog.getByRole('textbox', { name: 'Loss' })).toHaveAttribute('aria-invalid', 'true');
+    await expect(dialog.getByRole('button', { name: 'Start' })).toBeDisabled();
+    await dialog.getByRole('textbox', { name: 'Loss' }).press('Enter');
+    await expect(dialog).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(dialog).toBeHidden();
+    expect(await playground.leader()).toBe(leader);
 
-  await page.getByRole('button', { name: 'New run' }).click();
-  await dialog.getByRole('radiogroup', { name: 'Nodes' }).getByRole('radio', { name: '4' }).click();
-  await expect(dialog).toContainText('Four nodes keep working while one is down, just like three.');
-  await dialog.getByRole('button', { name: 'Start' }).click();
-  await expect(dialog).toBeHidden();
-  await playground.idle();
-  expect(await playground.nodes()).toHaveLength(4);
+    await page.getByRole('button', { name: 'New run' }).click();
+    await dialog.getByRole('radiogroup', { name: 'Nodes' }).getByRole('radio', { name: '4' }).click();
+    await expect(dialog).toContainText('Four nodes keep working while one is down, just like three.');
+    await dialog.getByRole('button', { name: 'Start' }).click();
+    await expect(dialog).toBeHidden();
+    await playground.idle();
+    expect(await playground.nodes()).toHaveLength(4);
 
-  // The last settings are kept, and the folded form says so.
-  await playground.newRun({ seed: 77 });
-  await expect(page.getByTestId('before-entries')).toContainText(/Nodes4.*Seed77/);
-  await playground.key('n');
-  await expect(dialog).toContainText('1 changed');
-});
+    // The last settings are kept, and the folded form says so.
+    await playground.newRun({ seed: 77 });
+    await expect(page.getByTestId('before-entries')).toContainText(/Nodes4.*Seed77/);
+    await playground.key('n');
+    await expect(dialog).toContainText('1 changed');
+  },
+);

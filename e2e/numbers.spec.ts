@@ -14,42 +14,46 @@ test.use({ everything: true });
 
 const ownAddress = askAddress(askingOf(ownQuestion));
 
-test('a dropped question is answered; a dot plays and tells why; Back and Esc lead to the reader’s own run', async ({ page }) => {
-  const playground = await Playground.open(page);
-  const leader = await playground.elect();
-  const desk = new NumbersDesk(page);
-  await desk.drop('typo.json', JSON.stringify({ ...ownQuestion, measure: 'failure' }));
-  await expect(playground.messages).toContainText('typo.json can’t be opened as a question.');
-  await desk.drop('mine.md', `\uFEFF\`\`\`json\r\n${JSON.stringify(ownQuestion)}\r\n\`\`\`\r\n`);
-  await desk.answered();
-  await expect(page.getByText('Writing to disk takes no time.')).toBeInViewport();
-  expect(await complaintsInBothThemes(page)).toEqual([]);
+test(
+  'a dropped question is answered; a dot plays and tells why; Back and Esc lead to the reader’s own run',
+  { tag: '@full' },
+  async ({ page }) => {
+    const playground = await Playground.open(page);
+    const leader = await playground.elect();
+    const desk = new NumbersDesk(page);
+    await desk.drop('typo.json', JSON.stringify({ ...ownQuestion, measure: 'failure' }));
+    await expect(playground.messages).toContainText('typo.json can’t be opened as a question.');
+    await desk.drop('mine.md', `\uFEFF\`\`\`json\r\n${JSON.stringify(ownQuestion)}\r\n\`\`\`\r\n`);
+    await desk.answered();
+    await expect(page.getByText('Writing to disk takes no time.')).toBeInViewport();
+    expect(await complaintsInBothThemes(page)).toEqual([]);
 
-  await desk.plot.focus();
-  for (const key of ['ArrowRight', 'ArrowRight', 'End', 'Enter']) await page.keyboard.press(key);
-  const longest = [...dotsOf(planOf(askingOf(ownQuestion)))].reduce((a, b) => (b.column === 2 && (b.ms ?? 0) > (a.ms ?? 0) ? b : a));
-  await expect(desk.run).toContainText(`failure ${longest.number} of 60 at 1,000 ms`);
-  await playground.idle();
-  await expect(desk.run).toContainText(/S\d won term \d/);
-  await page.keyboard.press('w');
-  const inspector = page.getByRole('complementary', { name: 'Inspector' });
-  await expect(inspector).toContainText('becomes leader');
-  await page.keyboard.press('Escape');
-  await expect(inspector).toBeHidden();
+    await desk.plot.focus();
+    for (const key of ['ArrowRight', 'ArrowRight', 'End', 'Enter']) await page.keyboard.press(key);
+    const longest = [...dotsOf(planOf(askingOf(ownQuestion)))].reduce((a, b) => (b.column === 2 && (b.ms ?? 0) > (a.ms ?? 0) ? b : a));
+    await expect(desk.run).toContainText(`failure ${longest.number} of 60 at 1,000 ms`);
+    await playground.idle();
+    await expect(desk.run).toContainText(/S\d won term \d/);
+    await page.keyboard.press('w');
+    const inspector = page.getByRole('complementary', { name: 'Inspector' });
+    await expect(inspector).toContainText('becomes leader');
+    await page.keyboard.press('Escape');
+    await expect(inspector).toBeHidden();
 
-  await desk.run.getByRole('button', { name: 'Open on the stage' }).click();
-  await playground.expectRole('S1', 'crashed');
-  await page.goBack();
-  await expect(desk.run).toContainText(`failure ${longest.number} of 60`);
-  await playground.idle();
-  await page.keyboard.press('Escape');
-  await expect(desk.plot).toBeHidden();
-  await expect.poll(() => playground.nodes()).toHaveLength(5);
-  await playground.expectRole(leader, 'leader');
-  expect(page.url()).not.toContain('#');
-});
+    await desk.run.getByRole('button', { name: 'Open on the stage' }).click();
+    await playground.expectRole('S1', 'crashed');
+    await page.goBack();
+    await expect(desk.run).toContainText(`failure ${longest.number} of 60`);
+    await playground.idle();
+    await page.keyboard.press('Escape');
+    await expect(desk.plot).toBeHidden();
+    await expect.poll(() => playground.nodes()).toHaveLength(5);
+    await playground.expectRole(leader, 'leader');
+    expect(page.url()).not.toContain('#');
+  },
+);
 
-test('a link gives the same dots on any number of workers, and its pictures hold the question', async ({ page }) => {
+test('a link gives the same dots on any number of workers, and its pictures hold the question', { tag: '@full' }, async ({ page }) => {
   await page.addInitScript(() => Object.defineProperty(navigator, 'hardwareConcurrency', { value: 4 }));
   const playground = await Playground.openCalm(page, `./${ownAddress}`);
   const desk = new NumbersDesk(page);
@@ -97,7 +101,7 @@ test('a question with a control character gives a well-formed picture, and its n
   await expect(page.getByRole('combobox', { name: 'system' })).toHaveValue('Consul');
 });
 
-test('the advice and its picture warn of a round trip that the system’s manual rules out', async ({ page }) => {
+test('the advice and its picture warn of a round trip that the system’s manual rules out', { tag: '@full' }, async ({ page }) => {
   await Playground.openCalm(page, `./${ownAddress}`);
   const desk = new NumbersDesk(page);
   const warning = page
@@ -115,23 +119,27 @@ test('the advice and its picture warn of a round trip that the system’s manual
   await expect(warning).toBeHidden();
 });
 
-test('logs lead to the question with their own numbers; endless work can be stopped; Back leads to the logs', async ({ page }) => {
-  await Playground.open(page);
-  const desk = new NumbersDesk(page);
-  await desk.drop('n3.log', await readFile(new URL('../src/importers/samples/etcd-zap/n3.log', import.meta.url), 'utf8'));
-  await page.getByRole('button', { name: 'Would a shorter timeout do?' }).click();
-  await expect(page.getByRole('textbox', { name: 'longest stall from your logs' })).toHaveValue('268 ms');
-  await expect(page.getByRole('textbox', { name: 'one write to disk assumed' })).toBeVisible();
-  await desk.type('nodes from your logs', '9');
-  await desk.type('one write to disk', '0-5000');
-  await page.getByRole('button', { name: 'Stop' }).click();
-  await expect(desk.advice).toHaveText('Stopped before there were enough runs for advice.');
-  await expect.poll(() => page.workers().filter((worker) => worker.url().includes('dotWorker'))).toEqual([]);
-  await page.goBack();
-  await expect(page.getByRole('region', { name: 'Why the leader changed' })).toBeVisible();
-});
+test(
+  'logs lead to the question with their own numbers; endless work can be stopped; Back leads to the logs',
+  { tag: '@full' },
+  async ({ page }) => {
+    await Playground.open(page);
+    const desk = new NumbersDesk(page);
+    await desk.drop('n3.log', await readFile(new URL('../src/importers/samples/etcd-zap/n3.log', import.meta.url), 'utf8'));
+    await page.getByRole('button', { name: 'Would a shorter timeout do?' }).click();
+    await expect(page.getByRole('textbox', { name: 'longest stall from your logs' })).toHaveValue('268 ms');
+    await expect(page.getByRole('textbox', { name: 'one write to disk assumed' })).toBeVisible();
+    await desk.type('nodes from your logs', '9');
+    await desk.type('one write to disk', '0-5000');
+    await page.getByRole('button', { name: 'Stop' }).click();
+    await expect(desk.advice).toHaveText('Stopped before there were enough runs for advice.');
+    await expect.poll(() => page.workers().filter((worker) => worker.url().includes('dotWorker'))).toEqual([]);
+    await page.goBack();
+    await expect(page.getByRole('region', { name: 'Why the leader changed' })).toBeVisible();
+  },
+);
 
-test('lesson 3 ends at the paper’s figure, and Esc leads back to its card', async ({ page }) => {
+test('lesson 3 ends at the paper’s figure, and Esc leads back to its card', { tag: '@full' }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await Playground.openCalm(page, './#lesson=random-timeouts&at=5');
   const lesson = page.getByRole('region', { name: 'Lesson' });

@@ -45,41 +45,55 @@ const workerOf = (page: Page): Promise<'none' | 'one' | 'and a newer one'> =>
 
 const comeBack = (page: Page): Promise<boolean> => page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
 
-test('after one visit the page works without a connection: its run, the library, lessons, code, numbers', async ({
-  page,
-  site,
-  context,
-}) => {
-  const playground = await Playground.open(page);
-  const leader = await playground.elect();
-  await isKept(playground);
-  const kept = await page.evaluate(async () => {
-    const requests = await Promise.all((await caches.keys()).map(async (name) => (await caches.open(name)).keys()));
-    return requests.flat().map(({ url }) => url);
-  });
-  expect(kept.sort()).toEqual((await site.files()).map((path) => site.url + path).sort());
+test.describe('for a new visitor', () => {
+  test.use({ everything: false });
 
-  await context.setOffline(true);
-  await page.reload();
-  await expect(playground.messages).toContainText('Here’s your last run');
-  expect(await playground.leader()).toBe(leader);
-  await playground.openOffered(/^Figure 8/);
-  await playground.key('ArrowRight');
-  await playground.crash('S1');
-  await page.keyboard.press('u');
-  await expect(page.locator(':focus')).toHaveAccessibleName(/Begin$/);
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('region', { name: 'Lesson' })).toContainText('Step 1 of');
-  await playground.cluster.open({ nodes: 3, code: { text: WHOLE_RAFT } });
-  expect(await playground.cluster.leader()).toMatch(/^S\d$/);
-  const desk = new NumbersDesk(page);
-  await desk.drop('mine.json', JSON.stringify(ownQuestion));
-  await desk.answered();
-  for (const path of ['embed.html', 'embed']) {
-    await page.goto(path);
-    await expect(page.frameLocator('iframe').first().getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  }
+  test('the page and its library work without a connection', async ({ page, context }) => {
+    const playground = await Playground.openCalm(page);
+    await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+    await context.setOffline(true);
+    await page.reload();
+    await playground.idle();
+    await playground.openOffered(/^Figure 8/);
+    await expect(page.getByRole('region', { name: 'Story' })).toContainText('Figure 8');
+  });
 });
+
+test(
+  'after one visit the page works without a connection: its run, the library, lessons, code, numbers',
+  { tag: '@full' },
+  async ({ page, site, context }) => {
+    const playground = await Playground.open(page);
+    const leader = await playground.elect();
+    await isKept(playground);
+    const kept = await page.evaluate(async () => {
+      const requests = await Promise.all((await caches.keys()).map(async (name) => (await caches.open(name)).keys()));
+      return requests.flat().map(({ url }) => url);
+    });
+    expect(kept.sort()).toEqual((await site.files()).map((path) => site.url + path).sort());
+
+    await context.setOffline(true);
+    await page.reload();
+    await expect(playground.messages).toContainText('Here’s your last run');
+    expect(await playground.leader()).toBe(leader);
+    await playground.openOffered(/^Figure 8/);
+    await playground.key('ArrowRight');
+    await playground.crash('S1');
+    await page.keyboard.press('u');
+    await expect(page.locator(':focus')).toHaveAccessibleName(/Begin$/);
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('region', { name: 'Lesson' })).toContainText('Step 1 of');
+    await playground.cluster.open({ nodes: 3, code: { text: WHOLE_RAFT } });
+    expect(await playground.cluster.leader()).toMatch(/^S\d$/);
+    const desk = new NumbersDesk(page);
+    await desk.drop('mine.json', JSON.stringify(ownQuestion));
+    await desk.answered();
+    for (const path of ['embed.html', 'embed']) {
+      await page.goto(path);
+      await expect(page.frameLocator('iframe').first().getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+    }
+  },
+);
 
 /** As far as an earlier version did it on every address but `localhost`. */
 const earlierWorker = `
@@ -90,53 +104,61 @@ const earlierWorker = `
   onfetch = (event) => event.request.mode === 'navigate' && event.respondWith(kept().then((cache) => cache.match(scope)));
 `;
 
-test('on a machine’s own address the browser keeps nothing, and what an earlier version has kept there goes', async ({ page }) => {
-  const local = await deploy('/', '127.0.0.1');
-  local.give('serviceWorker.js', earlierWorker);
-  // A page of this version would take it away at once.
-  local.give('embed.html', '<h1>Before</h1>');
-  await page.goto(`${local.url}embed`);
-  await page.evaluate(async () => {
-    await navigator.serviceWorker.register('serviceWorker.js');
-    await navigator.serviceWorker.ready;
-  });
-  local.give('serviceWorker.js', null);
-  await page.goto(local.url);
-  await expect(page.getByRole('heading', { name: 'An earlier version' })).toBeVisible();
-  await expect.poll(() => workerOf(page)).toBe('none');
-  await page.reload();
-  await expect(page.getByRole('heading', { name: 'Raft Playground' })).toBeVisible();
-  await expect.poll(() => page.evaluate(() => caches.keys())).toEqual([]);
-  expect(await workerOf(page)).toBe('none');
-  await local.close();
-});
+test(
+  'on a machine’s own address the browser keeps nothing, and what an earlier version has kept there goes',
+  { tag: '@full' },
+  async ({ page }) => {
+    const local = await deploy('/', '127.0.0.1');
+    local.give('serviceWorker.js', earlierWorker);
+    // A page of this version would take it away at once.
+    local.give('embed.html', '<h1>Before</h1>');
+    await page.goto(`${local.url}embed`);
+    await page.evaluate(async () => {
+      await navigator.serviceWorker.register('serviceWorker.js');
+      await navigator.serviceWorker.ready;
+    });
+    local.give('serviceWorker.js', null);
+    await page.goto(local.url);
+    await expect(page.getByRole('heading', { name: 'An earlier version' })).toBeVisible();
+    await expect.poll(() => workerOf(page)).toBe('none');
+    await page.reload();
+    await expect(page.getByRole('heading', { name: 'Raft Playground' })).toBeVisible();
+    await expect.poll(() => page.evaluate(() => caches.keys())).toEqual([]);
+    expect(await workerOf(page)).toBe('none');
+    await local.close();
+  },
+);
 
-test('renewed while it is open, the site keeps the old page whole, and the new one is taken by a click', async ({ page, site }) => {
-  const playground = await Playground.open(page);
-  const leader = await playground.elect();
-  await isKept(playground);
-  await site.renew();
+test(
+  'renewed while it is open, the site keeps the old page whole, and the new one is taken by a click',
+  { tag: '@full' },
+  async ({ page, site }) => {
+    const playground = await Playground.open(page);
+    const leader = await playground.elect();
+    await isKept(playground);
+    await site.renew();
 
-  await playground.play();
-  await comeBack(page);
-  await expect.poll(() => workerOf(page)).toBe('and a newer one');
-  await expect(playground.messages).not.toContainText('A new version');
-  await playground.pause();
-  await expect(playground.messages).toContainText('A new version of this page is ready.');
+    await playground.play();
+    await comeBack(page);
+    await expect.poll(() => workerOf(page)).toBe('and a newer one');
+    await expect(playground.messages).not.toContainText('A new version');
+    await playground.pause();
+    await expect(playground.messages).toContainText('A new version of this page is ready.');
 
-  // The server has none of its parts any more.
-  await playground.openLibrary();
-  await playground.backToRun();
-  await playground.messages.getByRole('button', { name: 'Update' }).click();
-  await expect(page.locator('script[src*="-renewed"]').first()).toBeAttached();
-  await expect(playground.messages).toContainText('Here’s your last run');
-  expect(await playground.leader()).toBe(leader);
-});
+    // The server has none of its parts any more.
+    await playground.openLibrary();
+    await playground.backToRun();
+    await playground.messages.getByRole('button', { name: 'Update' }).click();
+    await expect(page.locator('script[src*="-renewed"]').first()).toBeAttached();
+    await expect(playground.messages).toContainText('Here’s your last run');
+    expect(await playground.leader()).toBe(leader);
+  },
+);
 
 test.describe('in a browser that keeps no sites', () => {
   test.use({ serviceWorkers: 'block' });
 
-  test('a part that is gone says so, and the run is there after loading the page again', async ({ page, site }) => {
+  test('a part that is gone says so, and the run is there after loading the page again', { tag: '@full' }, async ({ page, site }) => {
     const playground = await Playground.open(page);
     const leader = await playground.elect();
     await site.renew();

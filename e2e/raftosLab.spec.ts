@@ -1,11 +1,75 @@
-/** The student's lab report that this project comes from, from start to end, by mouse alone but for what is typed into fields. */
-import { expect, test, type Locator } from './support/test.ts';
-import { Playground } from './support/playground.ts';
+/** The student's lab report that this project comes from: played as a story, and done by hand with the mouse and what is typed into fields. */
+import { type Asked, Playground } from './support/playground.ts';
+import { playStory, shippedStory } from './support/stories.ts';
+import { expect, type Locator, test } from './support/test.ts';
+import { Visitor } from './support/visitor.ts';
 
-test.use({ everything: true });
+test.describe('with motion', () => {
+  test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
-test('the raftos lab', async ({ page }) => {
-  const playground = await Playground.open(page);
+  test('a new visitor plays the raftos lab as a story', async ({ page }) => {
+    test.slow();
+    await playStory(await Visitor.arrive(page), shippedStory('scenario/raftos-lab'), '10×');
+  });
+});
+
+test('a new visitor does the raftos lab by hand', async ({ page }) => {
+  test.slow();
+  await doLab(await Playground.openCalm(page), calmControls);
+});
+
+test.describe('with everything shown', () => {
+  test.use({ everything: true });
+
+  test('the raftos lab is done by hand', { tag: '@full' }, async ({ page }) => {
+    await doLab(await Playground.open(page), panelControls);
+  });
+});
+
+/** What the two layouts have different controls for. */
+interface Controls {
+  show(playground: Playground, view: 'Console' | 'Logs'): Promise<void>;
+  send(playground: Playground, request: Asked): Promise<void>;
+  crashLeader(playground: Playground, leader: string): Promise<void>;
+  restart(playground: Playground, node: string): Promise<void>;
+  showProperties(playground: Playground): Promise<void>;
+}
+
+const panelControls: Controls = {
+  show: (playground, view) => playground.tab(view).click(),
+  send: (playground, request) => playground.send(request),
+  crashLeader: (playground) => playground.crashLeader.click(),
+  restart: (playground, node) => playground.restart(node),
+  showProperties: () => Promise.resolve(),
+};
+
+const calmControls: Controls = {
+  async show({ page }, view) {
+    const [logs, views] = [page.getByRole('button', { name: 'Logs', exact: true }), page.getByRole('button', { name: 'More views' })];
+    await expect(logs.or(views)).toBeVisible();
+    if (await logs.isVisible()) await logs.click();
+    await views.click();
+    await page.getByRole('menu').getByText(view, { exact: true }).click();
+    await expect(page.getByRole('menu')).toBeHidden();
+  },
+  async send(playground, request) {
+    await playground.page.getByRole('group', { name: 'Your turn' }).getByRole('button', { expanded: false }).click();
+    await playground.send(request);
+    await playground.idle();
+    const open = playground.page.getByRole('group', { name: 'Your turn' }).getByRole('button', { expanded: true });
+    if (await open.isVisible()) await open.click();
+  },
+  crashLeader: (playground, leader) => playground.takeTurn(`Crash ${leader}`),
+  restart: (playground, node) => playground.takeTurn(`Restart ${node}`),
+  async showProperties(playground) {
+    const everything = playground.page.getByRole('switch', { name: 'Show everything', checked: false });
+    await playground.ready(everything);
+    await everything.click();
+  },
+};
+
+async function doLab(playground: Playground, controls: Controls): Promise<void> {
+  const { page } = playground;
   await playground.newRun({ size: 3, preset: 'raftos', seed: 1 });
   const nodes = await playground.nodes();
   expect(nodes).toEqual(['S1', 'S2', 'S3']);
@@ -23,8 +87,8 @@ test('the raftos lab', async ({ page }) => {
   };
 
   await test.step('three nodes start; all three consoles name the leader', async () => {
-    await playground.tab('Console').click();
     await playground.elect();
+    await controls.show(playground, 'Console');
     for (const node of nodes) await expect(tail(node)).toContainText(/Leader is now: S[123]/);
   });
   const old = await playground.leader();
@@ -32,7 +96,7 @@ test('the raftos lab', async ({ page }) => {
   for (const node of nodes) await expect(tail(node)).toContainText(`Leader is now: ${old}`);
 
   await test.step('a value is written; .log and .state_machine of each node have it', async () => {
-    await playground.send({ key: 'BEST_HACKATHON', value: 'HashCode 10.0' });
+    await controls.send(playground, { key: 'BEST_HACKATHON', value: 'HashCode 10.0' });
     await playground.cluster.agreement();
     for (const node of nodes) await expect(tail(node)).toContainText(/Applied \d+: set BEST_HACKATHON=HashCode 10/);
     for (const node of nodes) {
@@ -44,7 +108,7 @@ test('the raftos lab', async ({ page }) => {
   });
 
   await test.step('the leader is killed; the others hear of nobody, then of a new one', async () => {
-    await playground.crashLeader.click();
+    await controls.crashLeader(playground, old);
     await expect(tail(old)).toContainText('Crashed');
     await playground.elect();
     for (const node of survivors) {
@@ -55,7 +119,7 @@ test('the raftos lab', async ({ page }) => {
   expect(survivors).toContain(next);
 
   await test.step('a second value is replicated to the survivors', async () => {
-    await playground.send({ key: 'BEST_HACKATHON', value: 'HashCode 11.0; Go register!' });
+    await controls.send(playground, { key: 'BEST_HACKATHON', value: 'HashCode 11.0; Go register!' });
     await playground.cluster.agreement();
     for (const node of survivors) await expect(tail(node)).toContainText(/Applied \d+: set BEST_HACKATHON=HashCode 11\.0; Go re/);
     for (const node of survivors) {
@@ -65,18 +129,19 @@ test('the raftos lab', async ({ page }) => {
   });
 
   await test.step('the old leader starts again, falls back to follower, and takes the new entries', async () => {
-    await playground.tab('Logs').click();
-    await playground.restart(old);
+    await controls.show(playground, 'Logs');
+    await controls.restart(playground, old);
     await playground.expectRole(old, 'follower');
     await playground.cluster.agreement();
     await playground.expectDicts([old], 'BEST_HACKATHON', 'HashCode 11.0; Go register!');
     await playground.expectRole(old, 'follower');
     expect((await playground.cluster.now()).nodes[old]?.term).toBe((await playground.cluster.now()).nodes[next]?.term);
-    await playground.tab('Console').click();
+    await controls.show(playground, 'Console');
     await expect(await file(old, '.log')).toContainText('HashCode 11.0; Go register!');
     await expect(await file(old, '.state_machine')).toContainText('"BEST_HACKATHON": "HashCode 11.0; Go register!"');
     await tails();
     await expect(tail(old)).toContainText(`Leader is now: ${next}`);
   });
+  await controls.showProperties(playground);
   await expect(page.getByTestId('invariants-pill')).toHaveText(/5\/5 properties hold/);
-});
+}

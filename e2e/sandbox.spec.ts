@@ -81,7 +81,7 @@ test('a Raft of one’s own runs, takes a change, and reaches neither network no
   await cluster.leader();
 });
 
-test('code that never comes back is ended, in a node’s worker and in the engine, and the run stays', async ({ page }) => {
+test('code that never comes back is ended, in a node’s worker and in the engine, and the run stays', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.open(page, { nodes: 3, code: { text: WHOLE_RAFT } });
   const { cluster, messages } = playground;
   const leader = await cluster.leader();
@@ -104,7 +104,7 @@ test('code that never comes back is ended, in a node’s worker and in the engin
   expect(await cluster.now()).toMatchObject({ event: after.event, nodes: after.nodes });
 });
 
-test('a link’s code waits for a click, once, and in another page as well', async ({ page, baseURL }) => {
+test('a link’s code waits for a click, once, and in another page as well', { tag: '@full' }, async ({ page, baseURL }) => {
   const author = await Playground.open(page, { nodes: 3, code: { text: `${WHOLE_RAFT}// By a stranger.` } });
   const leader = await author.cluster.leader();
   const link = await author.cluster.link();
@@ -131,7 +131,7 @@ test('a link’s code waits for a click, once, and in another page as well', asy
   await expect(embedded.getByTestId(`node-${leader}`)).toHaveAccessibleName(/leader/);
 });
 
-test('each answer of a class gets its own grade, whatever the ones before it do', async ({ page }) => {
+test('each answer of a class gets its own grade, whatever the ones before it do', { tag: '@full' }, async ({ page }) => {
   test.slow();
   await Playground.open(page);
   await showAnswers(

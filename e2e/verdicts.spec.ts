@@ -6,7 +6,7 @@ import { WriteDesk } from './support/writeDesk.ts';
 
 const VERDICTS = ['passed', 'remark', 'failed'].map((status) => `[data-status=${status}], [data-tests=${status}]`).join();
 
-test('verdicts turn grey with the keystroke, and stay so when a result for the older text arrives', async ({ page }) => {
+test('verdicts turn grey with the keystroke, and stay so when a result for the older text arrives', { tag: '@full' }, async ({ page }) => {
   test.slow();
   const desk = await WriteDesk.open(page);
   const status = page.locator('[data-tests]');
@@ -38,23 +38,27 @@ test('verdicts turn grey with the keystroke, and stay so when a result for the o
   await expect(page.locator('[data-test=refusalKeepsTimer]')).toHaveAttribute('data-status', 'remark');
 });
 
-test('a step offers Next only for the text that has passed, and a skipped test is not among those that pass', async ({ page }) => {
-  const desk = new WriteDesk(page);
-  await page.goto('./#write=copy');
-  const rail = page.getByRole('region', { name: 'Task' });
-  const status = page.locator('[data-tests]');
-  await expect(status).toHaveAttribute('data-tests', 'failed');
-  await desk.text.focus();
-  await page.keyboard.press('ControlOrMeta+a');
-  await page.keyboard.insertText(legalVariants['has terms of its own, like ballots in Paxos'] ?? '');
-  await expect(status).toContainText(/^\d+ tests pass, \d+ skipped\.$/);
-  const [passed = 0, skipped = 0] = (await status.innerText()).match(/\d+/g)?.map(Number) ?? [];
-  expect(passed + skipped).toBe(12);
-  await expect(rail.locator('li[data-status=skipped]')).toHaveCount(skipped);
-  await expect(rail.getByRole('button', { name: 'Next' })).toBeVisible();
-  await desk.beforeAnyCheck(async () => {
-    await page.keyboard.insertText(' ');
-    await expect(rail.getByRole('button', { name: 'Next' })).toBeHidden();
-    await expect(page.locator(VERDICTS)).toHaveCount(0);
-  });
-});
+test(
+  'a step offers Next only for the text that has passed, and a skipped test is not among those that pass',
+  { tag: '@full' },
+  async ({ page }) => {
+    const desk = await WriteDesk.prepare(page);
+    await page.goto('./#write=copy');
+    const rail = page.getByRole('region', { name: 'Task' });
+    const status = page.locator('[data-tests]');
+    await expect(status).toHaveAttribute('data-tests', 'failed');
+    await desk.text.focus();
+    await page.keyboard.press('ControlOrMeta+a');
+    await page.keyboard.insertText(legalVariants['has terms of its own, like ballots in Paxos'] ?? '');
+    await expect(status).toContainText(/^\d+ tests pass, \d+ skipped\.$/);
+    const [passed = 0, skipped = 0] = (await status.innerText()).match(/\d+/g)?.map(Number) ?? [];
+    expect(passed + skipped).toBe(12);
+    await expect(rail.locator('li[data-status=skipped]')).toHaveCount(skipped);
+    await expect(rail.getByRole('button', { name: 'Next' })).toBeVisible();
+    await desk.beforeAnyCheck(async () => {
+      await page.keyboard.insertText(' ');
+      await expect(rail.getByRole('button', { name: 'Next' })).toBeHidden();
+      await expect(page.locator(VERDICTS)).toHaveCount(0);
+    });
+  },
+);

@@ -6,7 +6,7 @@ import { expect, type Page, test } from './support/test.ts';
 import { library } from '../src/scenarios/library.ts';
 import { zooScenarios } from '../src/scenarios/scenarioZoo.ts';
 import { Playground } from './support/playground.ts';
-import { type Moment, momentsOf, type NodeTruth } from './support/truth.ts';
+import { kindOf, type Moment, momentsOf, type NodeTruth } from './support/truth.ts';
 
 test.use({ everything: true });
 
@@ -17,21 +17,46 @@ const offered = [...library.map((run) => ({ ...run, kind: 'scenario' })), ...zoo
 const parts = Array.from({ length: Math.ceil(offered.length / TOGETHER) }, (_, i) => offered.slice(i * TOGETHER, (i + 1) * TOGETHER));
 
 for (const [i, part] of parts.entries()) {
-  test(`wherever a run is paused, every view says what is so: ${i + 1} of ${parts.length}`, async ({ page }) => {
+  test(`wherever a run is paused, every view says what is so: ${i + 1} of ${parts.length}`, { tag: '@full' }, async ({ page }) => {
     test.setTimeout(600_000);
     const playground = await Playground.open(page);
-    for (const { kind, id, text } of part) {
-      const untrue: string[] = [];
-      for (const [at, moment] of momentsOf(text).entries()) {
-        await playground.goTo(`#${kind}=${id}&at=${moment.event}`);
-        const asked = at % Math.min(9, moment.nodes.length);
-        await playground.key(String(asked + 1));
-        await expect(playground.inspector.getByRole('heading', { name: `${moment.nodes[asked]?.id}, ` })).toBeVisible();
-        untrue.push(...differences(await shown(page), moment, moment.nodes[asked]).map((what) => `event ${moment.event}: ${what}`));
-      }
-      expect.soft(untrue, id).toEqual([]);
-    }
+    for (const run of part) await visit(playground, run, momentsOf(run.text));
   });
+}
+
+/** Between them, these runs come to every kind of moment. */
+const SAMPLE = [
+  'lease-never-ends',
+  'forgets-its-vote',
+  'new-voters-count-at-once',
+  'writes-term-and-vote-apart',
+  'promises-nothing',
+  'keeps-timer-on-refusal',
+];
+
+test('at one moment of each kind, every view says what is so', async ({ page }) => {
+  test.slow();
+  const playground = await Playground.open(page);
+  const seen = new Set<string>();
+  for (const run of offered.filter(({ id }) => SAMPLE.includes(id))) {
+    const moments = momentsOf(run.text).filter((moment) => !seen.has(kindOf(moment)));
+    for (const moment of moments) seen.add(kindOf(moment));
+    await visit(playground, run, moments);
+  }
+  expect(seen.size).toBe(18);
+});
+
+async function visit(playground: Playground, { kind, id }: (typeof offered)[number], moments: readonly Moment[]): Promise<void> {
+  const untrue: string[] = [];
+  for (const [at, moment] of moments.entries()) {
+    await playground.goTo(`#${kind}=${id}&at=${moment.event}`);
+    const asked = at % Math.min(9, moment.nodes.length);
+    await playground.key(String(asked + 1));
+    await expect(playground.inspector.getByRole('heading', { name: `${moment.nodes[asked]?.id}, ` })).toBeVisible();
+    const found = differences(await shown(playground.page), moment, moment.nodes[asked]);
+    untrue.push(...found.map((what) => `event ${moment.event}: ${what}`));
+  }
+  expect.soft(untrue, id).toEqual([]);
 }
 
 type Shown = Awaited<ReturnType<typeof shown>>;

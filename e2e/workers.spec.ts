@@ -1,10 +1,12 @@
 /**
  * Threads that die: each way to lose a node's worker or the engine's, in the built page. Nobody tells the page; it has to notice.
- * A watchdog takes its seconds, so each test has one page and as few of them as there are ends.
+ * The tests move the watchdogs' clock, so no verdict depends on how fast the machine is.
  */
 import { readFile } from 'node:fs/promises';
 import { expect, test, type Locator, type Page, type Worker } from './support/test.ts';
+import { paceFrames } from './support/pace.ts';
 import { Playground } from './support/playground.ts';
+import { WatchdogClock } from './support/watchdogClock.ts';
 
 test.use({ everything: true });
 
@@ -28,9 +30,15 @@ const waysToDie = {
   },
 } as const;
 
-/** Watchdogs need some seconds, and two slow cores may be shared. */
-const inTime = { timeout: 30_000 };
-const seen = { timeout: 12_000 };
+test.beforeEach(({ page }) => paceFrames(page, 'sparse'));
+
+/** Gives one beat after another until `element` has the text. */
+async function beatUntil(beat: () => Promise<void>, element: Locator, text: string | RegExp): Promise<void> {
+  await expect(async () => {
+    await beat();
+    expect((await element.allTextContents()).join()).toMatch(text);
+  }).toPass({ intervals: [100], timeout: 30_000 });
+}
 
 async function workerOf(page: Page, name: string): Promise<Worker> {
   for (const worker of page.workers()) {
@@ -96,130 +104,172 @@ test('every node runs in a worker of its own; a crash ends it, a restart starts 
   await expect(card(page)).toBeHidden();
 });
 
-test('a node’s worker that is lost, in whatever way, is that node’s crash; the run goes on, and is the same when it is opened again', async ({
-  page,
-}) => {
-  test.setTimeout(180_000);
-  // Of nine, four may be lost.
-  const playground = await Playground.open(page, { nodes: 9 });
-  const leader = await playground.elect();
-  const nodes = await playground.nodes();
-  const victims = [leader, ...(await playground.others(leader))].slice(0, ways.length);
-  await playground.play();
-  for (const [i, way] of ways.entries()) {
-    // A node may have been given another thread just then, and the old one is nobody's.
-    await expect(async () => {
-      const isLost = (await playground.messages.innerText()).includes(`${victims[i]} stopped`);
-      if (!isLost) does(await workerOf(page, `node ${victims[i]}`), waysToDie[way]);
-      await expect(playground.messages).toContainText(`${victims[i]} stopped: ${reasons[way]}. The run goes on without it.`, seen);
-    }).toPass({ timeout: 60_000 });
-  }
-  await expect(card(page)).toBeHidden();
-  await expect(playground.playButton('Pause')).toBeVisible();
-  await playground.pause();
-  const next = await playground.leader();
-  expect(victims).not.toContain(next);
-  for (const victim of victims) await expect(playground.row(victim)).toHaveAccessibleName(new RegExp(`^${victim}, stopped, `));
-  await playground.select(leader);
-  await expect(playground.inspector).toContainText(reasons['loops without end']);
-  const before = await look(playground, nodes);
-  const text = await exported(page);
-  expect(text).toContain(`{"crash":{"node":"${leader}","reason":"${reasons['loops without end']}"}}`);
-
-  await playground.send({ key: 'x', value: '1' });
-  await playground.cluster.agreement();
-  await playground.expectDicts([next], 'x', '1');
-  for (const victim of victims) await page.getByRole('button', { name: `Restart ${victim}` }).click();
-  await playground.idle();
-  await playground.cluster.agreement();
-  await playground.expectDicts(victims, 'x', '1');
-  await expectWorkers(page, 9);
-
-  await playground.openFile('again.json', text);
-  await expect(playground.messages).toContainText('Opened');
-  await playground.key('End');
-  expect(await look(playground, nodes)).toEqual(before);
-});
-
-test('an engine whose worker is lost, in whatever way, is told; its run opens in another as it was, or is saved and left', async ({
-  page,
-}) => {
-  const playground = await Playground.open(page);
-  const leader = await playground.elect();
-  const nodes = await playground.nodes();
-  const write = async (key: string): Promise<void> => {
-    await playground.send({ key, value: 'kept' });
-    await playground.cluster.agreement();
-    await playground.expectDicts([leader], key, 'kept');
-  };
-  const lose = async (way: keyof typeof waysToDie): Promise<void> => {
+test(
+  'a node’s worker that is lost, in whatever way, is that node’s crash; the run goes on, and is the same when it is opened again',
+  { tag: '@full' },
+  async ({ page }) => {
+    test.setTimeout(180_000);
+    // Of nine, four may be lost.
+    const playground = await Playground.open(page);
+    const clock = await WatchdogClock.ofEngine(await workerOf(page, 'network'));
+    await playground.cluster.open({ nodes: 9 });
+    const leader = await playground.elect();
+    const nodes = await playground.nodes();
+    const victims = [leader, ...(await playground.others(leader))].slice(0, ways.length);
+    const doomed = new Set<Worker>();
+    // Every healthy worker has its turn between two beats.
+    const beat = async (): Promise<void> => {
+      await Promise.allSettled(page.workers().flatMap((worker) => (doomed.has(worker) ? [] : [worker.evaluate(() => null)])));
+      await clock.beat();
+    };
     await playground.play();
-    does(await workerOf(page, 'network'), waysToDie[way]);
-    const words = reasons[way].includes('cosmic ray') ? /The engine stopped\..*cosmic ray/ : 'The engine hasn’t answered for 5 seconds.';
-    await expect(card(page)).toContainText(words, inTime);
-  };
-  await write('x');
-  for (const way of ['throws', 'rejects', 'loops without end'] as const) {
-    await lose(way);
+    for (const [i, way] of ways.entries()) {
+      // A node may have been given another thread just then, and the old one is nobody's.
+      await expect(async () => {
+        if (!(await playground.messages.innerText()).includes(`${victims[i]} stopped`)) {
+          const worker = await workerOf(page, `node ${victims[i]}`);
+          doomed.add(worker);
+          does(worker, waysToDie[way]);
+        }
+        await beatUntil(beat, playground.messages, `${victims[i]} stopped: ${reasons[way]}. The run goes on without it.`);
+      }).toPass({ timeout: 120_000 });
+    }
+    await expect(card(page)).toBeHidden();
+    await expect(playground.playButton('Pause')).toBeVisible();
+    await playground.pause();
+    const next = await playground.leader();
+    expect(victims).not.toContain(next);
+    for (const victim of victims) await expect(playground.row(victim)).toHaveAccessibleName(new RegExp(`^${victim}, stopped, `));
+    await playground.select(leader);
+    await expect(playground.inspector).toContainText(reasons['loops without end']);
     const before = await look(playground, nodes);
-    await card(page).getByRole('button', { name: 'Go back to the last moment' }).click();
+    const text = await exported(page);
+    expect(text).toContain(`{"crash":{"node":"${leader}","reason":"${reasons['loops without end']}"}}`);
+
+    await playground.send({ key: 'x', value: '1' });
+    await playground.cluster.agreement();
+    await playground.expectDicts([next], 'x', '1');
+    for (const victim of victims) await page.getByRole('button', { name: `Restart ${victim}` }).click();
+    await playground.idle();
+    await playground.cluster.agreement();
+    await playground.expectDicts(victims, 'x', '1');
+    await expectWorkers(page, 9);
+
+    await playground.openFile('again.json', text);
+    await expect(playground.messages).toContainText('Opened');
+    await playground.key('End');
+    expect(await look(playground, nodes)).toEqual(before);
+  },
+);
+
+test(
+  'an engine whose worker is lost, in whatever way, is told; its run opens in another as it was, or is saved and left',
+  { tag: '@full' },
+  async ({ page }) => {
+    test.slow();
+    const clock = await WatchdogClock.ofPage(page);
+    const playground = await Playground.open(page);
+    const leader = await playground.elect();
+    const nodes = await playground.nodes();
+    const write = async (key: string): Promise<void> => {
+      await playground.send({ key, value: 'kept' });
+      await playground.cluster.agreement();
+      await playground.expectDicts([leader], key, 'kept');
+    };
+    const lose = async (way: keyof typeof waysToDie): Promise<void> => {
+      await playground.play();
+      does(await workerOf(page, 'network'), waysToDie[way]);
+      if (reasons[way].includes('cosmic ray')) await expect(card(page)).toContainText(/The engine stopped\..*cosmic ray/);
+      else await beatUntil(() => clock.beat(), card(page), 'The engine hasn’t answered for 5 seconds.');
+    };
+    await write('x');
+    for (const way of ['throws', 'rejects', 'loops without end'] as const) {
+      await lose(way);
+      const before = await look(playground, nodes);
+      await card(page).getByRole('button', { name: 'Go back to the last moment' }).click();
+      await expect(card(page)).toBeHidden();
+      await playground.idle();
+      // Whatever the old threads were at, they are gone; those of nodes come up when the run goes on.
+      await expectWorkers(page, 0);
+      expect(await look(playground, nodes)).toEqual(before);
+      await write(way.slice(0, 5));
+      await expectWorkers(page, 5);
+    }
+
+    await lose('closes itself');
+    expect(await exported(page)).toContain('"kept"');
+    await card(page).getByRole('button', { name: 'New run' }).click();
+    const dialog = page.getByRole('dialog', { name: 'New run' });
+    await dialog.getByRole('radiogroup', { name: 'Nodes' }).getByRole('radio', { name: '3' }).click();
+    await dialog.getByRole('button', { name: 'Start' }).click();
+    await expect(dialog).toBeHidden();
     await expect(card(page)).toBeHidden();
     await playground.idle();
-    // Whatever the old threads were at, they are gone; those of nodes come up when the run goes on.
-    await expectWorkers(page, 0);
-    expect(await look(playground, nodes)).toEqual(before);
-    await write(way.slice(0, 5));
-    await expectWorkers(page, 5);
-  }
+    await playground.elect();
+    await expectWorkers(page, 3);
+  },
+);
 
-  await lose('closes itself');
-  expect(await exported(page)).toContain('"kept"');
-  await card(page).getByRole('button', { name: 'New run' }).click();
-  const dialog = page.getByRole('dialog', { name: 'New run' });
-  await dialog.getByRole('radiogroup', { name: 'Nodes' }).getByRole('radio', { name: '3' }).click();
-  await dialog.getByRole('button', { name: 'Start' }).click();
-  await expect(dialog).toBeHidden();
-  await expect(card(page)).toBeHidden();
-  await playground.idle();
-  await playground.elect();
-  await expectWorkers(page, 3);
-});
-
-const blockFor = (ms: number): void => {
-  const end = performance.now() + ms;
-  while (performance.now() < end);
-};
-
-test('what takes its time is taken for no death: the page, a node, and an engine that is waited for', async ({ page }) => {
-  const playground = await Playground.open(page);
-  const leader = await playground.elect();
-  await playground.play();
-  // Longer than an engine may be silent.
-  await page.evaluate(blockFor, 6000);
-  await (await workerOf(page, `node ${leader}`)).evaluate(blockFor, 2000);
-  await playground.pause();
-  await expect(card(page)).toBeHidden();
-
+/** Blocks a worker in its next answer. Resolves when it is blocked, with the way to release it. */
+async function holdNextAnswer(page: Page, worker: Worker): Promise<() => Promise<void>> {
+  const asked = page.waitForRequest('**/held');
   let release = (): void => undefined;
-  const held = new Promise<void>((resolve) => (release = resolve));
-  await page.route('**/held', async (route) => {
-    await held;
-    await route.fulfill({ body: '' });
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route('**/held', (route) => released.then(() => route.fulfill({ body: '' })), { times: 1 });
+  await worker.evaluate(() => {
+    // A node answers over a port, and the engine as a worker.
+    const sender = self.name === 'network' ? self : MessagePort.prototype;
+    const postMessage = Reflect.get(sender, 'postMessage') as (...all: unknown[]) => void;
+    Reflect.set(sender, 'postMessage', function (this: unknown, ...all: unknown[]) {
+      Object.assign(sender, { postMessage });
+      const request = new XMLHttpRequest();
+      request.open('GET', '/held', false);
+      request.send();
+      postMessage.apply(this, all);
+    });
   });
-  await playground.play();
-  const busy = (await workerOf(page, 'network')).evaluate(() => {
-    const request = new XMLHttpRequest();
-    request.open('GET', '/held', false);
-    request.send();
-  });
-  await expect(card(page)).toContainText('hasn’t answered', inTime);
-  await card(page).getByRole('button', { name: 'Keep waiting' }).click();
-  await expect(card(page)).toBeHidden();
-  release();
-  await busy;
-  await playground.pause();
-  await expect(card(page)).toBeHidden();
-  // Meanwhile nobody heard the nodes' answers; none of them is taken for dead.
-  await expect(playground.messages).not.toContainText('stopped');
-  expect(await playground.leader()).toBe(leader);
-});
+  await asked;
+  return async () => {
+    release();
+    await worker.evaluate(() => null);
+  };
+}
+
+/** A beat that comes this late says that its own thread was blocked, for longer than any worker may be silent. */
+const BLOCKED_MS = 6000;
+
+test(
+  'what takes its time is taken for no death: the page, a node, and an engine that is waited for',
+  { tag: '@full' },
+  async ({ page }) => {
+    const pageClock = await WatchdogClock.ofPage(page);
+    const playground = await Playground.open(page);
+    const engine = await workerOf(page, 'network');
+    const engineClock = await WatchdogClock.ofEngine(engine);
+    await playground.cluster.open({ nodes: 5 });
+    const leader = await playground.elect();
+    await playground.play();
+
+    // The node takes three seconds, then the engine is blocked and hears nothing, then the node takes three more.
+    const releaseNode = await holdNextAnswer(page, await workerOf(page, `node ${leader}`));
+    await engineClock.beat(6);
+    await engineClock.beat(1, BLOCKED_MS);
+    await engineClock.beat(6);
+    await releaseNode();
+    await playground.pause();
+    await expect(card(page)).toBeHidden();
+
+    await playground.play();
+    const releaseEngine = await holdNextAnswer(page, engine);
+    await pageClock.beat(12, BLOCKED_MS);
+    await expect(card(page)).toBeHidden();
+    await beatUntil(() => pageClock.beat(), card(page), 'hasn’t answered');
+    await card(page).getByRole('button', { name: 'Keep waiting' }).click();
+    await expect(card(page)).toBeHidden();
+    await releaseEngine();
+    await playground.pause();
+    await expect(card(page)).toBeHidden();
+    await expect(playground.messages).not.toContainText('stopped');
+    expect(await playground.leader()).toBe(leader);
+  },
+);

@@ -6,11 +6,11 @@ import { lineWith, WriteDesk } from './support/writeDesk.ts';
 
 test.use({ everything: true });
 
-test('a tap changes one of the lines that ran, and the whole text is a tap away', async ({ page }) => {
+test('a tap changes one of the lines that ran, and the whole text is a tap away', { tag: '@full' }, async ({ page }) => {
+  const desk = await WriteDesk.prepare(page);
   await Playground.openCalm(page);
   await page.getByRole('button', { name: 'More' }).tap();
   await page.getByRole('menuitem', { name: 'Write Raft' }).tap();
-  const desk = new WriteDesk(page);
   await desk.settle();
   const line = lineWith('term <= node');
   await page.getByRole('list', { name: 'The lines that ran' }).getByTitle(`Change line ${line}`).tap();

@@ -6,7 +6,19 @@ import { lineWith, WriteDesk } from './support/writeDesk.ts';
 
 test.use({ everything: true });
 
-test('a message shows the lines that made it, to eyes, keys and screen readers', async ({ page }) => {
+test.describe('a new visitor', () => {
+  test.use({ everything: false });
+
+  test('changes one line, and sees the rule and the tests that this breaks', async ({ page }) => {
+    const desk = await WriteDesk.open(page);
+    await desk.toFirstLeader();
+    await desk.change('term <= node', 'term < node');
+    await expect(desk.strip).toContainText('One Vote');
+    await expect(page.locator('[data-tests]')).toHaveAttribute('data-tests', 'failed');
+  });
+});
+
+test('a message shows the lines that made it, to eyes, keys and screen readers', { tag: '@full' }, async ({ page }) => {
   const desk = await WriteDesk.open(page);
   const { playground, strip, text } = desk;
   await desk.toFirstLeader();
@@ -33,7 +45,7 @@ test('a message shows the lines that made it, to eyes, keys and screen readers',
   await expect(playground.inspector).toBeVisible();
 });
 
-test('slips get their line, the nodes go on, and a change can begin now', async ({ page }) => {
+test('slips get their line, the nodes go on, and a change can begin now', { tag: '@full' }, async ({ page }) => {
   const desk = await WriteDesk.open(page);
   const { playground, slip, whoRuns } = desk;
   await desk.toFirstLeader();
@@ -62,43 +74,47 @@ test('slips get their line, the nodes go on, and a change can begin now', async 
   await expect(desk.strip).not.toContainText('One Vote');
 });
 
-test('nothing replaces the reader’s text for good: no link, reset, file or other tab', async ({ page, context, browser }) => {
-  test.slow();
-  const desk = await WriteDesk.open(page);
-  await desk.change('A whole Raft', 'Ann’s Raft');
-  // Several lines in one input, far from the first line that the editor has drawn.
-  await desk.change('// ── Replication', '// a\n// b');
-  await page.keyboard.press('Escape');
-  await page.keyboard.press('Shift+S');
-  const link = await page.getByRole('dialog', { name: 'Share' }).getByRole('textbox', { name: 'Link' }).inputValue();
-  await page.keyboard.press('Escape');
-  const anns = WHOLE_RAFT.replace('A whole Raft', 'Ann’s Raft').replace('// ── Replication', '// a\n// b');
+test(
+  'nothing replaces the reader’s text for good: no link, reset, file or other tab',
+  { tag: '@full' },
+  async ({ page, context, browser }) => {
+    test.slow();
+    const desk = await WriteDesk.open(page);
+    await desk.change('A whole Raft', 'Ann’s Raft');
+    // Several lines in one input, far from the first line that the editor has drawn.
+    await desk.change('// ── Replication', '// a\n// b');
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('Shift+S');
+    const link = await page.getByRole('dialog', { name: 'Share' }).getByRole('textbox', { name: 'Link' }).inputValue();
+    await page.keyboard.press('Escape');
+    const anns = WHOLE_RAFT.replace('A whole Raft', 'Ann’s Raft').replace('// ── Replication', '// a\n// b');
 
-  await desk.choose(/^Reset/);
-  await expect(desk.text).toContainText('// ── Replication');
-  await desk.choose('Earlier versions…');
-  await page.getByRole('button', { name: 'Go back to this version' }).click();
-  expect(await desk.downloaded()).toBe(anns);
+    await desk.choose(/^Reset/);
+    await expect(desk.text).toContainText('// ── Replication');
+    await desk.choose('Earlier versions…');
+    await page.getByRole('button', { name: 'Go back to this version' }).click();
+    expect(await desk.downloaded()).toBe(anns);
 
-  const tab = await WriteDesk.open(await context.newPage());
-  const chooser = tab.page.waitForEvent('filechooser');
-  await tab.choose('Open a file…');
-  const saved = `\uFEFF${WHOLE_RAFT.replace('A whole Raft', 'From a file').replaceAll('\n', '\r\n')}`;
-  await (await chooser).setFiles({ name: 'raft.ts', mimeType: 'text/plain', buffer: Buffer.from(saved, 'utf16le') });
-  await expect.poll(() => desk.downloaded()).toBe(WHOLE_RAFT.replace('A whole Raft', 'From a file'));
-  // Each page tests and hunts in the background.
-  await Promise.all([tab.page.close(), page.close()]);
+    const tab = await WriteDesk.open(await context.newPage());
+    const chooser = tab.page.waitForEvent('filechooser');
+    await tab.choose('Open a file…');
+    const saved = `\uFEFF${WHOLE_RAFT.replace('A whole Raft', 'From a file').replaceAll('\n', '\r\n')}`;
+    await (await chooser).setFiles({ name: 'raft.ts', mimeType: 'text/plain', buffer: Buffer.from(saved, 'utf16le') });
+    await expect.poll(() => desk.downloaded()).toBe(WHOLE_RAFT.replace('A whole Raft', 'From a file'));
+    // Each page tests and hunts in the background.
+    await Promise.all([tab.page.close(), page.close()]);
 
-  const bob = await WriteDesk.open(await browser.newPage());
-  await bob.change('A whole Raft', 'Bob’s Raft');
-  await bob.page.goto(link);
-  const held = bob.page.getByRole('dialog', { name: 'This run comes with code' });
-  await expect(held).toContainText(/except for lines 1, \d+ and \d+/);
-  await expect(held).toContainText('Ann’s Raft');
-  await held.getByRole('button', { name: 'Run it', exact: true }).click();
-  await bob.change('Ann’s Raft', 'Ann’s changed Raft');
-  await bob.page.getByRole('button', { name: 'Go to my Raft' }).click();
-  await expect(bob.page.getByRole('button', { name: 'my-raft.js' })).toBeVisible();
-  expect(await bob.downloaded()).toBe(WHOLE_RAFT.replace('A whole Raft', 'Bob’s Raft'));
-  await bob.page.close();
-});
+    const bob = await WriteDesk.open(await browser.newPage());
+    await bob.change('A whole Raft', 'Bob’s Raft');
+    await bob.page.goto(link);
+    const held = bob.page.getByRole('dialog', { name: 'This run comes with code' });
+    await expect(held).toContainText(/except for lines 1, \d+ and \d+/);
+    await expect(held).toContainText('Ann’s Raft');
+    await held.getByRole('button', { name: 'Run it', exact: true }).click();
+    await bob.change('Ann’s Raft', 'Ann’s changed Raft');
+    await bob.page.getByRole('button', { name: 'Go to my Raft' }).click();
+    await expect(bob.page.getByRole('button', { name: 'my-raft.js' })).toBeVisible();
+    expect(await bob.downloaded()).toBe(WHOLE_RAFT.replace('A whole Raft', 'Bob’s Raft'));
+    await bob.page.close();
+  },
+);

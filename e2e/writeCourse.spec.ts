@@ -6,8 +6,8 @@ import { VOTE, WriteDesk } from './support/writeDesk.ts';
 
 test.use({ everything: true });
 
-test('one rule: a wrong answer shows its harm and who had it, the right one the same run clean', async ({ page }) => {
-  const desk = new WriteDesk(page);
+test('one rule: a wrong answer shows its harm and who had it, the right one the same run clean', { tag: '@full' }, async ({ page }) => {
+  const desk = await WriteDesk.prepare(page);
   await page.goto('./#write=rule/followerCommit');
   const verdict = page.locator('[data-verdict]');
   const rail = page.getByRole('region', { name: 'Task' });
@@ -61,8 +61,8 @@ test('one rule: a wrong answer shows its harm and who had it, the right one the 
   await expect(page.getByRole('button', { name: /One rule/ })).toContainText('1 of 20');
 });
 
-test('Next leads on even while the run of the accepted solution is still opening', async ({ page }) => {
-  const { playground } = new WriteDesk(page);
+test('Next leads on even while the run of the accepted solution is still opening', { tag: '@full' }, async ({ page }) => {
+  const { playground } = await WriteDesk.prepare(page);
   await page.goto('./#write=rule/quorumSize');
   const rail = page.getByRole('region', { name: 'Task' });
   for (const name of ['Hint', 'Hint']) await rail.getByRole('button', { name, exact: true }).click();
@@ -82,50 +82,54 @@ test('Next leads on even while the run of the accepted solution is still opening
   await expect(page).toHaveURL(/#write=rule\/quorumSize$/);
 });
 
-test('a stage as homework comes back as a link, and its code runs only at the teacher’s click', async ({ page, browser, baseURL }) => {
-  test.slow();
-  const playground = await Playground.open(page);
-  await playground.find('homework', /set a task/);
-  const form = page.getByRole('form', { name: 'Task' });
-  await form.getByRole('radio', { name: 'Hand in a Raft' }).click();
-  await form.getByRole('combobox', { name: 'what they write' }).selectOption({ label: 'Stage 2: Vote' });
-  await form.getByRole('button', { name: 'Copy the task’s link' }).click();
-  const taskLink = await form.getByRole('textbox', { name: 'Link' }).inputValue();
+test(
+  'a stage as homework comes back as a link, and its code runs only at the teacher’s click',
+  { tag: '@full' },
+  async ({ page, browser, baseURL }) => {
+    test.slow();
+    const playground = await Playground.open(page);
+    await playground.find('homework', /set a task/);
+    const form = page.getByRole('form', { name: 'Task' });
+    await form.getByRole('radio', { name: 'Hand in a Raft' }).click();
+    await form.getByRole('combobox', { name: 'what they write' }).selectOption({ label: 'Stage 2: Vote' });
+    await form.getByRole('button', { name: 'Copy the task’s link' }).click();
+    const taskLink = await form.getByRole('textbox', { name: 'Link' }).inputValue();
 
-  const home = await browser.newContext({ ...(baseURL === undefined ? {} : { baseURL }), viewport: { width: 1280, height: 720 } });
-  const student = new WriteDesk(await home.newPage());
-  await student.page.goto(taskLink);
-  const rail = student.page.getByRole('region', { name: 'Task' });
-  const handIn = async (name: string, verdict: RegExp): Promise<string> => {
-    await rail.getByRole('textbox', { name: 'Your name' }).fill(name);
-    await rail.getByRole('button', { name: 'Hand in' }).click();
-    await expect(rail.getByRole('status')).toHaveText(verdict);
-    return rail.getByRole('textbox', { name: 'Link' }).inputValue();
-  };
-  await student.write(VOTE);
-  const half = await handIn('Ann', /^\d+ of \d+ tests pass/);
-  await student.retype(
-    "// The message's own handler runs after this.",
-    "if (term > node.currentTerm) Object.assign(node, { currentTerm: term, votedFor: null, role: 'follower' });",
-  );
-  const whole = await handIn('Ben', /^All \d+ tests pass/);
-  await student.beforeAnyCheck(async () => {
-    await student.retype('if (yes) node.votedFor = from;', '// No vote is noted.');
-    await handIn('Ben', /^Testing/);
-  });
-  await home.close();
+    const home = await browser.newContext({ ...(baseURL === undefined ? {} : { baseURL }), viewport: { width: 1280, height: 720 } });
+    const student = await WriteDesk.prepare(await home.newPage());
+    await student.page.goto(taskLink);
+    const rail = student.page.getByRole('region', { name: 'Task' });
+    const handIn = async (name: string, verdict: RegExp): Promise<string> => {
+      await rail.getByRole('textbox', { name: 'Your name' }).fill(name);
+      await rail.getByRole('button', { name: 'Hand in' }).click();
+      await expect(rail.getByRole('status')).toHaveText(verdict);
+      return rail.getByRole('textbox', { name: 'Link' }).inputValue();
+    };
+    await student.write(VOTE);
+    const half = await handIn('Ann', /^\d+ of \d+ tests pass/);
+    await student.retype(
+      "// The message's own handler runs after this.",
+      "if (term > node.currentTerm) Object.assign(node, { currentTerm: term, votedFor: null, role: 'follower' });",
+    );
+    const whole = await handIn('Ben', /^All \d+ tests pass/);
+    await student.beforeAnyCheck(async () => {
+      await student.retype('if (yes) node.votedFor = from;', '// No vote is noted.');
+      await handIn('Ben', /^Testing/);
+    });
+    await home.close();
 
-  await page.getByRole('textbox', { name: 'Links or a table' }).fill(`${half}\n${whole}`);
-  await page.getByRole('button', { name: 'Judge answers' }).click();
-  await expect(page.getByRole('row', { name: 'Ben' })).toContainText('not run');
-  await page.getByRole('button', { name: 'Open the code of Ben' }).click();
-  await page.getByRole('button', { name: 'Run it', exact: true }).click();
-  const told = page.getByRole('region', { name: 'Task' });
-  await expect(told).toContainText('Ben’s answer');
-  await expect(told.getByRole('status')).toHaveText(/^All \d+ tests pass/);
-  await told.getByRole('button', { name: 'All answers' }).click();
-  await page.getByRole('button', { name: 'Run them' }).click();
-  await expect(page.getByRole('row', { name: 'Ann' })).toContainText(/not yet.*first to fail/);
-  await expect(page.getByRole('row', { name: 'Ben' })).toContainText('passed');
-  expect(await complaints(page)).toEqual([]);
-});
+    await page.getByRole('textbox', { name: 'Links or a table' }).fill(`${half}\n${whole}`);
+    await page.getByRole('button', { name: 'Judge answers' }).click();
+    await expect(page.getByRole('row', { name: 'Ben' })).toContainText('not run');
+    await page.getByRole('button', { name: 'Open the code of Ben' }).click();
+    await page.getByRole('button', { name: 'Run it', exact: true }).click();
+    const told = page.getByRole('region', { name: 'Task' });
+    await expect(told).toContainText('Ben’s answer');
+    await expect(told.getByRole('status')).toHaveText(/^All \d+ tests pass/);
+    await told.getByRole('button', { name: 'All answers' }).click();
+    await page.getByRole('button', { name: 'Run them' }).click();
+    await expect(page.getByRole('row', { name: 'Ann' })).toContainText(/not yet.*first to fail/);
+    await expect(page.getByRole('row', { name: 'Ben' })).toContainText('passed');
+    expect(await complaints(page)).toEqual([]);
+  },
+);

@@ -25,7 +25,7 @@ for (const { name, reducedMotion, hand } of variants) {
     test.describe.configure({ timeout: 900_000 });
 
     test('Write Raft, from the first rule to the stress tests', async ({ page }) => {
-      const visitor = await Visitor.arrive(page, hand);
+      const visitor = await Visitor.arrive(page, hand, 'sparse');
       await visitor.open('Course');
       await visitor.press(/^0 One rule/);
       for (const place of writePlaces) await test.step(place, () => solveAndGoOn(visitor, place));
@@ -50,7 +50,7 @@ for (const { name, reducedMotion, hand } of variants) {
       test(`stories ${batch[0]?.key} to ${batch.at(-1)?.key}`, async ({ page }) => {
         const visitor = await Visitor.arrive(page, hand);
         for (const story of batch)
-          await test.step(story.key, () => playStory(visitor, story, reducedMotion === 'reduce' ? undefined : '1×'));
+          await test.step(story.key, () => playStory(visitor, story, reducedMotion === 'reduce' ? undefined : '10×'));
       });
     }
   });

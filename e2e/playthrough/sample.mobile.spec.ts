@@ -2,28 +2,31 @@
 import { challenges, course, findTheBug } from '../../src/scenarios/course.ts';
 import { finger, openLesson, playLesson } from '../support/lessons.ts';
 import { playStory, shippedStory } from '../support/stories.ts';
-import { test } from '../support/test.ts';
+import { type Page, test } from '../support/test.ts';
 import { Visitor } from '../support/visitor.ts';
 import { solveAndGoOn, writePlaces } from '../support/writeCourse.ts';
 
-test.use({ reducedMotion: 'no-preference' });
+test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 test.describe.configure({ timeout: 300_000 });
 
 for (const key of ['scenario/raftos-lab', 'scenario/figure-8-overwritten', 'bug/lease-never-ends', 'comparison/pre-vote']) {
-  test(key, async ({ page }) => playStory(await Visitor.arrive(page, finger), shippedStory(key)));
+  test(key, { tag: '@full' }, async ({ page }) => playStory(await Visitor.arrive(page, finger), shippedStory(key)));
 }
 
 for (const lesson of [course, challenges, findTheBug].flatMap((list) => list.slice(0, 1))) {
-  test(lesson.id, async ({ page }) => {
+  test(lesson.id, { tag: '@full' }, async ({ page }) => {
     const visitor = await Visitor.arrive(page, finger);
     await openLesson(visitor, lesson);
     await playLesson(visitor, lesson);
   });
 }
 
-test('the first two exercises of Write Raft', async ({ page }) => {
-  const visitor = await Visitor.arrive(page, finger);
+async function solveExercises(page: Page, count: number): Promise<void> {
+  const visitor = await Visitor.arrive(page, finger, 'sparse');
   await visitor.open('Course');
   await visitor.press(/^0 One rule/);
-  for (const place of writePlaces.slice(0, 2)) await solveAndGoOn(visitor, place);
-});
+  for (const place of writePlaces.slice(0, count)) await solveAndGoOn(visitor, place);
+}
+
+test('the first exercise of Write Raft', ({ page }) => solveExercises(page, 1));
+test('the first two exercises of Write Raft', { tag: '@full' }, ({ page }) => solveExercises(page, 2));

@@ -91,8 +91,8 @@ export async function readOn(panel: Locator, hand: Hand): Promise<void> {
   const ink = panel.locator('[data-ink]');
   const isUnread = () =>
     ink.evaluate(async (button) => {
-      // Scrolling and growth are measured with the next frame.
-      await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
+      // The page measures scrolling and growth with the browser's next frame, which is also when a new observer is first called.
+      await new Promise((drawn) => new ResizeObserver((_, observer) => drawn(observer.disconnect())).observe(document.body));
       return button.textContent === 'Read on';
     });
   const text = panel.locator('[tabindex="0"]:has(+ * [data-ink])');
@@ -101,7 +101,9 @@ export async function readOn(panel: Locator, hand: Hand): Promise<void> {
     const target = await text.evaluate(({ scrollTop, clientHeight }) => scrollTop + clientHeight * 0.8);
     await hand.press(ink);
     await expect
-      .poll(() => text.evaluate((body, top) => Math.min(top, body.scrollHeight - body.clientHeight) - body.scrollTop, target))
+      .poll(() => text.evaluate((body, top) => Math.min(top, body.scrollHeight - body.clientHeight) - body.scrollTop, target), {
+        intervals: [100],
+      })
       .toBeLessThan(2);
   }
 }

@@ -31,7 +31,7 @@ export function shippedStory(key: string): ShippedStory {
 const PRESSES_PER_CHAPTER = 8;
 
 /** Presses the forward button until the ending is shown, and expects the whole text of each chapter on the way. */
-export async function playStory(visitor: Visitor, { key, text }: ShippedStory, speed?: '1×'): Promise<void> {
+export async function playStory(visitor: Visitor, { key, text }: ShippedStory, speed?: '10×'): Promise<void> {
   const { page, playground, hand } = visitor;
   const { name, story } = decodeScenario(text);
   await visitor.open('Library');

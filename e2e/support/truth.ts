@@ -43,7 +43,7 @@ export function momentsOf(text: string): Moment[] {
 }
 
 /** What views say in different ways: who leads, who is down, what is broken. */
-function kindOf({ nodes, leaders, hindered, broken }: Moment): string {
+export function kindOf({ nodes, leaders, hindered, broken }: Moment): string {
   const statuses = [...new Set(nodes.map(({ status }) => status))].sort();
   return JSON.stringify([leaders.length, hindered, nodes.some(({ old }) => old), statuses, broken.length > 0]);
 }

@@ -1,10 +1,8 @@
 /** A first-time visitor, who gets around the page by visible controls alone. */
 import { type Hand, mouse } from './lessons.ts';
+import { type FramePace, limitBackgroundHunt, paceFrames } from './pace.ts';
 import { Playground } from './playground.ts';
 import { expect, type Locator, type Page } from './test.ts';
-
-/** The playback clock takes at most 100 ms from one frame, so a larger factor gains nothing at 60 frames a second. */
-const FRAME_CLOCK_FACTOR = 6;
 
 /** A playthrough has a long time limit, so a control that never appears needs a limit of its own. */
 const CONTROL_TIMEOUT_MS = 60_000;
@@ -21,13 +19,11 @@ export class Visitor {
     page.on('pageerror', ({ message }) => this.#errors.push(message));
   }
 
-  /** Opens the first screen. Animations play every frame, but their clock runs faster. */
-  static async arrive(page: Page, hand: Hand = mouse): Promise<Visitor> {
+  /** Opens the first screen. */
+  static async arrive(page: Page, hand: Hand = mouse, pace: FramePace = 'fast'): Promise<Visitor> {
     const visitor = new Visitor(page, hand);
-    await page.addInitScript((factor) => {
-      const request = requestAnimationFrame.bind(window);
-      window.requestAnimationFrame = (callback) => request((time) => callback(time * factor));
-    }, FRAME_CLOCK_FACTOR);
+    await paceFrames(page, pace);
+    await limitBackgroundHunt(page);
     page.setDefaultTimeout(CONTROL_TIMEOUT_MS);
     await page.goto('./');
     await visitor.playground.idle();

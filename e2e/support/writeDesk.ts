@@ -1,5 +1,6 @@
 /** "Write Raft" as somebody at the keyboard uses it. */
 import { WHOLE_RAFT } from '../../src/own/texts/wholeRaft.ts';
+import { limitBackgroundHunt, paceFrames } from './pace.ts';
 import { Playground } from './playground.ts';
 import { expect, type Locator, type Page } from './test.ts';
 
@@ -28,7 +29,7 @@ export class WriteDesk {
   readonly whoRuns: Locator;
   readonly decided: Locator;
 
-  constructor(readonly page: Page) {
+  private constructor(readonly page: Page) {
     this.playground = new Playground(page);
     this.text = page.getByRole('textbox', { name: /^Code of / });
     this.strip = page.getByRole('group', { name: 'The step on show' });
@@ -37,9 +38,16 @@ export class WriteDesk {
     this.decided = this.text.locator('.cm-line.cm-tone-decided');
   }
 
+  /** Call it before the page is opened. `huntEvents`: the budget of each round of the background hunt, if the test is about that. */
+  static async prepare(page: Page, huntEvents?: number): Promise<WriteDesk> {
+    await limitBackgroundHunt(page, huntEvents);
+    await paceFrames(page, 'sparse');
+    return new WriteDesk(page);
+  }
+
   /** At its address, paused wherever the run has come to. */
-  static async open(page: Page): Promise<WriteDesk> {
-    const desk = new WriteDesk(page);
+  static async open(page: Page, huntEvents?: number): Promise<WriteDesk> {
+    const desk = await WriteDesk.prepare(page, huntEvents);
     await page.goto('./#write');
     await desk.#pause();
     return desk;
