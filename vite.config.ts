@@ -7,6 +7,7 @@ import { contentPolicyPlugin } from './tools/contentPolicy.mjs';
 import { examplePlugin, offlinePlugin, sketchesPlugin } from './tools/sitePlugins.mjs';
 import { sandboxPlugin } from './tools/sandbox.mjs';
 import { plainExportsPlugin } from './tools/plainExports.mjs';
+import { moduleResetsLast } from './tools/testOrder.mjs';
 
 export default defineConfig({
   define: { 'import.meta.env.PLAYGROUND_VERSION': JSON.stringify(packageFile.version) },
@@ -43,6 +44,7 @@ export default defineConfig({
     // Most tests take less time than a fresh copy of what they import would. So what a module keeps to itself is shared by files: a test
     // that changes it sets it back.
     isolate: false,
+    sequence: await moduleResetsLast(),
     maxWorkers: '100%',
     // Only what hangs is to end by these: two slow cores may be shared with whatever else runs.
     testTimeout: 180_000,
