@@ -174,14 +174,14 @@ function sandboxRows({ remakeMs, framesPerSecond, frameMs }: CodeFigures): Bench
     {
       what: 'page: the stage beside the editor while the hunt runs',
       figure: `${framesPerSecond.toFixed(0)} frames a second, main-thread work ${frameMs.median.toFixed(1)} ms median`,
-      against: 'wanted: 60 frames a second',
+      against: 'wanted: the calm page’s frames a second',
     },
   ];
 }
 
 async function browserRows(sections: ReadonlySet<string>): Promise<BenchRow[]> {
   // Loaded only when wanted: a browser's driver would stand in the memory that is measured.
-  const { benchCode, benchPage, benchWorkerHost, launch } = await import('./pageBench.ts');
+  const { benchCode, benchWorkerHost, launch, pageRows } = await import('./pageBench.ts');
   const browser = await launch();
   const rows: BenchRow[] = [];
   if (sections.has('workers')) {
@@ -192,57 +192,7 @@ async function browserRows(sections: ReadonlySet<string>): Promise<BenchRow[]> {
       against: `bare round trips in the same page ${count(roundTripsPerSecond)}: ${Math.round((100 * eventsPerSecond) / roundTripsPerSecond)} %`,
     });
   }
-  if (sections.has('page')) {
-    const { frameMs, frames, phaseMs, answersMs, crowdedMs, calm, moments } = await benchPage(browser);
-    const { move, dom, paint } = phaseMs;
-    rows.push(
-      {
-        what: 'calm page: from the start of loading to five nodes up, drawn, and Start answering',
-        figure: `${(calm.answersMs / 1000).toFixed(2)} s`,
-        against: 'wanted: 0.5 s',
-      },
-      {
-        what: 'calm page, five nodes at 1/20×: main-thread work per frame',
-        figure: `${calm.frameMs.median.toFixed(1)} ms median, ${calm.frameMs.p95.toFixed(1)} ms at the 95th percentile`,
-        against: 'wanted: under 5 ms at the 95th percentile',
-      },
-      {
-        what: `page, five nodes at 1/20×, ${frames} frames: main-thread work per frame`,
-        figure: `${frameMs.median.toFixed(1)} ms median, ${frameMs.p95.toFixed(1)} ms at the 95th percentile`,
-        against: 'wanted: under 5 ms at the 95th percentile',
-      },
-      {
-        what: 'of it in the page’s own callbacks: time, elements, canvases',
-        figure: `${[move, dom, paint].map((phase) => phase.median.toFixed(1)).join(' + ')} ms median, ${[move, dom, paint].map((phase) => phase.p95.toFixed(1)).join(', ')} ms at the 95th percentile`,
-        against: 'nothing to hold it against',
-      },
-      {
-        what: 'page: from the start of loading to five nodes up, drawn, and ▶ answering',
-        figure: `${(answersMs / 1000).toFixed(2)} s`,
-        against: 'wanted: 1.0 s',
-      },
-      {
-        what: 'page, nine nodes at 1/20×, some 200 messages under way: main-thread work per frame',
-        figure: `${crowdedMs.median.toFixed(1)} ms median, ${crowdedMs.p95.toFixed(1)} ms at the 95th percentile`,
-        against: 'wanted: under 8 ms at the 95th percentile',
-      },
-      {
-        what: 'page: from a click on a node to the frame that shows it selected',
-        figure: `${moments.selectMs.toFixed(0)} ms`,
-        against: 'wanted: under 50 ms',
-      },
-      {
-        what: 'page: from a link with 60 actions to its moment',
-        figure: `${moments.linkMs.toFixed(0)} ms`,
-        against: 'wanted: under 300 ms',
-      },
-      {
-        what: 'page: opening a lesson; finding out a prediction’s answer',
-        figure: `${moments.lessonMs.toFixed(0)} ms; ${moments.answerMs.toFixed(0)} ms`,
-        against: 'wanted: under 200 ms; under 100 ms',
-      },
-    );
-  }
+  if (sections.has('page')) rows.push(...(await pageRows(browser)));
   if (sections.has('sandbox')) rows.push(...sandboxRows(await benchCode(browser)));
   await browser.close();
   return rows;

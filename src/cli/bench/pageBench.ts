@@ -1,4 +1,4 @@
-// What the page costs: main-thread work per frame, and time until it answers.
+// What the page costs: processor time while it plays, main-thread work per frame, and time until it answers.
 
 import { type Browser, chromium, type Page } from 'playwright';
 import { browserArguments, ensureBrowser } from '../../../tools/browser.mjs';
@@ -6,45 +6,25 @@ import { serveHarness } from '../../../tools/harness.mjs';
 import { serveSite } from '../../../tools/serve.mjs';
 import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
 import { writeLink } from '../../session/links/link.ts';
-import { KeepingPage, linkOfLesson } from '../../session/links/testRuns.ts';
-import { type FramePhase, framePhases, type FrameTiming } from '../../session/page/frameLoop.ts';
+import { KeepingPage } from '../../session/links/testRuns.ts';
+import { framePhases } from '../../session/page/frameLoop.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { RaftCluster } from '../playwright/raftCluster.ts';
 import { showEverything } from '../playwright/showEverything.ts';
-import { median } from './benchTable.ts';
+import { type BenchRow, median } from './benchTable.ts';
+import { benchMoments } from './pageMomentsBench.ts';
+import { type BrowserLoad, browserLoad, type FrameFigures, frameFigures, type Spread, spread } from './playingBench.ts';
 import type { WorkerFigures } from './workerBench.ts';
-
-interface Spread {
-  readonly median: number;
-  readonly p95: number;
-}
-
-export interface PageFigures {
-  /** Main-thread milliseconds per frame, five nodes at 1/20×. */
-  readonly frameMs: Spread;
-  readonly frames: number;
-  /** Of these, in callbacks of the page's frame loop: median and 95th percentile of each phase. */
-  readonly phaseMs: Readonly<Record<FramePhase, Spread>>;
-  /** From the start of the navigation until five nodes are up and drawn, and ▶ answers a click. */
-  readonly answersMs: number;
-  /** Main-thread milliseconds per frame, nine nodes at 1/20× with some 200 messages under way. */
-  readonly crowdedMs: Spread;
-  /** The same two figures for a newcomer's page. */
-  readonly calm: { readonly answersMs: number; readonly frameMs: Spread };
-  readonly moments: MomentFigures;
-}
 
 /** What the harness page offers. */
 interface BenchPage {
   benchWorkers(virtualMs: number): Promise<WorkerFigures>;
 }
 
-/** What main.tsx offers. */
-interface TimedPage {
-  frameTimings(): readonly FrameTiming[];
-}
-
-const WATCH_MS = 15_000;
+/** How long a playing page is watched for each figure, and a paused one. */
+const WATCH_MS = { playing: 10_000, paused: 3000 };
+/** Time for fetching later scripts and for fades to end, before anything is measured. */
+const SETTLE_MS = 2000;
 
 /** Headless Chromium, drawing in software. */
 export async function launch(): Promise<Browser> {
@@ -63,24 +43,109 @@ export async function benchWorkerHost(browser: Browser): Promise<WorkerFigures> 
   return figures;
 }
 
-export async function benchPage(browser: Browser): Promise<PageFigures> {
-  const port = await serveSite({ port: 0, host: '127.0.0.1' });
-  const url = `http://127.0.0.1:${port}/`;
-  const answers: number[] = [];
-  const calmAnswers: number[] = [];
-  for (let i = 0; i < 5; i += 1) {
-    answers.push(await since(await newPage(browser, 'everything'), url, answersPlay));
-    calmAnswers.push(await since(await newPage(browser, 'calm'), url, answersPlay));
-  }
-  const { frameMs: crowdedMs } = await frameWork(browser, 'everything', url + (await crowded()));
-  const calm = { answersMs: median(calmAnswers), frameMs: (await frameWork(browser, 'calm', url)).frameMs };
+const NOTHING = 'nothing to hold it against';
+
+export async function pageRows(browser: Browser): Promise<BenchRow[]> {
+  const url = `http://127.0.0.1:${await serveSite({ port: 0, host: '127.0.0.1' })}/`;
+  const starts = await startRows(browser, url);
+  const calm = await benchPlaying(browser, 'calm', url);
+  const all = await benchPlaying(browser, 'everything', url);
+  const crowd = await benchPlaying(browser, 'everything', url + (await crowded()));
+  const moments = await benchMoments(browser, url);
+  const phases = (of: keyof Spread): string[] => framePhases.map((phase) => all.phaseMs[phase][of].toFixed(1));
+  return [
+    ...starts,
+    loadRow('calm page, five nodes at 1/20×', calm.playing, 'wanted: 20 %'),
+    loadRow('all panels, five nodes at 1/20×', all.playing, 'wanted: 30 %'),
+    loadRow('all panels, nine nodes at 1/20×, some 200 messages under way', crowd.playing, NOTHING),
+    loadRow('all panels, paused', all.paused, 'wanted: no frames'),
+    frameRow('calm page, five nodes at 1/20×', calm.frameMs, 4),
+    frameRow('all panels, five nodes at 1/20×', all.frameMs, 6),
+    {
+      what: 'of it in the page’s own callbacks, in wall time: time, elements, canvases',
+      figure: `${phases('median').join(' + ')} ms median, ${phases('p95').join(', ')} ms at the 95th percentile`,
+      against: NOTHING,
+    },
+    frameRow('all panels, nine nodes at 1/20×, some 200 messages under way', crowd.frameMs, 10),
+    {
+      what: 'page: from a click on a node to the frame that shows it selected',
+      figure: `${moments.selectMs.toFixed(0)} ms`,
+      against: 'wanted: under 50 ms',
+    },
+    {
+      what: 'page: from a link with 60 actions to its moment',
+      figure: `${moments.linkMs.toFixed(0)} ms`,
+      against: 'wanted: under 300 ms',
+    },
+    {
+      what: 'page: opening a lesson; finding out a prediction’s answer',
+      figure: `${moments.lessonMs.toFixed(0)} ms; ${moments.answerMs.toFixed(0)} ms`,
+      against: 'wanted: under 200 ms; under 100 ms',
+    },
+  ];
+}
+
+function loadRow(what: string, { coreShare, framesPerSecond }: BrowserLoad, against: string): BenchRow {
   return {
-    ...(await frameWork(browser, 'everything', url)),
-    calm,
-    answersMs: median(answers),
-    crowdedMs,
-    moments: await benchMoments(browser, url),
+    what: `${what}: share of a core, all browser processes`,
+    figure: `${(100 * coreShare).toFixed(0)} %, ${framesPerSecond.toFixed(0)} frames a second`,
+    against,
   };
+}
+
+function frameRow(what: string, frameMs: Spread, wantedMs: number): BenchRow {
+  return {
+    what: `${what}: main-thread time per frame`,
+    figure: `${frameMs.median.toFixed(1)} ms median, ${frameMs.p95.toFixed(1)} ms at the 95th percentile`,
+    against: `wanted: ${wantedMs} ms at the 95th percentile`,
+  };
+}
+
+/** Wall time, since that is what a visitor waits: these two rows need a quiet machine. */
+async function startRows(browser: Browser, url: string): Promise<BenchRow[]> {
+  const ms: Record<BenchedPage, number[]> = { calm: [], everything: [] };
+  for (let i = 0; i < 5; i += 1) {
+    for (const shows of ['everything', 'calm'] as const) ms[shows].push(await since(await newPage(browser, shows), url, answersPlay));
+  }
+  return [
+    {
+      what: 'calm page: from the start of loading to five nodes up, drawn, and Start answering',
+      figure: `${(median(ms.calm) / 1000).toFixed(2)} s`,
+      against: 'wanted: 0.5 s',
+    },
+    {
+      what: 'all panels: from the start of loading to five nodes up, drawn, and ▶ answering',
+      figure: `${(median(ms.everything) / 1000).toFixed(2)} s`,
+      against: 'wanted: 1.0 s',
+    },
+  ];
+}
+
+interface PlayingFigures extends FrameFigures {
+  readonly playing: BrowserLoad;
+  readonly paused: BrowserLoad;
+}
+
+async function benchPlaying(browser: Browser, shows: BenchedPage, url: string): Promise<PlayingFigures> {
+  const page = await playingPage(browser, shows, url);
+  const playing = await browserLoad(browser, page, WATCH_MS.playing);
+  const frames = await frameFigures(browser, page, WATCH_MS.playing);
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  await page.waitForTimeout(SETTLE_MS);
+  const paused = await browserLoad(browser, page, WATCH_MS.paused);
+  await page.close();
+  return { ...frames, playing, paused };
+}
+
+/** A page that plays, with a leader. */
+async function playingPage(browser: Browser, shows: BenchedPage, url: string): Promise<Page> {
+  const page = await newPage(browser, shows);
+  await page.goto(url);
+  // The editor's page plays on its own.
+  if (!url.endsWith('#write')) await page.getByRole('button', { name: /^(Play|Start)$/ }).click();
+  await page.waitForFunction(() => /^S\d+ leads term/.test(document.title));
+  await page.waitForTimeout(SETTLE_MS);
+  return page;
 }
 
 export interface CodeFigures {
@@ -111,8 +176,10 @@ export async function benchCode(browser: Browser): Promise<CodeFigures> {
     return taken;
   }, WHOLE_RAFT);
   await page.close();
-  const { frames, frameMs } = await frameWork(browser, 'everything', `${url}#write`);
-  return { remakeMs: spread(times), framesPerSecond: (1000 * frames) / WATCH_MS, frameMs };
+  const writing = await playingPage(browser, 'everything', `${url}#write`);
+  const { frameMs, framesPerSecond } = await frameFigures(browser, writing, WATCH_MS.playing);
+  await writing.close();
+  return { remakeMs: spread(times), framesPerSecond, frameMs };
 }
 
 /** The address of nine nodes with slow links, so that some 200 messages are under way, once somebody leads. */
@@ -151,144 +218,5 @@ async function since(page: Page, url: string, happened: () => number | false): P
   const said = await page.waitForFunction(happened, undefined, { polling: 'raf' });
   const ms = Number(await said.jsonValue());
   await page.close();
-  return ms;
-}
-
-interface TraceRecord {
-  readonly name: string;
-  readonly ph: string;
-  readonly tid: number;
-  readonly pid: number;
-  readonly ts: number;
-  readonly dur?: number;
-  readonly args?: { readonly name?: string };
-}
-
-/** Sums the renderer's main-thread tasks between one frame and the next, from a browser trace. */
-async function frameWork(browser: Browser, shows: BenchedPage, url: string): Promise<Pick<PageFigures, 'frameMs' | 'frames' | 'phaseMs'>> {
-  const page = await newPage(browser, shows);
-  await page.goto(url);
-  // The editor's page plays on its own.
-  if (!url.endsWith('#write')) await page.getByRole('button', { name: /^(Play|Start)$/ }).click();
-  await page.waitForFunction(() => /^S\d+ leads term/.test(document.title));
-  await page.waitForTimeout(2000);
-  const categories = ['toplevel', 'devtools.timeline', 'disabled-by-default-devtools.timeline', '__metadata'];
-  const since = await page.evaluate(() => performance.now());
-  await browser.startTracing(page, { categories });
-  await page.waitForTimeout(WATCH_MS);
-  const trace = await browser.stopTracing();
-  const timings = await page.evaluate(() => (window as unknown as TimedPage).frameTimings());
-  await page.close();
-  const { traceEvents } = JSON.parse(trace.toString()) as { traceEvents: TraceRecord[] };
-  const work = workPerFrame(traceEvents);
-  const timed = timings.filter(({ at }) => at >= since);
-  const phaseMs = Object.fromEntries(framePhases.map((phase) => [phase, spread(timed.map((each) => each[phase]))]));
-  return { frameMs: spread(work), frames: work.length, phaseMs: phaseMs as Record<FramePhase, Spread> };
-}
-
-function spread(values: readonly number[]): Spread {
-  const sorted = values.toSorted((a, b) => a - b);
-  return { median: median(sorted), p95: sorted[Math.floor(sorted.length * 0.95)] ?? NaN };
-}
-
-function workPerFrame(records: readonly TraceRecord[]): number[] {
-  const frames = records.filter(({ name }) => name === 'FireAnimationFrame');
-  const [any] = frames;
-  if (any === undefined) throw new Error('the trace has no frames');
-  const ours = (record: TraceRecord): boolean => record.tid === any.tid && record.pid === any.pid;
-  const tasks = records.filter((record) => record.name === 'RunTask' && record.ph === 'X' && ours(record));
-  const starts = frames
-    .filter(ours)
-    .map(({ ts }) => ts)
-    .toSorted((a, b) => a - b);
-  const work = new Array<number>(Math.max(0, starts.length - 1)).fill(0);
-  let at = 0;
-  for (const { ts, dur = 0 } of tasks.toSorted((a, b) => a.ts - b.ts)) {
-    const middle = ts + dur / 2;
-    while (at + 1 < starts.length && (starts[at + 1] ?? Infinity) <= middle) at += 1;
-    if (at < work.length && middle >= (starts[0] ?? 0)) work[at] = (work[at] ?? 0) + dur / 1000;
-  }
-  return work;
-}
-
-// How long somebody waits in the page for what was asked for: from the act to the frame that shows it.
-
-export interface MomentFigures {
-  readonly selectMs: number;
-  readonly linkMs: number;
-  readonly lessonMs: number;
-  readonly answerMs: number;
-}
-
-interface MeasuredClick {
-  /** What is clicked, or an address to go to, from its `#` on. */
-  readonly click?: string;
-  readonly hash?: string;
-  /** What is on the screen then: an element, and how its text has to be. */
-  readonly element: string;
-  readonly text: string;
-}
-
-const TIMES = 7;
-/** Lessons whose second step asks with choices. An answer that was found out is known from then on. */
-const ASKED = ['first-election', 'what-the-client-sees', 'figure-8'];
-const LESSON = 'section[aria-label=Lesson]';
-
-async function benchMoments(browser: Browser, url: string): Promise<MomentFigures> {
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce', serviceWorkers: 'block' });
-  await showEverything(page);
-  await page.goto(url);
-  await page.locator('html[data-idle=true]').waitFor();
-  const row = (node: string): string => `button[aria-pressed][aria-label^="${node}, "]`;
-  const selectMs = await repeated(TIMES, (i) => {
-    const node = `S${2 + (i % 3)}`;
-    return took(page, { click: row(node), element: '[data-testid=inspector] h2', text: `^${node}` });
-  });
-  const link = await linkOfLesson();
-  const clock = { element: '[data-testid=clock]', text: `^${(link.run.time / 1000).toFixed(3)}` };
-  const linkMs = await repeated(TIMES, async () => {
-    await took(page, { hash: '#scenario=first-election', element: '[data-testid=clock]', text: '^0.000' });
-    return took(page, { hash: writeLink(link), ...clock });
-  });
-  const lessonMs = await repeated(TIMES, async (i) =>
-    took(page, {
-      hash: `#lesson=${i % 2 === 0 ? 'first-election' : 'figure-8'}&at=1`,
-      element: LESSON,
-      text: i % 2 === 0 ? 'First election.*Step 1' : 'Figure 8.*Step 1',
-    }),
-  );
-  const answerMs = await repeated(ASKED.length, async (i) => {
-    await took(page, { hash: `#lesson=${ASKED[i]}&at=2`, element: LESSON, text: 'Step 2' });
-    await page.locator(`${LESSON} input[type=radio]`).first().press('Space');
-    return took(page, { click: `${LESSON} [data-ink]`, element: LESSON, text: 'is right\\.|It’s \\S+\\.' });
-  });
-  await page.close();
-  return { selectMs, linkMs, lessonMs, answerMs };
-}
-
-async function repeated(times: number, measure: (i: number) => Promise<number>): Promise<number> {
-  const all: number[] = [];
-  for (let i = 0; i < times; i += 1) all.push(await measure(i));
-  return median(all);
-}
-
-/** Milliseconds until the first frame that has it; a round trip to the browser is in them. */
-async function took(page: Page, { click, hash, element, text }: MeasuredClick): Promise<number> {
-  const began = await page.evaluate(
-    ([selector, address]) => {
-      const now = performance.now();
-      if (address !== undefined) location.hash = address;
-      if (selector !== undefined) document.querySelector<HTMLElement>(selector)?.click();
-      return now;
-    },
-    [click, hash] as const,
-  );
-  const shown = await page.waitForFunction(
-    (of) => new RegExp(of.text, 's').test(document.querySelector(of.element)?.textContent ?? '') && performance.now() - of.began,
-    { element, text, began },
-    { polling: 'raf' },
-  );
-  const ms = Number(await shown.jsonValue());
-  await page.locator('html[data-idle=true]').waitFor();
   return ms;
 }
