@@ -2,7 +2,7 @@
 
 import { AnimatePresence } from 'framer-motion';
 import { Check, CircleAlert, Info, X } from 'lucide-react';
-import { useEffect } from 'react';
+import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
 import type { Notice, WorkUnderWay } from '../../session/contract/pageState.ts';
 import { type StyleChange, useComeAndGo } from '../components/Animated.tsx';
 import { anchorOf } from '../components/AtButton.tsx';
@@ -63,14 +63,45 @@ function PlacedNotice({ notice }: { notice: Notice }) {
   return <NoticeLine notice={notice} />;
 }
 
+/** What notices keep clear of, by the name that Notices.module.css has for it. */
+const PLACES = {
+  left: '[data-region=left]',
+  folded: '[data-region=left] [data-folded]',
+  calm: '[data-region=now]',
+  embed: '[data-embed]',
+  over: '[data-over=true][tabindex], [data-over][role=dialog]',
+};
+
+/**
+ * Writes into `data-place` which of `PLACES` the page has, as long as there are notices. `body:has()` could say the same, but the
+ * browser would then search the whole page for styles to update whenever an element comes or goes, as messages do all the time.
+ */
+function usePlace(shown: boolean): RefObject<HTMLUListElement | null> {
+  const list = useRef<HTMLUListElement>(null);
+  useLayoutEffect(() => {
+    const element = list.current;
+    if (!shown || element === null) return undefined;
+    const look = (): void => {
+      const place = Object.entries(PLACES).flatMap(([name, selector]) => (document.querySelector(selector) === null ? [] : [name]));
+      if (element.dataset['place'] !== place.join(' ')) element.dataset['place'] = place.join(' ');
+    };
+    look();
+    const observer = new MutationObserver(look);
+    observer.observe(document.body, { childList: true, subtree: true, attributeFilter: ['data-region', 'data-folded', 'data-over'] });
+    return () => observer.disconnect();
+  }, [shown]);
+  return list;
+}
+
 /** Short messages, above the timeline; told politely to those who listen. */
 export function Notices() {
   const words = useNoticeWords();
   const notices = usePageState((state) => state.notices);
   const working = usePageState((state) => (state.work ?? null) !== null);
+  const list = usePlace(notices.length > 0);
   return (
     <div role="status" aria-label={words.label}>
-      <ul className={styles.list} data-raised={working || undefined}>
+      <ul ref={list} className={styles.list} data-raised={working || undefined}>
         <AnimatePresence>
           {notices.map((notice) => (
             <PlacedNotice key={notice.id} notice={notice} />
