@@ -29,8 +29,15 @@ self.addEventListener('unhandledrejection', (event) => {
   reportError(event.reason);
 });
 
+/** After its first answer the page draws its first picture, and needs the processor for that. A call that needs later code fetches it itself. */
+const FETCH_AFTER_MS = 250;
+let fetching = false;
+
 function fetchLater(): void {
-  Promise.all([fetchLateCode(), wording()]).catch(() => undefined);
+  if (fetching) return;
+  fetching = true;
+  // What can't be fetched now is asked for again after the next answer.
+  setTimeout(() => void Promise.all([fetchLateCode(), wording()]).catch(() => (fetching = false)), FETCH_AFTER_MS);
 }
 
 self.onmessage = ({ data }: MessageEvent<EngineCall | EngineCancel | EnginePing>) => {

@@ -28,7 +28,7 @@ const groups = [
   { name: 'index', tags: /** @type {['$initial']} */ (['$initial']) },
   { name: 'firstWords', test: pathsEndingIn('src/words/en/first.ts') },
   { name: 'laterWords', test: pathsEndingIn('src/words/en/later.ts') },
-  { name: 'layouts', test: pathsEndingIn('src/ui/app/(WideLayout|MobileLayout|OverRunPage|panelParts|calm/CalmSides).tsx') },
+  { name: 'layouts', test: pathsEndingIn('src/ui/app/(WideLayout|MobileLayout|panelParts|calm/CalmSides).tsx') },
   {
     name: 'picture',
     test: pathsEndingIn('src/ui/(app/(LogsView|calm/Questions)|features/(timeline/Timeline|statusLine/Happened)).tsx'),
@@ -36,7 +36,7 @@ const groups = [
   {
     name: 'panels',
     test: pathsEndingIn(
-      'src/ui/app/(ClientsView|OverPanel|Notices).tsx',
+      'src/ui/app/(ClientsView|OverPanel|OverRunPage|Notices).tsx',
       'src/ui/components/OverlayParts.tsx',
       'src/ui/features/(console/ConsolePanel|feed/EventFeed|handout/Handout|inspector/Inspector|story/StoryRail).tsx',
       'src/ui/features/stage/targetMenu.ts',

@@ -5,6 +5,7 @@ import type { EngineAnswer, EngineLine } from '../contract/engineProtocol.ts';
 import type { Page } from '../contract/page.ts';
 import { engineThread } from './channel/engineThread.ts';
 import { frameLoop } from './frameLoop.ts';
+import { browserIdle, LATER_SCRIPTS_MS } from './idle.ts';
 import { openFirst, type Source } from './opening.ts';
 import { createPageWith } from './playgroundPage.ts';
 
@@ -28,6 +29,7 @@ export function createPage(sources: readonly Source[]): Page {
   const page = browserPage();
   void openFirst(page, sources).then(async () => {
     // From now on what is done is kept; the first picture doesn't wait for it.
+    await browserIdle(LATER_SCRIPTS_MS);
     (await import('./keeping/keeping.ts')).keepingOf(page);
   });
   return page;

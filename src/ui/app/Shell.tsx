@@ -4,7 +4,7 @@ import { CircleAlert } from 'lucide-react';
 import { Activity, type ComponentType, type DragEvent, type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
 import type { EngineTrouble as Trouble } from '../../session/contract/pageState.ts';
 import { Button } from '../components/Button.tsx';
-import { Fetching, Late, lazyPart } from '../components/lazyPart.tsx';
+import { Fetching, Late, lazyPart, WhenIdle } from '../components/lazyPart.tsx';
 import { type RunFiles, useRunFiles } from '../features/run/useRunFiles.ts';
 import { Caption } from '../features/stage/Caption.tsx';
 import { Stage } from '../features/stage/Stage.tsx';
@@ -15,8 +15,8 @@ import { keepBookmarks } from '../state/storyWalk.ts';
 import { type DialogName, openDialog, useUi } from '../state/uiStore.ts';
 import { CalmLayout } from './calm/CalmLayout.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
-import { MobileLayout, OverRunPage, WideLayout } from './layouts.ts';
-import { followRuns, followVersions, Handout, Notices, preloadParts, Presenter, WorkStrip, WriteFrame } from './lazyParts.ts';
+import { MobileLayout, WideLayout } from './layouts.ts';
+import { followRuns, followVersions, Handout, Notices, OverRunPage, preloadParts, Presenter, WorkStrip, WriteFrame } from './lazyParts.ts';
 import { panels } from './panels.ts';
 import { useKeyboard } from './useKeyboard.ts';
 import styles from './Shell.module.css';
@@ -167,6 +167,28 @@ function DropZone({ children }: { children: ReactNode }) {
   );
 }
 
+/** What the first picture doesn't need: it is fetched and started behind it. */
+function LaterParts() {
+  const page = usePage();
+  const words = useWords();
+  useEffect(() => preloadParts(words), [words]);
+  useEffect(() => {
+    followRuns(page);
+    followVersions(page);
+  }, [page]);
+  return (
+    <>
+      <Suspense>
+        <Notices />
+      </Suspense>
+      <Late>
+        <Handout />
+        <WorkStrip />
+      </Late>
+    </>
+  );
+}
+
 /** The page once the cluster runs: one of its layouts or the library, and what floats above each. */
 export function Shell() {
   const page = usePage();
@@ -180,10 +202,7 @@ export function Shell() {
   const words = useWords();
   useKeyboard();
   useUncaughtErrors();
-  useEffect(() => preloadParts(words), [words]);
   useEffect(() => keepBookmarks(page), [page]);
-  useEffect(() => followRuns(page), [page]);
-  useEffect(() => followVersions(page), [page]);
   return (
     <DropZone>
       <Suspense fallback={<Fetching />}>{over !== null && <OverRunPage shows={over} panels={panels} />}</Suspense>
@@ -208,16 +227,10 @@ export function Shell() {
           )}
         </Suspense>
       </Activity>
-      <Suspense>
-        <Notices />
-      </Suspense>
-      <Late>
-        <Handout />
-      </Late>
+      <WhenIdle>
+        <LaterParts />
+      </WhenIdle>
       <EngineTrouble />
-      <Late>
-        <WorkStrip />
-      </Late>
       <ErrorBoundary part={words.app.parts.window}>
         <Dialogs />
       </ErrorBoundary>

@@ -1,16 +1,15 @@
-/** The page with everything, a phone's, and what covers the run. A newcomer's first screen needs none of them. */
+/** The page with everything, and a phone's. A newcomer's first screen needs neither. */
 import { lazyPart } from '../components/lazyPart.tsx';
 import { roomStore } from '../state/roomStore.ts';
 
 export const WideLayout = lazyPart(async () => (await import('./WideLayout.tsx')).WideLayout);
 export const MobileLayout = lazyPart(async () => (await import('./MobileLayout.tsx')).MobileLayout);
-export const OverRunPage = lazyPart(async () => (await import('./OverRunPage.tsx')).OverRunPage);
 export const StageView = lazyPart(async () => (await import('./panelParts.tsx')).StageView);
 export const ReasonBelow = lazyPart(async () => (await import('./panelParts.tsx')).ReasonBelow);
 export const ClientBelow = lazyPart(async () => (await import('./panelParts.tsx')).ClientBelow);
 
 export async function preloadLayouts(): Promise<void> {
-  await Promise.all([WideLayout, MobileLayout, OverRunPage, StageView, ReasonBelow, ClientBelow].map(({ preload }) => preload()));
+  await Promise.all([WideLayout, MobileLayout, StageView, ReasonBelow, ClientBelow].map(({ preload }) => preload()));
 }
 
 /** Fetches what this browser's first picture is made of. */

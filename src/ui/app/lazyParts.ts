@@ -12,6 +12,7 @@ import { panels } from './panels.ts';
 
 export const CompareWide = lazyPart(async () => (await import('./CompareWide.tsx')).CompareWide);
 export const OverPanel = lazyPart(async () => (await import('./OverPanel.tsx')).OverPanel);
+export const OverRunPage = lazyPart(async () => (await import('./OverRunPage.tsx')).OverRunPage);
 export const Handout = lazyPart(async () => (await import('../features/handout/Handout.tsx')).Handout);
 export const Notices = lazyPart(async () => (await import('./Notices.tsx')).Notices);
 export const WorkStrip = lazyPart(async () => (await import('./Notices.tsx')).WorkStrip);
@@ -24,7 +25,7 @@ export const Presenter = lazyPart(async () => (await import('./presenter/Present
 export function preloadParts(words: FirstWords): void {
   preloadWords(words);
   void loadOverlays();
-  preloadLayouts().catch(() => undefined);
+  void Promise.allSettled([preloadLayouts(), OverRunPage.preload()]);
   for (const { of, content } of panels)
     if (of === 'cluster' && 'load' in content && content.rare !== true) content.load().catch(() => undefined);
 }

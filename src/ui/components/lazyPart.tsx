@@ -8,10 +8,12 @@ import {
   lazy,
   type ReactNode,
   Suspense,
+  useEffect,
   useLayoutEffect,
   useState,
 } from 'react';
 import { busy } from '../../session/page/busy.ts';
+import { browserIdle, LATER_SCRIPTS_MS } from '../../session/page/idle.ts';
 import { isMissingPart } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
 
@@ -42,6 +44,18 @@ export function Fetching({ children = null }: { children?: ReactNode }) {
   }, [store]);
   return children;
 }
+
+/** Mounts its children, and so fetches their files, once the browser is idle: the first picture and the first click don't wait for them. */
+export function WhenIdle({ children }: { children: ReactNode }) {
+  const [idle, setIdle] = useState(hasBeenIdle);
+  useEffect(() => {
+    if (!idle) void browserIdle(LATER_SCRIPTS_MS).then(() => setIdle((hasBeenIdle = true)));
+  }, [idle]);
+  return idle ? children : <Fetching />;
+}
+
+/** Only the page's start has to wait. */
+let hasBeenIdle = false;
 
 interface LateState {
   /** What was thrown; null as long as nothing was. */

@@ -2,8 +2,9 @@
 import { isLocalName } from '../../base/localName.ts';
 import { forgetSite, keepSite, keptSite, takeNewer } from '../../session/offline/keptSite.ts';
 import type { Page } from '../../session/contract/page.ts';
+import { browserIdle } from '../../session/page/idle.ts';
 
-/** For browsers that don't say when they have nothing to do. */
+/** How long it waits for the browser to have nothing to do. */
 const SOON_MS = 2000;
 
 export async function followVersions(page: Page): Promise<void> {
@@ -11,7 +12,7 @@ export async function followVersions(page: Page): Promise<void> {
   if (isLocalName(location.hostname)) return forgetSite();
   if (savesData()) return;
   // What the open page waits for comes first.
-  do await idle();
+  do await browserIdle(SOON_MS);
   while (page.store.getState().pending > 0);
   await keepSite();
   let told = false;
@@ -36,10 +37,6 @@ export async function followVersions(page: Page): Promise<void> {
   });
   keptSite.subscribe(tell);
   tell();
-}
-
-function idle(): Promise<unknown> {
-  return new Promise((done) => ('requestIdleCallback' in window ? requestIdleCallback(done) : setTimeout(done, SOON_MS)));
 }
 
 /** The run stands still first; it is kept, as over any reload. */

@@ -35,13 +35,11 @@ export function indexRange(from: LogIndex, to: LogIndex): string {
   return from === to ? `${from}` : `${from}–${to}`;
 }
 
-const list = new Intl.ListFormat('en-GB', { type: 'conjunction' });
-
 /** `S1`, `S1 and S2`, `S1, S2 and S3`; `nobody` when there is none. */
 export function listed(items: readonly Piece[]): Text {
   if (items.length === 0) return ['nobody'];
-  const places = list.formatToParts(items.map((_, i) => String(i)));
-  return places.reduce<Text>((text, { type, value }) => say`${text}${type === 'element' ? (items[Number(value)] ?? '') : value}`, []);
+  // Not Intl.ListFormat: loading its locale data takes 15 ms of the page's start.
+  return items.reduce<Text>((text, item, i) => say`${text}${i === 0 ? '' : i === items.length - 1 ? ' and ' : ', '}${item}`, []);
 }
 
 /** Nodes as a list. */

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { plain } from '../../../words/text.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { Glossed } from '../../components/Glossed.tsx';
-import { Late, lazyPart } from '../../components/lazyPart.tsx';
+import { Late, lazyPart, WhenIdle } from '../../components/lazyPart.tsx';
 import { Said, Spoken } from '../../components/Said.tsx';
 import { useFresh } from '../../components/useFresh.ts';
 import { HeadlineTitle, useHeadline } from '../../features/stage/Caption.tsx';
@@ -78,8 +78,11 @@ const TimeStrip = lazyPart(async () => (await import('./CalmSides.tsx')).TimeStr
 const TimeLanes = lazyPart(async () => (await import('./CalmSides.tsx')).TimeLanes);
 const StepsAndSpeed = lazyPart(async () => (await import('./CalmSides.tsx')).StepsAndSpeed);
 
-function preloadCalmParts(): void {
-  void Promise.allSettled([Questions, Answer, LogsSide, TimeStrip, TimeLanes, StepsAndSpeed].map(({ preload }) => preload()));
+function PreloadCalmParts(): null {
+  useEffect(() => {
+    void Promise.allSettled([Questions, Answer, LogsSide, TimeStrip, TimeLanes, StepsAndSpeed].map(({ preload }) => preload()));
+  }, []);
+  return null;
 }
 
 /** Time in the reader's hand. Before the first click there is only that to do. */
@@ -161,9 +164,11 @@ function NowColumn({ first, answer }: { first: boolean; answer: Panel | null }) 
           </Late>
         </div>
       )}
-      <Late>
-        <YourTurn away={answer !== null} />
-      </Late>
+      <WhenIdle>
+        <Late>
+          <YourTurn away={answer !== null} />
+        </Late>
+      </WhenIdle>
       <Spoken text={spoken} quietMs={QUIET_MS} first={spoken} />
     </section>
   );
@@ -178,10 +183,16 @@ interface CalmProps {
 export function CalmLayout(props: CalmProps) {
   const page = usePage();
   const told = usePresent(docked(props.panels, 'left')).length > 0;
-  useEffect(preloadCalmParts, []);
   // What is told opens the parts that it needs.
   useEffect(() => (told ? undefined : followParts(page)), [page, told]);
-  return <CalmPage value>{told ? <ToldLayout {...props} /> : <FreePlay {...props} />}</CalmPage>;
+  return (
+    <CalmPage value>
+      {told ? <ToldLayout {...props} /> : <FreePlay {...props} />}
+      <WhenIdle>
+        <PreloadCalmParts />
+      </WhenIdle>
+    </CalmPage>
+  );
 }
 
 /** Nobody tells anything: the reader plays. */
