@@ -15,8 +15,12 @@ import type { AutopilotPace, Notice, NoticeAction, PageState, StageTool, ThemeCh
 export interface PlaybackClock {
   /** Virtual time now. */
   now(): VirtualMs;
-  /** Calls back once a frame while time moves, and in the next frame after a jump. Returns the way to stop. */
-  subscribe(listener: (now: VirtualMs) => void): () => void;
+  /**
+   * Calls back once a frame while time plays, and in the next frame after a jump or a pause. Returns the way to stop.
+   * `pace` gives the speed of what the listener draws, in px per virtual ms; 0 for text. While time plays, a slow listener is
+   * left out of some frames, and the fastest one decides the frame rate.
+   */
+  subscribe(listener: (now: VirtualMs) => void, pace?: () => number | undefined): () => void;
 }
 
 /** Hears when another run takes the place of the one on show. */

@@ -1,18 +1,21 @@
 import { beforeEach, expect, it } from 'vitest';
 import { FrameLoop, oncePerFrame } from './frameLoop.ts';
+import { FRAME_MS } from './framePacing.ts';
 
 let now = 0;
+let refreshedAt = 0;
 let asked: ((realMs: number) => void)[] = [];
 let thrown: unknown[] = [];
 let loop: FrameLoop;
 let done: string[] = [];
 const does = (what: string) => () => void done.push(what);
 
-/** The browser draws a frame; gives whether it was asked to. */
-function frame(): boolean {
+/** The screen refreshes, `ms` after the last time; gives whether a frame was asked for. */
+function frame(ms = 1000 / 60): boolean {
+  refreshedAt += ms;
   const callbacks = asked.splice(0);
   expect(callbacks.length).toBeLessThanOrEqual(1);
-  for (const callback of callbacks) callback(now);
+  for (const callback of callbacks) callback(refreshedAt);
   return callbacks.length > 0;
 }
 
@@ -119,4 +122,22 @@ it('asks for no frame while it is held, and then for what waited', () => {
   loop.hold(-1);
   expect(frame()).toBe(true);
   expect(done).toEqual(['meanwhile']);
+});
+
+it('does nothing at a refresh that comes too soon, and follows the callback that is in the greatest hurry', () => {
+  const refreshesUntilDone = (): number => {
+    done = [];
+    let refreshes = 0;
+    while (done.length === 0 && frame(1000 / 120)) refreshes += 1;
+    return refreshes;
+  };
+  loop.onFrame('move', does('first'), FRAME_MS.slow);
+  expect(refreshesUntilDone()).toBe(1);
+  loop.onFrame('move', does('slow'), FRAME_MS.slow);
+  expect(refreshesUntilDone()).toBe(4);
+  loop.onFrame('paint', does('fast'));
+  loop.onFrame('move', does('slow'), FRAME_MS.slow);
+  expect(refreshesUntilDone()).toBe(2);
+  expect(done).toEqual(['slow', 'fast']);
+  expect(loop.timings).toHaveLength(3);
 });

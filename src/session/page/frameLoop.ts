@@ -2,8 +2,11 @@
  * The page's only requestAnimationFrame. A frame has three phases: first time
  * moves, then elements change, then canvases are drawn, so that nothing draws
  * what is about to change. A callback is called once; with none waiting there
- * are no frames.
+ * are no frames. Screen refreshes that come too soon after the last frame are
+ * skipped (framePacing.ts).
  */
+import { FRAME_MS, isFrameDue } from './framePacing.ts';
+
 export const framePhases = ['move', 'dom', 'paint'] as const;
 export type FramePhase = (typeof framePhases)[number];
 
@@ -36,6 +39,9 @@ export class FrameLoop {
   #frames = 0;
   #requested = false;
   #holds = 0;
+  #lastFrameAt = -Infinity;
+  /** How long after the last frame the next one is wanted: the shortest wish of the callbacks that wait. */
+  #frameMs = Infinity;
   /** The phase under way, by number; between frames, after all of them. */
   #phase: number = framePhases.length;
 
@@ -43,11 +49,17 @@ export class FrameLoop {
     this.#browser = browser;
   }
 
-  /** Calls back in that phase: of this frame if the phase is still to come, else of the next. Gives the way to take it back. */
-  onFrame(phase: FramePhase, callback: (realMs: number) => void): () => void {
+  /**
+   * Calls back in that phase: of this frame if the phase is still to come, else of the next. That one comes `frameMs` after the last,
+   * or sooner if another callback wants it. Gives the way to take it back.
+   */
+  onFrame(phase: FramePhase, callback: (realMs: number) => void, frameMs = FRAME_MS.fast): () => void {
     const waiting: FrameJob = { run: callback };
     this.#waiting[phase].push(waiting);
-    if (framePhases.indexOf(phase) <= this.#phase) this.#request();
+    if (framePhases.indexOf(phase) <= this.#phase) {
+      this.#frameMs = Math.min(this.#frameMs, frameMs);
+      this.#request();
+    }
     return () => {
       waiting.run = null;
     };
@@ -56,7 +68,7 @@ export class FrameLoop {
   /** 1: no frame is asked for until as many holds are taken back by -1. */
   hold(change: 1 | -1): void {
     this.#holds += change;
-    this.#request();
+    if (this.#frameMs < Infinity) this.#request();
   }
 
   /** The newest frames that had something to do, oldest first. */
@@ -73,6 +85,10 @@ export class FrameLoop {
 
   #frame = (realMs: number): void => {
     this.#requested = false;
+    // Sleeping on a timer would save nothing: Chromium answers a late request with the refresh that was to be skipped.
+    if (!isFrameDue(realMs - this.#lastFrameAt, this.#frameMs)) return this.#request();
+    this.#lastFrameAt = realMs;
+    this.#frameMs = Infinity;
     const spent = { at: this.#browser.now(), move: 0, dom: 0, paint: 0 };
     let since = spent.at;
     for (const [number, phase] of framePhases.entries()) {

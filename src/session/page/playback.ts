@@ -5,6 +5,7 @@ import type { VirtualMs } from '../../trace/names.ts';
 import type { PlaybackClock } from '../contract/page.ts';
 import { eventStaysMs } from '../facts/story/storyFacts.ts';
 import { type FrameLoop, oncePerFrame, type OncePerFrame } from './frameLoop.ts';
+import { FRAME_MS, isSlow, Ticks } from './framePacing.ts';
 
 // Whether the speed that was asked for is held: looked at once a second, while time plays.
 
@@ -76,19 +77,28 @@ export class Playback implements PlaybackClock {
   readonly #port: PlaybackPort;
   readonly #frames: FrameLoop;
   readonly #tell: OncePerFrame<null>;
-  readonly #listeners = new Set<(now: VirtualMs) => void>();
+  /** Each listener with its pace. */
+  readonly #listeners = new Map<(now: VirtualMs) => void, () => number | undefined>();
+  readonly #ticks = new Ticks();
   #now: VirtualMs = 0;
   #lastFrame: number | null = null;
   #asked = false;
   #running = false;
   #shownFor = 0;
+  /** Virtual ms per real ms; null while time doesn't flow: paused, or played event by event. */
+  #flow: number | null = null;
   readonly #held = new HeldSpeed();
 
   constructor(port: PlaybackPort, frames: FrameLoop) {
     this.#port = port;
     this.#frames = frames;
     this.#tell = oncePerFrame(frames, 'dom', () => {
-      for (const listener of this.#listeners) listener(this.#now);
+      const flow = this.#flow;
+      const isDue = this.#ticks.next(this.#lastFrame ?? 0);
+      for (const [listener, paceOf] of this.#listeners) {
+        const pace = paceOf();
+        if (flow === null || pace === undefined || isDue(pace * flow)) listener(this.#now);
+      }
     });
   }
 
@@ -96,8 +106,8 @@ export class Playback implements PlaybackClock {
     return this.#now;
   }
 
-  subscribe(listener: (now: VirtualMs) => void): () => void {
-    this.#listeners.add(listener);
+  subscribe(listener: (now: VirtualMs) => void, pace: () => number | undefined = () => undefined): () => void {
+    this.#listeners.set(listener, pace);
     return () => {
       this.#listeners.delete(listener);
     };
@@ -120,8 +130,11 @@ export class Playback implements PlaybackClock {
 
   #frame = (realMs: number): void => {
     const { playing, speed, nextEventAt, timeless, seeks } = this.#port.state();
+    this.#flow = playing && !timeless ? speed : null;
     if (!playing) {
       this.#running = false;
+      // Listeners that were left out of the last frames get the exact time.
+      this.#tell(null);
       this.#port.reached(null);
       return;
     }
@@ -133,13 +146,14 @@ export class Playback implements PlaybackClock {
       if (timeless) this.#pace(elapsed, speed);
       else this.#move(elapsed, speed, nextEventAt);
     }
-    this.#frames.onFrame('move', this.#frame);
+    const paces = [...this.#listeners.values()].flatMap((paceOf) => paceOf() ?? []);
+    this.#frames.onFrame('move', this.#frame, paces.length > 0 && isSlow(Math.max(...paces) * speed) ? FRAME_MS.slow : FRAME_MS.fast);
   };
 
   #move(elapsedMs: number, speed: number, nextEventAt: VirtualMs | null): void {
     const wanted = speed === Infinity ? Infinity : this.#now + elapsedMs * speed;
     if (nextEventAt === null || wanted < nextEventAt) {
-      if (wanted !== Infinity) this.jump(wanted);
+      this.jump(wanted === Infinity ? this.#now : wanted);
       return;
     }
     this.#ask(this.#port.advance(wanted, BUDGET_MS));

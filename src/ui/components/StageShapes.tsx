@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import type { MessageKind } from '../../session/facts/messageKind.ts';
 import type { NodeForm } from '../../session/facts/stageFacts.ts';
-import { bolt, check, chunkPage, chunkStack, crashCross, cross, diamond, notches, page, spine } from '../viz/glyphPaths.ts';
+import { crashCross, glyphParts, notches } from '../viz/glyphPaths.ts';
 import styles from './StageShapes.module.css';
 
 interface NodeShapeProps {
@@ -58,67 +58,11 @@ function numeralSize(term: number | string, radius: number, paused: boolean): nu
 
 /** A message’s glyph around the origin: form is type, colour is the sender’s term. */
 export function MessageShape({ kind }: { kind: MessageKind }): ReactNode {
-  switch (kind) {
-    case 'request':
-      return <path d={diamond(7.5)} className={styles.hollow} />;
-    case 'granted':
-      return (
-        <>
-          <path d={diamond(8.5)} className={styles.solid} />
-          <path d={check} className={styles.onSolid} />
-        </>
-      );
-    case 'denied':
-      return (
-        <>
-          <path d={diamond(8)} className={styles.hollow} />
-          <path d={cross(2.2)} className={styles.stroke} />
-        </>
-      );
-    case 'preRequest':
-      return <path d={diamond(7.5)} className={styles.unreal} />;
-    case 'preGranted':
-      return (
-        <>
-          <path d={diamond(8.5)} className={styles.unreal} />
-          <path d={check} className={styles.stroke} />
-        </>
-      );
-    case 'preDenied':
-      return (
-        <>
-          <path d={diamond(8)} className={styles.unreal} />
-          <path d={cross(2.2)} className={styles.stroke} />
-        </>
-      );
-    case 'snapshot':
-      return (
-        <>
-          <path d={page} className={styles.solid} />
-          <path d={spine} className={styles.spine} />
-        </>
-      );
-    case 'chunk':
-      return (
-        <>
-          <path d={chunkStack} className={styles.stroke} />
-          <path d={chunkPage} className={styles.solid} />
-        </>
-      );
-    case 'timeoutNow':
-      return <path d={bolt} className={styles.solid} />;
-    case 'entries':
-      return <rect x={-5.5} y={-5.5} width={11} height={11} rx={1.5} className={styles.solid} />;
-    case 'heartbeat':
-      return <circle r={3.5} className={styles.solid} />;
-    case 'ack':
-      return <circle r={4.5} className={styles.hollow} />;
-    case 'refusal':
-      return (
-        <>
-          <circle r={6.5} className={styles.hollow} />
-          <path d={cross(2.5)} className={styles.stroke} />
-        </>
-      );
-  }
+  return glyphParts[kind].map(([look, shape]) =>
+    typeof shape === 'number' ? (
+      <circle key={look} r={shape} className={styles[look]} />
+    ) : (
+      <path key={look} d={shape} className={styles[look]} />
+    ),
+  );
 }

@@ -41,16 +41,27 @@ export interface MotionGate {
 
 // Motion by the virtual clock, written into the DOM and never through React.
 
+/** The pace of a number that counts up or down: nobody reads more than ten a second. */
+export const TEXT_PACE = 0;
+
 /**
  * Calls `place` after every render, before it is painted (what it writes is
  * not in the JSX, so it would be missing else), and on every tick of the clock.
+ * `pace` is the speed of what it moves, in px per virtual ms: see `PlaybackClock.subscribe`.
  */
-export function useMotion(place: (now: VirtualMs) => void): void {
+export function useMotion(place: (now: VirtualMs) => void, pace?: number): void {
   const { clock } = usePage();
-  const newest = useRef(place);
+  const newest = useRef({ place, pace });
   useLayoutEffect(() => {
-    newest.current = place;
+    newest.current = { place, pace };
     place(clock.now());
   });
-  useEffect(() => clock.subscribe((now) => newest.current(now)), [clock]);
+  useEffect(
+    () =>
+      clock.subscribe(
+        (now) => newest.current.place(now),
+        () => newest.current.pace,
+      ),
+    [clock],
+  );
 }

@@ -1,6 +1,7 @@
 // The glyphs of nodes and messages: their path data, what each shows, and their key.
 
 import type { Message } from '../../raft/messages.ts';
+import type { Entry, Term } from '../../raft/types.ts';
 import { type LegendMark, messageKind, type MessageKind } from '../../session/facts/messageKind.ts';
 
 // Path data of the glyphs, around their middle. The same data serves SVG and canvas.
@@ -90,6 +91,33 @@ function round(value: number): number {
 }
 
 // What a message's glyph shows, and the key of the glyphs on screen.
+
+/** How a part of a glyph is filled and stroked: a class of StageShapes.module.css. */
+export type GlyphLook = 'stroke' | 'hollow' | 'solid' | 'unreal' | 'spine' | 'onSolid';
+
+/** The parts of each message's glyph, from the bottom up. A shape is path data, or the radius of a circle. */
+// prettier-ignore
+export const glyphParts: Readonly<Record<MessageKind, readonly (readonly [look: GlyphLook, shape: string | number])[]>> = {
+  request: [['hollow', diamond(7.5)]],
+  granted: [['solid', diamond(8.5)], ['onSolid', check]],
+  denied: [['hollow', diamond(8)], ['stroke', cross(2.2)]],
+  preRequest: [['unreal', diamond(7.5)]],
+  preGranted: [['unreal', diamond(8.5)], ['stroke', check]],
+  preDenied: [['unreal', diamond(8)], ['stroke', cross(2.2)]],
+  snapshot: [['solid', page], ['spine', spine]],
+  chunk: [['stroke', chunkStack], ['solid', chunkPage]],
+  timeoutNow: [['solid', bolt]],
+  entries: [['solid', 'M-4-5.5H4Q5.5-5.5 5.5-4V4Q5.5 5.5 4 5.5H-4Q-5.5 5.5-5.5 4V-4Q-5.5-5.5-4-5.5Z']],
+  heartbeat: [['solid', 3.5]],
+  ack: [['hollow', 4.5]],
+  refusal: [['hollow', 6.5], ['stroke', cross(2.5)]],
+};
+
+/** The squares that stand for these entries, from the back to the front: the first, the middle and the last. A square is at (x, −x). */
+export function stackedEntries(entries: readonly Entry[]): readonly { readonly term: Term; readonly x: number }[] {
+  const shown = entries.length <= 3 ? entries : entries.filter((_, i) => i === 0 || i === entries.length >> 1 || i === entries.length - 1);
+  return shown.map(({ term }, i) => ({ term, x: (i - (shown.length - 1) / 2) * 3 }));
+}
 
 /** What a glyph has written on it: how many entries, or up to which index a snapshot goes; null: nothing. */
 export function glyphNumber(message: Message): number | null {

@@ -185,6 +185,11 @@ export function progressAt({ sentAt, deliverAt }: Pick<Envelope, 'sentAt' | 'del
   return Math.min(1, Math.max(0, (now - sentAt) / (deliverAt - sentAt)));
 }
 
+/** How fast a message travels, in stage units per virtual ms. */
+export function paceOn(track: Track, { sentAt, deliverAt }: Pick<Envelope, 'sentAt' | 'deliverAt'>): number {
+  return deliverAt === null || deliverAt <= sentAt ? 0 : track.length / (deliverAt - sentAt);
+}
+
 /** Where the `index`th of `count` messages that wait on one link stands: side by side, so that each can be grasped. */
 export function waitingProgress(index: number, count: number, length: number): number {
   const pitch = Math.min(24, (length - 16) / Math.max(1, count));

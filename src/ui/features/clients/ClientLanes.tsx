@@ -75,7 +75,10 @@ function Moving({
     events,
     until,
   );
-  useMotion((time) => group.current?.setAttribute('transform', `translate(${(-((time - now) / span) * width).toFixed(2)} 0)`));
+  useMotion(
+    (time) => group.current?.setAttribute('transform', `translate(${(-((time - now) / span) * width).toFixed(2)} 0)`),
+    width / span,
+  );
   const axis = height - AXIS;
   return (
     <>

@@ -152,7 +152,10 @@ function attach(all: Attached): () => void {
   };
   slider.addEventListener('wheel', onWheel, { passive: false });
   const stops = [
-    page.clock.subscribe(() => soon(null)),
+    page.clock.subscribe(
+      () => soon(null),
+      () => box.width / view.windowMs,
+    ),
     page.store.subscribe(() => soon(null)),
     page.first.store.subscribe(() => soon(null)),
     second.store.subscribe(() => soon(null)),

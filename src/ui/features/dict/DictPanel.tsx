@@ -25,8 +25,9 @@ const ALL_ROWS = 100;
 /** Every node's dict, side by side: what applying its log has made of it. */
 export function DictPanel() {
   const words = useAllWords().dict;
-  const table = useDictTable();
-  const gate = useMotionGate(useNodesFrame());
+  const frame = useNodesFrame();
+  const table = useDictTable(frame);
+  const gate = useMotionGate(frame);
   const mobile = useLayout() === 'mobile';
   const scroller = useRef<HTMLDivElement>(null);
   const shared = mobile || table.columns.length > 5;
@@ -148,9 +149,7 @@ function Feet({ table, shared, restored }: { table: DictTable; shared: boolean; 
 }
 
 /** The table of all dicts; the same object until a dict, a lastApplied or a status changes. */
-function useDictTable(): DictTable {
-  const nodes = useClusterState((state) => state.frame.nodes, 'shallow');
-  const asked = useClusterState((state) => state.frame.asked === true);
+function useDictTable({ nodes, asked = false }: Frame): DictTable {
   const last = useRef<{ nodes: readonly NodeFrame[]; table: DictTable } | null>(null);
   if (last.current?.table.asked !== asked || !sameDicts(last.current.nodes, nodes)) {
     last.current = { nodes, table: dictTable(nodes, last.current?.table ?? null, asked) };

@@ -14,7 +14,7 @@ import { Button } from '../../components/Button.tsx';
 import { SectionTag } from '../../components/NodeMarks.tsx';
 import { Said } from '../../components/Said.tsx';
 import { useAllWords, useAskedWords } from '../../state/language.tsx';
-import { useMotion } from '../../state/motion.ts';
+import { TEXT_PACE, useMotion } from '../../state/motion.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import styles from './EventFeed.module.css';
 
@@ -200,7 +200,7 @@ function CursorRow() {
   const ref = useRef<HTMLSpanElement>(null);
   useMotion((now) => {
     if (ref.current !== null) ref.current.textContent = seconds(now);
-  });
+  }, TEXT_PACE);
   return (
     <div className={styles.cursor}>
       <span ref={ref} />

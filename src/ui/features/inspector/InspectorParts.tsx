@@ -14,7 +14,7 @@ import { Said } from '../../components/Said.tsx';
 import { termVars } from '../../components/termInk.ts';
 import { useCalm } from '../../state/calmParts.ts';
 import { useAllWords } from '../../state/language.tsx';
-import { useMotion } from '../../state/motion.ts';
+import { TEXT_PACE, useMotion } from '../../state/motion.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { useGoTo } from '../../state/pointing.ts';
 import { showTab } from '../../state/uiStore.ts';
@@ -135,7 +135,7 @@ function AtPlayhead({ text }: { text: (now: VirtualMs) => string }) {
   useMotion((now) => {
     const written = text(now);
     if (ref.current !== null && ref.current.textContent !== written) ref.current.textContent = written;
-  });
+  }, TEXT_PACE);
   return <span ref={ref} />;
 }
 

@@ -8,7 +8,7 @@ import { useMotion } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { check, chevron, cross, prompt } from '../../viz/glyphPaths.ts';
 import { ACTOR_LETTERS, ACTOR_LINES, type ActorPlace, actorTrack, actorWay } from '../../viz/labels/clientPlaces.ts';
-import { LOST_AT, type NodePlace, progressAt, type StageGeometry } from '../../viz/ring.ts';
+import { LOST_AT, type NodePlace, paceOn, progressAt, type StageGeometry } from '../../viz/ring.ts';
 import { clipped } from './Clients.tsx';
 import styles from './ActorsLayer.module.css';
 
@@ -84,13 +84,15 @@ function Way({ view, place, node, geometry, still }: ActorMarkProps) {
   const { journey } = view;
   const way = node === null ? null : actorWay(place, node, geometry);
   const track = way === null ? null : actorTrack(way, journey?.what === 'answer');
+  const pace =
+    still || track === null || journey === null ? 0 : geometry.scale * paceOn(track, { sentAt: journey.from, deliverAt: journey.to });
   useMotion((now) => {
     if (head.current === null || track === null || journey === null) return;
     const arrived = progressAt({ sentAt: journey.from, deliverAt: journey.to }, now);
     const progress = journey.lost ? Math.min(LOST_AT, still ? LOST_AT : arrived) : still ? 0.5 : arrived;
     head.current.setAttribute('transform', `translate(${(progress * track.length).toFixed(2)} 0)`);
     head.current.dataset['dead'] = String(journey.lost && (still || arrived >= LOST_AT));
-  });
+  }, pace);
   if (way === null || track === null) return null;
   return (
     <>

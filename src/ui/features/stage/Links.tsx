@@ -88,7 +88,7 @@ export function hatchFill(term: Term): string {
 }
 
 /** One hatch per colour, wide for discs and narrow for log squares (`…-fine`). */
-export function Hatches() {
+export const Hatches = memo(function Hatches() {
   return (
     <defs>
       {[0, 1, 2, 3, 4, 5, 6, 7].map((slot) => (
@@ -99,7 +99,7 @@ export function Hatches() {
       ))}
     </defs>
   );
-}
+});
 
 function Hatch({ id, slot, pitch, width }: { id: string; slot: number; pitch: number; width: number }) {
   const { fill, line } = slotColours(slot);

@@ -28,15 +28,7 @@ interface Trailed {
 }
 
 /** What messages leave behind them. Those of one way and term lie on one another, so all of them are one line. */
-export function Trails({
-  messages,
-  ways,
-  standing,
-}: {
-  messages: readonly Envelope[];
-  ways: LinkTracks;
-  standing: ReadonlyMap<number, number>;
-}) {
+export function trailsOf(messages: readonly Envelope[], ways: LinkTracks): ReadonlyMap<string, Trailed> {
   const trails = new Map<string, Trailed>();
   for (const envelope of messages) {
     const { message } = envelope;
@@ -48,19 +40,23 @@ export function Trails({
     if (trail === undefined) trails.set(key, { way, term, messages: [envelope] });
     else trail.messages.push(envelope);
   }
-  return [...trails].map(([key, trail]) => <Trail key={key} {...trail} standing={standing} />);
+  return trails;
 }
 
-/** As long as that of the message that has come furthest. */
-function Trail({ way: { track }, term, messages, standing }: Trailed & { standing: ReadonlyMap<number, number> }) {
+/** How far along its way a trail ends: just behind the message that has come furthest. */
+export function trailEnd({ way, messages }: Trailed, standing: ReadonlyMap<number, number>, now: VirtualMs): number {
+  return Math.max(
+    ...messages.map(
+      (envelope) => (standing.get(envelope.id) ?? progressAt(envelope, now)) - (reachOf(envelope.message) + 3) / way.track.length,
+    ),
+  );
+}
+
+export function Trail({ trail, standing }: { trail: Trailed; standing: ReadonlyMap<number, number> }) {
   const line = useRef<SVGLineElement>(null);
-  useMotion((now) => {
-    const ends = messages.map(
-      (envelope) => (standing.get(envelope.id) ?? progressAt(envelope, now)) - (reachOf(envelope.message) + 3) / track.length,
-    );
-    placeTrail(line.current, track, Math.max(...ends));
-  });
-  return <line ref={line} x1={track.a.x} y1={track.a.y} className={styles.trail} style={termVars(term)} />;
+  const { track } = trail.way;
+  useMotion((now) => placeTrail(line.current, track, trailEnd(trail, standing, now)));
+  return <line ref={line} x1={track.a.x} y1={track.a.y} className={styles.trail} style={termVars(trail.term)} />;
 }
 
 /** A message that doesn’t arrive: it travels, and where it is lost a cross stays for a while. */

@@ -11,7 +11,7 @@ import { MessageShape } from '../../components/StageShapes.tsx';
 import { termColours, termVars } from '../../components/termInk.ts';
 import { useWords } from '../../state/language.tsx';
 import { useMotion } from '../../state/motion.ts';
-import { chevronAhead, glyphNumber, heldRing, reachOf, stackHeight } from '../../viz/glyphPaths.ts';
+import { chevronAhead, glyphNumber, heldRing, reachOf, stackedEntries } from '../../viz/glyphPaths.ts';
 import { messageSides, wordsBeside } from '../../viz/labels/messageSides.ts';
 import { textWidth } from '../../viz/labels/settle.ts';
 import type { Box } from '../../viz/plane.ts';
@@ -43,26 +43,21 @@ function PageNumber({ message, x }: { message: Message; x: number }) {
 
 /** Up to three squares, the newest in front with the count. */
 function Entries({ entries }: { entries: readonly Entry[] }) {
-  const height = stackHeight(entries.length);
-  const shown = entries.length <= height ? entries : [entries[0], entries[entries.length >> 1], entries.at(-1)];
-  const middle = (height - 1) / 2;
-  return shown.map((entry, i) => {
-    if (entry === undefined) return null;
-    const { fill, line, on } = termColours(entry.term);
-    const front = i === shown.length - 1;
-    const x = (i - middle) * 3;
+  const stack = stackedEntries(entries);
+  return stack.map(({ term, x }, i) => {
+    const { fill, line, on } = termColours(term);
     return (
-      <g key={entry.index}>
+      <g key={x}>
         <rect
           x={x - 5.5}
           y={-x - 5.5}
           width={11}
           height={11}
           rx={1.5}
-          style={{ fill, stroke: front && height === 1 ? line : 'var(--n-0)' }}
+          style={{ fill, stroke: stack.length === 1 ? line : 'var(--n-0)' }}
           className={styles.entry}
         />
-        {front && (
+        {i === stack.length - 1 && (
           <text x={x} y={3.5 - x} className={styles.count} style={{ fill: on, fontSize: entries.length > 9 ? 8 : undefined }}>
             {entries.length}
           </text>

@@ -9,7 +9,7 @@ import { NodeShape } from '../../components/StageShapes.tsx';
 import { termVars } from '../../components/termInk.ts';
 import { useCalm } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
-import { useMotion } from '../../state/motion.ts';
+import { TEXT_PACE, useMotion } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { check, cross, pauseBars, power } from '../../viz/glyphPaths.ts';
 import { type LabelPlace, NAME, type Rows, SHORT_NAME } from '../../viz/labels/nodeLabels.ts';
@@ -74,7 +74,7 @@ function TimerArc({ radius, timer }: { radius: number; timer: NonNullable<NodeVi
   const around = 2 * Math.PI * radius;
   useMotion((now) => {
     arc.current?.setAttribute('stroke-dasharray', `${(timerShare(timer, now, circleMs) * around).toFixed(1)} 999`);
-  });
+  }, around / circleMs);
   return (
     <g className={styles.timer}>
       <circle r={radius} className={styles.timerTrack} data-mark="timer" />
@@ -209,8 +209,9 @@ function Detail({ doing, label }: { doing: NodeView['doing']; label: LabelPlace 
     const text = words.doing(doing, now, calm);
     if (text === written.current || line.current === null) return;
     written.current = text;
-    line.current.textContent = fitted(text, label.room, DETAIL);
-  });
+    // Changing the text node costs less than replacing it.
+    (line.current.firstChild ?? line.current).textContent = fitted(text, label.room, DETAIL);
+  }, TEXT_PACE);
   const first = (doing.kind === 'timeout' && doing.first) || undefined;
   return <text ref={line} x={label.x} y={label.detailY} textAnchor={label.anchor} className={styles.detail} data-first={first} />;
 }

@@ -1,7 +1,6 @@
 // The ring of nodes with all that is on it, and how it moves when a node comes or goes.
 
-import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { Message } from '../../../raft/messages.ts';
+import { type ComponentType, type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Selection } from '../../../session/contract/cluster.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
@@ -14,18 +13,20 @@ import { ContextMenu } from '../../components/Menu.tsx';
 import { useCalm, useCalmPart } from '../../state/calmParts.ts';
 import { focusUnseen, reachedByKeyboard } from '../../state/focus.ts';
 import { useWords } from '../../state/language.tsx';
-import { useMotionGate } from '../../state/motion.ts';
+import { useMotion, useMotionGate } from '../../state/motion.ts';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
 import { useLessonMarks } from '../../state/pointing.ts';
 import { useReducedMotion, useRoom } from '../../state/roomStore.ts';
 import { useUi } from '../../state/uiStore.ts';
 import type { Point } from '../../viz/plane.ts';
-import { type NodePlace, type StageGeometry, stageGeometry } from '../../viz/ring.ts';
+import { type NodePlace, paceOn, type StageGeometry, stageGeometry } from '../../viz/ring.ts';
 import { useWordPlaces } from './Clients.tsx';
+import { isCrowd } from './crowd.ts';
 import { CutLines, MessageDragOverlay, SliceOverlay, useCuts } from './CutLines.tsx';
 import { Hatches, Links, linkTrackOf, linkTracksOf, standingMessages } from './Links.tsx';
 import { lostHoldMs, lostMessages } from './LostMark.tsx';
 import type { StageMenu } from './menus.ts';
+import type { MessageCanvasProps } from './MessageCanvas.tsx';
 import { StartingMark } from './NodeMark.tsx';
 import {
   type GesturePort,
@@ -73,13 +74,7 @@ function useRelayout(target: StageGeometry, calm: boolean): StageGeometry {
 /** Loaded with the first client. */
 const ActorsLayer = lazyPart(async () => (await import('./ActorsLayer.tsx')).ActorsLayer);
 
-/** Loaded with the first crowd. */
-const MessageCanvas = lazyPart(async () => (await import('./MessageCanvas.tsx')).MessageCanvas);
-
 const LessonLayer = lazyPart(async () => (await import('./StageLessonLayer.tsx')).StageLessonLayer);
-
-/** More moving marks than this are drawn on a canvas. */
-const SVG_LIMIT = 300;
 
 /** The ring in an area of so many px. */
 export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number }) {
@@ -115,21 +110,35 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
     .filter(({ membership }) => membership === 'outside')
     .map(({ id }) => id)
     .join();
-  const onCanvas = frame.inFlight.length > SVG_LIMIT;
-  const trackOf = (message: Message) => linkTrackOf(ways, message)?.track ?? null;
+  const Canvas = useCrowdCanvas(frame.inFlight.length, playing);
+  const onCanvas = Canvas !== null;
+  // Messages move themselves in every frame. The fastest one sets the frame rate.
+  const paces = [...frame.inFlight, ...lost.map(({ envelope }) => envelope)].map((envelope) => {
+    const way = linkTrackOf(ways, envelope.message);
+    return still || way === null ? 0 : paceOn(way.track, envelope);
+  });
+  useMotion(() => undefined, geometry.scale * Math.max(0, ...paces));
 
   const free = useClusterState(isFreePlay);
   const explainsLinks = useCalm() && free;
   const actions = useStageActions({ svg, geometry, ways, cuts, standing, onCanvas, tool, explainsLinks, openMenu });
   const { slice, drag, handlers } = useStageGestures(actions);
   if (frame.nodes.length === 0) return null;
+  const inSvg = onCanvas ? selectedMessage(frame, selection) : frame.inFlight;
+  const canvas = onCanvas && (
+    <Canvas
+      geometry={geometry}
+      messages={frame.inFlight.filter((envelope) => envelope !== inSvg[0])}
+      ways={ways}
+      standing={standing}
+      playing={playing}
+      timed={frame.network.mode === 'timed'}
+    />
+  );
+  // While time plays the canvas lies over links and nodes, as SVG marks do. When paused, the selected message and its words are on top.
   return (
     <>
-      {onCanvas && (
-        <Late>
-          <MessageCanvas geometry={geometry} messages={frame.inFlight} trackOf={trackOf} fixed={standing} />
-        </Late>
-      )}
+      {!playing && canvas}
       <svg
         ref={svg}
         className={styles.svg}
@@ -176,7 +185,7 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
         <NodesLayer views={views} geometry={geometry} selection={selection} />
         <MessagesLayer
           frame={frame}
-          messages={onCanvas ? selectedMessage(frame, selection) : frame.inFlight}
+          messages={inSvg}
           ways={ways}
           standing={standing}
           selection={selection}
@@ -191,6 +200,7 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
         {slice !== null && <SliceOverlay slice={slice} geometry={geometry} />}
         {drag !== null && <MessageDragOverlay drag={drag} />}
       </svg>
+      {playing && canvas}
       <ContextMenu at={menu?.at ?? null} label={menu?.label ?? ''} entries={menu?.entries ?? []} onClose={closeMenu} />
     </>
   );
@@ -205,7 +215,18 @@ function useSquares(): boolean {
   return !useCalm() || (shown ? told && other : closed || told);
 }
 
-/** On the canvas nothing can be marked, so the selected message is drawn over it. */
+/** The canvas, while it draws the messages. Its script is fetched for the first crowd, and until that is there, or if it fails, SVG stays. */
+function useCrowdCanvas(count: number, playing: boolean): ComponentType<MessageCanvasProps> | null {
+  const [Canvas, setCanvas] = useState<ComponentType<MessageCanvasProps> | null>(null);
+  const was = useRef(false);
+  const crowd = (was.current = isCrowd(count, playing, was.current));
+  useEffect(() => {
+    if (crowd) import('./MessageCanvas.tsx').then(({ MessageCanvas }) => setCanvas(() => MessageCanvas)).catch(() => undefined);
+  }, [crowd]);
+  return crowd ? Canvas : null;
+}
+
+/** On the canvas nothing can be marked, so the selected message stays in SVG. */
 function selectedMessage(frame: Frame, selection: Selection | null): readonly Envelope[] {
   return selection?.kind === 'message' ? frame.inFlight.filter(({ id }) => id === selection.message) : [];
 }

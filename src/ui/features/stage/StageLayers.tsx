@@ -14,7 +14,7 @@ import { type Box, overlap, type Point } from '../../viz/plane.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
 import { ClientMark, type WordPlaces } from './Clients.tsx';
 import { linkTrackOf, type LinkTracks } from './Links.tsx';
-import { LostMark, type LostMessage, Trails } from './LostMark.tsx';
+import { LostMark, type LostMessage, Trail, trailsOf } from './LostMark.tsx';
 import { MessageMark, useMessageSides } from './MessageMark.tsx';
 import { NodeMark } from './NodeMark.tsx';
 import styles from './StageLayers.module.css';
@@ -189,7 +189,9 @@ export function MessagesLayer({
   const sides = useMessageSides(messages, labels, ways, taken);
   return (
     <g role="group" aria-label={words.messages}>
-      <Trails messages={messages} ways={ways} standing={standing} />
+      {[...trailsOf(messages, ways)].map(([key, trail]) => (
+        <Trail key={key} trail={trail} standing={standing} />
+      ))}
       {messages.map((envelope) => {
         const way = linkTrackOf(ways, envelope.message);
         if (way === null) return null;

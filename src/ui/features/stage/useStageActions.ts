@@ -18,7 +18,8 @@ import { linkTrackOf, type LinkTracks } from './Links.tsx';
 import type { StageMenu } from './menus.ts';
 import type { GesturePort, MessageDrag, SliceDrag, StageTarget } from './stageGestures.ts';
 
-const CANVAS_REACH = 12;
+/** How near a pointer has to be to a message on the canvas: as in SVG (Message.module.css). */
+const CANVAS_REACH = { fine: 12, coarse: 22 };
 
 export interface StageScene {
   readonly svg: RefObject<SVGSVGElement | null>;
@@ -54,7 +55,7 @@ export function useStageActions(scene: StageScene): GesturePort {
       const way = linkTrackOf(ways, envelope.message);
       return way === null ? [] : [[envelope.id, pointOn(way.track, scene.standing.get(envelope.id) ?? progressAt(envelope, now))] as const];
     });
-    return markAt(point, marks, CANVAS_REACH);
+    return markAt(point, marks, matchMedia('(pointer: coarse)').matches ? CANVAS_REACH.coarse : CANVAS_REACH.fine);
   };
 
   const menu = (target: StageTarget, at: Point) =>

@@ -16,7 +16,7 @@ import { Button, Kbd } from '../../components/Button.tsx';
 import { RoleMark, SectionTag } from '../../components/NodeMarks.tsx';
 import { Said, Spoken } from '../../components/Said.tsx';
 import { useAllWords, useWords } from '../../state/language.tsx';
-import { useMotion } from '../../state/motion.ts';
+import { TEXT_PACE, useMotion } from '../../state/motion.ts';
 import { sideBySide, withoutBugs } from '../../state/offered.ts';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { showTab, violationHere } from '../../state/uiStore.ts';
@@ -36,7 +36,7 @@ export function SkipWait() {
   useMotion((now) => {
     const waits = isLongWait(page.store.getState(), store.getState(), now);
     if (waits !== offered) setOffered(waits);
-  });
+  }, TEXT_PACE);
   if (!offered) return null;
   return (
     <Button icon={<FastForward size={14} />} title={words.title} onClick={() => page.skipWait()}>

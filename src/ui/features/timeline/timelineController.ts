@@ -34,9 +34,6 @@ import {
   zoomed,
 } from './timelineScene.ts';
 
-/** While time runs the picture is drawn again when the playhead has gone so many px, or after so many frames. */
-const STEP = { px: 1, frames: 3 };
-
 export interface TimelineElements {
   /** Has all the others in it. */
   readonly picture: HTMLElement;
@@ -57,7 +54,6 @@ export class TimelineController {
   readonly #stop = new AbortController();
   readonly #undo: (() => void)[] = [];
   readonly #draw = oncePerFrame<null>(frameLoop, 'paint', () => this.#drawNow());
-  readonly #goOn = oncePerFrame<null>(frameLoop, 'paint', () => this.#drawStep());
   readonly #seek = oncePerFrame<number>(frameLoop, 'move', (at) => this.#goTo(at));
   readonly #widths = new Map<string, number>();
   #layout: Layout;
@@ -72,10 +68,6 @@ export class TimelineController {
   /** While scrubbing: where the hand is. The engine's answer comes a little later. */
   #wanted: number | null = null;
   #lastCursor = NaN;
-  /** Frames since the last drawing. */
-  #waited = 0;
-  /** Events have come in this frame. */
-  #news = false;
   #place = '';
 
   constructor(page: Page, cluster: Cluster, words: Words, el: TimelineElements, layout: Layout) {
@@ -157,23 +149,24 @@ export class TimelineController {
     for (const undo of this.#undo) undo();
     this.#gestures.destroy();
     this.#draw.cancel();
-    this.#goOn.cancel();
     this.#seek.cancel();
   }
 
   #listen(): void {
     const { clock, store } = this.#page;
     this.#undo.push(
-      clock.subscribe(() => this.#goOn(null)),
+      clock.subscribe(
+        () => this.#draw(null),
+        () => this.#view?.k,
+      ),
       store.subscribe((state, before) => {
         if (state.playing && !before.playing) this.#following = true;
         if (state.speed !== before.speed) this.#rescale(state.speed);
         this.#draw(null);
       }),
       this.#cluster.store.subscribe((state, before) => {
-        this.#news = true;
-        if (state.selection === before.selection) this.#goOn(null);
-        else this.#draw(null);
+        // While time plays, new events are drawn when the clock next moves the playhead.
+        if (!store.getState().playing || state.selection !== before.selection) this.#draw(null);
       }),
       // A find is short, and is read as a whole.
       timelineStore.subscribe(({ numbered }, before) =>
@@ -266,20 +259,8 @@ export class TimelineController {
     if (next !== this.#view) this.#set(cursor >= knownEnd ? placed(next, this.#layout, cursor) : next);
   }
 
-  /** In slow motion a frame moves less than can be seen. A frame that has events to show has enough to do, and leaves this to the next. */
-  #drawStep(): void {
-    const patience = this.#news ? 2 : 1;
-    const moved = Math.abs(this.#cursor() - this.#lastCursor) * (this.#view?.k ?? 0);
-    this.#news = false;
-    this.#waited += 1;
-    if (this.#page.store.getState().playing && moved < STEP.px * patience && this.#waited < STEP.frames * patience) this.#goOn(null);
-    else this.#drawNow();
-  }
-
   #drawNow(): void {
     this.#draw.cancel();
-    this.#goOn.cancel();
-    this.#waited = 0;
     const { canvas } = this.#el;
     const ctx = canvas.getContext('2d');
     if (ctx === null || this.#layout.width < 100) return;

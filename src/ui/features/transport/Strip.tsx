@@ -42,6 +42,7 @@ function attachStrip(
   canvas.width = Math.round(box.width * ratio);
   canvas.height = Math.round(box.height * ratio);
   let palette = readPalette(canvas);
+  let pace = 0;
   const draw = (): void => {
     const ctx = canvas.getContext('2d');
     if (ctx === null) return;
@@ -49,6 +50,9 @@ function attachStrip(
     const timeline = timelineOf(cluster);
     const cursor = cursorNow(page, cluster);
     const span = stripSpan(timeline, knownEndOf(state), cursor);
+    // At the end of the run the knob stands still and the strip shrinks under it. The newest term's band begins at its fastest point.
+    const fastest = cursor < span[1] ? span[1] : (timeline.terms.at(-1)?.at ?? 0);
+    pace = (box.width * (fastest - span[0])) / (span[1] - span[0]) ** 2;
     ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
     ctx.clearRect(0, 0, box.width, box.height);
     paintStrip(
@@ -69,9 +73,13 @@ function attachStrip(
   };
   const soon = oncePerFrame<null>(frameLoop, 'paint', draw);
   const stops = [
-    page.clock.subscribe(() => soon(null)),
+    page.clock.subscribe(
+      () => soon(null),
+      () => pace,
+    ),
     page.store.subscribe(() => soon(null)),
-    cluster.store.subscribe(() => soon(null)),
+    // While time plays, new events are drawn with the clock.
+    cluster.store.subscribe(() => page.store.getState().playing || soon(null)),
     onTheme(() => {
       palette = readPalette(canvas);
       soon(null);

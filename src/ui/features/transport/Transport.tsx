@@ -14,7 +14,7 @@ import { Menu, Popover } from '../../components/Menu.tsx';
 import type { MenuAction } from '../../components/menuEntry.ts';
 import { Slider } from '../../components/Slider.tsx';
 import { useWords } from '../../state/language.tsx';
-import { useMotion } from '../../state/motion.ts';
+import { TEXT_PACE, useMotion } from '../../state/motion.ts';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { GrainChoice, GrainControl, PlayButtons } from './PlayButtons.tsx';
 import { Strip } from './Strip.tsx';
@@ -87,7 +87,7 @@ export function Clock() {
     if (!(firstChild instanceof Text) || firstChild.data === text) return;
     if (firstChild.length !== text.length) place.style.width = widthOf(text);
     firstChild.data = text;
-  });
+  }, TEXT_PACE);
   if (manual) {
     return (
       <span className={styles.clock} data-testid="clock" title={words.countTitle}>

@@ -1,0 +1,78 @@
+// How much the page draws: no frames while it is paused, and a crowd of messages on a canvas while it plays.
+import type { FrameTiming } from '../src/session/page/frameLoop.ts';
+import { FrameClock } from './support/frameClock.ts';
+import { Playground } from './support/playground.ts';
+import { expect, type Page, test } from './support/test.ts';
+
+test.use({ contextOptions: { reducedMotion: 'no-preference' } });
+
+/** Runs in the page. Resolves after ten screen refreshes in a row in which the page drew nothing and no animation ran. */
+async function untilQuiet(): Promise<void> {
+  const newestFrame = () => (window as unknown as { frameTimings(): FrameTiming[] }).frameTimings().at(-1);
+  for (let quiet = 0, before = newestFrame(); quiet < 10; before = newestFrame()) {
+    await new Promise(requestAnimationFrame);
+    quiet = newestFrame() === before && document.getAnimations().every(({ playState }) => playState !== 'running') ? quiet + 1 : 0;
+  }
+}
+
+/** Runs in the page. Of the pixels that either picture has ink in, the share that differs clearly. */
+async function differingInk(pictures: readonly number[][]): Promise<number> {
+  const [a = [], b = []] = await Promise.all(
+    pictures.map(async (bytes) => {
+      const image = await createImageBitmap(new Blob([new Uint8Array(bytes)]));
+      const context = new OffscreenCanvas(image.width, image.height).getContext('2d');
+      context?.drawImage(image, 0, 0);
+      // Red tells the terms' blue from the white ground.
+      return context?.getImageData(0, 0, image.width, image.height).data.filter((_, i) => i % 4 === 0) ?? [];
+    }),
+  );
+  const inked = Array.from(a, (red, i) => [red, b[i] ?? 0] as const).filter((reds) => Math.min(...reds) < 160);
+  return inked.filter(([one, other]) => Math.abs(one - other) > 80).length / inked.length;
+}
+
+const canvasOf = (page: Page) => page.getByTestId('message-canvas');
+
+test('a crowd of messages is on a canvas while it plays, looks the same and can be clicked; a paused page draws nothing', async ({
+  page,
+}) => {
+  const playground = await Playground.openCalm(page);
+  const { cluster } = playground;
+  await cluster.open({ options: { electionTimeoutMs: [2000, 4000], heartbeatMs: 80 }, network: { latencyMs: [400, 600] } });
+  await cluster.write('x', '1');
+  const { inFlight } = await cluster.run(100);
+  const marks = page.locator('[data-message]');
+  await expect(marks).toHaveCount(inFlight.length);
+  expect(inFlight.length).toBeGreaterThan(30);
+  await page.evaluate(untilQuiet);
+  const clip = await page.getByRole('group', { name: 'Messages', exact: true }).boundingBox();
+  if (clip === null) throw new Error('the messages have no place');
+  const inSvg = await page.screenshot({ clip });
+  const mark = await marks
+    .nth(inFlight.length >> 1)
+    .locator('circle')
+    .first()
+    .boundingBox();
+  if (mark === null) throw new Error('the message has no place');
+
+  // Time moves only in frames, so the canvas shows the same moment.
+  const frames = await FrameClock.hold(page);
+  await page.keyboard.press('Space');
+  await expect(canvasOf(page)).toBeVisible();
+  await expect(marks).toHaveCount(0);
+  const onCanvas = await page.screenshot({ clip });
+  expect(await page.evaluate(differingInk, [[...inSvg], [...onCanvas]])).toBeLessThan(0.01);
+
+  await page.mouse.click(mark.x + mark.width / 2, mark.y + mark.height / 2);
+  await expect(marks).toHaveAttribute('aria-pressed', 'true');
+  const picture = () => canvasOf(page).evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
+  await frames.run(1);
+  const before = await picture();
+  await frames.runUntil(async () => (await picture()) !== before);
+
+  await page.keyboard.press('Space');
+  await frames.release();
+  await playground.idle();
+  await expect(canvasOf(page)).toHaveCount(0);
+  await expect(marks).toHaveCount((await cluster.now()).inFlight.length);
+  await page.evaluate(untilQuiet);
+});

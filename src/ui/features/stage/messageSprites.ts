@@ -1,0 +1,167 @@
+// The marks of messages as small pictures for the canvas. Each is drawn once and then copied, which costs far less than its paths.
+// The shapes are those of MessageMark.tsx; widths and colours repeat Message.module.css and StageShapes.module.css.
+
+import type { Message } from '../../../raft/messages.ts';
+import { messageKind } from '../../../session/facts/messageKind.ts';
+import type { Envelope } from '../../../trace/event.ts';
+import { senderTerm } from '../../../trace/grain.ts';
+import { termColours, type TermColours } from '../../components/termInk.ts';
+import { chevron, glyphNumber, type GlyphLook, glyphParts, heldRing, reachOf, stackedEntries } from '../../viz/glyphPaths.ts';
+import type { Point } from '../../viz/plane.ts';
+
+/** What a mark has around its glyph: the chevron ahead, a copy's tail behind, or the ring of a held message. In stage units. */
+const MARGIN = 11;
+/** No mark reaches further from its middle. */
+export const SPRITE_REACH = 12.5 + MARGIN;
+/** A sprite is copied to whole device px, which keeps it sharp. So that it still glides, it is drawn for so many positions within a px. */
+const SUBPIXELS = 3;
+/** Terms, counts and directions keep changing in a long run. Above this many sprites, all are drawn anew. */
+const MOST_SPRITES = 2000;
+
+const GROUND = 'var(--n-0)';
+
+/** Colours are CSS values. */
+interface Paint {
+  readonly fill?: string;
+  readonly stroke: string;
+  readonly width: number;
+  readonly dash?: readonly number[];
+  readonly opacity?: number;
+}
+
+function paintsOf({ fill, line, on }: TermColours): Record<GlyphLook, Paint> {
+  return {
+    stroke: { stroke: line, width: 1.5 },
+    hollow: { fill: GROUND, stroke: line, width: 1.75 },
+    solid: { fill, stroke: line, width: 0.5 },
+    unreal: { fill: GROUND, stroke: line, width: 1.75, dash: [3.2, 2.1] },
+    spine: { stroke: on, width: 1, opacity: 0.75 },
+    onSolid: { stroke: on, width: 1.75 },
+  };
+}
+
+/** The sprites of one canvas. Make a new one when the theme, the colours of terms or the resolution change. */
+export class MessageSprites {
+  /** Device px per stage unit. */
+  readonly ratio: number;
+  readonly #element: HTMLElement;
+  readonly #colours = new Map<string, string>();
+  /** For each look of a mark, its sprites by position within a px. */
+  readonly #sprites = new Map<string, HTMLCanvasElement[]>();
+  readonly #looks = new WeakMap<Message, string>();
+  #count = 0;
+
+  constructor(element: HTMLElement, ratio: number) {
+    this.#element = element;
+    this.ratio = ratio;
+  }
+
+  /** A CSS colour with custom properties as the stage resolves it, forced colours included. */
+  colour(css: string): string {
+    let colour = this.#colours.get(css);
+    if (colour === undefined) {
+      this.#element.style.color = css;
+      this.#colours.set(css, (colour = getComputedStyle(this.#element).color));
+    }
+    return colour;
+  }
+
+  /** Draws a mark that travels in direction `angle` at a point of the stage. The context is in device px. */
+  draw(context: CanvasRenderingContext2D, envelope: Envelope, angle: number, held: boolean, at: Point): void {
+    if (this.#count > MOST_SPRITES) {
+      this.#sprites.clear();
+      this.#count = 0;
+    }
+    const key = `${this.#lookOf(envelope.message)} ${Math.round(angle)} ${held} ${envelope.copyOf !== null}`;
+    let sprites = this.#sprites.get(key);
+    if (sprites === undefined) this.#sprites.set(key, (sprites = []));
+    const [x, subX] = split(at.x * this.ratio);
+    const [y, subY] = split(at.y * this.ratio);
+    const sprite = (sprites[subY * SUBPIXELS + subX] ??= this.#sprite(envelope, angle, held, { x: subX / SUBPIXELS, y: subY / SUBPIXELS }));
+    context.drawImage(sprite, x - sprite.width / 2, y - sprite.height / 2);
+  }
+
+  /** Equal for messages whose glyphs look the same. */
+  #lookOf(message: Message): string {
+    let look = this.#looks.get(message);
+    if (look === undefined) {
+      const terms = message.type === 'AppendEntries' ? stackedEntries(message.entries).map(({ term }) => term) : [];
+      this.#looks.set(message, (look = [messageKind(message), senderTerm(message), glyphNumber(message), ...terms].join()));
+    }
+    return look;
+  }
+
+  #sprite({ message, copyOf }: Envelope, angle: number, held: boolean, offset: Point): HTMLCanvasElement {
+    this.#count += 1;
+    const reach = reachOf(message);
+    const half = Math.ceil(Math.max(reach + MARGIN, held ? 16 : 0) * this.ratio);
+    const sprite = document.createElement('canvas');
+    sprite.width = sprite.height = 2 * half;
+    const context = sprite.getContext('2d');
+    if (context === null) return sprite;
+    context.setTransform(this.ratio, 0, 0, this.ratio, half + offset.x, half + offset.y);
+    context.miterLimit = 4;
+    const colours = termColours(senderTerm(message));
+    context.save();
+    context.rotate((angle * Math.PI) / 180);
+    if (copyOf !== null) this.#paint(context, new Path2D(`M${-reach - 2.5} 0h-5`), { stroke: 'var(--n-6)', width: 1.5, dash: [2, 1] });
+    context.translate(reach + 3.5, 0);
+    this.#paint(context, new Path2D(chevron), { stroke: colours.line, width: 1.5 });
+    context.restore();
+    this.#glyph(context, message, colours);
+    if (held) this.#paint(context, new Path2D(heldRing), { stroke: 'var(--n-8)', width: 1.5 });
+    return sprite;
+  }
+
+  #glyph(context: CanvasRenderingContext2D, message: Message, colours: TermColours): void {
+    const kind = messageKind(message);
+    const number = glyphNumber(message);
+    if (message.type === 'AppendEntries' && number !== null) {
+      const stack = stackedEntries(message.entries);
+      for (const [i, { term, x }] of stack.entries()) {
+        const { fill, line, on } = termColours(term);
+        const square = new Path2D();
+        square.roundRect(x - 5.5, -x - 5.5, 11, 11, 1.5);
+        this.#paint(context, square, { fill, stroke: stack.length === 1 ? line : GROUND, width: 1 });
+        if (i === stack.length - 1) this.#write(context, number, { x, y: 3.5 - x }, number > 9 ? 8 : 10, on);
+      }
+      return;
+    }
+    const paints = paintsOf(colours);
+    for (const [look, shape] of glyphParts[kind]) {
+      const path = new Path2D(typeof shape === 'string' ? shape : undefined);
+      if (typeof shape === 'number') path.arc(0, 0, shape, 0, 2 * Math.PI);
+      this.#paint(context, path, paints[look]);
+    }
+    if (number === null) return;
+    this.#write(context, number, { x: kind === 'chunk' ? -0.5 : 3.5, y: 3.8 }, number > 999 ? 7 : number > 99 ? 8 : 10, colours.on);
+  }
+
+  #paint(context: CanvasRenderingContext2D, path: Path2D, { fill, stroke, width, dash = [], opacity = 1 }: Paint): void {
+    context.globalAlpha = opacity;
+    if (fill !== undefined) {
+      context.fillStyle = this.colour(fill);
+      context.fill(path);
+    }
+    context.strokeStyle = this.colour(stroke);
+    context.lineWidth = width;
+    context.setLineDash(dash);
+    context.stroke(path);
+    context.globalAlpha = 1;
+  }
+
+  #write(context: CanvasRenderingContext2D, number: number, { x, y }: Point, size: number, colour: string): void {
+    const token = (name: string): string => getComputedStyle(this.#element).getPropertyValue(name);
+    context.font = `${token('--fw-strong')} ${size}px ${token('--font-data')}`;
+    context.textAlign = 'center';
+    context.fillStyle = this.colour(colour);
+    context.fillText(String(number), x, y);
+  }
+}
+
+/** A position as a whole px and the number of the position within it. */
+function split(px: number): [whole: number, subpixel: number] {
+  const steps = Math.round(px * SUBPIXELS);
+  const whole = Math.floor(steps / SUBPIXELS);
+  return [whole, steps - whole * SUBPIXELS];
+}
