@@ -181,5 +181,5 @@ async function doIt(panel: Locator, step: DoStep, hand: Hand): Promise<void> {
   await press(panel, 'Show', hand);
   await expect(panel).toContainText(step.show.text);
   await press(panel, 'Solve', hand);
-  await expect(panel).toContainText('Done. This is one way to do it.');
+  await expect(panel).toContainText('Done. This is one way to do it.', { timeout: 120_000 });
 }

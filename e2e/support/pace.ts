@@ -3,12 +3,12 @@ import type { Page } from './test.ts';
 
 /**
  * How frames come while something plays. The real playback code gets all of them, each 100 ms after the one before, which is the largest
- * step that it takes. `fast`: as soon as the page can take them, for a story that has an end. `sparse`: at the real speed, ten a second,
+ * step that it takes. `fast`: as soon as the page can take them, for a story or a lesson, which has an end. `sparse`: at the real speed, ten a second,
  * for a run that plays on while the test waits for something else.
  */
 export type FramePace = 'fast' | 'sparse';
 
-const BATCHES = { fast: { frames: 10, pauseMs: 0 }, sparse: { frames: 1, pauseMs: 100 } };
+const BATCHES = { fast: { frames: 10, pauseMs: 0, lessonPresses: 4 }, sparse: { frames: 1, pauseMs: 100, lessonPresses: 0 } };
 
 /** Call it before the page is opened. */
 export async function paceFrames(page: Page, pace: FramePace): Promise<void> {
@@ -17,7 +17,7 @@ export async function paceFrames(page: Page, pace: FramePace): Promise<void> {
 }
 
 /** Runs in the page. Between two batches of frames the page hears its workers, and the browser may paint. */
-function replaceFrames(batch: { frames: number; pauseMs: number }): void {
+function replaceFrames(batch: { frames: number; pauseMs: number; lessonPresses: number }): void {
   const STEP_MS = 100;
   // After so many frames in a row, something plays. A shorter row may be waiting for a paint, so it gets the browser's frames.
   const PLAYING_AFTER = 3;
@@ -26,9 +26,33 @@ function replaceFrames(batch: { frames: number; pauseMs: number }): void {
   const waiting = new Map<number, FrameRequestCallback>();
   let [time, inRow, lastId, isScheduled] = [0, 0, 0, false];
 
+  // On a busy machine the engine would use up its real-time budget early, and playback would need more frames and idle through others.
+  // So the engine has no such budget here, and the next frame waits for its answer, or for half a second if it has stopped.
+  let answer: Promise<unknown> | null = null;
+  const post = Reflect.get(Worker.prototype, 'postMessage') as (...all: unknown[]) => void;
+  Worker.prototype.postMessage = function (message: { request?: { op: string; until?: number; budgetMs?: number } }, ...rest: unknown[]) {
+    const { request } = message;
+    if (request?.op === 'advance' && request.until !== Infinity) request.budgetMs = Infinity;
+    if (request?.op === 'advance' || request?.op === 'step') {
+      answer = new Promise((heard) => {
+        this.addEventListener('message', heard, { once: true });
+        later(heard, 500);
+      });
+    }
+    post.call(this, message, ...rest);
+  };
+
+  // A lesson has no speed control, and sets a speed for each step. The key for *Faster* works there.
+  function hurryLesson(): void {
+    if (document.querySelector('section[aria-label=Lesson]') === null) return;
+    for (let press = 0; press < batch.lessonPresses; press += 1)
+      document.body.dispatchEvent(new KeyboardEvent('keydown', { key: ']', code: 'BracketRight', bubbles: true }));
+  }
+
   async function runBatch(): Promise<void> {
-    for (let left = inRow < PLAYING_AFTER ? 1 : batch.frames; left > 0 && waiting.size > 0; left -= 1) {
+    for (let left = inRow < PLAYING_AFTER ? 1 : batch.frames; left > 0 && waiting.size > 0 && answer === null; left -= 1) {
       [time, inRow] = [time + STEP_MS, inRow + 1];
+      if (inRow === PLAYING_AFTER + 1) hurryLesson();
       for (const [id, callback] of [...waiting]) {
         try {
           if (waiting.delete(id)) callback(time);
@@ -39,7 +63,8 @@ function replaceFrames(batch: { frames: number; pauseMs: number }): void {
       // React renders in a microtask.
       await Promise.resolve();
     }
-    isScheduled = false;
+    await answer;
+    [answer, isScheduled] = [null, false];
     if (waiting.size === 0) inRow = 0;
     else schedule();
   }
