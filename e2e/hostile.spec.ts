@@ -9,7 +9,7 @@ test.afterEach(async ({ page }) => {
   await expect(page.locator('img, b')).toHaveCount(0);
 });
 
-test('markup in a key and a value is shown as text', async ({ page }) => {
+test('markup in a key and a value is shown as text', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.open(page);
   const leader = await playground.elect();
   await playground.tab('Events').click();

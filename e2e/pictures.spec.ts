@@ -1,9 +1,11 @@
 /**
  * Ten moments as somebody sees them, in four looks, beside the pictures that were looked at last. A change of taste is
- * reviewed by eye: `npx playwright test --config e2e/playwright.config.ts pictures --update-snapshots`, then look at what changed.
+ * reviewed by eye: `FULL=1 npm run e2e -- pictures --update-snapshots`, then look at what changed.
  */
-import { expect, test } from './support/test.ts';
+import { withoutTimersFrom } from './support/pace.ts';
 import { Playground } from './support/playground.ts';
+import { type Likeness, likenessOf } from './support/renderer.ts';
+import { expect, type Page, test } from './support/test.ts';
 
 /** By their short addresses: a run is the same every time. */
 const moments = {
@@ -27,22 +29,49 @@ const looks = {
   phone: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true },
 } as const;
 
+type Moment = keyof typeof moments;
+
+/** The quick tier compares these, in the light look. */
+const SAMPLE: readonly Moment[] = ['beginning', 'cut-in-two'];
+
+/** `threshold` is how far the colour of a pixel may be off, from 0 to 1. */
+const tolerances = {
+  'same pixels': { threshold: 0.02, maxDiffPixels: 0 },
+  'same layout': { threshold: 0.2, maxDiffPixelRatio: 0.02 },
+};
+
+let likeness: Likeness;
+test.beforeAll(async ({ browser }) => {
+  likeness = await likenessOf(browser);
+  if (likeness === 'same layout')
+    process.stdout.write('This Chromium draws other pixels than the one that wrote e2e/pictures, so only the layout is compared.\n');
+});
+
 for (const [look, options] of Object.entries(looks)) {
   test.describe(look, () => {
-    // Half as large: letters of another font weigh less than what stands where.
     test.use({ ...options, deviceScaleFactor: 0.5, contextOptions: { reducedMotion: 'reduce' } });
-
-    test(`ten moments look as they did: ${look}`, async ({ page }) => {
-      test.slow();
-      const playground = new Playground(page);
-      for (const [name, address] of Object.entries(moments)) {
-        await page.goto('about:blank');
-        await page.goto(`./${address}`);
-        await expect(page.getByTestId(/^node-S1$/).first()).toBeVisible();
-        await playground.idle();
-        await page.evaluate(() => document.fonts.ready);
-        await expect.soft(page).toHaveScreenshot([look, `${name}.png`], { scale: 'device', threshold: 0.2, maxDiffPixelRatio: 0.02 });
-      }
-    });
+    const quick = look === 'light' ? SAMPLE : [];
+    const others = (Object.keys(moments) as Moment[]).filter((name) => !quick.includes(name));
+    if (quick.length > 0) test(`${quick.length} moments look as they did: ${look}`, ({ page }) => compare(page, look, quick));
+    test(`${others.length} moments look as they did: ${look}`, { tag: '@full' }, ({ page }) => compare(page, look, others));
   });
+}
+
+async function compare(page: Page, look: string, names: readonly Moment[]): Promise<void> {
+  if (likeness === 'other fonts') return test.skip(true, 'Screenshots are compared only with the Liberation fonts, as on Debian.');
+  test.slow();
+  const tolerance = tolerances[likeness];
+  // No notice goes away by itself, however slow the machine is.
+  await withoutTimersFrom(page, 2500);
+  for (const name of names) {
+    await page.goto('about:blank');
+    await page.goto(`./${moments[name]}`, { waitUntil: 'networkidle' });
+    await expect(page.getByTestId(/^node-S1$/).first()).toBeVisible();
+    await new Playground(page).idle();
+    await expect(page.locator('[data-fresh]')).toHaveCount(0);
+    // One comparison gives up as soon as the page stands still, but a part of the page may still be loading then.
+    await expect
+      .soft(() => expect(page).toHaveScreenshot([look, `${name}.png`], { scale: 'device', ...tolerance }))
+      .toPass({ timeout: 20_000, intervals: [1000, 4000] });
+  }
 }

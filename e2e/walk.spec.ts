@@ -34,7 +34,7 @@ const SAMPLE = [
   'keeps-timer-on-refusal',
 ];
 
-test('at one moment of each kind, every view says what is so', async ({ page }) => {
+test('at one moment of each kind, every view says what is so', { tag: '@full' }, async ({ page }) => {
   test.slow();
   const playground = await Playground.open(page);
   const seen = new Set<string>();
