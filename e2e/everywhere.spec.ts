@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { expect, test, type Page } from './support/test.ts';
 import { course } from '../src/scenarios/course.ts';
 import { askAddress, askingOf } from '../src/session/numbers/asking.ts';
+import { FrameClock } from './support/frameClock.ts';
 import { keys, predict } from './support/lessons.ts';
 import { NumbersDesk, ownQuestion } from './support/numbers.ts';
 import { paceFrames } from './support/pace.ts';
@@ -139,33 +140,40 @@ test('a reload right after an action keeps that action', { tag: '@full' }, async
   expect(await cluster.now()).toMatchObject({ event, nodes });
 });
 
-test('what comes with the page: a lesson’s question, a story, a comparison', { tag: '@full' }, async ({ page }) => {
-  test.slow();
-  const playground = await Playground.open(page);
-  const [lesson] = course;
-  const at = lesson?.steps.findIndex(({ kind }) => kind === 'predict') ?? -1;
-  const step = lesson?.steps[at];
-  if (lesson === undefined || step?.kind !== 'predict') throw new Error('The first lesson asks nothing.');
-  await page.goto(`./#lesson=${lesson.id}&at=${at + 1}`);
-  const panel = page.getByRole('region', { name: 'Lesson' });
-  await predict(panel, step, true, keys);
+test.describe('with motion', () => {
+  test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
-  await page.goto('./#scenario=figure-8-overwritten&at=c');
-  const story = page.getByRole('region', { name: 'Story' });
-  const chapter = (letter: string) =>
-    story.getByRole('listitem').filter({ has: page.getByRole('button', { name: new RegExp(`^\\(${letter}\\) `) }) });
-  await expect(chapter('c')).toHaveAttribute('aria-current', 'step');
-  await page.keyboard.press('PageDown');
-  await expect(chapter('d')).toHaveAttribute('aria-current', 'step');
-  await story.getByRole('button', { name: /^Skip ahead/ }).click();
-  await playground.idle();
-  await expect(playground.fact('leader')).toHaveText('S5');
+  test('what comes with the page: a lesson’s question, a story, a comparison', { tag: '@full' }, async ({ page }) => {
+    test.slow();
+    const playground = await Playground.open(page);
+    const [lesson] = course;
+    const at = lesson?.steps.findIndex(({ kind }) => kind === 'predict') ?? -1;
+    const step = lesson?.steps[at];
+    if (lesson === undefined || step?.kind !== 'predict') throw new Error('The first lesson asks nothing.');
+    await page.goto(`./#lesson=${lesson.id}&at=${at + 1}`);
+    const panel = page.getByRole('region', { name: 'Lesson' });
+    await predict(panel, step, true, keys);
 
-  await playground.openOffered(/^Fast backtracking, off and on/);
-  await playground.key('End');
-  await expect(page.getByRole('row', { name: 'Steps back' }).getByRole('cell')).toHaveText(['24', '2']);
-  await page.getByRole('button', { name: 'Close the comparison' }).click();
-  await expect(page.getByRole('region', { name: 'Cluster' })).toBeVisible();
+    await page.goto('./#scenario=figure-8-overwritten&at=c');
+    const story = page.getByRole('region', { name: 'Story' });
+    const chapter = (letter: string) =>
+      story.getByRole('listitem').filter({ has: page.getByRole('button', { name: new RegExp(`^\\(${letter}\\) `) }) });
+    await expect(chapter('c')).toHaveAttribute('aria-current', 'step');
+    // The button is there only while the chapter plays.
+    const frames = await FrameClock.hold(page);
+    await page.keyboard.press('PageDown');
+    await frames.runUntil(async () => (await chapter('d').getAttribute('aria-current')) === 'step');
+    await story.getByRole('button', { name: /^Skip ahead/ }).press('Enter');
+    await frames.release();
+    await playground.idle();
+    await expect(playground.fact('leader')).toHaveText('S5');
+
+    await playground.openOffered(/^Fast backtracking, off and on/);
+    await playground.key('End');
+    await expect(page.getByRole('row', { name: 'Steps back' }).getByRole('cell')).toHaveText(['24', '2']);
+    await page.getByRole('button', { name: 'Close the comparison' }).click();
+    await expect(page.getByRole('region', { name: 'Cluster' })).toBeVisible();
+  });
 });
 
 test('in other places: a run inside another page, and the logs of another system', { tag: '@full' }, async ({ page }) => {
