@@ -1,6 +1,6 @@
 /**
  * Ten moments as somebody sees them, in four looks, beside the pictures that were looked at last. A change of taste is
- * reviewed by eye: `FULL=1 npm run e2e -- pictures --update-snapshots`, then look at what changed.
+ * reviewed by eye: `FULL=1 npm run e2e -- pictures --update-snapshots=all`, then look at what changed.
  */
 import { withoutTimersFrom } from './support/pace.ts';
 import { Playground } from './support/playground.ts';
