@@ -2,6 +2,7 @@
 
 import { ArrowLeft, ChevronDown, ChevronUp, Link, Pencil, Power, Split, X, Zap } from 'lucide-react';
 import { memo, useEffect, useRef, useState } from 'react';
+import type { Page } from '../../../session/contract/page.ts';
 import { newestLeader } from '../../../session/facts/clusterFacts.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { whyEvent } from '../../../session/facts/why/chain.ts';
@@ -48,6 +49,11 @@ export const Questions = memo(function Questions() {
   );
 });
 
+/** The request form hides the answer about the selection, so it has to go when the reader asks for one. */
+function closeRequestForm(page: Page): void {
+  if (page.store.getState().tool === 'client') page.setTool('select');
+}
+
 function Offered() {
   const page = usePage();
   const cluster = useCluster();
@@ -62,6 +68,7 @@ function Offered() {
     if (question === null) return;
     // The question is about this moment, which would be over before the answer is read.
     page.pause();
+    closeRequestForm(page);
     askWhy(cluster, question.about, question.kind);
   };
   return (
@@ -223,6 +230,16 @@ function Tool() {
   const page = usePage();
   const { request, slice } = useAllWords().yourTurn;
   const tool = usePageState((state) => state.tool);
+  const { store } = useCluster();
+  // The form takes a node as whom to ask, and an entry as the key. Whatever else is selected is a question.
+  useEffect(
+    () =>
+      store.subscribe(({ selection }, before) => {
+        if (selection !== before.selection && selection !== null && selection.kind !== 'node' && selection.kind !== 'entry')
+          closeRequestForm(page);
+      }),
+    [page, store],
+  );
   const putDown = () => page.setTool('select');
   if (tool === 'select') return null;
   return tool === 'slice' ? (
