@@ -1,8 +1,7 @@
+import { CalmPage } from './support/calmPage.ts';
 import { expect, test, type Page } from './support/test.ts';
-import { complaintsInBothThemes } from './support/axe.ts';
+import { complaints, complaintsInBothThemes } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
-
-test.use({ everything: true, contextOptions: { reducedMotion: 'reduce' } });
 
 async function busyPage(page: Page): Promise<Playground> {
   const playground = await Playground.open(page);
@@ -18,41 +17,63 @@ async function busyPage(page: Page): Promise<Playground> {
   return playground;
 }
 
-test('axe finds nothing on the page, light or dark', async ({ page }) => {
-  const playground = await busyPage(page);
-  expect(await complaintsInBothThemes(page)).toEqual([]);
-  await playground.select(await playground.leader());
-  expect(await complaintsInBothThemes(page, '[data-testid=inspector]')).toEqual([]);
-  await playground.tab('Events').click();
-  await expect(page.getByTestId(/^event-\d+$/).first()).toBeVisible();
-  expect(await complaintsInBothThemes(page, '[data-region=right]')).toEqual([]);
-  await playground.tab('Console').click();
-  await expect(page.getByRole('log').first()).toBeVisible();
-  expect(await complaintsInBothThemes(page, '[data-region=right]')).toEqual([]);
+// The first visit in calm.spec.ts has axe look at four screens of the calm page.
+test('axe finds nothing on the page with all panels, in the light theme', async ({ page }) => {
+  const calm = await CalmPage.open(page, { nodes: 3 });
+  await calm.cluster.write('x', '1');
+  await calm.showEverything();
+  expect(await complaints(page)).toEqual([]);
 });
 
-test('axe finds nothing in windows and small surfaces, light or dark', async ({ page }) => {
-  const playground = await busyPage(page);
-  for (const [key, title] of [
-    ['n', 'New run'],
-    ['g', 'Partition'],
-    ['?', 'How this page works'],
-    ['Control+k', 'Find anything'],
-  ] as const) {
-    await playground.key(key);
-    // The first names the marks.
-    if (key === '?') await playground.key(key);
-    const dialog = page.getByRole('dialog', { name: title });
-    await expect(dialog).toBeVisible();
-    expect(await complaintsInBothThemes(page, '[role=dialog]')).toEqual([]);
-    await page.keyboard.press('Escape');
-    await expect(dialog).toBeHidden();
-  }
-  for (const name of [/properties hold$/, /^Network: /, 'Show the recent requests', /^Speed, /]) {
-    await page.getByRole('button', { name }).click();
-    await expect(page.getByRole('dialog')).toBeVisible();
-    expect(await complaintsInBothThemes(page, '[role=dialog]')).toEqual([]);
-    await page.keyboard.press('Escape');
-    await expect(page.getByRole('dialog')).toBeHidden();
-  }
+test('axe finds nothing on the calm page with its logs and timeline, light or dark', { tag: '@full' }, async ({ page }) => {
+  const calm = await CalmPage.open(page);
+  await calm.elect();
+  await calm.takeTurn('Write x = 1');
+  await calm.cluster.agreement();
+  await calm.key('ArrowLeft');
+  await expect(calm.button('Close the timeline')).toBeVisible();
+  expect(await complaintsInBothThemes(page)).toEqual([]);
+});
+
+test.describe('with everything shown', { tag: '@full' }, () => {
+  test.use({ everything: true });
+
+  test('axe finds nothing on the page, light or dark', async ({ page }) => {
+    const playground = await busyPage(page);
+    expect(await complaintsInBothThemes(page)).toEqual([]);
+    await playground.select(await playground.leader());
+    expect(await complaintsInBothThemes(page, '[data-testid=inspector]')).toEqual([]);
+    await playground.tab('Events').click();
+    await expect(page.getByTestId(/^event-\d+$/).first()).toBeVisible();
+    expect(await complaintsInBothThemes(page, '[data-region=right]')).toEqual([]);
+    await playground.tab('Console').click();
+    await expect(page.getByRole('log').first()).toBeVisible();
+    expect(await complaintsInBothThemes(page, '[data-region=right]')).toEqual([]);
+  });
+
+  test('axe finds nothing in windows and small surfaces, light or dark', async ({ page }) => {
+    const playground = await busyPage(page);
+    for (const [key, title] of [
+      ['n', 'New run'],
+      ['g', 'Partition'],
+      ['?', 'How this page works'],
+      ['Control+k', 'Find anything'],
+    ] as const) {
+      await playground.key(key);
+      // The first names the marks.
+      if (key === '?') await playground.key(key);
+      const dialog = page.getByRole('dialog', { name: title });
+      await expect(dialog).toBeVisible();
+      expect(await complaintsInBothThemes(page, '[role=dialog]')).toEqual([]);
+      await page.keyboard.press('Escape');
+      await expect(dialog).toBeHidden();
+    }
+    for (const name of [/properties hold$/, /^Network: /, 'Show the recent requests', /^Speed, /]) {
+      await page.getByRole('button', { name }).click();
+      await expect(page.getByRole('dialog')).toBeVisible();
+      expect(await complaintsInBothThemes(page, '[role=dialog]')).toEqual([]);
+      await page.keyboard.press('Escape');
+      await expect(page.getByRole('dialog')).toBeHidden();
+    }
+  });
 });

@@ -1,64 +1,17 @@
 /** The first minute: what a newcomer finds, and what somebody who comes back doesn’t. */
+import { CalmPage } from './support/calmPage.ts';
+import { keepNotices } from './support/notices.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
-
-test.use({ everything: true });
 
 const invitation = (page: Page) => page.getByRole('region', { name: 'Three ways in' });
 const happened = (page: Page) => page.getByRole('group', { name: 'What just happened' });
 const stepBy = (page: Page, grain: string) =>
   page.getByRole('group', { name: 'step by' }).getByRole('button', { name: grain, exact: true }).click();
 
-test('the page waits before its first election and explains its words; one press, and it is watched from its first timer on', async ({
-  page,
-}) => {
-  const playground = await Playground.open(page);
-  await expect(page.getByTestId('clock')).toHaveText('0.000 s');
-  await expect(playground.headline).toHaveText(/^No node leads yet\. S\d’s timer runs out first, at 0\.\d{3} s\.$/);
-  const first = (await playground.headline.innerText()).match(/S\d/)?.[0] ?? '';
-
-  // Under the pointer, by keyboard, and one at a time.
-  const meaning = (name: string) => page.getByRole('dialog', { name, exact: true });
-  await page.getByRole('button', { name: 'commit index', exact: true }).hover();
-  await expect(meaning('commit index')).toContainText('Now: 0');
-  await page.getByRole('button', { name: 'leader', exact: true }).first().hover();
-  await expect(meaning('leader')).toBeVisible();
-  await expect(meaning('commit index')).toBeHidden();
-  await page.keyboard.press('Escape');
-  await expect(meaning('leader')).toBeHidden();
-
-  await invitation(page)
-    .getByRole('button', { name: /^First election/ })
-    .click();
-  await expect(playground.playButton('Pause')).toBeVisible();
-  await expect(invitation(page)).toBeHidden();
-  await playground.setSpeed();
-  await expect(playground.fact('leader')).toHaveText(first);
-  await playground.pause();
-  await expect(page.getByTestId('before-entries')).toBeHidden();
-  await expect(playground.fact('leader')).toHaveCSS('color', 'rgb(47, 94, 145)');
-});
-
-test('the invitation is put away, stays away, and comes back when it is asked for', async ({ page }) => {
-  const playground = await Playground.open(page);
-  await playground.key('Escape');
-  await expect(invitation(page)).toBeHidden();
-  await expect(happened(page)).toContainText('Nothing has happened yet.');
-  await page.reload();
-  await expect(playground.playButton('Play')).toBeVisible();
-  await expect(happened(page)).toBeVisible();
-  await expect(invitation(page)).toBeHidden();
-  await playground.find('three ways');
-  await invitation(page)
-    .getByRole('button', { name: /^Break it yourself/ })
-    .click();
-  await expect(playground.fact('leader')).toHaveText(/^S\d$/);
-  await playground.pause();
-  await expect(playground.crashLeader).not.toHaveAttribute('aria-disabled', 'true');
-});
-
 test('a step goes as far as its grain says, and Why goes with it', async ({ page }) => {
-  const playground = await Playground.open(page);
+  await keepNotices(page);
+  const playground = await (await CalmPage.open(page)).showEverything();
   await stepBy(page, 'decision');
   await playground.key('ArrowRight');
   await expect(happened(page)).toContainText(/S\d hears of no leader|S\d.*term 1/);
@@ -76,43 +29,99 @@ test('a step goes as far as its grain says, and Why goes with it', async ({ page
   await expect(playground.fact('commit index')).toHaveText('0');
   await stepBy(page, 'commit');
   await playground.key('ArrowRight');
-  // The answer stays for a few seconds only.
-  await Promise.all([page.getByRole('alert').filter({ hasText: 'No commit ahead' }).waitFor(), playground.key('ArrowRight')]);
+  await playground.key('ArrowRight');
+  await expect(page.getByRole('alert').filter({ hasText: 'No commit ahead' })).toBeVisible();
   await expect(playground.fact('commit index')).toHaveText('1');
 });
 
-test('a violation has its bar at its event and nowhere else', async ({ page }) => {
-  const playground = await Playground.open(page);
-  const document = {
-    version: 1,
-    cluster: { nodes: ['S1', 'S2', 'S3', 'S4'], bugs: ['half-is-enough'] },
-    network: { mode: 'manual' },
-    steps: [
-      {
-        partition: [
-          ['S1', 'S2'],
-          ['S3', 'S4'],
-        ],
+test.describe('with everything shown', { tag: '@full' }, () => {
+  test.use({ everything: true });
+
+  test('the page waits before its first election and explains its words; one press, and it is watched from its first timer on', async ({
+    page,
+  }) => {
+    const playground = await Playground.open(page);
+    await expect(page.getByTestId('clock')).toHaveText('0.000 s');
+    await expect(playground.headline).toHaveText(/^No node leads yet\. S\d’s timer runs out first, at 0\.\d{3} s\.$/);
+    const first = (await playground.headline.innerText()).match(/S\d/)?.[0] ?? '';
+
+    // Under the pointer, by keyboard, and one at a time.
+    const meaning = (name: string) => page.getByRole('dialog', { name, exact: true });
+    await page.getByRole('button', { name: 'commit index', exact: true }).hover();
+    await expect(meaning('commit index')).toContainText('Now: 0');
+    await page.getByRole('button', { name: 'leader', exact: true }).first().hover();
+    await expect(meaning('leader')).toBeVisible();
+    await expect(meaning('commit index')).toBeHidden();
+    await page.keyboard.press('Escape');
+    await expect(meaning('leader')).toBeHidden();
+
+    await playground.playUntil(
+      async () => (await playground.fact('leader').innerText()) !== 'none',
+      async () => {
+        await invitation(page)
+          .getByRole('button', { name: /^First election/ })
+          .click();
+        await expect(playground.playButton('Pause')).toBeVisible();
+        await expect(invitation(page)).toBeHidden();
+        await playground.setSpeed();
       },
-      { campaign: 'S1' },
-      { settle: true },
-      { campaign: 'S3' },
-      { settle: true },
-    ],
-  };
-  await playground.openFile('halves.json', JSON.stringify(document));
-  await playground.idle();
-  await stepBy(page, 'violation');
-  await playground.key('ArrowRight');
-  const bar = page.getByRole('group', { name: 'After the violation' });
-  await expect(bar).toContainText('Election Safety');
-  for (const name of ['Why', 'Play on', 'Without the bug', 'Side by side']) await expect(bar.getByRole('button', { name })).toBeVisible();
-  await stepBy(page, 'event');
-  await playground.key('ArrowLeft');
-  await expect(bar).toBeHidden();
-  await playground.key('ArrowRight');
-  await expect(bar).toBeVisible();
-  await playground.key('Escape');
-  await expect(bar).toBeHidden();
-  await expect(happened(page)).toContainText('Election Safety');
+    );
+    await expect(playground.fact('leader')).toHaveText(first);
+    await expect(page.getByTestId('before-entries')).toBeHidden();
+    await expect(playground.fact('leader')).toHaveCSS('color', 'rgb(47, 94, 145)');
+  });
+
+  test('the invitation is put away, stays away, and comes back when it is asked for', async ({ page }) => {
+    const playground = await Playground.open(page);
+    await playground.key('Escape');
+    await expect(invitation(page)).toBeHidden();
+    await expect(happened(page)).toContainText('Nothing has happened yet.');
+    await page.reload();
+    await expect(playground.playButton('Play')).toBeVisible();
+    await expect(happened(page)).toBeVisible();
+    await expect(invitation(page)).toBeHidden();
+    await playground.find('three ways');
+    await invitation(page)
+      .getByRole('button', { name: /^Break it yourself/ })
+      .click();
+    await expect(playground.fact('leader')).toHaveText(/^S\d$/);
+    await playground.pause();
+    await expect(playground.crashLeader).not.toHaveAttribute('aria-disabled', 'true');
+  });
+
+  test('a violation has its bar at its event and nowhere else', async ({ page }) => {
+    const playground = await Playground.open(page);
+    const document = {
+      version: 1,
+      cluster: { nodes: ['S1', 'S2', 'S3', 'S4'], bugs: ['half-is-enough'] },
+      network: { mode: 'manual' },
+      steps: [
+        {
+          partition: [
+            ['S1', 'S2'],
+            ['S3', 'S4'],
+          ],
+        },
+        { campaign: 'S1' },
+        { settle: true },
+        { campaign: 'S3' },
+        { settle: true },
+      ],
+    };
+    await playground.openFile('halves.json', JSON.stringify(document));
+    await playground.idle();
+    await stepBy(page, 'violation');
+    await playground.key('ArrowRight');
+    const bar = page.getByRole('group', { name: 'After the violation' });
+    await expect(bar).toContainText('Election Safety');
+    for (const name of ['Why', 'Play on', 'Without the bug', 'Side by side']) await expect(bar.getByRole('button', { name })).toBeVisible();
+    await stepBy(page, 'event');
+    await playground.key('ArrowLeft');
+    await expect(bar).toBeHidden();
+    await playground.key('ArrowRight');
+    await expect(bar).toBeVisible();
+    await playground.key('Escape');
+    await expect(bar).toBeHidden();
+    await expect(happened(page)).toContainText('Election Safety');
+  });
 });

@@ -1,6 +1,8 @@
 /** The page of a reader who has never been here: little on it, nothing that moves on its own, and everything within reach. */
 import { actions } from '../src/words/en/actionWords.ts';
-import { complaints, complaintsInBothThemes } from './support/axe.ts';
+import { complaints } from './support/axe.ts';
+import { FrameClock } from './support/frameClock.ts';
+import { CalmPage } from './support/calmPage.ts';
 import { Playground } from './support/playground.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 
@@ -23,7 +25,7 @@ function placesOf(elements: Locator): Promise<string[]> {
 }
 
 /** Two slow clicks on one pixel, near the right end of `first`. The second has to meet `second`. */
-async function clickTwice(playground: Playground, first: Locator, second: Locator): Promise<void> {
+async function clickTwice(playground: Playground, first: Locator, second: Locator, afterwards?: () => Promise<void>): Promise<void> {
   await playground.ready(first);
   const { x, y } = await first.evaluate((element) => {
     const { right, top, height } = element.getBoundingClientRect();
@@ -33,8 +35,38 @@ async function clickTwice(playground: Playground, first: Locator, second: Locato
   await playground.ready(second);
   await playground.page.mouse.click(x, y);
   await expect(second).toBeHidden();
+  await afterwards?.();
   await playground.idle();
 }
+
+type ActionName = keyof typeof actions.names;
+
+/** They act on the run or on the browser, and need no part of the page. Other journeys have them, and a lesson's and a story's own. */
+type NeedsNoPart =
+  | `${'step' | 'node' | 'theme' | 'copy'}${string}`
+  | `${string}Chapter`
+  | 'toggle'
+  | 'finer'
+  | 'coarser'
+  | 'skipWait'
+  | 'end'
+  | 'start'
+  | 'undo'
+  | 'redo'
+  | 'slower'
+  | 'faster'
+  | 'selectNode'
+  | 'crash'
+  | 'pause'
+  | 'timeout'
+  | 'heal'
+  | 'stopClients'
+  | 'lesson'
+  | 'endComparison'
+  | 'export'
+  | 'schedule'
+  | 'clear'
+  | 'palette';
 
 test('a first visit: few controls, a frame that stands still, and parts that come with their use', async ({ page }) => {
   test.slow();
@@ -61,9 +93,8 @@ test('a first visit: few controls, a frame that stands still, and parts that com
       .or(everything);
     const before = await placesOf(frame);
     expect(before).toHaveLength(11);
-    await clickTwice(playground, button('Start'), button('Pause'));
-    // How far it has played depends on the machine.
-    await playground.key('Home');
+    const frames = await FrameClock.hold(page);
+    await clickTwice(playground, button('Start'), button('Pause'), () => frames.release());
     for (const until of [190, 260, 500]) {
       await cluster.until(({ time }) => time >= until);
       await playground.idle();
@@ -106,6 +137,25 @@ test('a first visit: few controls, a frame that stands still, and parts that com
     await playground.key('Escape');
   });
 
+  await test.step('going back opens the timeline', async () => {
+    await playground.key('ArrowLeft');
+    await expect(lanes).toBeVisible();
+    await expect(now.getByRole('group', { name: 'Just now' })).toContainText(/S\d/);
+    expect(await complaints(page)).toEqual([]);
+    await page.mouse.click(900, 800, { button: 'right' });
+    await page.getByRole('menu').getByText('All messages').click();
+    await expect(page.getByRole('menu')).toBeHidden();
+  });
+});
+
+test('a second click undoes the first, and what was closed stays closed', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.openCalm(page);
+  const { logs, lanes, everything, button } = partsOf(page);
+  const { cluster } = playground;
+  await cluster.leader();
+  await playground.takeTurn('Write x = 1');
+  await cluster.agreement();
+
   await test.step('the same pixel undoes a click', async () => {
     await clickTwice(playground, button('Cut the network'), button('Heal the cut'));
     await clickTwice(playground, button('Crash S2'), button('Restart S2'));
@@ -113,15 +163,8 @@ test('a first visit: few controls, a frame that stands still, and parts that com
     await cluster.leader();
   });
 
-  await test.step('going back opens the timeline', async () => {
-    await playground.key('ArrowLeft');
-    await expect(lanes).toBeVisible();
-    await expect(now.getByRole('group', { name: 'Just now' })).toContainText(/S\d/);
-    expect(await complaintsInBothThemes(page)).toEqual([]);
-    await page.mouse.click(900, 800, { button: 'right' });
-    await page.getByRole('menu').getByText('All messages').click();
-    await expect(page.getByRole('menu')).toBeHidden();
-  });
+  await playground.key('ArrowLeft');
+  await expect(lanes).toBeVisible();
 
   await test.step('what was closed stays closed, also after a link has shown it', async () => {
     await playground.key('End');
@@ -141,62 +184,56 @@ test('a first visit: few controls, a frame that stands still, and parts that com
   });
 });
 
-test('a link answers in the column, a cut may begin on the headline, and a broken property shows in red', async ({ page }) => {
-  const playground = await Playground.openCalm(page);
-  const { now } = partsOf(page);
-  await playground.cluster.open({ nodes: 4, bugs: ['half-is-enough'] });
-  await playground.link('S1', 'S2').click();
-  await expect(now.getByRole('slider').first()).toBeVisible();
-  await playground.key('Escape');
-  await playground.elect();
+test('the offered question is answered while the request form is open', { tag: '@full' }, async ({ page }) => {
+  const calm = await CalmPage.open(page, { nodes: 3 });
+  await calm.elect();
+  await calm.send({ key: 'x', value: '1' });
+  await calm.button('Why isn’t x = 1 committed yet?').click();
+  await expect(calm.now.getByTestId('why')).toContainText('committed yet?');
 
-  await playground.key('Shift+E');
-  await playground.key('x');
-  await playground.headline.hover();
-  const [top, right, bottom] = [await playground.placeOf('S1'), await playground.placeOf('S2'), await playground.placeOf('S3')];
-  const aside = (right.x - top.x) / 2;
-  await page.mouse.move(top.x + aside, 70);
-  await page.mouse.down();
-  await page.mouse.move(top.x - aside, bottom.y + 40, { steps: 4 });
-  await page.mouse.up();
-  await expect(page.locator('[data-cut=both]')).toHaveCount(4);
+  // A click on a node only says whom to ask.
+  await calm.openRequestForm();
+  await calm.node('S3').locator('circle').first().click({ force: true });
+  await expect(page.getByRole('combobox', { name: 'Send to' })).toHaveValue('node S3');
 
-  await playground.key('Shift+E');
-  await playground.cluster.until(({ violations }) => violations.length > 0);
-  await expect(now.getByRole('button', { name: /without the bug/i })).toBeInViewport();
-  expect(await complaints(page)).toEqual([]);
+  // This question is about a node.
+  await calm.cluster.crash(await calm.leader());
+  await calm.cluster.leader();
+  await calm.button(/^Why did S\d win/).click();
+  await expect(calm.now.getByTestId('why')).toBeVisible();
 });
 
-type ActionName = keyof typeof actions.names;
+test(
+  'a link answers in the column, a cut may begin on the headline, and a broken property shows in red',
+  { tag: '@full' },
+  async ({ page }) => {
+    const playground = await Playground.openCalm(page);
+    const { now } = partsOf(page);
+    await playground.cluster.open({ nodes: 4, bugs: ['half-is-enough'] });
+    await playground.link('S1', 'S2').click();
+    await expect(now.getByRole('slider').first()).toBeVisible();
+    await playground.key('Escape');
+    await playground.elect();
 
-/** They act on the run or on the browser, and need no part of the page. Other journeys have them, and a lesson's and a story's own. */
-type NeedsNoPart =
-  | `${'step' | 'node' | 'theme' | 'copy'}${string}`
-  | `${string}Chapter`
-  | 'toggle'
-  | 'finer'
-  | 'coarser'
-  | 'skipWait'
-  | 'end'
-  | 'start'
-  | 'undo'
-  | 'redo'
-  | 'slower'
-  | 'faster'
-  | 'selectNode'
-  | 'crash'
-  | 'pause'
-  | 'timeout'
-  | 'heal'
-  | 'stopClients'
-  | 'lesson'
-  | 'endComparison'
-  | 'export'
-  | 'schedule'
-  | 'clear'
-  | 'palette';
+    await playground.key('Shift+E');
+    await playground.key('x');
+    await playground.headline.hover();
+    const [top, right, bottom] = [await playground.placeOf('S1'), await playground.placeOf('S2'), await playground.placeOf('S3')];
+    const aside = (right.x - top.x) / 2;
+    await page.mouse.move(top.x + aside, 70);
+    await page.mouse.down();
+    await page.mouse.move(top.x - aside, bottom.y + 40, { steps: 4 });
+    await page.mouse.up();
+    await expect(page.locator('[data-cut=both]')).toHaveCount(4);
 
-test('what Find offers works without Show everything', async ({ page }) => {
+    await playground.key('Shift+E');
+    await playground.cluster.until(({ violations }) => violations.length > 0);
+    await expect(now.getByRole('button', { name: /without the bug/i })).toBeInViewport();
+    expect(await complaints(page)).toEqual([]);
+  },
+);
+
+test('what Find offers works without Show everything', { tag: '@full' }, async ({ page }) => {
   test.slow();
   const playground = await Playground.openCalm(page);
   const { now, logs, lanes, everything, button } = partsOf(page);

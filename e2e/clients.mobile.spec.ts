@@ -1,9 +1,7 @@
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
-test.use({ everything: true });
-
-test('on a phone a client stands on the stage, and its history under the timeline', async ({ page }) => {
+test('on a phone a client stands on the stage, and its history under the timeline', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.open(page);
   await page.getByRole('button', { name: 'More', exact: true }).click();
   await page.getByRole('menuitem', { name: 'Add client…' }).click();

@@ -1,7 +1,6 @@
+import { CalmPage } from './support/calmPage.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
-
-test.use({ everything: true });
 
 /** What a client does is chosen in a window; `fill` changes its defaults. */
 async function addClient(
@@ -27,10 +26,12 @@ async function listOf(playground: Playground, key: string): Promise<string[]> {
 }
 
 test('a client asks over and over, and its history shows as intervals that follow the cursor', async ({ page }) => {
-  const playground = await Playground.open(page);
+  const playground = await CalmPage.open(page, { nodes: 3 });
   await playground.elect();
+  await playground.openRequestForm();
   await addClient(page);
-  await expect(page.getByRole('tab', { name: 'Clients' })).toHaveAttribute('aria-selected', 'true');
+  await expect(page.getByRole('heading', { name: 'Clients', exact: true })).toBeVisible();
+  await playground.button('Close the request').click();
   await expect(page.getByTestId('actor-c1')).toHaveAccessibleName(/^Client c1: begins/);
   await playground.cluster.run(1000);
   await expect(interval(page, /^c1 #3: append list←c1\.3 → 3, done/)).toBeAttached();
@@ -45,7 +46,7 @@ test('a client asks over and over, and its history shows as intervals that follo
   await page.keyboard.press('Escape');
 
   // From the stage it is one click to what it is at.
-  await playground.tab('Logs').click();
+  await playground.showView('Logs');
   await page.getByTestId('actor-c1').locator(':scope > rect').first().click();
   await expect(detail).toContainText(/c1 #\d/);
 
@@ -56,41 +57,46 @@ test('a client asks over and over, and its history shows as intervals that follo
   await expect(interval(page, /^c1 #3: .* done/)).toBeAttached();
 });
 
-test('when the leader crashes clients try again, and every command takes effect once', async ({ page }) => {
-  test.slow();
-  const playground = await Playground.open(page);
-  await playground.elect();
-  await addClient(page, (field) => field('Loss').fill('20'));
-  await addClient(page, (field) => field('Timeout').fill('200'));
-  await playground.cluster.run(500);
-  await expect(interval(page, /^c2 #2: .* done/)).toBeAttached();
-  await playground.crashLeader.click();
-  await playground.idle();
-  await playground.cluster.leader();
-  await playground.cluster.run(600);
-  await expect(interval(page, /^c2 #\d+: .* done, ([2-9]|\d\d) tries/)).not.toHaveCount(0);
-  await page.getByRole('button', { name: 'Stop all' }).click();
-  await playground.idle();
-  await expect(page.getByTestId('actor-c1')).toHaveAccessibleName(/stopped$/);
-  await expect(page.getByTestId('actor-c2')).toHaveAccessibleName(/stopped$/);
-  await expect(page.getByRole('button', { name: 'Stop all' })).toBeHidden();
+test.describe('with everything shown', { tag: '@full' }, () => {
+  test.use({ everything: true });
 
-  const values = await listOf(playground, 'list');
-  expect(values.length).toBeGreaterThan(4);
-  expect(new Set(values).size).toBe(values.length);
-  await expect(page.getByTestId('invariants-pill')).toContainText('hold');
-});
+  test('when the leader crashes clients try again, and every command takes effect once', async ({ page }) => {
+    test.slow();
+    const playground = await Playground.open(page);
+    await playground.elect();
+    await addClient(page, (field) => field('Loss').fill('20'));
+    await expect(page.getByRole('tab', { name: 'Clients' })).toHaveAttribute('aria-selected', 'true');
+    await addClient(page, (field) => field('Timeout').fill('200'));
+    await playground.cluster.run(500);
+    await expect(interval(page, /^c2 #2: .* done/)).toBeAttached();
+    await playground.crashLeader.click();
+    await playground.idle();
+    await playground.cluster.leader();
+    await playground.cluster.run(600);
+    await expect(interval(page, /^c2 #\d+: .* done, ([2-9]|\d\d) tries/)).not.toHaveCount(0);
+    await page.getByRole('button', { name: 'Stop all' }).click();
+    await playground.idle();
+    await expect(page.getByTestId('actor-c1')).toHaveAccessibleName(/stopped$/);
+    await expect(page.getByTestId('actor-c2')).toHaveAccessibleName(/stopped$/);
+    await expect(page.getByRole('button', { name: 'Stop all' })).toBeHidden();
 
-test('fields are checked, and the palette opens the same window', async ({ page }) => {
-  const playground = await Playground.open(page);
-  await page.keyboard.press('ControlOrMeta+k');
-  await page.getByRole('combobox', { name: 'Find anything' }).fill('add a client');
-  await page.keyboard.press('Enter');
-  const dialog = page.getByRole('dialog', { name: 'Add a client' });
-  await dialog.getByLabel('Loss', { exact: true }).fill('200');
-  await expect(dialog).toContainText('Loss: expected a number from 0 to 100 %, found “200”.');
-  await expect(dialog.getByRole('button', { name: 'Add client' })).toHaveAttribute('aria-disabled', 'true');
-  await dialog.getByRole('button', { name: 'Cancel' }).click();
-  await playground.idle();
-  await expect(page.getByTestId(/^actor-/)).toHaveCount(0);
+    const values = await listOf(playground, 'list');
+    expect(values.length).toBeGreaterThan(4);
+    expect(new Set(values).size).toBe(values.length);
+    await expect(page.getByTestId('invariants-pill')).toContainText('hold');
+  });
+
+  test('fields are checked, and the palette opens the same window', async ({ page }) => {
+    const playground = await Playground.open(page);
+    await page.keyboard.press('ControlOrMeta+k');
+    await page.getByRole('combobox', { name: 'Find anything' }).fill('add a client');
+    await page.keyboard.press('Enter');
+    const dialog = page.getByRole('dialog', { name: 'Add a client' });
+    await dialog.getByLabel('Loss', { exact: true }).fill('200');
+    await expect(dialog).toContainText('Loss: expected a number from 0 to 100 %, found “200”.');
+    await expect(dialog.getByRole('button', { name: 'Add client' })).toHaveAttribute('aria-disabled', 'true');
+    await dialog.getByRole('button', { name: 'Cancel' }).click();
+    await playground.idle();
+    await expect(page.getByTestId(/^actor-/)).toHaveCount(0);
+  });
 });

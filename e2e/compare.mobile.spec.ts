@@ -1,9 +1,7 @@
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
-test.use({ everything: true });
-
-test('on a phone the two clusters take turns, and the figures stand side by side', async ({ page }) => {
+test('on a phone the two clusters take turns, and the figures stand side by side', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.open(page);
   await page.getByRole('button', { name: 'More', exact: true }).tap();
   await page.getByRole('menuitem', { name: 'Library' }).tap();

@@ -5,6 +5,15 @@ import type { RaftCluster } from '../src/cli/playwright/playwright.ts';
 import { WHOLE_RAFT } from '../src/own/texts/wholeRaft.ts';
 import { expect, test } from './support/cluster.ts';
 
+const others = plainTest.extend<{ readonly key: string }>({ key: ({}, use) => use('colour') });
+const merged = mergeTests(test, others);
+const mergedExpect = mergeExpects(
+  expect,
+  expect.extend({
+    toBeShouted: (text: unknown) => ({ pass: text === String(text).toUpperCase(), message: () => `“${text}” is not shouted.` }),
+  }),
+);
+
 test('a leader that is cut off commits nothing', async ({ cluster }) => {
   await cluster.open({ nodes: 5, seed: 7 });
   const old = await cluster.leader();
@@ -21,7 +30,7 @@ test('a leader that is cut off commits nothing', async ({ cluster }) => {
   await cluster.until((now) => now.nodes[old]?.state['x'] === 'kept');
 });
 
-test.describe('what was done by hand is copied', () => {
+test.describe('what was done by hand is copied', { tag: '@full' }, () => {
   test.beforeEach(async ({ cluster }) => {
     await cluster.open({ nodes: 3, seed: 3 });
     const old = await cluster.leader();
@@ -61,7 +70,7 @@ test.describe('what was done by hand is copied', () => {
   });
 });
 
-test('says what a program did wrong, and what never came true', async ({ cluster }) => {
+test('says what a program did wrong, and what never came true', { tag: '@full' }, async ({ cluster }) => {
   await expect(cluster.open({ scenario: '{"version":1,"cluster":{"nodes":[]}}' })).rejects.toThrow('cluster.nodes');
   await cluster.open({ nodes: 3 });
   await expect(cluster.crash('S4')).rejects.toThrow('S4');
@@ -72,7 +81,7 @@ test('says what a program did wrong, and what never came true', async ({ cluster
   expect((await cluster.now()).nodes['S1']?.up).toBe(false);
 });
 
-test('an error says what stood in the way, and begins at the line of the test', async ({ cluster }) => {
+test('an error says what stood in the way, and begins at the line of the test', { tag: '@full' }, async ({ cluster }) => {
   await cluster.open({ nodes: 3 });
   const leader = await cluster.leader();
   await cluster.cutOff(leader);
@@ -94,7 +103,7 @@ test('an error says what stood in the way, and begins at the line of the test', 
   }
 });
 
-test('code that throws is named with its line, and its run does not hold', async ({ sharedCluster: cluster }) => {
+test('code that throws is named with its line, and its run does not hold', { tag: '@full' }, async ({ sharedCluster: cluster }) => {
   const text = WHOLE_RAFT.replace('export function onElectionTimeout(node) {', "$& throw new Error('boom');");
   const line = text.split('\n').findIndex((each) => each.includes('boom')) + 1;
   await cluster.open({ nodes: 3, code: { text } });
@@ -106,7 +115,7 @@ test('code that throws is named with its line, and its run does not hold', async
   await cluster.step({ expect: { time: 50, inFlight: [] } });
 });
 
-test('the names that are kept for tests of the page are on it', async ({ cluster }) => {
+test('the names that are kept for tests of the page are on it', { tag: '@full' }, async ({ cluster }) => {
   const { page } = cluster;
   const manual = await readFile(new URL('../docs/playwright.md', import.meta.url), 'utf8');
   const rows = (manual.split('| `data-testid`')[1] ?? '').split('\n').filter((line) => line.startsWith('| `'));
@@ -154,22 +163,13 @@ test('the names that are kept for tests of the page are on it', async ({ cluster
     .toEqual([]);
 });
 
-plainTest('a new browser has the ids of the stage, but not the clock and the pill', async ({ page }) => {
+plainTest('a new browser has the ids of the stage, but not the clock and the pill', { tag: '@full' }, async ({ page }) => {
   await page.goto(`http://127.0.0.1:${process.env['SITE_PORT'] ?? '0'}/`);
   const counts = (...ids: string[]): Promise<number[]> => Promise.all(ids.map((id) => page.getByTestId(id).count()));
   await expect.poll(() => counts('node-S1', 'link-S1-S2', 'clock', 'invariants-pill')).toEqual([1, 1, 0, 0]);
 });
 
-const others = plainTest.extend<{ readonly key: string }>({ key: ({}, use) => use('colour') });
-const merged = mergeTests(test, others);
-const mergedExpect = mergeExpects(
-  expect,
-  expect.extend({
-    toBeShouted: (text: unknown) => ({ pass: text === String(text).toUpperCase(), message: () => `“${text}” is not shouted.` }),
-  }),
-);
-
-merged('works with fixtures and matchers of others', async ({ cluster, key }) => {
+merged('works with fixtures and matchers of others', { tag: '@full' }, async ({ cluster, key }) => {
   expect((await cluster.write(key, 'TEAL')).status).toBe('ok');
   mergedExpect((await cluster.read(key)).result).toBeShouted();
   await mergedExpect(cluster).toHoldEveryProperty();

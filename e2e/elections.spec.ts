@@ -1,48 +1,73 @@
+import { CalmPage } from './support/calmPage.ts';
+import { keepNotices } from './support/notices.ts';
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
-test.use({ everything: true });
+test('after Start a leader appears by itself, and another one when it is crashed', async ({ page }) => {
+  const calm = await CalmPage.open(page);
+  const pause = () => calm.playButton('Pause').press('Enter');
+  const hasLeader = async () => /^S\d leads term \d+\.$/.test(await calm.headline.innerText());
+  const start = async () => {
+    await calm.button('Start').click();
+    await page.keyboard.type(']]]]');
+  };
+  await calm.playUntil(hasLeader, start, pause);
+  const first = await calm.leader();
+  await expect(calm.headline).toHaveText(`${first} leads term 1.`);
+  await expect(page).toHaveTitle(new RegExp(first));
+  await calm.expectRole(first, 'leader');
 
-test('once it plays, a leader appears by itself', async ({ page }) => {
-  const playground = new Playground(page);
-  await playground.load();
-  await expect(playground.headline).toContainText('No node leads');
-  await playground.setSpeed();
-  await playground.play();
-  await expect(playground.fact('leader')).toHaveText(/^S[1-5]$/);
-  await playground.pause();
-  const leader = await playground.leader();
-  await playground.expectRole(leader, 'leader');
-  for (const other of await playground.others(leader)) await playground.expectRole(other, 'follower');
-  await expect(page).toHaveTitle(new RegExp(leader));
-  await expect(playground.headline).toHaveText(`${leader} leads term ${await playground.term()}.`);
-  await expect(playground.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, leader, term`));
+  await calm.takeTurn(`Crash ${first}`);
+  await calm.expectRole(first, 'crashed');
+  const second = await calm.leader();
+  await expect(calm.headline).toHaveText(`${second} leads term 2.`);
+  await calm.expectRole(second, 'leader');
 });
 
-test('the leader is crashed by the button below the stage, its own menu, the inspector, and a key', async ({ page }) => {
-  const playground = await Playground.open(page);
-  const ways: readonly ((leader: string) => Promise<void>)[] = [
-    () => playground.crashLeader.click(),
-    (leader) => playground.chooseOn(leader, 'Crash'),
-    (leader) => playground.crash(leader),
-    // With nothing selected.
-    () => playground.key('Escape').then(() => playground.key('c')),
-  ];
-  for (const crash of ways) {
-    const leader = await playground.elect();
-    await crash(leader);
-    await playground.expectRole(leader, 'crashed');
-    await expect(playground.fact('leader')).toHaveText('none');
-    await playground.cluster.restart(leader);
-  }
-});
+test.describe('with everything shown', { tag: '@full' }, () => {
+  test.use({ everything: true });
 
-test('crashing without a leader says that there is none', async ({ page }) => {
-  const playground = await Playground.open(page);
-  await playground.key('Home');
-  await playground.key('c');
-  await expect(playground.messages).toContainText('No node leads right now');
-  const button = playground.crashLeader;
-  await expect(button).toHaveAttribute('aria-disabled', 'true');
-  await expect(button).toHaveAttribute('title', /no leader to crash/);
+  test('once it plays, a leader appears by itself', async ({ page }) => {
+    const playground = new Playground(page);
+    await playground.load();
+    await expect(playground.headline).toContainText('No node leads');
+    await playground.setSpeed();
+    await playground.playUntil(async () => (await playground.fact('commit index').innerText()) !== '0');
+    await expect(playground.fact('leader')).toHaveText(/^S[1-5]$/);
+    const leader = await playground.leader();
+    await playground.expectRole(leader, 'leader');
+    for (const other of await playground.others(leader)) await playground.expectRole(other, 'follower');
+    await expect(page).toHaveTitle(new RegExp(leader));
+    await expect(playground.headline).toHaveText(`${leader} leads term ${await playground.term()}.`);
+    await expect(playground.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, leader, term`));
+  });
+
+  test('the leader is crashed by the button below the stage, its own menu, the inspector, and a key', async ({ page }) => {
+    const playground = await Playground.open(page);
+    const ways: readonly ((leader: string) => Promise<void>)[] = [
+      () => playground.crashLeader.click(),
+      (leader) => playground.chooseOn(leader, 'Crash'),
+      (leader) => playground.crash(leader),
+      // With nothing selected.
+      () => playground.key('Escape').then(() => playground.key('c')),
+    ];
+    for (const crash of ways) {
+      const leader = await playground.elect();
+      await crash(leader);
+      await playground.expectRole(leader, 'crashed');
+      await expect(playground.fact('leader')).toHaveText('none');
+      await playground.cluster.restart(leader);
+    }
+  });
+
+  test('crashing without a leader says that there is none', async ({ page }) => {
+    await keepNotices(page);
+    const playground = await Playground.open(page);
+    await playground.key('Home');
+    await playground.key('c');
+    await expect(playground.messages).toContainText('No node leads right now');
+    const button = playground.crashLeader;
+    await expect(button).toHaveAttribute('aria-disabled', 'true');
+    await expect(button).toHaveAttribute('title', /no leader to crash/);
+  });
 });

@@ -2,9 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { expect, test, type FrameLocator, type Page } from './support/test.ts';
-
-test.use({ everything: true });
+import { expect, showEverything, test, type FrameLocator, type Page } from './support/test.ts';
 
 let server: Server;
 let course: string;
@@ -45,53 +43,6 @@ function headline(frame: FrameLocator) {
   return frame.getByRole('heading', { level: 2 }).first();
 }
 
-test('three runs come up at their moments, keep nothing, and leave keys and focus to the page around', async ({ page }) => {
-  test.slow();
-  await page.goto(course);
-  const figure8 = await frameOf(page, 'Figure 8 of the Raft paper at (c)');
-  await expect(headline(figure8)).toContainText('S1 leads term 4.');
-  await expect(figure8.getByRole('button', { name: '(c) On three of five, not committed' })).toHaveAttribute('aria-current', 'step');
-  const linked = await frameOf(page, 'Five nodes whose leader has just crashed');
-  await expect(headline(linked)).toContainText('No node leads term 1.');
-  await expect(linked.getByRole('status')).toHaveText('');
-  const before = await headline(linked).innerText();
-  await frameOf(page, 'An old leader returns');
-
-  expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('BODY');
-  await page.keyboard.press('Space');
-  await page.keyboard.press('ArrowRight');
-  await idle(linked);
-  expect(await headline(linked).innerText()).toBe(before);
-  const kept = await linked
-    .locator('html')
-    .evaluate(async () => [localStorage.length, sessionStorage.length, (await indexedDB.databases()).length]);
-  expect(kept).toEqual([0, 0, 0]);
-
-  // Clicked into, it hands the keys back: they turn slides.
-  await page.evaluate(() => addEventListener('keydown', ({ key }) => (document.title = key)));
-  await figure8.getByRole('button', { name: /^\(d\)/ }).click();
-  await expect(figure8.getByRole('button', { name: /^\(d\)/ })).toHaveAttribute('aria-current', 'step');
-  await page.keyboard.press('ArrowRight');
-  await expect(page).toHaveTitle('ArrowRight');
-
-  const opened = page.waitForEvent('popup');
-  await figure8.getByRole('link', { name: 'Open in Raft Playground' }).click();
-  const whole = await opened;
-  await expect(whole).toHaveURL(/\/#scenario=figure-8-overwritten&at=d$/);
-});
-
-test('frames with the sandbox that the manual advises open a tab that can save files', async ({ page }) => {
-  await page.goto(`${course}sandboxed`);
-  const figure8 = await frameOf(page, 'Figure 8 of the Raft paper at (c)');
-  const opened = page.waitForEvent('popup');
-  await figure8.getByRole('link', { name: 'Open in Raft Playground' }).click();
-  const whole = await opened;
-  const saved = whole.waitForEvent('download');
-  await whole.getByRole('button', { name: 'Export' }).click();
-  await whole.getByRole('menuitem', { name: 'Download the scenario' }).click();
-  expect((await saved).suggestedFilename()).toMatch(/\.json$/);
-});
-
 test('the page around leads a run by messages, and hears what it shows', async ({ page }) => {
   await page.goto(course);
   const frame = await frameOf(page, 'An old leader returns');
@@ -108,4 +59,56 @@ test('the page around leads a run by messages, and hears what it shows', async (
     contentWindow?.postMessage({ raftPlayground: 1, type: 'crash', node: 'S1' }, '*');
   });
   await expect(told).toHaveText('message.type: expected one of "play", "pause", "seek", "chapter" or "speed", found "crash"');
+});
+
+test(
+  'three runs come up at their moments, keep nothing, and leave keys and focus to the page around',
+  { tag: '@full' },
+  async ({ page }) => {
+    test.slow();
+    await page.goto(course);
+    const figure8 = await frameOf(page, 'Figure 8 of the Raft paper at (c)');
+    await expect(headline(figure8)).toContainText('S1 leads term 4.');
+    await expect(figure8.getByRole('button', { name: '(c) On three of five, not committed' })).toHaveAttribute('aria-current', 'step');
+    const linked = await frameOf(page, 'Five nodes whose leader has just crashed');
+    await expect(headline(linked)).toContainText('No node leads term 1.');
+    await expect(linked.getByRole('status')).toHaveText('');
+    const before = await headline(linked).innerText();
+    await frameOf(page, 'An old leader returns');
+
+    expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('BODY');
+    await page.keyboard.press('Space');
+    await page.keyboard.press('ArrowRight');
+    await idle(linked);
+    expect(await headline(linked).innerText()).toBe(before);
+    const kept = await linked
+      .locator('html')
+      .evaluate(async () => [localStorage.length, sessionStorage.length, (await indexedDB.databases()).length]);
+    expect(kept).toEqual([0, 0, 0]);
+
+    // Clicked into, it hands the keys back: they turn slides.
+    await page.evaluate(() => addEventListener('keydown', ({ key }) => (document.title = key)));
+    await figure8.getByRole('button', { name: /^\(d\)/ }).click();
+    await expect(figure8.getByRole('button', { name: /^\(d\)/ })).toHaveAttribute('aria-current', 'step');
+    await page.keyboard.press('ArrowRight');
+    await expect(page).toHaveTitle('ArrowRight');
+
+    const opened = page.waitForEvent('popup');
+    await figure8.getByRole('link', { name: 'Open in Raft Playground' }).click();
+    const whole = await opened;
+    await expect(whole).toHaveURL(/\/#scenario=figure-8-overwritten&at=d$/);
+  },
+);
+
+test('frames with the sandbox that the manual advises open a tab that can save files', { tag: '@full' }, async ({ page }) => {
+  await showEverything(page.context());
+  await page.goto(`${course}sandboxed`);
+  const figure8 = await frameOf(page, 'Figure 8 of the Raft paper at (c)');
+  const opened = page.waitForEvent('popup');
+  await figure8.getByRole('link', { name: 'Open in Raft Playground' }).click();
+  const whole = await opened;
+  const saved = whole.waitForEvent('download');
+  await whole.getByRole('button', { name: 'Export' }).click();
+  await whole.getByRole('menuitem', { name: 'Download the scenario' }).click();
+  expect((await saved).suggestedFilename()).toMatch(/\.json$/);
 });

@@ -1,43 +1,59 @@
+import { CalmPage } from './support/calmPage.ts';
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
-test.use({ everything: true });
-
-test('Figure 2 lights the rule that decides, and tells what would come without it', async ({ page }) => {
-  test.slow();
-  const playground = await Playground.open(page);
-  await playground.openOffered(/^Figure 8: an entry on a majority, overwritten/);
-  await page.getByRole('tab', { name: 'Figure 2' }).click();
+test('Figure 2 says of a rule whether it has decided anything, up to the playhead', async ({ page }) => {
+  const calm = await CalmPage.open(page, { nodes: 3 });
+  await calm.leader();
+  await calm.button('Logs').click();
+  await calm.showView('Figure 2');
   const panel = page.getByRole('region', { name: 'Figure 2, at work' });
-  const rule = panel.getByRole('button', { name: /^Count copies only of entries from your own term/ });
+  const rule = panel.getByRole('button', { name: /^Lead with a majority of all voters/ });
+  await expect(rule).toHaveAccessibleName(/now fired once$/);
+  await expect(panel.getByRole('button', { name: /^Count copies only of entries from your own term/ })).toContainText('never');
+  await calm.key('Home');
   await expect(rule).toContainText('never');
+});
 
-  await page
-    .getByRole('region', { name: 'Story' })
-    .getByRole('button', { name: /On three of five, not committed/ })
-    .first()
-    .click();
-  await playground.idle();
-  await expect(rule).toContainText('now');
+test.describe('with everything shown', { tag: '@full' }, () => {
+  test.use({ everything: true });
 
-  await rule.click();
-  await playground.idle();
-  await expect(panel).toContainText('S1 may not commit entry 2 by counting');
-  const off = panel.getByRole('region', { name: 'The same moment with this rule off' });
-  await expect(off).toContainText('S1 commits entries 1–2');
+  test('Figure 2 lights the rule that decides, and tells what would come without it', async ({ page }) => {
+    test.slow();
+    const playground = await Playground.open(page);
+    await playground.openOffered(/^Figure 8: an entry on a majority, overwritten/);
+    await page.getByRole('tab', { name: 'Figure 2' }).click();
+    const panel = page.getByRole('region', { name: 'Figure 2, at work' });
+    const rule = panel.getByRole('button', { name: /^Count copies only of entries from your own term/ });
+    await expect(rule).toContainText('never');
 
-  // Up to the playhead only: before the first event nothing has fired.
-  await page.keyboard.press('Escape');
-  await playground.key('Home');
-  await expect(rule).toContainText('never');
+    await page
+      .getByRole('region', { name: 'Story' })
+      .getByRole('button', { name: /On three of five, not committed/ })
+      .first()
+      .click();
+    await playground.idle();
+    await expect(rule).toContainText('now');
 
-  await off
-    .or(panel.getByRole('region', { name: 'Who got this rule wrong' }))
-    .getByRole('button', { name: 'Watch it break' })
-    .click();
-  await expect(page.getByRole('button', { name: /^bug on: commits-old-term/ })).toBeVisible();
+    await rule.click();
+    await playground.idle();
+    await expect(panel).toContainText('S1 may not commit entry 2 by counting');
+    const off = panel.getByRole('region', { name: 'The same moment with this rule off' });
+    await expect(off).toContainText('S1 commits entries 1–2');
 
-  // What was seen is remembered over runs.
-  await page.getByRole('button', { name: 'Course' }).click();
-  await expect(page.getByRole('region', { name: 'Rules you have seen at work' })).toContainText(/[1-9]\d* of 52/);
+    // Up to the playhead only: before the first event nothing has fired.
+    await page.keyboard.press('Escape');
+    await playground.key('Home');
+    await expect(rule).toContainText('never');
+
+    await off
+      .or(panel.getByRole('region', { name: 'Who got this rule wrong' }))
+      .getByRole('button', { name: 'Watch it break' })
+      .click();
+    await expect(page.getByRole('button', { name: /^bug on: commits-old-term/ })).toBeVisible();
+
+    // What was seen is remembered over runs.
+    await page.getByRole('button', { name: 'Course' }).click();
+    await expect(page.getByRole('region', { name: 'Rules you have seen at work' })).toContainText(/[1-9]\d* of 52/);
+  });
 });

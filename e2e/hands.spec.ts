@@ -1,90 +1,108 @@
+import { CalmPage } from './support/calmPage.ts';
+import { keepNotices } from './support/notices.ts';
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
-test.use({ everything: true });
-
-test('a cut in one click, everything by its words, and the way back', async ({ page }) => {
-  const playground = await Playground.open(page);
-  const leader = await playground.elect();
-  const [follower = ''] = await playground.others(leader);
-  const find = async (typed: string): Promise<void> => {
-    await page.keyboard.press('Control+k');
-    await page.getByRole('combobox', { name: 'Find anything' }).fill(typed);
-    // What can be opened comes a little later.
-    await expect(page.getByRole('option').first()).toBeVisible();
-    await page.keyboard.press('Enter');
-    await playground.idle();
-  };
-
-  await test.step('partitions', async () => {
-    await playground.cut('Leader alone');
-    for (const other of await playground.others(leader)) await expect(playground.link(leader, other)).toHaveAttribute('data-cut', 'both');
-    await playground.healAll();
-    await expect(playground.link(leader, follower)).toHaveAttribute('data-cut', 'none');
-  });
-
-  await test.step('the palette, undo and redo', async () => {
-    await find(`crash ${follower.toLowerCase()}`);
-    await playground.expectRole(follower, 'crashed');
-    await playground.key('Control+z');
-    await playground.expectRole(follower, 'follower');
-    await expect(playground.messages).toContainText(`Undone: crash ${follower}`);
-    await playground.key('Control+Shift+Z');
-    await playground.expectRole(follower, 'crashed');
-    await find('set x=1');
-    await page.getByTestId(`client-${leader}`).locator('[data-requests]').click();
-    await expect(page.getByRole('region', { name: 'Requests sent by hand' })).toContainText('set x=1');
-    await find('log');
-    await expect(playground.tab('Logs')).toHaveAttribute('aria-selected', 'true');
-    await find('latency');
-    await expect(page.getByRole('dialog').getByRole('slider').first()).toBeVisible();
-    await playground.key('Escape');
-    await find('what is a majority');
-    await expect(page.getByRole('dialog')).toContainText(/more than half/i);
-    await playground.key('Escape');
-    await find('1/100');
-    await expect(page.getByRole('button', { name: 'Speed, 1/100×' })).toBeVisible();
-    await find('figure 8 overwritten');
-    await expect(page.getByText('Figure 8: an entry on a majority, overwritten').first()).toBeVisible();
-  });
-
-  await test.step('whatever goes gives the focus back: a window, a menu, the inspector, the library', async () => {
-    const opener = page.getByRole('button', { name: 'Keys and help' });
-    await opener.focus();
-    await page.keyboard.press('Enter');
-    await expect(page.getByRole('dialog')).toBeVisible();
-    await page.keyboard.press('Escape');
-    await expect(opener).toBeFocused();
-
-    const partition = page.getByRole('button', { name: 'Partition' });
-    await playground.cut('Ring');
-    await expect(partition).toBeFocused();
-    await page.keyboard.press('1');
-    await page.keyboard.press('w');
-    await expect(page.getByRole('complementary', { name: 'Inspector' })).toBeFocused();
-    await page.keyboard.press('Escape');
-    await expect(partition).toBeFocused();
-    // It was a pointer that led there, so Space is the page’s and opens no menu.
-    await playground.key('Space');
-    await expect(page.getByRole('menu')).toBeHidden();
-
-    await playground.openLibrary();
-    await page.keyboard.press('Escape');
-    await expect(page.getByRole('button', { name: 'Library', exact: true })).toBeFocused();
-  });
+test('a command is typed into Find, undone and redone', async ({ page }) => {
+  await keepNotices(page);
+  const calm = await CalmPage.open(page, { nodes: 3 });
+  const [follower = ''] = await calm.others(await calm.leader());
+  await calm.choose(`Crash ${follower}`);
+  await calm.expectRole(follower, 'crashed');
+  await calm.key('Control+z');
+  await calm.expectRole(follower, 'follower');
+  await expect(calm.messages).toContainText(`Undone: crash ${follower}`);
+  await calm.key('Control+Shift+Z');
+  await calm.expectRole(follower, 'crashed');
 });
 
-test('time stands still behind the partition window; the autopilot makes trouble until it is stopped', async ({ page }) => {
-  const playground = await Playground.open(page);
-  await playground.more('Autopilot: wild');
-  await expect(playground.playButton('Pause')).toBeVisible();
-  const bar = page.getByRole('group', { name: 'Autopilot' });
-  await expect(bar).toContainText('The autopilot is on (wild)');
-  await page.keyboard.press('g');
-  await expect(page.getByRole('dialog', { name: 'Partition' })).toBeVisible();
-  await playground.idle();
-  await page.keyboard.press('Escape');
-  await expect(playground.playButton('Pause')).toBeVisible();
-  await bar.getByRole('button', { name: 'Stop it' }).click();
-  await expect(bar).toBeHidden();
+test.describe('with everything shown', { tag: '@full' }, () => {
+  test.use({ everything: true });
+
+  test('a cut in one click, everything by its words, and the way back', async ({ page }) => {
+    await keepNotices(page);
+    const playground = await Playground.open(page);
+    const leader = await playground.elect();
+    const [follower = ''] = await playground.others(leader);
+    const find = async (typed: string): Promise<void> => {
+      await page.keyboard.press('Control+k');
+      await page.getByRole('combobox', { name: 'Find anything' }).fill(typed);
+      // What can be opened comes a little later.
+      await expect(page.getByRole('option').first()).toBeVisible();
+      await page.keyboard.press('Enter');
+      await playground.idle();
+    };
+
+    await test.step('partitions', async () => {
+      await playground.cut('Leader alone');
+      for (const other of await playground.others(leader)) await expect(playground.link(leader, other)).toHaveAttribute('data-cut', 'both');
+      await playground.healAll();
+      await expect(playground.link(leader, follower)).toHaveAttribute('data-cut', 'none');
+    });
+
+    await test.step('the palette, undo and redo', async () => {
+      await find(`crash ${follower.toLowerCase()}`);
+      await playground.expectRole(follower, 'crashed');
+      await playground.key('Control+z');
+      await playground.expectRole(follower, 'follower');
+      await expect(playground.messages).toContainText(`Undone: crash ${follower}`);
+      await playground.key('Control+Shift+Z');
+      await playground.expectRole(follower, 'crashed');
+      await find('set x=1');
+      await page.getByTestId(`client-${leader}`).locator('[data-requests]').click();
+      await expect(page.getByRole('region', { name: 'Requests sent by hand' })).toContainText('set x=1');
+      await find('log');
+      await expect(playground.tab('Logs')).toHaveAttribute('aria-selected', 'true');
+      await find('latency');
+      await expect(page.getByRole('dialog').getByRole('slider').first()).toBeVisible();
+      await playground.key('Escape');
+      await find('what is a majority');
+      await expect(page.getByRole('dialog')).toContainText(/more than half/i);
+      await playground.key('Escape');
+      await find('1/100');
+      await expect(page.getByRole('button', { name: 'Speed, 1/100×' })).toBeVisible();
+      await find('figure 8 overwritten');
+      await expect(page.getByText('Figure 8: an entry on a majority, overwritten').first()).toBeVisible();
+    });
+
+    await test.step('whatever goes gives the focus back: a window, a menu, the inspector, the library', async () => {
+      const opener = page.getByRole('button', { name: 'Keys and help' });
+      await opener.focus();
+      await page.keyboard.press('Enter');
+      await expect(page.getByRole('dialog')).toBeVisible();
+      await page.keyboard.press('Escape');
+      await expect(opener).toBeFocused();
+
+      const partition = page.getByRole('button', { name: 'Partition' });
+      await playground.cut('Ring');
+      await expect(partition).toBeFocused();
+      await page.keyboard.press('1');
+      await page.keyboard.press('w');
+      await expect(page.getByRole('complementary', { name: 'Inspector' })).toBeFocused();
+      await page.keyboard.press('Escape');
+      await expect(partition).toBeFocused();
+      // It was a pointer that led there, so Space is the page’s and opens no menu.
+      await playground.key('Space');
+      await expect(page.getByRole('menu')).toBeHidden();
+
+      await playground.openLibrary();
+      await page.keyboard.press('Escape');
+      await expect(page.getByRole('button', { name: 'Library', exact: true })).toBeFocused();
+    });
+  });
+
+  test('time stands still behind the partition window; the autopilot makes trouble until it is stopped', async ({ page }) => {
+    const playground = await Playground.open(page);
+    await playground.more('Autopilot: wild');
+    await expect(playground.playButton('Pause')).toBeVisible();
+    const bar = page.getByRole('group', { name: 'Autopilot' });
+    await expect(bar).toContainText('The autopilot is on (wild)');
+    await page.keyboard.press('g');
+    await expect(page.getByRole('dialog', { name: 'Partition' })).toBeVisible();
+    await playground.idle();
+    await page.keyboard.press('Escape');
+    await expect(playground.playButton('Pause')).toBeVisible();
+    await bar.getByRole('button', { name: 'Stop it' }).click();
+    await expect(bar).toBeHidden();
+  });
 });

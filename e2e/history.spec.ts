@@ -1,147 +1,164 @@
 /** Back, Forward and reload: what is shown in place of a run is closed and opened again, and the run beneath stays as it was. */
 import { readFile } from 'node:fs/promises';
+import { CalmPage } from './support/calmPage.ts';
 import { expect, type Page, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
-test.use({ everything: true });
-
 const clock = (page: Page): Promise<string> => page.getByTestId('clock').innerText();
 
-test('Back closes the course and the library and Forward opens them again, over the run that was there', async ({ page }) => {
-  const playground = await Playground.open(page);
-  const leader = await playground.elect();
-  const there = await clock(page);
+test('Back closes the library over the run that was there, and Forward opens it again', async ({ page }) => {
+  const calm = await CalmPage.open(page, { nodes: 3 });
+  await calm.leader();
+  const there = await calm.cluster.now();
   const library = page.getByRole('heading', { name: 'Library', level: 2 });
-  const course = page.getByRole('heading', { name: 'Course', level: 2 });
-
-  await page.keyboard.press('u');
-  await expect(course).toBeVisible();
+  await calm.openLibrary();
   await page.goBack();
-  await expect(playground.headline).toBeVisible();
-  await expect(course).toBeHidden();
-  expect([await clock(page), await playground.leader()]).toEqual([there, leader]);
-  await page.goForward();
-  await expect(course).toBeVisible();
-
-  // From one to the other; the button closes both.
-  await page.keyboard.press('o');
-  await expect(library).toBeVisible();
-  await page.goBack();
-  await expect(course).toBeVisible();
+  await expect(library).toBeHidden();
+  await expect(calm.headline).toHaveText(`${there.leader} leads term 1.`);
+  expect(await calm.cluster.now()).toEqual(there);
   await page.goForward();
   await expect(library).toBeVisible();
-  await playground.backToRun();
-  await page.goForward();
-  await expect(course).toBeVisible();
-  await page.goForward();
-  await expect(library).toBeVisible();
-  await page.reload();
-  await expect(library).toBeVisible();
-
-  // What is opened from there comes after it, and no window stays over another run.
-  await page
-    .getByRole('main')
-    .getByRole('button', { name: /^Figure 7/ })
-    .first()
-    .click();
-  await expect(page.getByRole('region', { name: 'Story' })).toBeVisible();
-  await playground.idle();
-  await page.keyboard.press('?');
-  await expect(page.getByRole('dialog')).toBeVisible();
-  await page.goBack();
-  await expect(page.getByRole('dialog')).toBeHidden();
-  await expect(library).toBeVisible();
-  await page.goBack();
-  await expect(course).toBeVisible();
-  await page.goBack();
-  await expect(playground.headline).toBeVisible();
-  expect([await clock(page), await playground.leader()]).toEqual([there, leader]);
 });
 
-test('other systems’ logs are there again after a reload, at the same line; what is too large says so', async ({ page }) => {
-  const playground = await Playground.open(page);
-  const there = await clock(page);
-  const drop = async (files: readonly { readonly name: string; readonly text: string }[]): Promise<void> => {
-    const carried = await page.evaluateHandle((all) => {
-      const transfer = new DataTransfer();
-      for (const { name, text } of all) transfer.items.add(new File([text], name));
-      return transfer;
-    }, files);
-    await page.getByRole('main').dispatchEvent('drop', { dataTransfer: carried });
-  };
-  const names = ['n1.log', 'n2.log', 'n3.log'];
-  const logs = await Promise.all(
-    names.map(async (name) => ({
-      name,
-      text: await readFile(new URL(`../src/importers/samples/etcd-text/${name}`, import.meta.url), 'utf8'),
-    })),
-  );
-  await drop(logs);
-  await page.getByRole('button', { name: 'n3 handed over to n1' }).click();
-  await page.getByRole('button', { name: 'Stage and lines' }).click();
-  const line = page.getByRole('listbox', { name: 'Lines of the file' }).getByRole('option', { selected: true });
-  await expect(line).toContainText('n1 became leader at term 4');
-  await page.keyboard.press('ArrowLeft');
-  await expect(line).not.toContainText('n1 became leader at term 4');
-  const selected = await line.innerText();
-  await page.reload();
-  await expect(line).toHaveText(selected, { useInnerText: true });
-  await expect(page.getByRole('banner')).toContainText('3 logs of etcd Raft');
-  await page.goBack();
-  await expect(playground.headline).toBeVisible();
-  expect(await clock(page)).toBe(there);
-  await page.reload();
-  await expect(playground.headline).toBeVisible();
-  await page.goForward();
-  await expect(line).toHaveText(selected, { useInnerText: true });
+test.describe('with everything shown', { tag: '@full' }, () => {
+  test.use({ everything: true });
 
-  // Nothing squeezes random digits well.
-  let seed = 1;
-  const noise = Array.from({ length: 1_200_000 }, () => (seed = (seed * 48_271) % 2_147_483_647).toString(36)).join('\n');
-  await drop([{ name: 'large.log', text: `${logs[0]?.text}\n${noise}` }]);
-  await expect(page.getByRole('banner')).toContainText('large.log');
-  await page.reload();
-  await expect(playground.messages).toContainText('large.log is closed: it’s too large to stay open when the page is reloaded.');
-  const chosen = page.waitForEvent('filechooser');
-  await playground.messages.getByRole('button', { name: 'Choose files…' }).click();
-  await (await chosen).setFiles({ name: 'n1.log', mimeType: 'text/plain', buffer: Buffer.from(logs[0]?.text ?? '') });
-  await expect(page.getByRole('banner')).toContainText('n1.log');
-});
+  test('Back closes the course and the library and Forward opens them again, over the run that was there', async ({ page }) => {
+    const playground = await Playground.open(page);
+    const leader = await playground.elect();
+    const there = await clock(page);
+    const library = page.getByRole('heading', { name: 'Library', level: 2 });
+    const course = page.getByRole('heading', { name: 'Course', level: 2 });
 
-test('a lecture goes on after a reload with its plan and its notes, and after its tab was left and found again', async ({ page }) => {
-  await page.clock.setFixedTime('2026-03-02T10:00');
-  await page.goto('./#talk=50');
-  const told = page.getByRole('region', { name: 'What is told' });
-  await expect(told).toBeVisible();
-  const opened = page.waitForEvent('popup');
-  await page.keyboard.press('n');
-  const notes = await opened;
-  const plan = notes.getByText(/lesson 1 of 5, until .*12/);
-  const ended = notes.getByText('The presentation has ended');
-  await expect(plan).toBeVisible();
-  await page.clock.setFixedTime('2026-03-02T10:05');
-  await page.reload();
-  await expect(told).toBeVisible();
-  await expect(ended).toBeHidden();
-  await expect(plan).toBeVisible();
-  const idle = (): Promise<void> => expect(page.locator('html')).toHaveAttribute('data-idle', 'true');
-  await idle();
-  const first = await told.innerText();
-  await page.keyboard.press('PageDown');
-  await expect(told).not.toHaveText(first);
+    await page.keyboard.press('u');
+    await expect(course).toBeVisible();
+    await page.goBack();
+    await expect(playground.headline).toBeVisible();
+    await expect(course).toBeHidden();
+    expect([await clock(page), await playground.leader()]).toEqual([there, leader]);
+    await page.goForward();
+    await expect(course).toBeVisible();
 
-  // As browsers do it with a page that they keep in memory.
-  const passes = (event: string): Promise<boolean> =>
-    page.evaluate((type) => dispatchEvent(new PageTransitionEvent(type, { persisted: true })), event);
-  await passes('pagehide');
-  await expect(ended).toBeVisible();
-  await passes('pageshow');
-  await expect(ended).toBeHidden();
-  await idle();
-  const before = await notes.getByRole('main').innerText();
-  await page.keyboard.press('PageDown');
-  await expect(notes.getByRole('main')).not.toHaveText(before, { useInnerText: true });
+    // From one to the other; the button closes both.
+    await page.keyboard.press('o');
+    await expect(library).toBeVisible();
+    await page.goBack();
+    await expect(course).toBeVisible();
+    await page.goForward();
+    await expect(library).toBeVisible();
+    await playground.backToRun();
+    await page.goForward();
+    await expect(course).toBeVisible();
+    await page.goForward();
+    await expect(library).toBeVisible();
+    await page.reload();
+    await expect(library).toBeVisible();
 
-  await page.keyboard.press('Escape');
-  await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
+    // What is opened from there comes after it, and no window stays over another run.
+    await page
+      .getByRole('main')
+      .getByRole('button', { name: /^Figure 7/ })
+      .first()
+      .click();
+    await expect(page.getByRole('region', { name: 'Story' })).toBeVisible();
+    await playground.idle();
+    await page.keyboard.press('?');
+    await expect(page.getByRole('dialog')).toBeVisible();
+    await page.goBack();
+    await expect(page.getByRole('dialog')).toBeHidden();
+    await expect(library).toBeVisible();
+    await page.goBack();
+    await expect(course).toBeVisible();
+    await page.goBack();
+    await expect(playground.headline).toBeVisible();
+    expect([await clock(page), await playground.leader()]).toEqual([there, leader]);
+  });
+
+  test('other systems’ logs are there again after a reload, at the same line; what is too large says so', async ({ page }) => {
+    const playground = await Playground.open(page);
+    const there = await clock(page);
+    const drop = async (files: readonly { readonly name: string; readonly text: string }[]): Promise<void> => {
+      const carried = await page.evaluateHandle((all) => {
+        const transfer = new DataTransfer();
+        for (const { name, text } of all) transfer.items.add(new File([text], name));
+        return transfer;
+      }, files);
+      await page.getByRole('main').dispatchEvent('drop', { dataTransfer: carried });
+    };
+    const names = ['n1.log', 'n2.log', 'n3.log'];
+    const logs = await Promise.all(
+      names.map(async (name) => ({
+        name,
+        text: await readFile(new URL(`../src/importers/samples/etcd-text/${name}`, import.meta.url), 'utf8'),
+      })),
+    );
+    await drop(logs);
+    await page.getByRole('button', { name: 'n3 handed over to n1' }).click();
+    await page.getByRole('button', { name: 'Stage and lines' }).click();
+    const line = page.getByRole('listbox', { name: 'Lines of the file' }).getByRole('option', { selected: true });
+    await expect(line).toContainText('n1 became leader at term 4');
+    await page.keyboard.press('ArrowLeft');
+    await expect(line).not.toContainText('n1 became leader at term 4');
+    const selected = await line.innerText();
+    await page.reload();
+    await expect(line).toHaveText(selected, { useInnerText: true });
+    await expect(page.getByRole('banner')).toContainText('3 logs of etcd Raft');
+    await page.goBack();
+    await expect(playground.headline).toBeVisible();
+    expect(await clock(page)).toBe(there);
+    await page.reload();
+    await expect(playground.headline).toBeVisible();
+    await page.goForward();
+    await expect(line).toHaveText(selected, { useInnerText: true });
+
+    // Nothing squeezes random digits well.
+    let seed = 1;
+    const noise = Array.from({ length: 1_200_000 }, () => (seed = (seed * 48_271) % 2_147_483_647).toString(36)).join('\n');
+    await drop([{ name: 'large.log', text: `${logs[0]?.text}\n${noise}` }]);
+    await expect(page.getByRole('banner')).toContainText('large.log');
+    await page.reload();
+    await expect(playground.messages).toContainText('large.log is closed: it’s too large to stay open when the page is reloaded.');
+    const chosen = page.waitForEvent('filechooser');
+    await playground.messages.getByRole('button', { name: 'Choose files…' }).click();
+    await (await chosen).setFiles({ name: 'n1.log', mimeType: 'text/plain', buffer: Buffer.from(logs[0]?.text ?? '') });
+    await expect(page.getByRole('banner')).toContainText('n1.log');
+  });
+
+  test('a lecture goes on after a reload with its plan and its notes, and after its tab was left and found again', async ({ page }) => {
+    await page.clock.setFixedTime('2026-03-02T10:00');
+    await page.goto('./#talk=50');
+    const told = page.getByRole('region', { name: 'What is told' });
+    await expect(told).toBeVisible();
+    const opened = page.waitForEvent('popup');
+    await page.keyboard.press('n');
+    const notes = await opened;
+    const plan = notes.getByText(/lesson 1 of 5, until .*12/);
+    const ended = notes.getByText('The presentation has ended');
+    await expect(plan).toBeVisible();
+    await page.clock.setFixedTime('2026-03-02T10:05');
+    await page.reload();
+    await expect(told).toBeVisible();
+    await expect(ended).toBeHidden();
+    await expect(plan).toBeVisible();
+    const idle = (): Promise<void> => expect(page.locator('html')).toHaveAttribute('data-idle', 'true');
+    await idle();
+    const first = await told.innerText();
+    await page.keyboard.press('PageDown');
+    await expect(told).not.toHaveText(first);
+
+    // As browsers do it with a page that they keep in memory.
+    const passes = (event: string): Promise<boolean> =>
+      page.evaluate((type) => dispatchEvent(new PageTransitionEvent(type, { persisted: true })), event);
+    await passes('pagehide');
+    await expect(ended).toBeVisible();
+    await passes('pageshow');
+    await expect(ended).toBeHidden();
+    await idle();
+    const before = await notes.getByRole('main').innerText();
+    await page.keyboard.press('PageDown');
+    await expect(notes.getByRole('main')).not.toHaveText(before, { useInnerText: true });
+
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
+  });
 });

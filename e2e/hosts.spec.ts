@@ -4,8 +4,6 @@ import type { Script } from '../src/testing/browser/traces.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../src/trace/run.ts';
 import { serveHarness } from '../tools/harness.mjs';
 
-test.use({ everything: true });
-
 let site: Awaited<ReturnType<typeof serveHarness>>;
 
 test.beforeAll(async () => {
@@ -20,12 +18,6 @@ async function harness(page: Page): Promise<void> {
 }
 
 type WithHarness = { harness: Harness };
-
-test('nodes in workers keep the host contract', async ({ page }) => {
-  await harness(page);
-  const broken = await page.evaluate(() => (window as unknown as WithHarness).harness.contract());
-  expect(broken).toEqual([]);
-});
 
 const quiet: Script = {
   setup: { seed: 11, cluster: freshCluster(5), network: defaultNetwork, disk: defaultDisk },
@@ -70,8 +62,14 @@ const rough: Script = {
   until: 6000,
 };
 
+test('nodes in workers keep the host contract', { tag: '@full' }, async ({ page }) => {
+  await harness(page);
+  const broken = await page.evaluate(() => (window as unknown as WithHarness).harness.contract());
+  expect(broken).toEqual([]);
+});
+
 for (const [name, script] of Object.entries({ quiet, rough })) {
-  test(`a ${name} run gives one trace, byte for byte, in workers and on one thread`, async ({ page }) => {
+  test(`a ${name} run gives one trace, byte for byte, in workers and on one thread`, { tag: '@full' }, async ({ page }) => {
     await harness(page);
     const traces = await page.evaluate((s) => (window as unknown as WithHarness).harness.traces(s), script);
     expect(traces.events).toBeGreaterThan(300);

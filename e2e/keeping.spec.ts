@@ -1,8 +1,9 @@
 /** What was open is there again: after a reload, in another tab, from the library, by undo. */
+import { CalmPage } from './support/calmPage.ts';
+import { FrameClock } from './support/frameClock.ts';
+import { keepNotices } from './support/notices.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
-
-test.use({ everything: true });
 
 const clock = async (page: Page): Promise<number> => Number.parseFloat(await page.getByTestId('clock').innerText());
 
@@ -26,153 +27,181 @@ async function reload(playground: Playground): Promise<void> {
   await playground.idle();
 }
 
-test('reloaded in the middle of playing, the page is where it was, with every branch', async ({ page }) => {
-  const playground = await Playground.open(page);
-  const leader = await playground.elect();
-  await playground.key('Home');
-  await playground.key('ArrowRight');
-  await playground.crash(leader);
-  await playground.play();
-  const before = await clock(page);
-  await expect.poll(() => clock(page)).toBeGreaterThan(before + 0.2);
-  const playing = await clock(page);
-  await reload(playground);
-  expect(await clock(page)).toBeGreaterThanOrEqual(playing);
-  await expect(playground.messages).toContainText('Both futures are here.');
-  await playground.expectRole(leader, 'crashed');
-  await expect(playground.inspector.getByRole('heading', { name: new RegExp(`^${leader}, `) })).toBeVisible();
-
-  await playground.key('ArrowLeft');
-  await expect(playground.messages).not.toContainText('Here’s your last run');
-  const there = await shown(playground);
-  await reload(playground);
-  expect(await shown(playground)).toEqual(there);
+test('after a reload the run is at its moment, with what was done to it', async ({ page }) => {
+  await keepNotices(page);
+  const calm = await CalmPage.open(page, { nodes: 3 });
+  const leader = await calm.leader();
+  await calm.cluster.write('x', '1');
+  await calm.takeTurn(`Crash ${leader}`);
+  const there = await calm.cluster.now();
+  await reload(calm);
+  await calm.expectRole(leader, 'crashed');
+  expect(await calm.cluster.now()).toEqual(there);
 });
 
-test('a comparison with a client that acts is there again, and goes on', async ({ page }) => {
-  const playground = await Playground.open(page);
-  await playground.elect();
-  await page.getByRole('button', { name: 'Add an automatic client' }).click();
-  await page.getByRole('dialog', { name: 'Add a client' }).getByRole('button', { name: 'Add client' }).click();
-  await playground.key('v');
-  const dialog = page.getByRole('dialog', { name: 'Compare with a second cluster' });
-  await dialog.getByRole('switch', { name: 'PreVote' }).click();
-  await dialog.getByRole('button', { name: 'Compare', exact: true }).click();
-  const entries = page.getByRole('row', { name: 'Entries committed' }).getByRole('cell');
-  await playground.cluster.run(1000);
-  await expect(entries.last()).toHaveText(/^([3-9]|\d\d)$/);
-  const figures = await entries.allInnerTexts();
-  await reload(playground);
-  await expect(page.getByRole('region', { name: 'Cluster B, ' })).toContainText('PreVote on');
-  await expect(entries).toHaveText(figures);
-  await playground.cluster.run(1000);
-  await expect(entries.last()).not.toHaveText(figures.at(-1) ?? '');
-});
+test.describe('with everything shown', { tag: '@full' }, () => {
+  test.use({ everything: true });
 
-test('two tabs keep a run each; runs are opened, renamed and deleted from the library, and opening is undone', async ({
-  page,
-  context,
-}) => {
-  const playground = await Playground.open(page);
-  const leader = await playground.elect();
-  const first = await clock(page);
-  const other = new Playground(await context.newPage());
-  await other.load();
-  expect(await clock(other.page)).toBe(first);
-  await other.crash(leader);
-  await playground.key('ArrowLeft');
-  const here = await shown(playground);
+  test('reloaded in the middle of playing, the page is where it was, with every branch', async ({ page }) => {
+    await keepNotices(page);
+    const playground = await Playground.open(page);
+    const leader = await playground.elect();
+    await playground.key('Home');
+    await playground.key('ArrowRight');
+    await playground.crash(leader);
+    const frames = await FrameClock.hold(page);
+    await playground.play();
+    const before = await clock(page);
+    await frames.runUntil(async () => (await clock(page)) > before + 0.2, 10);
+    const playing = await clock(page);
+    await reload(playground);
+    expect(await clock(page)).toBeGreaterThanOrEqual(playing);
+    await expect(playground.messages).toContainText('Both futures are here.');
+    await playground.expectRole(leader, 'crashed');
+    await expect(playground.inspector.getByRole('heading', { name: new RegExp(`^${leader}, `) })).toBeVisible();
 
-  const recent = other.page.getByRole('region', { name: 'Recent' });
-  await other.openLibrary();
-  await expect(recent.getByRole('listitem')).toHaveCount(2);
-  await expect(recent.getByRole('listitem').filter({ hasText: 'open' })).toContainText('Untitled run (2)');
-  await recent.getByRole('button', { name: 'Untitled run', exact: true }).focus();
-  await other.page.keyboard.press('F2');
-  await other.page.keyboard.type('Without a crash');
-  await other.page.keyboard.press('Enter');
-  await recent.getByRole('button', { name: 'Delete Without a crash' }).click();
-  await expect(recent).toContainText('Deleted “Without a crash”.');
-  await recent.getByRole('button', { name: 'Undo' }).click();
-  await recent.getByRole('button', { name: 'Without a crash', exact: true }).click();
-  await other.expectRole(leader, 'leader');
-  await other.key('Control+z');
-  await expect(other.messages).toContainText('Back in the run that was open');
-  await other.expectRole(leader, 'crashed');
+    await playground.key('ArrowLeft');
+    await expect(playground.messages).not.toContainText('Here’s your last run');
+    const there = await shown(playground);
+    await reload(playground);
+    expect(await shown(playground)).toEqual(there);
+  });
 
-  await reload(playground);
-  expect(await shown(playground)).toEqual(here);
-});
+  test('a comparison with a client that acts is there again, and goes on', async ({ page }) => {
+    await keepNotices(page);
+    const playground = await Playground.open(page);
+    await playground.elect();
+    await page.getByRole('button', { name: 'Add an automatic client' }).click();
+    await page.getByRole('dialog', { name: 'Add a client' }).getByRole('button', { name: 'Add client' }).click();
+    await playground.key('v');
+    const dialog = page.getByRole('dialog', { name: 'Compare with a second cluster' });
+    await dialog.getByRole('switch', { name: 'PreVote' }).click();
+    await dialog.getByRole('button', { name: 'Compare', exact: true }).click();
+    const entries = page.getByRole('row', { name: 'Entries committed' }).getByRole('cell');
+    await playground.cluster.run(1000);
+    await expect(entries.last()).toHaveText(/^([3-9]|\d\d)$/);
+    const figures = await entries.allInnerTexts();
+    await reload(playground);
+    await expect(page.getByRole('region', { name: 'Cluster B, ' })).toContainText('PreVote on');
+    await expect(entries).toHaveText(figures);
+    await playground.cluster.run(1000);
+    await expect(entries.last()).not.toHaveText(figures.at(-1) ?? '');
+  });
 
-test('a browser that saves nothing is said to once, with the way to keep the run', async ({ page }) => {
-  await page.addInitScript(() => {
-    Object.defineProperty(window, 'indexedDB', { get: () => undefined });
-    for (const name of ['localStorage', 'sessionStorage']) {
-      Object.defineProperty(window, name, {
-        get: () => {
-          throw new DOMException('The request was denied.', 'SecurityError');
-        },
-      });
+  test('two tabs keep a run each; runs are opened, renamed and deleted from the library, and opening is undone', async ({
+    page,
+    context,
+  }) => {
+    await keepNotices(page);
+    const playground = await Playground.open(page);
+    const leader = await playground.elect();
+    const first = await clock(page);
+    const other = new Playground(await context.newPage());
+    await keepNotices(other.page);
+    await other.load();
+    expect(await clock(other.page)).toBe(first);
+    await other.crash(leader);
+    await playground.key('ArrowLeft');
+    const here = await shown(playground);
+
+    const recent = other.page.getByRole('region', { name: 'Recent' });
+    await other.openLibrary();
+    await expect(recent.getByRole('listitem')).toHaveCount(2);
+    await expect(recent.getByRole('listitem').filter({ hasText: 'open' })).toContainText('Untitled run (2)');
+    await recent.getByRole('button', { name: 'Untitled run', exact: true }).focus();
+    await other.page.keyboard.press('F2');
+    await other.page.keyboard.type('Without a crash');
+    await other.page.keyboard.press('Enter');
+    await recent.getByRole('button', { name: 'Delete Without a crash' }).click();
+    await expect(recent).toContainText('Deleted “Without a crash”.');
+    await recent.getByRole('button', { name: 'Undo' }).click();
+    await recent.getByRole('button', { name: 'Without a crash', exact: true }).click();
+    await other.expectRole(leader, 'leader');
+    await other.key('Control+z');
+    await expect(other.messages).toContainText('Back in the run that was open');
+    await other.expectRole(leader, 'crashed');
+
+    await reload(playground);
+    expect(await shown(playground)).toEqual(here);
+  });
+
+  test('a browser that saves nothing is said to once, with the way to keep the run', async ({ page }) => {
+    await page.addInitScript(() => {
+      Object.defineProperty(window, 'indexedDB', { get: () => undefined });
+      for (const name of ['localStorage', 'sessionStorage']) {
+        Object.defineProperty(window, name, {
+          get: () => {
+            throw new DOMException('The request was denied.', 'SecurityError');
+          },
+        });
+      }
+    });
+    await keepNotices(page);
+    const playground = await Playground.open(page);
+    await expect(playground.messages).not.toContainText('This browser');
+    await playground.key('ArrowRight');
+    await expect(playground.messages).toContainText('This browser doesn’t save your run.');
+    await playground.messages.getByRole('button', { name: 'Share' }).click();
+    const dialog = page.getByRole('dialog', { name: 'Share' });
+    await expect(dialog).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(dialog).toBeHidden();
+    await playground.key('ArrowRight');
+    await playground.newRun({ seed: 7 });
+    await playground.key('ArrowRight');
+    await expect(playground.messages).not.toContainText('This browser');
+  });
+
+  test('the largest scenario takes no other run’s place, and one row of another version breaks nothing', async ({ page }) => {
+    test.slow();
+    await keepNotices(page);
+    const playground = await Playground.open(page);
+    await playground.elect();
+    const steps = Array.from({ length: 600 }, (_, i) => ({ propose: { to: 'S1', set: ['x', `${i}`.padEnd(8000, '.')] } }));
+    const text = JSON.stringify({
+      version: 1,
+      name: 'Large',
+      cluster: { nodes: ['S1'] },
+      steps: [{ campaign: 'S1' }, { run: 1 }, ...steps],
+    });
+    expect(text.length).toBeGreaterThan(4_800_000);
+    await playground.openFile('large.json', text);
+    await expect(playground.messages).toContainText('Opened “Large”');
+    await playground.key('End');
+    await page.evaluate(async () => {
+      const open = indexedDB.open('raft-playground');
+      await new Promise((done) => (open.onsuccess = done));
+      const change = open.result.transaction('runs', 'readwrite');
+      change.objectStore('runs').put({ id: 'z', title: 'later', usedAt: 1, size: 10, contents: 'x' }, ['row', 'z']);
+      await new Promise((done) => (change.oncomplete = done));
+    });
+    const recent = page.getByRole('region', { name: 'Recent' });
+    await playground.openLibrary();
+    await expect(recent.getByRole('listitem')).toHaveCount(3);
+    await expect(recent.getByRole('listitem').filter({ hasText: 'later' })).toContainText('This version of the page can’t read it.');
+    const download = page.waitForEvent('download');
+    await recent.getByRole('button', { name: 'Save its file' }).click();
+    expect((await download).suggestedFilename()).toBe('later.raft.json');
+    await recent.getByRole('button', { name: 'Untitled run', exact: true }).click();
+    await expect(playground.fact('leader')).toHaveText(/^S\d$/);
+  });
+
+  test('two tabs in the course: what is done in one is there in the other', async ({ page, context }) => {
+    const playground = await Playground.open(page);
+    const other = new Playground(await context.newPage());
+    await other.load();
+    const finish = async ({ page: tab }: Playground, lesson: string): Promise<void> => {
+      await tab.bringToFront();
+      await tab.goto(`./#lesson=${lesson}&at=1`);
+      await tab.getByRole('region', { name: 'Lesson' }).getByRole('button', { name: 'Next', exact: true }).click();
+      await expect(tab.getByRole('region', { name: 'Lesson' })).toContainText('Step 2 of');
+    };
+    await finish(playground, 'figure-8');
+    await finish(other, 'figure-7');
+    for (const { page: tab } of [playground, other]) {
+      await tab.bringToFront();
+      await tab.keyboard.press('u');
+      await expect(tab.getByRole('main').getByTitle(/^1 of \d steps/)).toHaveCount(2);
     }
   });
-  const playground = await Playground.open(page);
-  await expect(playground.messages).not.toContainText('This browser');
-  await playground.key('ArrowRight');
-  await expect(playground.messages).toContainText('This browser doesn’t save your run.');
-  await playground.messages.getByRole('button', { name: 'Share' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Share' });
-  await expect(dialog).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(dialog).toBeHidden();
-  await playground.key('ArrowRight');
-  await playground.newRun({ seed: 7 });
-  await playground.key('ArrowRight');
-  await expect(playground.messages).not.toContainText('This browser');
-});
-
-test('the largest scenario takes no other run’s place, and one row of another version breaks nothing', async ({ page }) => {
-  test.slow();
-  const playground = await Playground.open(page);
-  await playground.elect();
-  const steps = Array.from({ length: 600 }, (_, i) => ({ propose: { to: 'S1', set: ['x', `${i}`.padEnd(8000, '.')] } }));
-  const text = JSON.stringify({ version: 1, name: 'Large', cluster: { nodes: ['S1'] }, steps: [{ campaign: 'S1' }, { run: 1 }, ...steps] });
-  expect(text.length).toBeGreaterThan(4_800_000);
-  await playground.openFile('large.json', text);
-  await expect(playground.messages).toContainText('Opened “Large”');
-  await playground.key('End');
-  await page.evaluate(async () => {
-    const open = indexedDB.open('raft-playground');
-    await new Promise((done) => (open.onsuccess = done));
-    const change = open.result.transaction('runs', 'readwrite');
-    change.objectStore('runs').put({ id: 'z', title: 'later', usedAt: 1, size: 10, contents: 'x' }, ['row', 'z']);
-    await new Promise((done) => (change.oncomplete = done));
-  });
-  const recent = page.getByRole('region', { name: 'Recent' });
-  await playground.openLibrary();
-  await expect(recent.getByRole('listitem')).toHaveCount(3);
-  await expect(recent.getByRole('listitem').filter({ hasText: 'later' })).toContainText('This version of the page can’t read it.');
-  const download = page.waitForEvent('download');
-  await recent.getByRole('button', { name: 'Save its file' }).click();
-  expect((await download).suggestedFilename()).toBe('later.raft.json');
-  await recent.getByRole('button', { name: 'Untitled run', exact: true }).click();
-  await expect(playground.fact('leader')).toHaveText(/^S\d$/);
-});
-
-test('two tabs in the course: what is done in one is there in the other', async ({ page, context }) => {
-  const playground = await Playground.open(page);
-  const other = new Playground(await context.newPage());
-  await other.load();
-  const finish = async ({ page: tab }: Playground, lesson: string): Promise<void> => {
-    await tab.bringToFront();
-    await tab.goto(`./#lesson=${lesson}&at=1`);
-    await tab.getByRole('region', { name: 'Lesson' }).getByRole('button', { name: 'Next', exact: true }).click();
-    await expect(tab.getByRole('region', { name: 'Lesson' })).toContainText('Step 2 of');
-  };
-  await finish(playground, 'figure-8');
-  await finish(other, 'figure-7');
-  for (const { page: tab } of [playground, other]) {
-    await tab.bringToFront();
-    await tab.keyboard.press('u');
-    await expect(tab.getByRole('main').getByTitle(/^1 of \d steps/)).toHaveCount(2);
-  }
 });

@@ -1,4 +1,5 @@
 /** Lessons ask before they show. One is played by right answers, others by what people believe, and tasks by hand. */
+import { FrameClock } from './support/frameClock.ts';
 import { expect, type Page, showEverything, test } from './support/test.ts';
 import { challenges, course } from '../src/scenarios/course.ts';
 import { complaints } from './support/axe.ts';
@@ -8,8 +9,6 @@ import { Playground } from './support/playground.ts';
 const panel = (page: Page) => page.getByRole('region', { name: 'Lesson' });
 const question = (page: Page) => panel(page).getByRole('heading', { level: 2 });
 const row = (page: Page, name: RegExp) => page.getByRole('main').getByRole('button', { name });
-
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 async function press(page: Page, ...keys: string[]): Promise<void> {
   for (const key of keys) await page.keyboard.press(key);
@@ -40,59 +39,6 @@ async function tabTo(page: Page, name: string): Promise<void> {
   await expect(wanted).toBeFocused();
 }
 
-test('Figure 8 by right answers: quiet while it asks, then why, then by hand, and done in the course', async ({ page }) => {
-  test.slow();
-  const playground = await Playground.openCalm(page);
-  await begin(playground, /Figure 8/);
-  await press(page, 'Enter');
-
-  await expect(question(page)).toHaveText('Can entry 2 still disappear?');
-  await expect(question(page)).toBeFocused();
-  await playground.idle();
-  // The page tells what is so, and nothing that follows from it.
-  for (const given of [
-    'will be overwritten',
-    'needs an entry from term',
-    'S5 has',
-    'S1 has other entries',
-    'committed together with the first',
-  ])
-    await expect(page.getByText(given)).toHaveCount(0);
-  expect(await complaints(page)).toEqual([]);
-  await press(page, 'd', 'Enter');
-
-  await expect(panel(page)).toContainText('D is right.');
-  await playground.idle();
-  await expect(playground.headline).toContainText('S5 leads');
-  await expect(page.getByRole('region', { name: 'Time' }).getByRole('button', { name: /^Moment/ })).toHaveText(['1', '2']);
-  expect(await complaints(page)).toEqual([]);
-  await press(page, 'Enter');
-  await expect(question(page)).toHaveText('What did you see?');
-  await press(page, '2', 'Enter');
-
-  await expect(question(page)).toHaveText('Now save entry 2.');
-  await playground.idle();
-  // The page's own keys do it: a write, a crash, whole links, and an election.
-  await press(page, 'Escape', 's');
-  await expect(page.getByRole('textbox', { name: 'key' })).toBeFocused();
-  await page.keyboard.type('x');
-  await press(page, 'Tab', '4', 'Enter', 'Escape', 'Space');
-  await expect(panel(page).getByRole('checkbox', { name: 'S1 commits entry 2 with it' })).toBeChecked();
-  await press(page, 'Space', '1', 'c', 'h', '2', 't', 'Space');
-  await expect(panel(page)).toContainText('Done in 4 actions. The shortest way we know takes 3.');
-  await press(page, 'Space', 'q');
-  await expect(question(page)).toBeFocused();
-  await press(page, 'Enter');
-
-  await expect(question(page)).toHaveText('What will S2 and S3 say this time?');
-  await press(page, 'b', 'Enter');
-  await expect(panel(page)).toContainText('B is right.');
-  await press(page, 'Enter');
-  await expect(question(page)).toHaveText('A majority isn’t enough.');
-  await press(page, 'Escape', 'u');
-  await expect(row(page, /Figure 8.*done/)).toBeVisible();
-});
-
 test('by what people believe: told what is right in it, shown again, helped to the end', async ({ page }) => {
   test.slow();
   const playground = await Playground.openCalm(page);
@@ -121,8 +67,12 @@ test('by what people believe: told what is right in it, shown again, helped to t
   await tabTo(page, 'Solve');
   await press(page, 'Enter');
   await expect(panel(page).getByRole('checkbox', { name: 'Three of four vote for it' })).toBeChecked();
-  await press(page, 'Escape');
+});
 
+test('from one lesson to the course and into another, where a wrong log is corrected', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.openCalm(page);
+  await begin(playground, /First election/);
+  await press(page, 'Escape');
   await begin(playground, /The old leader returns/);
   await press(page, 'Enter');
   await expect(question(page)).toHaveText('What is S1’s log after one second of heartbeats?');
@@ -131,7 +81,67 @@ test('by what people believe: told what is right in it, shown again, helped to t
   await expect(panel(page)).toContainText('A leader does go back one entry at a time');
 });
 
-test('with everything shown, what a lesson speaks of stands in the panels, and goes with it', async ({ page }) => {
+test(
+  'Figure 8 by right answers: quiet while it asks, then why, then by hand, and done in the course',
+  { tag: '@full' },
+  async ({ page }) => {
+    test.slow();
+    const playground = await Playground.openCalm(page);
+    await begin(playground, /Figure 8/);
+    await press(page, 'Enter');
+
+    await expect(question(page)).toHaveText('Can entry 2 still disappear?');
+    await expect(question(page)).toBeFocused();
+    await playground.idle();
+    // The page tells what is so, and nothing that follows from it.
+    for (const given of [
+      'will be overwritten',
+      'needs an entry from term',
+      'S5 has',
+      'S1 has other entries',
+      'committed together with the first',
+    ])
+      await expect(page.getByText(given)).toHaveCount(0);
+    expect(await complaints(page)).toEqual([]);
+    await press(page, 'd', 'Enter');
+
+    await expect(panel(page)).toContainText('D is right.');
+    await playground.idle();
+    await expect(playground.headline).toContainText('S5 leads');
+    await expect(page.getByRole('region', { name: 'Time' }).getByRole('button', { name: /^Moment/ })).toHaveText(['1', '2']);
+    expect(await complaints(page)).toEqual([]);
+    await press(page, 'Enter');
+    await expect(question(page)).toHaveText('What did you see?');
+    await press(page, '2', 'Enter');
+
+    await expect(question(page)).toHaveText('Now save entry 2.');
+    await playground.idle();
+    // The page's own keys do it: a write, a crash, whole links, and an election.
+    await press(page, 'Escape', 's');
+    await expect(page.getByRole('textbox', { name: 'key' })).toBeFocused();
+    await page.keyboard.type('x');
+    await press(page, 'Tab', '4', 'Enter', 'Escape');
+    await playground.idle();
+    const space = () => press(page, 'Space');
+    await playground.playUntil(() => panel(page).getByRole('checkbox', { name: 'S1 commits entry 2 with it' }).isChecked(), space, space);
+    for (const key of ['1', 'c', 'h', '2', 't']) await playground.key(key);
+    await playground.playUntil(() => panel(page).getByText('Done in').first().isVisible(), space, space);
+    await expect(panel(page)).toContainText('Done in 4 actions. The shortest way we know takes 3.');
+    await press(page, 'q');
+    await expect(question(page)).toBeFocused();
+    await press(page, 'Enter');
+
+    await expect(question(page)).toHaveText('What will S2 and S3 say this time?');
+    await press(page, 'b', 'Enter');
+    await expect(panel(page)).toContainText('B is right.');
+    await press(page, 'Enter');
+    await expect(question(page)).toHaveText('A majority isn’t enough.');
+    await press(page, 'Escape', 'u');
+    await expect(row(page, /Figure 8.*done/)).toBeVisible();
+  },
+);
+
+test('with everything shown, what a lesson speaks of stands in the panels, and goes with it', { tag: '@full' }, async ({ page }) => {
   const playground = new Playground(page);
   await showEverything(page.context());
   await page.goto('./#lesson=figure-8&at=3');
@@ -156,7 +166,7 @@ test('with everything shown, what a lesson speaks of stands in the panels, and g
   await expect(page.getByTestId('goal')).toHaveCount(0);
 });
 
-test('every kind of task is done by mouse, with what its step shows', async ({ page }) => {
+test('every kind of task is done by mouse, with what its step shows', { tag: '@full' }, async ({ page }) => {
   test.slow();
   const playground = await Playground.openCalm(page, './#lesson=why-agree-at-all&at=5');
   const acts = page.getByRole('group', { name: 'What you can do' });
@@ -236,8 +246,8 @@ test('every kind of task is done by mouse, with what its step shows', async ({ p
   await expect(page.getByRole('button', { name: 'Start' })).toBeVisible();
 });
 
-test.describe('for who likes motion', () => {
-  test.use({ contextOptions: { reducedMotion: 'no-preference' } });
+test.describe('for who likes motion', { tag: '@full' }, () => {
+  test.use({ reducedMotion: 'no-preference' });
 
   test('what comes of a question plays at once, and what there is to say comes with its end', async ({ page }) => {
     const playground = new Playground(page);
@@ -247,18 +257,26 @@ test.describe('for who likes motion', () => {
     await expect(clock).toHaveAttribute('aria-valuenow', '10');
     await panel(page).getByRole('textbox').first().fill('2');
     await panel(page).getByRole('textbox').last().fill('2');
+    await playground.idle();
+    const frames = await FrameClock.hold(page);
     await press(page, 'Enter');
     await expect(question(page)).toHaveText('Watch what happens.');
-    await expect(playground.playButton('Pause')).toBeVisible();
+    await frames.runUntil(() => playground.playButton('Pause').isVisible());
+    await expect(question(page)).toHaveText('Watch what happens.');
+    await frames.runUntil(async () => (await question(page).innerText()) !== 'Watch what happens.', 3);
     await expect(question(page)).toHaveText('2 and 2 is right.');
+    await frames.release();
     await playground.idle();
     await expect(clock).toHaveAttribute('aria-valuenow', '45');
 
     // The same stretch once more; Space is at its end at once.
-    await page.getByRole('button', { name: 'Again', exact: true }).click();
-    await expect(playground.playButton('Pause')).toBeVisible();
-    await press(page, 'Space');
-    await playground.idle();
+    const again = page.getByRole('button', { name: 'Again', exact: true });
+    await playground.ready(again);
+    await playground.playUntil(
+      () => playground.playButton('Pause').isVisible(),
+      () => again.click(),
+      () => press(page, 'Space'),
+    );
     await expect(clock).toHaveAttribute('aria-valuenow', '45');
     await expect(question(page)).toHaveText('2 and 2 is right.');
   });

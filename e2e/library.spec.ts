@@ -1,40 +1,52 @@
 /** The library: found by section, opened by keyboard, remembered on the device, left without a trace in the run. */
+import { CalmPage } from './support/calmPage.ts';
 import { expect, test } from './support/test.ts';
 import { complaintsInBothThemes } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 
-test.use({ everything: true });
-
-test('search by section, open by keyboard, a seen mark that stays, and back to the same moment', async ({ page }) => {
-  test.slow();
-  const playground = await Playground.open(page);
-  await playground.key('o');
-  const search = page.getByRole('textbox', { name: 'Search the library' });
-  await expect(search).toBeVisible();
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  expect(await complaintsInBothThemes(page)).toEqual([]);
-
-  await page.keyboard.press('/');
-  await page.keyboard.type('§5.4.2');
-  const cards = page.getByRole('main').getByRole('listitem').getByRole('button');
-  await expect(cards.first()).toHaveAccessibleName(/^Figure 8: an entry on a majority/);
-  await page.keyboard.press('ArrowDown');
-  await expect(cards.first()).toBeFocused();
-  await page.keyboard.press('ArrowRight');
-  await expect(cards.nth(1)).toBeFocused();
-  await page.keyboard.press('ArrowLeft');
-  await page.keyboard.press('Enter');
+test('a search by section finds Figure 8, which opens as a story', async ({ page }) => {
+  const calm = await CalmPage.open(page);
+  const library = await calm.openLibrary();
+  await page.getByRole('textbox', { name: 'Search the library' }).fill('§5.4.2');
+  const first = library.getByRole('listitem').getByRole('button').first();
+  await expect(first).toHaveAccessibleName(/^Figure 8: an entry on a majority/);
+  await first.click();
   await expect(page.getByRole('region', { name: 'Story' })).toContainText('Figure 8');
-  await playground.idle();
-  await playground.key('End');
+});
 
-  await playground.load();
-  await playground.key('ArrowRight');
-  const clock = await page.getByTestId('clock').innerText();
-  await playground.openLibrary();
-  // The run itself is among the recent ones above.
-  await expect(cards.filter({ hasText: 'Figure 8: an entry on a majority' }).last()).toHaveAccessibleName(/ seen$/);
-  await page.keyboard.press('Escape');
-  await expect(playground.headline).toBeVisible();
-  expect(await page.getByTestId('clock').innerText()).toBe(clock);
+test.describe('with everything shown', { tag: '@full' }, () => {
+  test.use({ everything: true });
+
+  test('search by section, open by keyboard, a seen mark that stays, and back to the same moment', async ({ page }) => {
+    test.slow();
+    const playground = await Playground.open(page);
+    await playground.key('o');
+    const search = page.getByRole('textbox', { name: 'Search the library' });
+    await expect(search).toBeVisible();
+    expect(await complaintsInBothThemes(page)).toEqual([]);
+
+    await page.keyboard.press('/');
+    await page.keyboard.type('§5.4.2');
+    const cards = page.getByRole('main').getByRole('listitem').getByRole('button');
+    await expect(cards.first()).toHaveAccessibleName(/^Figure 8: an entry on a majority/);
+    await page.keyboard.press('ArrowDown');
+    await expect(cards.first()).toBeFocused();
+    await page.keyboard.press('ArrowRight');
+    await expect(cards.nth(1)).toBeFocused();
+    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('region', { name: 'Story' })).toContainText('Figure 8');
+    await playground.idle();
+    await playground.key('End');
+
+    await playground.load();
+    await playground.key('ArrowRight');
+    const clock = await page.getByTestId('clock').innerText();
+    await playground.openLibrary();
+    // The run itself is among the recent ones above.
+    await expect(cards.filter({ hasText: 'Figure 8: an entry on a majority' }).last()).toHaveAccessibleName(/ seen$/);
+    await page.keyboard.press('Escape');
+    await expect(playground.headline).toBeVisible();
+    expect(await page.getByTestId('clock').innerText()).toBe(clock);
+  });
 });

@@ -1,8 +1,7 @@
 /** A run leaves the page as a link, and is there again for whoever opens it: both futures, the moment, what was selected. */
+import { CalmPage } from './support/calmPage.ts';
 import { expect, showEverything, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
-
-test.use({ everything: true });
 
 /** Opens Share and gives the link, which is copied by then. */
 async function share(page: Page): Promise<string> {
@@ -29,92 +28,116 @@ async function pictureOf({ page, facts, headline }: Playground): Promise<string>
   ].join('\n');
 }
 
-test('crash a leader, go back, drop a message instead, send the link: a colleague sees both futures', async ({
-  page,
-  context,
-  browser,
-  baseURL,
-}) => {
-  test.slow();
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const playground = await Playground.open(page);
-  const leader = await playground.elect();
-  await playground.cluster.until(({ inFlight }) => inFlight.some(({ type }) => type === 'AppendEntries'));
-  await playground.key('c');
-  await playground.expectRole(leader, 'crashed');
-  await playground.key('ArrowRight');
-  await playground.key('Control+z');
-  await playground
-    .flying(/^AppendEntries /)
-    .first()
-    .locator('circle')
-    .first()
-    .click();
-  await playground.act('Drop');
-  const link = await share(page);
-  expect(link.length).toBeLessThan(400);
-
-  const elsewhere = await browser.newContext({
-    ...(baseURL === undefined ? {} : { baseURL }),
-    permissions: ['clipboard-read', 'clipboard-write'],
-  });
-  await showEverything(elsewhere);
-  const colleague = new Playground(await elsewhere.newPage());
-  await colleague.page.goto(link);
-  await expect(colleague.headline).toBeVisible();
-  await colleague.idle();
-  expect(await pictureOf(colleague)).toBe(await pictureOf(playground));
-  expect(await share(colleague.page)).toBe(link);
-  await colleague.page.getByRole('button', { name: /^Branch: .* one of 2$/ }).click();
-  await colleague.page.getByRole('menuitem', { name: /^main/ }).click();
-  await colleague.idle();
-  await colleague.expectRole(leader, 'crashed');
-  await elsewhere.close();
-});
-
-test('an address names a scenario and its chapter; Back and Forward move between runs; a broken link changes nothing', async ({ page }) => {
-  const playground = new Playground(page);
-  await page.goto('./#scenario=figure-8-overwritten&at=c');
-  await expect(page.getByRole('region', { name: 'Story' }).getByRole('listitem').filter({ hasText: 'On three of five' })).toHaveAttribute(
-    'aria-current',
-    'step',
-  );
-  await playground.idle();
-  await playground.key('ArrowRight');
-  const story = await clockAndHeadline(playground);
-
-  await page.goto('./#bug=forgets-its-vote');
-  await expect(page).toHaveTitle(/Raft Playground/);
-  await expect.poll(() => clockAndHeadline(playground)).not.toBe(story);
-  await playground.idle();
-  const bug = await clockAndHeadline(playground);
-  await page.goBack();
-  await expect.poll(() => clockAndHeadline(playground)).toBe(story);
-  await expect(page).toHaveURL(/#scenario=figure-8-overwritten&at=c$/);
-  await page.goForward();
-  await expect.poll(() => clockAndHeadline(playground)).toBe(bug);
-
-  await page.goto('./#v1.r.ljKQjZZLCsAgDETv0nUKRkVzF3H');
-  await expect(playground.messages).toContainText('This link was cut off: its end is missing.');
-  await expect(page).toHaveURL(/#bug=forgets-its-vote$/);
-  expect(await clockAndHeadline(playground)).toBe(bug);
-});
-
 async function clockAndHeadline({ page, headline }: Playground): Promise<string> {
   return `${await page.getByTestId('clock').innerText()} ${await headline.innerText()}`;
 }
 
-test('an address that is typed before the page listens for it is opened all the same', async ({ page }) => {
-  let release = (): void => undefined;
-  const held = new Promise<void>((resolve) => (release = resolve));
-  await page.route('**/runHistory-*.js', async (route) => {
-    await held;
-    await route.continue();
+test('the link that Share gives opens the run at its moment; one that is cut off changes nothing', async ({ page }) => {
+  const calm = await CalmPage.open(page, { nodes: 3 });
+  const leader = await calm.leader();
+  await calm.cluster.write('x', '1');
+  const there = await calm.cluster.crash(leader);
+  await calm.button('Share').click();
+  const link = await page.getByRole('dialog', { name: 'Share' }).getByRole('textbox', { name: 'Link' }).inputValue();
+  await page.keyboard.press('Escape');
+  await calm.cluster.open({ nodes: 1 });
+
+  await page.goto(link);
+  await calm.expectRole(leader, 'crashed');
+  expect(await calm.cluster.now()).toEqual(there);
+  await page.goto(link.slice(0, -20));
+  await expect(calm.messages).toContainText('This link was cut off');
+  expect(await calm.cluster.now()).toEqual(there);
+});
+
+test.describe('with everything shown', { tag: '@full' }, () => {
+  test.use({ everything: true });
+
+  test('crash a leader, go back, drop a message instead, send the link: a colleague sees both futures', async ({
+    page,
+    context,
+    browser,
+    baseURL,
+  }) => {
+    test.slow();
+    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    const playground = await Playground.open(page);
+    const leader = await playground.elect();
+    await playground.cluster.until(({ inFlight }) => inFlight.some(({ type }) => type === 'AppendEntries'));
+    await playground.key('c');
+    await playground.expectRole(leader, 'crashed');
+    await playground.key('ArrowRight');
+    await playground.key('Control+z');
+    await playground
+      .flying(/^AppendEntries /)
+      .first()
+      .locator('circle')
+      .first()
+      .click();
+    await playground.act('Drop');
+    const link = await share(page);
+    expect(link.length).toBeLessThan(400);
+
+    const elsewhere = await browser.newContext({
+      ...(baseURL === undefined ? {} : { baseURL }),
+      permissions: ['clipboard-read', 'clipboard-write'],
+    });
+    await showEverything(elsewhere);
+    const colleague = new Playground(await elsewhere.newPage());
+    await colleague.page.goto(link);
+    await expect(colleague.headline).toBeVisible();
+    await colleague.idle();
+    expect(await pictureOf(colleague)).toBe(await pictureOf(playground));
+    expect(await share(colleague.page)).toBe(link);
+    await colleague.page.getByRole('button', { name: /^Branch: .* one of 2$/ }).click();
+    await colleague.page.getByRole('menuitem', { name: /^main/ }).click();
+    await colleague.idle();
+    await colleague.expectRole(leader, 'crashed');
+    await elsewhere.close();
   });
-  const playground = await Playground.open(page);
-  await page.goto('./#scenario=first-election&at=b');
-  await expect(page.getByTestId('clock')).toHaveText('0.000 s');
-  release();
-  await expect(page.getByTestId('clock')).toHaveText('0.289 s');
-  await playground.idle();
+
+  test('an address names a scenario and its chapter; Back and Forward move between runs; a broken link changes nothing', async ({
+    page,
+  }) => {
+    const playground = new Playground(page);
+    await page.goto('./#scenario=figure-8-overwritten&at=c');
+    await expect(page.getByRole('region', { name: 'Story' }).getByRole('listitem').filter({ hasText: 'On three of five' })).toHaveAttribute(
+      'aria-current',
+      'step',
+    );
+    await playground.idle();
+    await playground.key('ArrowRight');
+    const story = await clockAndHeadline(playground);
+
+    await page.goto('./#bug=forgets-its-vote');
+    await expect(page).toHaveTitle(/Raft Playground/);
+    await expect.poll(() => clockAndHeadline(playground)).not.toBe(story);
+    await playground.idle();
+    const bug = await clockAndHeadline(playground);
+    await page.goBack();
+    await expect.poll(() => clockAndHeadline(playground)).toBe(story);
+    await expect(page).toHaveURL(/#scenario=figure-8-overwritten&at=c$/);
+    await page.goForward();
+    await expect.poll(() => clockAndHeadline(playground)).toBe(bug);
+
+    await page.goto('./#v1.r.ljKQjZZLCsAgDETv0nUKRkVzF3H');
+    await expect(playground.messages).toContainText('This link was cut off: its end is missing.');
+    await expect(page).toHaveURL(/#bug=forgets-its-vote$/);
+    expect(await clockAndHeadline(playground)).toBe(bug);
+  });
+
+  test('an address that is typed before the page listens for it is opened all the same', async ({ page }) => {
+    let release = (): void => undefined;
+    const held = new Promise<void>((resolve) => (release = resolve));
+    await page.route('**/runHistory-*.js', async (route) => {
+      await held;
+      await route.continue();
+    });
+    const playground = await Playground.open(page);
+    await page.goto('./#scenario=first-election&at=b');
+    await expect(page.getByTestId('clock')).toHaveText('0.000 s');
+    release();
+    await expect(page.getByTestId('clock')).toHaveText('0.289 s');
+    await playground.idle();
+  });
 });

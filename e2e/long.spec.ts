@@ -1,7 +1,6 @@
+import { keepNotices } from './support/notices.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
-
-test.use({ everything: true });
 
 const cluster = { nodes: ['S1', 'S2', 'S3'] };
 const endless = JSON.stringify({ version: 1, cluster, steps: [{ run: 1e9 }] });
@@ -37,51 +36,58 @@ async function expectRunThere(playground: Playground, leader: string) {
   await playground.expectDicts([leader], 'after', 'too');
 }
 
-test('a scenario that takes for ever says how far it is; cancelled, by a click or a key, it leaves the run as it was', async ({ page }) => {
-  const { playground, leader } = await withRun(page);
-  for (const cancel of [
-    () =>
-      strip(page)
-        .getByRole('button', { name: /^Cancel/ })
-        .click(),
-    () => page.keyboard.press('Escape'),
-  ]) {
-    await playground.openFile('endless.json', endless);
-    await expect(strip(page)).toContainText('Opening the scenario');
-    await expect(strip(page)).toContainText(/step 1 of 1, [\d,]+ events, [\d,]+ ms of virtual time/);
-    await expect(strip(page).getByRole('progressbar')).toBeVisible();
-    await cancel();
-    await expect(strip(page)).toBeHidden();
-    await expect(playground.messages).toContainText('Cancelled. The run is as it was.');
-    await playground.messages.getByRole('button', { name: 'Close this message' }).click();
+test.describe('with everything shown', { tag: '@full' }, () => {
+  test.use({ everything: true });
+
+  test('a scenario that takes for ever says how far it is; cancelled, by a click or a key, it leaves the run as it was', async ({
+    page,
+  }) => {
+    await keepNotices(page);
+    const { playground, leader } = await withRun(page);
+    for (const cancel of [
+      () =>
+        strip(page)
+          .getByRole('button', { name: /^Cancel/ })
+          .click(),
+      () => page.keyboard.press('Escape'),
+    ]) {
+      await playground.openFile('endless.json', endless);
+      await expect(strip(page)).toContainText('Opening the scenario');
+      await expect(strip(page)).toContainText(/step 1 of 1, [\d,]+ events, [\d,]+ ms of virtual time/);
+      await expect(strip(page).getByRole('progressbar')).toBeVisible();
+      await cancel();
+      await expect(strip(page)).toBeHidden();
+      await expect(playground.messages).toContainText('Cancelled. The run is as it was.');
+      await playground.messages.getByRole('button', { name: 'Close this message' }).click();
+      await playground.backToRun();
+    }
+    await expectRunThere(playground, leader);
+  });
+
+  test('messages that double without end stop at a sentence, and what is there can be watched', async ({ page }) => {
+    const { playground } = await withRun(page);
+    await playground.openFile('duplicates.json', duplicates);
+    await expect(playground.messages).toContainText(
+      /Step 1\d is where the run ends\. 20001 messages are in flight at 0 ms; a run has at most 20000 at once\./,
+    );
+    await playground.key('ArrowRight');
+    await expect(playground.fact('term')).toHaveText('1');
+    await playground.key('End');
+    await playground.key('ArrowLeft');
+    await expect(playground.messages).not.toContainText('The engine');
+  });
+
+  test('a client for whom no time would pass is refused, and the run stays', async ({ page }) => {
+    const { playground, leader } = await withRun(page);
+    await playground.openFile('timeless.json', timeless);
+    await expect(playground.messages).toContainText(
+      'timeless.json: steps[0].startClient: expected a client that rests, or whose messages take time, for 0.001 ms at least',
+    );
+    // A name that would turn the sentence round is spelled out.
     await playground.backToRun();
-  }
-  await expectRunThere(playground, leader);
-});
-
-test('messages that double without end stop at a sentence, and what is there can be watched', async ({ page }) => {
-  const { playground } = await withRun(page);
-  await playground.openFile('duplicates.json', duplicates);
-  await expect(playground.messages).toContainText(
-    /Step 1\d is where the run ends\. 20001 messages are in flight at 0 ms; a run has at most 20000 at once\./,
-  );
-  await playground.key('ArrowRight');
-  await expect(playground.fact('term')).toHaveText('1');
-  await playground.key('End');
-  await playground.key('ArrowLeft');
-  await expect(playground.messages).not.toContainText('The engine');
-});
-
-test('a client for whom no time would pass is refused, and the run stays', async ({ page }) => {
-  const { playground, leader } = await withRun(page);
-  await playground.openFile('timeless.json', timeless);
-  await expect(playground.messages).toContainText(
-    'timeless.json: steps[0].startClient: expected a client that rests, or whose messages take time, for 0.001 ms at least',
-  );
-  // A name that would turn the sentence round is spelled out.
-  await playground.backToRun();
-  await playground.openFile('\u202Enosj.json', '{');
-  await expect(playground.messages).toContainText('\\u202enosj.json: line 1, column 2');
-  await playground.backToRun();
-  await expectRunThere(playground, leader);
+    await playground.openFile('\u202Enosj.json', '{');
+    await expect(playground.messages).toContainText('\\u202enosj.json: line 1, column 2');
+    await playground.backToRun();
+    await expectRunThere(playground, leader);
+  });
 });

@@ -1,90 +1,107 @@
+import { CalmPage } from './support/calmPage.ts';
+import { keepNotices } from './support/notices.ts';
 import { expect, test } from './support/test.ts';
 import { addNode, chooseMembership, expectPlace, seat } from './support/members.ts';
 import { Playground } from './support/playground.ts';
 
-test.use({ everything: true });
-
-test('a node is added, listens as a learner, and votes once it has caught up', async ({ page }) => {
-  const playground = await Playground.open(page, { nodes: 3, seed: 7 });
-  await playground.elect();
-  await playground.send({ key: 'x', value: '1' });
-  await addNode(playground, 'S4');
-  await expectPlace(playground, 'S4', 'outside');
-  await expect(playground.messages).toContainText('S4 is outside the configuration');
-  await playground.cluster.agreement();
-  await playground.expectDicts(['S1', 'S2', 'S3'], 'x', '1');
-  await expect(playground.dict('S4', 'x')).toHaveText(/–$/);
-
-  await page.getByRole('button', { name: 'Make S4 a learner' }).click();
-  await playground.cluster.agreement();
-  await playground.expectDicts(['S4'], 'x', '1');
-  await expectPlace(playground, 'S4', 'learner');
-  await expect(page.getByText('majority = 2 of 3')).toBeVisible();
-
-  await chooseMembership(playground, 'S4', 'Make voter');
-  await playground.cluster.answer();
-  await expect(page.getByText('majority = 3 of 4')).toBeVisible();
-  await expectPlace(playground, 'S4', 'follower');
-  await expect(playground.newestRequest).toContainText('members S1 S2 S3 S4');
+test('a node is added, and its menu makes it a learner and then a voter', async ({ page }) => {
+  const calm = await CalmPage.open(page, { nodes: 3, seed: 7 });
+  await calm.cluster.write('x', '1');
+  await calm.choose('Add a node');
+  await calm.chooseOn('S4', 'Make learner');
+  expect((await calm.cluster.agreement()).nodes['S4']?.state).toEqual({ x: '1' });
+  await expect(calm.node('S4')).toHaveAccessibleName(/^S4, learner/);
+  await calm.chooseOn('S4', 'Make voter');
+  expect((await calm.cluster.answer()).status).toBe('ok');
+  await calm.expectRole('S4', 'follower');
 });
 
-test('the leader is removed: it says so before, and steps down when the change is committed', async ({ page }) => {
-  const playground = await Playground.open(page, { nodes: 5, seed: 7 });
-  const leader = await playground.elect();
-  const dialog = await seat(playground, { [leader]: 'Out' });
-  const plan = dialog.getByRole('region', { name: 'What will happen' });
-  await expect(plan).toContainText('Joint consensus');
-  await expect(plan).toContainText('3 of 5');
-  await expect(plan).toContainText(`${leader} leads, but won’t be a voter. It will step down`);
-  await dialog.getByRole('button', { name: 'Propose' }).click();
-  await expect(dialog).toBeHidden();
-  await expect(page.getByText('joint: 3 of 5 and 3 of 4')).toBeVisible();
-  await expect(playground.node(leader)).toHaveAccessibleName(new RegExp(`${leader}, leader, leaving`));
-  await playground.cluster.until((now) => now.leader !== null && now.leader !== leader);
-  await expectPlace(playground, leader, 'outside');
-  await expect(page.getByText('majority = 3 of 4')).toBeVisible();
-});
+test.describe('with everything shown', { tag: '@full' }, () => {
+  test.use({ everything: true });
 
-test('a second change is refused while one is under way, with reason and section', async ({ page }) => {
-  const playground = await Playground.open(page, { nodes: 5, seed: 7 });
-  const leader = await playground.elect();
-  const [a = '', b = ''] = await playground.others(leader);
-  const first = await seat(playground, { [a]: 'Learner' });
-  await first.getByRole('button', { name: 'Propose' }).click();
-  await expect(first).toBeHidden();
-  const second = await seat(playground, { [b]: 'Out' });
-  await second.getByRole('button', { name: 'Propose' }).click();
-  await expect(second.getByRole('alert')).toHaveText(
-    `${leader} refuses (P6, T4.1): ${leader} has another change under way; one at a time.`,
-  );
-});
+  test('a node is added, listens as a learner, and votes once it has caught up', async ({ page }) => {
+    await keepNotices(page);
+    const playground = await Playground.open(page, { nodes: 3, seed: 7 });
+    await playground.elect();
+    await playground.send({ key: 'x', value: '1' });
+    await addNode(playground, 'S4');
+    await expectPlace(playground, 'S4', 'outside');
+    await expect(playground.messages).toContainText('S4 is outside the configuration');
+    await playground.cluster.agreement();
+    await playground.expectDicts(['S1', 'S2', 'S3'], 'x', '1');
+    await expect(playground.dict('S4', 'x')).toHaveText(/–$/);
 
-test('leadership is handed to a follower', async ({ page }) => {
-  const playground = await Playground.open(page, { nodes: 3, seed: 7 });
-  const leader = await playground.elect();
-  const term = await playground.term();
-  const [heir = ''] = await playground.others(leader);
-  await playground.chooseOn(heir, 'Transfer leadership here');
-  await playground.cluster.answer();
-  await expect(playground.fact('leader')).toHaveText(heir);
-  await expect(playground.newestRequest).toContainText(`${heir} leads`);
-  expect(await playground.term()).toBe(term + 1);
-});
+    await page.getByRole('button', { name: 'Make S4 a learner' }).click();
+    await playground.cluster.agreement();
+    await playground.expectDicts(['S4'], 'x', '1');
+    await expectPlace(playground, 'S4', 'learner');
+    await expect(page.getByText('majority = 2 of 3')).toBeVisible();
 
-test('an added node is there from then on, in a worker of its own, which ends where the run goes on from before', async ({ page }) => {
-  const playground = await Playground.open(page, { nodes: 3, seed: 7 });
-  const workers = (nodes: number) => expect.poll(() => page.workers().length).toBe(nodes + 1);
-  await playground.elect();
-  await workers(3);
-  await addNode(playground, 'S4');
-  await workers(4);
-  await playground.key('Home');
-  await expect(playground.node('S4')).toHaveCount(0);
-  await playground.key('End');
-  await expectPlace(playground, 'S4', 'outside');
-  await playground.key('ArrowLeft');
-  await playground.key('ArrowLeft');
-  await expect(playground.node('S4')).toHaveCount(0);
-  await playground.key('h');
-  await workers(3);
+    await chooseMembership(playground, 'S4', 'Make voter');
+    await playground.cluster.answer();
+    await expect(page.getByText('majority = 3 of 4')).toBeVisible();
+    await expectPlace(playground, 'S4', 'follower');
+    await expect(playground.newestRequest).toContainText('members S1 S2 S3 S4');
+  });
+
+  test('the leader is removed: it says so before, and steps down when the change is committed', async ({ page }) => {
+    const playground = await Playground.open(page, { nodes: 5, seed: 7 });
+    const leader = await playground.elect();
+    const dialog = await seat(playground, { [leader]: 'Out' });
+    const plan = dialog.getByRole('region', { name: 'What will happen' });
+    await expect(plan).toContainText('Joint consensus');
+    await expect(plan).toContainText('3 of 5');
+    await expect(plan).toContainText(`${leader} leads, but won’t be a voter. It will step down`);
+    await dialog.getByRole('button', { name: 'Propose' }).click();
+    await expect(dialog).toBeHidden();
+    await expect(page.getByText('joint: 3 of 5 and 3 of 4')).toBeVisible();
+    await expect(playground.node(leader)).toHaveAccessibleName(new RegExp(`${leader}, leader, leaving`));
+    await playground.cluster.until((now) => now.leader !== null && now.leader !== leader);
+    await expectPlace(playground, leader, 'outside');
+    await expect(page.getByText('majority = 3 of 4')).toBeVisible();
+  });
+
+  test('a second change is refused while one is under way, with reason and section', async ({ page }) => {
+    const playground = await Playground.open(page, { nodes: 5, seed: 7 });
+    const leader = await playground.elect();
+    const [a = '', b = ''] = await playground.others(leader);
+    const first = await seat(playground, { [a]: 'Learner' });
+    await first.getByRole('button', { name: 'Propose' }).click();
+    await expect(first).toBeHidden();
+    const second = await seat(playground, { [b]: 'Out' });
+    await second.getByRole('button', { name: 'Propose' }).click();
+    await expect(second.getByRole('alert')).toHaveText(
+      `${leader} refuses (P6, T4.1): ${leader} has another change under way; one at a time.`,
+    );
+  });
+
+  test('leadership is handed to a follower', async ({ page }) => {
+    const playground = await Playground.open(page, { nodes: 3, seed: 7 });
+    const leader = await playground.elect();
+    const term = await playground.term();
+    const [heir = ''] = await playground.others(leader);
+    await playground.chooseOn(heir, 'Transfer leadership here');
+    await playground.cluster.answer();
+    await expect(playground.fact('leader')).toHaveText(heir);
+    await expect(playground.newestRequest).toContainText(`${heir} leads`);
+    expect(await playground.term()).toBe(term + 1);
+  });
+
+  test('an added node is there from then on, in a worker of its own, which ends where the run goes on from before', async ({ page }) => {
+    const playground = await Playground.open(page, { nodes: 3, seed: 7 });
+    const workers = (nodes: number) => expect.poll(() => page.workers().length).toBe(nodes + 1);
+    await playground.elect();
+    await workers(3);
+    await addNode(playground, 'S4');
+    await workers(4);
+    await playground.key('Home');
+    await expect(playground.node('S4')).toHaveCount(0);
+    await playground.key('End');
+    await expectPlace(playground, 'S4', 'outside');
+    await playground.key('ArrowLeft');
+    await playground.key('ArrowLeft');
+    await expect(playground.node('S4')).toHaveCount(0);
+    await playground.key('h');
+    await workers(3);
+  });
 });

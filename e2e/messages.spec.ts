@@ -1,7 +1,6 @@
+import { CalmPage } from './support/calmPage.ts';
 import { expect, test } from './support/test.ts';
 import { middleOf, Playground } from './support/playground.ts';
-
-test.use({ everything: true });
 
 /** A leader has just been given `x=1`; time stands still with the four copies of it on their way. */
 async function withEntriesFlying(playground: Playground): Promise<{ leader: string; to: string }> {
@@ -28,7 +27,7 @@ async function stillFlying(playground: Playground, leader: string, wanted: strin
 const arrivesIn = (name: string | null): number => Number(/arrives in (\d+) ms/.exec(name ?? '')?.[1]);
 
 test('a message in flight is clicked, read, and dropped; the leader sends it again', async ({ page }) => {
-  const playground = await Playground.open(page);
+  const playground = await CalmPage.open(page);
   const { leader, to } = await withEntriesFlying(playground);
   const message = playground.flying(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry`));
   await message.locator('circle').first().click();
@@ -51,112 +50,116 @@ test('a message in flight is clicked, read, and dropped; the leader sends it aga
   await playground.expectDicts([to], 'x', '1');
 });
 
-test('what if a node crashed, timed out, or heard a message now: nothing happens; what a message would do is what it does', async ({
-  page,
-}) => {
-  const playground = await Playground.open(page);
-  const { leader, to } = await withEntriesFlying(playground);
-  await playground.select(leader);
-  const whatIf = playground.inspector.getByTestId('what-if');
-  await expect(whatIf.getByTestId('why')).toBeHidden();
-  await whatIf.getByRole('radio', { name: 'crashed' }).click();
-  await expect(whatIf.getByRole('heading', { name: `What if ${leader} crashed now?` })).toBeVisible();
-  await expect(whatIf).toContainText('could win the election that follows');
-  await expect(whatIf.getByRole('listitem').filter({ hasText: 'requests that would end' })).toContainText('outcome unknown');
-  await whatIf.getByRole('radio', { name: 'crashed' }).press('ArrowRight');
-  // The focus goes there a moment after the key.
-  await expect(whatIf.getByRole('radio', { name: 'sent heartbeats' })).toBeFocused();
-  await page.keyboard.press('Space');
-  await expect(whatIf.getByRole('heading', { name: `What if ${leader}’s heartbeat timer fired now?` })).toBeVisible();
-  // The question stays when another node is selected; a follower has another timer.
-  await playground.select(to);
-  await expect(whatIf.getByRole('heading', { name: `What if ${to}’s election timer fired now?` })).toBeVisible();
-  await expect(whatIf).toContainText(/would vote for it|would not/);
-  await whatIf.getByRole('radio', { name: 'heard a message' }).click();
-  await expect(whatIf.getByRole('heading', { name: new RegExp(`^What if ${to} heard ${leader}’s `) })).toBeVisible();
-  await whatIf.getByRole('radio', { name: 'heard a message' }).click();
-  await expect(whatIf.getByTestId('why')).toBeHidden();
-  await expect(playground.node(leader)).toHaveAccessibleName(/leader/);
-  const message = playground.flying(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry`));
-  await expect(message).toHaveCount(1);
+test.describe('with everything shown', { tag: '@full' }, () => {
+  test.use({ everything: true });
 
-  await message.locator('circle').first().click();
-  const why = playground.inspector.getByTestId('why');
-  await expect(why.getByRole('heading', { name: 'What if it arrived now?' })).toBeVisible();
-  await expect(why).toContainText(`${to} appends entry 2.`);
-  const rules = await why
-    .getByRole('listitem')
-    .filter({ hasText: 'A follower takes entries only after an entry that both logs share.' })
-    .innerText();
-  expect(rules).toContain('1: t1 = t1');
-  await expect(why.getByRole('listitem').filter({ hasText: 'its log ends at' })).toContainText('1 → 2');
-  await playground.act('Deliver now');
-  await expect(why.getByRole('heading', { name: 'What did it do?' })).toBeVisible();
-  await expect(why).toContainText(`${to} appends entry 2.`);
-  await expect(playground.cell(to, 2)).toHaveText(/x←1/);
-});
+  test('what if a node crashed, timed out, or heard a message now: nothing happens; what a message would do is what it does', async ({
+    page,
+  }) => {
+    const playground = await Playground.open(page);
+    const { leader, to } = await withEntriesFlying(playground);
+    await playground.select(leader);
+    const whatIf = playground.inspector.getByTestId('what-if');
+    await expect(whatIf.getByTestId('why')).toBeHidden();
+    await whatIf.getByRole('radio', { name: 'crashed' }).click();
+    await expect(whatIf.getByRole('heading', { name: `What if ${leader} crashed now?` })).toBeVisible();
+    await expect(whatIf).toContainText('could win the election that follows');
+    await expect(whatIf.getByRole('listitem').filter({ hasText: 'requests that would end' })).toContainText('outcome unknown');
+    await whatIf.getByRole('radio', { name: 'crashed' }).press('ArrowRight');
+    // The focus goes there a moment after the key.
+    await expect(whatIf.getByRole('radio', { name: 'sent heartbeats' })).toBeFocused();
+    await page.keyboard.press('Space');
+    await expect(whatIf.getByRole('heading', { name: `What if ${leader}’s heartbeat timer fired now?` })).toBeVisible();
+    // The question stays when another node is selected; a follower has another timer.
+    await playground.select(to);
+    await expect(whatIf.getByRole('heading', { name: `What if ${to}’s election timer fired now?` })).toBeVisible();
+    await expect(whatIf).toContainText(/would vote for it|would not/);
+    await whatIf.getByRole('radio', { name: 'heard a message' }).click();
+    await expect(whatIf.getByRole('heading', { name: new RegExp(`^What if ${to} heard ${leader}’s `) })).toBeVisible();
+    await whatIf.getByRole('radio', { name: 'heard a message' }).click();
+    await expect(whatIf.getByTestId('why')).toBeHidden();
+    await expect(playground.node(leader)).toHaveAccessibleName(/leader/);
+    const message = playground.flying(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry`));
+    await expect(message).toHaveCount(1);
 
-test('a message is delayed, and duplicated', async ({ page }) => {
-  const playground = await Playground.open(page);
-  const { leader, to } = await withEntriesFlying(playground);
-  const message = playground.flying(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry`));
-  const before = arrivesIn(await message.getAttribute('aria-label'));
-  await message.locator('circle').first().click();
-  await playground.act('Delay');
-  await expect(message).toHaveAccessibleName(new RegExp(`arrives in ${before + 50} ms`));
-  await playground.act('Duplicate');
-  await expect(message).toHaveCount(2);
-  await playground.act('Hold');
-  await expect(playground.flying(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry, waits to be delivered`))).toHaveCount(1);
-  await expect(playground.inspector).toContainText('waits to be delivered');
-  await playground.cluster.until(({ nodes }) => nodes[to]?.log.length === 2);
-  await expect(message).toHaveCount(1);
-  await expect(playground.cell(to, 2)).toHaveText(/x←1/);
-  await playground.act('Deliver now');
-  await expect(message).toHaveCount(0);
-});
+    await message.locator('circle').first().click();
+    const why = playground.inspector.getByTestId('why');
+    await expect(why.getByRole('heading', { name: 'What if it arrived now?' })).toBeVisible();
+    await expect(why).toContainText(`${to} appends entry 2.`);
+    const rules = await why
+      .getByRole('listitem')
+      .filter({ hasText: 'A follower takes entries only after an entry that both logs share.' })
+      .innerText();
+    expect(rules).toContain('1: t1 = t1');
+    await expect(why.getByRole('listitem').filter({ hasText: 'its log ends at' })).toContainText('1 → 2');
+    await playground.act('Deliver now');
+    await expect(why.getByRole('heading', { name: 'What did it do?' })).toBeVisible();
+    await expect(why).toContainText(`${to} appends entry 2.`);
+    await expect(playground.cell(to, 2)).toHaveText(/x←1/);
+  });
 
-test('a message has a menu of its own, is copied by Alt-click, and dropped by dragging it off its link', async ({ page }) => {
-  const playground = await Playground.open(page);
-  const { leader, to } = await withEntriesFlying(playground);
-  const message = playground.flying(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry`));
-  const glyph = message.locator('circle').first();
-  await glyph.click({ modifiers: ['Alt'] });
-  await playground.idle();
-  await expect(message).toHaveCount(2);
-  await message.last().locator('circle').first().click({ button: 'right', force: true });
-  await page.getByRole('menu', { name: 'Actions on this message' }).getByRole('menuitem', { name: 'Drop' }).click();
-  await expect(message).toHaveCount(1);
+  test('a message is delayed, and duplicated', async ({ page }) => {
+    const playground = await Playground.open(page);
+    const { leader, to } = await withEntriesFlying(playground);
+    const message = playground.flying(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry`));
+    const before = arrivesIn(await message.getAttribute('aria-label'));
+    await message.locator('circle').first().click();
+    await playground.act('Delay');
+    await expect(message).toHaveAccessibleName(new RegExp(`arrives in ${before + 50} ms`));
+    await playground.act('Duplicate');
+    await expect(message).toHaveCount(2);
+    await playground.act('Hold');
+    await expect(playground.flying(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry, waits to be delivered`))).toHaveCount(1);
+    await expect(playground.inspector).toContainText('waits to be delivered');
+    await playground.cluster.until(({ nodes }) => nodes[to]?.log.length === 2);
+    await expect(message).toHaveCount(1);
+    await expect(playground.cell(to, 2)).toHaveText(/x←1/);
+    await playground.act('Deliver now');
+    await expect(message).toHaveCount(0);
+  });
 
-  const from = await middleOf(glyph);
-  const [start, end] = [await playground.placeOf(leader), await playground.placeOf(to)];
-  const length = Math.hypot(end.x - start.x, end.y - start.y);
-  // Square to its way, well off it.
-  const off = { x: (-(end.y - start.y) / length) * 120, y: ((end.x - start.x) / length) * 120 };
-  await page.mouse.move(from.x, from.y);
-  await page.mouse.down();
-  await page.mouse.move(from.x + off.x / 2, from.y + off.y / 2, { steps: 4 });
-  await page.mouse.move(from.x + off.x, from.y + off.y, { steps: 4 });
-  await page.mouse.up();
-  await playground.idle();
-  await expect(message).toHaveCount(0);
-  await playground.cluster.until(({ nodes }) => nodes[leader]?.commitIndex === 2);
-  await expect(playground.cell(to, 2)).toHaveCount(0);
-});
+  test('a message has a menu of its own, is copied by Alt-click, and dropped by dragging it off its link', async ({ page }) => {
+    const playground = await Playground.open(page);
+    const { leader, to } = await withEntriesFlying(playground);
+    const message = playground.flying(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry`));
+    const glyph = message.locator('circle').first();
+    await glyph.click({ modifiers: ['Alt'] });
+    await playground.idle();
+    await expect(message).toHaveCount(2);
+    await message.last().locator('circle').first().click({ button: 'right', force: true });
+    await page.getByRole('menu', { name: 'Actions on this message' }).getByRole('menuitem', { name: 'Drop' }).click();
+    await expect(message).toHaveCount(1);
 
-test('with every message lost nobody is elected; with the network whole again somebody is', async ({ page }) => {
-  const playground = await Playground.open(page);
-  await page.getByRole('button', { name: /^Network: / }).click();
-  const loss = page.getByRole('slider', { name: 'Loss' });
-  await loss.focus();
-  await page.keyboard.press('End');
-  await expect(page.getByRole('button', { name: /^Network: .*loss 100 %/ })).toBeVisible();
-  await page.keyboard.press('Escape');
-  await playground.cluster.until(({ term }) => term > 2);
-  await expect(playground.fact('leader')).toHaveText('none');
-  await page.getByRole('button', { name: /^Network: / }).click();
-  await loss.focus();
-  await page.keyboard.press('Home');
-  await page.keyboard.press('Escape');
-  await playground.elect();
+    const from = await middleOf(glyph);
+    const [start, end] = [await playground.placeOf(leader), await playground.placeOf(to)];
+    const length = Math.hypot(end.x - start.x, end.y - start.y);
+    // Square to its way, well off it.
+    const off = { x: (-(end.y - start.y) / length) * 120, y: ((end.x - start.x) / length) * 120 };
+    await page.mouse.move(from.x, from.y);
+    await page.mouse.down();
+    await page.mouse.move(from.x + off.x / 2, from.y + off.y / 2, { steps: 4 });
+    await page.mouse.move(from.x + off.x, from.y + off.y, { steps: 4 });
+    await page.mouse.up();
+    await playground.idle();
+    await expect(message).toHaveCount(0);
+    await playground.cluster.until(({ nodes }) => nodes[leader]?.commitIndex === 2);
+    await expect(playground.cell(to, 2)).toHaveCount(0);
+  });
+
+  test('with every message lost nobody is elected; with the network whole again somebody is', async ({ page }) => {
+    const playground = await Playground.open(page);
+    await page.getByRole('button', { name: /^Network: / }).click();
+    const loss = page.getByRole('slider', { name: 'Loss' });
+    await loss.focus();
+    await page.keyboard.press('End');
+    await expect(page.getByRole('button', { name: /^Network: .*loss 100 %/ })).toBeVisible();
+    await page.keyboard.press('Escape');
+    await playground.cluster.until(({ term }) => term > 2);
+    await expect(playground.fact('leader')).toHaveText('none');
+    await page.getByRole('button', { name: /^Network: / }).click();
+    await loss.focus();
+    await page.keyboard.press('Home');
+    await page.keyboard.press('Escape');
+    await playground.elect();
+  });
 });

@@ -4,31 +4,12 @@ import { complaintsInBothThemes } from './support/axe.ts';
 import { NumbersDesk, ownQuestion } from './support/numbers.ts';
 import { Playground } from './support/playground.ts';
 
-test.use({ everything: true });
-
 const view = (page: Page, name: string) => page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name, exact: true }).tap();
 
 async function noSidewaysScroll(page: Page): Promise<void> {
   const [content, window] = await page.evaluate(() => [document.documentElement.scrollWidth, innerWidth]);
   expect(content).toBeLessThanOrEqual(window ?? 0);
 }
-
-test('elect, crash, elect again, with a finger', async ({ page }) => {
-  const playground = await Playground.open(page);
-  await playground.setSpeed();
-  await playground.play();
-  await expect(playground.headline).toHaveText(/^S\d leads term \d+\.$/);
-  await playground.pause();
-  const leader = (await playground.headline.innerText()).slice(0, 2);
-  await noSidewaysScroll(page);
-  await playground.crashLeader.tap();
-  await playground.idle();
-  await expect(playground.node(leader)).toHaveAccessibleName(/crashed/);
-  await playground.play();
-  await expect(playground.headline).toHaveText(/^S\d leads term \d+\.$/);
-  await playground.pause();
-  await expect(playground.headline).not.toContainText(`${leader} leads`);
-});
 
 test('a value from the Logs view reaches every dict; Why tells of the entry, and what if the leader crashed now', async ({ page }) => {
   const playground = await Playground.open(page);
@@ -55,7 +36,21 @@ test('a value from the Logs view reaches every dict; Why tells of the entry, and
   await noSidewaysScroll(page);
 });
 
-test('a long press on a node opens its menu, the strip scrubs, the reason strip leads to Why', async ({ page }) => {
+test('elect, crash, elect again, with a finger', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.open(page);
+  const hasLeader = async () => /^S\d leads term \d+\.$/.test(await playground.headline.innerText());
+  await playground.setSpeed();
+  await playground.playUntil(hasLeader);
+  const leader = (await playground.headline.innerText()).slice(0, 2);
+  await noSidewaysScroll(page);
+  await playground.crashLeader.tap();
+  await playground.idle();
+  await expect(playground.node(leader)).toHaveAccessibleName(/crashed/);
+  await playground.playUntil(hasLeader);
+  await expect(playground.headline).not.toContainText(`${leader} leads`);
+});
+
+test('a long press on a node opens its menu, the strip scrubs, the reason strip leads to Why', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.open(page);
   const leader = await playground.elect();
   const { x, y } = await playground.placeOf(leader);
@@ -77,8 +72,7 @@ test('a long press on a node opens its menu, the strip scrubs, the reason strip 
   await expect(playground.inspector).toBeVisible();
 });
 
-test('in every view what is to be touched is large enough, and axe finds nothing', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
+test('in every view what is to be touched is large enough, and axe finds nothing', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.open(page);
   await playground.elect();
   for (const name of ['Stage', 'Logs', 'Timeline', 'Why']) {
@@ -96,7 +90,7 @@ test('in every view what is to be touched is large enough, and axe finds nothing
   }
 });
 
-test('a question’s fields fold to their labelled values, and a tap on a dot tells its run', async ({ page }) => {
+test('a question’s fields fold to their labelled values, and a tap on a dot tells its run', { tag: '@full' }, async ({ page }) => {
   await Playground.openCalm(page, `./${askAddress(askingOf(ownQuestion))}`);
   const desk = new NumbersDesk(page);
   await desk.answered();

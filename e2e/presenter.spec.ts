@@ -3,7 +3,7 @@ import { expect, type Page, test } from './support/test.ts';
 import { complaints } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 
-test.use({ everything: true, viewport: { width: 1280, height: 720 }, contextOptions: { reducedMotion: 'reduce' } });
+test.beforeEach(({ page }) => page.setViewportSize({ width: 1280, height: 720 }));
 
 /** Texts that are to be seen and smaller than 16 px of the window. */
 const smallTexts = (page: Page): Promise<string[]> =>
@@ -27,7 +27,25 @@ const smallTexts = (page: Page): Promise<string[]> =>
     return small;
   });
 
-test('Figure 8 from the first step to the last, and the notes follow and drive', async ({ page }) => {
+test('a lesson is presented in large type, goes on by the clicker, and counts hands', async ({ page }) => {
+  const playground = await Playground.openCalm(page, './#lesson=figure-8&at=1');
+  await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
+  await page.getByRole('banner').getByRole('button', { name: 'More' }).click();
+  await page.getByRole('menuitem', { name: /^Present/ }).click();
+  const told = page.getByRole('region', { name: 'What is told' });
+  for (const says of ['Three leaders, one after the other', 'S1 leads again, in term 4.']) {
+    await expect(told).toContainText(says);
+    await playground.idle();
+    await page.keyboard.press('PageDown');
+  }
+  await expect(told).toContainText('Can entry 2 still disappear?');
+  await playground.idle();
+  expect(await smallTexts(page)).toEqual([]);
+  await page.keyboard.type('417');
+  await expect(told).toContainText('17 hands');
+});
+
+test('Figure 8 from the first step to the last, and the notes follow and drive', { tag: '@full' }, async ({ page }) => {
   test.slow();
   const playground = new Playground(page);
   await page.goto('./#lesson=figure-8&at=1');
@@ -76,7 +94,7 @@ test('Figure 8 from the first step to the last, and the notes follow and drive',
   await expect(notes.getByRole('status')).toContainText('The presentation has ended');
 });
 
-test('a comparison has both its clusters, each with its headline, and one text', async ({ page }) => {
+test('a comparison has both its clusters, each with its headline, and one text', { tag: '@full' }, async ({ page }) => {
   await page.goto('./#comparison=pre-vote');
   await expect(page.getByRole('region', { name: /^Cluster B/ })).toBeVisible();
   await page.keyboard.press('Shift+P');

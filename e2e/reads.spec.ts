@@ -1,66 +1,82 @@
+import { CalmPage } from './support/calmPage.ts';
 import { expect, test } from './support/test.ts';
-import { nameClient, read } from './support/members.ts';
+import { nameClient, read, submitRead } from './support/members.ts';
 import { Playground } from './support/playground.ts';
 
-test.use({ everything: true });
-
-test('reads through the log, by ReadIndex, by lease and locally', async ({ page }) => {
-  const playground = await Playground.open(page, { nodes: 3, seed: 7 });
-  const leader = await playground.elect();
-  const [follower = ''] = await playground.others(leader);
-  const all = await playground.nodes();
-  await playground.send({ key: 'x', value: '7' });
-  await playground.cluster.agreement();
-  await playground.expectDicts(all, 'x', '7');
-
-  await read(playground, 'x', 'through the log');
-  await playground.cluster.answer();
-  await expect(playground.newestRequest).toContainText('read x (log) is 7 at index 3');
-
-  await read(playground, 'x', 'ReadIndex');
-  await playground.select(leader);
-  await expect(playground.inspector.getByRole('table', { name: 'Reads that wait' })).toContainText('1 of 2');
-  await playground.cluster.answer();
-  await expect(playground.newestRequest).toContainText('read x (ReadIndex) is 7');
-
-  // Without CheckQuorum nobody promises anything, so there is no lease: it goes the ReadIndex way.
-  await read(playground, 'x', 'by lease');
-  await expect(playground.newestRequest).toContainText('waiting');
-  await playground.cluster.answer();
-  await expect(playground.newestRequest).toContainText('read x (lease) is 7');
-
-  await read(playground, 'x', 'local, may be stale', follower);
-  await expect(playground.newestRequest).toContainText('is 7, perhaps stale');
-  await read(playground, 'x', 'ReadIndex', follower);
-  await expect(playground.newestRequest).toContainText(`${follower} is not the leader`);
+test('the request form reads by ReadIndex, and locally at a follower', async ({ page }) => {
+  const calm = await CalmPage.open(page, { nodes: 3, seed: 7 });
+  await calm.cluster.write('x', '7');
+  await calm.cluster.agreement();
+  const [follower = ''] = await calm.others(await calm.leader());
+  await calm.openRequestForm();
+  await submitRead(calm, 'x', 'ReadIndex');
+  await calm.cluster.answer();
+  await expect(calm.newestRequest).toContainText('read x (ReadIndex) is 7');
+  await submitRead(calm, 'x', 'local, may be stale', follower);
+  await expect(calm.newestRequest).toContainText('is 7, perhaps stale');
 });
 
-test('a retry with the client’s number takes effect once, and without one again', async ({ page }) => {
-  const playground = await Playground.open(page, { nodes: 3, seed: 7 });
-  await playground.elect();
-  const all = await playground.nodes();
-  const retry = async () => {
-    await page.getByRole('button', { name: 'Retry', exact: true }).click();
-    await page.getByRole('menuitem', { name: /the leader/ }).click();
-    await playground.idle();
-  };
-  await nameClient(playground, 'alice');
-  await playground.send({ operation: 'append', key: 'list', value: 'a' });
-  await playground.cluster.agreement();
-  await playground.expectDicts(all, 'list', '[a]');
-  await expect(playground.newestRequest).toContainText('append list←a (alice #1)');
-  await retry();
-  await playground.cluster.answer();
-  await expect(playground.newestRequest).toContainText('appended, 1 in the list at index 3, not applied again');
-  await expect(page.getByRole('region', { name: 'Logs', exact: true })).toContainText('list+a');
-  await playground.cluster.agreement();
-  await playground.expectDicts(all, 'list', '[a]');
+test.describe('with everything shown', { tag: '@full' }, () => {
+  test.use({ everything: true });
 
-  await nameClient(playground, '');
-  await playground.send({ operation: 'append', key: 'list', value: 'b' });
-  await playground.cluster.agreement();
-  await playground.expectDicts(all, 'list', '[a, b]');
-  await retry();
-  await playground.cluster.agreement();
-  await playground.expectDicts(all, 'list', '[a, b, b]');
+  test('reads through the log, by ReadIndex, by lease and locally', async ({ page }) => {
+    const playground = await Playground.open(page, { nodes: 3, seed: 7 });
+    const leader = await playground.elect();
+    const [follower = ''] = await playground.others(leader);
+    const all = await playground.nodes();
+    await playground.send({ key: 'x', value: '7' });
+    await playground.cluster.agreement();
+    await playground.expectDicts(all, 'x', '7');
+
+    await read(playground, 'x', 'through the log');
+    await playground.cluster.answer();
+    await expect(playground.newestRequest).toContainText('read x (log) is 7 at index 3');
+
+    await read(playground, 'x', 'ReadIndex');
+    await playground.select(leader);
+    await expect(playground.inspector.getByRole('table', { name: 'Reads that wait' })).toContainText('1 of 2');
+    await playground.cluster.answer();
+    await expect(playground.newestRequest).toContainText('read x (ReadIndex) is 7');
+
+    // Without CheckQuorum nobody promises anything, so there is no lease: it goes the ReadIndex way.
+    await read(playground, 'x', 'by lease');
+    await expect(playground.newestRequest).toContainText('waiting');
+    await playground.cluster.answer();
+    await expect(playground.newestRequest).toContainText('read x (lease) is 7');
+
+    await read(playground, 'x', 'local, may be stale', follower);
+    await expect(playground.newestRequest).toContainText('is 7, perhaps stale');
+    await read(playground, 'x', 'ReadIndex', follower);
+    await expect(playground.newestRequest).toContainText(`${follower} is not the leader`);
+  });
+
+  test('a retry with the client’s number takes effect once, and without one again', async ({ page }) => {
+    const playground = await Playground.open(page, { nodes: 3, seed: 7 });
+    await playground.elect();
+    const all = await playground.nodes();
+    const retry = async () => {
+      await page.getByRole('button', { name: 'Retry', exact: true }).click();
+      await page.getByRole('menuitem', { name: /the leader/ }).click();
+      await playground.idle();
+    };
+    await nameClient(playground, 'alice');
+    await playground.send({ operation: 'append', key: 'list', value: 'a' });
+    await playground.cluster.agreement();
+    await playground.expectDicts(all, 'list', '[a]');
+    await expect(playground.newestRequest).toContainText('append list←a (alice #1)');
+    await retry();
+    await playground.cluster.answer();
+    await expect(playground.newestRequest).toContainText('appended, 1 in the list at index 3, not applied again');
+    await expect(page.getByRole('region', { name: 'Logs', exact: true })).toContainText('list+a');
+    await playground.cluster.agreement();
+    await playground.expectDicts(all, 'list', '[a]');
+
+    await nameClient(playground, '');
+    await playground.send({ operation: 'append', key: 'list', value: 'b' });
+    await playground.cluster.agreement();
+    await playground.expectDicts(all, 'list', '[a, b]');
+    await retry();
+    await playground.cluster.agreement();
+    await playground.expectDicts(all, 'list', '[a, b, b]');
+  });
 });

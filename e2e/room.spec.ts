@@ -1,8 +1,7 @@
 /** Nothing meets and nothing leaves its box, whatever the window, the cluster and its names. */
+import { CalmPage } from './support/calmPage.ts';
 import { expect, type Page, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
-
-test.use({ everything: true });
 
 const sizes = [
   [2560, 1440],
@@ -98,7 +97,8 @@ function faults(): string[] {
       .map((part) => ({ part, box: seen(part, bar) }))
       .filter(({ box }) => box.width > 1 && box.height > 1);
     for (const [i, { part, box }] of parts.entries()) {
-      if (!within(box, bar.getBoundingClientRect())) found.push(`“${name(part)}” sticks out of its bar`);
+      // The calm page's time controls are in a section that has no box of its own.
+      if (shown(bar) && !within(box, bar.getBoundingClientRect())) found.push(`“${name(part)}” sticks out of its bar`);
       for (const other of parts.slice(i + 1))
         if (!part.contains(other.part) && meet(box, other.box, 2)) found.push(`“${name(part)}” meets “${name(other.part)}”`);
     }
@@ -117,96 +117,126 @@ async function settled(page: Page): Promise<void> {
   await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
 }
 
-for (const [label, counts, named] of [
-  ['short', [1, 5, 9, 12], (i: number) => `S${i + 1}`],
-  ['long', [3, 7, 12], (i: number) => `warehouse-eu-west-${i + 1}`],
-] as const) {
-  test(`no two labels meet and nothing leaves its box, with ${label} names`, async ({ page }) => {
-    test.slow();
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    const playground = await Playground.open(page);
-    const wrong: string[] = [];
-    for (const count of counts) {
-      await page.setViewportSize({ width: 1440, height: 900 });
-      await playground.openFile(`room-${count}.json`, troubled(Array.from({ length: count }, (_, i) => named(i))));
-      await expect(page.locator('[data-node][data-testid]').and(page.locator('g'))).toHaveCount(count);
-      await playground.idle();
-      await playground.key('End');
-      for (const [width, height] of sizes) {
-        await page.setViewportSize({ width, height });
-        await settled(page);
-        wrong.push(...(await page.evaluate(faults)).map((fault) => `${count} at ${width}×${height}: ${fault}`));
-      }
-    }
-    expect(wrong).toEqual([]);
-  });
-}
-
-test('selecting a node moves none', async ({ page }) => {
-  const playground = await Playground.open(page);
-  await playground.elect();
+test('on the calm page no two labels meet and nothing leaves its box, on a laptop and a tablet', async ({ page }) => {
+  const calm = await CalmPage.open(page);
+  await calm.cluster.open({ scenario: troubled(['S1', 'S2', 'S3', 'S4', 'S5']) });
+  await calm.key('End');
   for (const [width, height] of [
-    [1440, 900],
-    [1024, 768],
+    [1280, 720],
+    [768, 1024],
   ] as const) {
     await page.setViewportSize({ width, height });
     await settled(page);
-    const before = await playground.placeOf('S3');
-    await page.mouse.click(before.x, before.y);
-    await expect(playground.inspector).toBeVisible();
-    expect(await playground.placeOf('S3')).toEqual(before);
-    expect(await page.evaluate(faults)).toEqual([]);
-    await playground.key('Escape');
-    await expect(playground.inspector).toBeHidden();
+    expect(await page.evaluate(faults), `${width}×${height}`).toEqual([]);
   }
 });
 
-test('larger type is chosen in the top bar, remembered, and leaves nothing small on a projector', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  const playground = await Playground.open(page);
-  await page.getByRole('button', { name: 'Text size' }).click();
-  await page.getByRole('menuitem', { name: '125 %' }).click();
-  await settled(page);
-  const smallest = () =>
-    page.evaluate(() => {
-      const scale = Number(getComputedStyle(document.documentElement).getPropertyValue('--scale'));
-      const texts = [...document.querySelectorAll('#root *')].filter(
-        (element) =>
-          element.getClientRects().length > 0 &&
-          [...element.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.textContent?.trim() !== ''),
-      );
-      return Math.min(...texts.map((element) => Number.parseFloat(getComputedStyle(element).fontSize) * scale));
-    });
-  expect(await smallest()).toBeGreaterThanOrEqual(13.74);
-  expect(await page.evaluate(faults)).toEqual([]);
-  // The last row of five is in view with the others.
-  await playground.elect();
-  await expect(playground.row('S5')).toBeInViewport({ ratio: 1 });
-  // What a pointer does is where it points.
-  const { x, y } = await playground.placeOf('S2');
-  await page.mouse.click(x, y, { button: 'right' });
-  const menu = page.getByRole('menu', { name: 'Actions on S2' });
-  const box = await menu.boundingBox();
-  expect(Math.abs((box?.x ?? 0) - x)).toBeLessThan(12);
-  await page.keyboard.press('Escape');
-  await page.reload();
-  await expect(playground.playButton('Play')).toBeVisible();
-  expect(await smallest()).toBeGreaterThanOrEqual(13.74);
+test('the same holds for the calm page without its logs in every window, also with a bug on', { tag: '@full' }, async ({ page }) => {
+  const calm = await CalmPage.open(page, { bugs: ['half-is-enough'] });
+  await calm.cluster.write('x', '1');
+  await calm.idle();
+  const wrong: string[] = [];
+  for (const [width, height] of sizes) {
+    await page.setViewportSize({ width, height });
+    await settled(page);
+    wrong.push(...(await page.evaluate(faults)).map((fault) => `${width}×${height}: ${fault}`));
+  }
+  expect(wrong).toEqual([]);
 });
 
-test('panels fold, take another size, and are found so again', async ({ page }) => {
-  const playground = await Playground.open(page);
-  const timeline = page.getByRole('separator', { name: 'Height of the timeline' });
-  await timeline.focus();
-  for (let i = 0; i < 3; i += 1) await page.keyboard.press('ArrowUp');
-  await expect(timeline).toHaveAttribute('aria-valuenow', '272');
-  await page.getByRole('button', { name: 'Fold logs, events and console' }).click();
-  await expect(playground.tab('Logs')).toBeHidden();
-  await page.reload();
-  await expect(timeline).toHaveAttribute('aria-valuenow', '272');
-  await page.getByRole('button', { name: 'Events', exact: true }).click();
-  await expect(playground.tab('Events')).toHaveAttribute('aria-selected', 'true');
-  await page.getByRole('button', { name: 'Fold the timeline' }).click();
-  await expect(timeline).toBeHidden();
-  await expect(page.getByRole('slider', { name: 'Playhead' })).toBeVisible();
+test.describe('with everything shown', { tag: '@full' }, () => {
+  test.use({ everything: true });
+
+  for (const [label, counts, named] of [
+    ['short', [1, 5, 9, 12], (i: number) => `S${i + 1}`],
+    ['long', [3, 7, 12], (i: number) => `warehouse-eu-west-${i + 1}`],
+  ] as const) {
+    test(`no two labels meet and nothing leaves its box, with ${label} names`, async ({ page }) => {
+      test.slow();
+      const playground = await Playground.open(page);
+      const wrong: string[] = [];
+      for (const count of counts) {
+        await page.setViewportSize({ width: 1440, height: 900 });
+        await playground.openFile(`room-${count}.json`, troubled(Array.from({ length: count }, (_, i) => named(i))));
+        await expect(page.locator('[data-node][data-testid]').and(page.locator('g'))).toHaveCount(count);
+        await playground.idle();
+        await playground.key('End');
+        for (const [width, height] of sizes) {
+          await page.setViewportSize({ width, height });
+          await settled(page);
+          wrong.push(...(await page.evaluate(faults)).map((fault) => `${count} at ${width}×${height}: ${fault}`));
+        }
+      }
+      expect(wrong).toEqual([]);
+    });
+  }
+
+  test('selecting a node moves none', async ({ page }) => {
+    const playground = await Playground.open(page);
+    await playground.elect();
+    for (const [width, height] of [
+      [1440, 900],
+      [1024, 768],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      await settled(page);
+      const before = await playground.placeOf('S3');
+      await page.mouse.click(before.x, before.y);
+      await expect(playground.inspector).toBeVisible();
+      expect(await playground.placeOf('S3')).toEqual(before);
+      expect(await page.evaluate(faults)).toEqual([]);
+      await playground.key('Escape');
+      await expect(playground.inspector).toBeHidden();
+    }
+  });
+
+  test('larger type is chosen in the top bar, remembered, and leaves nothing small on a projector', async ({ page }) => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    const playground = await Playground.open(page);
+    await page.getByRole('button', { name: 'Text size' }).click();
+    await page.getByRole('menuitem', { name: '125 %' }).click();
+    await settled(page);
+    const smallest = () =>
+      page.evaluate(() => {
+        const scale = Number(getComputedStyle(document.documentElement).getPropertyValue('--scale'));
+        const texts = [...document.querySelectorAll('#root *')].filter(
+          (element) =>
+            element.getClientRects().length > 0 &&
+            [...element.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.textContent?.trim() !== ''),
+        );
+        return Math.min(...texts.map((element) => Number.parseFloat(getComputedStyle(element).fontSize) * scale));
+      });
+    expect(await smallest()).toBeGreaterThanOrEqual(13.74);
+    expect(await page.evaluate(faults)).toEqual([]);
+    // The last row of five is in view with the others.
+    await playground.elect();
+    await expect(playground.row('S5')).toBeInViewport({ ratio: 1 });
+    // What a pointer does is where it points.
+    const { x, y } = await playground.placeOf('S2');
+    await page.mouse.click(x, y, { button: 'right' });
+    const menu = page.getByRole('menu', { name: 'Actions on S2' });
+    const box = await menu.boundingBox();
+    expect(Math.abs((box?.x ?? 0) - x)).toBeLessThan(12);
+    await page.keyboard.press('Escape');
+    await page.reload();
+    await expect(playground.playButton('Play')).toBeVisible();
+    expect(await smallest()).toBeGreaterThanOrEqual(13.74);
+  });
+
+  test('panels fold, take another size, and are found so again', async ({ page }) => {
+    const playground = await Playground.open(page);
+    const timeline = page.getByRole('separator', { name: 'Height of the timeline' });
+    await timeline.focus();
+    for (let i = 0; i < 3; i += 1) await page.keyboard.press('ArrowUp');
+    await expect(timeline).toHaveAttribute('aria-valuenow', '272');
+    await page.getByRole('button', { name: 'Fold logs, events and console' }).click();
+    await expect(playground.tab('Logs')).toBeHidden();
+    await page.reload();
+    await expect(timeline).toHaveAttribute('aria-valuenow', '272');
+    await page.getByRole('button', { name: 'Events', exact: true }).click();
+    await expect(playground.tab('Events')).toHaveAttribute('aria-selected', 'true');
+    await page.getByRole('button', { name: 'Fold the timeline' }).click();
+    await expect(timeline).toBeHidden();
+    await expect(page.getByRole('slider', { name: 'Playhead' })).toBeVisible();
+  });
 });

@@ -1,9 +1,8 @@
 /** A run leaves the page as a picture, and is there again where the picture is dropped; one that lost its run says so. */
 import { readFile } from 'node:fs/promises';
+import { CalmPage } from './support/calmPage.ts';
 import { expect, showEverything, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
-
-test.use({ everything: true });
 
 /** Saves the picture that Share shows; gives its bytes as text, one character each. */
 async function savePicture(page: Page, format: 'PNG' | 'SVG'): Promise<string> {
@@ -38,50 +37,65 @@ async function shown({ page, facts, headline }: Playground): Promise<string> {
   );
 }
 
-test('a picture that is dropped on another page opens its run at its moment; without its text it says that it holds none', async ({
-  page,
-  browser,
-  baseURL,
-}) => {
-  const playground = await Playground.open(page);
-  const leader = await playground.elect();
-  await playground.crash(leader);
-  const there = await shown(playground);
+test('a saved picture that is dropped on the page opens its run at its moment', async ({ page }) => {
+  const calm = await CalmPage.open(page, { nodes: 3 });
+  const leader = await calm.leader();
+  const there = await calm.cluster.crash(leader);
   const png = await savePicture(page, 'PNG');
-  const svg = await savePicture(page, 'SVG');
-
-  const elsewhere = await browser.newContext(baseURL === undefined ? {} : { baseURL });
-  await showEverything(elsewhere);
-  const colleague = await Playground.open(await elsewhere.newPage());
-  const stripped = png.replaceAll('iTXt', 'iXXt');
-  await drop(colleague.page, 'sent.png', 'image/png', stripped);
-  await expect(colleague.messages).toContainText('This picture contains no run. Some programs remove the run when they send pictures.');
-  const before = await shown(colleague);
-  for (const [name, type, content] of [
-    ['run.raft.png', 'image/png', png],
-    ['run.raft.svg', 'image/svg+xml', svg],
-  ] as const) {
-    await drop(colleague.page, name, type, content);
-    await colleague.expectRole(leader, 'crashed');
-    await colleague.idle();
-    expect(await shown(colleague)).toBe(there);
-    await colleague.newRun({ size: 3 });
-  }
-  expect(before).not.toBe(there);
-  await elsewhere.close();
+  await calm.cluster.open({ nodes: 1 });
+  await drop(page, 'run.raft.png', 'image/png', png);
+  await calm.expectRole(leader, 'crashed');
+  expect(await calm.cluster.now()).toEqual(there);
 });
 
-test('the picture is what the page shows, and needs nothing of it', async ({ page }) => {
-  const playground = await Playground.open(page);
-  await playground.elect();
-  const svg = await savePicture(page, 'SVG');
-  expect(svg).not.toMatch(/var\(|foreignObject|class=|style=/);
-  // Elsewhere, since the page takes no text for a document.
-  const elsewhere = await page.context().newPage();
-  const texts = await elsewhere.evaluate((text) => {
-    const picture = new DOMParser().parseFromString(text, 'image/svg+xml');
-    return [...picture.querySelectorAll('text')].map(({ textContent }) => textContent).join(' ');
-  }, svg);
-  for (const node of await playground.nodes()) expect(texts).toContain(node);
-  expect(texts).toContain(await playground.leader());
+test.describe('with everything shown', { tag: '@full' }, () => {
+  test.use({ everything: true });
+
+  test('a picture that is dropped on another page opens its run at its moment; without its text it says that it holds none', async ({
+    page,
+    browser,
+    baseURL,
+  }) => {
+    const playground = await Playground.open(page);
+    const leader = await playground.elect();
+    await playground.crash(leader);
+    const there = await shown(playground);
+    const png = await savePicture(page, 'PNG');
+    const svg = await savePicture(page, 'SVG');
+
+    const elsewhere = await browser.newContext(baseURL === undefined ? {} : { baseURL });
+    await showEverything(elsewhere);
+    const colleague = await Playground.open(await elsewhere.newPage());
+    const stripped = png.replaceAll('iTXt', 'iXXt');
+    await drop(colleague.page, 'sent.png', 'image/png', stripped);
+    await expect(colleague.messages).toContainText('This picture contains no run. Some programs remove the run when they send pictures.');
+    const before = await shown(colleague);
+    for (const [name, type, content] of [
+      ['run.raft.png', 'image/png', png],
+      ['run.raft.svg', 'image/svg+xml', svg],
+    ] as const) {
+      await drop(colleague.page, name, type, content);
+      await colleague.expectRole(leader, 'crashed');
+      await colleague.idle();
+      expect(await shown(colleague)).toBe(there);
+      await colleague.newRun({ size: 3 });
+    }
+    expect(before).not.toBe(there);
+    await elsewhere.close();
+  });
+
+  test('the picture is what the page shows, and needs nothing of it', async ({ page }) => {
+    const playground = await Playground.open(page);
+    await playground.elect();
+    const svg = await savePicture(page, 'SVG');
+    expect(svg).not.toMatch(/var\(|foreignObject|class=|style=/);
+    // Elsewhere, since the page takes no text for a document.
+    const elsewhere = await page.context().newPage();
+    const texts = await elsewhere.evaluate((text) => {
+      const picture = new DOMParser().parseFromString(text, 'image/svg+xml');
+      return [...picture.querySelectorAll('text')].map(({ textContent }) => textContent).join(' ');
+    }, svg);
+    for (const node of await playground.nodes()) expect(texts).toContain(node);
+    expect(texts).toContain(await playground.leader());
+  });
 });

@@ -5,7 +5,8 @@ import { extname, join } from 'node:path';
 import { expect, test, type Page } from './support/test.ts';
 import { builtSite } from '../tools/site.mjs';
 
-test.use({ everything: true });
+// A first load, with nothing in the cache.
+test.use({ fresh: true });
 
 /** Collects what a visitor's console would show in red. */
 function complaintsOf(page: Page): string[] {
@@ -17,14 +18,6 @@ function complaintsOf(page: Page): string[] {
   page.on('requestfailed', (request) => complaints.push(`${request.url()} could not be loaded`));
   return complaints;
 }
-
-test('the page opens without a complaint in the console', async ({ page }) => {
-  const complaints = complaintsOf(page);
-  await page.goto('./');
-  await expect(page).toHaveTitle(/Raft Playground/);
-  await expect(page.getByRole('heading').first()).toBeVisible();
-  expect(complaints).toEqual([]);
-});
 
 test('the built site works under any path and asks no other host for anything', async ({ page }) => {
   const site = await builtSite();
@@ -54,4 +47,12 @@ test('the built site works under any path and asks no other host for anything', 
     server.closeAllConnections();
     server.close();
   }
+});
+
+test('the page opens without a complaint in the console', { tag: '@full' }, async ({ page }) => {
+  const complaints = complaintsOf(page);
+  await page.goto('./');
+  await expect(page).toHaveTitle(/Raft Playground/);
+  await expect(page.getByRole('heading').first()).toBeVisible();
+  expect(complaints).toEqual([]);
 });

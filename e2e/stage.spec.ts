@@ -1,128 +1,155 @@
+import { CalmPage } from './support/calmPage.ts';
+import { FrameClock } from './support/frameClock.ts';
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
-test.use({ everything: true });
-
-test('a node on the stage: click selects, its menu acts, its badge restarts it', async ({ page }) => {
-  const playground = await Playground.open(page);
-  const leader = await playground.elect();
-  const { x, y } = await playground.placeOf(leader);
-  await page.mouse.click(x, y);
-  await expect(playground.inspector.getByRole('heading', { name: new RegExp(`^${leader}, leader of term`) })).toBeVisible();
-  await expect(playground.node(leader)).toHaveAttribute('aria-pressed', 'true');
-
-  await playground.chooseOn(leader, 'Pause');
-  await expect(playground.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, paused leader`));
-  await expect(playground.headline).toContainText('paused');
-  await playground.chooseOn(leader, 'Resume');
-  await playground.chooseOn(leader, 'Clock at 2×');
-  await expect(playground.node(leader)).toHaveAccessibleName(/clock 2×/);
-  await playground.chooseOn(leader, 'Isolate');
-  for (const other of await playground.others(leader)) await expect(playground.link(leader, other)).toHaveAttribute('data-cut', 'both');
-  await expect(playground.headline).toContainText('can’t reach a majority');
-  await playground.chooseOn(leader, 'Reconnect');
-  await expect(playground.headline).toHaveText(/leads term \d+\.$/);
-
-  await playground.chooseOn(leader, 'Crash');
-  await expect(playground.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, crashed`));
-  await playground.node(leader).getByText('Restart').locator('..').click({ force: true });
-  await expect(playground.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, follower`));
-
-  // It makes a node the target of the client bar.
-  await playground.chooseOn(leader, 'Send a command…');
-  await expect(page.getByRole('combobox', { name: 'Send to' })).toHaveValue(`node ${leader}`);
-  await expect(page.getByRole('textbox', { name: 'key' })).toBeFocused();
-});
-
-test('a timeout by hand makes a candidate of a follower, and a leader in the next term', async ({ page }) => {
-  const playground = await Playground.open(page);
-  const leader = await playground.elect();
-  const term = await playground.term();
-  const [follower = ''] = await playground.others(leader);
-  await playground.chooseOn(follower, 'Trigger timeout');
-  await playground.expectRole(follower, 'candidate');
-  // Its vote for itself has to be on its disk before it may ask for others.
-  await expect(playground.headline).toContainText(`${follower} has no vote yet and needs three.`);
-  await playground.cluster.until(({ inFlight }) => inFlight.filter(({ type }) => type === 'RequestVote').length === 4);
-  await expect(playground.headline).toContainText(`${follower} has one vote and needs three.`);
-  await playground.cluster.until((now) => now.leader === follower);
-  await playground.expectRole(follower, 'leader');
-  expect((await playground.cluster.now()).nodes[follower]?.term).toBe(term + 1);
-  await playground.expectRole(leader, 'follower');
-});
-
-test('what is selected in one view is in every view; after a click the arrows still belong to time, and Space to play', async ({
+test('a click on a node says why it leads and what its crash would do; its menu isolates it, and its badge restarts it', async ({
   page,
 }) => {
-  const playground = await Playground.open(page);
-  await playground.elect();
-  await playground.select('S3');
-  await expect(playground.node('S3')).toHaveAttribute('aria-pressed', 'true');
-  await expect(playground.row('S3')).toHaveAttribute('aria-pressed', 'true');
-  await playground.key('4');
-  await expect(playground.node('S3')).toHaveAttribute('aria-pressed', 'false');
-  await expect(playground.row('S4')).toHaveAttribute('aria-pressed', 'true');
-  await playground.key('Escape');
-  await expect(playground.node('S4')).toHaveAttribute('aria-pressed', 'false');
-  await expect(playground.inspector).toBeHidden();
-
-  const { x, y } = await playground.placeOf('S3');
-  await page.mouse.click(x, y);
-  const clock = page.getByTestId('clock');
-  await playground.key('ArrowRight');
-  const before = await clock.innerText();
-  // Several events may share a millisecond.
-  let steps = 0;
-  for (; steps === 0 || ((await clock.innerText()) === before && steps < 20); steps += 1) await playground.key('ArrowRight');
-  await expect(clock).not.toHaveText(before);
-  for (let step = 0; step < steps; step += 1) await playground.key('ArrowLeft');
-  await expect(clock).toHaveText(before);
-  await expect(playground.node('S3')).toHaveAttribute('aria-pressed', 'true');
-
-  await playground.crashLeader.click();
-  await playground.idle();
-  await page.keyboard.press('Space');
-  await expect(playground.playButton('Pause')).toBeVisible();
-  await expect(playground.fact('leader')).toHaveText(/^S\d$/);
-  await playground.pause();
-  const down = (await playground.nodes()).map((node) =>
-    playground
-      .row(node)
-      .and(page.getByRole('button', { name: /crashed/ }))
-      .count(),
+  const calm = await CalmPage.open(page, { nodes: 3 });
+  const leader = await calm.elect();
+  await calm.select(leader);
+  await expect(calm.node(leader)).toHaveAttribute('aria-pressed', 'true');
+  await expect(calm.inspector.getByRole('region', { name: `Why does ${leader} lead?` })).toContainText(
+    'won the election for term 1 with 2 votes',
   );
-  expect((await Promise.all(down)).reduce((sum, count) => sum + count)).toBe(1);
+  const whatIf = calm.inspector.getByTestId('what-if');
+  await whatIf.getByRole('radio', { name: 'crashed' }).click();
+  await expect(whatIf).toContainText('could win the election that follows');
+  await calm.chooseOn(leader, 'Isolate');
+  await expect(page.locator('[data-cut=both]')).toHaveCount(2);
+  await calm.act('Crash');
+  await calm.expectRole(leader, 'crashed');
+  await calm.node(leader).getByText('Restart').locator('..').click({ force: true });
+  await calm.expectRole(leader, 'follower');
 });
 
-test('among the nodes and the messages the arrows go, once Tab has come there', async ({ page }) => {
-  const playground = await Playground.open(page);
-  const leader = await playground.elect();
-  await page.getByRole('button', { name: 'Find anything' }).focus();
-  for (let step = 0; step < 6; step += 1) {
-    await page.keyboard.press('Tab');
-    if (await playground.node('S1').evaluate((mark) => mark === document.activeElement)) break;
-  }
-  await expect(playground.node('S1')).toBeFocused();
-  await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('ArrowRight');
-  await expect(playground.node('S3')).toBeFocused();
-  await page.keyboard.press('Enter');
-  await expect(playground.node('S3')).toHaveAttribute('aria-pressed', 'true');
-  expect(await playground.leader()).toBe(leader);
-});
+test.describe('with everything shown', { tag: '@full' }, () => {
+  test.use({ everything: true });
 
-test('a node is made slow from its menu, and its link holds that', async ({ page }) => {
-  const playground = await Playground.open(page);
-  const leader = await playground.elect();
-  await playground.chooseOn(leader, 'Make it slow…');
-  await page.getByRole('menu').getByText('Busy machine').click();
-  await expect(playground.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, slow leader`));
-  await page.keyboard.press('Shift+S');
-  const link = await page.getByRole('dialog', { name: 'Share' }).getByRole('textbox', { name: 'Link' }).inputValue();
-  await page.goto('about:blank');
-  await page.goto(link);
-  await expect(playground.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, slow leader`));
-  await playground.idle();
-  await playground.select(leader);
-  await expect(playground.inspector).toContainText('other programs have its processor 90 % of the time');
+  test('a node on the stage: click selects, its menu acts, its badge restarts it', async ({ page }) => {
+    const playground = await Playground.open(page);
+    const leader = await playground.elect();
+    const { x, y } = await playground.placeOf(leader);
+    await page.mouse.click(x, y);
+    await expect(playground.inspector.getByRole('heading', { name: new RegExp(`^${leader}, leader of term`) })).toBeVisible();
+    await expect(playground.node(leader)).toHaveAttribute('aria-pressed', 'true');
+
+    await playground.chooseOn(leader, 'Pause');
+    await expect(playground.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, paused leader`));
+    await expect(playground.headline).toContainText('paused');
+    await playground.chooseOn(leader, 'Resume');
+    await playground.chooseOn(leader, 'Clock at 2×');
+    await expect(playground.node(leader)).toHaveAccessibleName(/clock 2×/);
+    await playground.chooseOn(leader, 'Isolate');
+    for (const other of await playground.others(leader)) await expect(playground.link(leader, other)).toHaveAttribute('data-cut', 'both');
+    await expect(playground.headline).toContainText('can’t reach a majority');
+    await playground.chooseOn(leader, 'Reconnect');
+    await expect(playground.headline).toHaveText(/leads term \d+\.$/);
+
+    await playground.chooseOn(leader, 'Crash');
+    await expect(playground.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, crashed`));
+    await playground.node(leader).getByText('Restart').locator('..').click({ force: true });
+    await expect(playground.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, follower`));
+
+    // It makes a node the target of the client bar.
+    await playground.chooseOn(leader, 'Send a command…');
+    await expect(page.getByRole('combobox', { name: 'Send to' })).toHaveValue(`node ${leader}`);
+    await expect(page.getByRole('textbox', { name: 'key' })).toBeFocused();
+  });
+
+  test('a timeout by hand makes a candidate of a follower, and a leader in the next term', async ({ page }) => {
+    const playground = await Playground.open(page);
+    const leader = await playground.elect();
+    const term = await playground.term();
+    const [follower = ''] = await playground.others(leader);
+    await playground.chooseOn(follower, 'Trigger timeout');
+    await playground.expectRole(follower, 'candidate');
+    // Its vote for itself has to be on its disk before it may ask for others.
+    await expect(playground.headline).toContainText(`${follower} has no vote yet and needs three.`);
+    await playground.cluster.until(({ inFlight }) => inFlight.filter(({ type }) => type === 'RequestVote').length === 4);
+    await expect(playground.headline).toContainText(`${follower} has one vote and needs three.`);
+    await playground.cluster.until((now) => now.leader === follower);
+    await playground.expectRole(follower, 'leader');
+    expect((await playground.cluster.now()).nodes[follower]?.term).toBe(term + 1);
+    await playground.expectRole(leader, 'follower');
+  });
+
+  test('what is selected in one view is in every view; after a click the arrows still belong to time, and Space to play', async ({
+    page,
+  }) => {
+    const playground = await Playground.open(page);
+    await playground.elect();
+    await playground.select('S3');
+    await expect(playground.node('S3')).toHaveAttribute('aria-pressed', 'true');
+    await expect(playground.row('S3')).toHaveAttribute('aria-pressed', 'true');
+    await playground.key('4');
+    await expect(playground.node('S3')).toHaveAttribute('aria-pressed', 'false');
+    await expect(playground.row('S4')).toHaveAttribute('aria-pressed', 'true');
+    await playground.key('Escape');
+    await expect(playground.node('S4')).toHaveAttribute('aria-pressed', 'false');
+    await expect(playground.inspector).toBeHidden();
+
+    const { x, y } = await playground.placeOf('S3');
+    await page.mouse.click(x, y);
+    const clock = page.getByTestId('clock');
+    await playground.key('ArrowRight');
+    const before = await clock.innerText();
+    // Several events may share a millisecond.
+    let steps = 0;
+    for (; steps === 0 || ((await clock.innerText()) === before && steps < 20); steps += 1) await playground.key('ArrowRight');
+    await expect(clock).not.toHaveText(before);
+    for (let step = 0; step < steps; step += 1) await playground.key('ArrowLeft');
+    await expect(clock).toHaveText(before);
+    await expect(playground.node('S3')).toHaveAttribute('aria-pressed', 'true');
+
+    await playground.crashLeader.click();
+    await playground.idle();
+    const frames = await FrameClock.hold(page);
+    await page.keyboard.press('Space');
+    await expect(playground.playButton('Pause')).toBeVisible();
+    await frames.runUntil(async () => /^S\d$/.test(await playground.fact('leader').innerText()), 10);
+    await frames.release();
+    await playground.pause();
+    const down = (await playground.nodes()).map((node) =>
+      playground
+        .row(node)
+        .and(page.getByRole('button', { name: /crashed/ }))
+        .count(),
+    );
+    expect((await Promise.all(down)).reduce((sum, count) => sum + count)).toBe(1);
+  });
+
+  test('among the nodes and the messages the arrows go, once Tab has come there', async ({ page }) => {
+    const playground = await Playground.open(page);
+    const leader = await playground.elect();
+    await page.getByRole('button', { name: 'Find anything' }).focus();
+    for (let step = 0; step < 6; step += 1) {
+      await page.keyboard.press('Tab');
+      if (await playground.node('S1').evaluate((mark) => mark === document.activeElement)) break;
+    }
+    await expect(playground.node('S1')).toBeFocused();
+    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('ArrowRight');
+    await expect(playground.node('S3')).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(playground.node('S3')).toHaveAttribute('aria-pressed', 'true');
+    expect(await playground.leader()).toBe(leader);
+  });
+
+  test('a node is made slow from its menu, and its link holds that', async ({ page }) => {
+    const playground = await Playground.open(page);
+    const leader = await playground.elect();
+    await playground.chooseOn(leader, 'Make it slow…');
+    await page.getByRole('menu').getByText('Busy machine').click();
+    await expect(playground.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, slow leader`));
+    await page.keyboard.press('Shift+S');
+    const link = await page.getByRole('dialog', { name: 'Share' }).getByRole('textbox', { name: 'Link' }).inputValue();
+    await page.goto('about:blank');
+    await page.goto(link);
+    await expect(playground.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, slow leader`));
+    await playground.idle();
+    await playground.select(leader);
+    await expect(playground.inspector).toContainText('other programs have its processor 90 % of the time');
+  });
 });

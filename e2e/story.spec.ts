@@ -3,8 +3,6 @@ import { expect, type Page, test } from './support/test.ts';
 import { complaintsInBothThemes } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 
-test.use({ everything: true });
-
 const rail = (page: Page) => page.getByRole('region', { name: 'Story' });
 const chapter = (page: Page, letter: string) =>
   rail(page)
@@ -20,79 +18,99 @@ async function open(page: Page, name: RegExp): Promise<Playground> {
   return playground;
 }
 
-test('Figure 8 is told in chapters: play to (a), go on, jump to (c), act, return, and to the end', async ({ page }) => {
-  test.slow();
-  const playground = await open(page, /^Figure 8: an entry on a majority/);
-  await expect(playground.headline).toHaveText('No node leads term 1.');
-  await expect(chapter(page, 'a')).not.toHaveAttribute('aria-current', 'step');
-
-  await page.getByRole('button', { name: /^Speed, / }).click();
-  await page.getByRole('button', { name: 'As fast as it can' }).click();
-  await page.keyboard.press('Escape');
-  await playground.playButton('Play').click();
-  await expect(chapter(page, 'a')).toHaveAttribute('aria-current', 'step');
-  await playground.idle();
-  await expect(chapter(page, 'a')).toHaveAttribute('aria-current', 'step');
-  await expect(playground.cell('S2', 2)).toHaveText(/x←two/);
-  await expect(playground.cell('S3', 2)).toHaveCount(0);
-
-  // Slowly on, and then there at once.
-  await playground.setSpeed('1/100×');
-  await page.keyboard.press('PageDown');
-  await expect(chapter(page, 'b')).toHaveAttribute('aria-current', 'step');
-  await foot(page, /^Skip ahead/).click();
-  await playground.idle();
-  await expect(playground.fact('leader')).toHaveText('S5');
-
-  // The first chapter's disc on the timeline, which shows the whole story.
-  await page.getByRole('group', { name: 'Timeline' }).click({ position: { x: 72, y: 9 } });
-  await playground.idle();
-  await expect(chapter(page, 'a')).toHaveAttribute('aria-current', 'step');
-
-  await chapter(page, 'c').getByRole('button').click();
-  await playground.idle();
+test('an address opens a story at a chapter; the reader leaves it by an action, and returns', async ({ page }) => {
+  const playground = await Playground.openCalm(page, './#scenario=figure-8-overwritten&at=c');
   await expect(playground.headline).toContainText('S1 leads term 4.');
-  const look = chapter(page, 'c').getByRole('list', { name: 'Look at' }).getByRole('button').first();
-  await look.hover();
-  await expect(page.locator('[data-pointed]')).toHaveAttribute('data-testid', 'cell-S3-2');
-  await look.click();
-  await expect(playground.inspector).toBeVisible();
-  await page.keyboard.press('Escape');
-
-  await playground.crashLeader.click();
+  await expect(rail(page)).toContainText('On three of five');
+  await playground.chooseOn('S1', 'Crash');
   await expect(rail(page)).toContainText('You’ve left the story');
-  await playground.expectRole('S1', 'crashed');
-  await foot(page, 'Return to (c)').click();
-  await playground.idle();
-  await playground.expectRole('S1', 'leader');
-  await expect(chapter(page, 'c')).toHaveAttribute('aria-current', 'step');
-
-  await playground.key('End');
-  await foot(page, /^Next: what you saw/).click();
-  await expect(rail(page).getByRole('heading', { name: 'What you saw' })).toBeVisible();
-  await expect(rail(page).getByRole('heading', { name: 'Try this' })).toBeVisible();
-  await foot(page, 'Again').click();
-  await playground.idle();
-  await expect(playground.headline).toHaveText('No node leads term 1.');
+  await expect(playground.node('S1')).toHaveAccessibleName(/^S1, crashed/);
+  await playground.ready(foot(page, /^Return to/));
+  await foot(page, /^Return to/).click();
+  await expect(playground.headline).toContainText('S1 leads term 4.');
 });
 
-test('what a run of the zoo violates stands in its story, and what is offered at the end opens', async ({ page }) => {
-  const playground = await open(page, /^1 Commits an old term by counting/);
-  await expect(rail(page)).toContainText('The paper’s rule');
-  await foot(page, 'Commit Rule, event 35').click();
-  await playground.idle();
-  await expect(page.getByTestId('invariants-pill')).toContainText('Commit Rule');
-  await expect(page.getByTestId('invariants-pill')).toContainText('violated');
+test.describe('with everything shown', { tag: '@full' }, () => {
+  test.use({ everything: true });
 
-  expect(await complaintsInBothThemes(page, '[data-region=left]')).toEqual([]);
+  test('Figure 8 is told in chapters: play to (a), go on, jump to (c), act, return, and to the end', async ({ page }) => {
+    test.slow();
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    const playground = await open(page, /^Figure 8: an entry on a majority/);
+    await expect(playground.headline).toHaveText('No node leads term 1.');
+    await expect(chapter(page, 'a')).not.toHaveAttribute('aria-current', 'step');
 
-  await playground.key('End');
-  await playground.key('PageDown');
-  await expect(rail(page).getByRole('heading', { name: 'Try this' })).toBeVisible();
-  await rail(page).getByRole('button', { name: 'The same run without the bug' }).click();
-  await expect(rail(page)).toContainText('This run was changed');
-  await playground.pause();
-  await foot(page, 'Open the story again').click();
-  await playground.idle();
-  await expect(rail(page)).toContainText('The paper’s rule');
+    await page.getByRole('button', { name: /^Speed, / }).click();
+    await page.getByRole('button', { name: 'As fast as it can' }).click();
+    await page.keyboard.press('Escape');
+    await playground.playButton('Play').click();
+    await expect(chapter(page, 'a')).toHaveAttribute('aria-current', 'step');
+    await playground.idle();
+    await expect(chapter(page, 'a')).toHaveAttribute('aria-current', 'step');
+    await expect(playground.cell('S2', 2)).toHaveText(/x←two/);
+    await expect(playground.cell('S3', 2)).toHaveCount(0);
+
+    // Slowly on, and then there at once.
+    await playground.setSpeed('1/100×');
+    await playground.playUntil(
+      async () => (await chapter(page, 'b').getAttribute('aria-current')) === 'step',
+      () => page.keyboard.press('PageDown'),
+      () => foot(page, /^Skip ahead/).click(),
+    );
+    await expect(playground.fact('leader')).toHaveText('S5');
+
+    // The first chapter's disc on the timeline, which shows the whole story.
+    await page.getByRole('group', { name: 'Timeline' }).click({ position: { x: 72, y: 9 } });
+    await playground.idle();
+    await expect(chapter(page, 'a')).toHaveAttribute('aria-current', 'step');
+
+    await chapter(page, 'c').getByRole('button').click();
+    await playground.idle();
+    await expect(playground.headline).toContainText('S1 leads term 4.');
+    const look = chapter(page, 'c').getByRole('list', { name: 'Look at' }).getByRole('button').first();
+    await look.hover();
+    await expect(page.locator('[data-pointed]')).toHaveAttribute('data-testid', 'cell-S3-2');
+    await look.click();
+    await expect(playground.inspector).toBeVisible();
+    await page.keyboard.press('Escape');
+
+    await playground.crashLeader.click();
+    await expect(rail(page)).toContainText('You’ve left the story');
+    await playground.expectRole('S1', 'crashed');
+    await foot(page, 'Return to (c)').click();
+    await playground.idle();
+    await playground.expectRole('S1', 'leader');
+    await expect(chapter(page, 'c')).toHaveAttribute('aria-current', 'step');
+
+    await playground.key('End');
+    await foot(page, /^Next: what you saw/).click();
+    await expect(rail(page).getByRole('heading', { name: 'What you saw' })).toBeVisible();
+    await expect(rail(page).getByRole('heading', { name: 'Try this' })).toBeVisible();
+    await foot(page, 'Again').click();
+    await playground.idle();
+    await expect(playground.headline).toHaveText('No node leads term 1.');
+  });
+
+  test('what a run of the zoo violates stands in its story, and what is offered at the end opens', async ({ page }) => {
+    const playground = await open(page, /^1 Commits an old term by counting/);
+    await expect(rail(page)).toContainText('The paper’s rule');
+    await foot(page, 'Commit Rule, event 35').click();
+    await playground.idle();
+    await expect(page.getByTestId('invariants-pill')).toContainText('Commit Rule');
+    await expect(page.getByTestId('invariants-pill')).toContainText('violated');
+
+    expect(await complaintsInBothThemes(page, '[data-region=left]')).toEqual([]);
+
+    await playground.key('End');
+    await playground.key('PageDown');
+    await expect(rail(page).getByRole('heading', { name: 'Try this' })).toBeVisible();
+    await playground.playUntil(
+      () => playground.playButton('Pause').isVisible(),
+      () => rail(page).getByRole('button', { name: 'The same run without the bug' }).click(),
+    );
+    await expect(rail(page)).toContainText('This run was changed');
+    await foot(page, 'Open the story again').click();
+    await playground.idle();
+    await expect(rail(page)).toContainText('The paper’s rule');
+  });
 });

@@ -1,10 +1,9 @@
+import { FrameClock } from './support/frameClock.ts';
 import { Playground } from './support/playground.ts';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test, type Page } from './support/test.ts';
 import { builtSite } from '../tools/site.mjs';
-
-test.use({ everything: true });
 
 /** Everything that can be read on the page. */
 async function words(page: Page): Promise<string> {
@@ -12,50 +11,6 @@ async function words(page: Page): Promise<string> {
 }
 
 const fileAddress = async (): Promise<string> => pathToFileURL(join(await builtSite(), 'index.html')).href;
-
-test('opened as a file, the page says why nothing comes, and the way out', async ({ page }) => {
-  await page.goto(await fileAddress());
-  await expect(page.getByText('Browsers don’t load a page’s modules')).toBeVisible();
-  expect(await words(page)).toBe(
-    'Browsers don’t load a page’s modules and workers from files: run npm start in the project’s folder, or put the built site (npm run build) on any web server.',
-  );
-});
-
-test('without scripts it names them, and the server that it needs too', async ({ browser, baseURL }) => {
-  const context = await browser.newContext({ javaScriptEnabled: false });
-  const page = await context.newPage();
-  for (const address of [baseURL ?? '', await fileAddress()]) {
-    await page.goto(address);
-    expect(await words(page)).toBe(
-      'Raft Playground runs a Raft cluster in this page, so it needs JavaScript, and a web server: npm start in the project’s folder, or any other.',
-    );
-  }
-  await context.close();
-});
-
-test('a script that is missing, or that the browser can’t read, is said', async ({ page }) => {
-  await page.route('**/assets/index-*.js', (route) => route.fulfill({ status: 404 }));
-  await page.goto('./');
-  await expect(page.getByText('The page’s scripts could not be loaded')).toBeVisible();
-  await page.unrouteAll();
-  await page.route('**/assets/index-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'const a = 1 ??? 2;' }));
-  await page.goto('./');
-  await expect(page.getByText('This browser is too old for the page')).toBeVisible();
-});
-
-test('a browser without modules in workers is told so', async ({ page }) => {
-  await page.addInitScript(() => {
-    // As before they had them: the options are not looked at.
-    const Given = window.Worker;
-    window.Worker = class extends Given {
-      constructor(address: string | URL) {
-        super(address);
-      }
-    };
-  });
-  await page.goto('./');
-  await expect(page.getByText('This browser can’t run modules in workers')).toBeVisible();
-});
 
 /** Opens the page, and gives every one of those sentences that was to be seen before it had started. */
 async function seenWhileStarting(page: Page): Promise<string[]> {
@@ -75,26 +30,80 @@ async function seenWhileStarting(page: Page): Promise<string[]> {
   return page.evaluate(() => (window as unknown as { seen: string[] }).seen);
 }
 
-test('nothing of it is ever seen where the page starts', async ({ page }) => {
-  expect(await seenWhileStarting(page)).toEqual([]);
+test('a script that is missing, or that the browser can’t read, is said', async ({ page }) => {
+  await page.route('**/assets/index-*.js', (route) => route.fulfill({ status: 404 }));
+  await page.goto('./');
+  await expect(page.getByText('The page’s scripts could not be loaded')).toBeVisible();
+  await page.unrouteAll();
+  await page.route('**/assets/index-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'const a = 1 ??? 2;' }));
+  await page.goto('./');
+  await expect(page.getByText('This browser is too old for the page')).toBeVisible();
 });
 
-test('nor on a server that forbids inline styles and scripts, and addresses as scripts; and there the cluster runs too', async ({
-  page,
-}) => {
-  await page.route('**/*', async (route) => {
-    const response = await route.fetch();
-    await route.fulfill({
-      response,
-      headers: { ...response.headers(), 'content-security-policy': "default-src 'self'; require-trusted-types-for 'script'" },
-    });
+test('opened as a file, the page says why nothing comes, and the way out', { tag: '@full' }, async ({ page }) => {
+  await page.goto(await fileAddress());
+  await expect(page.getByText('Browsers don’t load a page’s modules')).toBeVisible();
+  expect(await words(page)).toBe(
+    'Browsers don’t load a page’s modules and workers from files: run npm start in the project’s folder, or put the built site (npm run build) on any web server.',
+  );
+});
+
+test('without scripts it names them, and the server that it needs too', { tag: '@full' }, async ({ browser, baseURL }) => {
+  const context = await browser.newContext({ javaScriptEnabled: false });
+  const page = await context.newPage();
+  for (const address of [baseURL ?? '', await fileAddress()]) {
+    await page.goto(address);
+    expect(await words(page)).toBe(
+      'Raft Playground runs a Raft cluster in this page, so it needs JavaScript, and a web server: npm start in the project’s folder, or any other.',
+    );
+  }
+  await context.close();
+});
+
+test('a browser without modules in workers is told so', { tag: '@full' }, async ({ page }) => {
+  await page.addInitScript(() => {
+    // As before they had them: the options are not looked at.
+    const Given = window.Worker;
+    window.Worker = class extends Given {
+      constructor(address: string | URL) {
+        super(address);
+      }
+    };
   });
-  expect(await seenWhileStarting(page)).toEqual([]);
-  await page.getByRole('button', { name: 'Play', exact: true }).first().click();
-  await expect(page.getByRole('heading', { name: /leads term 1/ }).first()).toBeVisible();
+  await page.goto('./');
+  await expect(page.getByText('This browser can’t run modules in workers')).toBeVisible();
 });
 
-test('on a server without the sandbox’s file, the page says so and plays runs without code', async ({ page }) => {
+test('nothing of it is ever seen where the page starts', { tag: '@full' }, async ({ page }) => {
+  expect(await seenWhileStarting(page)).toEqual([]);
+});
+
+test(
+  'nor on a server that forbids inline styles and scripts, and addresses as scripts; and there the cluster runs too',
+  { tag: '@full' },
+  async ({ page }) => {
+    await page.route('**/*', async (route) => {
+      const response = await route.fetch();
+      await route.fulfill({
+        response,
+        headers: { ...response.headers(), 'content-security-policy': "default-src 'self'; require-trusted-types-for 'script'" },
+      });
+    });
+    expect(await seenWhileStarting(page)).toEqual([]);
+    const frames = await FrameClock.hold(page);
+    await page.getByRole('button', { name: 'Start', exact: true }).click();
+    await frames.runUntil(
+      () =>
+        page
+          .getByRole('heading', { name: /leads term 1/ })
+          .first()
+          .isVisible(),
+      10,
+    );
+  },
+);
+
+test('on a server without the sandbox’s file, the page says so and plays runs without code', { tag: '@full' }, async ({ page }) => {
   await page.route('**/sandbox.html', (route) => route.fulfill({ status: 404 }));
   await page.goto('./#write');
   const { messages, cluster } = new Playground(page);

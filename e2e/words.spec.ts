@@ -2,31 +2,33 @@
 import { expect, test } from './support/test.ts';
 import { unbracketed } from './support/unbracketed.ts';
 
-test.use({ everything: true });
-
 /** What a run itself holds: commands, node names, the lab’s file names, units. */
 const data = /^(\(Ctrl\+K\)|[\d–]+ ms|tail -f|\.log|\.storage|\.state_machine|x|ms|s|kB)$/;
 
 /** Texts of the first view that are still written where they are shown. It may only fall. */
 const STILL_OUTSIDE = 1;
 
-test('texts outside of the room of words become fewer', async ({ page }) => {
-  await page.goto('./?lang=en-XA');
-  // Every part of the first view, those that load later as well.
-  await page.waitForLoadState('networkidle');
-  await expect(page.getByRole('heading', { level: 2 }).first()).toContainText('⟦');
-  await expect(page.locator('html')).toHaveAttribute('data-idle', 'true');
-  await expect(page.getByTestId('before-entries')).toBeVisible();
-  const outside = await unbracketed(page, data);
-  expect(outside.length, `outside of src/words:\n${outside.join('\n')}`).toBeLessThanOrEqual(STILL_OUTSIDE);
+test.describe('with everything shown', { tag: '@full' }, () => {
+  test.use({ everything: true });
 
-  // The invariants' sentences come from the checkers, and are translated where they are shown.
-  await page.getByTestId('invariants-pill').press('Enter');
-  await expect(page.locator('body')).toContainText('⟦Á térm háš át móšt óñé léádér');
+  test('texts outside of the room of words become fewer', async ({ page }) => {
+    await page.goto('./?lang=en-XA');
+    // Every part of the first view, those that load later as well.
+    await page.waitForLoadState('networkidle');
+    await expect(page.getByRole('heading', { level: 2 }).first()).toContainText('⟦');
+    await expect(page.locator('html')).toHaveAttribute('data-idle', 'true');
+    await expect(page.getByTestId('before-entries')).toBeVisible();
+    const outside = await unbracketed(page, data);
+    expect(outside.length, `outside of src/words:\n${outside.join('\n')}`).toBeLessThanOrEqual(STILL_OUTSIDE);
 
-  // Lessons and stories come in the page's language too.
-  await page.goto('./?lang=en-XA#lesson=handing-over');
-  await expect(page.locator('body')).toContainText('⟦S1 léádš térm 1, áñd áll lógš');
-  await page.goto('./?lang=en-XA#scenario=first-election&at=a');
-  await expect(page.locator('body')).toContainText('⟦S3 štártš térm 1');
+    // The invariants' sentences come from the checkers, and are translated where they are shown.
+    await page.getByTestId('invariants-pill').press('Enter');
+    await expect(page.locator('body')).toContainText('⟦Á térm háš át móšt óñé léádér');
+
+    // Lessons and stories come in the page's language too.
+    await page.goto('./?lang=en-XA#lesson=handing-over');
+    await expect(page.locator('body')).toContainText('⟦S1 léádš térm 1, áñd áll lógš');
+    await page.goto('./?lang=en-XA#scenario=first-election&at=a');
+    await expect(page.locator('body')).toContainText('⟦S3 štártš térm 1');
+  });
 });

@@ -1,7 +1,6 @@
+import { keepNotices } from './support/notices.ts';
 import { expect, type Page, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
-
-test.use({ everything: true });
 
 /** The list of all invariants, from the pill. */
 async function invariant(page: Page, name: string) {
@@ -11,61 +10,79 @@ async function invariant(page: Page, name: string) {
 
 const chip = (page: Page) => page.getByRole('button', { name: /^bug on: / });
 
-test('the property that a bug breaks sees it, and by the paper’s rule the same run is clean', async ({ page }) => {
-  test.slow();
-  const playground = await Playground.open(page);
-  await playground.setSpeed();
-  for (const { bug, name, breaks } of [
-    { bug: 'half-is-enough', name: /^21 Counts half of four as a majority/, breaks: 'Election Safety' },
-    { bug: 'lease-without-drift', name: /^22 A lease with no room for drift/, breaks: 'Linearizability' },
-  ]) {
-    await playground.openOffered(name);
-    await expect(chip(page)).toHaveText(`bug on: ${bug}`);
-    await expect(page.getByTestId('invariants-pill')).not.toContainText('violated');
-    await page
-      .getByRole('region', { name: 'Story' })
-      .getByRole('button', { name: new RegExp(`^${breaks}, event`) })
-      .click();
-    await playground.idle();
-    await expect(page.getByTestId('invariants-pill')).toContainText('violated');
-    await expect((await invariant(page, breaks)).first()).toContainText('violated');
-    await page.keyboard.press('Escape');
-
-    await chip(page).click();
-    await page.getByRole('button', { name: 'Same run without the bug' }).click();
-    await expect(chip(page)).toBeHidden();
-    await expect(playground.messages).toContainText(`The same run without ${bug}`);
-    await playground.key('End');
-    await expect(page.getByTestId('invariants-pill')).toContainText('hold');
-    await expect((await invariant(page, breaks)).first()).toContainText('holds');
-    await page.keyboard.press('Escape');
-
-    await page.getByRole('button', { name: 'Put the bug back' }).click();
-    await expect(page.getByTestId('invariants-pill')).toContainText('violated');
-    await expect(chip(page)).toHaveText(`bug on: ${bug}`);
-  }
+test('a bug of the zoo breaks its property, and the same run without it is clean', async ({ page }) => {
+  const playground = await Playground.openCalm(page, './#bug=half-is-enough');
+  await expect(chip(page)).toHaveAccessibleName('bug on: half-is-enough');
+  await playground.key('End');
+  expect((await playground.cluster.now()).leaders).toHaveLength(2);
+  expect(await playground.cluster.checkProperties()).toMatchObject({ verdict: 'violated' });
+  await chip(page).click();
+  await page.getByRole('button', { name: 'Same run without the bug', exact: true }).click();
+  await expect(chip(page)).toBeHidden();
+  await playground.key('End');
+  expect(await playground.cluster.now()).toMatchObject({ leaders: [], violations: [] });
 });
 
-test('with the bug on the left and without it on the right; and a new run can have one on', async ({ page }) => {
-  const playground = await Playground.open(page);
-  await playground.openOffered(/^21 Counts half of four/);
-  await chip(page).click();
-  await page.getByRole('button', { name: 'Side by side' }).click();
-  const pills = page.getByTestId('invariants-pill');
-  await expect(pills).toHaveCount(2);
-  await playground.key('End');
-  await expect(pills.first()).toContainText('violated');
-  await expect(pills.last()).not.toContainText('violated');
-  await expect(page.getByRole('region', { name: 'Cluster B, no bug' })).toBeVisible();
-  await page.getByRole('button', { name: 'Close the comparison' }).click();
+test.describe('with everything shown', { tag: '@full' }, () => {
+  test.use({ everything: true });
 
-  await page.getByRole('button', { name: 'New run' }).click();
-  const dialog = page.getByRole('dialog', { name: 'New run' });
-  await dialog.getByRole('button', { name: 'More settings' }).click();
-  await dialog.getByText('none on: the paper’s rules').click();
-  await dialog.getByRole('switch', { name: '4 clears-its-vote' }).click();
-  await dialog.getByRole('button', { name: 'Start' }).click();
-  await expect(dialog).toBeHidden();
-  await playground.idle();
-  await expect(chip(page)).toHaveText('bug on: clears-its-vote');
+  test('the property that a bug breaks sees it, and by the paper’s rule the same run is clean', async ({ page }) => {
+    test.slow();
+    await keepNotices(page);
+    const playground = await Playground.open(page);
+    await playground.setSpeed();
+    for (const { bug, name, breaks } of [
+      { bug: 'half-is-enough', name: /^21 Counts half of four as a majority/, breaks: 'Election Safety' },
+      { bug: 'lease-without-drift', name: /^22 A lease with no room for drift/, breaks: 'Linearizability' },
+    ]) {
+      await playground.openOffered(name);
+      await expect(chip(page)).toHaveText(`bug on: ${bug}`);
+      await expect(page.getByTestId('invariants-pill')).not.toContainText('violated');
+      await page
+        .getByRole('region', { name: 'Story' })
+        .getByRole('button', { name: new RegExp(`^${breaks}, event`) })
+        .click();
+      await playground.idle();
+      await expect(page.getByTestId('invariants-pill')).toContainText('violated');
+      await expect((await invariant(page, breaks)).first()).toContainText('violated');
+      await page.keyboard.press('Escape');
+
+      await chip(page).click();
+      await page.getByRole('button', { name: 'Same run without the bug' }).click();
+      await expect(chip(page)).toBeHidden();
+      await expect(playground.messages).toContainText(`The same run without ${bug}`);
+      await playground.key('End');
+      await expect(page.getByTestId('invariants-pill')).toContainText('hold');
+      await expect((await invariant(page, breaks)).first()).toContainText('holds');
+      await page.keyboard.press('Escape');
+
+      await page.getByRole('button', { name: 'Put the bug back' }).click();
+      await expect(page.getByTestId('invariants-pill')).toContainText('violated');
+      await expect(chip(page)).toHaveText(`bug on: ${bug}`);
+    }
+  });
+
+  test('with the bug on the left and without it on the right; and a new run can have one on', async ({ page }) => {
+    const playground = await Playground.open(page);
+    await playground.openOffered(/^21 Counts half of four/);
+    await chip(page).click();
+    await page.getByRole('button', { name: 'Side by side' }).click();
+    const pills = page.getByTestId('invariants-pill');
+    await expect(pills).toHaveCount(2);
+    await playground.key('End');
+    await expect(pills.first()).toContainText('violated');
+    await expect(pills.last()).not.toContainText('violated');
+    await expect(page.getByRole('region', { name: 'Cluster B, no bug' })).toBeVisible();
+    await page.getByRole('button', { name: 'Close the comparison' }).click();
+
+    await page.getByRole('button', { name: 'New run' }).click();
+    const dialog = page.getByRole('dialog', { name: 'New run' });
+    await dialog.getByRole('button', { name: 'More settings' }).click();
+    await dialog.getByText('none on: the paper’s rules').click();
+    await dialog.getByRole('switch', { name: '4 clears-its-vote' }).click();
+    await dialog.getByRole('button', { name: 'Start' }).click();
+    await expect(dialog).toBeHidden();
+    await playground.idle();
+    await expect(chip(page)).toHaveText('bug on: clears-its-vote');
+  });
 });

@@ -1,6 +1,6 @@
 import { expect, test } from '../support/cluster.ts';
 
-test('the same seed elects the same leader in the same event', async ({ cluster }) => {
+test('the same seed elects the same leader in the same event', { tag: '@full' }, async ({ cluster }) => {
   const elected = async (seed: number): Promise<unknown> => {
     await cluster.open({ seed });
     const leader = await cluster.leader();
@@ -12,7 +12,7 @@ test('the same seed elects the same leader in the same event', async ({ cluster 
   expect(await elected(12)).toEqual(first);
 });
 
-test('a crashed leader is replaced in a higher term', async ({ cluster }) => {
+test('a crashed leader is replaced in a higher term', { tag: '@full' }, async ({ cluster }) => {
   const old = await cluster.leader();
   const { term } = await cluster.now();
   expect((await cluster.crash(old)).leader).toBeNull();
@@ -20,12 +20,12 @@ test('a crashed leader is replaced in a higher term', async ({ cluster }) => {
   expect((await cluster.now()).term).toBeGreaterThan(term);
 });
 
-test('one node elects itself and commits alone', async ({ cluster }) => {
+test('one node elects itself and commits alone', { tag: '@full' }, async ({ cluster }) => {
   await cluster.open({ nodes: 1 });
   expect(await cluster.write('x', '1')).toMatchObject({ to: 'S1', status: 'ok' });
 });
 
-test('nine nodes go on without four, and not without a fifth', async ({ cluster }) => {
+test('nine nodes go on without four, and not without a fifth', { tag: '@full' }, async ({ cluster }) => {
   await cluster.open({ nodes: 9 });
   const leader = await cluster.leader();
   const [fifth = '', ...others] = Object.keys((await cluster.now()).nodes).filter((node) => node !== leader);
@@ -40,17 +40,19 @@ test('nine nodes go on without four, and not without a fifth', async ({ cluster 
 });
 
 for (const preVote of [false, true]) {
-  test(`a follower that was cut off ${preVote ? 'asks first with PreVote, and disturbs nobody' : 'comes back with a higher term, and all vote again'}`, async ({
-    cluster,
-  }) => {
-    await cluster.open({ options: { preVote } });
-    const leader = await cluster.leader();
-    const { term, nodes } = await cluster.now();
-    await cluster.cutOff(Object.keys(nodes).find((node) => node !== leader) ?? '');
-    await cluster.run(2000);
-    await cluster.heal();
-    const after = await cluster.run(1000);
-    if (preVote) expect(after).toMatchObject({ term, leader });
-    else expect(after.term).toBeGreaterThan(term + 1);
-  });
+  test(
+    `a follower that was cut off ${preVote ? 'asks first with PreVote, and disturbs nobody' : 'comes back with a higher term, and all vote again'}`,
+    { tag: '@full' },
+    async ({ cluster }) => {
+      await cluster.open({ options: { preVote } });
+      const leader = await cluster.leader();
+      const { term, nodes } = await cluster.now();
+      await cluster.cutOff(Object.keys(nodes).find((node) => node !== leader) ?? '');
+      await cluster.run(2000);
+      await cluster.heal();
+      const after = await cluster.run(1000);
+      if (preVote) expect(after).toMatchObject({ term, leader });
+      else expect(after.term).toBeGreaterThan(term + 1);
+    },
+  );
 }

@@ -2,22 +2,24 @@ import { readFile } from 'node:fs/promises';
 import type { ScenarioDocument } from '../../src/trace/scenario.ts';
 import { expect, test } from '../support/cluster.ts';
 
-test('a mistake of a real implementation breaks a property, which is named; without it the same run is clean', async ({
-  sharedCluster: cluster,
-}) => {
-  const scenario = await readFile(new URL('../../src/scenarios/zoo/21-half-is-enough.json', import.meta.url), 'utf8');
-  await cluster.open({ scenario });
-  await cluster.until(({ violations }) => violations.length > 0);
-  const judged = Promise.resolve(expect(cluster).toHoldEveryProperty());
-  await expect(judged).rejects.toThrow(/^Election Safety, at \d+/);
+test(
+  'a mistake of a real implementation breaks a property, which is named; without it the same run is clean',
+  { tag: '@full' },
+  async ({ sharedCluster: cluster }) => {
+    const scenario = await readFile(new URL('../../src/scenarios/zoo/21-half-is-enough.json', import.meta.url), 'utf8');
+    await cluster.open({ scenario });
+    await cluster.until(({ violations }) => violations.length > 0);
+    const judged = Promise.resolve(expect(cluster).toHoldEveryProperty());
+    await expect(judged).rejects.toThrow(/^Election Safety, at \d+/);
 
-  const { version, cluster: setup, network, steps } = JSON.parse(scenario) as ScenarioDocument;
-  await cluster.open({ scenario: { version, cluster: { ...setup, bugs: [] }, ...(network && { network }), ...(steps && { steps }) } });
-  await expect(cluster.until(({ violations }) => violations.length > 0)).rejects.toThrow('nothing more happens by itself');
-  await expect(cluster).toHoldEveryProperty();
-});
+    const { version, cluster: setup, network, steps } = JSON.parse(scenario) as ScenarioDocument;
+    await cluster.open({ scenario: { version, cluster: { ...setup, bugs: [] }, ...(network && { network }), ...(steps && { steps }) } });
+    await expect(cluster.until(({ violations }) => violations.length > 0)).rejects.toThrow('nothing more happens by itself');
+    await expect(cluster).toHoldEveryProperty();
+  },
+);
 
-test('a scenario has no verdict until it is played, with `.not` or without', async ({ sharedCluster: cluster }) => {
+test('a scenario has no verdict until it is played, with `.not` or without', { tag: '@full' }, async ({ sharedCluster: cluster }) => {
   const holds = async (): Promise<void> => expect(cluster).toHoldEveryProperty();
   const breaks = async (): Promise<void> => expect(cluster).not.toHoldEveryProperty();
   await cluster.open({ scenario: await readFile(new URL('../../src/scenarios/zoo/01-commits-old-term.json', import.meta.url), 'utf8') });
@@ -38,7 +40,7 @@ test('a scenario has no verdict until it is played, with `.not` or without', asy
   await expect(breaks()).rejects.toThrow('Every property holds');
 });
 
-test('a run opened again from its link or its scenario is the same run', async ({ cluster }) => {
+test('a run opened again from its link or its scenario is the same run', { tag: '@full' }, async ({ cluster }) => {
   const leader = await cluster.leader();
   await cluster.write('x', '1');
   await cluster.crash(leader);

@@ -1,6 +1,6 @@
 import { expect, test } from '../support/cluster.ts';
 
-test('a node that was down gets what it has missed', async ({ cluster }) => {
+test('a node that was down gets what it has missed', { tag: '@full' }, async ({ cluster }) => {
   const leader = await cluster.leader();
   const away = leader === 'S1' ? 'S2' : 'S1';
   await cluster.crash(away);
@@ -16,7 +16,7 @@ test('a node that was down gets what it has missed', async ({ cluster }) => {
   expect(nodes[away]?.log).toEqual(nodes[leader]?.log);
 });
 
-test('a command that is sent again in its session takes effect once', async ({ cluster }) => {
+test('a command that is sent again in its session takes effect once', { tag: '@full' }, async ({ cluster }) => {
   const to = await cluster.leader();
   for (const seq of [1, 1, 2]) await cluster.step({ propose: { to, append: ['list', `${seq}`], client: 'Ann', seq } });
   await cluster.answer();
@@ -25,7 +25,7 @@ test('a command that is sent again in its session takes effect once', async ({ c
   expect(nodes[to]?.state).toEqual({ list: ['1', '2'] });
 });
 
-test('a snapshot brings a follower what no log has any more, and outlives its crash', async ({ cluster }) => {
+test('a snapshot brings a follower what no log has any more, and outlives its crash', { tag: '@full' }, async ({ cluster }) => {
   await cluster.open({ nodes: 3 });
   const leader = await cluster.leader();
   const [behind = ''] = ['S1', 'S2'].filter((node) => node !== leader);

@@ -38,16 +38,19 @@ export async function seat(playground: Playground, seats: Readonly<Record<string
   return dialog;
 }
 
-/** Sends a read from the client bar. */
+/** Sends a read from the client bar, and gives the keys back to the page. */
 export async function read(playground: Playground, key: string, mode: Mode, to?: string): Promise<void> {
+  await submitRead(playground, key, mode, to);
+  await playground.key('Escape');
+}
+
+export async function submitRead(playground: Playground, key: string, mode: Mode, to?: string): Promise<void> {
   const form = playground.page.getByRole('form', { name: 'Client request' });
   await form.getByRole('combobox', { name: 'Operation' }).selectOption({ label: 'read' });
   await form.getByRole('textbox', { name: 'key' }).fill(key);
   await form.getByRole('combobox', { name: 'Read', exact: true }).selectOption({ label: mode });
   await form.getByRole('combobox', { name: 'Send to' }).selectOption({ label: to === undefined ? 'to leader' : `to ${to}` });
   await form.getByRole('button', { name: 'Send' }).click();
-  await playground.page.keyboard.press('Escape');
-  await playground.idle();
 }
 
 /** The client bar's commands belong to this client's session from now on. */

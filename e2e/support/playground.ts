@@ -5,6 +5,7 @@
 import { expect, type Locator, type Page } from 'playwright/test';
 import type { NewCluster } from '../../src/cli/playwright/playwright.ts';
 import { RaftCluster } from '../../src/cli/playwright/raftCluster.ts';
+import { FrameClock } from './frameClock.ts';
 import { untilElementMatches, untilMatches } from './waiting.ts';
 
 /** What is chosen in the window for a new run. */
@@ -87,6 +88,20 @@ export class Playground {
   async play(): Promise<void> {
     await this.playButton('Play').click();
     await expect(this.playButton('Pause')).toBeVisible();
+  }
+
+  /** Plays in frames that the test gives, from `start` until `isReached`, and then stops time by `stop`. */
+  async playUntil(
+    isReached: () => Promise<boolean>,
+    start = () => this.play(),
+    stop = () => this.playButton('Pause').click(),
+  ): Promise<void> {
+    const frames = await FrameClock.hold(this.page);
+    await start();
+    await frames.runUntil(isReached);
+    await stop();
+    await frames.release();
+    await this.idle();
   }
 
   playButton(name: 'Play' | 'Pause'): Locator {
@@ -252,7 +267,7 @@ export class Playground {
 
   /** Takes the slice tool and draws a line that parts two neighbours on the ring from all the others. */
   async slice(pair: readonly [string, string]): Promise<void> {
-    await this.page.getByRole('button', { name: 'Slice' }).click();
+    await this.takeSliceTool();
     const ring = await this.nodes();
     const at = ring.indexOf(pair[0]);
     const before = ring.at(at - 1) ?? '';
@@ -266,6 +281,10 @@ export class Playground {
     await this.page.mouse.move(b.x + (b.x - a.x) * beyond, b.y + (b.y - a.y) * beyond, { steps: 4 });
     await this.page.mouse.up();
     await this.idle();
+  }
+
+  protected async takeSliceTool(): Promise<void> {
+    await this.page.getByRole('button', { name: 'Slice' }).click();
   }
 
   async #between(a: string, b: string): Promise<Point> {
@@ -304,7 +323,13 @@ export class Playground {
   }
 
   /** Fills the client bar and sends. The page's answer is waited for, not the cluster's. */
-  async send({ operation = 'set', key, value, expected, to }: Asked): Promise<void> {
+  async send(asked: Asked): Promise<void> {
+    await this.submitRequest(asked);
+    // Out of the form, whose next value could be typed now: keys are the page's again.
+    await this.page.keyboard.press('Escape');
+  }
+
+  protected async submitRequest({ operation = 'set', key, value, expected, to }: Asked): Promise<void> {
     const form = this.page.getByRole('form', { name: 'Client request' });
     await form.getByRole('combobox', { name: 'Operation' }).selectOption({ label: operation });
     await form.getByRole('textbox', { name: 'key' }).fill(key);
@@ -315,9 +340,7 @@ export class Playground {
     }
     if (value !== undefined) await form.getByRole('textbox', { name: /^(new )?value$/ }).fill(value);
     await form.getByRole('combobox', { name: 'Send to' }).selectOption({ label: to === undefined ? 'to leader' : `to ${to}` });
-    await form.getByRole('button', { name: 'Send' }).click();
-    // Out of the form, whose next value could be typed now: keys are the page's again.
-    await this.page.keyboard.press('Escape');
+    await form.getByRole('button', { name: 'Send', exact: true }).click();
   }
 
   /** The newest request, in the client bar. */

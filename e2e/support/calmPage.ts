@@ -1,0 +1,89 @@
+/** Free play on the page that a new visitor gets. Its panels are closed at first, so each action opens what it needs by a visible control. */
+import { expect, type Locator, type Page } from 'playwright/test';
+import type { NewCluster } from '../../src/cli/playwright/playwright.ts';
+import { type Asked, Playground, type Role } from './playground.ts';
+
+export class CalmPage extends Playground {
+  /** Opens the first screen, with the usual first run or with `run`. */
+  static override async open(page: Page, run?: NewCluster): Promise<CalmPage> {
+    const calm = new CalmPage(page);
+    await page.goto('./');
+    await calm.idle();
+    if (run !== undefined) await calm.cluster.open(run);
+    return calm;
+  }
+
+  /** The column of words beside the stage. */
+  get now(): Locator {
+    return this.page.getByRole('region', { name: 'Now', exact: true });
+  }
+
+  /** While something is selected, the column shows the inspector and its heading instead. */
+  override get headline(): Locator {
+    return this.now.getByRole('heading', { level: 2 });
+  }
+
+  button(name: string | RegExp): Locator {
+    return this.page.getByRole('button', { name, exact: true });
+  }
+
+  override async expectRole(node: string, role: Role): Promise<void> {
+    await expect(this.node(node)).toHaveAccessibleName(new RegExp(`^${node}, ${role}\\b`));
+  }
+
+  override async select(node: string): Promise<void> {
+    // With the request form open, a click on a node chooses whom to ask.
+    if (await this.#form.isVisible()) await this.button('Close the request').click();
+    await this.node(node).locator('circle').first().click({ force: true });
+    await expect(this.inspector.getByRole('heading', { name: new RegExp(`^${node}, `) })).toBeVisible();
+  }
+
+  /** The form stays open, with the newest request under it. The logs open with the first write. */
+  override async send(asked: Asked): Promise<void> {
+    await this.openRequestForm();
+    await this.submitRequest(asked);
+    await this.idle();
+  }
+
+  async openRequestForm(): Promise<void> {
+    if (await this.#form.isVisible()) return;
+    if (await this.inspector.isVisible()) await this.button(/^Back: /).click();
+    await this.button('Send another request').click();
+  }
+
+  get #form(): Locator {
+    return this.page.getByRole('form', { name: 'Client request' });
+  }
+
+  /** Shows another view in the place of the logs, which have to be open. */
+  async showView(name: 'Logs' | 'Events' | 'Console' | 'Clients' | 'Figure 2'): Promise<void> {
+    await this.button('More views').click();
+    await this.page.getByRole('menuitem', { name }).click();
+  }
+
+  /** Opens the palette by its button, and takes the action whose name begins with `name`. */
+  async choose(name: string): Promise<void> {
+    await this.button(/^Find anything/).click();
+    const palette = this.page.getByRole('dialog', { name: 'Find anything' });
+    await palette.getByRole('combobox').fill(name);
+    await palette
+      .getByRole('option', { name: new RegExp(`^${name}`) })
+      .first()
+      .click();
+    await expect(palette).toBeHidden();
+    await this.idle();
+  }
+
+  protected override takeSliceTool(): Promise<void> {
+    return this.choose('Slice');
+  }
+
+  /** Turns *Show everything* on; gives the page with all its panels. */
+  async showEverything(): Promise<Playground> {
+    await this.page.getByRole('switch', { name: 'Show everything' }).click();
+    const whole = new Playground(this.page);
+    await expect(whole.facts).toBeVisible();
+    await whole.idle();
+    return whole;
+  }
+}
