@@ -1,0 +1,85 @@
+/** The quick tier of the browser tests stays small, and has a journey for every feature. It is read from the spec files, which aren't run. */
+import { parse } from '@babel/parser';
+import * as t from '@babel/types';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { root } from './bootstrap.mjs';
+
+/** At about 4 s of processor time each, this many fit into `npm test`. */
+const MOST_QUICK = 60;
+
+/** Spec files without a quick journey, by the reason. */
+const onlyFull: Record<string, readonly string[]> = {
+  'packing and installing take minutes': ['package'],
+  'they first build a page of their own, and every journey runs its nodes in workers': ['hosts'],
+  'they need runs of very many events, or the sandbox in two tabs': ['long', 'crashedTab'],
+  'they don’t fit into the processor time of the quick tier': ['walk', 'hostile'],
+  'they test the tests': ['fixtures'],
+  'the page is in English, and the translation is a pseudo-language': ['words'],
+  'the fixture has its quick journey in driving.spec.ts, and the core its unit tests': [
+    'cluster/elections',
+    'cluster/partitions',
+    'cluster/properties',
+    'cluster/replication',
+  ],
+  'the feature has its quick journey on a desktop': ['clients.mobile', 'compare.mobile', 'write.mobile'],
+  'the editor has its quick journeys in write.spec.ts and playthrough/sample.mobile.spec.ts': ['verdicts', 'writeCourse'],
+  'it plays all content, of which raftosLab.spec.ts and course.mobile.spec.ts play a sample': ['playthrough/everything'],
+};
+
+/**
+ * Counts the tests that are declared without the tag `@full`, on themselves or on a `describe` around them. A computed tag counts as
+ * none. A declaration in a loop counts once if a computed tag or an `if` picks its cases, and otherwise as Infinity.
+ */
+function countQuick(source: string): number {
+  let count = 0;
+  t.traverse(parse(source, { sourceType: 'module', plugins: ['typescript'] }), (node, ancestors) => {
+    if (!isDeclaration(node) || !t.isIdentifier(node.callee)) return;
+    const around = ancestors.map((ancestor) => ancestor.node);
+    const tags = [node, ...around]
+      .filter(isDeclaration)
+      .flatMap(({ arguments: [, options] }) => (t.isObjectExpression(options) ? options.properties : []));
+    if (tags.some((tag) => t.isObjectProperty(tag) && t.isStringLiteral(tag.value, { value: '@full' }))) return;
+    const isPicked = tags.length > 0 || around.some((each) => t.isIfStatement(each));
+    count += around.some((each) => t.isLoop(each)) && !isPicked ? Infinity : 1;
+  });
+  return count;
+}
+
+/** `test(…)` or `test.describe(…)`, also under another name such as `plainTest`. */
+function isDeclaration(node: t.Node): node is t.CallExpression {
+  if (!t.isCallExpression(node)) return false;
+  const { callee } = node;
+  const runner = t.isMemberExpression(callee) && t.isIdentifier(callee.property, { name: 'describe' }) ? callee.object : callee;
+  return t.isIdentifier(runner) && /^test$|Test$/.test(runner.name) && t.isFunction(node.arguments.at(-1));
+}
+
+const folder = join(root, 'e2e');
+const quickByFile = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  .filter((path) => path.endsWith('.spec.ts'))
+  .map((path) => ({
+    name: path.replaceAll('\\', '/').replace('.spec.ts', ''),
+    quick: countQuick(readFileSync(join(folder, path), 'utf8')),
+  }));
+
+it.each([
+  ["test('a', () => {}); plainTest('b', () => { test.slow(); test.step('c', () => {}); });", 2],
+  ["test('a', { tag: '@full' }, () => {});", 0],
+  ["test.describe('a', { tag: '@full' }, () => { test('b', () => {}); }); test.describe('c', () => { test('d', () => {}); });", 1],
+  ["for (const id of ids) test(id, { tag: id === 'a' ? [] : '@full' }, () => {});", 1],
+  ['for (const id of ids) test(id, () => {});', Infinity],
+])('counts the quick journeys in %s', (source, count) => {
+  expect(countQuick(source)).toBe(count);
+});
+
+it(`at most ${MOST_QUICK} journeys have no @full tag`, () => {
+  const total = quickByFile.reduce((sum, { quick }) => sum + quick, 0);
+  const several = quickByFile.filter(({ quick }) => quick > 1).map(({ name, quick }) => `${name}: ${quick}`);
+  expect(total, `Files with more than one: ${several.join(', ')}`).toBeLessThanOrEqual(MOST_QUICK);
+});
+
+it('every spec file has a quick journey, or a reason here', () => {
+  const without = quickByFile.filter(({ quick }) => quick === 0).map(({ name }) => name);
+  expect(without.toSorted()).toEqual(Object.values(onlyFull).flat().toSorted());
+});
