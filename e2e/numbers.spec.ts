@@ -18,6 +18,7 @@ test(
   'a dropped question is answered; a dot plays and tells why; Back and Esc lead to the reader’s own run',
   { tag: '@full' },
   async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
     const playground = await Playground.open(page);
     const leader = await playground.elect();
     const desk = new NumbersDesk(page);

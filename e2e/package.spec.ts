@@ -17,6 +17,8 @@ const npm = (folder: string, ...args: string[]): string =>
 
 // One after another: packing fills the checkout's own `dist/` and `lib/`, so two at once would take files from each other.
 test.describe.configure({ mode: 'default' });
+// The program serves the page at an address of its own, whose storage a shared context would keep.
+test.use({ fresh: true });
 
 let packedIn = '';
 let packed = '';
