@@ -174,7 +174,7 @@ function sandboxRows({ remakeMs, framesPerSecond, frameMs }: CodeFigures): Bench
     {
       what: 'page: the stage beside the editor while the hunt runs',
       figure: `${framesPerSecond.toFixed(0)} frames a second, main-thread work ${frameMs.median.toFixed(1)} ms median`,
-      against: 'wanted: the calm page’s frames a second',
+      against: 'wanted: 60 frames a second while messages move',
     },
   ];
 }

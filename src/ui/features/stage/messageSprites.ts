@@ -50,6 +50,7 @@ export class MessageSprites {
   readonly #sprites = new Map<string, HTMLCanvasElement[]>();
   readonly #looks = new WeakMap<Message, string>();
   #count = 0;
+  #subpixels = SUBPIXELS;
 
   constructor(element: HTMLElement, ratio: number) {
     this.#element = element;
@@ -71,13 +72,16 @@ export class MessageSprites {
     if (this.#count > MOST_SPRITES) {
       this.#sprites.clear();
       this.#count = 0;
+      // A large cluster would fill the cache again within a few frames, so its marks move by whole px.
+      this.#subpixels = 1;
     }
     const key = `${this.#lookOf(envelope.message)} ${Math.round(angle)} ${held} ${envelope.copyOf !== null}`;
     let sprites = this.#sprites.get(key);
     if (sprites === undefined) this.#sprites.set(key, (sprites = []));
-    const [x, subX] = split(at.x * this.ratio);
-    const [y, subY] = split(at.y * this.ratio);
-    const sprite = (sprites[subY * SUBPIXELS + subX] ??= this.#sprite(envelope, angle, held, { x: subX / SUBPIXELS, y: subY / SUBPIXELS }));
+    const parts = this.#subpixels;
+    const [x, subX] = split(at.x * this.ratio, parts);
+    const [y, subY] = split(at.y * this.ratio, parts);
+    const sprite = (sprites[subY * parts + subX] ??= this.#sprite(envelope, angle, held, { x: subX / parts, y: subY / parts }));
     context.drawImage(sprite, x - sprite.width / 2, y - sprite.height / 2);
   }
 
@@ -159,9 +163,9 @@ export class MessageSprites {
   }
 }
 
-/** A position as a whole px and the number of the position within it. */
-function split(px: number): [whole: number, subpixel: number] {
-  const steps = Math.round(px * SUBPIXELS);
-  const whole = Math.floor(steps / SUBPIXELS);
-  return [whole, steps - whole * SUBPIXELS];
+/** A position as a whole px and the number of one of its `parts`. */
+function split(px: number, parts: number): [whole: number, subpixel: number] {
+  const steps = Math.round(px * parts);
+  const whole = Math.floor(steps / parts);
+  return [whole, steps - whole * parts];
 }
