@@ -7,10 +7,11 @@ import { builtSite } from './site.mjs';
 
 /**
  * @param {{ port: number, host: string }} address where port 0 takes any free one
+ * @param {string} [folder] a built site; without it, that of the working tree
  * @returns {Promise<number>} the port it listens on
  */
-export async function serveSite(address) {
-  const site = await builtSite();
+export async function serveSite(address, folder) {
+  const site = folder ?? (await builtSite());
   /** @type {typeof import('../src/cli/site/siteServer.ts')} */
   const server = await import(await bundledProgram('server', 'src/cli/site/siteServer.ts'));
   return (await server.serveSite(site, address)).port;

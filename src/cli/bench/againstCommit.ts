@@ -1,6 +1,8 @@
 /** `npm run bench -- --against COMMIT`: measures the working tree and another commit by turns, and says which differences aren't noise. */
+import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { root } from '../../../tools/bootstrap.mjs';
+import { serveSite } from '../../../tools/serve.mjs';
 import { type BenchRow, median } from './benchTable.ts';
 import { byTurns, estimateRatio, ratioText } from './pairedRatios.ts';
 import { bundleOfExport, checkOut } from './sourceTree.ts';
@@ -23,7 +25,24 @@ export async function rowsAgainstCommit(comparison: CommitComparison): Promise<B
     process.stderr.write(`${workload.what} …\n`);
     rows.push(await workloadRow(workload, folder, comparison));
   }
-  return rows;
+  return comparison.sections.has('page') ? [...rows, ...(await pageRows(folder, comparison.rounds))] : rows;
+}
+
+/** Each commit builds its own site, and the working tree's benchmark drives both. */
+async function pageRows(folder: string, rounds: number): Promise<BenchRow[]> {
+  process.stderr.write('the page …\n');
+  execFileSync(process.execPath, ['tools/build.mjs'], { cwd: folder, stdio: ['ignore', 'ignore', 'inherit'] });
+  const urlOf = async (site?: string): Promise<string> => `http://127.0.0.1:${await serveSite({ port: 0, host: '127.0.0.1' }, site)}/`;
+  // Imported here, because Playwright would be loaded into every process that is measured.
+  const { pageCosts } = await import('./pageBench.ts');
+  const pairs = await byTurns([await urlOf(), await urlOf(join(folder, 'dist'))], rounds, pageCosts);
+  return (pairs[0]?.[0] ?? []).map(({ what, unit }, i) =>
+    comparedRow(
+      what,
+      unit,
+      pairs.map(([here, there]) => [here[i]?.value ?? NaN, there[i]?.value ?? NaN]),
+    ),
+  );
 }
 
 async function workloadRow(workload: Workload, folder: string, { commit, rounds, scratch }: CommitComparison): Promise<BenchRow> {

@@ -7,7 +7,7 @@ import { FEWEST_PAIRS } from './pairedRatios.ts';
 import { workloads } from './workloads.ts';
 
 const SECTIONS = 'core simulation seek fuzz hunt explore linearizability ask failover judge import workers page sandbox'.split(' ');
-const COMPARABLE = [...new Set(workloads.map(({ section }) => section))];
+const COMPARABLE = [...new Set(workloads.map(({ section }) => section)), 'page'];
 /** Nine is the smallest number of rounds of which one may be an outlier. */
 const ROUNDS = { usual: 9, most: 1000 };
 

@@ -21,8 +21,8 @@ interface BenchPage {
   benchWorkers(virtualMs: number): Promise<WorkerFigures>;
 }
 
-/** How long a playing page is watched for each figure, and a paused one. */
-const WATCH_MS = { playing: 10_000, paused: 3000 };
+/** How long a page is watched for each figure. A comparison has many rounds, so each is shorter. */
+const WATCH_MS = { playing: 10_000, paused: 3000, compared: 3000 };
 /** Time for fetching later scripts and for fades to end, before anything is measured. */
 const SETTLE_MS = 2000;
 
@@ -83,6 +83,35 @@ export async function pageRows(browser: Browser): Promise<BenchRow[]> {
       against: 'wanted: under 200 ms; under 100 ms',
     },
   ];
+}
+
+export interface PageCost {
+  readonly what: string;
+  readonly unit: string;
+  readonly value: number;
+}
+
+/** One round of `--against` for one site, in a fresh browser. */
+export async function pageCosts(url: string): Promise<PageCost[]> {
+  const browser = await launch();
+  // The first load also starts the browser's own processes.
+  await since(await newPage(browser, 'calm'), url, answersPlay);
+  const startMs = await since(await newPage(browser, 'calm'), url, answersPlay);
+  const costs = [{ what: 'calm page: until Start answers, in wall time', unit: 'ms', value: startMs }];
+  for (const [what, shows, link] of [
+    ['calm page', 'calm', ''],
+    ['all panels', 'everything', ''],
+    ['nine nodes, some 200 messages', 'everything', await crowded()],
+  ] as const) {
+    const page = await playingPage(browser, shows, url + link);
+    const { coreShare } = await browserLoad(browser, page, WATCH_MS.compared);
+    const { frameMs } = await frameFigures(browser, page, WATCH_MS.compared);
+    costs.push({ what: `${what}: share of a core`, unit: '%', value: 100 * coreShare });
+    costs.push({ what: `${what}: main-thread time per frame, 95th percentile`, unit: 'ms', value: frameMs.p95 });
+    await page.close();
+  }
+  await browser.close();
+  return costs;
 }
 
 function loadRow(what: string, { coreShare, framesPerSecond }: BrowserLoad, against: string): BenchRow {
