@@ -15,7 +15,7 @@ import { Engine } from './session/engine/engine.ts';
 import { answerAboutCode } from './session/engine/handlerRun.ts';
 import { createHandler } from './session/engine/handle.ts';
 import { type JobOrder, jobTable, serveJobs } from './session/sandbox/jobTable.ts';
-import { probeWork, untilProbed } from './session/sandbox/probe.ts';
+import { probeWork, untilProbed } from './hosts/worker/probe.ts';
 import { wording } from './words/en/steps.ts';
 
 const ALIVE_MS = 200;

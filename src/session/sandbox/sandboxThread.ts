@@ -26,7 +26,7 @@ export type StartThread = (role: SandboxRole, listener: ThreadListener) => Sandb
 
 /**
  * A worker at work says `null` several times a second. After three silent beats, which are between one second and one and a half, a
- * probe is started: see probe.ts.
+ * probe is started: see hosts/worker/probe.ts.
  */
 const SILENT_BEATS = 3;
 /** Its script may have to be fetched first. */

@@ -4,7 +4,7 @@
  * loads the same script, does a fixed piece of work, and answers over a port. That takes more processor time than any healthy step, and
  * whatever slows the silent worker slows the probe too. Only a worker that is still silent after its probe counts as stuck.
  */
-import type { PortHandover } from '../../hosts/worker/protocol.ts';
+import type { PortHandover } from './protocol.ts';
 
 /** About a fifth of a second on a laptop. */
 const ROUNDS = 100_000_000;
