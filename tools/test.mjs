@@ -30,6 +30,9 @@ const { save, after } = single === undefined ? groupOptions() : {};
 const isFull = which === 'full' || process.env.FULL === '1';
 const quickResults = after === undefined ? [] : savedResults(after);
 
+// The reader has gone, as after `| head`.
+process.stdout.on('error', () => process.exit(1));
+
 await ensureInstalled();
 const started = performance.now();
 const progress = new Progress();
