@@ -99,7 +99,7 @@ export default defineConfig({
     },
     {
       // Threads die in real time: the watch over them is outside of the run, and what it sees is recorded in it.
-      files: ['src/hosts/worker/workerHost.ts'],
+      files: ['src/hosts/worker/workerHost.ts', 'src/hosts/worker/probe.ts'],
       rules: { 'no-restricted-globals': 'off' },
     },
     {

@@ -2,12 +2,11 @@ import { defineConfig } from 'playwright/test';
 import { findOther, otherBrowsers } from '../tools/browsers/found.mjs';
 import chromium from './playwright.config.ts';
 
-// Tags belong to a test and not to a project, so a test that is quick only in Chromium has to know where it runs.
-process.env['OTHER_BROWSERS'] = '1';
-
 /** The same tests in the browsers that people have besides Chromium: `npm run browsers -- --project=webkit time.spec.ts`. */
 export default defineConfig({
   ...chromium,
+  // These browsers belong to the full tier, so the tag @full makes no difference.
+  grepInvert: [],
   // They draw without a graphics card.
   timeout: 180_000,
   expect: { ...chromium.expect, timeout: 60_000 },

@@ -60,10 +60,7 @@ const waysOut = (host: string): string => `
   return self.origin === 'null' && self.failed === ways.length;
 `;
 
-// In Firefox and WebKit it costs too much for the quick tier.
-const tag = process.env['OTHER_BROWSERS'] === undefined ? [] : ['@full'];
-
-test('a Raft of one’s own runs, takes a change, and reaches neither network nor storage nor page', { tag }, async ({ page }) => {
+test('a Raft of one’s own runs, takes a change, and reaches neither network nor storage nor page', async ({ page }) => {
   const listener = await listening((_request, response) =>
     response.writeHead(200, { 'access-control-allow-origin': '*', 'content-type': 'text/javascript' }).end(),
   );

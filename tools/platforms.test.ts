@@ -53,9 +53,8 @@ it('on Windows nobody is told to install a browser that the tests wouldn’t use
   expect(missing).toEqual(['Firefox', 'WebKit'].map((title) => ({ title, packages: [] })));
 });
 
-it('the workflow installs WebKit’s driver as root before the tests, and uses no action made for Node 20', () => {
+it('the workflows may only read the repository, and use no action made for Node 20', () => {
   const workflow = readFileSync(join(root, '.github/workflows/ci.yml'), 'utf8');
-  expect(workflow).toMatch(/sudo apt-get install .*webkit2gtk-driver xvfb[^]*run: npm test/);
   expect(workflow).toMatch(/pages:\n[^]*permissions:\n\s+contents: read/);
   const oldest: Readonly<Record<string, number>> = {
     checkout: 6,

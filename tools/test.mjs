@@ -8,8 +8,10 @@
 // FULL=1 makes any of them run the full tier's cases.
 
 import { readFileSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { ensureInstalled, giveUp } from './bootstrap.mjs';
+import { planOf } from './testRunner/plan.mjs';
 import { prepare } from './testRunner/prerequisites.mjs';
 import { Progress } from './testRunner/progress.mjs';
 import { runSuite } from './testRunner/runSuite.mjs';
@@ -34,22 +36,29 @@ const quickResults = after === undefined ? [] : savedResults(after);
 process.stdout.on('error', () => process.exit(1));
 
 await ensureInstalled();
-const started = performance.now();
+const group = after !== undefined ? 'added' : which === 'check' ? 'check' : isFull ? 'full' : 'quick';
+const plan = single === undefined ? planOf(group, availableParallelism()) : [[[{ suite: single, args: extra }]]];
 const progress = new Progress();
-/** @type {import('./testRunner/runSuite.mjs').SuiteRun[]} */
-const runs = [];
+
+/** The environment of each suite that can run. @type {Map<Suite, Record<string, string>>} */
+const environments = new Map();
 /** @type {import('./browser.mjs').MissingBrowser[]} */
 const missingBrowsers = [];
+for (const { suite } of plan.flat(2)) {
+  const { env, missing, canRun } = await prepare(suite, isFull, (line) => progress.print(line));
+  missingBrowsers.push(...missing);
+  if (canRun) environments.set(suite, { ...env, ...(isFull ? { FULL: '1' } : {}) });
+}
 
-if (single !== undefined) await run(single);
-else {
-  const chosen = suites.filter(({ framework, needsBrowser }) => (after === undefined || framework) && (which !== 'check' || !needsBrowser));
-  const waiting = chosen.filter(({ needsBrowser }) => !needsBrowser);
-  const lane = async () => {
-    for (let suite = waiting.shift(); suite !== undefined; suite = waiting.shift()) await run(suite);
-  };
-  await Promise.all([lane(), lane()]);
-  for (const suite of chosen) if (suite.needsBrowser) await run(suite);
+const started = performance.now();
+/** @type {import('./testRunner/runSuite.mjs').SuiteRun[]} */
+const runs = [];
+for (const lanes of plan) {
+  await Promise.all(
+    lanes.map(async (lane) => {
+      for (const job of lane) await run(job);
+    }),
+  );
 }
 progress.stop();
 
@@ -75,18 +84,13 @@ const counted = forbidsSkips ? skipsAsFailures(all) : all;
 process.stdout.write(`\n${[...lines, totalLine(counted)].join('\n')}\n`);
 process.exitCode = counted.some(isFailed) ? 1 : 0;
 
-/** A single suite shows its output as it comes. Of several, only one that fails shows it. @param {Suite} suite */
-async function run(suite) {
-  const { env, missing, canRun } = await prepare(suite, isFull, (line) => progress.print(line));
-  missingBrowsers.push(...missing);
-  if (!canRun) return;
+/** A single suite shows its output as it comes. Of several, only one that fails shows it. @param {import('./testRunner/plan.mjs').Job} job */
+async function run({ suite, args }) {
+  const env = environments.get(suite);
+  if (env === undefined) return;
   let output = '';
   if (single === undefined) progress.running.set(suite.name, () => suite.framework?.progress(output) ?? '');
-  const finished = await runSuite(suite, {
-    args: single !== undefined ? extra : after !== undefined ? (suite.framework?.addedByFullTier() ?? []) : [],
-    env: { ...env, ...(isFull ? { FULL: '1' } : {}) },
-    ...(single === undefined ? { onOutput: (text) => (output = text) } : {}),
-  });
+  const finished = await runSuite(suite, { args, env, ...(single === undefined ? { onOutput: (text) => (output = text) } : {}) });
   progress.running.delete(suite.name);
   if (single === undefined && finished.results.some(isFailed)) progress.print(failureText(finished));
   progress.print(suiteLine(finished));

@@ -24,12 +24,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 20
-      # The runners have Chrome and Firefox. Their user isn't root, so the tests can't install the rest themselves.
-      - name: Install WebKit
-        if: runner.os == 'Linux'
-        run: |
-          sudo apt-get update
-          sudo apt-get install -y --no-install-recommends webkit2gtk-driver xvfb fonts-liberation
+      # The runners have Chrome.
       - run: npm test
 
   # The quick jobs run the static checks and the build. These run every case of the three test suites.

@@ -15,6 +15,7 @@ const tool = (/** @type {string} */ name) => join(root, 'tools', name);
  * @property {string[]} command arguments for Node
  * @property {Record<string, string>} [env]
  * @property {'chromium' | 'others'} [needsBrowser]
+ * @property {boolean} [isFullOnly] the quick tier doesn't run it
  * @property {string} [tests] what it runs when no file is named
  * @property {Framework} [framework] without one, the suite is a single test: its exit code
  *
@@ -56,7 +57,7 @@ const playwright = {
 /** The type checker and the linter's type checker are Go programs. With a larger heap they collect garbage less often. */
 const goHeap = { GOGC: '400' };
 
-/** In the order in which they start: the longest first, and the build before what needs it. @type {Suite[]} */
+/** The build comes before what needs it. @type {Suite[]} */
 export const suites = [
   {
     name: 'unit',
@@ -116,6 +117,7 @@ export const suites = [
     command: [bin('playwright/cli.js'), 'test', '--config', 'e2e/browsers.config.ts'],
     tests: '(everywhere|sandbox).spec.ts',
     needsBrowser: 'others',
+    isFullOnly: true,
     framework: playwright,
   },
 ];
