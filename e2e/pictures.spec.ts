@@ -34,11 +34,19 @@ type Moment = keyof typeof moments;
 /** The quick tier compares these, in the light look. */
 const SAMPLE: readonly Moment[] = ['beginning', 'cut-in-two'];
 
-/** `threshold` is how far the colour of a pixel may be off, from 0 to 1. */
+/**
+ * `threshold` is how far the colour of a pixel may be off, from 0 to 1. At half size, Chromium's dotted underlines were seen to vary by
+ * 7 of 255 between runs; 0.04 allows 10.
+ */
 const tolerances = {
-  'same pixels': { threshold: 0.02, maxDiffPixels: 0 },
+  'same pixels': { threshold: 0.04, maxDiffPixels: 0 },
   'same layout': { threshold: 0.2, maxDiffPixelRatio: 0.02 },
 };
+
+// Chromium usually repaints only the part of a tile that changed, and the pixels at that part's edge depend on the order of the changes.
+test.use({
+  launchOptions: ({ launchOptions }, use) => use({ ...launchOptions, args: [...(launchOptions.args ?? []), '--disable-partial-raster'] }),
+});
 
 let likeness: Likeness;
 test.beforeAll(async ({ browser }) => {
