@@ -88,9 +88,15 @@ process.exitCode = counted.some(isFailed) ? 1 : 0;
 async function run({ suite, args }) {
   const env = environments.get(suite);
   if (env === undefined) return;
-  let output = '';
+  let [output, failuresShown] = ['', 0];
+  const onOutput = (/** @type {string} */ text) => {
+    output = text;
+    const failures = suite.framework?.failures(text) ?? [];
+    for (const line of failures.slice(failuresShown)) progress.print(`  ✘ ${line}`);
+    failuresShown = failures.length;
+  };
   if (single === undefined) progress.running.set(suite.name, () => suite.framework?.progress(output) ?? '');
-  const finished = await runSuite(suite, { args, env, ...(single === undefined ? { onOutput: (text) => (output = text) } : {}) });
+  const finished = await runSuite(suite, { args, env, ...(single === undefined ? { onOutput } : {}) });
   progress.running.delete(suite.name);
   if (single === undefined && finished.results.some(isFailed)) progress.print(failureText(finished));
   progress.print(suiteLine(finished));

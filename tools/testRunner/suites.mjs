@@ -23,18 +23,20 @@ const tool = (/** @type {string} */ name) => join(root, 'tools', name);
  * @property {(file: string) => { args: string[], env: Record<string, string> }} reportTo makes it write its JSON report there
  * @property {(report: any) => import('./tally.mjs').TestResult[]} results
  * @property {(output: string) => string} progress how far it is, from its output so far
+ * @property {(output: string) => string[]} failures a line for each test or file that has failed so far
  * @property {() => string[]} addedByFullTier arguments that select the tests that the full tier adds or enlarges
  */
 
 /** @type {(output: string, pattern: RegExp) => number} */
 const countOf = (output, pattern) => output.match(pattern)?.length ?? 0;
-const failedNote = (/** @type {number} */ failed) => (failed > 0 ? ` (${failed} failed)` : '');
+const linesOf = (/** @type {string} */ output, /** @type {RegExp} */ pattern) => [...output.matchAll(pattern)].map(([, line = '']) => line);
 
 /** @type {Framework} */
 const vitest = {
   reportTo: (file) => ({ args: ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`], env: {} }),
   results: resultsOfVitest,
-  progress: (output) => `${countOf(output, /^ [✓❯↓] \S+ \(\d+ test/gm)} files${failedNote(countOf(output, /^ ❯ \S+ \(\d+ test/gm))}`,
+  progress: (output) => `${countOf(output, /^ [✓❯↓] \S+ \(\d+ test/gm)} files`,
+  failures: (output) => linesOf(output, /^ ❯ (\S+ \(\d+ test.*\)).*\n/gm),
   addedByFullTier: () =>
     ['src', 'tools']
       .flatMap((folder) => readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((path) => join(folder, path)))
@@ -48,9 +50,9 @@ const playwright = {
   results: resultsOfPlaywright,
   progress: (output) => {
     const total = /^Running (\d+) test/m.exec(output)?.[1];
-    const [done, failed] = [countOf(output, /^ +(✓|ok|✘|x|-) +\d+ \[/gm), countOf(output, /^ +(✘|x) +\d+ \[/gm)];
-    return total === undefined ? 'starting' : `${done} of ${total} tests${failedNote(failed)}`;
+    return total === undefined ? 'starting' : `${countOf(output, /^ +(✓|ok|✘|x|-) +\d+ \[/gm)} of ${total} tests`;
   },
+  failures: (output) => linesOf(output, /^ +[✘x] +\d+ (\[.*)\n/gm),
   addedByFullTier: () => ['--grep', '@full'],
 };
 

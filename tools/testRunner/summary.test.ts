@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import { suites } from './suites.mjs';
 import { leftOutSentence } from './summary.mjs';
 
-const progressOf = (name: string, output: string) => suites.find((suite) => suite.name === name)?.framework?.progress(output);
+function progressOf(name: string, output: string) {
+  const framework = suites.find((suite) => suite.name === name)?.framework;
+  return [framework?.progress(output), framework?.failures(output)];
+}
 
 test('one sentence names every browser and test that was left out, and what would install them', () => {
   const browsers = [
@@ -24,10 +27,10 @@ test('nothing is said when everything ran, and apt-get is not named where it wou
   expect(leftOutSentence([{ title: 'WebKit', packages: [] }], [])).toMatch(/WebKit.*tools\/README\.md/);
 });
 
-test('progress counts finished files and tests, and failures', () => {
+test('progress counts finished files and tests, and names those that failed', () => {
   const unit =
     ' ✓ src/a.test.ts (3 tests) 5ms\n     ✓ a slow test  400ms\n ❯ src/b.test.ts (1 test | 1 failed) 5ms\n ❯ src/b.test.ts:3:5\n';
-  expect(progressOf('unit', unit)).toBe('2 files (1 failed)');
+  expect(progressOf('unit', unit)).toEqual(['2 files', ['src/b.test.ts (1 test | 1 failed)']]);
   const e2e = 'Running 9 tests using 2 workers\n\n  ✓   1 [desktop] › a (1s)\n  ✘   2 [mobile] › b (2s)\n';
-  expect(progressOf('e2e', e2e)).toBe('2 of 9 tests (1 failed)');
+  expect(progressOf('e2e', e2e)).toEqual(['2 of 9 tests', ['[mobile] › b (2s)']]);
 });
