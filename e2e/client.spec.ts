@@ -24,6 +24,13 @@ test('a value that is set reaches the dict of every node; its client is told whe
   await playground.takeTurn(`Crash ${leader}`);
   await playground.expectRole(leader, 'crashed');
   await expect(playground.newestRequest).toContainText(`${leader} crashed before it could answer`);
+
+  const [follower = ''] = await playground.others(leader);
+  await playground.send({ key: 'colour', value: 'blue', to: follower });
+  await expect(playground.newestRequest).toContainText(new RegExp(`set colour=blue.*${follower}`));
+  await playground.cluster.write('colour', 'green');
+  await playground.cluster.agreement();
+  await playground.expectDicts([follower], 'colour', 'green');
 });
 
 test.describe('with everything shown', { tag: '@full' }, () => {

@@ -55,6 +55,8 @@ test('a client asks over and over, and its history shows as intervals that follo
   await expect(page.getByTestId('actor-c1')).toHaveCount(0);
   await playground.key('End');
   await expect(interval(page, /^c1 #3: .* done/)).toBeAttached();
+  await playground.button('Stop all').click();
+  await expect(page.getByTestId('actor-c1')).toHaveAccessibleName(/stopped$/);
 });
 
 test.describe('with everything shown', { tag: '@full' }, () => {

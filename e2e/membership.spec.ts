@@ -4,7 +4,7 @@ import { expect, test } from './support/test.ts';
 import { addNode, chooseMembership, expectPlace, seat } from './support/members.ts';
 import { Playground } from './support/playground.ts';
 
-test('a node is added, and its menu makes it a learner and then a voter', async ({ page }) => {
+test('a node is added, and its menu makes it a learner and then a voter; the Members window takes its vote again', async ({ page }) => {
   const calm = await CalmPage.open(page, { nodes: 3, seed: 7 });
   await calm.cluster.write('x', '1');
   await calm.choose('Add a node');
@@ -14,6 +14,14 @@ test('a node is added, and its menu makes it a learner and then a voter', async 
   await calm.chooseOn('S4', 'Make voter');
   expect((await calm.cluster.answer()).status).toBe('ok');
   await calm.expectRole('S4', 'follower');
+
+  await calm.choose('Members');
+  const dialog = page.getByRole('dialog', { name: 'Members' });
+  await dialog.getByRole('radiogroup', { name: 'Place of S4' }).getByRole('radio', { name: 'Learner' }).click();
+  await dialog.getByRole('button', { name: 'Propose' }).click();
+  await expect(dialog).toBeHidden();
+  await calm.cluster.agreement();
+  await expect(calm.node('S4')).toHaveAccessibleName(/^S4, learner/);
 });
 
 test.describe('with everything shown', { tag: '@full' }, () => {

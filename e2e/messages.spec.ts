@@ -26,7 +26,7 @@ async function stillFlying(playground: Playground, leader: string, wanted: strin
 
 const arrivesIn = (name: string | null): number => Number(/arrives in (\d+) ms/.exec(name ?? '')?.[1]);
 
-test('a message in flight is clicked, read, and dropped; the leader sends it again', async ({ page }) => {
+test('a message in flight is clicked, read, and dropped; the leader sends it again; the next is delivered at once', async ({ page }) => {
   const playground = await CalmPage.open(page);
   const { leader, to } = await withEntriesFlying(playground);
   const message = playground.flying(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry`));
@@ -48,6 +48,14 @@ test('a message in flight is clicked, read, and dropped; the leader sends it aga
   await expect(playground.cell(to, 2)).toHaveCount(0);
   await playground.cluster.agreement();
   await playground.expectDicts([to], 'x', '1');
+
+  const [other = ''] = await playground.others(leader, to);
+  await playground.send({ key: 'x', value: '2' });
+  await playground.cluster.run(10);
+  await playground.flying(new RegExp(`^AppendEntries ${leader} to ${other}, 1 entry`)).dispatchEvent('click');
+  await expect(playground.cell(other, 3)).toHaveCount(0);
+  await playground.act('Deliver now');
+  await expect(playground.cell(other, 3)).toHaveText(/x←2/);
 });
 
 test.describe('with everything shown', { tag: '@full' }, () => {

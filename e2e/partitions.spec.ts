@@ -19,6 +19,14 @@ test('a line drawn across the links cuts the leader off; its write is lost when 
   await calm.cluster.agreement();
   await calm.expectRole(old, 'follower');
   await calm.expectDicts([old], 'x', 'kept');
+
+  await calm.choose('Partition the cluster');
+  const dialog = page.getByRole('dialog', { name: 'Partition' });
+  await dialog.getByRole('button', { name: 'Leader in the minority' }).click();
+  const groups = dialog.getByRole('list', { name: 'Groups' }).getByRole('listitem');
+  await expect(groups.filter({ hasText: await calm.leader() })).toContainText('2 of 5, no majority');
+  await dialog.getByRole('button', { name: 'Apply' }).click();
+  await expect(page.locator('[data-cut=both]')).toHaveCount(6);
 });
 
 test.describe('with everything shown', { tag: '@full' }, () => {

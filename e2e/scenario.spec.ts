@@ -13,7 +13,8 @@ async function exported(page: Page, how = 'Download the scenario'): Promise<{ na
 }
 
 test('a run is downloaded, and its file opens as the same run', async ({ page }) => {
-  const calm = await CalmPage.open(page, { nodes: 3, seed: 7 });
+  const calm = await CalmPage.open(page);
+  await calm.newRun({ size: 3, seed: 7 });
   await calm.cluster.write('x', '1');
   const there = await calm.cluster.crash(await calm.leader());
   const download = page.waitForEvent('download');

@@ -28,6 +28,8 @@ test('an address opens a story at a chapter; the reader leaves it by an action, 
   await playground.ready(foot(page, /^Return to/));
   await foot(page, /^Return to/).click();
   await expect(playground.headline).toContainText('S1 leads term 4.');
+  await foot(page, 'Back').click();
+  await expect(playground.headline).toContainText('S5 leads term 3.');
 });
 
 test.describe('with everything shown', { tag: '@full' }, () => {

@@ -59,6 +59,13 @@ it.each([
   expect(new Set(all.map(({ number }) => number)).size).toBe(all.length);
 });
 
+it('the right drawing is the log of the node that is asked about', () => {
+  const steps = course.find(({ id }) => id === 'old-leader-returns')?.steps ?? [];
+  const drawings = steps.flatMap((step) => (step.kind === 'predict' && step.asks.by === 'drawing' ? [answerOf(step)] : []));
+  // Heartbeats alone delete nothing, so the old leader keeps both entries that nobody else has.
+  expect(drawings[0]).toEqual({ by: 'drawing', numbers: [1, 1, 1] });
+});
+
 describe.each([...sampleOf(course, 5), ...sampleOf(challenges, 2)].map((lesson) => [`${lesson.number} ${lesson.name}`, lesson] as const))(
   '%s',
   (_name, { id, steps }) => {
