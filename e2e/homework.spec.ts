@@ -3,7 +3,7 @@ import { expect, type Locator, showEverything, test } from './support/test.ts';
 import { actionKinds, type Task } from '../src/session/homework/task.ts';
 import { judge } from '../src/session/homework/judgeAnswer.ts';
 import { readAnswer, writeTask } from '../src/session/homework/taskLinks.ts';
-import { answerOf, linkTo, makeTask } from '../src/session/homework/testClass.ts';
+import { answerOf, linkTo, makeTask } from '../src/session/homework/class.testkit.ts';
 import { complaints } from './support/axe.ts';
 import { paceFrames } from './support/pace.ts';
 import { Playground } from './support/playground.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { traceEvent } from '../trace/testEvent.ts';
+import { traceEvent } from '../trace/event.testkit.ts';
 import { invariants } from './invariants.ts';
-import { campaign, committed, elected, lead, logOf, properties, sync, TestWatch } from './testWatch.ts';
+import { campaign, committed, elected, lead, logOf, properties, sync, TestWatch } from './watch.testkit.ts';
 
 describe('createChecker', () => {
   it('gives the same empty list for every event that breaks nothing', () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { applyEntry } from '../raft/replicatedState.ts';
 import { paperRules } from '../raft/rules.ts';
 import { encodeState } from '../raft/snapshotState.ts';
-import { nodeOf } from '../raft/testNode.ts';
+import { nodeOf } from '../raft/node.testkit.ts';
 import type { Command } from '../raft/types.ts';
 import { Replica } from './replica.ts';
 

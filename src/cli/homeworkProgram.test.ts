@@ -5,16 +5,16 @@ import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
 import { solutionOfStage, startOfStage } from '../judging/course/stepTexts.ts';
 import type { JudgedStage } from '../judging/testList.ts';
-import { ours, rewritten, UNCOUNTED_MEMORY } from '../own/testCode.ts';
+import { ours, rewritten, UNCOUNTED_MEMORY } from '../own/code.testkit.ts';
 import { WHOLE_RAFT } from '../own/texts/wholeRaft.ts';
 import type { GradingOptions } from '../session/homework/codeGrading.ts';
 import { writeCodeAnswer } from '../session/homework/codeHomework.ts';
 import { writeTask } from '../session/homework/taskLinks.ts';
-import { answerOf, linkTo, makeTask } from '../session/homework/testClass.ts';
+import { answerOf, linkTo, makeTask } from '../session/homework/class.testkit.ts';
 import { fullOnly } from '../testing/sweep.ts';
 import { homeworkProgram } from './homeworkProgram.ts';
 import { packageVersion } from './packageFolder.ts';
-import { bundledStart } from './testBundledProcess.ts';
+import { bundledStart } from './bundledProcess.testkit.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { excerpts } from '../importers/testRead.ts';
+import { excerpts } from '../importers/read.testkit.ts';
 import { judgeProgram } from './judgeProgram.ts';
 
 interface Report {

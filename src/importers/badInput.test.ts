@@ -5,8 +5,8 @@ import { createPrng, nextBelow, type Prng } from '../base/prng.ts';
 import { sampleOf, sweep } from '../testing/sweep.ts';
 import { readForeign } from './read.ts';
 import { recognise } from './sniff.ts';
-import { answerOf, decode, excerpts, judged, readNamed, readSamples, readTexts, sample } from './testRead.ts';
-import { savedAs, storyAsText } from './wrappers/testWrappers.ts';
+import { answerOf, decode, excerpts, judged, readNamed, readSamples, readTexts, sample } from './read.testkit.ts';
+import { savedAs, storyAsText } from './wrappers/wrappers.testkit.ts';
 
 const etcd = new TextDecoder().decode(sample('etcd-text/n1.log'));
 

@@ -1,6 +1,6 @@
 // Each rule is seen to be broken in a text that breaks it, and its lawful neighbour passes.
 import { describe, expect, it } from 'vitest';
-import { judged, readTexts } from './testRead.ts';
+import { judged, readTexts } from './read.testkit.ts';
 
 /** `@raft` lines with a break after each. */
 function told(...lines: readonly object[]): string {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { sweep } from '../testing/sweep.ts';
 import { knownAfter } from './known.ts';
-import { answerOf, decode, excerpts, judged, messagesOf, readNamed, readTexts, sample, spansOf } from './testRead.ts';
+import { answerOf, decode, excerpts, judged, messagesOf, readNamed, readTexts, sample, spansOf } from './read.testkit.ts';
 import type { ForeignTrace } from './foreignTrace.ts';
 
 const cases = excerpts();

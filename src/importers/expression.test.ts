@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { finish } from '../base/pieces.ts';
 import { faultIn, LineExpression } from './formats/expression.ts';
 import { readForeign } from './read.ts';
-import { decode, judged, messagesOf, spansOf } from './testRead.ts';
+import { decode, judged, messagesOf, spansOf } from './read.testkit.ts';
 import type { ForeignTrace } from './foreignTrace.ts';
 
 /** Each text is a file, called a.log, b.log and so on. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { knownAfter } from './known.ts';
-import { judged, messagesOf, readSamples, spansOf, verdictOf } from './testRead.ts';
+import { judged, messagesOf, readSamples, spansOf, verdictOf } from './read.testkit.ts';
 
 const etcdText = readSamples('etcd-text/n1.log', 'etcd-text/n2.log', 'etcd-text/n3.log');
 

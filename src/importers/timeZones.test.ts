@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readTexts } from './testRead.ts';
+import { readTexts } from './read.testkit.ts';
 
 const won = (stamp: string): string => `{"level":"info","ts":"${stamp}","msg":"a1a1a1a1a1a1a1a1 became leader at term 2"}\n`;
 const plain = (stamp: string): string => `${stamp}.000000 I | raft: b2b2b2b2b2b2b2b2 became follower at term 2\n`;

@@ -10,7 +10,7 @@ import type { TraceEvent } from '../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../trace/run.ts';
 import { ExecRunner } from './execNode.ts';
 import { NO_CONSTANTS, pack, unpack } from './packedValue.ts';
-import { CodeRun, lineWith, ours, rewritten } from './testCode.ts';
+import { CodeRun, lineWith, ours, rewritten } from './code.testkit.ts';
 import { SAVING_RAFT, SNAPSHOT_RAFT } from './texts/variants.ts';
 import { WHOLE_RAFT } from './texts/wholeRaft.ts';
 import { traceEvent } from './traceCode.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CodeSlip } from '../trace/code.ts';
 import { checkCode, ruleOf } from './runCode.ts';
-import { CodeRun, lineWith, ours } from './testCode.ts';
+import { CodeRun, lineWith, ours } from './code.testkit.ts';
 import { SAVING_RAFT, SNAPSHOT_RAFT } from './texts/variants.ts';
 import { WHOLE_RAFT } from './texts/wholeRaft.ts';
 

@@ -12,7 +12,7 @@ import {
   requestVote,
   termsOf,
   whats,
-} from './testNode.ts';
+} from './node.testkit.ts';
 import { paperRules, type Rules, type TruncationFacts } from './rules.ts';
 import type { Outcome } from './contract.ts';
 import type { AppendEntriesReply } from './messages.ts';

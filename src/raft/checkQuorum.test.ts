@@ -14,7 +14,7 @@ import {
   type TestNode,
   timeoutNow,
   whats,
-} from './testNode.ts';
+} from './node.testkit.ts';
 import { paperRules, type Rules } from './rules.ts';
 import type { RaftNode } from './state.ts';
 

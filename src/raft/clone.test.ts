@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { cloneNode } from './clone.ts';
-import { appendReply, deliver, elect, feed, nodeOf, persistAll, requestVote, setX } from './testNode.ts';
+import { appendReply, deliver, elect, feed, nodeOf, persistAll, requestVote, setX } from './node.testkit.ts';
 import type { RaftNode } from './state.ts';
 import type { DictCommand } from './types.ts';
 

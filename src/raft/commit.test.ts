@@ -12,7 +12,7 @@ import {
   requestVoteReply,
   setX,
   whats,
-} from './testNode.ts';
+} from './node.testkit.ts';
 import type { RaftNode } from './state.ts';
 
 const five = ['S1', 'S2', 'S3', 'S4', 'S5'];

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { configAt, isJoint, isSameConfig, watchesElections } from './configAt.ts';
 import { paperRules } from './rules.ts';
-import { appendEntries, deliver, entriesOf, feed, nodeOf, noteOf, snapshotOf, whats } from './testNode.ts';
+import { appendEntries, deliver, entriesOf, feed, nodeOf, noteOf, snapshotOf, whats } from './node.testkit.ts';
 import type { AppendEntries } from './messages.ts';
 import type { Configuration, Entry, LogIndex, NodeId, Term } from './types.ts';
 

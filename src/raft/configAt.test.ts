@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { audienceOf, watchesElections } from './configAt.ts';
 import { paperRules } from './rules.ts';
-import { appendEntries, deliver, elect, feed, nodeOf, persistAll } from './testNode.ts';
+import { appendEntries, deliver, elect, feed, nodeOf, persistAll } from './node.testkit.ts';
 import type { RaftNode } from './state.ts';
 import type { Configuration } from './types.ts';
 

@@ -11,7 +11,7 @@ import {
   requestVote,
   requestVoteReply,
   whats,
-} from './testNode.ts';
+} from './node.testkit.ts';
 import { paperRules, type Rules, type VoteReplyFacts } from './rules.ts';
 import type { Outcome } from './contract.ts';
 import type { Term } from './types.ts';

@@ -3,7 +3,7 @@ import { cloneNode } from './clone.ts';
 import { foresee } from './foresee.ts';
 import { step } from './node.ts';
 import { paperRules } from './rules.ts';
-import { appendEntries, nodeOf, requestVote } from './testNode.ts';
+import { appendEntries, nodeOf, requestVote } from './node.testkit.ts';
 
 const old = appendEntries({ term: 1, prevLogIndex: 2, prevLogTerm: 1 });
 const hear = (message: typeof old) => ({ kind: 'message', now: 10, message }) as const;

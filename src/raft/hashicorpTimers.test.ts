@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RaftNode } from './state.ts';
-import { appendEntries, deliver, elect, feed, nodeOf, persistAll, preVote, requestVote, whats } from './testNode.ts';
+import { appendEntries, deliver, elect, feed, nodeOf, persistAll, preVote, requestVote, whats } from './node.testkit.ts';
 
 const options = { hashicorpTimers: true, electionTimeoutMs: [200, 200] } as const;
 

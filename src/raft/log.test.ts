@@ -13,7 +13,7 @@ import {
   termAt,
   truncateFrom,
 } from './log.ts';
-import { entriesOf } from './testNode.ts';
+import { entriesOf } from './node.testkit.ts';
 import type { Log, Term } from './types.ts';
 
 /** A log whose first `compacted` of `terms` have gone into a snapshot. */

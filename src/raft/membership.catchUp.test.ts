@@ -1,6 +1,6 @@
 /** New voters catch up before they vote. T4.2.1 */
 import { describe, expect, it } from 'vitest';
-import { appendReply, deliver, elect, feed, nodeOf, noteOf, persistAll, setX, whats, type TestNode } from './testNode.ts';
+import { appendReply, deliver, elect, feed, nodeOf, noteOf, persistAll, setX, whats, type TestNode } from './node.testkit.ts';
 import type { Outcome } from './contract.ts';
 import type { RaftNode } from './state.ts';
 import type { LocalMs, NodeId } from './types.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Outcome } from './contract.ts';
 import type { Message } from './messages.ts';
 import type { RaftNode } from './state.ts';
-import { appendReply, deliver, elect, feed, nodeOf, noteOf, persistAll, snapshotReply, whats } from './testNode.ts';
+import { appendReply, deliver, elect, feed, nodeOf, noteOf, persistAll, snapshotReply, whats } from './node.testkit.ts';
 import type { NodeId, RaftOptions } from './types.ts';
 
 const lastOf = ({ log }: RaftNode): number => log.snapshotIndex + log.entries.length;

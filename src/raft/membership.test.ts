@@ -13,7 +13,7 @@ import {
   TestCluster,
   type TestNode,
   whats,
-} from './testNode.ts';
+} from './node.testkit.ts';
 import type { Outcome } from './contract.ts';
 import type { ReplyReason } from './notes.ts';
 import type { RaftNode } from './state.ts';

@@ -4,7 +4,7 @@ import type { Note } from './notes.ts';
 import { probe } from './replication.ts';
 import { paperRules } from './rules.ts';
 import { beginStep } from './step.ts';
-import { appendReply, deliver, elect, feed, nodeOf, noteOf, persistAll, requestVoteReply, setX, whats } from './testNode.ts';
+import { appendReply, deliver, elect, feed, nodeOf, noteOf, persistAll, requestVoteReply, setX, whats } from './node.testkit.ts';
 import type { Outcome } from './contract.ts';
 import type { AppendEntriesReply } from './messages.ts';
 import type { Progress, RaftNode } from './state.ts';

@@ -1,5 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { appendReply, deliver, elect, feed, nodeOf, noteOf, persistAll, requestVoteReply, setX, whats, type TestNode } from './testNode.ts';
+import {
+  appendReply,
+  deliver,
+  elect,
+  feed,
+  nodeOf,
+  noteOf,
+  persistAll,
+  requestVoteReply,
+  setX,
+  whats,
+  type TestNode,
+} from './node.testkit.ts';
 import type { Outcome } from './contract.ts';
 import type { RaftNode } from './state.ts';
 import type { LocalMs, ReadMode } from './types.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ClientReply, Outcome } from './contract.ts';
 import { applyCommand } from './replicatedState.ts';
 import type { RaftNode } from './state.ts';
-import { elect, feed, nodeOf, noteOf, persistAll, whats } from './testNode.ts';
+import { elect, feed, nodeOf, noteOf, persistAll, whats } from './node.testkit.ts';
 import type { DictCommand, DictValue, RaftOptions } from './types.ts';
 
 /** The dict after `commands`, and what the last one returned. */

@@ -14,7 +14,7 @@ import {
   termsOf,
   TestCluster,
   whats,
-} from './testNode.ts';
+} from './node.testkit.ts';
 import type { Outcome } from './contract.ts';
 import type { InstallSnapshot } from './messages.ts';
 import type { RaftNode } from './state.ts';

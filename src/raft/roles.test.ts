@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { becomeCandidate, becomeFollower, becomeLeader, becomePreCandidate } from './roles.ts';
 import { paperRules } from './rules.ts';
 import { beginStep, type Step } from './step.ts';
-import { elect, nodeOf, type TestNode } from './testNode.ts';
+import { elect, nodeOf, type TestNode } from './node.testkit.ts';
 import type { RaftNode } from './state.ts';
 
 const stepOf = (node: RaftNode): Step => beginStep(node, paperRules, 0);

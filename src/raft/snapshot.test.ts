@@ -25,7 +25,7 @@ import {
   termsOf,
   testOptions,
   whats,
-} from './testNode.ts';
+} from './node.testkit.ts';
 import type { Configuration, DictCommand, Entry, LogIndex, RaftOptions, Snapshot } from './types.ts';
 
 // Taking snapshots, and starting from one. P7, T5

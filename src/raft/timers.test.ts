@@ -1,6 +1,6 @@
 /** What restarts the election timer, and what doesn't. P5.2 */
 import { describe, expect, it } from 'vitest';
-import { appendEntries, deliver, elect, feed, nodeOf, requestVote, noteOf, requestVoteReply, whats } from './testNode.ts';
+import { appendEntries, deliver, elect, feed, nodeOf, requestVote, noteOf, requestVoteReply, whats } from './node.testkit.ts';
 import { paperRules, type Rules } from './rules.ts';
 import { nextDeadline } from './step.ts';
 import type { Message } from './messages.ts';

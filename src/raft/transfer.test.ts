@@ -15,7 +15,7 @@ import {
   type TestNode,
   timeoutNow,
   whats,
-} from './testNode.ts';
+} from './node.testkit.ts';
 import { paperRules } from './rules.ts';
 import type { Outcome } from './contract.ts';
 import type { RaftNode } from './state.ts';

@@ -4,7 +4,7 @@ import { sweep } from '../testing/sweep.ts';
 import type { DiskSettings, RunCommand } from '../trace/command.ts';
 import { freshCluster } from '../trace/run.ts';
 import { advanceClock, lastMicro, localTime, setRate, trueClock, virtualTime } from './clock.ts';
-import { Driver, setupOf } from './testDriver.ts';
+import { Driver, setupOf } from './driver.testkit.ts';
 
 describe('a clock', () => {
   it('shows virtual time at first', () => {

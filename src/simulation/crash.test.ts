@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { defaultOptions, freshCluster } from '../trace/run.ts';
-import { Driver, setupOf } from './testDriver.ts';
+import { Driver, setupOf } from './driver.testkit.ts';
 
 /** Three nodes with a leader, and a disk that from then on takes 20 ms. */
 function slowDisks(): { driver: Driver; leader: string; followers: string[] } {

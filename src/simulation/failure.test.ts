@@ -1,7 +1,7 @@
 /** A node that throws is a crashed node, and the rest goes on. */
 import { describe, expect, it } from 'vitest';
 import { paperRules, type Rules } from '../raft/rules.ts';
-import { Driver, setupOf } from './testDriver.ts';
+import { Driver, setupOf } from './driver.testkit.ts';
 
 /** Rules that throw when a command's entry of `term` is checked against the log. */
 function throwing(): { rules: Rules; arm: () => void } {

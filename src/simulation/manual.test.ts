@@ -1,7 +1,7 @@
 /** Manual mode: nothing happens by itself. docs/scenario-format.md, "Network modes" */
 import { describe, expect, it } from 'vitest';
 import type { Envelope } from '../trace/event.ts';
-import { Driver, setupOf } from './testDriver.ts';
+import { Driver, setupOf } from './driver.testkit.ts';
 
 const manual = (): Driver => new Driver(setupOf({ network: { mode: 'manual', loss: 1, duplicate: 1 }, disk: { fsyncMs: [20, 30] } }));
 

@@ -3,7 +3,7 @@ import type { Envelope } from '../trace/event.ts';
 import type { NetworkSettings } from '../trace/command.ts';
 import { defaultNetwork } from '../trace/run.ts';
 import { createNetwork, partition, cutLinks, post, setLink, strayCopy, type Network } from './network.ts';
-import { Driver, setupOf } from './testDriver.ts';
+import { Driver, setupOf } from './driver.testkit.ts';
 import type { Message } from '../raft/messages.ts';
 
 const ids = ['S1', 'S2', 'S3'];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Driver, setupOf } from './testDriver.ts';
+import { Driver, setupOf } from './driver.testkit.ts';
 
 /** Three nodes with a leader; `follower` has been paused for 1000 ms. */
 function paused(disk = 0): { driver: Driver; leader: string; follower: string } {

@@ -5,7 +5,7 @@ import { defaultClient } from '../trace/client.ts';
 import { IN_FLIGHT_MAX } from '../trace/inputLimits.ts';
 import { LimitReached } from './limits.ts';
 import { Simulation } from './simulation.ts';
-import { Driver, setupOf } from './testDriver.ts';
+import { Driver, setupOf } from './driver.testkit.ts';
 
 /** What is under way by the events alone: sent, and neither taken off nor arrived since. */
 function sentAndNotArrived({ events }: Driver): number[] {

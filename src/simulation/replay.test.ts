@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { RecordedCommand } from '../trace/command.ts';
-import { Driver, setupOf } from './testDriver.ts';
+import { Driver, setupOf } from './driver.testkit.ts';
 
 it('a recorded command that can’t be carried out is an event with its reason, and the run goes on', () => {
   const commands: RecordedCommand[] = [

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Slowness } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { Simulation } from './simulation.ts';
-import { Driver, setupOf } from './testDriver.ts';
+import { Driver, setupOf } from './driver.testkit.ts';
 
 /** A cluster at rest whose leader has just become slow. */
 function slowLeader(settings: Slowness): { readonly driver: Driver; readonly leader: string } {

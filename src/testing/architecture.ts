@@ -196,7 +196,7 @@ function complaintAboutPackage(path: string, { specifier, kind }: Edge): Complai
   if (kind === 'url') return null;
   const name = packageOf(specifier);
   const place = placeOf(path) ?? '';
-  // What only tests use is named for it, such as testNode.ts.
+  // What only tests use is named for it, such as node.testkit.ts.
   if (isTest(path) && (testPackages.includes(name) || name === 'node')) return null;
   if (place === 'testing' || (place === 'cli' && !screenPackages.includes(name))) return null;
   const rank = ranks[place] ?? ranks.ui ?? 0;
@@ -355,5 +355,5 @@ function isUnder(path: string, folder: string): boolean {
 }
 
 function isTest(path: string): boolean {
-  return /\.test\.tsx?$|\/test[A-Z]\w*\.ts$/.test(path);
+  return /\.test\.tsx?$|\.testkit\.ts$/.test(path);
 }

@@ -10,7 +10,7 @@ import { headlineFacts } from '../session/facts/headline/headlineFacts.ts';
 import { nodeView } from '../session/facts/stageFacts.ts';
 import { keptStep, lessonSegment } from '../session/lessons/lessonRun.ts';
 import { createPageWith } from '../session/page/playgroundPage.ts';
-import { Bench } from '../session/page/testBench.ts';
+import { Bench } from '../session/page/bench.testkit.ts';
 import type { Page } from '../session/contract/page.ts';
 import { commitNeed } from '../session/facts/entryCopies.ts';
 import { dictSummary, dictTable, doomedRuns } from '../session/facts/logFacts.ts';

@@ -20,11 +20,11 @@ import {
   TestCluster,
   type TestNode,
   whats,
-} from '../raft/testNode.ts';
+} from '../raft/node.testkit.ts';
 import type { Outcome } from '../raft/contract.ts';
 import type { Message } from '../raft/messages.ts';
 import type { RaftNode } from '../raft/state.ts';
-import { Driver, setupOf } from '../simulation/testDriver.ts';
+import { Driver, setupOf } from '../simulation/driver.testkit.ts';
 import { brokenVariants } from './brokenVariants.ts';
 import { type FeatureScenario, featureScenarios } from './featureScenarios.ts';
 

@@ -10,7 +10,7 @@ import { WHOLE_RAFT } from '../own/texts/wholeRaft.ts';
 import type { Page } from '../session/contract/page.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import { createPageWith } from '../session/page/playgroundPage.ts';
-import { Bench, TestLine } from '../session/page/testBench.ts';
+import { Bench, TestLine } from '../session/page/bench.testkit.ts';
 import type { StartThread } from '../session/sandbox/sandboxThread.ts';
 import type { ScenarioDocument, StepDocument } from '../trace/scenario.ts';
 import { driverOf } from '../ui/app/driving/driver.ts';

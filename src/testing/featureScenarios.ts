@@ -20,7 +20,7 @@ import {
   termsOf,
   testOptions,
   whats,
-} from '../raft/testNode.ts';
+} from '../raft/node.testkit.ts';
 import type { Outcome } from '../raft/contract.ts';
 import type { DurableState, RaftNode } from '../raft/state.ts';
 import type { RaftOptions } from '../raft/types.ts';

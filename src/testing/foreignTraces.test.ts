@@ -14,7 +14,7 @@ import type { ForeignTrace } from '../importers/foreignTrace.ts';
 import { requireProgram } from './installed.ts';
 import { etcdHistories } from './linearizability/etcdHistories.ts';
 import { fullOnly, sampleOf, sweep } from './sweep.ts';
-import { randomTrace, scenarioTrace } from './traceCheck/testTraces.ts';
+import { randomTrace, scenarioTrace } from './traceCheck/traces.testkit.ts';
 
 const decoder = new TextDecoder();
 const library = join(import.meta.dirname, '..', 'scenarios');

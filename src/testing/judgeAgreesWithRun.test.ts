@@ -5,11 +5,11 @@ import { bugZoo } from '../bugs/zoo.ts';
 import { judgeForeign } from '../importers/checks/checkForeign.ts';
 import type { CheckId } from '../importers/checks/checkVerdict.ts';
 import { type LogOutcome, outcomeOfLogs } from '../importers/checks/coverage.ts';
-import { readTexts } from '../importers/testRead.ts';
+import { readTexts } from '../importers/read.testkit.ts';
 import { library } from '../scenarios/library.ts';
 import { zooScenarios } from '../scenarios/scenarioZoo.ts';
 import { sampleOf, sweep } from './sweep.ts';
-import { randomTrace, scenarioTrace } from './traceCheck/testTraces.ts';
+import { randomTrace, scenarioTrace } from './traceCheck/traces.testkit.ts';
 
 function judged(...texts: readonly string[]): { outcome: LogOutcome; violated: CheckId[] } {
   const trace = readTexts(...texts);

@@ -1,7 +1,7 @@
 // Recordings of real clusters, to which one known thing was done. etcd-faults is etcd 3.4.23 with PreVote, three members on loopback.
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { decode, excerpts, type NamedText, readNamed, sample } from '../importers/testRead.ts';
+import { decode, excerpts, type NamedText, readNamed, sample } from '../importers/read.testkit.ts';
 import type { LossCause } from '../importers/why/leaderReport.ts';
 import { contradictions, falseClaims, type KnownFault, memberChoices, reductions } from './lessEvidence.ts';
 import { sampleOf } from './sweep.ts';

@@ -1,5 +1,5 @@
 /** With less evidence, the answer to "Why did we lose our leader?" may get vaguer, never wrong. This takes evidence away, and checks that. */
-import { type NamedText, readNamed } from '../importers/testRead.ts';
+import { type NamedText, readNamed } from '../importers/read.testkit.ts';
 import type { LeaderChange, LeaderReport, LossCause, StatementKind } from '../importers/why/leaderReport.ts';
 
 export interface ReducedLogs {

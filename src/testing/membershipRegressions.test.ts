@@ -2,10 +2,10 @@
 import { describe, expect, it, test } from 'vitest';
 import { createNode } from '../raft/node.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
-import { appendReply, deliver, elect, entriesOf, installSnapshot, nodeOf, snapshotOf } from '../raft/testNode.ts';
+import { appendReply, deliver, elect, entriesOf, installSnapshot, nodeOf, snapshotOf } from '../raft/node.testkit.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { Configuration, Entry } from '../raft/types.ts';
-import { Driver, setupOf } from '../simulation/testDriver.ts';
+import { Driver, setupOf } from '../simulation/driver.testkit.ts';
 import { freshCluster } from '../trace/run.ts';
 import { variantOf } from './brokenVariants.ts';
 

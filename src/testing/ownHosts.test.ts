@@ -8,7 +8,7 @@ import type { PortHandover, ToNode } from '../hosts/worker/protocol.ts';
 import { WorkerHost } from '../hosts/worker/workerHost.ts';
 import { fuzz } from '../hunt/fuzzRun.ts';
 import { runCode } from '../own/runCode.ts';
-import { ours, rewritten } from '../own/testCode.ts';
+import { ours, rewritten } from '../own/code.testkit.ts';
 import { SAVING_RAFT, SNAPSHOT_RAFT } from '../own/texts/variants.ts';
 import { WHOLE_RAFT } from '../own/texts/wholeRaft.ts';
 import { traceNext } from '../own/traceCode.ts';

@@ -2,7 +2,7 @@
 import { describe, it } from 'vitest';
 import { finish } from '../base/pieces.ts';
 import { judgeForeign } from '../importers/checks/checkForeign.ts';
-import { readTexts } from '../importers/testRead.ts';
+import { readTexts } from '../importers/read.testkit.ts';
 import type { ForeignTrace } from '../importers/foreignTrace.ts';
 import { EtcdCluster, type EtcdMember } from '../cli/bench/etcdCluster.ts';
 import { requireProgram } from './installed.ts';

@@ -14,7 +14,7 @@ import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { unpack } from '../session/foreign/archives.ts';
 import { textOf } from '../session/foreign/decodeBytes.ts';
 import { findAnswers, judgeAll } from '../session/homework/batch.ts';
-import { answerOf, linkTo, makeTask } from '../session/homework/testClass.ts';
+import { answerOf, linkTo, makeTask } from '../session/homework/class.testkit.ts';
 import { sweep } from './sweep.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'saved-'));

@@ -5,7 +5,7 @@ import type { SeenNode } from '../checking/logView.ts';
 import type { NoteKind, NoteValues } from '../raft/notes.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { NodeId, RaftOptions } from '../raft/types.ts';
-import { setupOf } from '../simulation/testDriver.ts';
+import { setupOf } from '../simulation/driver.testkit.ts';
 import { defaultClient } from '../trace/client.ts';
 import type { LinkSettings, RunCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';

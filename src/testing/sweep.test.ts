@@ -18,7 +18,7 @@ it('only unit tests import sweep.ts: a support module takes sizes as parameters'
 });
 
 it('tests and their support modules read from the environment only whether to rewrite an expected file', () => {
-  const isForTests = (path: string): boolean => isUnitTest(path) || /^src\/testing\/|\/test[A-Z]\w*\.ts$/.test(path);
+  const isForTests = (path: string): boolean => isUnitTest(path) || /^src\/testing\/|\.testkit\.ts$/.test(path);
   // Handing the whole environment to a child process is no reading.
   const reads = sources
     .filter(({ path }) => isForTests(path))

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type Note, note } from '../raft/notes.ts';
 import type { TraceEvent } from './event.ts';
 import { type Grain, grains, interestOf, stopsAt } from './grain.ts';
-import { appendEntries, appendEntriesReply, envelopeOf, noOps, traceEvent } from './testEvent.ts';
+import { appendEntries, appendEntriesReply, envelopeOf, noOps, traceEvent } from './event.testkit.ts';
 
 const event = (...notes: Pick<Note, 'what' | 'values'>[]): TraceEvent =>
   ({

@@ -10,7 +10,7 @@ export const wantedScore = 85;
 const core = [
   'src/raft/**/*.ts',
   '!src/raft/**/*.test.ts',
-  '!src/raft/test*.ts',
+  '!src/raft/*.testkit.ts',
   '!src/raft/{types,messages,state,contract}.ts',
   '!src/raft/ruleBook.ts',
 ];

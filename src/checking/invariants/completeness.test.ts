@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { snapshotOf } from '../../raft/testNode.ts';
+import { snapshotOf } from '../../raft/node.testkit.ts';
 import type { NodeId } from '../../raft/types.ts';
 import {
   append,
@@ -18,7 +18,7 @@ import {
   sync,
   TestWatch,
   write,
-} from '../testWatch.ts';
+} from '../watch.testkit.ts';
 
 describe('Leader Completeness', () => {
   it('holds for a leader with every committed entry', () => {

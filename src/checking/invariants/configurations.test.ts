@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { installSnapshot, snapshotOf } from '../../raft/testNode.ts';
+import { installSnapshot, snapshotOf } from '../../raft/node.testkit.ts';
 import type { NodeId } from '../../raft/types.ts';
 import {
   append,
@@ -17,7 +17,7 @@ import {
   sync,
   TestWatch,
   write,
-} from '../testWatch.ts';
+} from '../watch.testkit.ts';
 
 /** What S1, which leads and has committed entry 3, breaks by appending a configuration. */
 function appending(voters: readonly NodeId[], outgoing: readonly NodeId[] = []): string[] {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { RequestVote, RequestVoteReply } from '../../raft/messages.ts';
 import type { RaftNode } from '../../raft/state.ts';
-import { preVote, preVoteReply, timeoutNow } from '../../raft/testNode.ts';
+import { preVote, preVoteReply, timeoutNow } from '../../raft/node.testkit.ts';
 import type { NodeId } from '../../raft/types.ts';
-import { arrival, campaign, committed, elected, follow, lead, properties, sync, TestWatch } from '../testWatch.ts';
+import { arrival, campaign, committed, elected, follow, lead, properties, sync, TestWatch } from '../watch.testkit.ts';
 
 describe('Election Safety', () => {
   it('holds when another node leads a later term', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { requestVoteReply } from '../../raft/testNode.ts';
+import { requestVoteReply } from '../../raft/node.testkit.ts';
 import type { RaftNode } from '../../raft/state.ts';
-import { arrival, campaign, follow, lead, properties, sync, TestWatch } from '../testWatch.ts';
+import { arrival, campaign, follow, lead, properties, sync, TestWatch } from '../watch.testkit.ts';
 
 const nothing = (): void => undefined;
 const hardState = (term: number, votedFor: string) =>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { installSnapshot, snapshotOf } from '../../raft/testNode.ts';
+import { installSnapshot, snapshotOf } from '../../raft/node.testkit.ts';
 import {
   append,
   arrival,
@@ -16,7 +16,7 @@ import {
   sync,
   TestWatch,
   write,
-} from '../testWatch.ts';
+} from '../watch.testkit.ts';
 
 describe('Log Matching', () => {
   it('lets logs conflict where their terms differ (Figure 7)', () => {

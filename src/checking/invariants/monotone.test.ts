@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RaftNode } from '../../raft/state.ts';
-import { installSnapshot, snapshotOf } from '../../raft/testNode.ts';
+import { installSnapshot, snapshotOf } from '../../raft/node.testkit.ts';
 import type { Disk } from '../../trace/event.ts';
 import {
   append,
@@ -16,7 +16,7 @@ import {
   restore,
   sync,
   type TestWatch,
-} from '../testWatch.ts';
+} from '../watch.testkit.ts';
 
 /** What the change, as one event of S1, is found to break. */
 function broken(watch: TestWatch, change: (node: RaftNode, disk: Disk) => void): string[] {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { AppendEntriesReply } from '../../raft/messages.ts';
-import { installSnapshot, snapshotOf, snapshotReply } from '../../raft/testNode.ts';
-import { appendEntriesReply, requestVote, requestVoteReply } from '../../trace/testEvent.ts';
+import { installSnapshot, snapshotOf, snapshotReply } from '../../raft/node.testkit.ts';
+import { appendEntriesReply, requestVote, requestVoteReply } from '../../trace/event.testkit.ts';
 import {
   append,
   arrival,
@@ -17,7 +17,7 @@ import {
   restore,
   sync,
   TestWatch,
-} from '../testWatch.ts';
+} from '../watch.testkit.ts';
 
 const nothing = (): void => undefined;
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { installSnapshot, snapshotOf } from '../../raft/testNode.ts';
+import { installSnapshot, snapshotOf } from '../../raft/node.testkit.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Snapshot } from '../../raft/types.ts';
-import { append, arrival, commit, committed, compact, entry, logOf, properties, restore, sync, TestWatch } from '../testWatch.ts';
+import { append, arrival, commit, committed, compact, entry, logOf, properties, restore, sync, TestWatch } from '../watch.testkit.ts';
 
 /** Three nodes that have set x and committed it: entries 1 and 2 of term 1. */
 function started(): TestWatch {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Note } from '../../raft/notes.ts';
-import { installSnapshot, snapshotOf } from '../../raft/testNode.ts';
+import { installSnapshot, snapshotOf } from '../../raft/node.testkit.ts';
 import type { DictCommand, Entry } from '../../raft/types.ts';
-import { append, arrival, commit, committed, compact, elected, entry, logOf, properties, restore, TestWatch } from '../testWatch.ts';
+import { append, arrival, commit, committed, compact, elected, entry, logOf, properties, restore, TestWatch } from '../watch.testkit.ts';
 
 const applied = (from: number, to: number): { readonly notes: readonly Note[] } => ({
   notes: [{ what: 'applied', rule: 'appliesInOrder', values: { from, to } }],

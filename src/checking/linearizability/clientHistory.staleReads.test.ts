@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { ClientReply } from '../../raft/contract.ts';
 import type { ReadMode } from '../../raft/types.ts';
 import type { RequestRecord } from '../../trace/event.ts';
-import { traceEvent } from '../../trace/testEvent.ts';
-import { append, commit, entry, logOf, TestWatch } from '../testWatch.ts';
+import { traceEvent } from '../../trace/event.testkit.ts';
+import { append, commit, entry, logOf, TestWatch } from '../watch.testkit.ts';
 
 /** S1 has committed x = 7; S2 has it and doesn't know. */
 function started(): TestWatch {

@@ -3,7 +3,7 @@ import type { ClientReply } from '../../raft/contract.ts';
 import type { ClientRequest, Command, DictCommand, ReadMode } from '../../raft/types.ts';
 import type { RequestRecord } from '../../trace/event.ts';
 import { freshCluster, type PreparedNode } from '../../trace/run.ts';
-import { traceEvent } from '../../trace/testEvent.ts';
+import { traceEvent } from '../../trace/event.testkit.ts';
 import { ClientHistory } from './clientHistory.ts';
 
 /** A history of S1's clients, written as commands and replies. */

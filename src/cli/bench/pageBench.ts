@@ -6,7 +6,7 @@ import { serveHarness } from '../../../tools/harness.mjs';
 import { serveSite } from '../../../tools/serve.mjs';
 import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
 import { writeLink } from '../../session/links/link.ts';
-import { KeepingPage } from '../../session/links/testRuns.ts';
+import { KeepingPage } from '../../session/links/runs.testkit.ts';
 import { framePhases } from '../../session/page/frameLoop.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { RaftCluster } from '../playwright/raftCluster.ts';

@@ -2,7 +2,7 @@
 
 import type { Browser, Page } from 'playwright';
 import { writeLink } from '../../session/links/link.ts';
-import { linkOfLesson } from '../../session/links/testRuns.ts';
+import { linkOfLesson } from '../../session/links/runs.testkit.ts';
 import { showEverything } from '../playwright/showEverything.ts';
 import { median } from './benchTable.ts';
 

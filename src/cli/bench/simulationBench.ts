@@ -6,7 +6,7 @@ import { createChecker } from '../../checking/checker.ts';
 import { beginInline, commandNow, runUntil } from '../../hosts/inline/inlineHost.ts';
 import { History } from '../../session/engine/history.ts';
 import { keepCheckpoint, watch } from '../../session/engine/replay.ts';
-import { TestPage } from '../../session/engine/testPage.ts';
+import { TestPage } from '../../session/engine/page.testkit.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { median } from './benchTable.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { appendReply, deliver, elect, feed, nodeOf, setX } from '../../raft/testNode.ts';
+import { appendReply, deliver, elect, feed, nodeOf, setX } from '../../raft/node.testkit.ts';
 import { shadowOf, takePatch } from './memoryPatch.ts';
 
 it('a patch stays as it is when the node goes on before it is posted', () => {

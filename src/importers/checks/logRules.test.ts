@@ -1,6 +1,6 @@
 // The rules about Raft logs: lines that break each, and similar lines that a correct cluster may write.
 import { describe, expect, it } from 'vitest';
-import { judged, readTexts, verdictOf } from '../testRead.ts';
+import { judged, readTexts, verdictOf } from '../read.testkit.ts';
 
 function lines(...states: readonly object[]): string {
   return states.map((state) => `@raft ${JSON.stringify(state)}\n`).join('');

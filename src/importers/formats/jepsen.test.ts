@@ -1,7 +1,7 @@
 // Jepsen histories: every layout gives the same operations and verdicts, and nothing is skipped silently.
 import { describe, expect, it } from 'vitest';
 import type { CheckVerdict } from '../checks/checkVerdict.ts';
-import { readTexts, verdictOf } from '../testRead.ts';
+import { readTexts, verdictOf } from '../read.testkit.ts';
 import { historyLines, isHistoryOnOneLine } from './jepsen.ts';
 
 type Entry = readonly [process: number, type: string, f: string, value: string];

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { readSamples, readTexts } from '../testRead.ts';
+import { readSamples, readTexts } from '../read.testkit.ts';
 import type { ForeignTrace } from '../foreignTrace.ts';
 import { changesByCause, mainReport } from './leaderReport.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { sampleOf } from '../../testing/sweep.ts';
-import { readTexts } from '../testRead.ts';
+import { readTexts } from '../read.testkit.ts';
 import { mayHoldRecords, recordLines } from './envelopes.ts';
-import { savedAs, storyAs, storyAsText } from './testWrappers.ts';
+import { savedAs, storyAs, storyAsText } from './wrappers.testkit.ts';
 
 const ofVault = [
   'heartbeat timeout reached, starting election: last-leader=',

@@ -1,6 +1,6 @@
 // Three nodes of hashicorp/raft in one export: their votes are checked only if their lines can be told apart.
 import { expect, it } from 'vitest';
-import { judged, readTexts } from '../testRead.ts';
+import { judged, readTexts } from '../read.testkit.ts';
 import { mayHoldRecords, recordLines } from './envelopes.ts';
 
 const NODES = [1, 2, 3];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { client1, disk1, network1, options1 } from '../defaults1.ts';
 import { decodeScenario } from './decode.ts';
-import { cluster, manual, options, prepared, steps, three } from './testDocuments.ts';
+import { cluster, manual, options, prepared, steps, three } from './documents.testkit.ts';
 
 describe('what a whole document means', () => {
   it('fills in every default', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { decodeScenario, DOCUMENT_MAX } from './decode.ts';
-import { cluster, manual, network, options, prepared, steps, three } from './testDocuments.ts';
+import { cluster, manual, network, options, prepared, steps, three } from './documents.testkit.ts';
 
 /** What the decoder says to `document`, or the words "no complaint". */
 function complaint(document: unknown): string {

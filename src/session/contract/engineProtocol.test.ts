@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { sweep } from '../../testing/sweep.ts';
 import { freshCluster } from '../../trace/run.ts';
-import { TestPage, trio } from '../engine/testPage.ts';
+import { TestPage, trio } from '../engine/page.testkit.ts';
 import { Autopilot } from '../page/autopilot.ts';
 import { type EngineUpdate, KnownRun, type ToldUpdate } from './engineProtocol.ts';
 

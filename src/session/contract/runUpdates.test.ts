@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Session } from '../../raft/state.ts';
-import { entriesOf, nodeFrame } from '../facts/testFrame.ts';
+import { entriesOf, nodeFrame } from '../facts/frame.testkit.ts';
 import type { NodeFrame } from './frame.ts';
 import { applyNodeDelta, nodeDelta } from './runUpdates.ts';
 

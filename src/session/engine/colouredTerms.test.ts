@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { newestLeader } from '../facts/clusterFacts.ts';
 import { colouredAtStart, colouredByNumber, colouredForBoth } from '../facts/colouredTerms.ts';
-import { TestPage } from './testPage.ts';
+import { TestPage } from './page.testkit.ts';
 
 it('through 30 elections, the newest seven terms with a leader have a colour each, and keep it', async () => {
   const page = new TestPage();

@@ -7,8 +7,8 @@ import type { GivenCommand } from '../contract/engineProtocol.ts';
 import type { Refused } from '../contract/refused.ts';
 import { Refusal } from './longWork.ts';
 import { openScenario, scenarioText } from './scenarioRun.ts';
-import { TestPage, trio } from './testPage.ts';
-import { differenceWhenReopened } from './testReopened.ts';
+import { TestPage, trio } from './page.testkit.ts';
+import { differenceWhenReopened } from './reopened.testkit.ts';
 
 let page: TestPage;
 

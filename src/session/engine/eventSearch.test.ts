@@ -4,7 +4,7 @@ import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { type Grain, interestOf } from '../../trace/grain.ts';
 import { Refusal } from './longWork.ts';
 import { openScenario } from './scenarioRun.ts';
-import { TestPage } from './testPage.ts';
+import { TestPage } from './page.testkit.ts';
 
 let page: TestPage;
 

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { ruleBook, type RuleId } from '../../raft/ruleBook.ts';
 import { fires } from '../../trace/reasonRanks.ts';
-import { TestPage, trio } from './testPage.ts';
+import { TestPage, trio } from './page.testkit.ts';
 
 let page: TestPage;
 const figures = () => page.state.frame.figures;

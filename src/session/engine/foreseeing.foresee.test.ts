@@ -2,7 +2,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import type { Supposition } from '../../simulation/suppose.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
-import { TestPage } from './testPage.ts';
+import { TestPage } from './page.testkit.ts';
 
 let page: TestPage;
 const everything = (): Supposition[] => [

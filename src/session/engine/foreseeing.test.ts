@@ -3,7 +3,7 @@ import { library } from '../../scenarios/library.ts';
 import { fires } from '../../trace/reasonRanks.ts';
 import { eventWith } from './foreseeing.ts';
 import { openScenario } from './scenarioRun.ts';
-import { TestPage } from './testPage.ts';
+import { TestPage } from './page.testkit.ts';
 import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 
 describe('the same moment with a rule off', () => {

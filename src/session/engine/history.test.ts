@@ -5,7 +5,7 @@ import { Simulation } from '../../simulation/simulation.ts';
 import { defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { FigureCounter } from './figureCounter.ts';
 import { History, keepState, SharedPieces } from './history.ts';
-import { trio } from './testPage.ts';
+import { trio } from './page.testkit.ts';
 
 it('however long a run is, from no moment is it far back to a checkpoint', () => {
   const simulation = Simulation.create(trio);

@@ -6,7 +6,7 @@ import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { EngineAnswer, EngineRequest } from '../contract/engineProtocol.ts';
 import { Engine } from './engine.ts';
 import { createHandler } from './handle.ts';
-import { compareTraces, MirrorHost, trio } from './testPage.ts';
+import { compareTraces, MirrorHost, trio } from './page.testkit.ts';
 
 const endless = JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, steps: [{ run: 1000 }, { run: 1e9 }] });
 

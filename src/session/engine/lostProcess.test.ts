@@ -6,7 +6,7 @@ import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import { RunKeeper } from '../page/channel/engineClient.ts';
 import { keptText } from './keptText.ts';
 import { openScenario, scenarioText } from './scenarioRun.ts';
-import { TestPage } from './testPage.ts';
+import { TestPage } from './page.testkit.ts';
 
 let page: TestPage;
 

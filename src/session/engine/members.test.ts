@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { TestPage, trio } from './testPage.ts';
+import { TestPage, trio } from './page.testkit.ts';
 
 async function led(options: Partial<typeof trio.cluster.options> = {}): Promise<TestPage> {
   const page = new TestPage();

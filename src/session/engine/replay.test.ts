@@ -3,10 +3,10 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { Simulation } from '../../simulation/simulation.ts';
 import { fullOnly } from '../../testing/sweep.ts';
 import { freshCluster } from '../../trace/run.ts';
-import { traceEvent } from '../../trace/testEvent.ts';
+import { traceEvent } from '../../trace/event.testkit.ts';
 import { type NodeChange, nodeSummary } from '../contract/foresight.ts';
 import { applyEvents, changesFrom, weightOf, WINDOW_LIMIT, type RunSegment } from '../contract/runUpdates.ts';
-import { TestPage, trio } from './testPage.ts';
+import { TestPage, trio } from './page.testkit.ts';
 
 /** How each node stands after event `event`, by the page's changes. */
 function stands({ changes }: RunSegment, event: number): Record<string, unknown> {

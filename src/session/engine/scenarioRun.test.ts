@@ -3,7 +3,7 @@ import { library } from '../../scenarios/library.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import { openScenario } from './scenarioRun.ts';
-import { TestPage } from './testPage.ts';
+import { TestPage } from './page.testkit.ts';
 
 const timed = (steps: object[], chapters: object[]) =>
   JSON.stringify({

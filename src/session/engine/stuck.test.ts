@@ -4,7 +4,7 @@ import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { stuck } from '../facts/stuck.ts';
 import { openScenario } from './scenarioRun.ts';
-import { TestPage } from './testPage.ts';
+import { TestPage } from './page.testkit.ts';
 
 /** Opens the zoo's schedule with these bugs on, and goes to its end. */
 async function atEnd(name: string, bugs: readonly string[]): Promise<{ page: TestPage; told: readonly string[] }> {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { defaultLimits } from '../../checking/linearizability/objectModel.ts';
 import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import { openScenario } from './scenarioRun.ts';
-import { TestPage } from './testPage.ts';
+import { TestPage } from './page.testkit.ts';
 
 it('marks Linearizability as undecided from the event at which its check gives up', async () => {
   // S1 crashes with more unanswered writes than the check keeps. S2 commits them, and a read finds one that the check has dropped.

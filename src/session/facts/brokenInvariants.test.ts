@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Frame } from '../contract/frame.ts';
-import { frameOf } from './testFrame.ts';
+import { frameOf } from './frame.testkit.ts';
 import { latestViolation, stopsForViolation } from './brokenInvariants.ts';
 
 /** The events at which these were broken; null: they hold. */

@@ -4,7 +4,7 @@ import { type ClientActor, type ClientOperation, type ClientStep, defaultClient 
 import type { RequestFate, RequestRecord, TraceEvent } from '../../trace/event.ts';
 import { requestsOfClients } from '../contract/operations.ts';
 import { clientViews } from './clientFacts.ts';
-import { frameOf } from './testFrame.ts';
+import { frameOf } from './frame.testkit.ts';
 
 const asks = { op: 'propose', command: { append: ['list', 'c1.3'], client: 'c1', seq: 3 } } as const;
 const operation = (is: Partial<ClientOperation> = {}): ClientOperation => ({

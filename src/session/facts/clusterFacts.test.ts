@@ -16,7 +16,7 @@ import {
   termOnShow,
   votesNeeded,
 } from './clusterFacts.ts';
-import { entriesOf, frameOf, nodeFrame, votersOf } from './testFrame.ts';
+import { entriesOf, frameOf, nodeFrame, votersOf } from './frame.testkit.ts';
 
 describe('who leads', () => {
   it('is the leader of the highest term, not the first one in the cluster', () => {

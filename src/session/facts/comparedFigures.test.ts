@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { noFigures } from '../contract/comparing.ts';
 import { emptyFrame } from '../contract/pageState.ts';
 import type { Frame } from '../contract/frame.ts';
-import { frameOf, nodeFrame, votersOf } from './testFrame.ts';
+import { frameOf, nodeFrame, votersOf } from './frame.testkit.ts';
 import { comparedFigures } from './comparedFigures.ts';
 
 it('shows every figure of both and marks what differs', () => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeFrame } from '../contract/frame.ts';
-import { progressOf } from './why/testStage.ts';
+import { progressOf } from './why/stage.testkit.ts';
 import { commitNeed, copiesAt, type CopiesView, votersOf } from './entryCopies.ts';
-import { entriesOf, frameOf, nodeFrame, votersOf as voters } from './testFrame.ts';
+import { entriesOf, frameOf, nodeFrame, votersOf as voters } from './frame.testkit.ts';
 
 const match = (matchIndex: number) => progressOf(matchIndex + 1, matchIndex);
 

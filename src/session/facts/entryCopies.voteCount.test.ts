@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { votersOf } from './testFrame.ts';
+import { votersOf } from './frame.testkit.ts';
 import { countVotes } from './entryCopies.ts';
 
 const joint = { voters: ['S3', 'S4', 'S5'], votersOutgoing: ['S1', 'S2', 'S3'], learners: [] };

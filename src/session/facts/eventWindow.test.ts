@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { note } from '../../raft/notes.ts';
 import type { ClientRequest } from '../../raft/types.ts';
 import type { RequestFate, RequestRecord, TraceEvent } from '../../trace/event.ts';
-import { traceEvent } from '../../trace/testEvent.ts';
+import { traceEvent } from '../../trace/event.testkit.ts';
 import { eventAt, findAhead, findBack, requestIndex, requestStory } from './eventWindow.ts';
 
 describe('finding an event', () => {

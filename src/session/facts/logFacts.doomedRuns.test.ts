@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { believersOf, entryFate } from './clusterFacts.ts';
 import { doomedRuns } from './logFacts.ts';
-import { entriesOf, frameOf, nodeFrame, votersOf } from './testFrame.ts';
+import { entriesOf, frameOf, nodeFrame, votersOf } from './frame.testkit.ts';
 
 const config = votersOf(5);
 const node = (id: string, terms: number[], is = {}) => nodeFrame(id, { config, entries: entriesOf(terms), ...is });

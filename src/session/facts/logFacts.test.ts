@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Configuration, DictValue } from '../../raft/types.ts';
 import type { NodeFrame } from '../contract/frame.ts';
 import { dictMark, dictSummary, dictTable, formatDictValue, spareNodes } from './logFacts.ts';
-import { frameOf, nodeFrame } from './testFrame.ts';
+import { frameOf, nodeFrame } from './frame.testkit.ts';
 
 function node(id: string, lastApplied: number, values: Record<string, DictValue>, is = {}) {
   return nodeFrame(id, { lastApplied, dict: new Map(Object.entries(values)), ...is });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LinkEnd } from '../../trace/command.ts';
-import { frameOf, nodeFrame, votersOf } from './testFrame.ts';
+import { frameOf, nodeFrame, votersOf } from './frame.testkit.ts';
 import { partitionShapes, shapedCut, type PartitionShape } from './partitionShapes.ts';
 
 /** S4 of `size` nodes leads, or nobody. */

@@ -3,11 +3,11 @@ import type { ClientReply } from '../../raft/contract.ts';
 import { note } from '../../raft/notes.ts';
 import type { ClientOperation, ClientStep } from '../../trace/client.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
-import { appendEntries, envelopeOf, noOps, traceEvent } from '../../trace/testEvent.ts';
+import { appendEntries, envelopeOf, noOps, traceEvent } from '../../trace/event.testkit.ts';
 import type { Frame } from '../contract/frame.ts';
-import { TestPage } from '../engine/testPage.ts';
+import { TestPage } from '../engine/page.testkit.ts';
 import { answerAhead, askersOf, attemptsOf, fateOf, findEnvelope } from './requestAttempts.ts';
-import { pictured } from './why/testStage.ts';
+import { pictured } from './why/stage.testkit.ts';
 
 const asks = { op: 'read', key: 'x', mode: 'log' } as const;
 const operation: ClientOperation = {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../../raft/messages.ts';
-import { appendEntries, envelopeOf, timeoutNow, traceEvent } from '../../trace/testEvent.ts';
+import { appendEntries, envelopeOf, timeoutNow, traceEvent } from '../../trace/event.testkit.ts';
 import type { NodeFrame } from '../contract/frame.ts';
 import { isCalm, messageLabel, nodeView, pausedSince, timerShare } from './stageFacts.ts';
-import { entriesOf, frameOf, nodeFrame, votersOf } from './testFrame.ts';
+import { entriesOf, frameOf, nodeFrame, votersOf } from './frame.testkit.ts';
 
 const frame = frameOf([nodeFrame('S2', { currentTerm: 4 }), nodeFrame('S3', { currentTerm: 2 })]);
 const refusal: Message = {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Configuration } from '../../raft/types.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
 import { leadershipOf } from './whoLeads.ts';
-import { frameOf, nodeFrame, votersOf } from './testFrame.ts';
+import { frameOf, nodeFrame, votersOf } from './frame.testkit.ts';
 
 const five = votersOf(5);
 const ids = five.voters;

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { judgeForeign } from '../../importers/checks/checkForeign.ts';
 import type { LineRef } from '../../importers/stamps.ts';
-import { readSamples, readTexts, sample } from '../../importers/testRead.ts';
+import { readSamples, readTexts, sample } from '../../importers/read.testkit.ts';
 import { axisOf } from './axis.ts';
 import { findLine, ForeignLogs } from './logs.ts';
 

@@ -6,7 +6,7 @@ import { sealed } from '../links/link.ts';
 import { findAnswers, judgeAll, tableText } from './batch.ts';
 import { judge } from './judgeAnswer.ts';
 import type { HomeworkAnswer, Task } from './task.ts';
-import { answerOf, Desk, linkTo, makeTask } from './testClass.ts';
+import { answerOf, Desk, linkTo, makeTask } from './class.testkit.ts';
 import { readAnswer, readTask, writeAnswer, writeTask } from './taskLinks.ts';
 
 let task: Task;

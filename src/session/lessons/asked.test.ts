@@ -5,7 +5,7 @@ import { sampleOf } from '../../testing/sweep.ts';
 import { headlineFacts } from '../facts/headline/headlineFacts.ts';
 import type { Page } from '../contract/page.ts';
 import { createPageWith } from '../page/playgroundPage.ts';
-import { Bench, settled } from '../page/testBench.ts';
+import { Bench, settled } from '../page/bench.testkit.ts';
 import { commitNeed } from '../facts/entryCopies.ts';
 import { doomedRuns } from '../facts/logFacts.ts';
 import { keptStep, lessonSegment } from './lessonRun.ts';

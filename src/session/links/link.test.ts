@@ -13,7 +13,7 @@ import { parseJson } from '../../scenarios/decode/json.ts';
 import type { Json } from '../../trace/scenario.ts';
 import { LinkDefect, type LinkTrouble } from './linkContents.ts';
 import { readLink, sealed, squeeze, unsqueeze, writeLink } from './link.ts';
-import { documents, linkOf, linkOfLesson } from './testRuns.ts';
+import { documents, linkOf, linkOfLesson } from './runs.testkit.ts';
 import { readVersion1 } from './version1.ts';
 
 /** Why `hash` can't be opened; null: it can. Anything but a LinkDefect is thrown on. */

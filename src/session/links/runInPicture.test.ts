@@ -4,7 +4,7 @@ import { deflateSync, crc32 } from 'node:zlib';
 import { expect, it } from 'vitest';
 import figure7 from '../../scenarios/library/figure-7.json' with { type: 'json' };
 import { readLink, writeLink } from './link.ts';
-import { linkOf } from './testRuns.ts';
+import { linkOf } from './runs.testkit.ts';
 import { runIn, withRun } from './runInPicture.ts';
 
 /** A part of a PNG file, made by another hand than ours. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type AskDot, dotsOf } from '../../ask/askDots.ts';
 import { questionDocuments } from '../../ask/askLibrary.ts';
-import { readSamples } from '../../importers/testRead.ts';
+import { readSamples } from '../../importers/read.testkit.ts';
 import { mainReport } from '../../importers/why/leaderReport.ts';
 import { present } from '../../base/assert.ts';
 import { course } from '../../scenarios/course.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { sweep } from '../../testing/sweep.ts';
 import type { RunCommand } from '../../trace/command.ts';
-import { TestPage, trio } from '../engine/testPage.ts';
+import { TestPage, trio } from '../engine/page.testkit.ts';
 import { Autopilot, autopilotPaces } from './autopilot.ts';
 
 /** Some virtual seconds with trouble, and what was done. */

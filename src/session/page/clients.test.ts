@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { defaultClient } from '../../trace/client.ts';
 import { freshCluster, defaultDisk, defaultNetwork } from '../../trace/run.ts';
 import { createPageWith } from './playgroundPage.ts';
-import { Bench, settled } from './testBench.ts';
+import { Bench, settled } from './bench.testkit.ts';
 
 async function opened() {
   const bench = new Bench();

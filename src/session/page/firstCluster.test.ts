@@ -2,11 +2,11 @@
 
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Page } from '../contract/page.ts';
-import { trio } from '../engine/testPage.ts';
+import { trio } from '../engine/page.testkit.ts';
 import { newestLeader } from '../facts/clusterFacts.ts';
 import { SILENT_BEATS } from './channel/engineClient.ts';
 import { createPageWith } from './playgroundPage.ts';
-import { Bench, settled, type TestLine } from './testBench.ts';
+import { Bench, settled, type TestLine } from './bench.testkit.ts';
 
 let bench: Bench;
 let page: Page;

@@ -1,12 +1,12 @@
 /** A run that one page kept, opened on another. */
 import { beforeEach, expect, it } from 'vitest';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
-import { trio } from '../engine/testPage.ts';
+import { trio } from '../engine/page.testkit.ts';
 import { newestLeader } from '../facts/clusterFacts.ts';
 import type { KeptRun } from '../contract/engineProtocol.ts';
 import type { Page } from '../contract/page.ts';
 import { createPageWith } from './playgroundPage.ts';
-import { Bench, settled } from './testBench.ts';
+import { Bench, settled } from './bench.testkit.ts';
 
 let page: Page;
 

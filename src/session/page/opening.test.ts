@@ -1,8 +1,8 @@
 import { beforeEach, expect, it } from 'vitest';
-import { trio } from '../engine/testPage.ts';
+import { trio } from '../engine/page.testkit.ts';
 import type { Page } from '../contract/page.ts';
 import { createPageWith } from './playgroundPage.ts';
-import { Bench } from './testBench.ts';
+import { Bench } from './bench.testkit.ts';
 import { firstRun, openFirst, type Source } from './opening.ts';
 
 const nothing: Source = () => Promise.resolve(false);

@@ -2,12 +2,12 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { findBug } from '../../bugs/zoo.ts';
 import { type ZooScenario, zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { sampleOf } from '../../testing/sweep.ts';
-import { trio } from '../engine/testPage.ts';
+import { trio } from '../engine/page.testkit.ts';
 import { canPlay, newestLeader } from '../facts/clusterFacts.ts';
 import type { Page } from '../contract/page.ts';
 import { crashLeader } from './pageActs.ts';
 import { createPageWith } from './playgroundPage.ts';
-import { Bench, settled } from './testBench.ts';
+import { Bench, settled } from './bench.testkit.ts';
 
 let bench: Bench;
 let page: Page;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { trio } from '../engine/testPage.ts';
+import { trio } from '../engine/page.testkit.ts';
 import { createPageWith } from './playgroundPage.ts';
-import { Bench } from './testBench.ts';
+import { Bench } from './bench.testkit.ts';
 
 it('makes trouble while time plays, until it is stopped or another run is shown', async () => {
   const bench = new Bench();

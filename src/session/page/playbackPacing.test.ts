@@ -2,9 +2,9 @@
 
 import { expect, it } from 'vitest';
 import type { Page } from '../contract/page.ts';
-import { trio } from '../engine/testPage.ts';
+import { trio } from '../engine/page.testkit.ts';
 import { createPageWith } from './playgroundPage.ts';
-import { Bench } from './testBench.ts';
+import { Bench } from './bench.testkit.ts';
 
 interface Screen {
   readonly page: Page;

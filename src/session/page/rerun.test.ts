@@ -3,8 +3,8 @@ import { bugZoo } from '../../bugs/zoo.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { sampleOf } from '../../testing/sweep.ts';
 import { createPageWith } from './playgroundPage.ts';
-import { trio } from '../engine/testPage.ts';
-import { Bench, settled } from './testBench.ts';
+import { trio } from '../engine/page.testkit.ts';
+import { Bench, settled } from './bench.testkit.ts';
 
 async function violatedAtEnd(page: ReturnType<typeof createPageWith>): Promise<string[]> {
   page.seekEnd();

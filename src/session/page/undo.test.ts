@@ -1,9 +1,9 @@
 import { beforeEach, expect, it } from 'vitest';
 import type { RunCommand } from '../../trace/command.ts';
-import { trio } from '../engine/testPage.ts';
+import { trio } from '../engine/page.testkit.ts';
 import type { Page } from '../contract/page.ts';
 import { createPageWith } from './playgroundPage.ts';
-import { Bench, settled } from './testBench.ts';
+import { Bench, settled } from './bench.testkit.ts';
 
 let page: Page;
 const frame = () => page.first.store.getState().frame;

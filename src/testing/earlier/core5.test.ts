@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { TestPage } from '../../session/engine/testPage.ts';
+import { TestPage } from '../../session/engine/page.testkit.ts';
 import { judge } from '../../session/homework/judgeAnswer.ts';
 import { readAnswer } from '../../session/homework/taskLinks.ts';
 import { readLink } from '../../session/links/link.ts';

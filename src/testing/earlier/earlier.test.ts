@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
-import { TestPage } from '../../session/engine/testPage.ts';
+import { TestPage } from '../../session/engine/page.testkit.ts';
 import { judge } from '../../session/homework/judgeAnswer.ts';
 import type { HeldRun } from '../../session/homework/task.ts';
 import { readKept } from '../../session/page/keeping/readKept.ts';

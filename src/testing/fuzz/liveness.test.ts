@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createPrng } from '../../base/prng.ts';
 import { chooseCore } from '../../hunt/liveness.ts';
-import { nodeOf } from '../../raft/testNode.ts';
+import { nodeOf } from '../../raft/node.testkit.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Configuration } from '../../raft/types.ts';
 import type { ObservedNode } from '../../trace/event.ts';

@@ -8,7 +8,7 @@ import type { GraderReport } from '../../judging/grading/gradingProtocol.ts';
 import { asJavaScript, judgeCode } from '../../judging/judgeCode.ts';
 import { type JudgeRequest, tallyOf } from '../../judging/testVerdict.ts';
 import { runCode } from '../../own/runCode.ts';
-import { CodeRun, ours } from '../../own/testCode.ts';
+import { CodeRun, ours } from '../../own/code.testkit.ts';
 import { SNAPSHOT_RAFT } from '../../own/texts/variants.ts';
 import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
 import { codeBatchOf } from '../../session/homework/codeBatch.ts';

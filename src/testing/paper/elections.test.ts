@@ -1,7 +1,7 @@
 /** P5.1 and P5.2: terms, and who gets to lead. cases.ts says which cases stand elsewhere. */
 import { expect, test } from 'vitest';
 import { beginInline, commandNow } from '../../hosts/inline/inlineHost.ts';
-import { appendEntries, deliver, elect, feed, nodeOf, persistAll, requestVote, requestVoteReply } from '../../raft/testNode.ts';
+import { appendEntries, deliver, elect, feed, nodeOf, persistAll, requestVote, requestVoteReply } from '../../raft/node.testkit.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';

@@ -1,6 +1,17 @@
 /** P5.3: how entries reach the others, commit and are applied. cases.ts says which cases stand elsewhere. */
 import { expect, test } from 'vitest';
-import { appendEntries, appendReply, deliver, elect, feed, nodeOf, noteOf, persistAll, setX, TestCluster } from '../../raft/testNode.ts';
+import {
+  appendEntries,
+  appendReply,
+  deliver,
+  elect,
+  feed,
+  nodeOf,
+  noteOf,
+  persistAll,
+  setX,
+  TestCluster,
+} from '../../raft/node.testkit.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
 
 const servers = (size: number): NodeId[] => Array.from({ length: size }, (_, i) => `S${i + 1}`);

@@ -14,7 +14,7 @@ import { wording } from '../../words/en/steps.ts';
 import { createRandomRun } from '../randomRun.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 import { checkTrace } from '../traceCheck/checkTrace.ts';
-import { scenarioTrace } from '../traceCheck/testTraces.ts';
+import { scenarioTrace } from '../traceCheck/traces.testkit.ts';
 
 const SEEDS = Array.from({ length: 24 }, (_, i) => i + 1);
 

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { sampleOf } from '../sweep.ts';
 import { checkNames, checkTrace } from './checkTrace.ts';
 import type { Line, TracedNode } from './format.ts';
-import { scenarioTrace } from './testTraces.ts';
+import { scenarioTrace } from './traces.testkit.ts';
 
 type Mutable<T> = T extends object ? { -readonly [K in keyof T]: Mutable<T[K]> } : T;
 type Draft = Mutable<Line>;

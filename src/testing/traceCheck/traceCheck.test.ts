@@ -9,7 +9,7 @@ import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 import { checkTrace } from './checkTrace.ts';
 import type { Line } from './format.ts';
-import { randomTrace, scenarioTrace } from './testTraces.ts';
+import { randomTrace, scenarioTrace } from './traces.testkit.ts';
 
 describe('the traces of the library', () => {
   it.each(sampleOf(library, 4).map(({ id, text }) => [id, text] as const))('%s holds', (_id, document) => {

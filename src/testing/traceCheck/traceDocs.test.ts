@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { sweep } from '../sweep.ts';
-import { randomTrace, scenarioTrace } from './testTraces.ts';
+import { randomTrace, scenarioTrace } from './traces.testkit.ts';
 
 const doc = readFileSync(join(import.meta.dirname, '..', '..', '..', 'docs', 'trace-format.md'), 'utf8');
 /** Objects with keys of their own, such as ids, and what is said elsewhere. */

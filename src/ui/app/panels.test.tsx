@@ -1,9 +1,9 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { trio } from '../../session/engine/testPage.ts';
+import { trio } from '../../session/engine/page.testkit.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { createPageWith } from '../../session/page/playgroundPage.ts';
-import { Bench } from '../../session/page/testBench.ts';
+import { Bench } from '../../session/page/bench.testkit.ts';
 import { en } from '../../words/en/en.ts';
 import { PageProvider } from '../state/PageProvider.tsx';
 import { WordsProvider } from '../state/language.tsx';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { frameOf } from '../../session/facts/testFrame.ts';
+import { frameOf } from '../../session/facts/frame.testkit.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
 import { eventToExplain } from './usePageTools.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createPageWith } from '../../session/page/playgroundPage.ts';
-import { trio } from '../../session/engine/testPage.ts';
-import { Bench, settled } from '../../session/page/testBench.ts';
+import { trio } from '../../session/engine/page.testkit.ts';
+import { Bench, settled } from '../../session/page/bench.testkit.ts';
 import { addNode } from './clusterActs.ts';
 
 it('nodes without a place are told in one hint, and other notices stay', async () => {

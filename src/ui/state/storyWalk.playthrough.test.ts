@@ -10,7 +10,7 @@ import type { RunStory } from '../../session/contract/frame.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { placeIn } from '../../session/facts/story/storyFacts.ts';
 import { createPageWith } from '../../session/page/playgroundPage.ts';
-import { Bench, settled } from '../../session/page/testBench.ts';
+import { Bench, settled } from '../../session/page/bench.testkit.ts';
 import { sampleOf } from '../../testing/sweep.ts';
 import type { StoryMoment } from '../../trace/scenario.ts';
 import { goToMoment, isToldOut, nextInStory, previousInStory, storyRail } from './storyWalk.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { course } from '../../scenarios/course.ts';
 import type { RunStory } from '../../session/contract/frame.ts';
-import { frameOf } from '../../session/facts/testFrame.ts';
+import { frameOf } from '../../session/facts/frame.testkit.ts';
 import { keptStep, lessonSegment } from '../../session/lessons/lessonRun.ts';
 import { createPageWith } from '../../session/page/playgroundPage.ts';
-import { Bench, settled } from '../../session/page/testBench.ts';
+import { Bench, settled } from '../../session/page/bench.testkit.ts';
 import { entriesIn } from './shared.ts';
 import { type Bookmark, bookmarkOf, hurry, isBookmark } from './storyWalk.ts';
 

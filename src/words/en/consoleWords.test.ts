@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../raft/notes.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { envelopeOf, preVoteReply, timeoutNow, traceEvent } from '../../trace/testEvent.ts';
+import { envelopeOf, preVoteReply, timeoutNow, traceEvent } from '../../trace/event.testkit.ts';
 import {
   CONSOLE_LINES,
   type ConsoleLine,
@@ -10,7 +10,7 @@ import {
   fileText as textOf,
   type NodeFile,
 } from '../../session/facts/console/consoleLines.ts';
-import { entriesOf, frameOf, nodeFrame } from '../../session/facts/testFrame.ts';
+import { entriesOf, frameOf, nodeFrame } from '../../session/facts/frame.testkit.ts';
 import { plain } from '../text.ts';
 import { console } from './consoleWords.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readSamples, readTexts } from '../../importers/testRead.ts';
+import { readSamples, readTexts } from '../../importers/read.testkit.ts';
 import type { ForeignTrace } from '../../importers/foreignTrace.ts';
 import { axisOf } from '../../session/foreign/axis.ts';
 import { followed } from '../../session/foreign/played/follow.ts';

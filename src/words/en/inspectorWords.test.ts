@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { entriesOf, frameOf, nodeFrame } from '../../session/facts/testFrame.ts';
-import { progressOf } from '../../session/facts/why/testStage.ts';
+import { entriesOf, frameOf, nodeFrame } from '../../session/facts/frame.testkit.ts';
+import { progressOf } from '../../session/facts/why/stage.testkit.ts';
 import { confirmations, grouped, logInMemory, logOnDisk, nodeTitle, until } from './inspectorWords.ts';
 
 describe('the inspector’s words', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { nodeFrame } from '../../session/facts/testFrame.ts';
+import { nodeFrame } from '../../session/facts/frame.testkit.ts';
 import { cellStamp, cellText, cellTitle, logs } from './logWords.ts';
 
 describe('a cell', () => {

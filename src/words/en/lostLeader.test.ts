@@ -1,7 +1,7 @@
 // Logs that show only a part of what happened (importers/samples/partial.txt). The expected answers are model-labelled.
 import { describe, expect, it } from 'vitest';
 import { present } from '../../base/assert.ts';
-import { decode, excerpts, type NamedText, readNamed, readSamples, readTexts, sample } from '../../importers/testRead.ts';
+import { decode, excerpts, type NamedText, readNamed, readSamples, readTexts, sample } from '../../importers/read.testkit.ts';
 import type { LeaderReport } from '../../importers/why/leaderReport.ts';
 import { lostLeader as words } from './lostLeader.ts';
 

@@ -11,7 +11,7 @@ import {
   requestVote,
   requestVoteReply,
   timeoutNow,
-} from '../../trace/testEvent.ts';
+} from '../../trace/event.testkit.ts';
 
 const values = (message: Parameters<typeof messageFields>[0]) => messageFields(message).map((each) => [each.name, each.value]);
 

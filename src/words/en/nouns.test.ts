@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { votersOf } from '../../session/facts/testFrame.ts';
+import { votersOf } from '../../session/facts/frame.testkit.ts';
 import { countVotes } from '../../session/facts/entryCopies.ts';
 import { tallyClause, tallyValue } from './nouns.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { TestPage } from '../../session/engine/testPage.ts';
+import { TestPage } from '../../session/engine/page.testkit.ts';
 import { headlineFacts } from '../../session/facts/headline/headlineFacts.ts';
 import { plainLog } from '../../session/facts/headline/leaderFacts.ts';
 import { whyEntry } from '../../session/facts/why/whyEntry.ts';

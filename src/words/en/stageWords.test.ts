@@ -3,7 +3,7 @@ import type { Message } from '../../raft/messages.ts';
 import { messageLabel, nodeView } from '../../session/facts/stageFacts.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';
 import type { ClientView } from '../../session/facts/clientFacts.ts';
-import { entriesOf, frameOf, nodeFrame, votersOf } from '../../session/facts/testFrame.ts';
+import { entriesOf, frameOf, nodeFrame, votersOf } from '../../session/facts/frame.testkit.ts';
 import type { RequestRecord } from '../../trace/event.ts';
 import {
   appendEntries,
@@ -13,7 +13,7 @@ import {
   preVote,
   preVoteReply,
   timeoutNow,
-} from '../../trace/testEvent.ts';
+} from '../../trace/event.testkit.ts';
 import { stage } from './stageWords.ts';
 
 describe('a node', () => {

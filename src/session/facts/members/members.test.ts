@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
 import type { Configuration } from '../../../raft/types.ts';
 import type { RequestRecord, TraceEvent } from '../../../trace/event.ts';
-import { frameOf, nodeFrame, votersOf } from '../testFrame.ts';
+import { frameOf, nodeFrame, votersOf } from '../frame.testkit.ts';
 import {
   changeOf,
   clusterConfig,

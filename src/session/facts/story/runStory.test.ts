@@ -3,8 +3,8 @@ import { library } from '../../../scenarios/library.ts';
 import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
 import { createPageWith } from '../../page/playgroundPage.ts';
 import type { Page } from '../../contract/page.ts';
-import { trio } from '../../engine/testPage.ts';
-import { Bench, settled } from '../../page/testBench.ts';
+import { trio } from '../../engine/page.testkit.ts';
+import { Bench, settled } from '../../page/bench.testkit.ts';
 import { placeIn, suitableSpeed } from './storyFacts.ts';
 
 let bench: Bench;

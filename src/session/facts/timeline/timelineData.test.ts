@@ -3,13 +3,13 @@ import { note } from '../../../raft/notes.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster, freshNode } from '../../../trace/run.ts';
-import { appendEntries, appendEntriesReply, envelopeOf, noOps, requestVote, traceEvent } from '../../../trace/testEvent.ts';
+import { appendEntries, appendEntriesReply, envelopeOf, noOps, requestVote, traceEvent } from '../../../trace/event.testkit.ts';
 import type { NodeChange } from '../../contract/foresight.ts';
-import { frameOf, nodeFrame, votersOf } from '../testFrame.ts';
+import { frameOf, nodeFrame, votersOf } from '../frame.testkit.ts';
 import { armedTimers } from './timelineData.ts';
 import { TimelineBuilder } from './timelineBuilder.ts';
 import { causePath } from './timelineCauses.ts';
-import { list, source, timelineOf, campaign, wins, follows, does, lane } from './testTimeline.ts';
+import { list, source, timelineOf, campaign, wins, follows, does, lane } from './timeline.testkit.ts';
 
 describe('lanes', () => {
   it('follow roles and terms', () => {

@@ -1,6 +1,6 @@
 /** The timeline of a cluster that grows and whose members change, against what the nodes themselves say. */
 import { expect, it } from 'vitest';
-import { TestPage } from '../../engine/testPage.ts';
+import { TestPage } from '../../engine/page.testkit.ts';
 import { TimelineBuilder } from './timelineBuilder.ts';
 
 async function grown(): Promise<{ page: TestPage; builder: TimelineBuilder }> {

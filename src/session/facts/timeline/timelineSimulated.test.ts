@@ -11,7 +11,7 @@ import { NodeChangeWatch, nodesNow } from '../../engine/nodeChanges.ts';
 import type { NodeChange } from '../../contract/foresight.ts';
 import { changesFrom } from '../../contract/runUpdates.ts';
 import { leadershipOf } from '../whoLeads.ts';
-import { frameOf, nodeFrame, votersOf } from '../testFrame.ts';
+import { frameOf, nodeFrame, votersOf } from '../frame.testkit.ts';
 import type { Timeline } from './timelineData.ts';
 import { TimelineBuilder } from './timelineBuilder.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { appendEntries, envelopeOf } from '../../../trace/testEvent.ts';
-import { frameOf, nodeFrame } from '../testFrame.ts';
+import { appendEntries, envelopeOf } from '../../../trace/event.testkit.ts';
+import { frameOf, nodeFrame } from '../frame.testkit.ts';
 import { messagesTo, supposableSteps } from './whatIf.ts';
 
 it('what can happen to a node depends on how it stands', () => {

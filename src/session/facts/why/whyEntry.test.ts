@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { appendEntriesReply, envelopeOf } from '../../../trace/testEvent.ts';
+import { appendEntriesReply, envelopeOf } from '../../../trace/event.testkit.ts';
 import type { Frame } from '../../contract/frame.ts';
 import { copiesOf, placesOf, whyEntry } from './whyEntry.ts';
-import { cutBetween, pictured } from './testStage.ts';
+import { cutBetween, pictured } from './stage.testkit.ts';
 
 const at = (frame: Frame, id: string) => {
   const node = frame.nodes.find((each) => each.id === id);

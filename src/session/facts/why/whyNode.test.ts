@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { traceEvent } from '../../../trace/testEvent.ts';
+import { traceEvent } from '../../../trace/event.testkit.ts';
 import type { Frame } from '../../contract/frame.ts';
 import { questionOf, whysOf } from './whyNode.ts';
-import { cutBetween, pictured, progressOf } from './testStage.ts';
+import { cutBetween, pictured, progressOf } from './stage.testkit.ts';
 import type { Why } from './whyQuestions.ts';
 
 const asked = (frame: Frame, id: string, events: readonly TraceEvent[] = []): readonly Why[] => {

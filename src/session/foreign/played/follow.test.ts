@@ -1,6 +1,6 @@
 // Our nodes follow other systems' logs: the same leaders in the same order, or a reason and the line from which they don't.
 import { expect, it } from 'vitest';
-import { readSamples, readTexts } from '../../../importers/testRead.ts';
+import { readSamples, readTexts } from '../../../importers/read.testkit.ts';
 import type { ForeignTrace } from '../../../importers/foreignTrace.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import { runScenario } from '../../../scenarios/runner.ts';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { WorkUnderWay } from '../../contract/pageState.ts';
-import { trio } from '../../engine/testPage.ts';
+import { trio } from '../../engine/page.testkit.ts';
 import { createPageWith } from '../playgroundPage.ts';
-import { Bench } from '../testBench.ts';
+import { Bench } from '../bench.testkit.ts';
 import { Latest } from './engineClient.ts';
 
 function asking() {

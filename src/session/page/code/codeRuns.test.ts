@@ -7,10 +7,10 @@ import { WHOLE_RAFT } from '../../../own/texts/wholeRaft.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { RunSetup } from '../../../trace/run.ts';
 import type { EngineAnswer, EngineCall, EngineRequest } from '../../contract/engineProtocol.ts';
-import { trio } from '../../engine/testPage.ts';
+import { trio } from '../../engine/page.testkit.ts';
 import type { StartThread } from '../../sandbox/sandboxThread.ts';
 import { createPageWith } from '../playgroundPage.ts';
-import { Bench, settled, TestLine } from '../testBench.ts';
+import { Bench, settled, TestLine } from '../bench.testkit.ts';
 import { Consent, isTrusted, trustCode } from './consent.ts';
 
 beforeAll(() => allowCode(runCode));

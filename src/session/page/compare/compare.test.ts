@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { trio } from '../../engine/testPage.ts';
+import { trio } from '../../engine/page.testkit.ts';
 import type { Page } from '../../contract/page.ts';
 import { newestLeader } from '../../facts/clusterFacts.ts';
 import { createPageWith } from '../playgroundPage.ts';
-import { Bench, settled } from '../testBench.ts';
+import { Bench, settled } from '../bench.testkit.ts';
 
 let bench: Bench;
 let page: Page;

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { comparisons } from '../../../scenarios/comparisons.ts';
 import { committedIndex, highestTerm, newestLeader } from '../../facts/clusterFacts.ts';
 import { createPageWith } from '../playgroundPage.ts';
-import { Bench, settled } from '../testBench.ts';
+import { Bench, settled } from '../bench.testkit.ts';
 
 /** Both clusters at the end of a ready-made comparison. */
 async function ends(id: string) {

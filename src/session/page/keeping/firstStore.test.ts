@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { createPageWith } from '../playgroundPage.ts';
-import { Bench } from '../testBench.ts';
+import { Bench } from '../bench.testkit.ts';
 import { contentsOf, type KeptRow, readRow } from './keptRow.ts';
 import { readKept } from './readKept.ts';
 

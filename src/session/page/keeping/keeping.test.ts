@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { present } from '../../../base/assert.ts';
 import type { KeptRun } from '../../contract/engineProtocol.ts';
-import { trio } from '../../engine/testPage.ts';
+import { trio } from '../../engine/page.testkit.ts';
 import type { Page } from '../../contract/page.ts';
 import { firstRun } from '../opening.ts';
 import { createPageWith } from '../playgroundPage.ts';
-import { Bench, settled } from '../testBench.ts';
+import { Bench, settled } from '../bench.testkit.ts';
 import { Keeping, type KeepingParts } from './keeping.ts';
 import { KEPT_MOST, type KeptRow } from './keptRow.ts';
 import type { KeptNews, RunStorage } from './keptRuns.ts';

@@ -2,7 +2,7 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import type { PlaygroundDriver } from '../../../session/driving/drivingContract.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { createPageWith } from '../../../session/page/playgroundPage.ts';
-import { Bench } from '../../../session/page/testBench.ts';
+import { Bench } from '../../../session/page/bench.testkit.ts';
 import { driverOf } from './driver.ts';
 
 let page: Page;

@@ -1,8 +1,8 @@
 import { beforeEach, expect, it } from 'vitest';
-import { trio } from '../../../session/engine/testPage.ts';
+import { trio } from '../../../session/engine/page.testkit.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { createPageWith } from '../../../session/page/playgroundPage.ts';
-import { Bench, settled } from '../../../session/page/testBench.ts';
+import { Bench, settled } from '../../../session/page/bench.testkit.ts';
 import { newestLeader } from '../../../session/facts/clusterFacts.ts';
 import { sendOn } from './useClient.ts';
 

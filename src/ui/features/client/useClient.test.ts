@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { frameOf, nodeFrame } from '../../../session/facts/testFrame.ts';
+import { frameOf, nodeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import { client } from '../../../words/en/clientWords.ts';
 import { checkDraft, draftCommand, emptyDraft, inAnotherRun, inSession, keyOf, nextSeq } from './useClient.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
-import { nodeFrame } from '../../../session/facts/testFrame.ts';
-import { traceEvent } from '../../../trace/testEvent.ts';
+import { nodeFrame } from '../../../session/facts/frame.testkit.ts';
+import { traceEvent } from '../../../trace/event.testkit.ts';
 import { restoredFrom } from './DictPanel.tsx';
 
 const installed = note('snapshotInstalled', 'keepsTail', {

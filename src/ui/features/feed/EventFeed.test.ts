@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { appendEntries, envelopeOf, traceEvent } from '../../../trace/testEvent.ts';
+import { appendEntries, envelopeOf, traceEvent } from '../../../trace/event.testkit.ts';
 import { feedRows, rowKey, type FeedFilter } from './EventFeed.tsx';
 
 const all: FeedFilter = { node: null, decisionsOnly: false, foldHeartbeats: false };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/testFrame.ts';
+import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/frame.testkit.ts';
 import { moveSelection } from './LogMatrix.tsx';
 
 const frame = frameOf([

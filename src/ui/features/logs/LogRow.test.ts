@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { entriesOf } from '../../../session/facts/testFrame.ts';
+import { entriesOf } from '../../../session/facts/frame.testkit.ts';
 import { removedEntries } from './LogRow.tsx';
 
 const indexes = (gone: { index: number }[]) => gone.map((entry) => entry.index);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/testFrame.ts';
+import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/frame.testkit.ts';
 import { logs } from '../../../words/en/logWords.ts';
 import * as geometry from './geometry.ts';
 import { matrixModel } from './matrixModel.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { entriesOf, nodeFrame } from '../../../session/facts/testFrame.ts';
+import { entriesOf, nodeFrame } from '../../../session/facts/frame.testkit.ts';
 import { axisOf, cellWidth, columnWindow, columnX, followScroll, indexAt, lineX, revealScroll, sizesFor } from './geometry.ts';
 
 const sizes = sizesFor(5, 41, 'tall');

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { frameOf } from '../../../session/facts/testFrame.ts';
+import { frameOf } from '../../../session/facts/frame.testkit.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import { clipped, recentRequests } from './Clients.tsx';
 

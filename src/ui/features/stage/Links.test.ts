@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { appendEntries, envelopeOf } from '../../../trace/testEvent.ts';
+import { appendEntries, envelopeOf } from '../../../trace/event.testkit.ts';
 import { stageGeometry } from '../../viz/ring.ts';
 import { linkTrackOf, linkTracksOf, standingMessages } from './Links.tsx';
 

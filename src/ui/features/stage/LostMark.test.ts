@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { frameOf } from '../../../session/facts/testFrame.ts';
+import { frameOf } from '../../../session/facts/frame.testkit.ts';
 import { defaultNetwork } from '../../../trace/run.ts';
-import { appendEntries, envelopeOf, traceEvent } from '../../../trace/testEvent.ts';
+import { appendEntries, envelopeOf, traceEvent } from '../../../trace/event.testkit.ts';
 import { ghostOpacity, lostHoldMs, lostMessages } from './LostMark.tsx';
 
 const network = { ...defaultNetwork, latencyMs: [20, 20] as const };

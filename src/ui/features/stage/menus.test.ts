@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/testFrame.ts';
+import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import { freshCluster } from '../../../trace/run.ts';
-import { appendEntries, envelopeOf } from '../../../trace/testEvent.ts';
+import { appendEntries, envelopeOf } from '../../../trace/event.testkit.ts';
 import { en } from '../../../words/en/en.ts';
 import type { MenuEntry } from '../../components/menuEntry.ts';
 import type { NodePair } from '../../viz/cutLines.ts';

@@ -4,8 +4,8 @@ import type { CommandType, RunCommand } from '../../../trace/command.ts';
 import { describeRunCommand, formatCommand, formatLinks } from '../commandWords.ts';
 import { plain } from '../../text.ts';
 import { act } from './acts.ts';
-import { unnamed } from './testNotes.ts';
-import { appendEntries, envelopeOf, traceEvent } from '../../../trace/testEvent.ts';
+import { unnamed } from './notes.testkit.ts';
+import { appendEntries, envelopeOf, traceEvent } from '../../../trace/event.testkit.ts';
 
 describe('an entry’s command', () => {
   it('fits on one line', () => {

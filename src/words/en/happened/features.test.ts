@@ -4,8 +4,8 @@ import type { Configuration } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { plain } from '../../text.ts';
 import { ofNote } from './happened.ts';
-import { traceEvent } from '../../../trace/testEvent.ts';
-import { unnamed, type BasicNoteKind, type NoteCase } from './testNotes.ts';
+import { traceEvent } from '../../../trace/event.testkit.ts';
+import { unnamed, type BasicNoteKind, type NoteCase } from './notes.testkit.ts';
 
 const asked: PreVoteValues = {
   candidate: 'S5',

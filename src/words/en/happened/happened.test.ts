@@ -13,7 +13,7 @@ import {
   requestVoteReply,
   timeoutNow,
   traceEvent,
-} from '../../../trace/testEvent.ts';
+} from '../../../trace/event.testkit.ts';
 import { plain } from '../../text.ts';
 import { sectionLabel, sectionLabels } from '../nouns.ts';
 import { briefly, followed, happened } from './happened.ts';

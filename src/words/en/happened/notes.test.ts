@@ -3,8 +3,16 @@ import { note, type Note, type VoteValues } from '../../../raft/notes.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { plain } from '../../text.ts';
 import { ofNote } from './happened.ts';
-import { appendEntries, appendEntriesReply, envelopeOf, noOps, preVoteReply, timeoutNow, traceEvent } from '../../../trace/testEvent.ts';
-import { unnamed, type BasicNoteKind, type NoteCase } from './testNotes.ts';
+import {
+  appendEntries,
+  appendEntriesReply,
+  envelopeOf,
+  noOps,
+  preVoteReply,
+  timeoutNow,
+  traceEvent,
+} from '../../../trace/event.testkit.ts';
+import { unnamed, type BasicNoteKind, type NoteCase } from './notes.testkit.ts';
 
 const vote: VoteValues = {
   candidate: 'S5',

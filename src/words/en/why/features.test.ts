@@ -3,12 +3,12 @@ import { note } from '../../../raft/notes.ts';
 import type { Command, Configuration } from '../../../raft/types.ts';
 import { whyEntry } from '../../../session/facts/why/whyEntry.ts';
 import { whysOf } from '../../../session/facts/why/whyNode.ts';
-import { pictured, progressOf } from '../../../session/facts/why/testStage.ts';
-import { entriesOf } from '../../../session/facts/testFrame.ts';
+import { pictured, progressOf } from '../../../session/facts/why/stage.testkit.ts';
+import { entriesOf } from '../../../session/facts/frame.testkit.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { envelopeOf, installSnapshot, preVoteReply, requestVote, timeoutNow, traceEvent } from '../../../trace/testEvent.ts';
+import { envelopeOf, installSnapshot, preVoteReply, requestVote, timeoutNow, traceEvent } from '../../../trace/event.testkit.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { said } from './testSaid.ts';
+import { said } from './said.testkit.ts';
 
 const nodeIn = (frame: Frame, id: string): NodeFrame => {
   const node = frame.nodes.find((each) => each.id === id);

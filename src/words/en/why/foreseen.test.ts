@@ -12,9 +12,9 @@ import {
   requestVote,
   requestVoteReply,
   timeoutNow,
-} from '../../../trace/testEvent.ts';
-import { playedPictured, Stage } from '../../../session/facts/why/testStage.ts';
-import { said } from './testSaid.ts';
+} from '../../../trace/event.testkit.ts';
+import { playedPictured, Stage } from '../../../session/facts/why/stage.testkit.ts';
+import { said } from './said.testkit.ts';
 
 let stage: Stage;
 beforeAll(async () => {

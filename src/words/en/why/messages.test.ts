@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
 import { fateOf, type MessageFate } from '../../../session/facts/requestAttempts.ts';
 import { toForesee, whyMessage } from '../../../session/facts/why/whyMessage.ts';
-import { pictured, playedPictured, type Stage } from '../../../session/facts/why/testStage.ts';
+import { pictured, playedPictured, type Stage } from '../../../session/facts/why/stage.testkit.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import { appendEntries, envelopeOf, noOps, requestVote, traceEvent } from '../../../trace/testEvent.ts';
-import { said } from './testSaid.ts';
+import { appendEntries, envelopeOf, noOps, requestVote, traceEvent } from '../../../trace/event.testkit.ts';
+import { said } from './said.testkit.ts';
 
 /** The answer, with what the page's engine foresees. */
 function why({ page }: Stage, envelope: Envelope) {

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { playedPictured, Stage } from '../../../session/facts/why/testStage.ts';
-import { said } from './testSaid.ts';
+import { playedPictured, Stage } from '../../../session/facts/why/stage.testkit.ts';
+import { said } from './said.testkit.ts';
 
 describe('what if it crashed now', () => {
   let stage: Stage;

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
 import { whyEvent } from '../../../session/facts/why/chain.ts';
 import { whysOf } from '../../../session/facts/why/whyNode.ts';
-import { cutBetween, pictured, progressOf } from '../../../session/facts/why/testStage.ts';
+import { cutBetween, pictured, progressOf } from '../../../session/facts/why/stage.testkit.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import {
   appendEntries,
@@ -12,9 +12,9 @@ import {
   requestVote,
   requestVoteReply,
   traceEvent,
-} from '../../../trace/testEvent.ts';
+} from '../../../trace/event.testkit.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { said } from './testSaid.ts';
+import { said } from './said.testkit.ts';
 
 const ask = (frame: Frame, id: string, events: readonly TraceEvent[] = []) => {
   const node = frame.nodes.find((each) => each.id === id);

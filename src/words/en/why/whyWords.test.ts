@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
 import { whyEntry } from '../../../session/facts/why/whyEntry.ts';
-import { cutBetween, pictured, progressOf } from '../../../session/facts/why/testStage.ts';
+import { cutBetween, pictured, progressOf } from '../../../session/facts/why/stage.testkit.ts';
 import { entryAt } from '../../../session/facts/clusterFacts.ts';
-import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/testFrame.ts';
-import { appendEntries, appendEntriesReply, envelopeOf, traceEvent } from '../../../trace/testEvent.ts';
+import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/frame.testkit.ts';
+import { appendEntries, appendEntriesReply, envelopeOf, traceEvent } from '../../../trace/event.testkit.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { said } from './testSaid.ts';
+import { said } from './said.testkit.ts';
 
 const at = (frame: Frame, id: string) => {
   const node = frame.nodes.find((each) => each.id === id);

@@ -4,9 +4,9 @@ import type { NodeId, Term } from '../../../raft/types.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { type ClusterSetup, defaultDisk, defaultNetwork, freshCluster } from '../../../trace/run.ts';
-import { traceEvent } from '../../../trace/testEvent.ts';
+import { traceEvent } from '../../../trace/event.testkit.ts';
 import type { NodeChange, NodeSummary } from '../../contract/foresight.ts';
-import { frameOf, nodeFrame, votersOf } from '../testFrame.ts';
+import { frameOf, nodeFrame, votersOf } from '../frame.testkit.ts';
 import type { Timeline, TimelineSource } from './timelineData.ts';
 import { TimelineBuilder } from './timelineBuilder.ts';
 

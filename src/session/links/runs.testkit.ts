@@ -9,7 +9,7 @@ import type { RunCommand } from '../../trace/command.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 import type { EngineUpdate } from '../contract/engineProtocol.ts';
 import { openScenario } from '../engine/scenarioRun.ts';
-import { TestPage } from '../engine/testPage.ts';
+import { TestPage } from '../engine/page.testkit.ts';
 import { RunKeeper } from '../page/channel/engineClient.ts';
 import { firstRun } from '../page/opening.ts';
 import { readLink, writeLink } from './link.ts';

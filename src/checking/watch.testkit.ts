@@ -10,7 +10,7 @@ import type { Progress, RaftNode } from '../raft/state.ts';
 import type { Configuration, Entry, Log, NodeId, RaftOptions, Snapshot, Term } from '../raft/types.ts';
 import type { Disk, ObservedNode, RequestRecord, TraceEvent } from '../trace/event.ts';
 import { type ClusterSetup, freshCluster, type PreparedNode } from '../trace/run.ts';
-import { envelopeOf, traceEvent } from '../trace/testEvent.ts';
+import { envelopeOf, traceEvent } from '../trace/event.testkit.ts';
 import type { Violation } from '../trace/verdict.ts';
 import { type Checker, createChecker } from './checker.ts';
 

@@ -7,10 +7,10 @@ import type { Supposition } from '../../../simulation/suppose.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster, freshNode, type PreparedNode } from '../../../trace/run.ts';
-import { envelopeOf } from '../../../trace/testEvent.ts';
+import { envelopeOf } from '../../../trace/event.testkit.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
-import { TestPage } from '../../engine/testPage.ts';
-import { entriesOf, frameOf, nodeFrame, votersOf } from '../testFrame.ts';
+import { TestPage } from '../../engine/page.testkit.ts';
+import { entriesOf, frameOf, nodeFrame, votersOf } from '../frame.testkit.ts';
 import { whyWhatIf } from './whatIf.ts';
 import type { SupposedStep, Why } from './whyQuestions.ts';
 

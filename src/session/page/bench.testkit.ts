@@ -4,7 +4,7 @@ import type { EngineAnswer, EngineCall, EngineCancel, EngineLine, EnginePing } f
 import { Engine } from '../engine/engine.ts';
 import { createHandler } from '../engine/handle.ts';
 import { answerAboutCode } from '../engine/handlerRun.ts';
-import { MirrorHost } from '../engine/testPage.ts';
+import { MirrorHost } from '../engine/page.testkit.ts';
 import { FrameLoop } from './frameLoop.ts';
 import type { PageParts } from './playgroundPage.ts';
 

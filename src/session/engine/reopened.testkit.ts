@@ -9,7 +9,7 @@ import type { Frame } from '../contract/frame.ts';
 import { deriveSecondRun } from './deriveSecondRun.ts';
 import { Refusal } from './longWork.ts';
 import { openScenario, scenarioText } from './scenarioRun.ts';
-import { TestPage } from './testPage.ts';
+import { TestPage } from './page.testkit.ts';
 
 /** Both are played on by this much, so that what no screen shows has to be the same too. */
 const ONWARD_MS = 80;

@@ -2,7 +2,7 @@
 import { present } from '../../base/assert.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
-import { TestPage } from '../engine/testPage.ts';
+import { TestPage } from '../engine/page.testkit.ts';
 import { RunKeeper } from '../page/channel/engineClient.ts';
 import type { EngineUpdate } from '../contract/engineProtocol.ts';
 import { seenOf } from '../links/linkContents.ts';
