@@ -13,7 +13,7 @@ const pureCore = [
   'scenarios',
   'importers',
   'ask',
-  'hunt',
+  'fuzzer',
   'own',
   'judging',
 ].map((folder) => `src/${folder}/**/*.ts`);

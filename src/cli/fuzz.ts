@@ -8,7 +8,7 @@ import { bugNameOf } from './bugArgument.ts';
 import { callersFile, callOf } from './terminal.ts';
 import { fuzzActs } from './acts/actsProgram.ts';
 import { defaultEvents, parseArgs, type FuzzArgs, seedsIn } from './fuzz/args.ts';
-import { fuzz, type FuzzResult } from '../hunt/fuzzRun.ts';
+import { fuzz, type FuzzResult } from '../fuzzer/fuzzRun.ts';
 import { beginInline, runEvents } from '../hosts/inline/inlineHost.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { EventId } from '../trace/names.ts';

@@ -1,10 +1,10 @@
 /** Says whether somebody's Raft is right. The verdicts follow from the request alone: no clock and no chance have a say. */
 import type { Pieces } from '../base/pieces.ts';
 import { programOf } from '../hosts/nodeProgram.ts';
-import { type CodeLens, mendingChange } from '../hunt/blame.ts';
-import { hunt } from '../hunt/hunt.ts';
-import { type Harm, type HuntEvidence, isConclusive } from '../hunt/huntFind.ts';
-import { replayFind } from '../hunt/replayFind.ts';
+import { type CodeLens, mendingChange } from '../fuzzer/blame.ts';
+import { hunt } from '../fuzzer/hunt.ts';
+import { type Harm, type HuntEvidence, isConclusive } from '../fuzzer/huntFind.ts';
+import { replayFind } from '../fuzzer/replayFind.ts';
 import { loadRaft } from '../own/loadCode.ts';
 import { checkCode } from '../own/runCode.ts';
 import { SAVING_RAFT, SNAPSHOT_RAFT } from '../own/texts/variants.ts';

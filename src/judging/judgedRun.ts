@@ -4,7 +4,7 @@ import { createChecker } from '../checking/checker.ts';
 import { InlineHost, runOne } from '../hosts/inline/inlineHost.ts';
 import { NodeFailure } from '../hosts/host.ts';
 import type { NodeProgram } from '../hosts/nodeProgram.ts';
-import { isHarmless, isLeftOpen } from '../hunt/quarry.ts';
+import { isHarmless, isLeftOpen } from '../fuzzer/quarry.ts';
 import type { Entry, NodeId } from '../raft/types.ts';
 import { LimitReached } from '../simulation/limits.ts';
 import { Simulation } from '../simulation/simulation.ts';

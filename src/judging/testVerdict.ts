@@ -1,5 +1,5 @@
 /** What the judge is asked, and what it says, as data. The sentences are made in `words/en/ownTests.ts`. */
-import type { Harm, HuntEvidence, KeptFind } from '../hunt/huntFind.ts';
+import type { Harm, HuntEvidence, KeptFind } from '../fuzzer/huntFind.ts';
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
 import type { CodeSlip } from '../trace/code.ts';
 import type { EventId } from '../trace/names.ts';

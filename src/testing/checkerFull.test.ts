@@ -4,7 +4,7 @@
  * everything after every event finds no more than looking at what changed.
  */
 import { describe, expect, it } from 'vitest';
-import { trouble } from '../hunt/fuzzRun.ts';
+import { trouble } from '../fuzzer/fuzzRun.ts';
 import { createChecker, type Checker } from '../checking/checker.ts';
 import { sweep } from './sweep.ts';
 

@@ -1,7 +1,7 @@
 /** The same run gives the same trace: again, replayed, from a checkpoint, looked at on the way, in other slices of time. */
 import { describe, expect, it } from 'vitest';
 import { createPrng, nextBelow, nextMs } from '../base/prng.ts';
-import { trouble } from '../hunt/fuzzRun.ts';
+import { trouble } from '../fuzzer/fuzzRun.ts';
 import { beginInline, commandNow, InlineHost, restoreInline, runEvents, runOne, runUntil } from '../hosts/inline/inlineHost.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { TraceEvent } from '../trace/event.ts';

@@ -7,7 +7,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { rulesWith } from '../bugs/registry.ts';
-import { trouble } from '../hunt/fuzzRun.ts';
+import { trouble } from '../fuzzer/fuzzRun.ts';
 import { beginInline, type InlineHost } from '../hosts/inline/inlineHost.ts';
 import { foretell } from '../hosts/inline/foretell.ts';
 import { foresee, type Foreseen } from '../raft/foresee.ts';

@@ -3,7 +3,7 @@
  * this thread (hostContract.ts), and in a real browser for those of workers.
  */
 import { createPrng, nextBelow } from '../base/prng.ts';
-import { fuzz } from '../hunt/fuzzRun.ts';
+import { fuzz } from '../fuzzer/fuzzRun.ts';
 import { boot, drive } from '../hosts/drive.ts';
 import { NodeFailure, type NodeHost, type ProcessLost } from '../hosts/host.ts';
 import { beginInline, runEvents, runOne } from '../hosts/inline/inlineHost.ts';

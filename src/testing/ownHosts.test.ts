@@ -6,7 +6,7 @@ import { allowCode } from '../hosts/nodeProgram.ts';
 import { createNodeProcess } from '../hosts/worker/nodeProcess.ts';
 import type { PortHandover, ToNode } from '../hosts/worker/protocol.ts';
 import { WorkerHost } from '../hosts/worker/workerHost.ts';
-import { fuzz } from '../hunt/fuzzRun.ts';
+import { fuzz } from '../fuzzer/fuzzRun.ts';
 import { runCode } from '../own/runCode.ts';
 import { ours, rewritten } from '../own/code.testkit.ts';
 import { SAVING_RAFT, SNAPSHOT_RAFT } from '../own/texts/variants.ts';

@@ -1,6 +1,6 @@
 /** What once failed, by what it showed. Seeds are those of `npm run fuzz -- --seed N`, with `--arm broad` in the list. */
 import { expect, test } from 'vitest';
-import { fuzz } from '../hunt/fuzzRun.ts';
+import { fuzz } from '../fuzzer/fuzzRun.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { runScenario } from '../scenarios/runner.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';

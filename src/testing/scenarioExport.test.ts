@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createPrng, nextBelow } from '../base/prng.ts';
-import { trouble } from '../hunt/fuzzRun.ts';
+import { trouble } from '../fuzzer/fuzzRun.ts';
 import { compareSchedule } from '../cli/fuzz/schedules.ts';
 import { runUntil } from '../hosts/inline/inlineHost.ts';
 import { allowCode } from '../hosts/nodeProgram.ts';

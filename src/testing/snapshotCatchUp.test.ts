@@ -1,6 +1,6 @@
 /** A follower catches up from a snapshot while a client keeps writing, and the log that its leader keeps for it is bounded. P7 */
 import { describe, expect, it } from 'vitest';
-import { WatchedRun } from '../hunt/watchedRun.ts';
+import { WatchedRun } from '../fuzzer/watchedRun.ts';
 import type { SeenNode } from '../checking/logView.ts';
 import type { NoteKind, NoteValues } from '../raft/notes.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';

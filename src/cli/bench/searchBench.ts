@@ -4,10 +4,10 @@ import { createPrng, nextBelow, type Prng } from '../../base/prng.ts';
 import { rulesWith } from '../../bugs/registry.ts';
 import { createLinearizability } from '../../checking/linearizability/linearizability.ts';
 import { type CallAnswer, type DictCall, dictModel } from '../../checking/linearizability/objectModel.ts';
-import { fuzz } from '../../hunt/fuzzRun.ts';
-import { randomSetup } from '../../hunt/randomSetup.ts';
-import { FEW_NODES, randomMixture, someOf, swarm } from '../../hunt/swarm.ts';
-import { WatchedRun } from '../../hunt/watchedRun.ts';
+import { fuzz } from '../../fuzzer/fuzzRun.ts';
+import { randomSetup } from '../../fuzzer/randomSetup.ts';
+import { FEW_NODES, randomMixture, someOf, swarm } from '../../fuzzer/swarm.ts';
+import { WatchedRun } from '../../fuzzer/watchedRun.ts';
 import { exploreCore, testedBounds } from '../../model/exploration.ts';
 
 // How fast the exhaustive search goes through states of the real core, every invariant checked and the model beside it.

@@ -1,6 +1,6 @@
 /** The words after `npm run fuzz --`. */
 import { callOf } from '../terminal.ts';
-import { ARMS, type Arm } from '../../hunt/fuzzRun.ts';
+import { ARMS, type Arm } from '../../fuzzer/fuzzRun.ts';
 
 export interface FuzzArgs {
   readonly first: number;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { present } from '../../base/assert.ts';
-import { fuzz, type FuzzResult } from '../../hunt/fuzzRun.ts';
+import { fuzz, type FuzzResult } from '../../fuzzer/fuzzRun.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import { runScenario } from '../../scenarios/runner.ts';

@@ -1,10 +1,10 @@
 /** Reduces a run that the fuzzer found, and writes it as a scenario. */
 import { finish } from '../../base/pieces.ts';
 import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
-import type { FuzzResult } from '../../hunt/fuzzRun.ts';
-import { quarryOf } from '../../hunt/quarry.ts';
-import { runFor, shrink } from '../../hunt/shrink.ts';
-import { play } from '../../hunt/shrinkTrial.ts';
+import type { FuzzResult } from '../../fuzzer/fuzzRun.ts';
+import { quarryOf } from '../../fuzzer/quarry.ts';
+import { runFor, shrink } from '../../fuzzer/shrink.ts';
+import { play } from '../../fuzzer/shrinkTrial.ts';
 import { exportScenario, printScenario } from '../../scenarios/export/export.ts';
 import { exportedRun } from '../../scenarios/export/exportedRun.ts';
 import type { EventId } from '../../trace/names.ts';

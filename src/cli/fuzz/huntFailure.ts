@@ -1,6 +1,6 @@
 /** How long until fuzzing sees a mistake: seeds one after the other, from a first one on. */
 import { bugZoo } from '../../bugs/zoo.ts';
-import { fuzz, type FuzzOptions, type FuzzResult } from '../../hunt/fuzzRun.ts';
+import { fuzz, type FuzzOptions, type FuzzResult } from '../../fuzzer/fuzzRun.ts';
 
 export interface FuzzFailure extends FuzzResult {
   readonly finding: NonNullable<FuzzResult['finding']>;

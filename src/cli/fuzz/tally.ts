@@ -1,6 +1,6 @@
 /** Counts the fuzzer's runs, and says what they come to. */
-import type { FuzzResult } from '../../hunt/fuzzRun.ts';
-import { isConclusive } from '../../hunt/huntFind.ts';
+import type { FuzzResult } from '../../fuzzer/fuzzRun.ts';
+import { isConclusive } from '../../fuzzer/huntFind.ts';
 
 export class FuzzTally {
   failures = 0;

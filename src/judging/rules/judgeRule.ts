@@ -1,8 +1,8 @@
 /** The verdict on one rule: its table first, then a run in which the difference shows. It runs people's code, so it's a job of the sandbox. */
 import { present } from '../../base/assert.ts';
 import type { Pieces } from '../../base/pieces.ts';
-import { hunt } from '../../hunt/hunt.ts';
-import { type Harm, isConclusive } from '../../hunt/huntFind.ts';
+import { hunt } from '../../fuzzer/hunt.ts';
+import { type Harm, isConclusive } from '../../fuzzer/huntFind.ts';
 import { Slipped } from '../../own/guards.ts';
 import { checkCode, ruleOf } from '../../own/runCode.ts';
 import { paperRules } from '../../raft/rules.ts';

@@ -1,5 +1,5 @@
 /** A scenario as a Playwright test that does the same: what *Copy as Playwright test* gives. docs/playwright.md */
-import type { HuntFind } from '../../hunt/huntFind.ts';
+import type { HuntFind } from '../../fuzzer/huntFind.ts';
 import type { ScenarioDocument, StepDocument } from '../../trace/scenario.ts';
 
 /** Steps that the fixture has a word for; all others are handed to it as they are. */

@@ -1,5 +1,5 @@
 /** What a hunt's find can be made into, on the page and on the command line alike. */
-import type { HuntFind } from '../../hunt/huntFind.ts';
+import type { HuntFind } from '../../fuzzer/huntFind.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 import type { KeptRun } from '../contract/engineProtocol.ts';
 import { writeLink } from './link.ts';

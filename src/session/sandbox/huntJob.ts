@@ -1,9 +1,9 @@
 /** The hunt as a job of the sandbox. */
 import type { Pieces } from '../../base/pieces.ts';
-import type { CodeLens } from '../../hunt/blame.ts';
-import { findAgain } from '../../hunt/explainFind.ts';
-import { hunt } from '../../hunt/hunt.ts';
-import type { HuntBudget, HuntFind, HuntProgress, HuntTarget } from '../../hunt/huntFind.ts';
+import type { CodeLens } from '../../fuzzer/blame.ts';
+import { findAgain } from '../../fuzzer/explainFind.ts';
+import { hunt } from '../../fuzzer/hunt.ts';
+import type { HuntBudget, HuntFind, HuntProgress, HuntTarget } from '../../fuzzer/huntFind.ts';
 import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../own/texts/variants.ts';
 import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
 import { traceEvent } from '../../own/traceCode.ts';

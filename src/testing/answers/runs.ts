@@ -1,7 +1,7 @@
 /** Every run that comes with the page, and some of the fuzzer's: setup, commands, and how far it goes. */
 import { present } from '../../base/assert.ts';
 import { finish } from '../../base/pieces.ts';
-import { fuzz } from '../../hunt/fuzzRun.ts';
+import { fuzz } from '../../fuzzer/fuzzRun.ts';
 import { challenges, course, findTheBug } from '../../scenarios/course.ts';
 import { comparisons } from '../../scenarios/comparisons.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';

@@ -2,11 +2,11 @@
 import { describe, expect, it } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { hunt } from '../../cli/fuzz/huntFailure.ts';
-import { loadRun } from '../../hunt/catchUp.ts';
-import { armOf, fuzz } from '../../hunt/fuzzRun.ts';
-import { quarryOf } from '../../hunt/quarry.ts';
-import { shrink } from '../../hunt/shrink.ts';
-import { WatchedRun } from '../../hunt/watchedRun.ts';
+import { loadRun } from '../../fuzzer/catchUp.ts';
+import { armOf, fuzz } from '../../fuzzer/fuzzRun.ts';
+import { quarryOf } from '../../fuzzer/quarry.ts';
+import { shrink } from '../../fuzzer/shrink.ts';
+import { WatchedRun } from '../../fuzzer/watchedRun.ts';
 import { paperRules } from '../../raft/rules.ts';
 import { variantOf } from '../brokenVariants.ts';
 import { fullOnly, sweep } from '../sweep.ts';

@@ -4,8 +4,8 @@
  * `npm run fuzz` goes on from here for as long as one likes.
  */
 import { describe, expect, it } from 'vitest';
-import { armOf, ARMS, fuzz, trouble, type Arm } from '../../hunt/fuzzRun.ts';
-import { MOST_EVENTS } from '../../hunt/watchedRun.ts';
+import { armOf, ARMS, fuzz, trouble, type Arm } from '../../fuzzer/fuzzRun.ts';
+import { MOST_EVENTS } from '../../fuzzer/watchedRun.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { CommandType } from '../../trace/command.ts';
 import { replayRun } from '../replayRun.ts';

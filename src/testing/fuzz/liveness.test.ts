@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createPrng } from '../../base/prng.ts';
-import { chooseCore } from '../../hunt/liveness.ts';
+import { chooseCore } from '../../fuzzer/liveness.ts';
 import { nodeOf } from '../../raft/node.testkit.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Configuration } from '../../raft/types.ts';

@@ -1,7 +1,7 @@
 /** Does fuzzing find what is wrong? With a rule broken, some runs from a fixed seed on have to show it, and shrink to a short story. */
 import { describe, expect, it } from 'vitest';
 import { bugZoo } from '../../bugs/zoo.ts';
-import { fuzz, type FuzzOptions } from '../../hunt/fuzzRun.ts';
+import { fuzz, type FuzzOptions } from '../../fuzzer/fuzzRun.ts';
 import { hunt, type FuzzFailure } from '../../cli/fuzz/huntFailure.ts';
 import type { Rules } from '../../raft/rules.ts';
 import { variantOf } from '../brokenVariants.ts';

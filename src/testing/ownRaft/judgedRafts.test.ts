@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
 import { allowCode, programOf } from '../../hosts/nodeProgram.ts';
-import { hunt } from '../../hunt/hunt.ts';
+import { hunt } from '../../fuzzer/hunt.ts';
 import { judgeCode } from '../../judging/judgeCode.ts';
 import { unsteadiness } from '../../judging/lab/playLab.ts';
 import { scenesOf } from '../../judging/sentences/judgeSentences.ts';

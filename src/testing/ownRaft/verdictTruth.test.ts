@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { isPassed, judgementDocument, TestReport } from '../../cli/testReport.ts';
 import { allowCode, programOf } from '../../hosts/nodeProgram.ts';
-import { hunt } from '../../hunt/hunt.ts';
+import { hunt } from '../../fuzzer/hunt.ts';
 import { judgeCode } from '../../judging/judgeCode.ts';
 import { labTests } from '../../judging/lab/labTests.ts';
 import { playLab } from '../../judging/lab/playLab.ts';

@@ -3,7 +3,7 @@
  * fault; `npm run fuzz -- --schedules 3` goes on from here for as long as one likes.
  */
 import { describe, expect, it } from 'vitest';
-import { byHand, trouble } from '../../hunt/fuzzRun.ts';
+import { byHand, trouble } from '../../fuzzer/fuzzRun.ts';
 import { compareCone, compareSchedule, fuzzSchedules } from '../../cli/fuzz/schedules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { printScenario } from '../../scenarios/export/export.ts';

@@ -12,7 +12,7 @@ import {
   isConclusive,
   type NodePart,
   type StepAspect,
-} from '../../hunt/huntFind.ts';
+} from '../../fuzzer/huntFind.ts';
 import { noteOnTop } from '../../trace/reasonRanks.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import { plain, say, type Piece, type Sentences, type Text, told } from '../text.ts';

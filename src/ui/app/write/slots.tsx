@@ -12,7 +12,7 @@ interface RailEntry {
   readonly Code?: ComponentType;
 }
 
-const found = () => import('../../features/hunt/FoundRail.tsx');
+const found = () => import('../../features/fuzzer/FoundRail.tsx');
 const course = () => import('../../features/write/CourseRail.tsx');
 const step: RailEntry = { called: 'task', Rail: lazyPart(async () => (await course()).StepRail) };
 

@@ -3,7 +3,7 @@ import { Check } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { grouped } from '../../../base/numberText.ts';
 import { bugZoo, findBug } from '../../../bugs/zoo.ts';
-import { HUNT_EVENTS, HUNT_FAULTS, type HuntFind, type HuntProgress, isConclusive, NO_EVIDENCE } from '../../../hunt/huntFind.ts';
+import { HUNT_EVENTS, HUNT_FAULTS, type HuntFind, type HuntProgress, isConclusive, NO_EVIDENCE } from '../../../fuzzer/huntFind.ts';
 import { plain } from '../../../words/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { Segmented } from '../../components/Controls.tsx';

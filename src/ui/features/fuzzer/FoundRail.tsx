@@ -1,7 +1,7 @@
 /** Beside the editor: the line that tells of the background hunt, and the rail that tells what it has found. */
 import { Check, CircleAlert, X } from 'lucide-react';
 import { Fragment, useEffect } from 'react';
-import type { HuntFind } from '../../../hunt/huntFind.ts';
+import type { HuntFind } from '../../../fuzzer/huntFind.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import type { WordsOf } from '../../../words/catalogue.ts';
 import { plain } from '../../../words/text.ts';

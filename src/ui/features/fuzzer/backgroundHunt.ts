@@ -4,7 +4,7 @@
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { type HuntEvidence, type HuntFind, type HuntProgress, NO_EVIDENCE, sumOfEvidence } from '../../../hunt/huntFind.ts';
+import { type HuntEvidence, type HuntFind, type HuntProgress, NO_EVIDENCE, sumOfEvidence } from '../../../fuzzer/huntFind.ts';
 import { isTrusted } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
 import type { ClusterCode } from '../../../trace/run.ts';

@@ -2,7 +2,7 @@
 import { ChevronDown, Play } from 'lucide-react';
 import { use } from 'react';
 import { findBug } from '../../../bugs/zoo.ts';
-import type { FindMoment, HuntFind } from '../../../hunt/huntFind.ts';
+import type { FindMoment, HuntFind } from '../../../fuzzer/huntFind.ts';
 import { printScenario } from '../../../scenarios/export/export.ts';
 import { playwrightTestOfFind } from '../../../session/driving/testText.ts';
 import { linkOfFind } from '../../../session/links/findExports.ts';

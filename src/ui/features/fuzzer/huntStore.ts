@@ -1,7 +1,7 @@
 /** The hunt that somebody starts in the panel, and the find that is on the stage. Both outlast the views that show them. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { HUNT_FAULTS, type HuntFault, type HuntFind, type HuntProgress, type HuntTarget } from '../../../hunt/huntFind.ts';
+import { HUNT_FAULTS, type HuntFault, type HuntFind, type HuntProgress, type HuntTarget } from '../../../fuzzer/huntFind.ts';
 import type { KeptRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { runOfFind } from '../../../session/links/findExports.ts';
