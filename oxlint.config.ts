@@ -14,7 +14,7 @@ const pureCore = [
   'importers',
   'ask',
   'fuzzer',
-  'own',
+  'userCode',
   'judging',
 ].map((folder) => `src/${folder}/**/*.ts`);
 const takeTime = 'Time is an argument below session/: take a VirtualMs.';

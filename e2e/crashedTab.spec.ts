@@ -1,5 +1,5 @@
 /** A tab that dies while somebody's code runs: nothing is lost, and no other tab runs that code by itself. */
-import { WHOLE_RAFT } from '../src/own/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../src/userCode/texts/wholeRaft.ts';
 import { classOf, electing, showAnswers } from './support/codeAnswers.ts';
 import { withoutTimersFrom } from './support/pace.ts';
 import { Playground } from './support/playground.ts';

@@ -1,7 +1,7 @@
 /** The page without a connection, and while the site is renewed under it. */
 import { expect, type Page, test as base } from './support/test.ts';
 import { findBrowserWithWindows } from '../tools/browser.mjs';
-import { WHOLE_RAFT } from '../src/own/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../src/userCode/texts/wholeRaft.ts';
 import { type Deployed, deploy, farHostArguments } from './support/deployed.ts';
 import { NumbersDesk, ownQuestion } from './support/numbers.ts';
 import { Playground } from './support/playground.ts';

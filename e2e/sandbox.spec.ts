@@ -1,7 +1,7 @@
 /** People's code in the sandbox, in every browser (`npm run browsers`): it runs, it reaches nothing, and it is ended if it doesn't end. */
 import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { WHOLE_RAFT } from '../src/own/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../src/userCode/texts/wholeRaft.ts';
 import { classOf, electing, showAnswers } from './support/codeAnswers.ts';
 import { Playground } from './support/playground.ts';
 import { expect, test } from './support/test.ts';

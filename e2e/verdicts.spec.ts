@@ -1,5 +1,5 @@
 /** What the page says of somebody's code is about the text in the editor, and hides no remark and no skipped test. */
-import { legalVariants } from '../src/testing/ownRaft/legalVariants.ts';
+import { legalVariants } from '../src/testing/userRafts/legalVariants.ts';
 import { complaints } from './support/axe.ts';
 import { expect, test } from './support/test.ts';
 import { WriteDesk } from './support/writeDesk.ts';

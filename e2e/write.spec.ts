@@ -1,5 +1,5 @@
 /** "Write Raft": the editor beside the stage. Its main journey is in everywhere.spec.ts. */
-import { WHOLE_RAFT } from '../src/own/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../src/userCode/texts/wholeRaft.ts';
 import { complaints, complaintsInBothThemes } from './support/axe.ts';
 import { expect, test } from './support/test.ts';
 import { lineWith, WriteDesk } from './support/writeDesk.ts';

@@ -1,5 +1,5 @@
 /** Answers to the stage "Stand" as homework, and the teacher's way to their table. */
-import { WHOLE_RAFT } from '../../src/own/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../../src/userCode/texts/wholeRaft.ts';
 import { writeCodeAnswer } from '../../src/session/homework/codeHomework.ts';
 import { Playground } from './playground.ts';
 import type { Page } from './test.ts';

@@ -1,5 +1,5 @@
 /** "Write Raft" as somebody at the keyboard uses it. */
-import { WHOLE_RAFT } from '../../src/own/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../../src/userCode/texts/wholeRaft.ts';
 import { limitBackgroundHunt, paceFrames } from './pace.ts';
 import { Playground } from './playground.ts';
 import { expect, type Locator, type Page } from './test.ts';

@@ -5,8 +5,8 @@
 import { spawnSync } from 'node:child_process';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { printable } from '../base/quote.ts';
-import type { AskProgram } from '../own/execNode.ts';
-import { Slipped } from '../own/guards.ts';
+import type { AskProgram } from '../userCode/execNode.ts';
+import { Slipped } from '../userCode/guards.ts';
 
 /** `says`: the end of standard error. */
 type PipeAnswer = string | { readonly status: string | null; readonly says: string; readonly pid?: number; readonly surplus?: string };

@@ -1,12 +1,12 @@
-/** `homework`; `--run-code` with real child processes. src/testing/ownRaft/grading.test.ts has what needs none. */
+/** `homework`; `--run-code` with real child processes. src/testing/userRafts/grading.test.ts has what needs none. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
 import { solutionOfStage, startOfStage } from '../judging/course/stepTexts.ts';
 import type { JudgedStage } from '../judging/testList.ts';
-import { ours, rewritten, UNCOUNTED_MEMORY } from '../own/code.testkit.ts';
-import { WHOLE_RAFT } from '../own/texts/wholeRaft.ts';
+import { ours, rewritten, UNCOUNTED_MEMORY } from '../userCode/code.testkit.ts';
+import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
 import type { GradingOptions } from '../session/homework/codeGrading.ts';
 import { writeCodeAnswer } from '../session/homework/codeHomework.ts';
 import { writeTask } from '../session/homework/taskLinks.ts';

@@ -9,7 +9,7 @@ import { bugZoo } from '../bugs/zoo.ts';
 import { allowCode } from '../hosts/nodeProgram.ts';
 import { hunt } from '../fuzzer/hunt.ts';
 import { HUNT_EVENTS, HUNT_FAULTS, type HuntBudget, type HuntFind, type HuntTarget, isConclusive } from '../fuzzer/huntFind.ts';
-import { checkCode, runCode } from '../own/runCode.ts';
+import { checkCode, runCode } from '../userCode/runCode.ts';
 import { paperRules } from '../raft/rules.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { ScenarioDefect } from '../scenarios/decode/reader.ts';

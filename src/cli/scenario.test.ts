@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { WHOLE_RAFT } from '../own/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
 import { sampleOf } from '../testing/sweep.ts';
 import type { Pace } from './terminal.ts';
 import { scenarioProgram } from './scenarioProgram.ts';

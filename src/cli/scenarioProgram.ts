@@ -81,7 +81,7 @@ async function runFile(
   const scenario = decodeScenario(typeof source === 'string' ? source : source.text);
   if (holdsCode(scenario)) {
     if (!runsCode) throw codeNotRun(file);
-    allowCode((await import('../own/runCode.ts')).runCode);
+    allowCode((await import('../userCode/runCode.ts')).runCode);
   }
   const out = trace === null ? null : openTraceAt(trace, full);
   const world = createInlineWorld(scenario.setup, { listener: (event) => out?.add(event) });

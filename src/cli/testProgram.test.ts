@@ -2,8 +2,8 @@ import { mkdtempSync, readFileSync, rmSync, unwatchFile, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { UNCOUNTED_MEMORY } from '../own/code.testkit.ts';
-import { WHOLE_RAFT } from '../own/texts/wholeRaft.ts';
+import { UNCOUNTED_MEMORY } from '../userCode/code.testkit.ts';
+import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { readLink } from '../session/links/link.ts';
 import { fullOnly, sampleOf } from '../testing/sweep.ts';

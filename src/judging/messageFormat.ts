@@ -2,7 +2,7 @@
  * Whether the code's messages differ from those of our nodes. If they do, a test that goes wrong in a mixed cluster proves
  * nothing about the code: it may wait for a field that our nodes never send.
  */
-import { ownFieldNames } from '../own/ownMessages.ts';
+import { ownFieldNames } from '../userCode/ownMessages.ts';
 import { type JudgedProgram, TestEnded } from './judgedRun.ts';
 import { voteScenes } from './sentences/electionScenes.ts';
 import { snapshotScenes } from './sentences/lastingScenes.ts';

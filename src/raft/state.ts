@@ -214,10 +214,10 @@ export interface NodeCode {
   readonly rule?: string;
 }
 
-/** Somebody's own data, as JSON can hold it (own/packedValue.ts). Never changed. */
+/** Somebody's own data, as JSON can hold it (userCode/packedValue.ts). Never changed. */
 export type PackedValue = readonly (string | number | boolean | null)[];
 
-/** src/own keeps more in it. */
+/** src/userCode keeps more in it. */
 export interface OwnPart {
   /** All but the log's entries. */
   readonly fields: PackedValue;

@@ -26,7 +26,7 @@ const ranks: Readonly<Record<string, number>> = {
   scenarios: 4,
   ask: 5,
   fuzzer: 5,
-  own: 5,
+  userCode: 5,
   judging: 6,
   session: 7,
   words: 8,
@@ -93,7 +93,7 @@ const behindWall = [
   'scenarios',
   'ask',
   'fuzzer',
-  'own',
+  'userCode',
   'judging',
   'session/engine',
 ];

@@ -1,6 +1,6 @@
 /** The driver's `step` takes every step of a scenario file, and makes the same trace of it. */
 import { beforeEach, expect, it } from 'vitest';
-import { WHOLE_RAFT } from '../own/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import type { ActionName, ScenarioDocument, StepDocument } from '../trace/scenario.ts';
 import { drivenPage, ELECTION, manualScenario, scenarioCommand } from './drivenPage.ts';

@@ -1,6 +1,6 @@
 /** The fixture and the `scenario` command give the same verdict, and neither says that all is well without evidence. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { WHOLE_RAFT } from '../own/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
 import { zooScenarios } from '../scenarios/scenarioZoo.ts';
 import type { Page } from '../session/contract/page.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';

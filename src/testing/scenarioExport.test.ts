@@ -4,7 +4,7 @@ import { trouble } from '../fuzzer/fuzzRun.ts';
 import { compareSchedule } from '../cli/fuzz/schedules.ts';
 import { runUntil } from '../hosts/inline/inlineHost.ts';
 import { allowCode } from '../hosts/nodeProgram.ts';
-import { runCode } from '../own/runCode.ts';
+import { runCode } from '../userCode/runCode.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { exportScenario, printScenario } from '../scenarios/export/export.ts';
 import { exportedRun, type ExportedRun } from '../scenarios/export/exportedRun.ts';

@@ -5,9 +5,9 @@ import { allowCode } from '../../hosts/nodeProgram.ts';
 import { judgeCode } from '../../judging/judgeCode.ts';
 import { isSentence } from '../../judging/testList.ts';
 import type { TestVerdict } from '../../judging/testVerdict.ts';
-import { runCode } from '../../own/runCode.ts';
-import { SNAPSHOT_RAFT } from '../../own/texts/variants.ts';
-import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
+import { runCode } from '../../userCode/runCode.ts';
+import { SNAPSHOT_RAFT } from '../../userCode/texts/variants.ts';
+import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { type BenchRow, count, median } from './benchTable.ts';
 
 function usedMs(): number {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
-import { checkCode, runCode } from '../../own/runCode.ts';
+import { checkCode, runCode } from '../../userCode/runCode.ts';
 import { fullOnly, sampleOf } from '../../testing/sweep.ts';
 import { judgeCode } from '../judgeCode.ts';
 import { type JudgedStage, judgedStages } from '../testList.ts';

@@ -4,8 +4,8 @@
  */
 import { parser } from '@lezer/javascript';
 import { present } from '../../base/assert.ts';
-import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../own/texts/variants.ts';
-import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
+import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../userCode/texts/variants.ts';
+import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import type { JudgedStage } from '../testList.ts';
 import { type CourseStep, courseSteps, stepsOfStage } from './courseSteps.ts';
 

@@ -4,8 +4,8 @@
  * checkers compare has to have its type, since a comparison with anything else is false and would hide a violation.
  */
 import type { MemoryPatch } from '../../hosts/worker/memoryPatch.ts';
-import { commandIn, isRecord, isWhole } from '../../own/ownEntries.ts';
-import { fieldNamesOf } from '../../own/ownMessages.ts';
+import { commandIn, isRecord, isWhole } from '../../userCode/ownEntries.ts';
+import { fieldNamesOf } from '../../userCode/ownMessages.ts';
 import type { Outcome } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Entry } from '../../raft/types.ts';

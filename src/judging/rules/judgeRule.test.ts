@@ -2,7 +2,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { ClientHistory } from '../../checking/linearizability/clientHistory.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
-import { runCode } from '../../own/runCode.ts';
+import { runCode } from '../../userCode/runCode.ts';
 import { sampleOf, sweep } from '../../testing/sweep.ts';
 import { judgeRule, type RuleVerdict } from './judgeRule.ts';
 import { inHand, tableOf, type WrittenRule } from './ruleCases.ts';

@@ -1,5 +1,5 @@
 /** A learner's rule beside the paper's, case by case. */
-import { Slipped } from '../../own/guards.ts';
+import { Slipped } from '../../userCode/guards.ts';
 import { paperRules } from '../../raft/rules.ts';
 import type { Json } from '../../trace/scenario.ts';
 import type { RuleExercise } from './ruleExercises.ts';

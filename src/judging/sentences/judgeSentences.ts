@@ -3,7 +3,7 @@
  * test of the rule that it breaks should turn red: the others wait for it.
  */
 import type { Pieces } from '../../base/pieces.ts';
-import type { OwnEntry } from '../../own/ownEntries.ts';
+import type { OwnEntry } from '../../userCode/ownEntries.ts';
 import { type JudgedProgram, TestEnded } from '../judgedRun.ts';
 import { skippedForFormat } from '../messageFormat.ts';
 import { type JudgedStage, judgedStages, type SentenceId, sentencesOfStage, stageOfTest } from '../testList.ts';

@@ -2,7 +2,7 @@
 import type { Pieces } from '../../base/pieces.ts';
 import { InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost.ts';
 import { programOf } from '../../hosts/nodeProgram.ts';
-import { traceStep } from '../../own/traceCode.ts';
+import { traceStep } from '../../userCode/traceCode.ts';
 import { cloneNode } from '../../raft/clone.ts';
 import type { NodeInput } from '../../raft/contract.ts';
 import type { Message } from '../../raft/messages.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createHash } from 'node:crypto';
-import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { printScenario } from '../../scenarios/export/export.ts';
 import { setupDocument } from '../../scenarios/export/writeRun.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';

@@ -4,7 +4,7 @@
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import { fromBase64Url, toBase64Url } from '../../base/base64url.ts';
 import { createHash, hashDigest, hashText } from '../../base/hash.ts';
-import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { parseJson } from '../../scenarios/decode/json.ts';
 import { type DocumentValue, ScenarioDefect } from '../../scenarios/decode/reader.ts';
 import { type LinkContents, LinkDefect } from './linkContents.ts';

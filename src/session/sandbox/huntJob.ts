@@ -4,9 +4,9 @@ import type { CodeLens } from '../../fuzzer/blame.ts';
 import { findAgain } from '../../fuzzer/explainFind.ts';
 import { hunt } from '../../fuzzer/hunt.ts';
 import type { HuntBudget, HuntFind, HuntProgress, HuntTarget } from '../../fuzzer/huntFind.ts';
-import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../own/texts/variants.ts';
-import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
-import { traceEvent } from '../../own/traceCode.ts';
+import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../userCode/texts/variants.ts';
+import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
+import { traceEvent } from '../../userCode/traceCode.ts';
 import type { ClusterCode } from '../../trace/run.ts';
 
 /** `clean`: an earlier version of the code, in which a hunt has found nothing. */

@@ -5,7 +5,7 @@ import { judgeCode } from '../../judging/judgeCode.ts';
 import { judgeRule, type RuleRequest } from '../../judging/rules/judgeRule.ts';
 import type { JudgeRequest } from '../../judging/testVerdict.ts';
 import { findAgainJob, huntJob } from './huntJob.ts';
-import { checkCode } from '../../own/runCode.ts';
+import { checkCode } from '../../userCode/runCode.ts';
 
 /**
  * Input, progress and result are plain data. All that a job yields reaches the page in order, except null and undefined, which only say

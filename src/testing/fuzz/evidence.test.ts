@@ -15,8 +15,8 @@ import { findAgain } from '../../fuzzer/explainFind.ts';
 import { fuzz, type FuzzOptions } from '../../fuzzer/fuzzRun.ts';
 import * as replayFind from '../../fuzzer/replayFind.ts';
 import { judgeCode } from '../../judging/judgeCode.ts';
-import { runCode } from '../../own/runCode.ts';
-import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
+import { runCode } from '../../userCode/runCode.ts';
+import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { codeLens } from '../../session/sandbox/huntJob.ts';
 
 afterEach(() => vi.restoreAllMocks());

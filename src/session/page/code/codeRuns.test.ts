@@ -2,8 +2,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { present } from '../../../base/assert.ts';
 import { allowCode } from '../../../hosts/nodeProgram.ts';
-import { runCode } from '../../../own/runCode.ts';
-import { WHOLE_RAFT } from '../../../own/texts/wholeRaft.ts';
+import { runCode } from '../../../userCode/runCode.ts';
+import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { RunSetup } from '../../../trace/run.ts';
 import type { EngineAnswer, EngineCall, EngineRequest } from '../../contract/engineProtocol.ts';

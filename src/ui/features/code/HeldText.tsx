@@ -1,7 +1,7 @@
 /** Texts that are only read: code from outside that waits for a click, and earlier versions. */
 import { Play } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
-import { WHOLE_RAFT } from '../../../own/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
 import type { HeldCode } from '../../../session/contract/pageCode.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';

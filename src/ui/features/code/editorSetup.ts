@@ -27,7 +27,7 @@ import { search, searchKeymap } from '@codemirror/search';
 import { Annotation, EditorState, type Extension, type StateEffect, type Text } from '@codemirror/state';
 import { Decoration, EditorView, highlightSpecialChars, type KeyBinding, keymap, lineNumbers, tooltips } from '@codemirror/view';
 import { highlightCode, tags } from '@lezer/highlight';
-import { HANDLERS, type InterfaceMember, NODE_FIELDS, NODE_MEMBERS } from '../../../own/texts/nodeInterface.ts';
+import { HANDLERS, type InterfaceMember, NODE_FIELDS, NODE_MEMBERS } from '../../../userCode/texts/nodeInterface.ts';
 import type { WordsOf } from '../../../words/catalogue.ts';
 import { plainCode } from '../../../session/foreign/decodeBytes.ts';
 import { lineMarks } from './editorMarks.ts';

@@ -1,6 +1,6 @@
 /** The ways into "Write Raft" and out of it: its address, a file that is brought, a file that is watched. */
 import { printable } from '../../../base/quote.ts';
-import { WHOLE_RAFT } from '../../../own/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
 import type { KeptRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { fileText, plainCode } from '../../../session/foreign/decodeBytes.ts';

@@ -1,7 +1,7 @@
 /** Keeps the run on show and the text in the editor in step: whose text a run has, and what a change does to the run. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { WHOLE_RAFT } from '../../../own/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { whileBusy } from '../../../session/page/busy.ts';

@@ -1,8 +1,8 @@
 /** Rafts that are right, and written otherwise than ours. The judge must pass every one: a false alarm costs more trust than a miss. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../own/texts/variants.ts';
-import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
+import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../userCode/texts/variants.ts';
+import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 
 export type TextEdit = readonly [was: string, is: string];
 

@@ -2,8 +2,8 @@
  * Rafts that leave Figure 2 in ways that are safe and live. Each was written to be hard on some test or check, with the
  * argument for its safety beside it where that isn't obvious. Model-written and model-labelled.
  */
-import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../own/texts/variants.ts';
-import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
+import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../userCode/texts/variants.ts';
+import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import {
   after,
   backTo,

@@ -7,8 +7,8 @@ import * as hunts from '../../fuzzer/hunt.ts';
 import type { HuntProgress } from '../../fuzzer/huntFind.ts';
 import { judgeCode } from '../../judging/judgeCode.ts';
 import * as lab from '../../judging/lab/playLab.ts';
-import { runCode } from '../../own/runCode.ts';
-import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
+import { runCode } from '../../userCode/runCode.ts';
+import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 
 allowCode(runCode);
 afterEach(() => vi.restoreAllMocks());

@@ -1,6 +1,6 @@
 /** Rafts that were written after the judge's tests, to see how it does on what it wasn't made for. Model-written and model-labelled. */
-import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../own/texts/variants.ts';
-import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
+import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../userCode/texts/variants.ts';
+import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import {
   after,
   backTo,

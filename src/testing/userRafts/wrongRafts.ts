@@ -1,7 +1,7 @@
 /** Rafts with one mistake each, and what the judge has to say of them. All are model-written and model-labelled. */
 import type { OwnTestId } from '../../judging/testList.ts';
-import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../own/texts/variants.ts';
-import { WHOLE_RAFT } from '../../own/texts/wholeRaft.ts';
+import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../userCode/texts/variants.ts';
+import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import {
   after,
   backTo,
