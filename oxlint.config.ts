@@ -15,7 +15,7 @@ const pureCore = [
   'ask',
   'fuzzer',
   'userCode',
-  'judging',
+  'grader',
 ].map((folder) => `src/${folder}/**/*.ts`);
 const takeTime = 'Time is an argument below session/: take a VirtualMs.';
 const useTimer = 'Below session/ a node names its next deadline and the simulation owns the queue.';

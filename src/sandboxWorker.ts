@@ -7,7 +7,7 @@ import { allowCode, type NodeProgram } from './hosts/nodeProgram.ts';
 import { createNodeProcess } from './hosts/worker/nodeProcess.ts';
 import type { PortHandover, ToNode } from './hosts/worker/protocol.ts';
 import { WorkerHost } from './hosts/worker/workerHost.ts';
-import { serveGrading } from './judging/grading/gradingThread.ts';
+import { serveGrading } from './grader/grading/gradingThread.ts';
 import { freezeBuiltIns } from './userCode/frozenBuiltIns.ts';
 import { runCode } from './userCode/runCode.ts';
 import type { EngineAnswer, EngineCall, EngineCancel, EnginePing } from './session/contract/engineProtocol.ts';

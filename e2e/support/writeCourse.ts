@@ -1,6 +1,6 @@
 /** Goes through *Write Raft* with the solutions that the page offers. */
-import { courseSteps } from '../../src/judging/course/courseSteps.ts';
-import { ruleExercises } from '../../src/judging/rules/ruleExercises.ts';
+import { courseSteps } from '../../src/grader/course/courseSteps.ts';
+import { ruleExercises } from '../../src/grader/rules/ruleExercises.ts';
 import { expect } from './test.ts';
 import type { Visitor } from './visitor.ts';
 

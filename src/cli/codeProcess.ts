@@ -1,6 +1,6 @@
 /** A child process for work on somebody's code: one side of a grading, or the tests of `raft-playground test`. codeProcesses.ts starts it. */
 import { Worker } from 'node:worker_threads';
-import { serveGrading } from '../judging/grading/gradingThread.ts';
+import { serveGrading } from '../grader/grading/gradingThread.ts';
 import { freezeBuiltIns } from '../userCode/frozenBuiltIns.ts';
 import { type FileTestOrder, testFile } from './testFile.ts';
 

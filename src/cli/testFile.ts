@@ -1,8 +1,8 @@
 /** The tests of one file, in the child process of `raft-playground test` (codeProcess.ts). What they print goes to the parent. */
 import { printable } from '../base/quote.ts';
 import { allowCode } from '../hosts/nodeProgram.ts';
-import { judgeCode } from '../judging/judgeCode.ts';
-import type { JudgeRequest } from '../judging/testVerdict.ts';
+import { judgeCode } from '../grader/judgeCode.ts';
+import type { JudgeRequest } from '../grader/testVerdict.ts';
 import { Slipped } from '../userCode/guards.ts';
 import { checkCode, runCode } from '../userCode/runCode.ts';
 import type { CodeSlip } from '../trace/code.ts';

@@ -1,8 +1,8 @@
 /** The verdicts on somebody's Raft as lines for a terminal or as JSON, and a failed test's run as a link or a scenario. */
 import { printable } from '../base/quote.ts';
 import { beginInline, runEvents } from '../hosts/inline/inlineHost.ts';
-import { isSentence, stageOfTest } from '../judging/testList.ts';
-import { type CodeJudgement, tallyOf, type TestFinding, type TestVerdict } from '../judging/testVerdict.ts';
+import { isSentence, stageOfTest } from '../grader/testList.ts';
+import { type CodeJudgement, tallyOf, type TestFinding, type TestVerdict } from '../grader/testVerdict.ts';
 import { exportScenario, printScenario } from '../scenarios/export/export.ts';
 import { type ExportedRun, exportedRun } from '../scenarios/export/exportedRun.ts';
 import { writeLink } from '../session/links/link.ts';

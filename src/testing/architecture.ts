@@ -27,7 +27,7 @@ const ranks: Readonly<Record<string, number>> = {
   ask: 5,
   fuzzer: 5,
   userCode: 5,
-  judging: 6,
+  grader: 6,
   session: 7,
   words: 8,
   ui: 9,
@@ -94,7 +94,7 @@ const behindWall = [
   'ask',
   'fuzzer',
   'userCode',
-  'judging',
+  'grader',
   'session/engine',
 ];
 const throughWall: readonly { path: string; why: string }[] = [

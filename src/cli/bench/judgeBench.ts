@@ -2,9 +2,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { finish } from '../../base/pieces.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
-import { judgeCode } from '../../judging/judgeCode.ts';
-import { isSentence } from '../../judging/testList.ts';
-import type { TestVerdict } from '../../judging/testVerdict.ts';
+import { judgeCode } from '../../grader/judgeCode.ts';
+import { isSentence } from '../../grader/testList.ts';
+import type { TestVerdict } from '../../grader/testVerdict.ts';
 import { runCode } from '../../userCode/runCode.ts';
 import { SNAPSHOT_RAFT } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';

@@ -1,5 +1,5 @@
 /** Many answers that are code, read and compared with each other. None of them runs here. */
-import { bareCode, solutionOfStage } from '../../judging/course/stepTexts.ts';
+import { bareCode, solutionOfStage } from '../../grader/course/stepTexts.ts';
 import { kindOf } from '../links/link.ts';
 import { LinkDefect } from '../links/linkContents.ts';
 import { findAnswers, type Handed, type NoVerdict } from './batch.ts';

@@ -1,9 +1,9 @@
 /**
  * Grades one answer, on the page and on the command line alike. It starts two fresh threads, one for the code and one for the grader
- * (src/judging/grading), passes the lines from one to the other, and ends both.
+ * (src/grader/grading), passes the lines from one to the other, and ends both.
  */
-import type { AnswerOrder, GraderOrder, GraderReport } from '../../judging/grading/gradingProtocol.ts';
-import type { JudgeRequest } from '../../judging/testVerdict.ts';
+import type { AnswerOrder, GraderOrder, GraderReport } from '../../grader/grading/gradingProtocol.ts';
+import type { JudgeRequest } from '../../grader/testVerdict.ts';
 import type { SandboxThread, ThreadListener } from '../sandbox/sandboxThread.ts';
 import { type CodeGrade, NOT_JUDGED } from './codeGrade.ts';
 import { type CodeTask, requestOfTask, resultOf } from './codeHomework.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { finish } from '../../base/pieces.ts';
-import { solutionOfStage, startOfStage } from '../../judging/course/stepTexts.ts';
-import type { TestVerdict } from '../../judging/testVerdict.ts';
+import { solutionOfStage, startOfStage } from '../../grader/course/stepTexts.ts';
+import type { TestVerdict } from '../../grader/testVerdict.ts';
 import { LinkDefect } from '../links/linkContents.ts';
 import { judgeAll } from './batch.ts';
 import { type CodeBatch, codeBatchOf } from './codeBatch.ts';

@@ -2,9 +2,9 @@
  * Homework that is a Raft to write. In version 1 of links a task is `[title, text, stage]`, and an answer is `[task, name, lines of
  * code]`. An answer holds no verdict: whoever opens it has the code judged again.
  */
-import { savesByHand } from '../../judging/course/stepTexts.ts';
-import { type JudgedStage, judgedStages } from '../../judging/testList.ts';
-import { type JudgeRequest, tallyOf, type TestVerdict } from '../../judging/testVerdict.ts';
+import { savesByHand } from '../../grader/course/stepTexts.ts';
+import { type JudgedStage, judgedStages } from '../../grader/testList.ts';
+import { type JudgeRequest, tallyOf, type TestVerdict } from '../../grader/testVerdict.ts';
 import { readCodeText } from '../../scenarios/decode/readSetup.ts';
 import { type DocumentValue, readFilled, readText, readWord } from '../../scenarios/decode/reader.ts';
 import { packLink, unpackLink } from '../links/link.ts';

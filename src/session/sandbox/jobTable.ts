@@ -1,9 +1,9 @@
 /** The work that the page can have done in the sandbox, and what a worker there does with it. The page's end is jobs.ts. */
 import type { Pieces } from '../../base/pieces.ts';
 import { reportOf } from '../../base/assert.ts';
-import { judgeCode } from '../../judging/judgeCode.ts';
-import { judgeRule, type RuleRequest } from '../../judging/rules/judgeRule.ts';
-import type { JudgeRequest } from '../../judging/testVerdict.ts';
+import { judgeCode } from '../../grader/judgeCode.ts';
+import { judgeRule, type RuleRequest } from '../../grader/rules/judgeRule.ts';
+import type { JudgeRequest } from '../../grader/testVerdict.ts';
 import { findAgainJob, huntJob } from './huntJob.ts';
 import { checkCode } from '../../userCode/runCode.ts';
 

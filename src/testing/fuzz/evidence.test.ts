@@ -14,7 +14,7 @@ import { allowCode } from '../../hosts/nodeProgram.ts';
 import { findAgain } from '../../fuzzer/explainFind.ts';
 import { fuzz, type FuzzOptions } from '../../fuzzer/fuzzRun.ts';
 import * as replayFind from '../../fuzzer/replayFind.ts';
-import { judgeCode } from '../../judging/judgeCode.ts';
+import { judgeCode } from '../../grader/judgeCode.ts';
 import { runCode } from '../../userCode/runCode.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { codeLens } from '../../session/sandbox/huntJob.ts';

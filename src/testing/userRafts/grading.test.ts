@@ -2,11 +2,11 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
-import { serveAnswer } from '../../judging/grading/answerSide.ts';
-import { serveGrader } from '../../judging/grading/graderSide.ts';
-import type { GraderReport } from '../../judging/grading/gradingProtocol.ts';
-import { asJavaScript, judgeCode } from '../../judging/judgeCode.ts';
-import { type JudgeRequest, tallyOf } from '../../judging/testVerdict.ts';
+import { serveAnswer } from '../../grader/grading/answerSide.ts';
+import { serveGrader } from '../../grader/grading/graderSide.ts';
+import type { GraderReport } from '../../grader/grading/gradingProtocol.ts';
+import { asJavaScript, judgeCode } from '../../grader/judgeCode.ts';
+import { type JudgeRequest, tallyOf } from '../../grader/testVerdict.ts';
 import { runCode } from '../../userCode/runCode.ts';
 import { CodeRun, ours } from '../../userCode/code.testkit.ts';
 import { SNAPSHOT_RAFT } from '../../userCode/texts/variants.ts';

@@ -5,8 +5,8 @@ import { judgementDocument, TestReport } from '../../cli/testReport.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import * as hunts from '../../fuzzer/hunt.ts';
 import type { HuntProgress } from '../../fuzzer/huntFind.ts';
-import { judgeCode } from '../../judging/judgeCode.ts';
-import * as lab from '../../judging/lab/playLab.ts';
+import { judgeCode } from '../../grader/judgeCode.ts';
+import * as lab from '../../grader/lab/playLab.ts';
 import { runCode } from '../../userCode/runCode.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 

@@ -1,5 +1,5 @@
 /** Rafts with one mistake each, and what the judge has to say of them. All are model-written and model-labelled. */
-import type { OwnTestId } from '../../judging/testList.ts';
+import type { OwnTestId } from '../../grader/testList.ts';
 import { SAVING_RAFT, SNAPSHOT_RAFT } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import {

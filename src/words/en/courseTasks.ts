@@ -1,6 +1,6 @@
 /** What each step of the course "Write Raft" asks for. A name between backticks is code. */
-import type { CourseStepId } from '../../judging/course/courseSteps.ts';
-import type { JudgedStage } from '../../judging/testList.ts';
+import type { CourseStepId } from '../../grader/course/courseSteps.ts';
+import type { JudgedStage } from '../../grader/testList.ts';
 
 export interface StepTask {
   readonly question: string;

@@ -1,6 +1,6 @@
 /** What a remark on somebody's own Raft adds: why the deviation fails no test. */
-import type { OwnTestId } from '../../judging/testList.ts';
-import type { TestMismatch } from '../../judging/testVerdict.ts';
+import type { OwnTestId } from '../../grader/testList.ts';
+import type { TestMismatch } from '../../grader/testVerdict.ts';
 
 const FORGETS_MATCH = 'The commit only waits until S1 confirms the entry again.';
 

@@ -2,7 +2,7 @@
  * What each test of somebody's own Raft says: its one sentence, why the rule is there, and what happens in each of its runs.
  * The last of those stands for all further runs.
  */
-import type { OwnTestId, SentenceId } from '../../judging/testList.ts';
+import type { OwnTestId, SentenceId } from '../../grader/testList.ts';
 
 type SentenceWords = readonly [title: string, why: string, ...scenes: string[]];
 

@@ -1,6 +1,6 @@
 /** What the judge says of somebody's own Raft: on the page and on the command line. */
 import { grouped } from '../../base/numberText.ts';
-import { isSentence, type JudgedStage, type OwnTestId } from '../../judging/testList.ts';
+import { isSentence, type JudgedStage, type OwnTestId } from '../../grader/testList.ts';
 import {
   type CodeHarm,
   type CodeJudgement,
@@ -12,7 +12,7 @@ import {
   type TestTally,
   type TestVerdict,
   type UnfitReason,
-} from '../../judging/testVerdict.ts';
+} from '../../grader/testVerdict.ts';
 import type { NodeId, Role } from '../../raft/types.ts';
 import { joined, say, type Text } from '../text.ts';
 import { harmText, noFind } from './huntWords.ts';

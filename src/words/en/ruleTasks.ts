@@ -1,5 +1,5 @@
 /** The twenty tasks of "One rule": what each asks, what its numbers mean, and what its usual mistakes do. */
-import type { ExerciseRule } from '../../judging/rules/ruleExercises.ts';
+import type { ExerciseRule } from '../../grader/rules/ruleExercises.ts';
 import type { Json } from '../../trace/scenario.ts';
 
 export interface RuleTask {

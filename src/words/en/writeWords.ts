@@ -1,12 +1,12 @@
 /** Around the course "Write Raft": its rails, the verdict on a rule, and a Raft as homework. */
 import { grouped } from '../../base/numberText.ts';
-import { stepsOfStage } from '../../judging/course/courseSteps.ts';
-import type { RuleHunt, RuleScene } from '../../judging/rules/judgeRule.ts';
-import type { RuleCase } from '../../judging/rules/ruleCases.ts';
-import type { SeenIn } from '../../judging/rules/ruleExercises.ts';
-import type { AskedCase } from '../../judging/rules/ruleHarm.ts';
-import { type JudgedStage, judgedStages } from '../../judging/testList.ts';
-import type { TestTally } from '../../judging/testVerdict.ts';
+import { stepsOfStage } from '../../grader/course/courseSteps.ts';
+import type { RuleHunt, RuleScene } from '../../grader/rules/judgeRule.ts';
+import type { RuleCase } from '../../grader/rules/ruleCases.ts';
+import type { SeenIn } from '../../grader/rules/ruleExercises.ts';
+import type { AskedCase } from '../../grader/rules/ruleHarm.ts';
+import { type JudgedStage, judgedStages } from '../../grader/testList.ts';
+import type { TestTally } from '../../grader/testVerdict.ts';
 import type { RequestOp } from '../../raft/types.ts';
 import type { CodeRow } from '../../session/homework/codeBatch.ts';
 import type { GradingTerms } from '../../session/homework/codeGrade.ts';

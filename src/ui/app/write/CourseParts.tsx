@@ -1,6 +1,6 @@
 /** What the course makes of several features: the column of one rule, and a rule or a step in front of a class. */
 import { useEffect, useState } from 'react';
-import { linesOf } from '../../../judging/course/stepTexts.ts';
+import { linesOf } from '../../../grader/course/stepTexts.ts';
 import { Late } from '../../components/lazyPart.tsx';
 import { Said } from '../../components/Said.tsx';
 import { DeskEditor } from '../../features/code/DeskEditor.tsx';

@@ -1,8 +1,8 @@
 /** On the course page: the stages of "Write Raft" under the lessons, and the twenty rules beside them. */
 import { Check } from 'lucide-react';
-import { stepsOfStage } from '../../../judging/course/courseSteps.ts';
-import { ruleExercises } from '../../../judging/rules/ruleExercises.ts';
-import { judgedStages } from '../../../judging/testList.ts';
+import { stepsOfStage } from '../../../grader/course/courseSteps.ts';
+import { ruleExercises } from '../../../grader/rules/ruleExercises.ts';
+import { judgedStages } from '../../../grader/testList.ts';
 import { Button } from '../../components/Button.tsx';
 import { useLessonWords, useWriteWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';

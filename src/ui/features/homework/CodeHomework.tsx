@@ -3,7 +3,7 @@ import { Check, Play } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { judgedStages } from '../../../judging/testList.ts';
+import { judgedStages } from '../../../grader/testList.ts';
 import { tableText } from '../../../session/homework/batch.ts';
 import { isCounted, markDuplicates } from '../../../session/homework/duplicates.ts';
 import { type CodeBatch, type CodeRow, codeTotalsOf } from '../../../session/homework/codeBatch.ts';

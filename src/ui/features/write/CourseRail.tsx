@@ -1,8 +1,8 @@
 /** Beside the stage in "Write Raft": where the reader is, what there is to write, and hints up to the solution. */
 import { GraduationCap, Presentation, RotateCcw, X } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { isAmongOurs, type KnownStep, stepsOfStage } from '../../../judging/course/courseSteps.ts';
-import { judgedStages } from '../../../judging/testList.ts';
+import { isAmongOurs, type KnownStep, stepsOfStage } from '../../../grader/course/courseSteps.ts';
+import { judgedStages } from '../../../grader/testList.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, Segmented } from '../../components/Controls.tsx';
 import { deskStore, showRail, useDesk } from '../../state/code/desk.ts';

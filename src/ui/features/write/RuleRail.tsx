@@ -1,8 +1,8 @@
 /** "One rule": the numbers that a node has in hand, the verdict under the function, and who has made the same mistake. */
 import { Check, Circle, PencilLine, TriangleAlert, X } from 'lucide-react';
 import { useEffect } from 'react';
-import { inHand, type RuleCase, shown } from '../../../judging/rules/ruleCases.ts';
-import type { AskedCase } from '../../../judging/rules/ruleHarm.ts';
+import { inHand, type RuleCase, shown } from '../../../grader/rules/ruleCases.ts';
+import type { AskedCase } from '../../../grader/rules/ruleHarm.ts';
 import { pillStatus } from '../../../session/facts/invariantsPill.ts';
 import { Said } from '../../components/Said.tsx';
 import { markLines } from '../../state/code/desk.ts';

@@ -9,8 +9,8 @@ import {
   type OwnTestId,
   sentencesOfStage,
   wholeTests,
-} from '../../../judging/testList.ts';
-import { tallyOf, type TestVerdict } from '../../../judging/testVerdict.ts';
+} from '../../../grader/testList.ts';
+import { tallyOf, type TestVerdict } from '../../../grader/testVerdict.ts';
 import { Button } from '../../components/Button.tsx';
 import { Said } from '../../components/Said.tsx';
 import { goToLine, showRail, useDesk } from '../../state/code/desk.ts';

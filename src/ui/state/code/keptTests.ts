@@ -1,7 +1,7 @@
 /** Finds of the hunt that somebody has kept as tests, by the name of their text. They stay on this device. */
 import { useStore } from 'zustand';
 import type { KeptFind } from '../../../fuzzer/huntFind.ts';
-import type { KeptTest } from '../../../judging/testVerdict.ts';
+import type { KeptTest } from '../../../grader/testVerdict.ts';
 import { deviceStorage } from '../../../session/page/keeping/deviceStorage.ts';
 import { fieldsIn, SharedEntries } from '../shared.ts';
 

@@ -1,8 +1,8 @@
 /** Opens a rule, a step of the course or homework: its text in the editor, its rail, and a run on the stage. */
 import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
-import { stepsOfStage } from '../../../judging/course/courseSteps.ts';
-import { broughtUpToDate, linesOf, solutionOfStep, startOfStage, startOfStep } from '../../../judging/course/stepTexts.ts';
-import { ruleText } from '../../../judging/rules/ruleExercises.ts';
+import { stepsOfStage } from '../../../grader/course/courseSteps.ts';
+import { broughtUpToDate, linesOf, solutionOfStep, startOfStage, startOfStep } from '../../../grader/course/stepTexts.ts';
+import { ruleText } from '../../../grader/rules/ruleExercises.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { readCodeAnswer, readCodeTask } from '../../../session/homework/codeHomework.ts';
 import { kindOf } from '../../../session/links/link.ts';

@@ -1,10 +1,10 @@
 /** Has the tests run on the text in the editor whenever it changes, and puts the run of the one that fails on the stage. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { isAmongOurs } from '../../../judging/course/courseSteps.ts';
-import { writtenIn } from '../../../judging/course/stepTexts.ts';
-import { type JudgedStage, longTests } from '../../../judging/testList.ts';
-import type { CodeJudgement, JudgeRequest, TestVerdict } from '../../../judging/testVerdict.ts';
+import { isAmongOurs } from '../../../grader/course/courseSteps.ts';
+import { writtenIn } from '../../../grader/course/stepTexts.ts';
+import { type JudgedStage, longTests } from '../../../grader/testList.ts';
+import type { CodeJudgement, JudgeRequest, TestVerdict } from '../../../grader/testVerdict.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import {
   type CodeAnswer,

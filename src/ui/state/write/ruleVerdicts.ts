@@ -1,7 +1,7 @@
 /** Judges the rule in the editor after each key, and keeps the stage at the run that shows what comes of it. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { RuleScene, RuleVerdict } from '../../../judging/rules/judgeRule.ts';
+import type { RuleScene, RuleVerdict } from '../../../grader/rules/judgeRule.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { isTrusted, trustCode } from '../../../session/page/code/consent.ts';

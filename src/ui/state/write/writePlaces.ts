@@ -1,8 +1,8 @@
 /** Where a reader can be in "Write Raft", as the address names it after `#write=`, and how far they have come on this device. */
 import { useStore } from 'zustand';
-import { courseStepOf, courseSteps, type KnownStep } from '../../../judging/course/courseSteps.ts';
-import type { Declarations, WrittenSteps } from '../../../judging/course/stepTexts.ts';
-import { type ExerciseRule, exerciseOf, type RuleExercise, ruleExercises } from '../../../judging/rules/ruleExercises.ts';
+import { courseStepOf, courseSteps, type KnownStep } from '../../../grader/course/courseSteps.ts';
+import type { Declarations, WrittenSteps } from '../../../grader/course/stepTexts.ts';
+import { type ExerciseRule, exerciseOf, type RuleExercise, ruleExercises } from '../../../grader/rules/ruleExercises.ts';
 import { deviceStorage } from '../../../session/page/keeping/deviceStorage.ts';
 import { type Entries, fieldsIn, SharedEntries } from '../shared.ts';
 

@@ -4,10 +4,10 @@
  */
 import { ownFieldNames } from '../userCode/ownMessages.ts';
 import { type JudgedProgram, TestEnded } from './judgedRun.ts';
-import { voteScenes } from './sentences/electionScenes.ts';
-import { snapshotScenes } from './sentences/lastingScenes.ts';
-import { repairScenes } from './sentences/logScenes.ts';
-import { SmallCluster } from './sentences/smallCluster.ts';
+import { voteScenes } from './specTests/electionScenes.ts';
+import { snapshotScenes } from './specTests/lastingScenes.ts';
+import { repairScenes } from './specTests/logScenes.ts';
+import { SmallCluster } from './specTests/smallCluster.ts';
 import type { FormatDifference, TestFinding } from './testVerdict.ts';
 
 /** Figure 2 has these, and code that runs among our nodes is given them. */

@@ -19,8 +19,8 @@ import { harmOfViolation, isWorse, type JudgedProgram } from './judgedRun.ts';
 import { labTests } from './lab/labTests.ts';
 import { playLab, unsteadiness } from './lab/playLab.ts';
 import { formatDifference, skippedForFormat } from './messageFormat.ts';
-import { judgeSentences, type OtherFormat, passesScene } from './sentences/judgeSentences.ts';
-import { YOURS } from './sentences/smallCluster.ts';
+import { judgeSentences, type OtherFormat, passesScene } from './specTests/judgeSentences.ts';
+import { YOURS } from './specTests/smallCluster.ts';
 import { isSentence, judgedStages, type LabTestId, labTestsOfPart, longTests, type OwnTestId, sentencesOfStage } from './testList.ts';
 import type { CodeHarm, CodeJudgement, JudgeRequest, TestFinding, TestMismatch, TestVerdict } from './testVerdict.ts';
 
