@@ -12,7 +12,7 @@ const pureCore = [
   'hosts',
   'scenarios',
   'importers',
-  'ask',
+  'experiments',
   'fuzzer',
   'userCode',
   'grader',

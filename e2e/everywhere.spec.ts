@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test, type Page } from './support/test.ts';
 import { course } from '../src/scenarios/course.ts';
-import { askAddress, askingOf } from '../src/session/numbers/asking.ts';
+import { askAddress, askingOf } from '../src/session/experiments/asking.ts';
 import { FrameClock } from './support/frameClock.ts';
 import { keys, predict } from './support/lessons.ts';
 import { NumbersDesk, ownQuestion } from './support/numbers.ts';

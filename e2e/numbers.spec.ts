@@ -1,10 +1,10 @@
 /** Ask with numbers. Most journeys use a small question of a teacher's, since the page's own make thousands of runs. */
 import { readFile } from 'node:fs/promises';
 import { expect, test } from './support/test.ts';
-import { dotsOf } from '../src/ask/askDots.ts';
+import { dotsOf } from '../src/experiments/askDots.ts';
 import { course } from '../src/scenarios/course.ts';
 import { runIn } from '../src/session/links/runInPicture.ts';
-import { askAddress, askingOf, planOf } from '../src/session/numbers/asking.ts';
+import { askAddress, askingOf, planOf } from '../src/session/experiments/asking.ts';
 import { complaints, complaintsInBothThemes } from './support/axe.ts';
 import { keys, predict, readOn } from './support/lessons.ts';
 import { NumbersDesk, ownQuestion } from './support/numbers.ts';

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from './support/test.ts';
-import { askAddress, askingOf } from '../src/session/numbers/asking.ts';
+import { askAddress, askingOf } from '../src/session/experiments/asking.ts';
 import { complaintsInBothThemes } from './support/axe.ts';
 import { NumbersDesk, ownQuestion } from './support/numbers.ts';
 import { Playground } from './support/playground.ts';

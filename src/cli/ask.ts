@@ -6,7 +6,7 @@
  */
 import { availableParallelism } from 'node:os';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import { type AskDot, type AskPlan, dotBatches, dotsOf } from '../ask/askDots.ts';
+import { type AskDot, type AskPlan, dotBatches, dotsOf } from '../experiments/askDots.ts';
 import { grouped } from '../base/numberText.ts';
 import { askProgram } from './askProgram.ts';
 import { printWhole, programArguments } from './terminal.ts';

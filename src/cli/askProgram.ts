@@ -1,13 +1,13 @@
 /** Answering a question with numbers, without the process and its threads around it. */
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { type AskAnswer, answerOf } from '../ask/askAnswer.ts';
-import { type AskDot, type AskPlan, planQuestion, playDot } from '../ask/askDots.ts';
-import { builtInQuestion, questionDocuments } from '../ask/askLibrary.ts';
-import { advisesTimeout, type AskQuestion, decodeQuestion, TIMES, typedInto } from '../ask/askQuestion.ts';
-import type { AskValues } from '../ask/askSettings.ts';
-import { flagsFor } from '../ask/systemFlags.ts';
-import { FLAG_SYSTEMS, type FlagSystem } from '../ask/systems.ts';
+import { type AskAnswer, answerOf } from '../experiments/askAnswer.ts';
+import { type AskDot, type AskPlan, planQuestion, playDot } from '../experiments/askDots.ts';
+import { builtInQuestion, questionDocuments } from '../experiments/askLibrary.ts';
+import { advisesTimeout, type AskQuestion, decodeQuestion, TIMES, typedInto } from '../experiments/askQuestion.ts';
+import type { AskValues } from '../experiments/askSettings.ts';
+import { flagsFor } from '../experiments/systemFlags.ts';
+import { FLAG_SYSTEMS, type FlagSystem } from '../experiments/systems.ts';
 import { present } from '../base/assert.ts';
 import { grouped } from '../base/numberText.ts';
 import { didYouMean } from '../base/nearest.ts';

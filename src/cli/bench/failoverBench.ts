@@ -1,8 +1,8 @@
 /** The failover that "Which election timeout?" predicts for a system, against that system itself. docs/numbers.md has the method. */
-import { answerOf } from '../../ask/askAnswer.ts';
-import { dotsOf, planQuestion } from '../../ask/askDots.ts';
-import { builtInQuestion } from '../../ask/askLibrary.ts';
-import type { FlagSystem } from '../../ask/systems.ts';
+import { answerOf } from '../../experiments/askAnswer.ts';
+import { dotsOf, planQuestion } from '../../experiments/askDots.ts';
+import { builtInQuestion } from '../../experiments/askLibrary.ts';
+import type { FlagSystem } from '../../experiments/systems.ts';
 import { present } from '../../base/assert.ts';
 import { type BenchRow, count, median, ratio } from './benchTable.ts';
 import { hasEtcd } from './etcdCluster.ts';

@@ -1,16 +1,16 @@
 /** "Ask with numbers": the question at the left, its answer at the right, and under them the run of one dot. */
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
-import type { PlayedDot } from '../../ask/askDots.ts';
+import type { PlayedDot } from '../../experiments/askDots.ts';
 import { plain } from '../../words/text.ts';
 import { Button, Kbd } from '../components/Button.tsx';
 import { Said, Spoken } from '../components/Said.tsx';
-import { AnswerPanel } from '../features/numbers/AnswerPanel.tsx';
-import { CountProgress, LeftOut, QuestionFields, QuestionHead } from '../features/numbers/QuestionRail.tsx';
+import { AnswerPanel } from '../features/experiments/AnswerPanel.tsx';
+import { CountProgress, LeftOut, QuestionFields, QuestionHead } from '../features/experiments/QuestionRail.tsx';
 import { StatusLine } from '../features/statusLine/StatusLine.tsx';
 import { Transport } from '../features/transport/Transport.tsx';
 import { useNumbersWords, useWords } from '../state/language.tsx';
-import { attend, openOnStage, useAsk } from '../state/numbers/askStore.ts';
+import { attend, openOnStage, useAsk } from '../state/experiments/askStore.ts';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
 import { useLayout } from '../state/roomStore.ts';
 import { useTimelineState } from '../state/timelineStore.ts';

@@ -1,10 +1,10 @@
 /** Ask with numbers: advice, why a dot is where it is, fields, columns and tables. */
-import type { AskAdvice, AskAnswer, ColumnSummary } from '../../ask/askAnswer.ts';
-import { type AskDot, type AskPlan, comparesWithDefault, type DotCause, type PlayedDot } from '../../ask/askDots.ts';
-import type { AskField, AskMeasure, PrintedFigures } from '../../ask/askQuestion.ts';
-import { askSettings, type AskSettingName, type AskValue, hasLeaderLease, timingOf } from '../../ask/askSettings.ts';
-import type { SystemFlags } from '../../ask/systemFlags.ts';
-import { hasMultiplier, minimumTimeout } from '../../ask/systems.ts';
+import type { AskAdvice, AskAnswer, ColumnSummary } from '../../experiments/askAnswer.ts';
+import { type AskDot, type AskPlan, comparesWithDefault, type DotCause, type PlayedDot } from '../../experiments/askDots.ts';
+import type { AskField, AskMeasure, PrintedFigures } from '../../experiments/askQuestion.ts';
+import { askSettings, type AskSettingName, type AskValue, hasLeaderLease, timingOf } from '../../experiments/askSettings.ts';
+import type { SystemFlags } from '../../experiments/systemFlags.ts';
+import { hasMultiplier, minimumTimeout } from '../../experiments/systems.ts';
 import { present } from '../../base/assert.ts';
 import { grouped } from '../../base/numberText.ts';
 import { printable } from '../../base/quote.ts';

@@ -1,6 +1,6 @@
 /** Ask with numbers: why one dot is where it is. */
-import type { DotReason } from '../../ask/measures.ts';
-import type { ElectionStory, LostElection } from '../../ask/trialRun.ts';
+import type { DotReason } from '../../experiments/measures.ts';
+import type { ElectionStory, LostElection } from '../../experiments/trialRun.ts';
 import { unreachable } from '../../base/assert.ts';
 import { joined, say, type Text } from '../text.ts';
 import { agree, listed, node, nodes, term } from './nouns.ts';

@@ -1,15 +1,15 @@
 /** The page "Ask with numbers", around the sentences that it shares with the command line. */
-import type { AskAnswer, ColumnSummary } from '../../ask/askAnswer.ts';
-import type { AskPlan, PlayedDot } from '../../ask/askDots.ts';
-import type { AskMeasure } from '../../ask/askQuestion.ts';
-import type { AskSettingName, AskSettings } from '../../ask/askSettings.ts';
-import { flagsFor } from '../../ask/systemFlags.ts';
-import type { FlagSystem } from '../../ask/systems.ts';
+import type { AskAnswer, ColumnSummary } from '../../experiments/askAnswer.ts';
+import type { AskPlan, PlayedDot } from '../../experiments/askDots.ts';
+import type { AskMeasure } from '../../experiments/askQuestion.ts';
+import type { AskSettingName, AskSettings } from '../../experiments/askSettings.ts';
+import { flagsFor } from '../../experiments/systemFlags.ts';
+import type { FlagSystem } from '../../experiments/systems.ts';
 import { grouped } from '../../base/numberText.ts';
 import type { LeaderReport } from '../../importers/why/leaderReport.ts';
-import type { LogQuestionWords } from '../../session/numbers/askOfLogs.ts';
-import type { ValueOrigin } from '../../session/numbers/asking.ts';
-import type { DotPlace } from '../../session/numbers/dotCalls.ts';
+import type { LogQuestionWords } from '../../session/experiments/askOfLogs.ts';
+import type { ValueOrigin } from '../../session/experiments/asking.ts';
+import type { DotPlace } from '../../session/experiments/dotCalls.ts';
 import { type AdviceText, askWords } from './askWords.ts';
 import { capital, counted } from './nouns.ts';
 import { flagWarnings } from './systemWords.ts';

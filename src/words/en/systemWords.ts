@@ -1,9 +1,9 @@
 /** Ask with numbers: the rules of real systems, what their models leave out, and the notes beside exported settings. */
-import type { AskPlan } from '../../ask/askDots.ts';
-import { advisesTimeout } from '../../ask/askQuestion.ts';
-import { type AskSettings, stallOutlastedMs } from '../../ask/askSettings.ts';
-import type { SystemFlags } from '../../ask/systemFlags.ts';
-import { type FlagSystem, hasMultiplier, statedRoundTripMs, systemProfiles, type TimeoutMinimum } from '../../ask/systems.ts';
+import type { AskPlan } from '../../experiments/askDots.ts';
+import { advisesTimeout } from '../../experiments/askQuestion.ts';
+import { type AskSettings, stallOutlastedMs } from '../../experiments/askSettings.ts';
+import type { SystemFlags } from '../../experiments/systemFlags.ts';
+import { type FlagSystem, hasMultiplier, statedRoundTripMs, systemProfiles, type TimeoutMinimum } from '../../experiments/systems.ts';
 import { grouped } from '../../base/numberText.ts';
 import { time } from './dotReasons.ts';
 

@@ -177,7 +177,7 @@ function LessonCard({ lesson: { card } }: { lesson: CourseLesson }) {
       {ask !== null && (
         <section className={`${styles.without} ${styles.ask}`}>
           <p>{ask.text}</p>
-          <Button onClick={() => void import('../../state/numbers/askStore.ts').then(({ askFromLesson }) => askFromLesson(ask))}>
+          <Button onClick={() => void import('../../state/experiments/askStore.ts').then(({ askFromLesson }) => askFromLesson(ask))}>
             {all.app.over.numbers}
           </Button>
         </section>

@@ -291,7 +291,7 @@ function CloseCalls({ choice }: { choice: LeaderChoice }) {
 /** The way to "Ask with numbers", with this cluster's own. */
 function OtherTimeout({ choice: { report, change } }: { choice: LeaderChoice }) {
   const words = useForeignWords().lostLeader.otherTimeout(report, change);
-  const ask = (): void => void import('../../../state/numbers/askStore.ts').then(({ askAboutLogs }) => askAboutLogs(report));
+  const ask = (): void => void import('../../../state/experiments/askStore.ts').then(({ askAboutLogs }) => askAboutLogs(report));
   return (
     <p className={styles.otherTimeout}>
       {words.text} <Button onClick={ask}>{words.ask}</Button>

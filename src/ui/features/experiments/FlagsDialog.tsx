@@ -1,14 +1,14 @@
 /** The advised timeout as one system's settings, with what they rest on. Choosing a system makes the runs again with its timers. */
 import { Check, Copy } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { flagsFor } from '../../../ask/systemFlags.ts';
-import { FLAG_SYSTEMS, type FlagSystem } from '../../../ask/systems.ts';
+import { flagsFor } from '../../../experiments/systemFlags.ts';
+import { FLAG_SYSTEMS, type FlagSystem } from '../../../experiments/systems.ts';
 import { Button } from '../../components/Button.tsx';
 import { Segmented } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { useCopying } from '../../components/LinkField.tsx';
 import { pageTranslation, useNumbersWords } from '../../state/language.tsx';
-import { setSystem, useAsk } from '../../state/numbers/askStore.ts';
+import { setSystem, useAsk } from '../../state/experiments/askStore.ts';
 import styles from './Numbers.module.css';
 
 export function FlagsDialog({ system, onClose }: { system: FlagSystem; onClose: () => void }) {

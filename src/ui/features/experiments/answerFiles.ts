@@ -1,11 +1,11 @@
 /** An answer as files: every dot, the plot with all that it rests on, or the question itself. The pictures hold the question's link. */
-import { questionDocuments } from '../../../ask/askLibrary.ts';
+import { questionDocuments } from '../../../experiments/askLibrary.ts';
 import { withRun } from '../../../session/links/runInPicture.ts';
-import { askLink } from '../../../session/numbers/asking.ts';
+import { askLink } from '../../../session/experiments/asking.ts';
 import type { Json } from '../../../trace/scenario.ts';
 import type { WordsOf } from '../../../words/catalogue.ts';
 import { runFileName, saveFile, saveText } from '../../state/files.ts';
-import { type AskState, askStore } from '../../state/numbers/askStore.ts';
+import { type AskState, askStore } from '../../state/experiments/askStore.ts';
 import { type Palette, type Pen, readPalette } from '../../viz/canvasPalette.ts';
 import { svgElement } from '../../viz/svgElement.ts';
 import { SvgPen } from '../../viz/svgPen.ts';

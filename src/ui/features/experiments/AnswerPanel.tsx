@@ -1,8 +1,8 @@
 /** The answer: one sentence of advice, the plot, and the ways to take them along. */
 import { Copy, Download, Link } from 'lucide-react';
 import { Suspense, useState } from 'react';
-import { advisesTimeout, isPublished } from '../../../ask/askQuestion.ts';
-import { askLink } from '../../../session/numbers/asking.ts';
+import { advisesTimeout, isPublished } from '../../../experiments/askQuestion.ts';
+import { askLink } from '../../../session/experiments/asking.ts';
 import { Button } from '../../components/Button.tsx';
 import { Segmented } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -10,7 +10,7 @@ import { LinkField } from '../../components/LinkField.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import { Spoken } from '../../components/Said.tsx';
 import { useNumbersWords } from '../../state/language.tsx';
-import { askStore, setSystem, useAsk } from '../../state/numbers/askStore.ts';
+import { askStore, setSystem, useAsk } from '../../state/experiments/askStore.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { answerFormats, saveAnswer } from './answerFiles.ts';
 import { DotPlot, FigureTable } from './DotPlot.tsx';

@@ -1,7 +1,7 @@
 /** "Would a shorter timeout do?": the question of the election timeout, filled in with what a cluster's logs show. */
-import { questionDocuments } from '../../ask/askLibrary.ts';
-import type { AskSettingName } from '../../ask/askSettings.ts';
-import type { FlagSystem } from '../../ask/systems.ts';
+import { questionDocuments } from '../../experiments/askLibrary.ts';
+import type { AskSettingName } from '../../experiments/askSettings.ts';
+import type { FlagSystem } from '../../experiments/systems.ts';
 import type { LeaderReport, LoggedProgram, LossCause } from '../../importers/why/leaderReport.ts';
 import type { Json } from '../../trace/scenario.ts';
 import { type Asking, askingOf, FIRST_QUESTION, type ValueOrigin } from './asking.ts';

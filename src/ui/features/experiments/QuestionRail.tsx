@@ -1,17 +1,17 @@
 /** The question: which one, its fields, what its model leaves out, and how far the runs have got. */
 import { ChevronDown } from 'lucide-react';
 import { useEffect, useId, useState } from 'react';
-import { builtInQuestion, questionDocuments } from '../../../ask/askLibrary.ts';
-import { advisesTimeout, type AskField, isPublished, typedInto } from '../../../ask/askQuestion.ts';
-import type { AskValue } from '../../../ask/askSettings.ts';
-import { FLAG_SYSTEMS } from '../../../ask/systems.ts';
+import { builtInQuestion, questionDocuments } from '../../../experiments/askLibrary.ts';
+import { advisesTimeout, type AskField, isPublished, typedInto } from '../../../experiments/askQuestion.ts';
+import type { AskValue } from '../../../experiments/askSettings.ts';
+import { FLAG_SYSTEMS } from '../../../experiments/systems.ts';
 import { present } from '../../../base/assert.ts';
-import { askingAfter } from '../../../session/numbers/asking.ts';
+import { askingAfter } from '../../../session/experiments/asking.ts';
 import { Button } from '../../components/Button.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';
 import { pageTranslation, useNumbersWords } from '../../state/language.tsx';
-import { ask, askStore, countOn, markInvalid, setField, setSystem, stopCounting, useAsk } from '../../state/numbers/askStore.ts';
+import { ask, askStore, countOn, markInvalid, setField, setSystem, stopCounting, useAsk } from '../../state/experiments/askStore.ts';
 import styles from './Numbers.module.css';
 
 export function QuestionHead({ onFile }: { onFile: () => void }) {

@@ -1,14 +1,14 @@
 /** "Ask with numbers": the question on show, its dots as they come in, and the dot whose run the page has. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { answerOf, type AskAnswer } from '../../../ask/askAnswer.ts';
-import type { AskDot, AskPlan, PlayedDot } from '../../../ask/askDots.ts';
-import { questionJson } from '../../../ask/askQuestion.ts';
-import type { AskSettingName, AskValue } from '../../../ask/askSettings.ts';
-import type { FlagSystem } from '../../../ask/systems.ts';
+import { answerOf, type AskAnswer } from '../../../experiments/askAnswer.ts';
+import type { AskDot, AskPlan, PlayedDot } from '../../../experiments/askDots.ts';
+import { questionJson } from '../../../experiments/askQuestion.ts';
+import type { AskSettingName, AskValue } from '../../../experiments/askSettings.ts';
+import type { FlagSystem } from '../../../experiments/systems.ts';
 import type { LeaderReport } from '../../../importers/why/leaderReport.ts';
 import type { CardQuestion } from '../../../scenarios/lesson/lessonDocument.ts';
-import { askOfLogs } from '../../../session/numbers/askOfLogs.ts';
+import { askOfLogs } from '../../../session/experiments/askOfLogs.ts';
 import { ScenarioDefect } from '../../../scenarios/decode/reader.ts';
 import type { KeptRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
@@ -23,9 +23,9 @@ import {
   isAskAddress,
   planOf,
   readAskAddress,
-} from '../../../session/numbers/asking.ts';
-import type { DotPlace } from '../../../session/numbers/dotCalls.ts';
-import { DotCount, DotPlayer } from '../../../session/numbers/dotCount.ts';
+} from '../../../session/experiments/asking.ts';
+import type { DotPlace } from '../../../session/experiments/dotCalls.ts';
+import { DotCount, DotPlayer } from '../../../session/experiments/dotCount.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { addressBar } from '../address/runHistory.ts';
 import { loadWords } from '../language.tsx';

@@ -1,8 +1,8 @@
 /** Where a question's dots stand: side by side in columns, or as one rising curve for each column, as papers print them. */
 import { scaleLinear, scaleLog } from 'd3';
-import type { AskDot } from '../../../ask/askDots.ts';
-import type { DotPlace } from '../../../session/numbers/dotCalls.ts';
-import { advisedColumn, type AskState } from '../../state/numbers/askStore.ts';
+import type { AskDot } from '../../../experiments/askDots.ts';
+import type { DotPlace } from '../../../session/experiments/dotCalls.ts';
+import { advisedColumn, type AskState } from '../../state/experiments/askStore.ts';
 import type { Box, Point } from '../../viz/plane.ts';
 
 export type PlotForm = 'dots' | 'curves';

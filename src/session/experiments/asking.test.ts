@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type AskDot, dotsOf } from '../../ask/askDots.ts';
-import { questionDocuments } from '../../ask/askLibrary.ts';
+import { type AskDot, dotsOf } from '../../experiments/askDots.ts';
+import { questionDocuments } from '../../experiments/askLibrary.ts';
 import { readSamples } from '../../importers/read.testkit.ts';
 import { mainReport } from '../../importers/why/leaderReport.ts';
 import { present } from '../../base/assert.ts';

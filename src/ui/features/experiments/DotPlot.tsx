@@ -1,9 +1,9 @@
 /** The plot of a question, in which every dot can be chosen by pointer or by key, and the same figures as a table. */
 import { type KeyboardEvent, type MouseEvent, useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { DotPlace } from '../../../session/numbers/dotCalls.ts';
+import type { DotPlace } from '../../../session/experiments/dotCalls.ts';
 import { Spoken } from '../../components/Said.tsx';
 import { useNumbersWords } from '../../state/language.tsx';
-import { chooseDot, useAsk } from '../../state/numbers/askStore.ts';
+import { chooseDot, useAsk } from '../../state/experiments/askStore.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { pointIn } from '../../state/pointing.ts';
 import { pixelRatio, useReducedMotion } from '../../state/roomStore.ts';

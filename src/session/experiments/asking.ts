@@ -1,9 +1,9 @@
 /** A question as somebody has filled it in: from an address, a file or a cluster's logs, and as an address again. */
-import { type AskPlan, planQuestion } from '../../ask/askDots.ts';
-import { builtInQuestion, questionDocuments } from '../../ask/askLibrary.ts';
-import { type AskQuestion, fittingValue, isPublished, readAskQuestion, readFieldValues } from '../../ask/askQuestion.ts';
-import type { AskSettingName, AskValues } from '../../ask/askSettings.ts';
-import { FLAG_SYSTEMS, type FlagSystem } from '../../ask/systems.ts';
+import { type AskPlan, planQuestion } from '../../experiments/askDots.ts';
+import { builtInQuestion, questionDocuments } from '../../experiments/askLibrary.ts';
+import { type AskQuestion, fittingValue, isPublished, readAskQuestion, readFieldValues } from '../../experiments/askQuestion.ts';
+import type { AskSettingName, AskValues } from '../../experiments/askSettings.ts';
+import { FLAG_SYSTEMS, type FlagSystem } from '../../experiments/systems.ts';
 import { present } from '../../base/assert.ts';
 import { type DocumentValue, nullable, readInteger, readList, readWord } from '../../scenarios/decode/reader.ts';
 import type { CardQuestion } from '../../scenarios/lesson/lessonDocument.ts';

@@ -1,5 +1,5 @@
 /** Spreads a question's dots over threads, and fetches the run of one dot. */
-import { type AskDot, type AskPlan, type DotBatch, dotBatches, type PlayedDot } from '../../ask/askDots.ts';
+import { type AskDot, type AskPlan, type DotBatch, dotBatches, type PlayedDot } from '../../experiments/askDots.ts';
 import '../page/channel/ownScripts.ts';
 import type { DotAnswer, DotCall, DotPlace } from './dotCalls.ts';
 

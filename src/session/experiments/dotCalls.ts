@@ -1,5 +1,5 @@
 /** What the page asks of a thread that makes dots, and what it answers. */
-import { type AskDot, type AskPlan, type DotBatch, dotsOf, playDot, type PlayedDot } from '../../ask/askDots.ts';
+import { type AskDot, type AskPlan, type DotBatch, dotsOf, playDot, type PlayedDot } from '../../experiments/askDots.ts';
 
 /** A dot by its place. */
 export type DotPlace = Pick<AskDot, 'column' | 'number'>;
