@@ -14,7 +14,7 @@ import { didYouMean } from '../base/nearest.ts';
 import { printable } from '../base/quote.ts';
 import { ScenarioDefect } from '../scenarios/decode/reader.ts';
 import { exportScenario, printScenario } from '../scenarios/export/export.ts';
-import { textOf } from '../session/foreign/decodeBytes.ts';
+import { textOf } from '../session/importedLogs/decodeBytes.ts';
 import { tableText } from '../session/homework/batch.ts';
 import { askWords as words } from '../words/en/askWords.ts';
 import { plain } from '../words/text.ts';

@@ -2,7 +2,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { didYouMean } from '../base/nearest.ts';
 import { printable } from '../base/quote.ts';
-import { textOf } from '../session/foreign/decodeBytes.ts';
+import { textOf } from '../session/importedLogs/decodeBytes.ts';
 import { callersFile, Misuse } from './terminal.ts';
 
 /**

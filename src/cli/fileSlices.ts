@@ -1,8 +1,8 @@
 /** Files of any size, of which only what is asked for is held. */
 import { closeSync, openSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { isLitter } from '../session/foreign/archives.ts';
-import type { Sliced } from '../session/foreign/fileRanges.ts';
+import { isLitter } from '../session/importedLogs/archives.ts';
+import type { Sliced } from '../session/importedLogs/fileRanges.ts';
 
 /** The paths of all files below a folder, from there. Links to files count, as Kubernetes keeps its logs so; links to folders don't. */
 export function filesBelow(folder: string): string[] {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { finish } from '../base/pieces.ts';
 import { printable } from '../base/quote.ts';
-import { textOf } from '../session/foreign/decodeBytes.ts';
+import { textOf } from '../session/importedLogs/decodeBytes.ts';
 import { type Batch, judgeAll, tableText, totalsOf } from '../session/homework/batch.ts';
 import { codeBatchOf } from '../session/homework/codeBatch.ts';
 import { readSeed } from '../session/homework/codeGrade.ts';

@@ -15,7 +15,7 @@ import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { ScenarioDefect } from '../scenarios/decode/reader.ts';
 import { printScenario } from '../scenarios/export/export.ts';
 import { playwrightTestOfFind } from '../session/driving/testText.ts';
-import { textOf } from '../session/foreign/decodeBytes.ts';
+import { textOf } from '../session/importedLogs/decodeBytes.ts';
 import { linkOfFind } from '../session/links/findExports.ts';
 import { codeLens } from '../session/sandbox/huntJob.ts';
 import type { ClusterCode } from '../trace/run.ts';

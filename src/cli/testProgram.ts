@@ -15,7 +15,7 @@ import { SNAPSHOT_RAFT } from '../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { ScenarioDefect } from '../scenarios/decode/reader.ts';
-import { plainCode, textOf } from '../session/foreign/decodeBytes.ts';
+import { plainCode, textOf } from '../session/importedLogs/decodeBytes.ts';
 import { readSeed } from '../session/homework/codeGrade.ts';
 import { PATIENCE_MS } from '../session/homework/codeGrading.ts';
 import type { ScenarioDocument } from '../trace/scenario.ts';

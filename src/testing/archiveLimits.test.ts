@@ -8,9 +8,9 @@ import { afterAll, expect, it } from 'vitest';
 import { finish } from '../base/pieces.ts';
 import { judgeProgram } from '../cli/judgeProgram.ts';
 import { readForeign } from '../importers/read.ts';
-import { type NamedFile, unpack } from '../session/foreign/archives.ts';
-import { decodeBytes } from '../session/foreign/decodeBytes.ts';
-import { lookAt, take } from '../session/foreign/sources.ts';
+import { type NamedFile, unpack } from '../session/importedLogs/archives.ts';
+import { decodeBytes } from '../session/importedLogs/decodeBytes.ts';
+import { lookAt, take } from '../session/importedLogs/sources.ts';
 import { importers } from '../words/en/importerWords.ts';
 import { sampleOf } from './sweep.ts';
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { finish } from '../../base/pieces.ts';
 import { readForeign } from '../../importers/read.ts';
-import { decodeBytes } from '../../session/foreign/decodeBytes.ts';
+import { decodeBytes } from '../../session/importedLogs/decodeBytes.ts';
 
 export interface ImportFigures {
   readonly lines: number;

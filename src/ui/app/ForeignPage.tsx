@@ -2,11 +2,11 @@
 
 import { type ReactNode, useEffect, useMemo } from 'react';
 import { colouredByNumber, colouredForBoth, COLOURS } from '../../session/facts/colouredTerms.ts';
-import { ledTermsOf } from '../../session/foreign/logs.ts';
+import { ledTermsOf } from '../../session/importedLogs/logs.ts';
 import { useTermColours } from '../components/termInk.ts';
-import { ForeignView } from '../features/foreign/ForeignView.tsx';
-import { PlayedStory, RunHead } from '../features/foreign/PlayedRun.tsx';
-import { useForeign, useLogs } from '../state/foreign/foreignStore.ts';
+import { ForeignView } from '../features/importedLogs/ForeignView.tsx';
+import { PlayedStory, RunHead } from '../features/importedLogs/PlayedRun.tsx';
+import { useForeign, useLogs } from '../state/importedLogs/foreignStore.ts';
 import { useForeignWords, useWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
 import { uiStore } from '../state/uiStore.ts';
@@ -50,7 +50,7 @@ function RunBeside({ panels, pill, transport }: RunBesideProps) {
   );
 }
 
-export { ForeignBar } from '../features/foreign/ForeignView.tsx';
+export { ForeignBar } from '../features/importedLogs/ForeignView.tsx';
 
 /** Logs of another system, and beside them, if wanted, the playground's run. */
 export function ForeignPage(run: RunBesideProps) {

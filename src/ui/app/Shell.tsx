@@ -70,7 +70,7 @@ const dialogs: Record<DialogName, ComponentType<{ onClose: () => void }>> = {
   members: lazyPart(async () => (await import('../features/members/MembersDialog.tsx')).MembersDialog),
   client: lazyPart(async () => (await import('../features/clients/AddClientDialog.tsx')).AddClientDialog),
   share: lazyPart(async () => (await import('./ShareView.tsx')).shareWith({ Headline: Caption, Stage })),
-  reading: lazyPart(async () => (await import('../features/foreign/ReadingDialog.tsx')).ReadingDialog),
+  reading: lazyPart(async () => (await import('../features/importedLogs/ReadingDialog.tsx')).ReadingDialog),
   marks: lazyPart(async () => (await import('../features/stage/MarkNames.tsx')).MarkNames),
   help: lazyPart(async () => (await import('./HelpDialog.tsx')).HelpDialog),
   network: lazyPart(async () => (await import('./FoundWindows.tsx')).NetworkWindow),

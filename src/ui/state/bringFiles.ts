@@ -3,14 +3,14 @@
 
 import { printable } from '../../base/quote.ts';
 import type { Page } from '../../session/contract/page.ts';
-import { fileText } from '../../session/foreign/decodeBytes.ts';
+import { fileText } from '../../session/importedLogs/decodeBytes.ts';
 import { findAnswers } from '../../session/homework/batch.ts';
 import { isPng, runIn } from '../../session/links/runInPicture.ts';
 import { whileBusy } from '../../session/page/busy.ts';
 import { KEPT_HEAD, readKept } from '../../session/page/keeping/readKept.ts';
 import { openLeft } from '../../session/page/opening.ts';
 import { openAddress } from './address/openAddress.ts';
-import { bringLogs } from './foreign/bringLogs.ts';
+import { bringLogs } from './importedLogs/bringLogs.ts';
 import { judgeText } from './homework/openHomework.ts';
 import { loadWords } from './language.tsx';
 import { showOverRun } from './uiStore.ts';
@@ -88,8 +88,8 @@ async function bringQuestion(page: Page, file: File): Promise<boolean> {
   return true;
 }
 
-export { filesIn } from './foreign/bringLogs.ts';
-export { fileText } from '../../session/foreign/decodeBytes.ts';
+export { filesIn } from './importedLogs/bringLogs.ts';
+export { fileText } from '../../session/importedLogs/decodeBytes.ts';
 
 /** Opens the first picture, kept run, question or file of answers, or all logs; false: there are none, and nothing was done. */
 export async function bringOthers(page: Page, files: readonly File[]): Promise<boolean> {

@@ -1,7 +1,7 @@
 /** Files that were named on the command line of `raft-playground`: its server hands them to the page, which opens them. */
 import type { Page } from '../../session/contract/page.ts';
 import { entryAtFirst } from './address/historyEntry.ts';
-import { bringLogs } from './foreign/bringLogs.ts';
+import { bringLogs } from './importedLogs/bringLogs.ts';
 
 /** After a reload the run is what has become of them; logs are read anew, as they may have grown. */
 export async function openHanded(page: Page, open: (files: readonly File[]) => void): Promise<void> {

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { readSamples, readTexts } from '../../importers/read.testkit.ts';
 import type { ForeignTrace } from '../../importers/foreignTrace.ts';
-import { axisOf } from '../../session/foreign/axis.ts';
-import { followed } from '../../session/foreign/played/follow.ts';
-import { toldStory } from '../../session/foreign/played/electionsFromLogs.ts';
-import { termsOf } from '../../session/foreign/logs.ts';
+import { axisOf } from '../../session/importedLogs/axis.ts';
+import { followed } from '../../session/importedLogs/played/follow.ts';
+import { toldStory } from '../../session/importedLogs/played/electionsFromLogs.ts';
+import { termsOf } from '../../session/importedLogs/logs.ts';
 import { played as words } from './foreignPlayed.ts';
 
 function chapters(trace: ForeignTrace): string[] {

@@ -1,7 +1,7 @@
 /** A run here that follows what another system's logs tell. What was guessed is said where it is. */
 import { printable } from '../../base/quote.ts';
-import type { Deviation, Followed } from '../../session/foreign/played/follow.ts';
-import type { Down, NodeNumber, ToldElection, ToldStory } from '../../session/foreign/played/electionsFromLogs.ts';
+import type { Deviation, Followed } from '../../session/importedLogs/played/follow.ts';
+import type { Down, NodeNumber, ToldElection, ToldStory } from '../../session/importedLogs/played/electionsFromLogs.ts';
 import { agree, counted } from './nouns.ts';
 
 /** Of a chapter: characters of its name, and of a node in it; words of its text. */

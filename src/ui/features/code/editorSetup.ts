@@ -29,7 +29,7 @@ import { Decoration, EditorView, highlightSpecialChars, type KeyBinding, keymap,
 import { highlightCode, tags } from '@lezer/highlight';
 import { HANDLERS, type InterfaceMember, NODE_FIELDS, NODE_MEMBERS } from '../../../userCode/texts/nodeInterface.ts';
 import type { WordsOf } from '../../../words/catalogue.ts';
-import { plainCode } from '../../../session/foreign/decodeBytes.ts';
+import { plainCode } from '../../../session/importedLogs/decodeBytes.ts';
 import { lineMarks } from './editorMarks.ts';
 
 type EditorWords = WordsOf<'editor'>;

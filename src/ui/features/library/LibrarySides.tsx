@@ -5,8 +5,8 @@ import { sketches } from 'virtual:sketches';
 import type { Page } from '../../../session/contract/page.ts';
 import type { StoryLevel } from '../../../trace/scenario.ts';
 import { Button } from '../../components/Button.tsx';
-import { hasKeptLogs } from '../../state/foreign/bringLogs.ts';
-import { useForeign } from '../../state/foreign/foreignStore.ts';
+import { hasKeptLogs } from '../../state/importedLogs/bringLogs.ts';
+import { useForeign } from '../../state/importedLogs/foreignStore.ts';
 import { useLibraryWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import type { Bookmarks } from '../../state/storyWalk.ts';
@@ -81,7 +81,7 @@ export function Nav({ steps, kept, marks, shown, onGo, onFile }: NavProps) {
 }
 
 async function openLogs(page: Page): Promise<void> {
-  const { logsAgain } = await import('../../state/foreign/bringLogs.ts');
+  const { logsAgain } = await import('../../state/importedLogs/bringLogs.ts');
   if (await logsAgain(page)) showOverRun('foreign');
 }
 

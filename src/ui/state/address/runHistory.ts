@@ -152,7 +152,8 @@ export class RunHistory {
   async #show({ shows }: HistoryEntry): Promise<void> {
     // A page that was loaded again has to read logs again.
     const isThere =
-      shows !== 'foreign' || (await import('../foreign/bringLogs.ts').then(({ logsAgain }) => logsAgain(this.#page)).catch(() => false));
+      shows !== 'foreign' ||
+      (await import('../importedLogs/bringLogs.ts').then(({ logsAgain }) => logsAgain(this.#page)).catch(() => false));
     show(isThere ? shows : 'run');
   }
 

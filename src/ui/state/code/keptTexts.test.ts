@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { SharedTextStorage } from '../../../session/page/keeping/deviceStorage.ts';
-import { plainCode } from '../../../session/foreign/decodeBytes.ts';
+import { plainCode } from '../../../session/importedLogs/decodeBytes.ts';
 import { changedLines, KeptText } from './keptTexts.ts';
 
 const START = Array.from({ length: 20 }, (_, i) => `line ${i + 1}`).join('\n');

@@ -3,7 +3,7 @@ import { printable } from '../../../base/quote.ts';
 import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
 import type { KeptRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { fileText, plainCode } from '../../../session/foreign/decodeBytes.ts';
+import { fileText, plainCode } from '../../../session/importedLogs/decodeBytes.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { isStopped, isTrusted, trustCode } from '../../../session/page/code/consent.ts';
 import { firstRun } from '../../../session/page/opening.ts';

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { frameLoop } from '../../../session/page/frameLoop.ts';
-import { selectEvent, useForeign, useLogs } from '../../state/foreign/foreignStore.ts';
+import { selectEvent, useForeign, useLogs } from '../../state/importedLogs/foreignStore.ts';
 import { useForeignWords } from '../../state/language.tsx';
 import { pointIn } from '../../state/pointing.ts';
 import { pixelRatio } from '../../state/roomStore.ts';

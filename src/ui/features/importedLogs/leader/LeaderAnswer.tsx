@@ -4,13 +4,20 @@ import { useVirtualizer } from '@tanstack/react-virtual';
 import { Check, Copy, Minus } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { changesByCause, type LeaderChange, type LeaderReport, type LogStatement } from '../../../../importers/why/leaderReport.ts';
-import { lineGist } from '../../../../session/foreign/logs.ts';
+import { lineGist } from '../../../../session/importedLogs/logs.ts';
 import { Button } from '../../../components/Button.tsx';
 import { IconButton, Segmented } from '../../../components/Controls.tsx';
 import { termVars } from '../../../components/termInk.ts';
 import { chooseFiles, toClipboard } from '../../../state/files.ts';
-import { addDropped, addLogs } from '../../../state/foreign/bringLogs.ts';
-import { chooseInAnswer, type LeaderChoice, numberedOf, selectLine, showAround, useLogs } from '../../../state/foreign/foreignStore.ts';
+import { addDropped, addLogs } from '../../../state/importedLogs/bringLogs.ts';
+import {
+  chooseInAnswer,
+  type LeaderChoice,
+  numberedOf,
+  selectLine,
+  showAround,
+  useLogs,
+} from '../../../state/importedLogs/foreignStore.ts';
 import { useForeignWords } from '../../../state/language.tsx';
 import { useLayout } from '../../../state/roomStore.ts';
 import { EventMark, useNames } from '../EventMark.tsx';

@@ -6,7 +6,15 @@ import { isPast } from '../../../session/facts/story/storyMoments.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { termVars } from '../../components/termInk.ts';
-import { type FollowedLogs, playHere, selectEvent, showBeside, useForeign, useLogs, whyStopped } from '../../state/foreign/foreignStore.ts';
+import {
+  type FollowedLogs,
+  playHere,
+  selectEvent,
+  showBeside,
+  useForeign,
+  useLogs,
+  whyStopped,
+} from '../../state/importedLogs/foreignStore.ts';
 import { useForeignWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { useLayout } from '../../state/roomStore.ts';

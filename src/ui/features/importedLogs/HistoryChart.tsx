@@ -7,8 +7,8 @@ import {
   outcomeOf,
   type ReportedHistory,
   type ReportedOperation,
-} from '../../../session/foreign/reportedHistories.ts';
-import { selectLine, useForeign } from '../../state/foreign/foreignStore.ts';
+} from '../../../session/importedLogs/reportedHistories.ts';
+import { selectLine, useForeign } from '../../state/importedLogs/foreignStore.ts';
 import { useForeignWords } from '../../state/language.tsx';
 import { useBox } from '../../state/useBox.ts';
 import { chevron } from '../../viz/glyphPaths.ts';

@@ -3,12 +3,12 @@
 import { useEffect, useState } from 'react';
 import { expressionGroups, faultIn } from '../../../importers/formats/expression.ts';
 import type { FormatId } from '../../../importers/stamps.ts';
-import { rangeIn, readable, textOfTime, type TooMuch } from '../../../session/foreign/fileRanges.ts';
-import { type ExpressionTrial, tryExpression } from '../../../session/foreign/logReader.ts';
+import { rangeIn, readable, textOfTime, type TooMuch } from '../../../session/importedLogs/fileRanges.ts';
+import { type ExpressionTrial, tryExpression } from '../../../session/importedLogs/logReader.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { closeIntake, express, lastExpression, readAs, readRange } from '../../state/foreign/bringLogs.ts';
-import { type Intake, useForeign } from '../../state/foreign/foreignStore.ts';
+import { closeIntake, express, lastExpression, readAs, readRange } from '../../state/importedLogs/bringLogs.ts';
+import { type Intake, useForeign } from '../../state/importedLogs/foreignStore.ts';
 import { useForeignWords } from '../../state/language.tsx';
 import styles from './ReadingDialog.module.css';
 

@@ -8,11 +8,11 @@ import type { Recognised } from '../../../importers/sniff.ts';
 import type { LineRef } from '../../../importers/stamps.ts';
 import { type LeaderChange, type LeaderReport, type LogStatement, mainReport } from '../../../importers/why/leaderReport.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import type { TooMuch } from '../../../session/foreign/fileRanges.ts';
-import { followLogs, type ReadingRequest, type ReadLogs } from '../../../session/foreign/logReader.ts';
-import { ForeignLogs } from '../../../session/foreign/logs.ts';
-import { type ToldStory, toldStory } from '../../../session/foreign/played/electionsFromLogs.ts';
-import type { Followed } from '../../../session/foreign/played/follow.ts';
+import type { TooMuch } from '../../../session/importedLogs/fileRanges.ts';
+import { followLogs, type ReadingRequest, type ReadLogs } from '../../../session/importedLogs/logReader.ts';
+import { ForeignLogs } from '../../../session/importedLogs/logs.ts';
+import { type ToldStory, toldStory } from '../../../session/importedLogs/played/electionsFromLogs.ts';
+import type { Followed } from '../../../session/importedLogs/played/follow.ts';
 import type { ScenarioDocument } from '../../../trace/scenario.ts';
 import type { ForeignWords } from '../../../words/catalogue.ts';
 

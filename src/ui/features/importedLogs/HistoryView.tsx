@@ -8,8 +8,8 @@ import {
   outcomeOf,
   type ReportedHistory,
   type ReportedOperation,
-} from '../../../session/foreign/reportedHistories.ts';
-import { selectLine, useForeign, useLogs } from '../../state/foreign/foreignStore.ts';
+} from '../../../session/importedLogs/reportedHistories.ts';
+import { selectLine, useForeign, useLogs } from '../../state/importedLogs/foreignStore.ts';
 import { useForeignWords } from '../../state/language.tsx';
 import { pointIn } from '../../state/pointing.ts';
 import { useBox } from '../../state/useBox.ts';

@@ -7,7 +7,7 @@ import { mainViolation, outcomeOfLogs } from '../../../importers/checks/coverage
 import { Button } from '../../components/Button.tsx';
 import { IconButton, Segmented } from '../../components/Controls.tsx';
 import { termColours } from '../../components/termInk.ts';
-import { showReading } from '../../state/foreign/bringLogs.ts';
+import { showReading } from '../../state/importedLogs/bringLogs.ts';
 import {
   chooseInAnswer,
   foreignStore,
@@ -21,7 +21,7 @@ import {
   stepLine,
   useForeign,
   useLogs,
-} from '../../state/foreign/foreignStore.ts';
+} from '../../state/importedLogs/foreignStore.ts';
 import { useForeignWords } from '../../state/language.tsx';
 import { useLayout } from '../../state/roomStore.ts';
 import { PlaceLink, RoleGlyph, useMoment, useNames, useSelectedTime } from './EventMark.tsx';

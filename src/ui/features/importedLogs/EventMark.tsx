@@ -9,7 +9,7 @@ import type { MessageKind } from '../../../session/facts/messageKind.ts';
 import { RoleMark } from '../../components/NodeMarks.tsx';
 import { MessageShape } from '../../components/StageShapes.tsx';
 import { termColours, termVars } from '../../components/termInk.ts';
-import { selectLine, showTabOfLogs, useForeign, useLogs } from '../../state/foreign/foreignStore.ts';
+import { selectLine, showTabOfLogs, useForeign, useLogs } from '../../state/importedLogs/foreignStore.ts';
 import { useForeignWords } from '../../state/language.tsx';
 import { useLayout } from '../../state/roomStore.ts';
 import { check, cross, power } from '../../viz/glyphPaths.ts';

@@ -5,7 +5,7 @@ import type { ForeignMessage } from '../../../importers/foreignTrace.ts';
 import type { Known } from '../../../importers/known.ts';
 import { MessageShape, NodeShape } from '../../components/StageShapes.tsx';
 import { termVars } from '../../components/termInk.ts';
-import { useForeign, useLogs } from '../../state/foreign/foreignStore.ts';
+import { useForeign, useLogs } from '../../state/importedLogs/foreignStore.ts';
 import { useForeignWords } from '../../state/language.tsx';
 import { useBox } from '../../state/useBox.ts';
 import { chevron } from '../../viz/glyphPaths.ts';
