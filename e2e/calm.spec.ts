@@ -1,5 +1,5 @@
 /** The page of a reader who has never been here: little on it, nothing that moves on its own, and everything within reach. */
-import { actions } from '../src/words/en/actionWords.ts';
+import { actions } from '../src/i18n/en/actionWords.ts';
 import { complaints } from './support/axe.ts';
 import { FrameClock } from './support/frameClock.ts';
 import { CalmPage } from './support/calmPage.ts';

@@ -19,7 +19,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(page.locator('html')).toHaveAttribute('data-idle', 'true');
     await expect(page.getByTestId('before-entries')).toBeVisible();
     const outside = await unbracketed(page, data);
-    expect(outside.length, `outside of src/words:\n${outside.join('\n')}`).toBeLessThanOrEqual(STILL_OUTSIDE);
+    expect(outside.length, `outside of src/i18n:\n${outside.join('\n')}`).toBeLessThanOrEqual(STILL_OUTSIDE);
 
     // The invariants' sentences come from the checkers, and are translated where they are shown.
     await page.getByTestId('invariants-pill').press('Enter');

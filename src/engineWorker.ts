@@ -20,7 +20,7 @@ const engine = new Engine(
   () => performance.now(),
   () => new Promise((turned) => setTimeout(turned)),
 );
-const wording = async (): Promise<Wording> => (await import('./words/en/steps.ts')).wording;
+const wording = async (): Promise<Wording> => (await import('./i18n/en/steps.ts')).wording;
 const answer = createHandler(engine, say, wording);
 
 // What nobody caught is told to the page, promises included.

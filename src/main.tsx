@@ -10,7 +10,7 @@ import { Failure } from './ui/app/ErrorBoundary.tsx';
 import { preloadFirstLayout } from './ui/app/layouts.ts';
 import { address, newAddress } from './ui/state/address/historyEntry.ts';
 import { loadTranslation, loadWords, nameMissingParts, pageLanguage } from './ui/state/language.tsx';
-import { failure } from './words/en/failure.ts';
+import { failure } from './i18n/en/failure.ts';
 import './ui/styles/tokens.css';
 import './ui/styles/base.css';
 

@@ -16,7 +16,7 @@ import { answerAboutCode } from './session/engine/handlerRun.ts';
 import { createHandler } from './session/engine/handle.ts';
 import { type JobOrder, jobTable, serveJobs } from './session/sandbox/jobTable.ts';
 import { probeWork, untilProbed } from './hosts/worker/probe.ts';
-import { wording } from './words/en/steps.ts';
+import { wording } from './i18n/en/steps.ts';
 
 const ALIVE_MS = 200;
 /** Between one second and one and a half. */

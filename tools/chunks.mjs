@@ -26,8 +26,8 @@ function pathsEndingIn(...paths) {
 const groups = [
   { name: 'thread', test: pathsEndingIn('src/session/page/channel/engineThread.ts') },
   { name: 'index', tags: /** @type {['$initial']} */ (['$initial']) },
-  { name: 'firstWords', test: pathsEndingIn('src/words/en/first.ts') },
-  { name: 'laterWords', test: pathsEndingIn('src/words/en/later.ts') },
+  { name: 'firstWords', test: pathsEndingIn('src/i18n/en/first.ts') },
+  { name: 'laterWords', test: pathsEndingIn('src/i18n/en/later.ts') },
   { name: 'layouts', test: pathsEndingIn('src/ui/app/(WideLayout|MobileLayout|panelParts|calm/CalmSides).tsx') },
   {
     name: 'picture',
@@ -42,7 +42,7 @@ const groups = [
       'src/ui/features/stage/targetMenu.ts',
       'src/ui/state/(newerVersion|unkept|address/runHistory).ts',
       'src/session/page/keeping/keeping.ts',
-      'src/words/en/noticeWords.ts',
+      'src/i18n/en/noticeWords.ts',
     ),
   },
 ];

@@ -32,8 +32,8 @@ it('a module goes into the same chunk whichever separator its path has', () => {
   const chunkOf = (id: string): string | undefined => groups.find(({ test }) => test instanceof RegExp && test.test(id))?.name;
   const chunks = {
     thread: 'session/page/channel/engineThread.ts',
-    firstWords: 'words/en/first.ts',
-    laterWords: 'words/en/later.ts',
+    firstWords: 'i18n/en/first.ts',
+    laterWords: 'i18n/en/later.ts',
     layouts: 'ui/app/calm/CalmSides.tsx',
     picture: 'ui/features/timeline/Timeline.tsx',
     panels: 'ui/features/feed/EventFeed.tsx',

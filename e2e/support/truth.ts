@@ -6,7 +6,7 @@ import { createInlineWorld } from '../../src/session/engine/inlineWorld.ts';
 import { ledNow } from '../../src/session/engine/figureCounter.ts';
 import { leadershipOf } from '../../src/session/facts/whoLeads.ts';
 import type { ObservedNode } from '../../src/trace/event.ts';
-import { wording } from '../../src/words/en/steps.ts';
+import { wording } from '../../src/i18n/en/steps.ts';
 
 export interface NodeTruth {
   readonly id: string;

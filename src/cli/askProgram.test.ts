@@ -14,9 +14,9 @@ import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { fullOnly, sampleOf, sweep } from '../testing/sweep.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { askWords } from '../words/en/askWords.ts';
-import { wording } from '../words/en/steps.ts';
-import { plain } from '../words/text.ts';
+import { askWords } from '../i18n/en/askWords.ts';
+import { wording } from '../i18n/en/steps.ts';
+import { plain } from '../i18n/text.ts';
 import { askProgram } from './askProgram.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'ask-'));

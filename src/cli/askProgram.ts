@@ -16,8 +16,8 @@ import { ScenarioDefect } from '../scenarios/decode/reader.ts';
 import { exportScenario, printScenario } from '../scenarios/export/export.ts';
 import { textOf } from '../session/importedLogs/decodeBytes.ts';
 import { tableText } from '../session/homework/batch.ts';
-import { askWords as words } from '../words/en/askWords.ts';
-import { plain } from '../words/text.ts';
+import { askWords as words } from '../i18n/en/askWords.ts';
+import { plain } from '../i18n/text.ts';
 import { callersFile, callOf, Misuse } from './terminal.ts';
 import type { Terminal } from './scenarioProgram.ts';
 

@@ -5,8 +5,8 @@ import { type CodeBatch, type CodeRow, codeTotalsOf } from '../session/homework/
 import { type GradingTerms, NOT_JUDGED } from '../session/homework/codeGrade.ts';
 import { gradeAnswer, type GradingOptions } from '../session/homework/codeGrading.ts';
 import { isCounted, isSameStudent, markDuplicates } from '../session/homework/duplicates.ts';
-import { homework as words } from '../words/en/homeworkWords.ts';
-import { write } from '../words/en/writeWords.ts';
+import { homework as words } from '../i18n/en/homeworkWords.ts';
+import { write } from '../i18n/en/writeWords.ts';
 
 export type HomeworkForm = 'table' | 'csv' | 'json';
 

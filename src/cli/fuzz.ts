@@ -17,9 +17,9 @@ import { type FuzzCounterexample, reduced, scenarioText } from './fuzz/counterex
 import { huntZoo } from './fuzz/huntFailure.ts';
 import { fuzzSchedules, type ToldFuzzResult } from './fuzz/schedules.ts';
 import { FuzzTally } from './fuzz/tally.ts';
-import { en } from '../words/en/en.ts';
-import { harmText } from '../words/en/huntWords.ts';
-import { plain } from '../words/text.ts';
+import { en } from '../i18n/en/en.ts';
+import { harmText } from '../i18n/en/huntWords.ts';
+import { plain } from '../i18n/text.ts';
 
 const MOST_FAILURES = 5;
 /** Without `--arm` and `--bug`, one seed in so many runs with HashiCorp's timers. */

@@ -20,7 +20,7 @@ import { minutesOf } from '../session/facts/story/storyFacts.ts';
 import type { RecordedCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { RunSetup } from '../trace/run.ts';
-import { wording } from '../words/en/steps.ts';
+import { wording } from '../i18n/en/steps.ts';
 
 const whole: SketchPlace = { top: 0, height: sketchSize.height };
 const upper: SketchPlace = { top: 0, height: sketchSize.height / 2 };

@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 import { isatty } from 'node:tty';
 import type { Pieces } from '../base/pieces.ts';
 import type { WorkProgress } from '../trace/workProgress.ts';
-import { progressWords } from '../words/en/appWords.ts';
+import { progressWords } from '../i18n/en/appWords.ts';
 import { expandArguments } from './shellArguments.ts';
 
 // Whoever called a program: from where, and by which words.

@@ -6,7 +6,7 @@ import type { JudgeRequest } from '../grader/testVerdict.ts';
 import { Slipped } from '../userCode/guards.ts';
 import { checkCode, runCode } from '../userCode/runCode.ts';
 import type { CodeSlip } from '../trace/code.ts';
-import { slipSentence } from '../words/en/slips.ts';
+import { slipSentence } from '../i18n/en/slips.ts';
 import { isPassed, type JudgedFile, judgementDocument, placeIn, type ReportWishes, scenarioOfFinding, TestReport } from './testReport.ts';
 
 export interface FileTestOrder {

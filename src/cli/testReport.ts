@@ -7,8 +7,8 @@ import { exportScenario, printScenario } from '../scenarios/export/export.ts';
 import { type ExportedRun, exportedRun } from '../scenarios/export/exportedRun.ts';
 import { writeLink } from '../session/links/link.ts';
 import { RUN_VERSION } from '../trace/run.ts';
-import { ownTests } from '../words/en/ownTests.ts';
-import { plain } from '../words/text.ts';
+import { ownTests } from '../i18n/en/ownTests.ts';
+import { plain } from '../i18n/text.ts';
 import { COMMAND, shellQuoted } from './terminal.ts';
 
 /** What is judged: a file by the name that its caller gave it. */

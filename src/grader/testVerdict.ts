@@ -1,4 +1,4 @@
-/** What the judge is asked, and what it says, as data. The sentences are made in `words/en/ownTests.ts`. */
+/** What the judge is asked, and what it says, as data. The sentences are made in `i18n/en/ownTests.ts`. */
 import type { Harm, HuntEvidence, KeptFind } from '../fuzzer/huntFind.ts';
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
 import type { CodeSlip } from '../trace/code.ts';

@@ -282,7 +282,7 @@ export function note<K extends NoteKind>(what: K, rule: RuleId, values: NoteValu
 }
 
 // Why a client's request came to nothing, as data: each kind with the values of which it speaks. Who was asked says it, and nobody reads a
-// sentence back; sentences are made in `words/en/refusals.ts`. P8
+// sentence back; sentences are made in `i18n/en/refusals.ts`. P8
 
 /** `node` is the one that was asked, unless said otherwise. */
 export type ReplyReason =

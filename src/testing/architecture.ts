@@ -29,7 +29,7 @@ const ranks: Readonly<Record<string, number>> = {
   userCode: 5,
   grader: 6,
   session: 7,
-  words: 8,
+  i18n: 8,
   ui: 9,
 };
 

@@ -11,7 +11,7 @@ import { readForeign } from '../importers/read.ts';
 import { type NamedFile, unpack } from '../session/importedLogs/archives.ts';
 import { decodeBytes } from '../session/importedLogs/decodeBytes.ts';
 import { lookAt, take } from '../session/importedLogs/sources.ts';
-import { importers } from '../words/en/importerWords.ts';
+import { importers } from '../i18n/en/importerWords.ts';
 import { sampleOf } from './sweep.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'limits-'));

@@ -15,12 +15,12 @@ import type { Page } from '../session/contract/page.ts';
 import { commitNeed } from '../session/facts/entryCopies.ts';
 import { dictSummary, dictTable, doomedRuns } from '../session/facts/logFacts.ts';
 import { latestViolation } from '../session/facts/brokenInvariants.ts';
-import { app } from '../words/en/appWords.ts';
-import { dict } from '../words/en/sideWords.ts';
-import { headline } from '../words/en/headline.ts';
-import { logs } from '../words/en/logWords.ts';
-import { stageNodes } from '../words/en/stageWords.ts';
-import { plain } from '../words/text.ts';
+import { app } from '../i18n/en/appWords.ts';
+import { dict } from '../i18n/en/sideWords.ts';
+import { headline } from '../i18n/en/headline.ts';
+import { logs } from '../i18n/en/logWords.ts';
+import { stageNodes } from '../i18n/en/stageWords.ts';
+import { plain } from '../i18n/text.ts';
 import { CONCLUSION } from './conclusions.ts';
 import { sampleOf } from './sweep.ts';
 

@@ -13,9 +13,9 @@ import { runScenario } from '../scenarios/runner.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { rulingOf } from '../trace/reasonRanks.ts';
-import { en } from '../words/en/en.ts';
-import { wording } from '../words/en/steps.ts';
-import { plain } from '../words/text.ts';
+import { en } from '../i18n/en/en.ts';
+import { wording } from '../i18n/en/steps.ts';
+import { plain } from '../i18n/text.ts';
 
 const told = [
   'figure-7',

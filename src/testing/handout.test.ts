@@ -4,7 +4,7 @@ import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { library } from '../scenarios/library.ts';
 import { scenarioPieces } from '../scenarios/runner.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { wording } from '../words/en/steps.ts';
+import { wording } from '../i18n/en/steps.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import { logsAt } from '../session/facts/handout.ts';
 

@@ -19,7 +19,7 @@ const habits: readonly (readonly [habit: string, pattern: RegExp, left: number])
 ];
 
 /** All that a reader may see: the page's sentences, the texts of runs and lessons, the documents. */
-const texts = ['src/words/en', 'src/scenarios', 'docs', 'README.md'].flatMap((path) => textsUnder(join(root, path)));
+const texts = ['src/i18n/en', 'src/scenarios', 'docs', 'README.md'].flatMap((path) => textsUnder(join(root, path)));
 
 function textsUnder(path: string): string[] {
   if (statSync(path).isDirectory()) return readdirSync(path).flatMap((name) => textsUnder(join(path, name)));

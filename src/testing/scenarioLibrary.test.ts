@@ -5,7 +5,7 @@ import { exportedRun } from '../scenarios/export/exportedRun.ts';
 import { library } from '../scenarios/library.ts';
 import { runScenario, type ScenarioOutcome } from '../scenarios/runner.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
-import { wording } from '../words/en/steps.ts';
+import { wording } from '../i18n/en/steps.ts';
 import { sampleOf } from './sweep.ts';
 
 function play(text: string): ScenarioOutcome {

@@ -14,7 +14,7 @@ import { zooScenarios } from '../scenarios/scenarioZoo.ts';
 import { ChapterEnds } from '../session/engine/scenarioRun.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { Chapter, StoryPointer } from '../trace/scenario.ts';
-import { wording } from '../words/en/steps.ts';
+import { wording } from '../i18n/en/steps.ts';
 import { sampleOf } from './sweep.ts';
 
 type Nodes = ReturnType<typeof nodeStates>;

@@ -1,4 +1,4 @@
-/** What is known of somebody's own code, as data: its slips, and what it did in one event. Sentences: `words/en/slips.ts`. */
+/** What is known of somebody's own code, as data: its slips, and what it did in one event. Sentences: `i18n/en/slips.ts`. */
 import type { Message, MessageType } from '../raft/messages.ts';
 import type { NodeId, Term } from '../raft/types.ts';
 

@@ -120,7 +120,7 @@ export interface RecordedCommand {
 }
 
 // Why a command can't be carried out, and why a run can't go on, as data: each kind with the values compared. Sentences are made in
-// `words/en/refusals.ts`.
+// `i18n/en/refusals.ts`.
 
 /** Why a command can't be carried out now. */
 export type CommandRefusal = NodeRefusal | ClientRefusal | NetworkRefusal | SettingRefusal | DictRefusal | InFlightLimit;

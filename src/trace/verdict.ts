@@ -27,7 +27,7 @@ export interface Invariant {
 }
 
 // How a property was broken, as data: each kind with the values compared, `node` being the one that broke it unless said otherwise.
-// Sentences are made in `words/en/violations.ts`.
+// Sentences are made in `i18n/en/violations.ts`.
 
 /** Of each kind, what it tells. */
 interface BreachValues

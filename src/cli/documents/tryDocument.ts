@@ -5,7 +5,7 @@ import { ScenarioDefect } from '../../scenarios/decode/reader.ts';
 import type { Scenario } from '../../scenarios/decodedScenario.ts';
 import { type ScenarioOutcome, scenarioPieces } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
-import { wording } from '../../words/en/steps.ts';
+import { wording } from '../../i18n/en/steps.ts';
 import { reportLines } from '../scenarioProgram.ts';
 
 /** A run that goes on for longer is called off. */

@@ -9,8 +9,8 @@ import { exportScenario, printScenario } from '../../scenarios/export/export.ts'
 import { exportedRun } from '../../scenarios/export/exportedRun.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { Run } from '../../trace/run.ts';
-import { harmText } from '../../words/en/huntWords.ts';
-import { plain } from '../../words/text.ts';
+import { harmText } from '../../i18n/en/huntWords.ts';
+import { plain } from '../../i18n/text.ts';
 
 export interface FuzzCounterexample {
   readonly run: Run;

@@ -12,9 +12,9 @@ import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { Run } from '../../trace/run.ts';
 import type { FuzzFinding } from '../../fuzzer/watchedRun.ts';
-import { harmText } from '../../words/en/huntWords.ts';
-import { wording } from '../../words/en/steps.ts';
-import { plain } from '../../words/text.ts';
+import { harmText } from '../../i18n/en/huntWords.ts';
+import { wording } from '../../i18n/en/steps.ts';
+import { plain } from '../../i18n/text.ts';
 import { byHand, slowly, type FuzzOptions, type FuzzResult, trouble } from '../../fuzzer/fuzzRun.ts';
 
 const makeWorld: MakeWorld = (setup, commands) => createInlineWorld(setup, { commands });

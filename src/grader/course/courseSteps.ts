@@ -1,4 +1,4 @@
-/** The course "Write Raft": its stages, one function at a time. What each step says is in words/en/courseTasks.ts. */
+/** The course "Write Raft": its stages, one function at a time. What each step says is in i18n/en/courseTasks.ts. */
 import type { JudgedStage } from '../testList.ts';
 
 export interface CourseStep {

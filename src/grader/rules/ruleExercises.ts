@@ -1,6 +1,6 @@
 /**
  * "One rule": twenty functions of raft/rules.ts for a learner to write. Each has the cases in which the core can ask it,
- * small ones first, and the mistakes that people are known to make. Their sentences are in words/en/ruleTasks.ts.
+ * small ones first, and the mistakes that people are known to make. Their sentences are in i18n/en/ruleTasks.ts.
  */
 import type { HardState, Rules, TruncationFacts } from '../../raft/rules.ts';
 

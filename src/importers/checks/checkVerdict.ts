@@ -1,4 +1,4 @@
-/** What can be asked of a foreign trace, and what came of it. Facts only: `words/en/importerWords.ts` makes the sentences. */
+/** What can be asked of a foreign trace, and what came of it. Facts only: `i18n/en/importerWords.ts` makes the sentences. */
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { LineRef } from '../stamps.ts';
 

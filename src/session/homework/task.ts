@@ -104,7 +104,7 @@ export function actionsIn(commands: readonly RecordedCommand[]): readonly Action
   return commands.map(({ command }) => actionOf(command)).filter((action) => action !== null);
 }
 
-// What can be asked for: predicates over a moment, each as a condition of a lesson. Their sentences are in words/en/homeworkWords.ts.
+// What can be asked for: predicates over a moment, each as a condition of a lesson. Their sentences are in i18n/en/homeworkWords.ts.
 
 export type TaskGoal =
   | { readonly kind: 'leader'; readonly node: NodeId }

@@ -9,7 +9,7 @@ import type { Frame } from '../contract/frame.ts';
 import { newestLeader, termOnShow } from '../facts/clusterFacts.ts';
 import type { KeptView } from '../page/opening.ts';
 
-/** Why a link can't be opened, as data; its sentences are in words/en/shareWords.ts. */
+/** Why a link can't be opened, as data; its sentences are in i18n/en/shareWords.ts. */
 export type LinkTrouble =
   /** There is none in the address. */
   | { readonly kind: 'noRun' }

@@ -21,7 +21,7 @@ import { type ClientSettings, defaultClient } from '../../trace/client.ts';
 import type { DiskSettings, NetworkSettings } from '../../trace/command.ts';
 import { defaultDisk, defaultNetwork, defaultOptions } from '../../trace/run.ts';
 import type { RaftOptions } from '../../raft/types.ts';
-import { wording } from '../../words/en/steps.ts';
+import { wording } from '../../i18n/en/steps.ts';
 import { replayRun } from '../replayRun.ts';
 import { sampleOf } from '../sweep.ts';
 

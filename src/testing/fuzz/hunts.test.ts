@@ -19,7 +19,7 @@ import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import { readLink } from '../../session/links/link.ts';
 import { codeLens } from '../../session/sandbox/huntJob.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
-import { wording } from '../../words/en/steps.ts';
+import { wording } from '../../i18n/en/steps.ts';
 import { edited, rightRafts } from '../userRafts/rightRafts.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 

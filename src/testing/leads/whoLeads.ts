@@ -8,14 +8,14 @@ import { nodesThatAre } from '../../session/facts/bookFacts.ts';
 import type { Frame } from '../../session/contract/frame.ts';
 import { seenOf } from '../../session/links/linkContents.ts';
 import { membershipIn } from '../../session/facts/members/memberFacts.ts';
-import { app } from '../../words/en/appWords.ts';
-import { compare } from '../../words/en/compareWords.ts';
-import { headline } from '../../words/en/headline.ts';
-import { nodeTitle } from '../../words/en/inspectorWords.ts';
-import { logs } from '../../words/en/logWords.ts';
-import { stage } from '../../words/en/stageWords.ts';
-import { timeline } from '../../words/en/timelineWords.ts';
-import { plain } from '../../words/text.ts';
+import { app } from '../../i18n/en/appWords.ts';
+import { compare } from '../../i18n/en/compareWords.ts';
+import { headline } from '../../i18n/en/headline.ts';
+import { nodeTitle } from '../../i18n/en/inspectorWords.ts';
+import { logs } from '../../i18n/en/logWords.ts';
+import { stage } from '../../i18n/en/stageWords.ts';
+import { timeline } from '../../i18n/en/timelineWords.ts';
+import { plain } from '../../i18n/text.ts';
 
 /** `S4`, `S4, can’t commit`, `S1, S3`, `none`. */
 export type LeaderText = string;

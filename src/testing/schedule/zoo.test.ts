@@ -8,7 +8,7 @@ import { coneScheduleOf, type MakeWorld } from '../../scenarios/schedule/schedul
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { ScenarioDocument } from '../../trace/scenario.ts';
-import { wording } from '../../words/en/steps.ts';
+import { wording } from '../../i18n/en/steps.ts';
 import { sampleOf } from '../sweep.ts';
 
 const makeWorld: MakeWorld = (setup, commands) => createInlineWorld(setup, { commands });

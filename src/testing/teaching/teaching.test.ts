@@ -10,7 +10,7 @@ import { runScenario } from '../../scenarios/runner.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { Json, NodeState, ScenarioState } from '../../trace/scenario.ts';
-import { wording } from '../../words/en/steps.ts';
+import { wording } from '../../i18n/en/steps.ts';
 
 interface Question {
   readonly cluster: object;

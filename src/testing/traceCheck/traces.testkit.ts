@@ -14,7 +14,7 @@ import { runScenario } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { PreparedNode } from '../../trace/run.ts';
-import { wording } from '../../words/en/steps.ts';
+import { wording } from '../../i18n/en/steps.ts';
 
 /** The trace of a scenario document, by way of a file. */
 export function scenarioTrace(document: string, isFull = true): string {

@@ -14,7 +14,7 @@ import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { codeBatchOf } from '../../session/homework/codeBatch.ts';
 import { gradeAnswer, type GradingOptions, PATIENCE_MS } from '../../session/homework/codeGrading.ts';
 import { resultOf, writeCodeAnswer } from '../../session/homework/codeHomework.ts';
-import { write } from '../../words/en/writeWords.ts';
+import { write } from '../../i18n/en/writeWords.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 import { laterStyles, rightRafts, styles } from './rightRafts.ts';
 

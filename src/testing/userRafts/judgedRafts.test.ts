@@ -12,9 +12,9 @@ import type { CodeJudgement, JudgeRequest, TestVerdict } from '../../grader/test
 import { runCode } from '../../userCode/runCode.ts';
 import { SNAPSHOT_RAFT } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
-import { ownTests } from '../../words/en/ownTests.ts';
-import { sentenceWords } from '../../words/en/ownTestTitles.ts';
-import { plain } from '../../words/text.ts';
+import { ownTests } from '../../i18n/en/ownTests.ts';
+import { sentenceWords } from '../../i18n/en/ownTestTitles.ts';
+import { plain } from '../../i18n/text.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 import { laterRight, laterWrong } from './laterRafts.ts';
 import { legalVariants } from './legalVariants.ts';

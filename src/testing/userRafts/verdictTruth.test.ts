@@ -12,7 +12,7 @@ import { type CodeJudgement, tallyOf, type TestVerdict } from '../../grader/test
 import { runCode } from '../../userCode/runCode.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { resultOf } from '../../session/homework/codeHomework.ts';
-import { ownTests } from '../../words/en/ownTests.ts';
+import { ownTests } from '../../i18n/en/ownTests.ts';
 import { sampleOf, sweep } from '../sweep.ts';
 import { legalVariants } from './legalVariants.ts';
 import { before, edited, laterStyles, styles, type TextEdit } from './rightRafts.ts';

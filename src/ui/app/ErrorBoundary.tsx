@@ -2,7 +2,7 @@
 
 import { Component, type ErrorInfo, type ReactNode, useState } from 'react';
 import { reportOf } from '../../base/assert.ts';
-import type { Words } from '../../words/catalogue.ts';
+import type { Words } from '../../i18n/catalogue.ts';
 import { Button } from '../components/Button.tsx';
 import { toClipboard } from '../state/files.ts';
 import { isMissingPart, useWords } from '../state/language.tsx';

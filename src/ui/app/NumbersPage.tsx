@@ -2,7 +2,7 @@
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import type { PlayedDot } from '../../experiments/askDots.ts';
-import { plain } from '../../words/text.ts';
+import { plain } from '../../i18n/text.ts';
 import { Button, Kbd } from '../components/Button.tsx';
 import { Said, Spoken } from '../components/Said.tsx';
 import { AnswerPanel } from '../features/experiments/AnswerPanel.tsx';

@@ -11,7 +11,7 @@ import { type MemberAction, memberActionsOf, successorsOf } from '../../session/
 import { showsLesson, tellsStory } from '../../session/facts/story/storyMoments.ts';
 import { crashLeader } from '../../session/page/pageActs.ts';
 import type { RunCommand } from '../../trace/command.ts';
-import type { FirstWords } from '../../words/catalogue.ts';
+import type { FirstWords } from '../../i18n/catalogue.ts';
 import type { RunFiles } from '../features/run/useRunFiles.ts';
 import { addNode, commandAndTell, stopClients } from '../state/clusterActs.ts';
 import { present } from '../state/roomStore.ts';

@@ -5,7 +5,7 @@
 import { lazyPart } from '../components/lazyPart.tsx';
 import { loadOverlays } from '../components/Menu.tsx';
 import type { Page } from '../../session/contract/page.ts';
-import type { FirstWords } from '../../words/catalogue.ts';
+import type { FirstWords } from '../../i18n/catalogue.ts';
 import { preloadWords } from '../state/language.tsx';
 import { preloadLayouts } from './layouts.ts';
 import { panels } from './panels.ts';

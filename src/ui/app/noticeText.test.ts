@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { notices } from '../../words/en/noticeWords.ts';
+import { notices } from '../../i18n/en/noticeWords.ts';
 import { noticeText } from './noticeText.ts';
 
 test('a notice spells out what cannot be seen in the names and errors that it quotes, and is short', () => {

@@ -1,6 +1,6 @@
 import { printable } from '../../base/quote.ts';
 import type { Notice } from '../../session/contract/pageState.ts';
-import type { NoticeWords } from '../../words/catalogue.ts';
+import type { NoticeWords } from '../../i18n/catalogue.ts';
 
 /** Most characters of a notice. It may quote names, files and errors, which are others' text. */
 const TEXT_MAX = 500;

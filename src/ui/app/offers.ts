@@ -8,7 +8,7 @@ import { memberActionsOf } from '../../session/facts/members/memberFacts.ts';
 import { partitionShapes, shapedCut } from '../../session/facts/partitionShapes.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import type { AskedWords } from '../../words/catalogue.ts';
+import type { AskedWords } from '../../i18n/catalogue.ts';
 import { bringPart, choosePart } from '../state/calmParts.ts';
 import { commandAndTell } from '../state/clusterActs.ts';
 import { roomStore, setRoom, textSizes } from '../state/roomStore.ts';

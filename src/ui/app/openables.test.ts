@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { searchIn } from '../../base/search.ts';
 import type { Page } from '../../session/contract/page.ts';
-import { en } from '../../words/en/en.ts';
+import { en } from '../../i18n/en/en.ts';
 import { openables } from './openables.ts';
 
 test('every synonym leads to a run, a lesson or an action that exists', () => {

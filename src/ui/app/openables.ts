@@ -1,5 +1,5 @@
 /** What the palette can open: runs and lessons. It's large, so it comes after the palette. */
-import type { LibraryWords } from '../../words/catalogue.ts';
+import type { LibraryWords } from '../../i18n/catalogue.ts';
 import { stepsOf } from '../features/library/librarySteps.ts';
 import { lessonsOfKind, openLesson } from '../state/lessons/walk.ts';
 import { openOffered } from '../state/offered.ts';

@@ -3,7 +3,7 @@
 import type { LucideIcon } from 'lucide-react';
 import type { ComponentType } from 'react';
 import type { ClusterState } from '../../session/contract/cluster.ts';
-import type { FirstWords } from '../../words/catalogue.ts';
+import type { FirstWords } from '../../i18n/catalogue.ts';
 import { useClusterState } from '../state/PageProvider.tsx';
 import type { PanelProps } from './panelParts.tsx';
 

@@ -4,7 +4,7 @@ import { trio } from '../../session/engine/page.testkit.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { createPageWith } from '../../session/page/playgroundPage.ts';
 import { Bench } from '../../session/page/bench.testkit.ts';
-import { en } from '../../words/en/en.ts';
+import { en } from '../../i18n/en/en.ts';
 import { PageProvider } from '../state/PageProvider.tsx';
 import { WordsProvider } from '../state/language.tsx';
 import { showTab } from '../state/uiStore.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { en } from '../../words/en/en.ts';
+import { en } from '../../i18n/en/en.ts';
 import { actions, printedKeys, type Action } from './actions.ts';
 import { matchAction, mayAct, type KeyPress } from './useKeyboard.ts';
 

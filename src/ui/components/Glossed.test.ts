@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { course } from '../../scenarios/course.ts';
-import { glossary } from '../../words/en/glossary.ts';
+import { glossary } from '../../i18n/en/glossary.ts';
 import { glossedParts } from './Glossed.tsx';
 
 const { terms } = glossary;

@@ -1,7 +1,7 @@
 // Words of Raft that explain themselves in a text.
 
 import { type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from 'react';
-import type { AskedWords } from '../../words/catalogue.ts';
+import type { AskedWords } from '../../i18n/catalogue.ts';
 import { reachedByKeyboard } from '../state/focus.ts';
 import { useAskedWords } from '../state/language.tsx';
 import { Late, lazyPart } from './lazyPart.tsx';

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import type { Role } from '../../raft/types.ts';
 import { nodesThatAre } from '../../session/facts/bookFacts.ts';
-import type { AskedWords } from '../../words/catalogue.ts';
+import type { AskedWords } from '../../i18n/catalogue.ts';
 import { useAskedWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
 import { diamond } from '../viz/glyphPaths.ts';

@@ -1,7 +1,7 @@
 // Sentences of the page, to be seen and to be heard.
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import type { Named, NamedPart, Text, TextPart } from '../../words/text.ts';
+import type { Named, NamedPart, Text, TextPart } from '../../i18n/text.ts';
 import { useCluster } from '../state/PageProvider.tsx';
 import { placeOf, useGoTo, usePointOut } from '../state/pointing.ts';
 import { termColours } from './termInk.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { defaultOptions } from '../../trace/run.ts';
-import { en } from '../../words/en/en.ts';
+import { en } from '../../i18n/en/en.ts';
 import { draftOf, FormRemarks, type OptionKey, optionsOfDraft } from './formDrafts.ts';
 
 const read = (is: Partial<Record<OptionKey, boolean | string>>) => {

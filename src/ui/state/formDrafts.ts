@@ -3,7 +3,7 @@
 import { printable } from '../../base/quote.ts';
 import type { RaftOptions } from '../../raft/types.ts';
 import { optionBook, type OptionEntry } from '../../session/facts/optionBook.ts';
-import type { AskedWords, Words } from '../../words/catalogue.ts';
+import type { AskedWords, Words } from '../../i18n/catalogue.ts';
 
 // Checks half-typed numbers, and says in a sentence what was expected and what was found.
 

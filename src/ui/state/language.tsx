@@ -1,8 +1,8 @@
 // The page's language: `?lang=fr` in the address, else what the browser asks for. Its parts are fetched when they are wanted.
 
 import { createContext, type ReactNode, use, useContext } from 'react';
-import type { FirstWords, LanguagePart, LibraryWords, Words, WordsOf } from '../../words/catalogue.ts';
-import { languageFor } from '../../words/languages.ts';
+import type { FirstWords, LanguagePart, LibraryWords, Words, WordsOf } from '../../i18n/catalogue.ts';
+import { languageFor } from '../../i18n/languages.ts';
 
 let found: ReturnType<typeof languageFor> | null = null;
 

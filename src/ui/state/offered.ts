@@ -4,7 +4,7 @@
 import type { ReadyComparison } from '../../scenarios/comparisons.ts';
 import type { Cluster } from '../../session/contract/cluster.ts';
 import type { Page } from '../../session/contract/page.ts';
-import type { FirstWords, Words } from '../../words/catalogue.ts';
+import type { FirstWords, Words } from '../../i18n/catalogue.ts';
 import { pageTranslation } from './language.tsx';
 import { beginBookmark } from './storyWalk.ts';
 

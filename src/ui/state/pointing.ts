@@ -9,7 +9,7 @@ import type { Frame } from '../../session/contract/frame.ts';
 import { entryAt, newestLeader } from '../../session/facts/clusterFacts.ts';
 import type { DecidedRule, RemovedEntry } from '../../session/lessons/lessonAnswers.ts';
 import type { GoalGhost } from '../../session/lessons/practice.ts';
-import type { Named } from '../../words/text.ts';
+import type { Named } from '../../i18n/text.ts';
 import { useCluster } from './PageProvider.tsx';
 import { roomStore } from './roomStore.ts';
 

@@ -1,6 +1,6 @@
 import { PanelRight, Pause, Play, RotateCcw, Search } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { plain } from '../../../words/text.ts';
+import { plain } from '../../../i18n/text.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { Glossed } from '../../components/Glossed.tsx';
 import { Late, lazyPart, WhenIdle } from '../../components/lazyPart.tsx';

@@ -7,7 +7,7 @@ import { newestLeader } from '../../../session/facts/clusterFacts.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { whyEvent } from '../../../session/facts/why/chain.ts';
 import { offeredQuestion, type TurnOffer, turnOffers } from '../../../session/facts/yourTurn.ts';
-import { plain } from '../../../words/text.ts';
+import { plain } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { Late, lazyPart } from '../../components/lazyPart.tsx';

@@ -4,7 +4,7 @@ import type { Page } from '../../../session/contract/page.ts';
 import type { Answer, ClusterNow, DrivenNode } from '../../../session/driving/drivingContract.ts';
 import { leadership, termOnShow } from '../../../session/facts/clusterFacts.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
-import { wording } from '../../../words/en/steps.ts';
+import { wording } from '../../../i18n/en/steps.ts';
 
 export function frameOf(page: Page): Frame {
   return page.first.store.getState().frame;

@@ -7,7 +7,7 @@ import { isCut, leadership, nodeOf, termOnShow } from '../../../session/facts/cl
 import { canReach, type Hindrance } from '../../../session/facts/whoLeads.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import type { RunSetup } from '../../../trace/run.ts';
-import { stopLine } from '../../../words/en/scenarioReport.ts';
+import { stopLine } from '../../../i18n/en/scenarioReport.ts';
 
 const REQUESTS_SHOWN = 5;
 const COMMAND_MAX = 80;

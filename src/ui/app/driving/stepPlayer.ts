@@ -15,9 +15,9 @@ import { inspect, leaveFuture } from '../../../session/driving/engineAccess.ts';
 import type { RecordedCommand, RunCommand } from '../../../trace/command.ts';
 import type { EventId } from '../../../trace/names.ts';
 import type { Json, ScenarioState, StepDocument } from '../../../trace/scenario.ts';
-import { stepFault } from '../../../words/en/refusals.ts';
-import { wording } from '../../../words/en/steps.ts';
-import { plain } from '../../../words/text.ts';
+import { stepFault } from '../../../i18n/en/refusals.ts';
+import { wording } from '../../../i18n/en/steps.ts';
+import { plain } from '../../../i18n/text.ts';
 import { frameOf } from './clusterNow.ts';
 import { answering, said, unseen } from './pageCalls.ts';
 

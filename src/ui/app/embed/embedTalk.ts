@@ -22,8 +22,8 @@ import { isPast, isReached } from '../../../session/facts/story/storyMoments.ts'
 import { EVENTS_MAX } from '../../../trace/inputLimits.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';
 import type { Json } from '../../../trace/scenario.ts';
-import type { FirstWords } from '../../../words/catalogue.ts';
-import { plain } from '../../../words/text.ts';
+import type { FirstWords } from '../../../i18n/catalogue.ts';
+import { plain } from '../../../i18n/text.ts';
 import { goToMoment, toggleOrAgain } from '../../state/storyWalk.ts';
 
 /** Real ms between two moments that are told. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { presenter } from '../../../words/en/teachingWords.ts';
+import { presenter } from '../../../i18n/en/teachingWords.ts';
 import { spokenOf } from './Presenter.tsx';
 
 const nodes = ['S1', 'S2', 'S3', 'S10'];

@@ -6,7 +6,7 @@ import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import { showsLesson, tellsStory } from '../../../session/facts/story/storyMoments.ts';
 import { visitStorage } from '../../../session/page/keeping/deviceStorage.ts';
-import type { PresenterWords } from '../../../words/catalogue.ts';
+import type { PresenterWords } from '../../../i18n/catalogue.ts';
 import { IconButton } from '../../components/Controls.tsx';
 import { Late, lazyPart } from '../../components/lazyPart.tsx';
 import { SideHead, useSides } from '../../features/compare/ComparePanel.tsx';

@@ -1,5 +1,5 @@
 /** Chooses which entries of a node's or a message's menu stand under the stage as buttons. */
-import type { Words } from '../../../words/catalogue.ts';
+import type { Words } from '../../../i18n/catalogue.ts';
 import type { MenuAction, MenuEntry } from '../../components/menuEntry.ts';
 
 /** A phone has room for this many. */

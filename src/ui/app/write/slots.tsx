@@ -1,6 +1,6 @@
 /** What other features put into the frame of "Write Raft". Each comes in a file of its own, by `lazyPart`. */
 import type { ComponentType } from 'react';
-import type { WordsOf } from '../../../words/catalogue.ts';
+import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { lazyPart } from '../../components/lazyPart.tsx';
 
 interface RailEntry {

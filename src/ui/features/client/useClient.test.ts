@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { frameOf, nodeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
-import { client } from '../../../words/en/clientWords.ts';
+import { client } from '../../../i18n/en/clientWords.ts';
 import { checkDraft, draftCommand, emptyDraft, inAnotherRun, inSession, keyOf, nextSeq } from './useClient.ts';
 
 const fate = { id: 1, to: 'S1', submittedAt: 0, status: 'ok', result: null, reason: null, leader: null, resolvedAt: 0 } as const;

@@ -7,7 +7,7 @@ import type { Frame } from '../../../session/contract/frame.ts';
 import { type OperationsFrame, requestsOfClients } from '../../../session/contract/operations.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import { commandOf, validateCommand } from '../../../trace/request.ts';
-import type { Words } from '../../../words/catalogue.ts';
+import type { Words } from '../../../i18n/catalogue.ts';
 import { bringPart } from '../../state/calmParts.ts';
 import { answerTo } from '../../state/clusterActs.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type ClientActor, defaultClient } from '../../../trace/client.ts';
-import { en } from '../../../words/en/en.ts';
+import { en } from '../../../i18n/en/en.ts';
 import { checkClientForm, emptyClientForm, nextClientName } from './AddClientDialog.tsx';
 
 const client = (id: string, phase: ClientActor['phase'] = 'thinks'): ClientActor => ({

@@ -7,7 +7,7 @@ import type { Frame } from '../../../session/contract/frame.ts';
 import { timePasses } from '../../../simulation/clients.ts';
 import { type ClientSettings, defaultClient } from '../../../trace/client.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
-import type { AskedWords, Words } from '../../../words/catalogue.ts';
+import type { AskedWords, Words } from '../../../i18n/catalogue.ts';
 import { Button } from '../../components/Button.tsx';
 import { Segmented } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';

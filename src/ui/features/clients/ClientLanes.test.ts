@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientOperation } from '../../../trace/client.ts';
-import { labels } from '../../../words/en/clientWords.ts';
+import { labels } from '../../../i18n/en/clientWords.ts';
 import { axisTicks, barAt, barsOf, labelFor, xOf } from './ClientLanes.tsx';
 
 const operation = (number: number, begunAt: number, endedAt: number | null): ClientOperation => ({

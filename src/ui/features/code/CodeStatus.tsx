@@ -5,7 +5,7 @@ import { useStore } from 'zustand';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import type { EventId } from '../../../trace/names.ts';
-import { plain } from '../../../words/text.ts';
+import { plain } from '../../../i18n/text.ts';
 import { Said } from '../../components/Said.tsx';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';

@@ -28,7 +28,7 @@ import { Annotation, EditorState, type Extension, type StateEffect, type Text } 
 import { Decoration, EditorView, highlightSpecialChars, type KeyBinding, keymap, lineNumbers, tooltips } from '@codemirror/view';
 import { highlightCode, tags } from '@lezer/highlight';
 import { HANDLERS, type InterfaceMember, NODE_FIELDS, NODE_MEMBERS } from '../../../userCode/texts/nodeInterface.ts';
-import type { WordsOf } from '../../../words/catalogue.ts';
+import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { plainCode } from '../../../session/importedLogs/decodeBytes.ts';
 import { lineMarks } from './editorMarks.ts';
 

@@ -5,7 +5,7 @@ import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { axisOf, cursorOf, knownEndOf } from '../../../session/facts/timeline/timelineData.ts';
 import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
-import type { Words } from '../../../words/catalogue.ts';
+import type { Words } from '../../../i18n/catalogue.ts';
 import { PlayheadSlider } from '../../components/Slider.tsx';
 import { useAllWords, useAskedWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';

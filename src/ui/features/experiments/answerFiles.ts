@@ -3,7 +3,7 @@ import { questionDocuments } from '../../../experiments/askLibrary.ts';
 import { withRun } from '../../../session/links/runInPicture.ts';
 import { askLink } from '../../../session/experiments/asking.ts';
 import type { Json } from '../../../trace/scenario.ts';
-import type { WordsOf } from '../../../words/catalogue.ts';
+import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { runFileName, saveFile, saveText } from '../../state/files.ts';
 import { type AskState, askStore } from '../../state/experiments/askStore.ts';
 import { type Palette, type Pen, readPalette } from '../../viz/canvasPalette.ts';

@@ -1,7 +1,7 @@
 /** Draws a question's plot with any pen, so that the page and its saved pictures look alike. */
 import type { ColumnSummary } from '../../../experiments/askAnswer.ts';
 import type { PrintedFigures } from '../../../experiments/askQuestion.ts';
-import type { WordsOf } from '../../../words/catalogue.ts';
+import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { advisedColumn } from '../../state/experiments/askStore.ts';
 import type { Palette, Pen } from '../../viz/canvasPalette.ts';
 import type { Point } from '../../viz/plane.ts';

@@ -9,7 +9,7 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import { type Interest, interestOf } from '../../../trace/grain.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';
 import { rulingOf } from '../../../trace/reasonRanks.ts';
-import type { Text } from '../../../words/text.ts';
+import type { Text } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { SectionTag } from '../../components/NodeMarks.tsx';
 import { Said } from '../../components/Said.tsx';

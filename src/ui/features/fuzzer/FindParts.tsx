@@ -6,7 +6,7 @@ import type { FindMoment, HuntFind } from '../../../fuzzer/huntFind.ts';
 import { printScenario } from '../../../scenarios/export/export.ts';
 import { playwrightTestOfFind } from '../../../session/driving/testText.ts';
 import { linkOfFind } from '../../../session/links/findExports.ts';
-import { plain } from '../../../words/text.ts';
+import { plain } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import type { MenuAction } from '../../components/menuEntry.ts';

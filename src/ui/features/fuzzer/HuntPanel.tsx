@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react';
 import { grouped } from '../../../base/numberText.ts';
 import { bugZoo, findBug } from '../../../bugs/zoo.ts';
 import { HUNT_EVENTS, HUNT_FAULTS, type HuntFind, type HuntProgress, isConclusive, NO_EVIDENCE } from '../../../fuzzer/huntFind.ts';
-import { plain } from '../../../words/text.ts';
+import { plain } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { Segmented } from '../../components/Controls.tsx';
 import { Said, Spoken } from '../../components/Said.tsx';

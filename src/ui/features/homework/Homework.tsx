@@ -8,7 +8,7 @@ import { BEGINNING_EVENTS_MAX } from '../../../session/homework/beginning.ts';
 import { actionKinds, GOALS_MAX, isMet, offeredGoals, type TaskGoal, TEXT_MAX, TITLE_MAX } from '../../../session/homework/task.ts';
 import { writeTask } from '../../../session/homework/taskLinks.ts';
 import { seenOn } from '../../../session/lessons/holds.ts';
-import { plain } from '../../../words/text.ts';
+import { plain } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, Segmented } from '../../components/Controls.tsx';
 import { Late, lazyPart } from '../../components/lazyPart.tsx';

@@ -16,7 +16,7 @@ import { readAnswer, readTask, writeAnswer } from '../../../session/homework/tas
 import type { GoalNow } from '../../../session/lessons/practice.ts';
 import { seenOn } from '../../../session/lessons/holds.ts';
 import { LinkDefect } from '../../../session/links/linkContents.ts';
-import { plain } from '../../../words/text.ts';
+import { plain } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { GoalList } from '../../components/GoalList.tsx';
 import { IconButton } from '../../components/Controls.tsx';

@@ -4,7 +4,7 @@ import { scaleUtc, ticks } from 'd3';
 import type { ForeignMessage, Life } from '../../../importers/foreignTrace.ts';
 import { clockOf } from '../../../importers/stamps.ts';
 import type { ForeignLogs } from '../../../session/importedLogs/logs.ts';
-import type { ForeignWords } from '../../../words/catalogue.ts';
+import type { ForeignWords } from '../../../i18n/catalogue.ts';
 import { type LeaderChoice, numberedOf } from '../../state/importedLogs/foreignStore.ts';
 import { paintOf } from '../../viz/canvasPalette.ts';
 import {

@@ -6,7 +6,7 @@ import type { NodeFrame } from '../../../session/contract/frame.ts';
 import { votesNeeded } from '../../../session/facts/clusterFacts.ts';
 import { configOf, halvesOf, membershipIn } from '../../../session/facts/members/memberFacts.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
-import type { Words } from '../../../words/catalogue.ts';
+import type { Words } from '../../../i18n/catalogue.ts';
 import { useAllWords, useAskedWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { Ago, Countdown, type FactRow, FactTable, TermValue } from './InspectorParts.tsx';

@@ -3,7 +3,7 @@
 import { type ReactNode, useId, useMemo } from 'react';
 import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { answerOf, heardBy, type LessonAnswer, sameAnswer } from '../../../session/lessons/lessonAnswers.ts';
-import type { LessonWords } from '../../../words/catalogue.ts';
+import type { LessonWords } from '../../../i18n/catalogue.ts';
 import { useLessonWords } from '../../state/language.tsx';
 import stepBodyStyles from './StepBody.module.css';
 import styles from './Outcome.module.css';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { searchIn } from '../../../base/search.ts';
-import { en } from '../../../words/en/en.ts';
+import { en } from '../../../i18n/en/en.ts';
 import { stepsOf } from './librarySteps.ts';
 
 const items = stepsOf(en).flatMap((step) => step.items);

@@ -6,7 +6,7 @@ import { libraryGroups } from '../../../scenarios/library.ts';
 import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
 import { translatedStory } from '../../../scenarios/translation.ts';
 import type { ScenarioDocument, StoryLevel } from '../../../trace/scenario.ts';
-import type { LibraryWords } from '../../../words/catalogue.ts';
+import type { LibraryWords } from '../../../i18n/catalogue.ts';
 import { pageTranslation } from '../../state/language.tsx';
 import { keyOf, type OfferedName } from '../../state/offered.ts';
 import type { Bookmark, Bookmarks } from '../../state/storyWalk.ts';

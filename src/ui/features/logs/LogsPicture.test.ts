@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/frame.testkit.ts';
-import { logs } from '../../../words/en/logWords.ts';
+import { logs } from '../../../i18n/en/logWords.ts';
 import * as geometry from './geometry.ts';
 import { matrixModel } from './matrixModel.ts';
 import { picturedLogs } from './LogsPicture.tsx';

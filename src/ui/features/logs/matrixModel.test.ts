@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { Envelope } from '../../../trace/event.ts';
-import { logs } from '../../../words/en/logWords.ts';
+import { logs } from '../../../i18n/en/logWords.ts';
 import { columnX, sizesFor } from './geometry.ts';
 import { brokenIndexes, copyLetters, matrixModel, selectedColumns } from './matrixModel.ts';
 

@@ -2,7 +2,7 @@
 
 import { useEffect, useMemo, useState } from 'react';
 import type { Root } from 'react-dom/client';
-import type { PresenterWords } from '../../../words/catalogue.ts';
+import type { PresenterWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { loadWords } from '../../state/language.tsx';
 import { type NotedAnswer, type Notes, notesEnd, type ToNotes } from '../../state/presenting/notesLine.ts';

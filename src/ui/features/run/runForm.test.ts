@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { firstRun } from '../../../session/page/opening.ts';
 import { defaultOptions } from '../../../trace/run.ts';
-import { en } from '../../../words/en/en.ts';
+import { en } from '../../../i18n/en/en.ts';
 import { draftOf } from '../../state/formDrafts.ts';
 import { formFrom, formOfSetup, presetOf, presets, type RunForm, validateRunForm } from './runForm.ts';
 

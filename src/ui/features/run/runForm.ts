@@ -2,7 +2,7 @@
 
 import { firstRun } from '../../../session/page/opening.ts';
 import { freshCluster, type RunSetup } from '../../../trace/run.ts';
-import type { AskedWords, FirstWords } from '../../../words/catalogue.ts';
+import type { AskedWords, FirstWords } from '../../../i18n/catalogue.ts';
 import {
   draftOf,
   type FormRemark as Remark,

@@ -6,7 +6,7 @@ import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import type { ScenarioDocument } from '../../../trace/scenario.ts';
-import type { FirstWords } from '../../../words/catalogue.ts';
+import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { chooseFiles, saveScenario, scenarioFileName, toClipboard } from '../../state/files.ts';
 import { useWords } from '../../state/language.tsx';
 

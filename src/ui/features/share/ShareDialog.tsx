@@ -7,7 +7,7 @@ import type { Selection } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { isLink } from '../../../session/links/link.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
-import type { AskedWords, FirstWords } from '../../../words/catalogue.ts';
+import type { AskedWords, FirstWords } from '../../../i18n/catalogue.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog, type DialogRoom } from '../../components/Dialog.tsx';
 import { Late } from '../../components/lazyPart.tsx';

@@ -5,7 +5,7 @@ import type { NodeId, RequestId } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { requestsOfClients } from '../../../session/contract/operations.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
-import type { Words } from '../../../words/catalogue.ts';
+import type { Words } from '../../../i18n/catalogue.ts';
 import { useCalm } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
 import type { CutPicture } from '../../viz/cutLines.ts';

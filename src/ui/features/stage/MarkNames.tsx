@@ -2,7 +2,7 @@
 import { Dialog } from 'radix-ui';
 import { useEffect, useState } from 'react';
 import { afterFrame } from '../../../session/page/frameLoop.ts';
-import type { AskedWords } from '../../../words/catalogue.ts';
+import type { AskedWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { leaveFocus } from '../../state/focus.ts';
 import { useAskedWords } from '../../state/language.tsx';

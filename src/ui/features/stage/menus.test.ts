@@ -5,7 +5,7 @@ import { entriesOf, frameOf, nodeFrame } from '../../../session/facts/frame.test
 import type { RunCommand } from '../../../trace/command.ts';
 import { freshCluster } from '../../../trace/run.ts';
 import { appendEntries, envelopeOf } from '../../../trace/event.testkit.ts';
-import { en } from '../../../words/en/en.ts';
+import { en } from '../../../i18n/en/en.ts';
 import type { MenuEntry } from '../../components/menuEntry.ts';
 import type { NodePair } from '../../viz/cutLines.ts';
 import { linkMenu, messageMenu, nodeMenu, offeredIn } from './menus.ts';

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../raft/types.ts';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { memberActionsOf, successorsOf } from '../../../session/facts/members/memberFacts.ts';
-import type { Words } from '../../../words/catalogue.ts';
+import type { Words } from '../../../i18n/catalogue.ts';
 import type { CommandType, LinkEnd, RunCommand, Slowness } from '../../../trace/command.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { MenuAction, MenuEntry } from '../../components/menuEntry.ts';

@@ -11,7 +11,7 @@ import { isAsked } from '../../../session/facts/story/storyMoments.ts';
 import { whyEvent } from '../../../session/facts/why/chain.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';
-import { plain } from '../../../words/text.ts';
+import { plain } from '../../../i18n/text.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { RoleMark, SectionTag } from '../../components/NodeMarks.tsx';
 import { Said, Spoken } from '../../components/Said.tsx';

@@ -4,7 +4,7 @@ import { X } from 'lucide-react';
 import { type ReactNode, Suspense, useEffect } from 'react';
 import type { Page } from '../../../session/contract/page.ts';
 import { firstRun } from '../../../session/page/opening.ts';
-import type { FirstWords } from '../../../words/catalogue.ts';
+import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { IconButton } from '../../components/Controls.tsx';
 import { Fetching, lazyPart } from '../../components/lazyPart.tsx';
 import { useWords } from '../../state/language.tsx';

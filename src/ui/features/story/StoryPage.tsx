@@ -2,8 +2,8 @@
 
 import { ChevronUp } from 'lucide-react';
 import { type PointerEvent, useRef, useState } from 'react';
-import type { Words } from '../../../words/catalogue.ts';
-import { plain } from '../../../words/text.ts';
+import type { Words } from '../../../i18n/catalogue.ts';
+import { plain } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { OnButton, Reading } from '../../components/Reading.tsx';

@@ -10,7 +10,7 @@ import type { Page } from '../../../session/contract/page.ts';
 import { selectionOf } from '../../../session/facts/story/look.ts';
 import { neighbours, placeIn, rowsOf, type StoryPlace, type StoryRow } from '../../../session/facts/story/storyFacts.ts';
 import type { Chapter, NextRun, StoryMoment, StoryPointer, StoryText as StoryDocument } from '../../../trace/scenario.ts';
-import type { FirstWords } from '../../../words/catalogue.ts';
+import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { SectionTag } from '../../components/NodeMarks.tsx';
 import { Said } from '../../components/Said.tsx';

@@ -7,7 +7,7 @@ import { isOldLeader } from '../../../session/facts/clusterFacts.ts';
 import { summaryFacts } from '../../../session/facts/timeline/timelineCauses.ts';
 import { cursorOf, knownEndOf } from '../../../session/facts/timeline/timelineData.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
-import type { Words } from '../../../words/catalogue.ts';
+import type { Words } from '../../../i18n/catalogue.ts';
 import { MarkKey, MessageFilterControl } from '../../components/MarkKey.tsx';
 import { NodeName, RoleMark } from '../../components/NodeMarks.tsx';
 import { useAllWords } from '../../state/language.tsx';

@@ -8,7 +8,7 @@ import { tipFacts, type TipFacts } from '../../../session/facts/timeline/timelin
 import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { axisOf, cursorOf, knownEndOf, positionOf } from '../../../session/facts/timeline/timelineData.ts';
-import type { Words } from '../../../words/catalogue.ts';
+import type { Words } from '../../../i18n/catalogue.ts';
 import { goToMoment } from '../../state/storyWalk.ts';
 import { pixelRatio } from '../../state/roomStore.ts';
 import { type MarkKind, showMarks, timelineStore } from '../../state/timelineStore.ts';

@@ -18,7 +18,7 @@ import {
 } from '../../../session/facts/timeline/timelineData.ts';
 import { fires } from '../../../trace/reasonRanks.ts';
 import type { Violation } from '../../../trace/verdict.ts';
-import type { Words } from '../../../words/catalogue.ts';
+import type { Words } from '../../../i18n/catalogue.ts';
 import { type MarkKind, type ShownMessages, timelineOf, timelineStore } from '../../state/timelineStore.ts';
 import type { LaneBrush, Layout } from '../../viz/lanePicture.ts';
 

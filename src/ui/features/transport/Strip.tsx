@@ -7,7 +7,7 @@ import type { Page } from '../../../session/contract/page.ts';
 import { type ChapterSpan, chapterSpans } from '../../../session/facts/story/chapterSpans.ts';
 import { axisOf, cursorOf, knownEndOf, type Timeline } from '../../../session/facts/timeline/timelineData.ts';
 import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
-import type { FirstWords } from '../../../words/catalogue.ts';
+import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { PlayheadSlider } from '../../components/Slider.tsx';
 import { useWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';

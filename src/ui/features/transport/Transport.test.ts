@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { BranchInfo } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { transport } from '../../../words/en/transportWords.ts';
+import { transport } from '../../../i18n/en/transportWords.ts';
 import { branchEntries, presets, SLIDER_MAX, SLIDER_MIN, sliderOf, speedAt } from './Transport.tsx';
 
 const branch = (id: number, begunBy: BranchInfo['begunBy'], partedAt: number, endTime: number): BranchInfo => ({

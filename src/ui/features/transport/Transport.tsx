@@ -7,7 +7,7 @@ import type { BranchInfo } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { SPEED_MAX, SPEED_MIN } from '../../../session/contract/pageState.ts';
 import { axisOf } from '../../../session/facts/timeline/timelineData.ts';
-import type { Words } from '../../../words/catalogue.ts';
+import type { Words } from '../../../i18n/catalogue.ts';
 import { Button } from '../../components/Button.tsx';
 import { MarkKey, MessageFilterControl } from '../../components/MarkKey.tsx';
 import { Menu, Popover } from '../../components/Menu.tsx';

@@ -7,7 +7,7 @@ import type { Page } from '../../../session/contract/page.ts';
 import { showView } from '../../../session/page/opening.ts';
 import type { RunStory } from '../../../session/contract/frame.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
-import type { AskedWords } from '../../../words/catalogue.ts';
+import type { AskedWords } from '../../../i18n/catalogue.ts';
 import { loadWords } from '../language.tsx';
 import { keyOf, offeredBy, type OfferedName, openOffered } from '../offered.ts';
 import { showTab } from '../uiStore.ts';

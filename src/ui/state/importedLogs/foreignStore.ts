@@ -14,7 +14,7 @@ import { ForeignLogs } from '../../../session/importedLogs/logs.ts';
 import { type ToldStory, toldStory } from '../../../session/importedLogs/played/electionsFromLogs.ts';
 import type { Followed } from '../../../session/importedLogs/played/follow.ts';
 import type { ScenarioDocument } from '../../../trace/scenario.ts';
-import type { ForeignWords } from '../../../words/catalogue.ts';
+import type { ForeignWords } from '../../../i18n/catalogue.ts';
 
 /** Files on their way into the page, or, once they are open, how they were read. */
 export interface Intake extends ReadingRequest {
