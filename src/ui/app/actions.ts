@@ -268,7 +268,7 @@ const page: readonly Action[] = [
     printed: 'Shift W',
     menu: 'runs',
     icon: { Icon: Code, px: 15, alone: true },
-    run: ({ page }) => void import('../state/code/openWrite.ts').then(({ openWrite }) => openWrite(page)),
+    run: ({ page }) => void import('../state/editor/openWrite.ts').then(({ openWrite }) => openWrite(page)),
   },
   { id: 'numbers', group: 'page', keys: ['Shift+n'], printed: 'Shift N', menu: 'runs', run: () => showOverRun('numbers') },
   { id: 'lesson', group: 'page', keys: ['q'], when: showsLesson, run: (tools) => tools.focusLesson() },

@@ -18,7 +18,7 @@ export const Notices = lazyPart(async () => (await import('./Notices.tsx')).Noti
 export const WorkStrip = lazyPart(async () => (await import('./Notices.tsx')).WorkStrip);
 export const CompareSwitch = lazyPart(async () => (await import('./CompareWide.tsx')).CompareSwitch);
 export const ToldLayout = lazyPart(async () => (await import('./told/ToldLayout.tsx')).ToldLayout);
-export const WriteFrame = lazyPart(async () => (await import('./write/WriteFrame.tsx')).WriteFrame);
+export const WriteFrame = lazyPart(async () => (await import('./editor/WriteFrame.tsx')).WriteFrame);
 export const Presenter = lazyPart(async () => (await import('./presenter/Presenter.tsx')).Presenter);
 
 /** Fetches one cluster's panels and the rest of the words in the background. What can't be fetched now is asked for again when it is opened. */

@@ -31,16 +31,16 @@ import { huntStore, type PanelHunt } from '../features/fuzzer/huntStore.ts';
 import { InvariantList } from '../features/invariants/InvariantList.tsx';
 import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
 import { GrainChoice } from '../features/transport/PlayButtons.tsx';
-import { StepRail } from '../features/write/CourseRail.tsx';
-import { RuleRail, Ruling } from '../features/write/RuleRail.tsx';
+import { StepRail } from '../features/editor/CourseRail.tsx';
+import { RuleRail, Ruling } from '../features/editor/RuleRail.tsx';
 import { addressBar } from '../state/address/runHistory.ts';
-import { deskStore } from '../state/code/desk.ts';
+import { deskStore } from '../state/editor/desk.ts';
 import * as files from '../state/files.ts';
 import { WordsProvider } from '../state/language.tsx';
 import { PageProvider } from '../state/PageProvider.tsx';
-import { openPlace, showAnswer, showSolution } from '../state/write/openPlace.ts';
-import { coursePlaceOf, keepPlace, progressAt, type RulePlace, rulePlaces } from '../state/write/writePlaces.ts';
-import { PresentedCourse } from './write/CourseParts.tsx';
+import { openPlace, showAnswer, showSolution } from '../state/editor/openPlace.ts';
+import { coursePlaceOf, keepPlace, progressAt, type RulePlace, rulePlaces } from '../state/editor/writePlaces.ts';
+import { PresentedCourse } from './editor/CourseParts.tsx';
 
 // The editor's stores keep their subscribers for good, so this file shares its modules with no other.
 vi.hoisted(() => vi.resetModules());
@@ -53,7 +53,7 @@ vi.mock('react', async (original) => {
   Object.assign(react.default, current);
   return { ...react, ...current };
 });
-vi.mock('../features/code/DeskEditor.tsx', () => ({ DeskEditor: () => null }));
+vi.mock('../features/editor/DeskEditor.tsx', () => ({ DeskEditor: () => null }));
 
 allowCode(runCode);
 

@@ -95,7 +95,7 @@ export { fileText } from '../../session/importedLogs/decodeBytes.ts';
 export async function bringOthers(page: Page, files: readonly File[]): Promise<boolean> {
   const [first] = files;
   if (first !== undefined && files.length === 1 && /\.[cm]?[jt]s$/i.test(first.name))
-    return (await import('./code/openWrite.ts')).bringCode(page, first).then(() => true);
+    return (await import('./editor/openWrite.ts')).bringCode(page, first).then(() => true);
   if (
     first !== undefined &&
     ((await bringPicture(page, first)) ||

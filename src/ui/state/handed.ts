@@ -13,7 +13,7 @@ export async function openHanded(page: Page, open: (files: readonly File[]) => v
 
 /** `test --watch`: the server sends the file whenever it's saved. The browser connects again by itself if the server was away. */
 async function followWatched(page: Page): Promise<void> {
-  const { followFile } = await import('./code/openWrite.ts');
+  const { followFile } = await import('./editor/openWrite.ts');
   return new Promise((_, failed) => {
     const source = new EventSource('./handed/watched');
     // One text after the other: the first has to open a run before the second can change it.

@@ -14,7 +14,7 @@ import { useLesson } from '../../features/lesson/useLesson.ts';
 import type { MatrixSizes } from '../../features/logs/geometry.ts';
 import { useStory } from '../../features/story/StoryText.tsx';
 import { Clock } from '../../features/transport/Transport.tsx';
-import { useDesk } from '../../state/code/desk.ts';
+import { useDesk } from '../../state/editor/desk.ts';
 import { focusUnseen } from '../../state/focus.ts';
 import { useAllWords, useLessonWords, usePresenterWords, useWords } from '../../state/language.tsx';
 import { useCard, usePhase } from '../../state/lessons/walk.ts';
@@ -119,7 +119,7 @@ function Logs({ parts: { axisOf, cellWidth, sizesFor, LogMatrix } }: { parts: Lo
   );
 }
 
-const PresentedCourse = lazyPart(async () => (await import('../write/CourseParts.tsx')).PresentedCourse);
+const PresentedCourse = lazyPart(async () => (await import('../editor/CourseParts.tsx')).PresentedCourse);
 
 interface PresenterProps {
   readonly panels: readonly Panel[];

@@ -17,7 +17,7 @@ import { giveTalk } from '../../state/presenting/talk.ts';
 import { useLayout } from '../../state/roomStore.ts';
 import { useRulesSeen } from '../../state/rulesSeen.ts';
 import { showOverRun } from '../../state/uiStore.ts';
-import { clearWriteProgress, useWriteProgress } from '../../state/write/writePlaces.ts';
+import { clearWriteProgress, useWriteProgress } from '../../state/editor/writePlaces.ts';
 import styles from './Course.module.css';
 import { ToWriteStages, WriteStages } from './WriteStages.tsx';
 

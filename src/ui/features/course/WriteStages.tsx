@@ -6,13 +6,13 @@ import { judgedStages } from '../../../grader/testList.ts';
 import { Button } from '../../components/Button.tsx';
 import { useLessonWords, useWriteWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
-import { nextOpen, rulePlaces, useWriteProgress } from '../../state/write/writePlaces.ts';
+import { nextOpen, rulePlaces, useWriteProgress } from '../../state/editor/writePlaces.ts';
 import styles from './Course.module.css';
 
 /** The editor and the judge are fetched only for those who go there. */
 function useOpenPlace(): (id: string) => void {
   const page = usePage();
-  return (id) => void import('../../state/write/openPlace.ts').then(({ openPlace }) => openPlace(page, id));
+  return (id) => void import('../../state/editor/openPlace.ts').then(({ openPlace }) => openPlace(page, id));
 }
 
 export function WriteStages() {

@@ -8,7 +8,7 @@ import { plain } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { Segmented } from '../../components/Controls.tsx';
 import { Said, Spoken } from '../../components/Said.tsx';
-import { useIsStale } from '../../state/code/staleness.ts';
+import { useIsStale } from '../../state/editor/staleness.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { FindNotes, KeepMenu, Moments, PaperButtons, PlayFind, useHuntWords } from './FindParts.tsx';
 import { backToOwnRun, cancelHunt, type HuntChoice, huntStore, type PanelHunt, startHunt, useHunt } from './huntStore.ts';

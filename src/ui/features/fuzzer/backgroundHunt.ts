@@ -8,7 +8,7 @@ import { type HuntEvidence, type HuntFind, type HuntProgress, NO_EVIDENCE, sumOf
 import { isTrusted } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
 import type { ClusterCode } from '../../../trace/run.ts';
-import { type AboutText, useIsStale } from '../../state/code/staleness.ts';
+import { type AboutText, useIsStale } from '../../state/editor/staleness.ts';
 import { restage, sameFind } from './huntStore.ts';
 
 /** The hunt goes in rounds, each with a seed of its own, so that little is lost when it has to rest. A round takes some seconds. */

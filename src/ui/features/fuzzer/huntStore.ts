@@ -8,7 +8,7 @@ import { runOfFind } from '../../../session/links/findExports.ts';
 import { trustCode } from '../../../session/page/code/consent.ts';
 import { type JobEnd, startJob } from '../../../session/sandbox/jobs.ts';
 import type { RunSetup } from '../../../trace/run.ts';
-import type { AboutText } from '../../state/code/staleness.ts';
+import type { AboutText } from '../../state/editor/staleness.ts';
 import { timelineStore } from '../../state/timelineStore.ts';
 
 export interface HuntChoice {
@@ -138,5 +138,5 @@ export async function backToOwnRun(page: Page): Promise<void> {
   page.endComparison();
   if ((await page.openKept(left)) !== null || left.setup.cluster.code === undefined) return;
   // The text may have been mended meanwhile.
-  (await import('../../state/code/writing.ts')).writingOf(page).runText();
+  (await import('../../state/editor/writing.ts')).writingOf(page).runText();
 }

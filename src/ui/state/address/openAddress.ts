@@ -22,7 +22,7 @@ export async function openAddress(page: Page, hash: string): Promise<boolean> {
   const [, talk] = /^#talk=(\d{1,3})$/.exec(hash) ?? [];
   if (talk !== undefined) return (await import('../presenting/talk.ts')).openTalk(page, talk);
   const [write, place] = /^#write(?:=(.+))?$/.exec(hash) ?? [];
-  if (write !== undefined) return (await import('../code/openWrite.ts')).openWriteAt(page, place ?? null);
+  if (write !== undefined) return (await import('../editor/openWrite.ts')).openWriteAt(page, place ?? null);
   const named = namedBy(hash);
   if (named === null) return false;
   return 'lesson' in named.offered ? openStep(page, named.offered.lesson, named.at) : openRun(page, named.offered, named.at);

@@ -8,7 +8,7 @@ import { type LinkContents, seenOf } from '../../../session/links/linkContents.t
 import { viewOf } from '../../../session/page/opening.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
-import { deskAddress, deskStore } from '../code/desk.ts';
+import { deskAddress, deskStore } from '../editor/desk.ts';
 import { offeredBy, type OfferedName } from '../offered.ts';
 import { offeredOnShow } from '../storyWalk.ts';
 import { panelOnShow } from '../uiStore.ts';

@@ -23,7 +23,7 @@ import { loadWords } from '../language.tsx';
 /** `hash`: a link from its `#` on. Gives whether it is open; if not, the page says why, and has what it had. */
 export async function openHomework(page: Page, hash: string): Promise<boolean> {
   const kind = kindOf(hash);
-  if (kind === 'w' || kind === 'c') return (await import('../write/openPlace.ts')).openPlace(page, hash.slice(1));
+  if (kind === 'w' || kind === 'c') return (await import('../editor/openPlace.ts')).openPlace(page, hash.slice(1));
   return kind === 'a' ? openAnswer(page, hash) : openTask(page, hash, null);
 }
 

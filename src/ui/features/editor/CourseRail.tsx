@@ -5,13 +5,13 @@ import { isAmongOurs, type KnownStep, stepsOfStage } from '../../../grader/cours
 import { judgedStages } from '../../../grader/testList.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, Segmented } from '../../components/Controls.tsx';
-import { deskStore, showRail, useDesk } from '../../state/code/desk.ts';
+import { deskStore, showRail, useDesk } from '../../state/editor/desk.ts';
 import { useWriteWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { present } from '../../state/roomStore.ts';
 import { showOverRun, showTab } from '../../state/uiStore.ts';
-import { openPlace, showSolution } from '../../state/write/openPlace.ts';
-import { followTests, YOURS } from '../../state/write/ownVerdicts.ts';
+import { openPlace, showSolution } from '../../state/editor/openPlace.ts';
+import { followTests, YOURS } from '../../state/editor/ownVerdicts.ts';
 import {
   type CoursePlace,
   coursePlaceOf,
@@ -20,7 +20,7 @@ import {
   placeBeside,
   rulePlaces,
   useWriteProgress,
-} from '../../state/write/writePlaces.ts';
+} from '../../state/editor/writePlaces.ts';
 import styles from './CourseRail.module.css';
 import { TestList, useStanding, useTests } from './TestList.tsx';
 

@@ -3,7 +3,7 @@ import { List, TextSearch } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
-import { type OpenText, useDesk } from '../../state/code/desk.ts';
+import { type OpenText, useDesk } from '../../state/editor/desk.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useRoom } from '../../state/roomStore.ts';
 import { type EditorHandle, StillLine } from './CodeEditor.tsx';

@@ -4,7 +4,7 @@ import { EditorState, StateEffect } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { type Ref, useEffectEvent, useImperativeHandle, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import type { LineMark } from '../../state/code/desk.ts';
+import type { LineMark } from '../../state/editor/desk.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import styles from './CodeEditor.module.css';
 import { type PlacedMark, setMarks } from './editorMarks.ts';

@@ -8,7 +8,7 @@ import type { CodeMark, CodeSlip, CodeValue } from '../../../trace/code.ts';
 import { Button } from '../../components/Button.tsx';
 import { MessageShape } from '../../components/StageShapes.tsx';
 import { termColours, termVars } from '../../components/termInk.ts';
-import { useDesk } from '../../state/code/desk.ts';
+import { useDesk } from '../../state/editor/desk.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useCluster } from '../../state/PageProvider.tsx';
 import styles from './DeskEditor.module.css';

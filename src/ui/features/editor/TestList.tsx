@@ -13,14 +13,14 @@ import {
 import { tallyOf, type TestVerdict } from '../../../grader/testVerdict.ts';
 import { Button } from '../../components/Button.tsx';
 import { Said } from '../../components/Said.tsx';
-import { goToLine, showRail, useDesk } from '../../state/code/desk.ts';
-import { dropTest, useKeptTests } from '../../state/code/keptTests.ts';
-import { useWriting } from '../../state/code/writing.ts';
+import { goToLine, showRail, useDesk } from '../../state/editor/desk.ts';
+import { dropTest, useKeptTests } from '../../state/editor/keptTests.ts';
+import { useWriting } from '../../state/editor/writing.ts';
 import { useWriteWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { useLayout, useMediaQuery } from '../../state/roomStore.ts';
 import { showTab } from '../../state/uiStore.ts';
-import { followTests, keyOfTest, openTestOf, railAt, stageAt, useOwnVerdicts } from '../../state/write/ownVerdicts.ts';
+import { followTests, keyOfTest, openTestOf, railAt, stageAt, useOwnVerdicts } from '../../state/editor/ownVerdicts.ts';
 import styles from './TestList.module.css';
 
 type ListedTest = Pick<TestVerdict, 'test' | 'name'>;

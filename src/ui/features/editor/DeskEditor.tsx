@@ -1,8 +1,8 @@
 /** The open text in the editor, with all that is marked in it. */
 import { type ReactNode, type RefObject, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { Spoken } from '../../components/Said.tsx';
-import { deskStore, useDesk } from '../../state/code/desk.ts';
-import { useWriting } from '../../state/code/writing.ts';
+import { deskStore, useDesk } from '../../state/editor/desk.ts';
+import { useWriting } from '../../state/editor/writing.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { CodeEditor, type CodeEditorProps, type EditorHandle } from './CodeEditor.tsx';

@@ -10,7 +10,7 @@ import {
   ViewPlugin,
   WidgetType,
 } from '@codemirror/view';
-import type { LineMark } from '../../state/code/desk.ts';
+import type { LineMark } from '../../state/editor/desk.ts';
 
 /** A mark, with the elements into which React draws its lane and its note. */
 export interface PlacedMark extends Pick<LineMark, 'line' | 'tone' | 'columns'> {

@@ -10,7 +10,7 @@ import { firstRun } from '../../../session/page/opening.ts';
 import { loadWords } from '../language.tsx';
 import { saveText } from '../files.ts';
 import { showOverRun, showTab } from '../uiStore.ts';
-import { pendingRunsOpened } from '../write/stageRuns.ts';
+import { pendingRunsOpened } from './stageRuns.ts';
 import { deskStore, type OpenText, openText, showRail, type TextToOpen } from './desk.ts';
 import { keptText, MY_RAFT } from './keptTexts.ts';
 import { check, myRaft, writingOf } from './writing.ts';
@@ -57,7 +57,7 @@ async function openRun(page: Page, toOpen: TextToOpen): Promise<boolean> {
 
 /** What `#write` names, or `#write=PLACE`. */
 export async function openWriteAt(page: Page, place: string | null): Promise<boolean> {
-  return place === null ? openWrite(page) : (await import('../write/openPlace.ts')).openPlace(page, place);
+  return place === null ? openWrite(page) : (await import('./openPlace.ts')).openPlace(page, place);
 }
 
 /** Back to the run from which somebody came, or to a new one. Their text stays where it is. */

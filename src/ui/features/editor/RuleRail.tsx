@@ -5,11 +5,11 @@ import { inHand, type RuleCase, shown } from '../../../grader/rules/ruleCases.ts
 import type { AskedCase } from '../../../grader/rules/ruleHarm.ts';
 import { pillStatus } from '../../../session/facts/invariantsPill.ts';
 import { Said } from '../../components/Said.tsx';
-import { markLines } from '../../state/code/desk.ts';
+import { markLines } from '../../state/editor/desk.ts';
 import { useWriteWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { followRule, useRuleVerdict } from '../../state/write/ruleVerdicts.ts';
-import { type RulePlace, rulePlaces } from '../../state/write/writePlaces.ts';
+import { followRule, useRuleVerdict } from '../../state/editor/ruleVerdicts.ts';
+import { type RulePlace, rulePlaces } from '../../state/editor/writePlaces.ts';
 import styles from './CourseRail.module.css';
 import { TaskFrame, useCoursePlace } from './CourseRail.tsx';
 

@@ -13,7 +13,7 @@ interface RailEntry {
 }
 
 const found = () => import('../../features/fuzzer/FoundRail.tsx');
-const course = () => import('../../features/write/CourseRail.tsx');
+const course = () => import('../../features/editor/CourseRail.tsx');
 const step: RailEntry = { called: 'task', Rail: lazyPart(async () => (await course()).StepRail) };
 
 /** By the id that `showRail` takes. */
@@ -22,16 +22,16 @@ export const rails: Readonly<Record<string, RailEntry>> = {
   tests: { called: 'tests', Rail: lazyPart(async () => (await course()).TestsRail) },
   course: step,
   holdOut: step,
-  homework: { called: 'task', Rail: lazyPart(async () => (await import('../../features/write/HomeworkRail.tsx')).HomeworkRail) },
+  homework: { called: 'task', Rail: lazyPart(async () => (await import('../../features/editor/HomeworkRail.tsx')).HomeworkRail) },
   rule: {
     called: 'task',
-    Rail: lazyPart(async () => (await import('../../features/write/RuleRail.tsx')).RuleRail),
+    Rail: lazyPart(async () => (await import('../../features/editor/RuleRail.tsx')).RuleRail),
     Code: lazyPart(async () => (await import('./CourseParts.tsx')).RuleColumn),
   },
 };
 
 /** Short lines under the code, in this order. They're mounted for as long as the frame is, whichever tab is open. */
 export const statuses: readonly ComponentType[] = [
-  lazyPart(async () => (await import('../../features/write/TestList.tsx')).TestsStatus),
+  lazyPart(async () => (await import('../../features/editor/TestList.tsx')).TestsStatus),
   lazyPart(async () => (await found()).HuntStatus),
 ];

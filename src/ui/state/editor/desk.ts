@@ -50,7 +50,7 @@ interface DeskState {
   readonly text: string;
   /** The last text of it that had no slip, a moment after the last key. Null: none yet. */
   readonly whole: string | null;
-  /** An id of app/write/slots.tsx. */
+  /** An id of app/editor/slots.tsx. */
   readonly rail: string | null;
   /** By who has made them, the newest last. */
   readonly marks: ReadonlyMap<string, TextMarks>;
