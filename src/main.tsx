@@ -1,7 +1,7 @@
 /** Composition root: makes the page, fetches the words, draws it. */
 import { createRoot } from 'react-dom/client';
 import type { PlaygroundDriver } from './session/driving/drivingContract.ts';
-import { isEmbedded, lastRun } from './session/page/keeping/deviceStorage.ts';
+import { isEmbedded, lastRun } from './session/page/storage/deviceStorage.ts';
 import { createPage } from './session/page/browserPage.ts';
 import type { Page } from './session/contract/page.ts';
 import { frameLoop } from './session/page/frameLoop.ts';

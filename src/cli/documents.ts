@@ -3,8 +3,8 @@
 // that it can't be called off.
 
 import { quote } from '../base/quote.ts';
-import { hostileDocument } from './documents/mutate.ts';
-import { tryDocument } from './documents/tryDocument.ts';
+import { hostileDocument } from './formatFuzz/mutate.ts';
+import { tryDocument } from './formatFuzz/tryDocument.ts';
 
 const USAGE = `npm run documents -- [A..B] [--run-every N] [--events N]
 

@@ -6,7 +6,7 @@ import { accessSync, constants, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { bugNameOf } from './bugArgument.ts';
 import { callersFile, callOf } from './terminal.ts';
-import { fuzzActs } from './acts/actsProgram.ts';
+import { fuzzActs } from './sessionFuzz/actsProgram.ts';
 import { defaultEvents, parseArgs, type FuzzArgs, seedsIn } from './fuzz/args.ts';
 import { fuzz, type FuzzResult } from '../fuzzer/fuzzRun.ts';
 import { beginInline, runEvents } from '../hosts/inline/inlineHost.ts';

@@ -1,6 +1,6 @@
 /** What a person does at the page, at the worst times: the run that comes of it is exported, opened again, and is the same. */
 import { describe, expect, it } from 'vitest';
-import { runActs } from '../cli/acts/actsProgram.ts';
+import { runActs } from '../cli/sessionFuzz/actsProgram.ts';
 import { sweep } from './sweep.ts';
 
 const SLICES = sweep(1, 10);

@@ -1,8 +1,8 @@
 // A fixed part of `npm run documents`: hostile documents are refused in a short sentence, or read, or run.
 
 import { describe, expect, it } from 'vitest';
-import { hostileDocument } from '../cli/documents/mutate.ts';
-import { tryDocument, type DocumentTrial } from '../cli/documents/tryDocument.ts';
+import { hostileDocument } from '../cli/formatFuzz/mutate.ts';
+import { tryDocument, type DocumentTrial } from '../cli/formatFuzz/tryDocument.ts';
 import { sweep } from './sweep.ts';
 
 const READ = sweep(300, 9000);

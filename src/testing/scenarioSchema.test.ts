@@ -6,7 +6,7 @@ import { Ajv } from 'ajv';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createGenerator } from 'ts-json-schema-generator';
 import { expect, it } from 'vitest';
-import { hostileDocument } from '../cli/documents/mutate.ts';
+import { hostileDocument } from '../cli/formatFuzz/mutate.ts';
 import { ScenarioDefect } from '../scenarios/decode/reader.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { fullOnly, sweep } from './sweep.ts';

@@ -18,7 +18,7 @@ export interface FuzzArgs {
   readonly bugs: readonly string[];
   /** Hold each run against its schedule, and so many of its events against their cones; null: don't. */
   readonly cones: number | null;
-  /** Instead of random runs, random acts at the page's engine (cli/acts/). */
+  /** Instead of random runs, random acts at the page's engine (cli/sessionFuzz/). */
   readonly acts: boolean;
   /** The folder that gets a scenario file for each failure; null: none is written. */
   readonly out: string | null;

@@ -1,7 +1,7 @@
 // The library: the runs that come with the page, and those that this browser keeps.
 
 import { grouped } from '../../base/numberText.ts';
-import type { RunFacts } from '../../session/page/keeping/keptRow.ts';
+import type { RunFacts } from '../../session/page/storage/keptRow.ts';
 import type { StoryLevel } from '../../trace/scenario.ts';
 import { capital, counted } from './nouns.ts';
 

@@ -1,5 +1,5 @@
 /** The grades of the class that is being graded on the page, saved after each answer: a tab that dies loses none of them. */
-import type { TextStorage } from '../page/keeping/deviceStorage.ts';
+import type { TextStorage } from '../page/storage/deviceStorage.ts';
 import type { CodeBatch, CodeRow } from './codeBatch.ts';
 import type { CodeGrade, GradingTerms } from './codeGrade.ts';
 

@@ -30,7 +30,7 @@ export function createPage(sources: readonly Source[]): Page {
   void openFirst(page, sources).then(async () => {
     // From now on what is done is kept; the first picture doesn't wait for it.
     await browserIdle(LATER_SCRIPTS_MS);
-    (await import('./keeping/keeping.ts')).keepingOf(page);
+    (await import('./storage/keeping.ts')).keepingOf(page);
   });
   return page;
 }

@@ -11,7 +11,7 @@ import { judge } from '../../session/homework/judgeAnswer.ts';
 import { readAnswer } from '../../session/homework/taskLinks.ts';
 import { readLink } from '../../session/links/link.ts';
 import { seenOf } from '../../session/links/linkContents.ts';
-import { readKept } from '../../session/page/keeping/readKept.ts';
+import { readKept } from '../../session/page/storage/readKept.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 
 const [snapshots = '', rejoin = ''] = readFileSync(join(import.meta.dirname, 'core5Links.txt'), 'utf8').split('\n');

@@ -12,7 +12,7 @@ import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import { TestPage } from '../../session/engine/page.testkit.ts';
 import { judge } from '../../session/homework/judgeAnswer.ts';
 import type { HeldRun } from '../../session/homework/task.ts';
-import { readKept } from '../../session/page/keeping/readKept.ts';
+import { readKept } from '../../session/page/storage/readKept.ts';
 import { readAnswer, readTask, writeAnswer, writeTask } from '../../session/homework/taskLinks.ts';
 import { readLink, unsqueeze, writeLink } from '../../session/links/link.ts';
 import { seenOf } from '../../session/links/linkContents.ts';

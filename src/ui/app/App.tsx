@@ -5,7 +5,7 @@ import type { PageState, ThemeChoice } from '../../session/contract/pageState.ts
 import { documentTitle } from '../../session/facts/clusterFacts.ts';
 import { colouredForBoth } from '../../session/facts/colouredTerms.ts';
 import { frameLoop } from '../../session/page/frameLoop.ts';
-import { deviceStorage } from '../../session/page/keeping/deviceStorage.ts';
+import { deviceStorage } from '../../session/page/storage/deviceStorage.ts';
 import type { FirstWords } from '../../i18n/catalogue.ts';
 import { ForbiddenCommands } from '../components/forbidden.ts';
 import { Late, lazyPart } from '../components/lazyPart.tsx';

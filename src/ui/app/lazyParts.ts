@@ -17,7 +17,7 @@ export const Handout = lazyPart(async () => (await import('../features/handout/H
 export const Notices = lazyPart(async () => (await import('./Notices.tsx')).Notices);
 export const WorkStrip = lazyPart(async () => (await import('./Notices.tsx')).WorkStrip);
 export const CompareSwitch = lazyPart(async () => (await import('./CompareWide.tsx')).CompareSwitch);
-export const ToldLayout = lazyPart(async () => (await import('./told/ToldLayout.tsx')).ToldLayout);
+export const ToldLayout = lazyPart(async () => (await import('./guided/ToldLayout.tsx')).ToldLayout);
 export const WriteFrame = lazyPart(async () => (await import('./editor/WriteFrame.tsx')).WriteFrame);
 export const Presenter = lazyPart(async () => (await import('./presenter/Presenter.tsx')).Presenter);
 

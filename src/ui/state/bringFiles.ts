@@ -7,7 +7,7 @@ import { fileText } from '../../session/importedLogs/decodeBytes.ts';
 import { findAnswers } from '../../session/homework/batch.ts';
 import { isPng, runIn } from '../../session/links/runInPicture.ts';
 import { whileBusy } from '../../session/page/busy.ts';
-import { KEPT_HEAD, readKept } from '../../session/page/keeping/readKept.ts';
+import { KEPT_HEAD, readKept } from '../../session/page/storage/readKept.ts';
 import { openLeft } from '../../session/page/opening.ts';
 import { openAddress } from './address/openAddress.ts';
 import { bringLogs } from './importedLogs/bringLogs.ts';

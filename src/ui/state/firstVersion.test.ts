@@ -8,7 +8,7 @@ import { readChoices } from './roomStore.ts';
 import { readRules } from './rulesSeen.ts';
 import { type Entries, entriesIn } from './shared.ts';
 
-const { local } = JSON.parse(readFileSync(new URL('../../session/page/keeping/testFirstStore.json', import.meta.url), 'utf8')) as {
+const { local } = JSON.parse(readFileSync(new URL('../../session/page/storage/testFirstStore.json', import.meta.url), 'utf8')) as {
   readonly local: Readonly<Record<string, string>>;
 };
 const kept = (name: string): unknown => JSON.parse(local[`raft-playground.${name}`] ?? 'null');

@@ -3,7 +3,7 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { deviceStorage, hasKeptAnything } from '../../session/page/keeping/deviceStorage.ts';
+import { deviceStorage, hasKeptAnything } from '../../session/page/storage/deviceStorage.ts';
 import { entryAtFirst } from './address/historyEntry.ts';
 import { fieldsIn, Shared } from './shared.ts';
 

@@ -1,7 +1,7 @@
 /** Which rules somebody has seen at work on this device, over all runs: those that had decided something where a run stood. */
 import { useStore } from 'zustand';
 import { ruleBook, type RuleId } from '../../raft/ruleBook.ts';
-import { deviceStorage } from '../../session/page/keeping/deviceStorage.ts';
+import { deviceStorage } from '../../session/page/storage/deviceStorage.ts';
 import type { Page } from '../../session/contract/page.ts';
 import type { Firings } from '../../trace/reasonRanks.ts';
 import { Shared } from './shared.ts';

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { SharedTextStorage } from '../../session/page/keeping/deviceStorage.ts';
+import type { SharedTextStorage } from '../../session/page/storage/deviceStorage.ts';
 import { SharedEntries } from './shared.ts';
 
 /** A place on a device, and those of its tabs that hear when another writes there. */

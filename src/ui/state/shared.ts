@@ -3,7 +3,7 @@
  * when it was opened, and the other tabs hear of it. What a newer version of the page has added stays there.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { SharedTextStorage } from '../../session/page/keeping/deviceStorage.ts';
+import type { SharedTextStorage } from '../../session/page/storage/deviceStorage.ts';
 
 export class Shared<T> {
   readonly store: StoreApi<T>;

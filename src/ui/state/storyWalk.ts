@@ -8,7 +8,7 @@ import type { Page } from '../../session/contract/page.ts';
 import { canPlay } from '../../session/facts/clusterFacts.ts';
 import { neighbours, placeIn, rowsOf, type StoryPlace } from '../../session/facts/story/storyFacts.ts';
 import { isReached, isTold, nextStop, showsTask } from '../../session/facts/story/storyMoments.ts';
-import { deviceStorage, tabStorage } from '../../session/page/keeping/deviceStorage.ts';
+import { deviceStorage, tabStorage } from '../../session/page/storage/deviceStorage.ts';
 import type { StoryMoment } from '../../trace/scenario.ts';
 import { type Entries, SharedEntries } from './shared.ts';
 

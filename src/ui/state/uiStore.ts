@@ -5,7 +5,7 @@ import { createStore } from 'zustand/vanilla';
 import type { ClientId } from '../../raft/types.ts';
 import type { Cluster, ClusterState, Selection } from '../../session/contract/cluster.ts';
 import { latestViolation } from '../../session/facts/brokenInvariants.ts';
-import { deviceStorage } from '../../session/page/keeping/deviceStorage.ts';
+import { deviceStorage } from '../../session/page/storage/deviceStorage.ts';
 import type { EventId } from '../../trace/names.ts';
 import { entryAtFirst, type OverRun } from './address/historyEntry.ts';
 import { bringPart, isPartShown, showPart } from './calmParts.ts';

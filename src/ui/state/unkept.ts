@@ -1,5 +1,5 @@
 /** Where the browser keeps no run, a reload would lose it: that is said once, with a way to keep it. */
-import { keepingOf } from '../../session/page/keeping/keeping.ts';
+import { keepingOf } from '../../session/page/storage/keeping.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { openDialog } from './uiStore.ts';
 

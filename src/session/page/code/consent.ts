@@ -3,7 +3,7 @@
  * is what keeps code harmless. Consent only keeps a stranger's link from using the reader's machine unasked.
  */
 import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
-import { deviceStorage, type TextStorage } from '../keeping/deviceStorage.ts';
+import { deviceStorage, type TextStorage } from '../storage/deviceStorage.ts';
 import { type OpenTabs, watchTabs } from './openTabs.ts';
 
 /** An evening of typing makes some hundreds. An older text only asks again. */

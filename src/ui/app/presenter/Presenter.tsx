@@ -5,7 +5,7 @@ import { lazy, useCallback, useEffect, useLayoutEffect, useMemo, useRef } from '
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import { showsLesson, tellsStory } from '../../../session/facts/story/storyMoments.ts';
-import { visitStorage } from '../../../session/page/keeping/deviceStorage.ts';
+import { visitStorage } from '../../../session/page/storage/deviceStorage.ts';
 import type { PresenterWords } from '../../../i18n/catalogue.ts';
 import { IconButton } from '../../components/Controls.tsx';
 import { Late, lazyPart } from '../../components/lazyPart.tsx';

@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import { bugZoo } from '../../../bugs/zoo.ts';
 import { optionBook } from '../../../session/facts/optionBook.ts';
 import { failureOf } from '../../../session/page/channel/engineClient.ts';
-import { keepingOf } from '../../../session/page/keeping/keeping.ts';
+import { keepingOf } from '../../../session/page/storage/keeping.ts';
 import { BarWindow } from '../../components/AtButton.tsx';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, Segmented } from '../../components/Controls.tsx';

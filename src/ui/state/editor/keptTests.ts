@@ -2,7 +2,7 @@
 import { useStore } from 'zustand';
 import type { KeptFind } from '../../../fuzzer/huntFind.ts';
 import type { KeptTest } from '../../../grader/testVerdict.ts';
-import { deviceStorage } from '../../../session/page/keeping/deviceStorage.ts';
+import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { fieldsIn, SharedEntries } from '../shared.ts';
 
 function isTest(value: unknown): value is KeptTest {

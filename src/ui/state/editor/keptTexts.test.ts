@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { SharedTextStorage } from '../../../session/page/keeping/deviceStorage.ts';
+import type { SharedTextStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { plainCode } from '../../../session/importedLogs/decodeBytes.ts';
 import { changedLines, KeptText } from './keptTexts.ts';
 

@@ -4,7 +4,7 @@
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
-import { deviceStorage, type SharedTextStorage, type TextStorage, visitStorage } from '../../../session/page/keeping/deviceStorage.ts';
+import { deviceStorage, type SharedTextStorage, type TextStorage, visitStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { fieldsIn } from '../shared.ts';
 
 /** The name of free play's text. */

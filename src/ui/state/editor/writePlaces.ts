@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { courseStepOf, courseSteps, type KnownStep } from '../../../grader/course/courseSteps.ts';
 import type { Declarations, WrittenSteps } from '../../../grader/course/stepTexts.ts';
 import { type ExerciseRule, exerciseOf, type RuleExercise, ruleExercises } from '../../../grader/rules/ruleExercises.ts';
-import { deviceStorage } from '../../../session/page/keeping/deviceStorage.ts';
+import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { type Entries, fieldsIn, SharedEntries } from '../shared.ts';
 
 export interface RulePlace {

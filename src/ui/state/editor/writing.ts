@@ -6,7 +6,7 @@ import type { NodeId } from '../../../raft/types.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { isTrusted, openTabs, trustCode } from '../../../session/page/code/consent.ts';
-import { visitStorage } from '../../../session/page/keeping/deviceStorage.ts';
+import { visitStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
 import { changedLines, type CodeSlip } from '../../../trace/code.ts';
 import type { EventId } from '../../../trace/names.ts';

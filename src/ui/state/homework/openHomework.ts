@@ -13,7 +13,7 @@ import { readAnswer, readTask, writeTask } from '../../../session/homework/taskL
 import { kindOf } from '../../../session/links/link.ts';
 import { LinkDefect } from '../../../session/links/linkContents.ts';
 import { idsAfter } from '../../../session/links/version1.ts';
-import { deviceStorage } from '../../../session/page/keeping/deviceStorage.ts';
+import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
 import type { HomeworkWords } from '../../../i18n/catalogue.ts';
 import { linkOf } from '../address/shareable.ts';
 import { loadWords } from '../language.tsx';

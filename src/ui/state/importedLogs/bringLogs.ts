@@ -9,7 +9,7 @@ import { isLitter, unpack } from '../../../session/importedLogs/archives.ts';
 import { decodeBytes, textOf } from '../../../session/importedLogs/decodeBytes.ts';
 import type { LogRange } from '../../../session/importedLogs/fileRanges.ts';
 import { type ReadingChoice, type ReadingRequest, readLogs } from '../../../session/importedLogs/logReader.ts';
-import { deviceStorage, visitStorage } from '../../../session/page/keeping/deviceStorage.ts';
+import { deviceStorage, visitStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { chooseFiles } from '../files.ts';
 import { loadWords } from '../language.tsx';
 import { openDialog, showOverRun, uiStore } from '../uiStore.ts';

@@ -12,7 +12,7 @@ import { seenOn } from '../../../session/lessons/holds.ts';
 import type { DecidedRule, LessonAnswer, RemovedEntry } from '../../../session/lessons/lessonAnswers.ts';
 import { acted, keptStep, lessonSegment, type OpenedStep } from '../../../session/lessons/lessonRun.ts';
 import { ghostsOf, type GoalGhost } from '../../../session/lessons/practice.ts';
-import { deviceStorage } from '../../../session/page/keeping/deviceStorage.ts';
+import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { pageTranslation } from '../language.tsx';
 import { useClusterState } from '../PageProvider.tsx';
 import { showLessonMarks } from '../pointing.ts';

@@ -3,7 +3,7 @@
 import { useStore } from 'zustand';
 import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { answerOf, type LessonAnswer, sameAnswer } from '../../../session/lessons/lessonAnswers.ts';
-import { deviceStorage } from '../../../session/page/keeping/deviceStorage.ts';
+import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { SharedEntries } from '../shared.ts';
 
 /** One show of hands. */

@@ -8,7 +8,7 @@ import type { Page } from '../../../session/contract/page.ts';
 import { playsOutcome, tellsStory } from '../../../session/facts/story/storyMoments.ts';
 import { seenOn } from '../../../session/lessons/holds.ts';
 import { isDone } from '../../../session/lessons/practice.ts';
-import { visitStorage } from '../../../session/page/keeping/deviceStorage.ts';
+import { visitStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { entryAtFirst } from '../address/historyEntry.ts';
 import { loadWords } from '../language.tsx';
 import {
