@@ -1,7 +1,7 @@
 /** What is claimed of an entry: who has it, what its leader knows, whether it can stay. */
-import type { Message } from '../../raft/messages.ts';
-import type { LogIndex, NodeId } from '../../raft/types.ts';
-import type { CopyState, EntryQuestions, OfEntry } from '../../session/facts/why/whyQuestions.ts';
+import type { Message } from '../../../raft/messages.ts';
+import type { LogIndex, NodeId } from '../../../raft/types.ts';
+import type { CopyState, EntryQuestions, OfEntry } from '../../../session/facts/why/whyQuestions.ts';
 import type { Checks, Claims } from './claims.ts';
 import type { Now } from './now.ts';
 

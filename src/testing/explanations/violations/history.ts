@@ -1,6 +1,6 @@
 /** How every node stood after each event of a run, copied naively: what the checkers say of a run is held against it. */
-import type { NodeId } from '../../raft/types.ts';
-import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
+import type { NodeId } from '../../../raft/types.ts';
+import type { ObservedNode, TraceEvent } from '../../../trace/event.ts';
 
 export type LogEverSeen = ObservedNode['disk']['log'];
 

@@ -3,16 +3,16 @@
  * zoo and in random ones with each of its bugs, which go on after the first breach.
  */
 import { describe, expect, it } from 'vitest';
-import { bugZoo } from '../../bugs/zoo.ts';
-import { createChecker } from '../../checking/checker.ts';
-import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
-import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
-import type { Breach } from '../../trace/verdict.ts';
-import { violation } from '../../i18n/en/violations.ts';
-import { plain } from '../../i18n/text.ts';
-import { fuzzedRun, type MadeRun, runOf } from '../answers/runs.ts';
-import { sweep } from '../sweep.ts';
+import { bugZoo } from '../../../bugs/zoo.ts';
+import { createChecker } from '../../../checking/checker.ts';
+import { beginInline, runEvents } from '../../../hosts/inline/inlineHost.ts';
+import { decodeScenario } from '../../../scenarios/decode/decode.ts';
+import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
+import type { Breach } from '../../../trace/verdict.ts';
+import { violation } from '../../../i18n/en/violations.ts';
+import { plain } from '../../../i18n/text.ts';
+import { fuzzedRun, type MadeRun, runOf } from '../why/runs.ts';
+import { sweep } from '../../sweep.ts';
 import { isTrue } from './claims.ts';
 import { BreachHistory } from './history.ts';
 

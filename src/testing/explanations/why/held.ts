@@ -1,5 +1,5 @@
 /** Which claims of an answer aren't so. */
-import type { Why, WhyQuestionOf, WhyQuestions } from '../../session/facts/why/whyQuestions.ts';
+import type { Why, WhyQuestionOf, WhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { Checks, Held } from './claims.ts';
 import { entryChecks } from './entries.ts';
 import { eventChecks } from './events.ts';

@@ -1,7 +1,7 @@
 /** What is claimed of events, of messages, and of what would happen if somebody had a hand in it. */
-import type { EventQuestions } from '../../session/facts/why/whyQuestions.ts';
-import type { NodeId } from '../../raft/types.ts';
-import type { EventId } from '../../trace/names.ts';
+import type { EventQuestions } from '../../../session/facts/why/whyQuestions.ts';
+import type { NodeId } from '../../../raft/types.ts';
+import type { EventId } from '../../../trace/names.ts';
 import type { Checks } from './claims.ts';
 import { comesOf } from './supposedSteps.ts';
 import { tells } from './notes.ts';

@@ -1,15 +1,15 @@
 /** The cluster of a moment, in which nothing happens by itself: no time passes, no message arrives and no write is done before somebody says so. */
-import { rulesWith } from '../../bugs/registry.ts';
-import { commandNow, InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost.ts';
-import { CoreProgram } from '../../hosts/nodeProgram.ts';
-import type { Message } from '../../raft/messages.ts';
-import type { Rules } from '../../raft/rules.ts';
-import type { NodeId, Term } from '../../raft/types.ts';
-import type { Simulation } from '../../simulation/simulation.ts';
-import type { Slot } from '../../simulation/slots.ts';
-import type { SimulationState } from '../../simulation/simulationState.ts';
-import type { RunCommand } from '../../trace/command.ts';
-import type { Envelope, TraceEvent } from '../../trace/event.ts';
+import { rulesWith } from '../../../bugs/registry.ts';
+import { commandNow, InlineHost, restoreInline, runOne } from '../../../hosts/inline/inlineHost.ts';
+import { CoreProgram } from '../../../hosts/nodeProgram.ts';
+import type { Message } from '../../../raft/messages.ts';
+import type { Rules } from '../../../raft/rules.ts';
+import type { NodeId, Term } from '../../../raft/types.ts';
+import type { Simulation } from '../../../simulation/simulation.ts';
+import type { Slot } from '../../../simulation/slots.ts';
+import type { SimulationState } from '../../../simulation/simulationState.ts';
+import type { RunCommand } from '../../../trace/command.ts';
+import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 
 /** Most heartbeats until a leader has found out where the logs of the others agree with its own. */
 const ROUNDS = 40;

@@ -1,8 +1,8 @@
 /** What each sentence about a broken property claims, read as its reader does, and asked of the run beside it. */
-import type { Message } from '../../raft/messages.ts';
-import { decodeState } from '../../raft/snapshotState.ts';
-import type { Configuration, Entry, LogIndex, NodeId, Term } from '../../raft/types.ts';
-import type { Breach } from '../../trace/verdict.ts';
+import type { Message } from '../../../raft/messages.ts';
+import { decodeState } from '../../../raft/snapshotState.ts';
+import type { Configuration, Entry, LogIndex, NodeId, Term } from '../../../raft/types.ts';
+import type { Breach } from '../../../trace/verdict.ts';
 import type { BreachHistory, LogEverSeen, NodeStood } from './history.ts';
 
 type Of<K extends Breach['kind']> = Extract<Breach, { readonly kind: K }>;

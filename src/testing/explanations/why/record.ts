@@ -1,9 +1,9 @@
 /** What a run came to, from its beginning to its end, read off the nodes themselves after every event. */
-import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
-import type { LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
-import type { LinkEnd } from '../../trace/command.ts';
-import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
-import type { EventId } from '../../trace/names.ts';
+import { beginInline, runEvents } from '../../../hosts/inline/inlineHost.ts';
+import type { LogIndex, NodeId, Role, Term } from '../../../raft/types.ts';
+import type { LinkEnd } from '../../../trace/command.ts';
+import type { ObservedNode, TraceEvent } from '../../../trace/event.ts';
+import type { EventId } from '../../../trace/names.ts';
 import type { MadeRun } from './runs.ts';
 
 /** How the node of an event stood after it. */

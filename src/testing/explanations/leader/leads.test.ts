@@ -3,24 +3,24 @@
  * whoever is said to lead can commit, which the core itself tries, and whoever is said to be unable can't.
  */
 import { describe, expect, it } from 'vitest';
-import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
-import { NodeChangeWatch, nodesNow } from '../../session/engine/nodeChanges.ts';
-import type { NodeChange } from '../../session/contract/foresight.ts';
-import type { Frame } from '../../session/contract/frame.ts';
-import { headlineFacts } from '../../session/facts/headline/headlineFacts.ts';
-import { summaryFacts } from '../../session/facts/timeline/timelineCauses.ts';
-import { committedIndex, leadersOf, leadership, termOnShow } from '../../session/facts/clusterFacts.ts';
-import { positionOf } from '../../session/facts/timeline/timelineData.ts';
-import { TimelineBuilder } from '../../session/facts/timeline/timelineBuilder.ts';
-import type { RunCommand } from '../../trace/command.ts';
-import type { TraceEvent } from '../../trace/event.ts';
-import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../trace/run.ts';
-import { reigns } from '../../ui/features/compare/paintCompare.ts';
-import { headline } from '../../i18n/en/headline.ts';
-import { plain } from '../../i18n/text.ts';
-import { eventsOf, momentsOf } from '../answers/moments.ts';
-import { fuzzedRun, libraryRuns, type MadeRun, offeredRuns } from '../answers/runs.ts';
-import { sweep } from '../sweep.ts';
+import { createInlineWorld } from '../../../session/engine/inlineWorld.ts';
+import { NodeChangeWatch, nodesNow } from '../../../session/engine/nodeChanges.ts';
+import type { NodeChange } from '../../../session/contract/foresight.ts';
+import type { Frame } from '../../../session/contract/frame.ts';
+import { headlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
+import { summaryFacts } from '../../../session/facts/timeline/timelineCauses.ts';
+import { committedIndex, leadersOf, leadership, termOnShow } from '../../../session/facts/clusterFacts.ts';
+import { positionOf } from '../../../session/facts/timeline/timelineData.ts';
+import { TimelineBuilder } from '../../../session/facts/timeline/timelineBuilder.ts';
+import type { RunCommand } from '../../../trace/command.ts';
+import type { TraceEvent } from '../../../trace/event.ts';
+import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../../trace/run.ts';
+import { reigns } from '../../../ui/features/compare/paintCompare.ts';
+import { headline } from '../../../i18n/en/headline.ts';
+import { plain } from '../../../i18n/text.ts';
+import { eventsOf, momentsOf } from '../why/moments.ts';
+import { fuzzedRun, libraryRuns, type MadeRun, offeredRuns } from '../why/runs.ts';
+import { sweep } from '../../sweep.ts';
 import { formsOf, whoLeads } from './whoLeads.ts';
 import { canCommit } from './trial.ts';
 

@@ -1,13 +1,13 @@
 /** A run gone through event by event: what the page would show of each moment, and beside it the state of the simulation itself. */
-import { beginInline, runEvents, runOne } from '../../hosts/inline/inlineHost.ts';
-import { bootCluster } from '../../session/page/opening.ts';
-import { FrameBuilder } from '../../session/engine/frameBuilder.ts';
-import { History } from '../../session/engine/history.ts';
-import { watch } from '../../session/engine/replay.ts';
-import type { Frame } from '../../session/contract/frame.ts';
-import { mergeUpdate } from '../../session/page/engineCluster.ts';
-import type { Simulation } from '../../simulation/simulation.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import { beginInline, runEvents, runOne } from '../../../hosts/inline/inlineHost.ts';
+import { bootCluster } from '../../../session/page/opening.ts';
+import { FrameBuilder } from '../../../session/engine/frameBuilder.ts';
+import { History } from '../../../session/engine/history.ts';
+import { watch } from '../../../session/engine/replay.ts';
+import type { Frame } from '../../../session/contract/frame.ts';
+import { mergeUpdate } from '../../../session/page/engineCluster.ts';
+import type { Simulation } from '../../../simulation/simulation.ts';
+import type { TraceEvent } from '../../../trace/event.ts';
 import type { MadeRun } from './runs.ts';
 
 /** All events of a run, in their order. */

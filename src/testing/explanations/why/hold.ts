@@ -1,9 +1,9 @@
 /** A run gone through, every question asked at some of its moments, and each answer held against the run. */
-import type { Why } from '../../session/facts/why/whyQuestions.ts';
-import type { Frame } from '../../session/contract/frame.ts';
-import type { Simulation } from '../../simulation/simulation.ts';
-import { plain } from '../../i18n/text.ts';
-import { why as words } from '../../i18n/en/why/whyWords.ts';
+import type { Why } from '../../../session/facts/why/whyQuestions.ts';
+import type { Frame } from '../../../session/contract/frame.ts';
+import type { Simulation } from '../../../simulation/simulation.ts';
+import { plain } from '../../../i18n/text.ts';
+import { why as words } from '../../../i18n/en/why/whyWords.ts';
 import { askedOfMessages, askedOfNodes, askedOfWhatMayCome } from './ask.ts';
 import { untrue } from './held.ts';
 import { momentsOf } from './moments.ts';

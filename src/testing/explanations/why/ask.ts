@@ -1,16 +1,16 @@
 /** Every question that the page can be asked at a moment, with its answer. */
-import { foresee } from '../../session/engine/foreseeing.ts';
-import { fateOf, type MessageFate } from '../../session/facts/requestAttempts.ts';
-import { whyEntry } from '../../session/facts/why/whyEntry.ts';
-import { whyEvent } from '../../session/facts/why/chain.ts';
-import { toForesee, whyMessage } from '../../session/facts/why/whyMessage.ts';
-import { whysOf } from '../../session/facts/why/whyNode.ts';
-import { messagesTo, supposableSteps, supposing, whyWhatIf } from '../../session/facts/why/whatIf.ts';
-import type { Why } from '../../session/facts/why/whyQuestions.ts';
-import type { Frame } from '../../session/contract/frame.ts';
-import type { Simulation } from '../../simulation/simulation.ts';
-import type { Supposition } from '../../simulation/suppose.ts';
-import type { Envelope, TraceEvent } from '../../trace/event.ts';
+import { foresee } from '../../../session/engine/foreseeing.ts';
+import { fateOf, type MessageFate } from '../../../session/facts/requestAttempts.ts';
+import { whyEntry } from '../../../session/facts/why/whyEntry.ts';
+import { whyEvent } from '../../../session/facts/why/chain.ts';
+import { toForesee, whyMessage } from '../../../session/facts/why/whyMessage.ts';
+import { whysOf } from '../../../session/facts/why/whyNode.ts';
+import { messagesTo, supposableSteps, supposing, whyWhatIf } from '../../../session/facts/why/whatIf.ts';
+import type { Why } from '../../../session/facts/why/whyQuestions.ts';
+import type { Frame } from '../../../session/contract/frame.ts';
+import type { Simulation } from '../../../simulation/simulation.ts';
+import type { Supposition } from '../../../simulation/suppose.ts';
+import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 
 type Events = readonly TraceEvent[];
 

@@ -1,12 +1,12 @@
 /** One moment as the simulation has it. Nothing here is asked of the page, or of what it works out from a frame. */
-import { rulesWith } from '../../bugs/registry.ts';
-import type { Message } from '../../raft/messages.ts';
-import type { RaftNode } from '../../raft/state.ts';
-import type { Configuration, LogIndex, NodeId, Term } from '../../raft/types.ts';
-import type { Simulation } from '../../simulation/simulation.ts';
-import type { Slot } from '../../simulation/slots.ts';
-import type { RunCommand } from '../../trace/command.ts';
-import type { EventId } from '../../trace/names.ts';
+import { rulesWith } from '../../../bugs/registry.ts';
+import type { Message } from '../../../raft/messages.ts';
+import type { RaftNode } from '../../../raft/state.ts';
+import type { Configuration, LogIndex, NodeId, Term } from '../../../raft/types.ts';
+import type { Simulation } from '../../../simulation/simulation.ts';
+import type { Slot } from '../../../simulation/slots.ts';
+import type { RunCommand } from '../../../trace/command.ts';
+import type { EventId } from '../../../trace/names.ts';
 import type { RunRecord, Commit } from './record.ts';
 import { Trial } from './trial.ts';
 

@@ -6,7 +6,7 @@
  * The full tier has runs in which every question comes up, and the quick tier some of them.
  */
 import { expect, it } from 'vitest';
-import { fullOnly, sampleOf, sweep } from '../sweep.ts';
+import { fullOnly, sampleOf, sweep } from '../../sweep.ts';
 import { kindsOfAnswers } from './held.ts';
 import { type HowOften, Asked, untrueIn } from './hold.ts';
 import { fuzzedRun, libraryRuns } from './runs.ts';

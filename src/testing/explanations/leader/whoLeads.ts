@@ -1,21 +1,21 @@
 /** What each view says of who leads, read from the very words and marks that are shown. */
-import type { NodeId, RaftOptions } from '../../raft/types.ts';
-import { comparedFigures } from '../../session/facts/comparedFigures.ts';
-import { documentTitle, isHindered, isOldLeader, leadersOf, termOnShow } from '../../session/facts/clusterFacts.ts';
-import { headlineFacts } from '../../session/facts/headline/headlineFacts.ts';
-import { nodeView } from '../../session/facts/stageFacts.ts';
-import { nodesThatAre } from '../../session/facts/bookFacts.ts';
-import type { Frame } from '../../session/contract/frame.ts';
-import { seenOf } from '../../session/links/linkContents.ts';
-import { membershipIn } from '../../session/facts/members/memberFacts.ts';
-import { app } from '../../i18n/en/appWords.ts';
-import { compare } from '../../i18n/en/compareWords.ts';
-import { headline } from '../../i18n/en/headline.ts';
-import { nodeTitle } from '../../i18n/en/inspectorWords.ts';
-import { logs } from '../../i18n/en/logWords.ts';
-import { stage } from '../../i18n/en/stageWords.ts';
-import { timeline } from '../../i18n/en/timelineWords.ts';
-import { plain } from '../../i18n/text.ts';
+import type { NodeId, RaftOptions } from '../../../raft/types.ts';
+import { comparedFigures } from '../../../session/facts/comparedFigures.ts';
+import { documentTitle, isHindered, isOldLeader, leadersOf, termOnShow } from '../../../session/facts/clusterFacts.ts';
+import { headlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
+import { nodeView } from '../../../session/facts/stageFacts.ts';
+import { nodesThatAre } from '../../../session/facts/bookFacts.ts';
+import type { Frame } from '../../../session/contract/frame.ts';
+import { seenOf } from '../../../session/links/linkContents.ts';
+import { membershipIn } from '../../../session/facts/members/memberFacts.ts';
+import { app } from '../../../i18n/en/appWords.ts';
+import { compare } from '../../../i18n/en/compareWords.ts';
+import { headline } from '../../../i18n/en/headline.ts';
+import { nodeTitle } from '../../../i18n/en/inspectorWords.ts';
+import { logs } from '../../../i18n/en/logWords.ts';
+import { stage } from '../../../i18n/en/stageWords.ts';
+import { timeline } from '../../../i18n/en/timelineWords.ts';
+import { plain } from '../../../i18n/text.ts';
 
 /** `S4`, `S4, can’t commit`, `S1, S3`, `none`. */
 export type LeaderText = string;

@@ -1,19 +1,19 @@
 /** Every run that comes with the page, and some of the fuzzer's: setup, commands, and how far it goes. */
-import { present } from '../../base/assert.ts';
-import { finish } from '../../base/pieces.ts';
-import { fuzz } from '../../fuzzer/fuzzRun.ts';
-import { challenges, course, findTheBug } from '../../scenarios/course.ts';
-import { comparisons } from '../../scenarios/comparisons.ts';
-import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import { library } from '../../scenarios/library.ts';
-import { scenarioPieces } from '../../scenarios/runner.ts';
-import { kindsOnly, type Scenario } from '../../scenarios/decodedScenario.ts';
-import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
-import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
-import type { Simulation } from '../../simulation/simulation.ts';
-import type { RecordedCommand } from '../../trace/command.ts';
-import type { EventId } from '../../trace/names.ts';
-import type { RunSetup } from '../../trace/run.ts';
+import { present } from '../../../base/assert.ts';
+import { finish } from '../../../base/pieces.ts';
+import { fuzz } from '../../../fuzzer/fuzzRun.ts';
+import { challenges, course, findTheBug } from '../../../scenarios/course.ts';
+import { comparisons } from '../../../scenarios/comparisons.ts';
+import { decodeScenario } from '../../../scenarios/decode/decode.ts';
+import { library } from '../../../scenarios/library.ts';
+import { scenarioPieces } from '../../../scenarios/runner.ts';
+import { kindsOnly, type Scenario } from '../../../scenarios/decodedScenario.ts';
+import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
+import { createInlineWorld } from '../../../session/engine/inlineWorld.ts';
+import type { Simulation } from '../../../simulation/simulation.ts';
+import type { RecordedCommand } from '../../../trace/command.ts';
+import type { EventId } from '../../../trace/names.ts';
+import type { RunSetup } from '../../../trace/run.ts';
 
 /** What makes a run, and after how many events it ends. */
 export interface MadeRun {

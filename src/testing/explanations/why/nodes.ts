@@ -1,8 +1,8 @@
 /** What is claimed of a node that leads, follows, waits or is silent. */
-import type { Message } from '../../raft/messages.ts';
-import type { NodeId, Term } from '../../raft/types.ts';
-import type { Missing, NodeQuestions } from '../../session/facts/why/whyQuestions.ts';
-import type { VoteCount } from '../../session/facts/entryCopies.ts';
+import type { Message } from '../../../raft/messages.ts';
+import type { NodeId, Term } from '../../../raft/types.ts';
+import type { Missing, NodeQuestions } from '../../../session/facts/why/whyQuestions.ts';
+import type { VoteCount } from '../../../session/facts/entryCopies.ts';
 import type { Checks, Claims } from './claims.ts';
 import type { Now } from './now.ts';
 

@@ -1,10 +1,10 @@
 /** What somebody could do is done, to a copy of the run, and what was foretold of it is held against what has happened there. */
-import { rulesWith } from '../../bugs/registry.ts';
-import { paperRules } from '../../raft/rules.ts';
-import type { LogIndex, NodeId } from '../../raft/types.ts';
-import type { SupposedStep } from '../../session/facts/why/whyQuestions.ts';
-import type { Foresight, Loss, Poll, Stood } from '../../session/contract/foresight.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import { rulesWith } from '../../../bugs/registry.ts';
+import { paperRules } from '../../../raft/rules.ts';
+import type { LogIndex, NodeId } from '../../../raft/types.ts';
+import type { SupposedStep } from '../../../session/facts/why/whyQuestions.ts';
+import type { Foresight, Loss, Poll, Stood } from '../../../session/contract/foresight.ts';
+import type { TraceEvent } from '../../../trace/event.ts';
 import type { Claims } from './claims.ts';
 import { tells } from './notes.ts';
 import { Now } from './now.ts';

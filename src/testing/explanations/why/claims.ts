@@ -1,5 +1,5 @@
 /** What an answer claims, claim by claim, and whether it is so. */
-import type { WhyQuestionOf, WhyQuestions } from '../../session/facts/why/whyQuestions.ts';
+import type { WhyQuestionOf, WhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { Now } from './now.ts';
 
 /** By what is claimed. */

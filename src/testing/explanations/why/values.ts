@@ -1,10 +1,10 @@
 /** What stands at the side of an answer: named values, remarks, and how it came about. */
-import type { Check, Compared, FactCheck, FactName, Quantity } from '../../session/facts/why/check.ts';
-import type { CauseLink, Remark, Why, WhyQuestion } from '../../session/facts/why/whyQuestions.ts';
-import type { Configuration, NodeId } from '../../raft/types.ts';
-import type { Foresight, Stood } from '../../session/contract/foresight.ts';
-import type { RequestRecord } from '../../trace/event.ts';
-import type { VoteCount } from '../../session/facts/entryCopies.ts';
+import type { Check, Compared, FactCheck, FactName, Quantity } from '../../../session/facts/why/check.ts';
+import type { CauseLink, Remark, Why, WhyQuestion } from '../../../session/facts/why/whyQuestions.ts';
+import type { Configuration, NodeId } from '../../../raft/types.ts';
+import type { Foresight, Stood } from '../../../session/contract/foresight.ts';
+import type { RequestRecord } from '../../../trace/event.ts';
+import type { VoteCount } from '../../../session/facts/entryCopies.ts';
 import type { Claims } from './claims.ts';
 import { happensSo, same, stoodOf } from './supposedSteps.ts';
 import { knownTo } from './members.ts';

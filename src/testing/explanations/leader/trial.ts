@@ -1,14 +1,14 @@
 /** Can a leader commit something now? Tried with the core itself, on copies of the nodes: nobody's word is taken for it. */
-import { rulesWith } from '../../bugs/registry.ts';
-import type { Message } from '../../raft/messages.ts';
-import type { NodeInput } from '../../raft/contract.ts';
-import { step } from '../../raft/node.ts';
-import { allVoters } from '../../raft/quorum.ts';
-import type { NodeId } from '../../raft/types.ts';
-import { localTime } from '../../simulation/clock.ts';
-import { isCut } from '../../simulation/network.ts';
-import type { Simulation } from '../../simulation/simulation.ts';
-import type { Slot } from '../../simulation/slots.ts';
+import { rulesWith } from '../../../bugs/registry.ts';
+import type { Message } from '../../../raft/messages.ts';
+import type { NodeInput } from '../../../raft/contract.ts';
+import { step } from '../../../raft/node.ts';
+import { allVoters } from '../../../raft/quorum.ts';
+import type { NodeId } from '../../../raft/types.ts';
+import { localTime } from '../../../simulation/clock.ts';
+import { isCut } from '../../../simulation/network.ts';
+import type { Simulation } from '../../../simulation/simulation.ts';
+import type { Slot } from '../../../simulation/slots.ts';
 
 /** Heartbeats within which everything that is missing has been sent again, a snapshot in small pieces included. */
 const ROUNDS = 400;

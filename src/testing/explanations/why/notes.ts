@@ -1,9 +1,9 @@
 /** What is said of an event, held against the nodes as they stand after it: one entry a kind of note. */
-import type { Message, MessageType } from '../../raft/messages.ts';
-import type { Note, NoteKind, NoteValues } from '../../raft/notes.ts';
-import type { RaftNode } from '../../raft/state.ts';
-import type { LogIndex, NodeId, RequestId, Term } from '../../raft/types.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import type { Message, MessageType } from '../../../raft/messages.ts';
+import type { Note, NoteKind, NoteValues } from '../../../raft/notes.ts';
+import type { RaftNode } from '../../../raft/state.ts';
+import type { LogIndex, NodeId, RequestId, Term } from '../../../raft/types.ts';
+import type { TraceEvent } from '../../../trace/event.ts';
 import type { Claims } from './claims.ts';
 import type { Now } from './now.ts';
 

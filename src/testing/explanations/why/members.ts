@@ -1,6 +1,6 @@
 /** What is claimed of who votes, who doesn’t yet, and who does no more. */
-import type { Configuration, LogIndex, NodeId } from '../../raft/types.ts';
-import type { MemberQuestions } from '../../session/facts/why/whyQuestions.ts';
+import type { Configuration, LogIndex, NodeId } from '../../../raft/types.ts';
+import type { MemberQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { Checks } from './claims.ts';
 import type { Now } from './now.ts';
 
