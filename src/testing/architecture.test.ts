@@ -187,7 +187,7 @@ describe('what is lawful passes', () => {
     ['everything below in the composition root', 'src/main.tsx', `import './ui/app/App.tsx'; import './session/store.ts';`],
     ['Node on the command line', 'src/cli/a.ts', `import 'node:fs'; import '../simulation/run.ts';`],
     ['a tool on the command line', 'src/cli/bench/a.ts', `import { serveSite } from '../../../tools/serve.mjs';`],
-    ['test packages in what only tests use', 'src/raft/testLogs.ts', `import fc from 'fast-check';`],
+    ['test packages in what only tests use', 'src/raft/logs.testkit.ts', `import fc from 'fast-check';`],
     ['D3 in viz', 'src/ui/viz/a.ts', `import { scaleLinear } from 'd3';`],
   ])('%s', (_what, path, text) => {
     expect(rulesBroken(path, text)).toEqual([]);
