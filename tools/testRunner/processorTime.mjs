@@ -15,6 +15,8 @@ const TICKS_PER_SECOND = 100;
 /** Adds up samples of a process tree. A descendant stays in the tree when its parent ends. */
 export class TreeTime {
   #members;
+  /** Processes that were seen outside the tree. None of them can join it later. @type {Set<number>} */
+  #outsiders = new Set();
   #lastSum = 0;
   ticks = 0;
 
@@ -23,11 +25,17 @@ export class TreeTime {
     this.#members = new Set([rootPid]);
   }
 
-  /** @param {ProcessTimes[]} processes all of the machine's */
-  add(processes) {
+  /**
+   * Takes a sample. Reading every process of the machine each time would itself cost several percent of a core.
+   * @param {number[]} pids all of the machine's
+   * @param {(pid: number) => ProcessTimes | null} read null if the process has ended
+   */
+  add(pids, read) {
+    const processes = pids.filter((pid) => !this.#outsiders.has(pid)).flatMap((pid) => read(pid) ?? []);
     const tree = new Set(processes.filter(({ pid }) => this.#members.has(pid)));
     for (const { pid } of tree) for (const child of processes) if (child.parent === pid) tree.add(child);
     this.#members = new Set([...tree].map(({ pid }) => pid));
+    this.#outsiders = new Set(pids.filter((pid) => !this.#members.has(pid)));
     const sum = [...tree].reduce((total, { ticks }) => total + ticks, 0);
     this.ticks += Math.max(0, sum - this.#lastSum);
     this.#lastSum = sum;
@@ -41,23 +49,25 @@ export class TreeTime {
 export function measureProcessorTime(pid) {
   if (!existsSync('/proc/self/stat')) return () => null;
   const time = new TreeTime(pid);
-  const timer = setInterval(() => time.add(allProcesses()), SAMPLE_MS);
+  const timer = setInterval(() => time.add(listPids(), readProcess), SAMPLE_MS);
   return () => {
     clearInterval(timer);
     return time.ticks / TICKS_PER_SECOND;
   };
 }
 
-/** @returns {ProcessTimes[]} */
-function allProcesses() {
-  return readdirSync('/proc').flatMap((name) => {
-    try {
-      return /^\d+$/.test(name) ? [parseStat(readFileSync(`/proc/${name}/stat`, 'latin1'))] : [];
-    } catch {
-      // The process ended after the folder was listed.
-      return [];
-    }
-  });
+function listPids() {
+  return readdirSync('/proc').map(Number).filter(Number.isInteger);
+}
+
+/** @param {number} pid @returns {ProcessTimes | null} */
+function readProcess(pid) {
+  try {
+    return parseStat(readFileSync(`/proc/${pid}/stat`, 'latin1'));
+  } catch {
+    // The process ended after the folder was listed.
+    return null;
+  }
 }
 
 /** @param {string} line the text of /proc/PID/stat; see proc(5) @returns {ProcessTimes} */

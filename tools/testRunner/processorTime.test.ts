@@ -4,7 +4,10 @@ import { parseStat, TreeTime } from './processorTime.mjs';
 /** The ticks counted for the tree of process 10. Each sample lists `[pid, parent, ticks]`. */
 function ticksOf(...samples: [number, number, number][][]): number {
   const time = new TreeTime(10);
-  for (const sample of samples) time.add(sample.map(([pid, parent, ticks]) => ({ pid, parent, ticks })));
+  for (const sample of samples) {
+    const processes = new Map(sample.map(([pid, parent, ticks]) => [pid, { pid, parent, ticks }]));
+    time.add([...processes.keys()], (pid) => processes.get(pid) ?? null);
+  }
   return time.ticks;
 }
 
@@ -63,6 +66,17 @@ test('a process number that another program gets later does not count', () => {
       ],
     ),
   ).toBe(3);
+});
+
+test('a process outside the tree is read only once', () => {
+  const time = new TreeTime(10);
+  const read: number[] = [];
+  for (let sample = 0; sample < 3; sample += 1)
+    time.add([10, 20], (pid) => {
+      read.push(pid);
+      return { pid, parent: 1, ticks: 0 };
+    });
+  expect(read).toEqual([10, 20, 10, 10]);
 });
 
 test('a line of /proc is read whatever the program is called', () => {
