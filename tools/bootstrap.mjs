@@ -163,14 +163,15 @@ function isForThisMachine({ os, cpu, libc }) {
 }
 
 /**
- * No package here needs its install script, and `--include=dev` holds against NODE_ENV=production.
+ * No package here needs its install script, and `--include=dev` holds against NODE_ENV=production. `--global=false` is for
+ * `npm link`, whose scripts inherit its global mode.
  * @param {string} folder
  * @returns {Promise<number>} npm's exit code
  */
 function npmCi(folder) {
   const npm = process.env.npm_execpath;
   const isScript = npm !== undefined && /npm-cli\.[cm]?js$/.test(npm);
-  const options = ['ci', '--include=dev', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=warn'];
+  const options = ['ci', '--global=false', '--include=dev', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=warn'];
   const [command, args] = isScript ? [process.execPath, [npm, ...options]] : ['npm', options];
   return new Promise((resolve) => {
     // Standard output belongs to the command that asked for the installation.

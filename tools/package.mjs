@@ -10,7 +10,7 @@ const { builtOnce, fingerprintOf, writeSite } = await import('./site.mjs');
 const sources = ['src', 'package-lock.json', 'tools/package.mjs', 'tools/programs.mjs', 'tools/signals.mjs', 'tools/tsconfig'];
 // npm runs this file twice to pack, and twice for an installation from git.
 const built = await builtOnce('lib', fingerprintOf(sources), async (folder) => {
-  await bundle({ main: 'src/cli/main.ts', playwright: 'src/cli/playwright/playwright.ts', ...childEntries }, folder, {
+  await bundle({ main: 'src/cli/bin.ts', playwright: 'src/cli/playwright/playwright.ts', ...childEntries }, folder, {
     minify: true,
     external: ['@playwright/test'],
   });

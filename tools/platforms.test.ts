@@ -14,7 +14,7 @@ it.runIf(existsSync(join(root, '.git')))('Git for Windows checks out sources wit
     execFileSync('git', ['-c', 'core.autocrlf=true', 'hash-object', '--stdin', ...how], { cwd: root, input: 'a\r\n', encoding: 'utf8' });
   for (const path of ['src/importers/samples/etcd-text/README.md', 'src/testing/earlier/links.txt', 'e2e/any.log'])
     expect(stored(`--path=${path}`)).toBe(stored('--no-filters'));
-  for (const path of ['index.html', 'docs/embed.html', '.ci/run', 'src/cli/main.ts'])
+  for (const path of ['index.html', 'docs/embed.html', '.ci/run', 'src/cli/bin.ts'])
     expect(execFileSync('git', ['-c', 'core.autocrlf=true', 'cat-file', '--filters', `HEAD:${path}`], { cwd: root }).includes('\r')).toBe(
       false,
     );

@@ -2,26 +2,53 @@
 
 import { readdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { root } from './bootstrap.mjs';
-import { builtOnce, fingerprintOf } from './site.mjs';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { ensureInstalled, giveUp, root } from './bootstrap.mjs';
+import { endOnSignals } from './signals.mjs';
+import { builtOnce, builtSite, fingerprintOf } from './site.mjs';
 
-/** What `test` and `homework` start as child processes. */
-export const childEntries = { codeProcess: 'src/cli/codeProcess.ts' };
+/** The entries of the child processes and threads that commands start. */
+export const childEntries = { codeProcess: 'src/cli/userCode/codeProcess.ts', trialWorker: 'src/cli/experiments/trialWorker.ts' };
+
+/**
+ * Runs this process's command line with the sources of the clone. It installs, bundles and builds whatever is missing or out of date.
+ * @param {{ opensBrowser: boolean }} options
+ */
+export async function runFromSources({ opensBrowser }) {
+  const args = process.argv.slice(2);
+  await endOnSignals();
+  await ensureInstalled();
+  if (args[0] === 'bench') return runBench(args.slice(1));
+  if (args[0] === 'help' && args[1] === 'bench') return runBench(['--help']);
+  /** @param {unknown} error */
+  const buildFailed = (error) => giveUp(`The playground could not be built: ${error instanceof Error ? error.message : String(error)}`);
+  /** @type {typeof import('../src/cli/main.ts')} */
+  const { main } = await import(await bundledProgram('main', 'src/cli/main.ts', childEntries).catch(buildFailed));
+  await main(args, { site: () => builtSite().catch(buildFailed), opensBrowser });
+}
+
+/** The benchmarks need a clone, so they are a program of their own, which restarts itself by `process.argv[1]`. @param {string[]} args */
+async function runBench(args) {
+  const program = await bundledProgram('bench', 'src/cli/bench/main.ts');
+  process.chdir(root);
+  process.argv = [process.execPath, fileURLToPath(program), ...args];
+  await import(program);
+}
 
 /**
  * Bundles a program once per state of the sources.
  * @param {string} name of the folder that it is kept in
  * @param {string} entry its file, from the project's top folder
+ * @param {Record<string, string>} [children] further entries, by the name of what they become
  * @returns {Promise<string>} the bundle's address, to be imported
  */
-export async function bundledProgram(name, entry) {
+export async function bundledProgram(name, entry, children = {}) {
   // The screen is no part of any program, and the largest part of the sources.
   const folders = readdirSync(join(root, 'src')).filter((folder) => folder !== 'ui');
   const fingerprint = fingerprintOf(['package-lock.json', 'tools/programs.mjs', ...folders.map((folder) => `src/${folder}`)]);
   const folder = await builtOnce(`cli-${name}`, fingerprint, (outDir) =>
     // Playwright finds its own files from where it lies.
-    bundle({ main: entry, ...(['playground', 'homework', 'codeProcesses'].includes(name) ? childEntries : {}) }, outDir, {
+    bundle({ main: entry, ...children }, outDir, {
       external: ['playwright'],
     }),
   );

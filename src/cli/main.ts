@@ -1,11 +1,72 @@
-#!/usr/bin/env node
-/** The command `raft-playground` as it is installed. */
-import { join } from 'node:path';
-import { endOnSignals } from '../../tools/signals.mjs';
-import { packageFolder, packageVersion } from './packageFolder.ts';
-import { playgroundProgram } from './playgroundProgram.ts';
+/** Chooses the command that a command line names, and runs it. */
+import { existsSync } from 'node:fs';
+import { didYouMean } from '../base/nearest.ts';
+import { quote } from '../base/quote.ts';
+import { bundledLessons, bundledScenarios, mayBeName } from './io/bundled.ts';
+import { PROGRAM, userPath } from './io/invocation.ts';
+import { processTerminal, type Terminal } from './io/terminal.ts';
+import { type CliCommand, type CommandContext, EXIT, type Installation, runCommand } from './parser/command.ts';
+import { programHelp } from './parser/help.ts';
+import { expandArguments } from './parser/shellArguments.ts';
 
-await endOnSignals();
-const version = packageVersion();
-const exitCode = await playgroundProgram(process.argv.slice(2), { site: join(packageFolder(), 'dist'), version, opens: true });
-if (exitCode !== null) process.exitCode = exitCode;
+/** Commands are loaded on demand, so that each starts quickly. An alias is an earlier name, which scripts rely on. */
+export const COMMANDS: readonly { readonly name: string; readonly alias?: string; load(): Promise<CliCommand> }[] = [
+  { name: 'serve', load: loadDefaultCommand },
+  { name: 'test', load: async () => (await import('./commands/test.ts')).testCommand },
+  { name: 'check-logs', alias: 'judge', load: async () => (await import('./commands/checkLogs.ts')).checkLogsCommand },
+  { name: 'scenario', load: async () => (await import('./commands/scenario.ts')).scenarioCommand },
+  { name: 'experiment', alias: 'ask', load: async () => (await import('./commands/experiment.ts')).experimentCommand },
+  { name: 'lesson', load: async () => (await import('./commands/lesson.ts')).lessonCommand },
+  { name: 'homework', load: async () => (await import('./commands/homework.ts')).homeworkCommand },
+  { name: 'hunt', load: async () => (await import('./commands/hunt.ts')).huntCommand },
+  { name: 'fuzz', load: async () => (await import('./commands/fuzz.ts')).fuzzCommand },
+  { name: 'explore', load: async () => (await import('./commands/explore.ts')).exploreCommand },
+  { name: 'fuzz-format', alias: 'documents', load: async () => (await import('./commands/fuzzFormat.ts')).fuzzFormatCommand },
+];
+
+async function loadDefaultCommand(): Promise<CliCommand> {
+  return (await import('./commands/serve.ts')).serveCommand;
+}
+
+/** Runs the command line in this process, and sets its exit code. */
+export async function main(args: readonly string[], installation: Installation): Promise<void> {
+  process.exitCode = await dispatch(expandArguments(args, userPath('.')), { ...processTerminal(), ...installation });
+}
+
+/** Returns the exit code. */
+export async function dispatch(args: readonly string[], context: CommandContext): Promise<number> {
+  const [first = '', ...rest] = args;
+  if (['help', '--help', '-h'].includes(first))
+    return help(
+      rest.find((word) => !word.startsWith('-')),
+      context,
+    );
+  const named = findCommand(first);
+  if (named !== undefined) return runCommand(await named.load(), rest, context);
+  if (mayBeName(first) && !existsSync(userPath(first))) {
+    // A mistyped command is reported before its options, which the default command wouldn't know.
+    const names = [...(await bundledScenarios()), ...(await bundledLessons())].map(({ id }) => id);
+    if (!names.includes(first)) return unknownCommand('command or file', first, names, context);
+  }
+  return runCommand(await loadDefaultCommand(), args, context);
+}
+
+function findCommand(word: string): (typeof COMMANDS)[number] | undefined {
+  return COMMANDS.find(({ name, alias }) => word === name || word === alias);
+}
+
+async function help(topic: string | undefined, context: CommandContext): Promise<number> {
+  if (topic !== undefined && topic !== 'help') {
+    const named = findCommand(topic);
+    return named === undefined ? unknownCommand('command', topic, [], context) : runCommand(await named.load(), ['--help'], context);
+  }
+  const commands = await Promise.all(COMMANDS.map(async (entry) => ({ ...entry, ...(await entry.load()) })));
+  context.print(programHelp(commands, await loadDefaultCommand(), context.style));
+  return EXIT.ok;
+}
+
+function unknownCommand(what: string, word: string, otherNames: readonly string[], { printError }: Terminal): number {
+  const names = [...COMMANDS.flatMap(({ name, alias }) => (alias === undefined ? [name] : [name, alias])), 'help', ...otherNames];
+  printError(`There is no ${what} ${quote(word)}${didYouMean(word, names)}.\nTo list the commands: ${PROGRAM} --help`);
+  return EXIT.usage;
+}

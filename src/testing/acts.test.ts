@@ -1,6 +1,6 @@
 /** What a person does at the page, at the worst times: the run that comes of it is exported, opened again, and is the same. */
 import { describe, expect, it } from 'vitest';
-import { runActs } from '../cli/sessionFuzz/actsProgram.ts';
+import { runActions } from '../cli/sessionFuzz/runActions.ts';
 import { sweep } from './sweep.ts';
 
 const SLICES = sweep(1, 10);
@@ -11,7 +11,7 @@ describe('random acts at the engine', () => {
     `make a run that is the same when it is opened again, event by event (${SEQUENCES} sequences from %i)`,
     async (first) => {
       for (let seed = first; seed < first + SEQUENCES; seed += 1) {
-        const { difference } = await runActs(seed);
+        const { difference } = await runActions(seed);
         expect(difference, `npm run fuzz -- --acts ${seed}`).toBeNull();
       }
     },

@@ -71,9 +71,9 @@ const threadAllowances: readonly { folder: string; words: readonly string[]; why
   { folder: 'src/sandboxWorker.ts', words: [...threadWords], why: 'one script is every worker of the sandbox' },
   { folder: 'src/session/importedLogs', words: ['Worker'], why: 'other systems’ logs are read in a worker of their own' },
   { folder: 'src/session/experiments', words: ['Worker'], why: 'a question’s runs are spread over workers' },
-  { folder: 'src/cli/ask.ts', words: ['Worker'], why: 'a question’s runs are spread over threads' },
-  { folder: 'src/cli/codeProcess.ts', words: ['Worker'], why: 'a thread watches the memory while the code is stuck' },
-  { folder: 'src/cli/execPrograms.ts', words: ['Worker', 'MessageChannel'], why: 'a thread holds the pipes while a step waits' },
+  { folder: 'src/cli/experiments/trialThreads.ts', words: ['Worker'], why: 'a question’s runs are spread over threads' },
+  { folder: 'src/cli/userCode/codeProcess.ts', words: ['Worker'], why: 'a thread watches the memory while the code is stuck' },
+  { folder: 'src/cli/userCode/execPrograms.ts', words: ['Worker', 'MessageChannel'], why: 'a thread holds the pipes while a step waits' },
   { folder: 'src/cli/bench', words: [...threadWords], why: 'the bench holds node workers against bare ports' },
   { folder: 'src/testing', words: [...threadWords], why: 'cross-layer tests hold the hosts against each other' },
 ];

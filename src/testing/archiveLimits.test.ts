@@ -6,7 +6,8 @@ import { gzipSync } from 'node:zlib';
 import { zipSync } from 'fflate';
 import { afterAll, expect, it } from 'vitest';
 import { finish } from '../base/pieces.ts';
-import { judgeProgram } from '../cli/judgeProgram.ts';
+import { checkLogsCommand } from '../cli/commands/checkLogs.ts';
+import { runWith } from '../cli/parser/command.testkit.ts';
 import { readForeign } from '../importers/read.ts';
 import { type NamedFile, unpack } from '../session/importedLogs/archives.ts';
 import { decodeBytes } from '../session/importedLogs/decodeBytes.ts';
@@ -47,7 +48,10 @@ function judge(bytes: Uint8Array, ...before: string[]): Promise<{ code: number; 
 
 async function judgeSaved(...before: string[]): Promise<{ code: number; notes: string }> {
   const said: string[] = [];
-  const code = await judgeProgram([...before, join(folder, 'logs')], { print: () => undefined, complain: (line) => said.push(line) });
+  const code = await runWith(checkLogsCommand, [...before, join(folder, 'logs')], {
+    print: () => undefined,
+    printError: (line) => said.push(line),
+  });
   return { code, notes: said.filter((line) => line.includes('archive')).join('\n') };
 }
 

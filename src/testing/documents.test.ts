@@ -1,7 +1,7 @@
 // A fixed part of `npm run documents`: hostile documents are refused in a short sentence, or read, or run.
 
 import { describe, expect, it } from 'vitest';
-import { hostileDocument } from '../cli/formatFuzz/mutate.ts';
+import { mutatedDocument } from '../cli/formatFuzz/mutate.ts';
 import { tryDocument, type DocumentTrial } from '../cli/formatFuzz/tryDocument.ts';
 import { sweep } from './sweep.ts';
 
@@ -13,7 +13,7 @@ describe('hostile documents', () => {
   it('come to a short sentence or to a run, and never to anything else', () => {
     const came: Record<DocumentTrial['came'], number> = { refused: 0, read: 0, ran: 0, calledOff: 0 };
     for (let number = 1; number <= READ; number += 1) {
-      const trial = tryDocument(hostileDocument(number), { events: number % RUN_EVERY === 0 ? EVENTS : 0, clock: () => 0 });
+      const trial = tryDocument(mutatedDocument(number), { events: number % RUN_EVERY === 0 ? EVENTS : 0, clock: () => 0 });
       expect([number, trial.findings]).toEqual([number, []]);
       came[trial.came] += 1;
     }
@@ -24,7 +24,7 @@ describe('hostile documents', () => {
   }, 120_000);
 
   it('are the same each time', () => {
-    expect(hostileDocument(77)).toBe(hostileDocument(77));
-    expect(new Set(Array.from({ length: 100 }, (_, i) => hostileDocument(i))).size).toBe(100);
+    expect(mutatedDocument(77)).toBe(mutatedDocument(77));
+    expect(new Set(Array.from({ length: 100 }, (_, i) => mutatedDocument(i))).size).toBe(100);
   });
 });

@@ -3,7 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { vi } from 'vitest';
-import { scenarioProgram } from '../cli/scenarioProgram.ts';
+import { scenarioCommand as command } from '../cli/commands/scenario.ts';
+import { runWith } from '../cli/parser/command.testkit.ts';
 import { allowCode } from '../hosts/nodeProgram.ts';
 import { runCode } from '../userCode/runCode.ts';
 import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
@@ -39,10 +40,9 @@ export async function scenarioCommand(document: ScenarioDocument | string): Prom
   const file = join(folder, 'scenario.json');
   writeFileSync(file, typeof document === 'string' ? document : JSON.stringify(document));
   let [stdout, stderr] = ['', ''];
-  const status = await scenarioProgram([file, '--run-code'], {
+  const status = await runWith(command, [file, '--run-code'], {
     print: (text) => (stdout += text),
-    complain: (line) => (stderr += `${line}\n`),
-    pace: { now: () => 0, breathe: () => Promise.resolve(), isCalledOff: () => false, tell: () => undefined },
+    printError: (line) => (stderr += `${line}\n`),
   }).finally(() => rmSync(folder, { recursive: true }));
   return { status, stdout, stderr };
 }

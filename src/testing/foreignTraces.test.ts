@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { finish } from '../base/pieces.ts';
-import { judgeProgram } from '../cli/judgeProgram.ts';
+import { checkLogsCommand } from '../cli/commands/checkLogs.ts';
+import { runWith } from '../cli/parser/command.testkit.ts';
 import { judgeForeign } from '../importers/checks/checkForeign.ts';
 import type { CheckVerdict } from '../importers/checks/checkVerdict.ts';
 import { knownAfter } from '../importers/known.ts';
@@ -101,11 +102,11 @@ fullOnly(it)('reads what the documented Python prints', () => {
   ]);
 });
 
-describe('npm run judge', () => {
+describe('check-logs', () => {
   const samples = join(import.meta.dirname, '..', 'importers', 'samples');
   const run = async (...args: readonly string[]): Promise<{ code: number; out: string; err: string }> => {
     let [out, err] = ['', ''];
-    const code = await judgeProgram(args, { print: (text) => (out += text), complain: (line) => (err += `${line}\n`) });
+    const code = await runWith(checkLogsCommand, args, { print: (text) => (out += text), printError: (line) => (err += `${line}\n`) });
     return { code, out, err };
   };
 
@@ -161,6 +162,6 @@ describe('npm run judge', () => {
       /^noon is no part of these logs\. Expected are times as they stand in the logs, the earlier first\. They go from 2026-11-27 17:44:1/,
     );
     expect((await run('--to', '17:44:29', join(samples, 'jepsen.log'))).err).toContain('Expected are numbers of lines');
-    expect((await run(...logs, '--from', '3')).err).toContain('options come before the files');
+    expect(await run(...logs, '--from=17:44:24', '--to', '17:44:29')).toEqual(part);
   });
 });

@@ -9,7 +9,8 @@ import { zipSync } from 'fflate';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { finish } from '../base/pieces.ts';
 import { createPrng, nextBelow } from '../base/prng.ts';
-import { judgeProgram } from '../cli/judgeProgram.ts';
+import { checkLogsCommand } from '../cli/commands/checkLogs.ts';
+import { runWith } from '../cli/parser/command.testkit.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { unpack } from '../session/importedLogs/archives.ts';
 import { textOf } from '../session/importedLogs/decodeBytes.ts';
@@ -37,7 +38,7 @@ function saved(name: string, bytes: Uint8Array | string): string {
 
 async function judge(...args: readonly string[]): Promise<{ code: number; terms: unknown[]; err: string }> {
   let [out, err] = ['', ''];
-  const code = await judgeProgram(args, { print: (text) => (out += text), complain: (line) => (err += `${line}\n`) });
+  const code = await runWith(checkLogsCommand, args, { print: (text) => (out += text), printError: (line) => (err += `${line}\n`) });
   return { code, terms: out === '' ? [] : (JSON.parse(out) as { terms: unknown[] }).terms, err };
 }
 
@@ -74,7 +75,7 @@ describe('judge', () => {
     const piped = await judge('--format', 'etcd', '-').finally(() => input.mockRestore());
     expect(piped.terms).toHaveLength(3);
     expect((await judge('--format', 'jepsen', logs)).err).toContain('…/n2.log:1: no line');
-    expect((await judge('--format', 'paxos', logs)).err).toContain('there is no format paxos');
+    expect((await judge('--format', 'paxos', logs)).err).toContain('not "paxos"');
   });
 
   it('reads a part of a file that has its newest line first, and Raft’s lines after a megabyte of others', async () => {

@@ -1,9 +1,12 @@
 import { expect, it } from 'vitest';
-import { readBenchArguments } from './benchArguments.ts';
+import { parseArguments } from '../parser/options.ts';
+import { BENCH_SPEC, readBenchArguments } from './benchArguments.ts';
+
+const read = (args: readonly string[]) => readBenchArguments(parseArguments(BENCH_SPEC.options, args));
 
 it('without sections, a comparison takes those that it can compare', () => {
-  expect(readBenchArguments([]).sections).toContain('failover');
-  const { sections, against } = readBenchArguments(['--against', 'main']);
+  expect(read([]).sections).toContain('failover');
+  const { sections, against } = read(['--against', 'main']);
   expect([against, sections.has('simulation'), sections.has('failover')]).toEqual(['main', true, false]);
 });
 
@@ -13,5 +16,5 @@ it.each([
   [['--rounds', '5'], /from 6/],
   [['--against'], /--against/],
 ])('%j is refused with the reason', (args, reason) => {
-  expect(() => readBenchArguments(args)).toThrow(reason);
+  expect(() => read(args)).toThrow(reason);
 });

@@ -1,8 +1,9 @@
-/** The command line of `npm run bench`. */
-import { parseArgs } from 'node:util';
+/** The command line of `raft-playground bench`, which only a clone has. */
 import { didYouMean } from '../../base/nearest.ts';
 import { quote } from '../../base/quote.ts';
-import { callOf, Misuse } from '../terminal.ts';
+import type { ParsedArguments } from '../parser/options.ts';
+import { ArgumentError } from '../parser/usageError.ts';
+import { integer } from '../parser/values.ts';
 import { FEWEST_PAIRS } from './pairedRatios.ts';
 import { workloads } from './workloads.ts';
 
@@ -11,43 +12,41 @@ const COMPARABLE = [...new Set(workloads.map(({ section }) => section)), 'page']
 /** Nine is the smallest number of rounds of which one may be an outlier. */
 const ROUNDS = { usual: 9, most: 1000 };
 
-export const BENCH_USAGE = `usage: ${callOf('bench')} [SECTION…] [--against COMMIT] [--rounds N] [--etcd FILE]
-
-  SECTION           only these: ${SECTIONS.join(', ')}
-  --against COMMIT  measures the working tree and that commit by turns, and prints ratios. It can compare
-                    ${COMPARABLE.join(', ')}
-  --rounds N        how often each side of a comparison is measured: ${ROUNDS.usual} by default, at least ${FEWEST_PAIRS}
-  --etcd FILE       another Go program for etcd's side of the section core`;
+export const BENCH_SPEC = {
+  name: 'bench',
+  summary: 'Measure the figures of docs/performance.md',
+  usage: ['[OPTIONS] [SECTION…]'],
+  operands: { SECTION: `Measure only these: ${SECTIONS.join(', ')}` },
+  maxOperands: 'any',
+  options: {
+    against: {
+      value: 'COMMIT',
+      help: `Measure the working tree and COMMIT by turns, and print ratios. It can compare ${COMPARABLE.join(', ')}`,
+    },
+    rounds: {
+      value: 'N',
+      parse: integer(FEWEST_PAIRS, ROUNDS.most),
+      help: `Measure each side of a comparison N times. Default: ${ROUNDS.usual}`,
+    },
+    etcd: { value: 'FILE', help: 'Use this Go program for etcd’s side of the section core' },
+  },
+  examples: [['simulation --against main', 'Compare the simulation’s speed with that on main']],
+} as const;
 
 export interface BenchArguments {
   readonly sections: ReadonlySet<string>;
   readonly against: string | null;
   readonly rounds: number;
   readonly etcd: string;
-  readonly help: boolean;
 }
 
-/** @throws Misuse */
-export function readBenchArguments(args: readonly string[]): BenchArguments {
-  const { values, positionals } = parsed(args);
-  const { against = null, rounds = String(ROUNDS.usual), etcd = 'src/cli/bench/etcdThroughput.go', help = false } = values;
+/** @throws UsageError */
+export function readBenchArguments({ options, operands }: ParsedArguments<typeof BENCH_SPEC.options>): BenchArguments {
+  const { against = null, rounds = ROUNDS.usual, etcd = 'src/cli/bench/etcdThroughput.go' } = options;
   const allowed = against === null ? SECTIONS : COMPARABLE;
-  for (const name of positionals) {
-    if (!SECTIONS.includes(name)) throw new Misuse(`There is no section ${quote(name)}${didYouMean(name, SECTIONS)}.\n\n${BENCH_USAGE}`);
-    if (!allowed.includes(name)) throw new Misuse(`--against can’t compare ${name}, only ${COMPARABLE.join(', ')}.`);
+  for (const name of operands) {
+    if (!SECTIONS.includes(name)) throw new ArgumentError(`There is no section ${quote(name)}${didYouMean(name, SECTIONS)}.`);
+    if (!allowed.includes(name)) throw new ArgumentError(`--against can’t compare ${name}, only ${COMPARABLE.join(', ')}.`);
   }
-  if (!/^\d+$/.test(rounds) || Number(rounds) < FEWEST_PAIRS || Number(rounds) > ROUNDS.most) {
-    throw new Misuse(`--rounds takes a number from ${FEWEST_PAIRS} to ${ROUNDS.most}, not ${quote(rounds)}.`);
-  }
-  return { sections: new Set(positionals.length > 0 ? positionals : allowed), against, rounds: Number(rounds), etcd, help };
-}
-
-function parsed(args: readonly string[]) {
-  const text = { type: 'string' } as const;
-  try {
-    const options = { against: text, rounds: text, etcd: text, help: { type: 'boolean', short: 'h' } } as const;
-    return parseArgs({ args: [...args], options, allowPositionals: true });
-  } catch (error) {
-    throw new Misuse(`${error instanceof Error ? error.message : String(error)}\n\n${BENCH_USAGE}`);
-  }
+  return { sections: new Set(operands.length > 0 ? operands : allowed), against, rounds, etcd };
 }

@@ -6,10 +6,11 @@ import { join } from 'node:path';
 import { dotsOf, planQuestion } from '../../experiments/askDots.ts';
 import { builtInQuestion } from '../../experiments/askLibrary.ts';
 import { present } from '../../base/assert.ts';
-import { Misuse } from '../terminal.ts';
+import { processTerminal, type Terminal } from '../io/terminal.ts';
+import { defineCommand, EXIT, runCommand } from '../parser/command.ts';
 import { rowsAgainstCommit } from './againstCommit.ts';
 import { coreRows } from './againstEtcd.ts';
-import { BENCH_USAGE, type BenchArguments, readBenchArguments } from './benchArguments.ts';
+import { BENCH_SPEC, type BenchArguments, readBenchArguments } from './benchArguments.ts';
 import { commitId } from './sourceTree.ts';
 import { timeWorkload, type Workload, WORKLOAD_COMMAND } from './workloads.ts';
 import { benchExplore, benchFuzz, benchLinearizability, benchShortRuns, type ShortRunFigures } from './searchBench.ts';
@@ -232,14 +233,10 @@ const kindAlone = ALONE.find((kind) => kind === args[0]);
 if (kindAlone !== undefined) await runAlone(kindAlone);
 else if (args[0] === WORKLOAD_COMMAND) console.log(await timeWorkload(JSON.parse(args[1] ?? '') as Workload, args[2] ?? ''));
 else {
-  try {
-    const given = readBenchArguments(args);
-    console.log(given.help ? BENCH_USAGE : await report(given));
-    // The page's server is still listening.
-    process.exit(0);
-  } catch (error) {
-    if (!(error instanceof Misuse)) throw error;
-    console.error(error.message);
-    process.exit(2);
-  }
+  const command = defineCommand(BENCH_SPEC, async (parsed, { print }: Terminal) => {
+    print(`${await report(readBenchArguments(parsed))}\n`);
+    return EXIT.ok;
+  });
+  // The page's server may still be listening.
+  process.exit(await runCommand(command, args, processTerminal()));
 }

@@ -4,15 +4,15 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'n
 import { join } from 'node:path';
 import { ensureInstalled, root } from '../../../tools/bootstrap.mjs';
 import { bundle } from '../../../tools/programs.mjs';
-import { Misuse } from '../terminal.ts';
+import { UsageError } from '../parser/usageError.ts';
 
-/** The short id of a commit, branch or tag. @throws Misuse if the repository has none of that name */
+/** The short id of a commit, branch or tag. @throws UsageError if the repository has none of that name */
 export function commitId(name: string): string {
   try {
     const args = ['rev-parse', '--quiet', '--verify', '--short', '--end-of-options', `${name}^{commit}`];
     return execFileSync('git', args, { cwd: root, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] }).trim();
   } catch {
-    throw new Misuse(`Git finds no commit "${name}" here. A shallow clone needs \`git fetch --unshallow\` first.`);
+    throw new UsageError(`Git finds no commit "${name}" here. A shallow clone needs \`git fetch --unshallow\` first.`);
   }
 }
 
@@ -23,7 +23,7 @@ export async function checkOut(commit: string, scratch: string): Promise<string>
   const options = { cwd: root, env: { ...process.env, GIT_INDEX_FILE: join(scratch, 'index') } };
   execFileSync('git', ['read-tree', commit], options);
   execFileSync('git', ['checkout-index', '--all', `--prefix=${folder}/`], options);
-  if (!existsSync(join(folder, 'src/cli/bench'))) throw new Misuse(`Commit ${commit} has no benchmarks in src/cli/bench.`);
+  if (!existsSync(join(folder, 'src/cli/bench'))) throw new UsageError(`Commit ${commit} has no benchmarks in src/cli/bench.`);
   const lockOf = (top: string): string => readFileSync(join(top, 'package-lock.json'), 'utf8');
   if (lockOf(folder) === lockOf(root)) symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');
   else await ensureInstalled(folder);

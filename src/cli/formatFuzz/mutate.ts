@@ -17,7 +17,7 @@ interface MutablePlace {
 }
 
 /** The text of document `number`. */
-export function hostileDocument(number: number): string {
+export function mutatedDocument(number: number): string {
   const prng = createPrng(number, STREAM);
   const document = JSON.parse(pick(prng, originals)) as MutableJson;
   // Most documents keep to the format, so that runs are tried and not only the reader.

@@ -6,7 +6,7 @@ import type { Scenario } from '../../scenarios/decodedScenario.ts';
 import { type ScenarioOutcome, scenarioPieces } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import { wording } from '../../i18n/en/steps.ts';
-import { reportLines } from '../scenarioProgram.ts';
+import { scenarioProblems } from '../reports/scenarioReport.ts';
 
 /** A run that goes on for longer is called off. */
 const RUN_MAX_MS = 10_000;
@@ -20,7 +20,7 @@ export interface DocumentTrial {
   readonly came: 'refused' | 'read' | 'ran' | 'calledOff';
   readonly findings: readonly string[];
   /** The longest that nothing could be called off, in real milliseconds. */
-  readonly silenceMs: number;
+  readonly longestSliceMs: number;
   readonly events: number;
 }
 
@@ -35,16 +35,16 @@ export interface TrialBounds {
 export function tryDocument(text: string, { events, clock }: TrialBounds): DocumentTrial {
   const findings: string[] = [];
   const started = clock();
-  let silenceMs = 0;
+  let longestSliceMs = 0;
   const heard = (since: number): number => {
     const now = clock();
-    silenceMs = Math.max(silenceMs, now - since);
+    longestSliceMs = Math.max(longestSliceMs, now - since);
     return now;
   };
   const done = (came: DocumentTrial['came'], happened = 0): DocumentTrial => {
     heard(since);
-    if (silenceMs > SILENCE_MAX_MS) findings.push(`nothing could be called off for ${Math.round(silenceMs)} ms`);
-    return { came, findings, silenceMs, events: happened };
+    if (longestSliceMs > SILENCE_MAX_MS) findings.push(`nothing could be called off for ${Math.round(longestSliceMs)} ms`);
+    return { came, findings, longestSliceMs, events: happened };
   };
   let since = started;
   const scenario = readIt(text, findings);
@@ -84,7 +84,7 @@ function readIt(text: string, findings: string[]): Scenario | null {
 }
 
 function saidWrong(scenario: Scenario, outcome: ScenarioOutcome): string[] {
-  return reportLines(scenario, outcome)
+  return scenarioProblems(scenario, outcome)
     .filter((line) => UNSEEN.test(line))
     .map((line) => `a report with something unseen in it: ${JSON.stringify(line)}`);
 }

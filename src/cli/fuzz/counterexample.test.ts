@@ -5,7 +5,7 @@ import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
-import { reduced, scenarioText } from './counterexample.ts';
+import { reduceFailure, scenarioText } from './counterexample.ts';
 
 const bugs = ['votes-blindly'];
 
@@ -27,7 +27,7 @@ function violatedBy(text: string): string[] {
 it('the scenario of a failed run breaks the same invariant, whole and reduced', () => {
   const result = firstFailure();
   const { event, property } = present(result.finding, 'the finding');
-  const small = present(reduced(result, bugs), 'a smaller run');
+  const small = present(reduceFailure(result, bugs), 'a smaller run');
   expect(small.event).toBeLessThan(event);
   expect(violatedBy(scenarioText({ run: result.run, event, detail: 'whole' }, 'whole'))).toContain(property);
   expect(violatedBy(scenarioText(small, 'reduced'))).toContain(property);

@@ -21,7 +21,7 @@ export interface FuzzCounterexample {
 }
 
 /** A smaller run that fails in the same way; null if there is none. */
-export function reduced(result: FuzzResult, bugs: readonly string[]): FuzzCounterexample | null {
+export function reduceFailure(result: FuzzResult, bugs: readonly string[]): FuzzCounterexample | null {
   const { finding } = result;
   if (finding === null || finding.harm.kind === 'overlong') return null;
   const quarry = quarryOf({ bugs });

@@ -19,8 +19,8 @@ import { byHand, slowly, type FuzzOptions, type FuzzResult, trouble } from '../.
 
 const makeWorld: MakeWorld = (setup, commands) => createInlineWorld(setup, { commands });
 
-/** A result whose finding is a sentence already. */
-export interface ToldFuzzResult extends Omit<FuzzResult, 'finding' | 'waiting'> {
+/** A fuzz result whose finding is already worded. */
+export interface ScheduleFuzzResult extends Omit<FuzzResult, 'finding' | 'waiting'> {
   readonly finding: (Omit<FuzzFinding, 'harm'> & { readonly detail: string }) | null;
 }
 
@@ -34,7 +34,7 @@ export interface ScheduleComparison {
 }
 
 /** The trouble of `seed`, broad, slow or by hand, held against its schedule and against the cones of so many events: that of what was found, else any. */
-export function fuzzSchedules(seed: number, options: FuzzOptions, cones: number): ToldFuzzResult {
+export function fuzzSchedules(seed: number, options: FuzzOptions, cones: number): ScheduleFuzzResult {
   const arm = options.arm ?? (seed % 5 === 0 ? 'slow' : seed % 2 === 0 ? 'hands' : 'broad');
   const { simulation, finding, isUndecided } = (arm === 'hands' ? byHand : arm === 'slow' ? slowly : trouble)(seed, options);
   const { eventCount } = simulation;

@@ -4,7 +4,7 @@
  */
 import { expect as plainExpect, test as plainTest, type TestInfo } from '@playwright/test';
 import { join } from 'node:path';
-import { packageFolder } from '../packageFolder.ts';
+import { packageFolder } from '../io/packageFolder.ts';
 import { serveSite } from '../site/siteServer.ts';
 import { RaftCluster } from './raftCluster.ts';
 import { showEverything } from './showEverything.ts';

@@ -5,7 +5,7 @@ import { connect, createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, it } from 'vitest';
-import { browserCommand, type HandedFile, serveSite, type SiteServer, WatchedFile } from './siteServer.ts';
+import { browserCommand, type ServedFile, serveSite, type SiteServer, WatchedFile } from './siteServer.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'site-errors-'));
 const script = 'export const words = "many, many, many words";\n'.repeat(100);
@@ -18,7 +18,7 @@ let server: SiteServer;
 const get = (path: string, headers: Record<string, string> = {}): Promise<Response> =>
   fetch(`http://127.0.0.1:${server.port}${path}`, { headers });
 
-async function start(handed: readonly HandedFile[] | WatchedFile = []): Promise<void> {
+async function start(handed: readonly ServedFile[] | WatchedFile = []): Promise<void> {
   server = await serveSite(folder, { port: 0, host: '127.0.0.1' }, handed);
 }
 

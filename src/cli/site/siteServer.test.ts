@@ -3,7 +3,7 @@ import { get } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type HandedFile, serveSite, type SiteServer, WatchedFile } from './siteServer.ts';
+import { type ServedFile, serveSite, type SiteServer, WatchedFile } from './siteServer.ts';
 
 const policy = '<meta http-equiv="Content-Security-Policy" content="default-src &#39;none&#39;; connect-src &#39;none&#39;">';
 const script = 'export const words = "many, many, many words";\n'.repeat(100);
@@ -26,13 +26,13 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-async function started(files: readonly HandedFile[] | WatchedFile = []): Promise<string> {
+async function started(files: readonly ServedFile[] | WatchedFile = []): Promise<string> {
   const server = await serveSite(folder, { port: 0, host: '127.0.0.1' }, files);
   servers.push(server);
   return `http://127.0.0.1:${server.port}`;
 }
 
-const log = (): HandedFile => ({ name: 'n1.log', source: { path: join(folder, 'n1.log') } });
+const log = (): ServedFile => ({ name: 'n1.log', source: { path: join(folder, 'n1.log') } });
 
 it('gives each file its type, and lets only those be kept whose name changes with them', async () => {
   const site = await started();

@@ -38,7 +38,7 @@ interface HtmlPage {
 export function serveSite(
   folder: string,
   { port, host }: SiteAddress,
-  handed: readonly HandedFile[] | WatchedFile = [],
+  handed: readonly ServedFile[] | WatchedFile = [],
 ): Promise<SiteServer> {
   let pages = htmlPages(folder, null);
   const compressed = compression({ brotli: true, level: 5 });
@@ -118,7 +118,7 @@ function pathOf({ url = '/' }: IncomingMessage): string | null {
 
 // Files that were named on the command line, as the page fetches them: it has no other way to a disk.
 
-export interface HandedFile {
+export interface ServedFile {
   readonly name: string;
   /** Where it lies, or what another program has sent. It is read when the page asks, so a reload has the newest. */
   readonly source: { readonly path: string } | { readonly bytes: Uint8Array };
@@ -161,7 +161,7 @@ function serveHanded(
   path: string,
   request: IncomingMessage,
   response: ServerResponse,
-  files: readonly HandedFile[],
+  files: readonly ServedFile[],
   host: string,
 ): boolean {
   const match = /^\/handed\/(\d*)$/.exec(path);
@@ -181,7 +181,7 @@ function serveHanded(
   return true;
 }
 
-function send(response: ServerResponse, { source }: HandedFile): void {
+function send(response: ServerResponse, { source }: ServedFile): void {
   const head = { 'Content-Type': 'application/octet-stream' };
   if ('bytes' in source) {
     response.writeHead(200, head).end(source.bytes);

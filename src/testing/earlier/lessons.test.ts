@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { lessonLines } from '../../cli/lessonProgram.ts';
+import { lessonLines } from '../../cli/reports/lessonReport.ts';
 import { readLesson } from '../../scenarios/lesson/readLesson.ts';
 import { keptStep, lessonSegment } from '../../session/lessons/lessonRun.ts';
 import type { Json } from '../../trace/scenario.ts';

@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { parseArgs } from '../../cli/fuzz/args.ts';
+import { FUZZ_OPTIONS, fuzzSettings } from '../../cli/fuzz/settings.ts';
+import { parseArguments } from '../../cli/parser/options.ts';
 
-describe('the words after npm run fuzz', () => {
+const parseArgs = (args: readonly string[]) => fuzzSettings(parseArguments(FUZZ_OPTIONS, args));
+
+describe('the options of fuzz', () => {
   it('name seeds, a shard, a budget and bugs', () => {
     expect(parseArgs([])).toMatchObject({ first: 1, last: 200, shard: 0, shards: 1, arm: null, zoo: null });
     expect(parseArgs(['--seed', '123'])).toMatchObject({ first: 123, last: 123 });
@@ -23,7 +26,7 @@ describe('the words after npm run fuzz', () => {
     [['--shard', '5/4'], '--shard takes a part from 1/n to n/n, not "5/4".'],
     [['--arm', 'left'], '--arm takes broad, swarm, liveness, stories, hands, slow, '],
     [['--zoo', '0'], '--zoo takes a whole number from 1 on, not "0".'],
-    [['--tempo', '5'], 'There is no option --tempo.'],
+    [['--tempo', '5'], 'There is no option "--tempo"'],
   ])('%j is refused with a sentence', (words, sentence) => {
     expect(() => parseArgs(words)).toThrow(sentence);
   });

@@ -1,7 +1,7 @@
 /** The check that followers catch up while writes continue: it reaches a verdict, and it finds a leader that doesn't keep its log. */
 import { describe, expect, it } from 'vitest';
 import { finish } from '../../base/pieces.ts';
-import { hunt } from '../../cli/fuzz/huntFailure.ts';
+import { firstFailure } from '../../cli/fuzz/firstFailure.ts';
 import { loadRun } from '../../fuzzer/catchUp.ts';
 import { armOf, fuzz } from '../../fuzzer/fuzzRun.ts';
 import { quarryOf } from '../../fuzzer/quarry.ts';
@@ -22,7 +22,7 @@ describe('a leader that compacts away what follows the snapshot it has just sent
   });
 
   fullOnly(it)('is found within ten seeds of the load arm, in a run that can be shrunk', () => {
-    const found = hunt(1, 10, { rules, arm: 'load' }).found ?? expect.fail('not found');
+    const found = firstFailure(1, 10, { rules, arm: 'load' }).found ?? expect.fail('not found');
     expect(found.finding.property).toBe(PROPERTY);
     const trial = finish(shrink({ ...quarryOf({}), rules }, found));
     expect(trial?.wait?.for).toBe('catchUp');

@@ -6,10 +6,12 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { rulesWith } from '../../bugs/registry.ts';
 import { ClientHistory } from '../../checking/linearizability/clientHistory.ts';
-import { parseArgs } from '../../cli/fuzz/args.ts';
+import { FUZZ_OPTIONS, fuzzSettings } from '../../cli/fuzz/settings.ts';
+import { parseArguments } from '../../cli/parser/options.ts';
 import { fuzzSchedules } from '../../cli/fuzz/schedules.ts';
 import { FuzzTally } from '../../cli/fuzz/tally.ts';
-import { huntProgram } from '../../cli/huntProgram.ts';
+import { huntCommand } from '../../cli/commands/hunt.ts';
+import { runWith } from '../../cli/parser/command.testkit.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import { findAgain } from '../../fuzzer/explainFind.ts';
 import { fuzz, type FuzzOptions } from '../../fuzzer/fuzzRun.ts';
@@ -21,17 +23,17 @@ import { codeLens } from '../../session/sandbox/huntJob.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
-function hunted(...args: string[]): { status: number; said: string } {
+async function hunted(...args: string[]): Promise<{ status: number; said: string }> {
   let said = '';
-  const status = huntProgram(args, { print: (text) => (said += text), complain: (line) => (said += line) });
+  const status = await runWith(huntCommand, args, { print: (text) => (said += text), printError: (line) => (said += line) });
   return { status, said };
 }
 
-function huntedIn(document: object, ...args: string[]): ReturnType<typeof hunted> {
+async function huntedIn(document: object, ...args: string[]): ReturnType<typeof hunted> {
   const folder = mkdtempSync(join(tmpdir(), 'evidence-'));
   const file = join(folder, 'cluster.json');
   writeFileSync(file, JSON.stringify({ version: 1, ...document }));
-  const result = hunted(file, ...args);
+  const result = await hunted(file, ...args);
   rmSync(folder, { recursive: true });
   return result;
 }
@@ -40,22 +42,22 @@ const NO_VERDICT = { status: 3, said: expect.stringMatching(/^No verdict/) as st
 /** Random runs hardly ever come to a history that is too hard. */
 const giveUpLinearizability = () => vi.spyOn(ClientHistory.prototype, 'verdict', 'get').mockReturnValue('unknown');
 
-it('hunt has no verdict when its runs are given up as too long', () => {
+it('hunt has no verdict when its runs are given up as too long', async () => {
   const cluster = { nodes: ['S1', 'S2', 'S3'], options: { heartbeatMs: 1, electionTimeoutMs: [100_000, 200_000] } };
-  expect(huntedIn({ cluster }, '--runs', '4', '--faults', 'none')).toEqual(NO_VERDICT);
+  expect(await huntedIn({ cluster }, '--runs', '4', '--faults', 'none')).toEqual(NO_VERDICT);
 });
 
-it('hunt has no verdict when linearizability is undecided', () => {
+it('hunt has no verdict when linearizability is undecided', async () => {
   giveUpLinearizability();
-  expect(hunted('--core', '--runs', '2')).toEqual(NO_VERDICT);
+  expect(await hunted('--core', '--runs', '2')).toEqual(NO_VERDICT);
 });
 
-it('hunt has no verdict when a run failed and its scenario does not', () => {
+it('hunt has no verdict when a run failed and its scenario does not', async () => {
   vi.spyOn(replayFind, 'keptOf').mockImplementation(function* () {
     yield null;
     return null;
   });
-  expect(huntedIn({ cluster: { nodes: ['S1', 'S2'], bugs: ['half-is-enough'] } }, '--runs', '3')).toEqual(NO_VERDICT);
+  expect(await huntedIn({ cluster: { nodes: ['S1', 'S2'], bugs: ['half-is-enough'] } }, '--runs', '3')).toEqual(NO_VERDICT);
 });
 
 it('a find isn’t fixed by code with which its steps don’t end, or can’t be checked', () => {
@@ -81,8 +83,8 @@ it('a kept test doesn’t pass when linearizability is undecided', () => {
   expect(statuses()).toEqual(['skipped']);
 });
 
-it.each([[['--runs', '0']], [['--events', '0']], [['--seed', '1', '--shard', '1/2']]])('hunt refuses to make no run: %j', (args) => {
-  expect(hunted('--core', ...args).status).toBe(2);
+it.each([[['--runs', '0']], [['--events', '0']], [['--seed', '1', '--shard', '1/2']]])('hunt refuses to make no run: %j', async (args) => {
+  expect((await hunted('--core', ...args)).status).toBe(2);
 });
 
 it.each([
@@ -91,7 +93,7 @@ it.each([
   [['--acts', '1..2', '--bug', 'half-is-enough'], '--bug'],
   [['--zoo', '1', '--schedules', '2'], '--schedules'],
 ])('fuzz refuses to make no run, or not the check that is asked for: %j', (words, part) => {
-  expect(() => parseArgs(words)).toThrow(part);
+  expect(() => fuzzSettings(parseArguments(FUZZ_OPTIONS, words))).toThrow(part);
 });
 
 it('fuzz has no verdict when linearizability is undecided', () => {

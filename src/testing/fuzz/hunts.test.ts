@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { present } from '../../base/assert.ts';
 import { finish } from '../../base/pieces.ts';
-import { huntProgram } from '../../cli/huntProgram.ts';
+import { huntCommand } from '../../cli/commands/hunt.ts';
+import { runWith } from '../../cli/parser/command.testkit.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import { findAgain } from '../../fuzzer/explainFind.ts';
 import * as hunts from '../../fuzzer/hunt.ts';
@@ -132,9 +133,9 @@ describe('somebody’s code', () => {
 });
 
 describe('the command', () => {
-  function call(...args: string[]): { code: number; out: string; said: string } {
+  async function call(...args: string[]): Promise<{ code: number; out: string; said: string }> {
     let [out, said] = ['', ''];
-    const code = huntProgram(args, { print: (text) => (out += text), complain: (line) => (said += `${line}\n`) });
+    const code = await runWith(huntCommand, args, { print: (text) => (out += text), printError: (line) => (said += `${line}\n`) });
     return { code, out, said };
   }
   function file(name: string, text: string | Buffer): string {
@@ -143,7 +144,7 @@ describe('the command', () => {
     return path;
   }
 
-  it('fails for a wrong Raft, however its file was saved, with the line and a link', () => {
+  it('fails for a wrong Raft, however its file was saved, with the line and a link', async () => {
     // The command has no option for how long a find is polished, which takes most of its time.
     const polish = sweep({ polish: 0 }, {});
     const spy = vi
@@ -151,14 +152,18 @@ describe('the command', () => {
       .mockImplementation((target, seed, budget, lens) => hunt(target, seed, { ...budget, ...polish }, lens));
     onTestFinished(() => spy.mockRestore());
     const { text } = withText('isFree && isUpToDate', 'isFree').code;
-    const { code, out, said } = call(file('raft.js', Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`, 'utf16le')), '--as', 'link');
+    const { code, out, said } = await call(
+      file('raft.js', Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`, 'utf16le')),
+      '--as',
+      'link',
+    );
     expect(code).toBe(1);
     expect(said).toContain(`Your line ${lineWith(WHOLE_RAFT, 'isFree && isUpToDate')} did it.`);
     expect(readLink(out.trim()).run.setup.cluster.code?.text).toBe(text);
   });
 
-  it('passes when nothing is wrong, and shares seeds among shards', () => {
-    const { code, out, said } = call('--core', '--seeds', '1..4', '--shard', '2/2', '--runs', '5');
+  it('passes when nothing is wrong, and shares seeds among shards', async () => {
+    const { code, out, said } = await call('--core', '--seeds', '1..4', '--shard', '2/2', '--runs', '5');
     expect([code, out, said.match(/^seed \d/gm)]).toEqual([0, '', ['seed 1', 'seed 3']]);
     expect(said).toMatch(/\nNothing wrong: 10 runs\.\n$/);
   });
@@ -168,15 +173,15 @@ describe('the command', () => {
     [['--core', '--faults', 'crash'], 'crashes'],
     [['--core', '--shard', '3/4'], 'no seed'],
     [['--runs', '5'], 'What should be hunted?'],
-    [['missing.js'], 'can’t be read'],
-  ])('refuses %j with a sentence', (args, part) => {
-    expect(call(...args)).toMatchObject({ code: 2, out: '', said: expect.stringContaining(part) as string });
+    [['missing.js'], 'There is no file'],
+  ])('refuses %j with a sentence', async (args, part) => {
+    expect(await call(...args)).toMatchObject({ code: 2, out: '', said: expect.stringContaining(part) as string });
   });
 
-  it('runs no code that came in a scenario unasked, and names the line of a text that can’t run', () => {
+  it('runs no code that came in a scenario unasked, and names the line of a text that can’t run', async () => {
     const scenario = file('run.json', JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2'], code: { text: WHOLE_RAFT } } }));
-    expect(call(scenario)).toMatchObject({ code: 2, said: expect.stringContaining('--run-code') as string });
-    expect(call(scenario, '--run-code', '--runs', '10').code).toBe(0);
-    expect(call(file('raft.js', '\nexport function onMessage( {')).said).toContain('raft.js:2: ');
+    expect(await call(scenario)).toMatchObject({ code: 2, said: expect.stringContaining('--run-code') as string });
+    expect((await call(scenario, '--run-code', '--runs', '10')).code).toBe(0);
+    expect((await call(file('raft.js', '\nexport function onMessage( {'))).said).toContain('raft.js:2: ');
   });
 });

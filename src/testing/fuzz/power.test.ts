@@ -2,14 +2,14 @@
 import { describe, expect, it } from 'vitest';
 import { bugZoo } from '../../bugs/zoo.ts';
 import { fuzz, type FuzzOptions } from '../../fuzzer/fuzzRun.ts';
-import { hunt, type FuzzFailure } from '../../cli/fuzz/huntFailure.ts';
+import { firstFailure, type FuzzFailure } from '../../cli/fuzz/firstFailure.ts';
 import type { Rules } from '../../raft/rules.ts';
 import { variantOf } from '../brokenVariants.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 
 /** The first run from seed 1 on in which something is wrong. @throws if there is none */
 function firstFinding(options: FuzzOptions, most = 300): FuzzFailure {
-  const { found } = hunt(1, most, options);
+  const { found } = firstFailure(1, most, options);
   if (found === null) throw new Error(`${most} runs and nothing found`);
   return found;
 }

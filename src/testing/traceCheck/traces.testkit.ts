@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { createPrng } from '../../base/prng.ts';
 import { randomFault, randomRequest } from '../../fuzzer/randomCommand.ts';
 import { chance, pick, randomSetup } from '../../fuzzer/randomSetup.ts';
-import { openTrace, TraceLines } from '../../cli/traceFile.ts';
+import { openTrace, TraceLines } from '../../cli/io/traceFile.ts';
 import { beginInline, commandNow, runOne } from '../../hosts/inline/inlineHost.ts';
 import { paperRules, type Rules } from '../../raft/rules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';

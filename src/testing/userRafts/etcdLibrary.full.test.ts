@@ -4,7 +4,8 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { testProgram } from '../../cli/testProgram.ts';
+import { testCommand } from '../../cli/commands/test.ts';
+import { runWith } from '../../cli/parser/command.testkit.ts';
 import { requireProgram } from '../installed.ts';
 
 const GOPATH = '/usr/share/gocode';
@@ -28,7 +29,7 @@ test.for([
   let printed = '';
   const print = (text: string): void => void (printed += text);
   const args = ['--exec', `"${program}" ${flags}`, '--json', '--quick'];
-  const code = await testProgram(args, { print, complain: print, serve: () => expect.unreachable(), patienceMs: 60_000 });
+  const code = await runWith(testCommand, args, { print, printError: print, serve: () => expect.unreachable(), patienceMs: 60_000 });
   const { tests } = JSON.parse(printed) as Report;
   expect(tests.find(({ status }) => status === 'failed')).toBeUndefined();
   const skipped = tests.filter(({ status }) => status === 'skipped');

@@ -1,4 +1,4 @@
-/** Both sides of a grading on this thread, with the lines between them in reach. src/cli/homeworkProgram.test.ts has real processes. */
+/** Both sides of a grading on this thread, with the lines between them in reach. src/cli/commands/homework.test.ts has real processes. */
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';

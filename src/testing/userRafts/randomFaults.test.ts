@@ -1,7 +1,7 @@
 /** The test with random faults passes, and `test` says "Nothing broke", only on the evidence of its runs. */
 import { afterEach, expect, it, vi } from 'vitest';
 import { finish } from '../../base/pieces.ts';
-import { judgementDocument, TestReport } from '../../cli/testReport.ts';
+import { judgementDocument, TestReport } from '../../cli/reports/testReport.ts';
 import { allowCode } from '../../hosts/nodeProgram.ts';
 import * as hunts from '../../fuzzer/hunt.ts';
 import type { HuntProgress } from '../../fuzzer/huntFind.ts';

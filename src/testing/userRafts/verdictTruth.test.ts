@@ -1,7 +1,7 @@
 /** A verdict says no more than its run has shown: no pass without a check, no harm that didn't happen, and no failure for what is harmless. */
 import { describe, expect, test } from 'vitest';
 import { finish } from '../../base/pieces.ts';
-import { isPassed, judgementDocument, TestReport } from '../../cli/testReport.ts';
+import { isPassed, judgementDocument, TestReport } from '../../cli/reports/testReport.ts';
 import { allowCode, programOf } from '../../hosts/nodeProgram.ts';
 import { hunt } from '../../fuzzer/hunt.ts';
 import { judgeCode } from '../../grader/judgeCode.ts';

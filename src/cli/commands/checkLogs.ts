@@ -1,0 +1,163 @@
+/** `raft-playground check-logs`: checks other systems' logs against Raft's rules. docs/foreign-traces.md */
+import type { ReadProgress } from '../../importers/read.ts';
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
+import { createContext, Script } from 'node:vm';
+import { printable } from '../../base/quote.ts';
+import { importers, reading } from '../../i18n/en/importerWords.ts';
+import { judgeForeign } from '../../importers/checks/checkForeign.ts';
+import { outcomeOfLogs } from '../../importers/checks/coverage.ts';
+import type { ForeignTrace } from '../../importers/foreignTrace.ts';
+import { faultIn } from '../../importers/formats/expression.ts';
+import type { ForeignSource } from '../../importers/logFile.ts';
+import { readForeign } from '../../importers/read.ts';
+import { formats } from '../../importers/sniff.ts';
+import { type NamedFile, unpack } from '../../session/importedLogs/archives.ts';
+import { decodeBytes } from '../../session/importedLogs/decodeBytes.ts';
+import { type LogRange, rangeIn, readable, textOfTime, type TooMuch, wholeOf } from '../../session/importedLogs/fileRanges.ts';
+import { lookAt, type LookedAt, take } from '../../session/importedLogs/sources.ts';
+import { filesBelow, fileSlices } from '../io/fileSlices.ts';
+import { displayName, emptyFileError, fileError } from '../io/files.ts';
+import { shellQuoted, userPath } from '../io/invocation.ts';
+import { runWithProgress, type Terminal } from '../io/terminal.ts';
+import { defineCommand, EXIT } from '../parser/command.ts';
+import type { OptionValues } from '../parser/options.ts';
+import { ArgumentError, UsageError } from '../parser/usageError.ts';
+import { oneOf } from '../parser/values.ts';
+import { logDocument, logFindings, logSummary } from '../reports/logReport.ts';
+
+const FORMAT_IDS = formats.map(({ id }) => id);
+
+const OPTIONS = {
+  json: { help: 'Print the result as JSON, as in a pipe' },
+  format: {
+    value: 'FORMAT',
+    parse: oneOf(FORMAT_IDS),
+    help: `Don’t detect the format, but read all files as one of: ${FORMAT_IDS.join(', ')}`,
+  },
+  expression: { value: 'REGEX', help: 'Read lines of an unknown format with a regular expression. Its named groups are the fields' },
+  from: { value: 'WHEN', help: 'Start at this time, written as in the logs, or at this line if they have no times' },
+  to: { value: 'WHEN', help: 'End at this time or line, which is included' },
+} as const;
+
+export const checkLogsCommand = defineCommand(
+  {
+    name: 'check-logs',
+    summary: 'Check logs of etcd, Consul, Jepsen and others',
+    description: 'It reports violations of Raft’s rules and explains changes of leader: as text on a terminal, and as JSON in a pipe.',
+    usage: ['[OPTIONS] FILE…'],
+    operands: { FILE: 'A log, a folder, or a gzip, zip or tar archive; - is standard input (docs/foreign-traces.md)' },
+    maxOperands: 'any',
+    options: OPTIONS,
+    examples: [
+      ['n1.log n2.log n3.log', 'Check the logs of three nodes'],
+      ['logs/ --from 17:44:24 --to 17:44:29 --json', 'Check five seconds, and print JSON'],
+    ],
+    exitCodes: '0: no violation was found. 1: a rule is violated. 2: invalid input, or no verdict.',
+  },
+  async ({ options, operands }, terminal) => {
+    const { print, printError } = terminal;
+    if (operands.length === 0) throw new ArgumentError('Name the log files to check.');
+    const sources = await openSources(operands, options, terminal);
+    const trace = readTrace(sources, terminal);
+    for (const warning of trace.troubles) printError(`note: ${importers.trouble(trace, warning)}`);
+    if (trace.files.every(({ told }) => told === 0) && trace.why.length === 0) return EXIT.usage;
+    const verdicts = runWithProgress(judgeForeign(trace), terminal, (share) => `Checking: ${Math.floor(100 * share)} %`);
+    if (options.json || !terminal.isInteractive) {
+      print(`${JSON.stringify(logDocument(trace, verdicts), null, 2)}\n`);
+      for (const line of logFindings(trace, verdicts)) printError(line);
+    } else print(logSummary(trace, verdicts, terminal.style));
+    const outcome = outcomeOfLogs(trace, verdicts);
+    return outcome === 'violated' ? EXIT.failed : outcome === 'undecided' ? EXIT.usage : EXIT.ok;
+  },
+);
+
+async function openSources(
+  names: readonly string[],
+  { format, expression, from, to }: OptionValues<typeof OPTIONS>,
+  terminal: Terminal,
+): Promise<readonly ForeignSource[]> {
+  const fault = expression === undefined ? null : faultIn(expression);
+  if (fault !== null) throw new ArgumentError(importers.expressionFault(fault));
+  if (format !== undefined && expression !== undefined) throw new ArgumentError('Choose either --format or --expression.');
+  const choice = expression === undefined ? (format === undefined ? {} : { format }) : { expression };
+  const files: LookedAt[] = [];
+  for (const name of names) {
+    terminal.progress(`Opening ${displayName(name)}`);
+    try {
+      const found = await filesNamed(name);
+      // Among several logs, an empty one only gets a note.
+      if (names.length === 1 && found.every(({ blob }) => blob.size === 0)) throw emptyFileError(name);
+      for (const file of await unpack(found)) files.push(await lookAt(file.name, file.blob, choice));
+    } catch (error) {
+      throw fileError(name, 'read', error);
+    }
+  }
+  const taken = await take(files, await chosenRange(files, from, to));
+  if ('offered' in taken) throw new UsageError(tooLargeMessage(taken));
+  return taken.sources;
+}
+
+async function filesNamed(name: string): Promise<NamedFile[]> {
+  if (name === '-') return [{ name: 'stdin', blob: new Blob([new Uint8Array(await buffer(process.stdin))]) }];
+  const path = userPath(name);
+  if (!statSync(path).isDirectory()) return [{ name, blob: fileSlices(path) }];
+  const files = filesBelow(path).map((below) => ({ name: join(name, below), blob: fileSlices(join(path, below)) }));
+  if (files.length === 0) throw emptyFileError(name);
+  return files;
+}
+
+/** The part of the logs that `--from` and `--to` select, or null for all of them. */
+async function chosenRange(files: readonly LookedAt[], from?: string, to?: string): Promise<LogRange | null> {
+  if (from === undefined && to === undefined) return null;
+  const whole = await wholeOf(files);
+  const [first, last] = endsOf(whole);
+  const range = rangeIn(whole, from ?? first, to ?? last);
+  if (range !== null) return range;
+  const given = [from, to].flatMap((end) => (end === undefined ? [] : [printable(end, 60)])).join(' to ');
+  const wanted =
+    whole.of === 'time'
+      ? 'times as they stand in the logs, the earlier first'
+      : 'numbers of lines, the lower first, since these logs have no times that can be compared';
+  throw new UsageError(`${given} is no part of these logs. Expected are ${wanted}. They go from ${first} to ${last}.`);
+}
+
+function tooLargeMessage({ bytes, lines, offered }: TooMuch): string {
+  const [from, to] = endsOf(offered);
+  return `${reading.range.detail(bytes, lines, readable.bytes, readable.lines)} Choose a part, such as their end: --from ${shellQuoted(from)} --to ${shellQuoted(to)}`;
+}
+
+function endsOf({ of, from, to }: LogRange): [from: string, to: string] {
+  return of === 'time' ? [textOfTime(from), textOfTime(to)] : [String(from), String(to)];
+}
+
+/** How long a user's regular expression may take for one chunk of a file. */
+const EXPRESSION_TIMEOUT_MS = 2000;
+
+function readTrace(sources: readonly ForeignSource[], terminal: Terminal): ForeignTrace {
+  const work = readForeign(sources, decodeBytes);
+  const describe = ({ file, bytes, of }: ReadProgress): string =>
+    file < sources.length
+      ? `Reading file ${file + 1} of ${sources.length}: ${Math.floor((100 * bytes) / Math.max(1, of))} %`
+      : 'Merging the logs';
+  if (sources.every(({ expression }) => expression === undefined)) return runWithProgress(work, terminal, describe);
+  // A regular expression may backtrack for ever, and only a `vm` script can be given a timeout.
+  const script = new Script('next()');
+  const context = createContext({ next: () => work.next() });
+  try {
+    for (;;) {
+      const next = script.runInContext(context, { timeout: EXPRESSION_TIMEOUT_MS }) as ReturnType<typeof work.next>;
+      if (next.done === true) return next.value;
+      // All lines are parsed. The rest uses no expression, and may take long.
+      if (next.value.file === sources.length) return runWithProgress(work, terminal, describe);
+      terminal.progress(describe(next.value));
+    }
+  } catch (error) {
+    const source = sources.findLast(({ expression }) => (expression?.begun ?? 0) > 0);
+    // The error belongs to the script's realm, so `instanceof Error` is false.
+    const { code } = error as { readonly code?: string };
+    if (code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT' || source === undefined) throw error;
+    throw new UsageError(importers.slowExpression(`${importers.fileName(source.name)}:${source.expression?.begun}`));
+  }
+}

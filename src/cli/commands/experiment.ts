@@ -1,0 +1,139 @@
+/** `raft-playground experiment`: measures a cluster over many simulated trials. docs/numbers.md */
+import { didYouMean } from '../../base/nearest.ts';
+import { printable } from '../../base/quote.ts';
+import { answerOf, type AskAnswer } from '../../experiments/askAnswer.ts';
+import { type AskPlan, planQuestion, playDot } from '../../experiments/askDots.ts';
+import { questionDocuments } from '../../experiments/askLibrary.ts';
+import { advisesTimeout, type AskQuestion, decodeQuestion, TIMES, typedInto } from '../../experiments/askQuestion.ts';
+import type { AskValues } from '../../experiments/askSettings.ts';
+import { flagsFor } from '../../experiments/systemFlags.ts';
+import { FLAG_SYSTEMS } from '../../experiments/systems.ts';
+import { askWords as words } from '../../i18n/en/askWords.ts';
+import { plain } from '../../i18n/text.ts';
+import { ScenarioDefect } from '../../scenarios/decode/reader.ts';
+import { exportScenario, printScenario } from '../../scenarios/export/export.ts';
+import { tableText } from '../../session/homework/batch.ts';
+import { runTrials } from '../experiments/trialThreads.ts';
+import { readFileOrName } from '../io/bundled.ts';
+import type { Terminal } from '../io/terminal.ts';
+import { defineCommand, EXIT } from '../parser/command.ts';
+import { ArgumentError, UsageError } from '../parser/usageError.ts';
+import { integer, invalidValue, oneOf } from '../parser/values.ts';
+import { experimentJson, experimentList, experimentText } from '../reports/experimentReport.ts';
+
+const OPTIONS = {
+  for: {
+    value: 'SYSTEM',
+    parse: oneOf(FLAG_SYSTEMS),
+    help: `Use the timers of ${FLAG_SYSTEMS.join(', ')}. Without an output format, print the advised settings, and their basis on standard error`,
+  },
+  json: { help: 'Print the advice and each column’s statistics, such as its median, as JSON' },
+  csv: { help: 'Print every trial as CSV' },
+  play: { value: 'COLUMN:TRIAL', help: 'Print one trial as a scenario, which the page opens' },
+  source: { help: 'Print the experiment’s file, as a start for your own' },
+  trials: { value: 'N', alias: 'times', parse: integer(1, TIMES.high), help: 'Run N trials for each column' },
+  threads: { value: 'N', parse: integer(1, 64), help: 'Use N threads' },
+  list: { help: 'List the bundled experiments and their fields' },
+} as const;
+
+export const experimentCommand = defineCommand(
+  {
+    name: 'experiment',
+    summary: 'Measure failover or latency, or choose a timeout',
+    description: 'It simulates many trials for each setting, and prints their statistics.',
+    usage: ['[OPTIONS] FILE | NAME [FIELD=VALUE…]', '--list'],
+    operands: {
+      FILE: 'An experiment’s file; - is standard input',
+      NAME: 'A bundled experiment',
+      'FIELD=VALUE': 'Sets a field: nodes=5 roundTripMs=2 writeMs=5-95 stallMs=1.5s',
+    },
+    maxOperands: 'any',
+    options: OPTIONS,
+    examples: [
+      ['election-timeout roundTripMs=20 --for etcd', 'Print the flags for etcd on a slow network'],
+      ['election-timeout --play 7:841 > trial.json', 'Save trial 841 of the 7th column'],
+    ],
+    exitCodes: '0: done. 1: --for has no timeout to advise. 2: invalid input.',
+  },
+  async ({ options, operands: [name, ...assignments], given }, terminal) => {
+    const done = (text: string): number => {
+      terminal.print(text);
+      return EXIT.ok;
+    };
+    if (options.list || name === 'list') return done(experimentList());
+    if (name === undefined) throw new ArgumentError(`Name an experiment: ${Object.keys(questionDocuments).join(', ')}, or a file.`);
+    const outputs = ['csv', 'json', 'play', 'source'].filter((option) => given.includes(option));
+    if (outputs.length > 1) throw new ArgumentError(`Choose one of --${outputs.join(' and --')}.`);
+    const source = await readFileOrName(name, 'experiment', () => Object.keys(questionDocuments).map((id) => ({ id })));
+    const text = typeof source === 'string' ? source : `${JSON.stringify(questionDocuments[source.id], null, 2)}\n`;
+    const experiment = decodeExperiment(name, text);
+    if (options.source) return done(text);
+    const system = options.for ?? null;
+    if (system !== null && !advisesTimeout(experiment))
+      throw new UsageError('--for needs an experiment that advises a timeout, such as election-timeout.');
+    const plan = planQuestion({ ...experiment, times: options.trials ?? experiment.times }, fieldValues(experiment, assignments), system);
+    if (options.play !== undefined) return done(trialAsScenario(plan, options.play));
+    const trials = await runTrials(plan, terminal, options.threads);
+    if (options.csv) return done(tableText(words.dotTable(plan, trials)));
+    const answer = answerOf(plan, trials);
+    if (options.json) return done(experimentJson(plan, answer));
+    return system === null ? done(experimentText(plan, answer, terminal.style)) : printAdvisedSettings(plan, answer, terminal);
+  },
+);
+
+/** Standard output gets only the settings, so that a script can use them. */
+function printAdvisedSettings(plan: AskPlan, answer: AskAnswer, { print, printError }: Terminal): number {
+  const { headline, detail } = words.advice(plan, answer);
+  const flags = flagsFor(plan, answer);
+  const lines = [headline, detail];
+  if (flags !== null) {
+    const { warnings, notes } = words.flagNotes(plan, flags);
+    lines.push(
+      ...warnings.map((warning) => `Warning: ${warning}`),
+      ...notes,
+      `${words.leavesOut}:`,
+      ...words.leftOut(plan).map((each) => `  ${each}`),
+    );
+  }
+  printError(lines.map((line) => printable(line, 1000)).join('\n'));
+  if (flags === null) return EXIT.failed;
+  print(`${flags.text}\n`);
+  return EXIT.ok;
+}
+
+function decodeExperiment(name: string, text: string): AskQuestion {
+  try {
+    return decodeQuestion(text);
+  } catch (error) {
+    throw error instanceof ScenarioDefect ? new UsageError(`${printable(name, 100)}: ${error.message}`) : error;
+  }
+}
+
+function fieldValues({ fields }: AskQuestion, assignments: readonly string[]): AskValues {
+  const names = fields.map(({ name }) => name);
+  return Object.fromEntries(
+    assignments.map((each) => {
+      const [, name = '', text = ''] = /^([^=]*)=(.*)$/s.exec(each) ?? invalidValue('Setting a field', 'FIELD=VALUE', each);
+      const field = fields.find((one) => one.name === name);
+      if (field === undefined)
+        throw new UsageError(
+          `This experiment has no field ${printable(name, 40)}${didYouMean(name, names)}. It has ${names.join(', ') || 'none'}.`,
+        );
+      const value = typedInto(field, text);
+      if (value === null) throw new UsageError(`${name} takes ${words.fieldTakes(field)}, not “${printable(text, 40)}”.`);
+      return [name, value];
+    }),
+  );
+}
+
+function trialAsScenario(plan: AskPlan, which: string): string {
+  const [column = '', number = ''] =
+    /^(\d+):(\d+)$/.exec(which)?.slice(1) ?? invalidValue('--play', 'a column and a trial, such as 7:841', which);
+  const played = playDot(
+    plan,
+    integer(1, plan.columns.length)(column, 'The column of --play') - 1,
+    integer(1, TIMES.high)(number, 'The trial of --play'),
+  );
+  const title = `${words.whichDot(plan, played.dot)}: ${words.time(played.dot.ms)}`;
+  return printScenario({ description: plain(words.why(played)), ...exportScenario({ ...played, title }) });
+}

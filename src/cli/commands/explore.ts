@@ -1,0 +1,76 @@
+/** `raft-playground explore`: model checking, within bounds that may be larger than those of the tests. */
+import type { CoreBounds } from '../../model/coreMachine.ts';
+import { exploreCore, exploreModel, testedBounds } from '../../model/exploration.ts';
+import { asText } from '../io/terminal.ts';
+import { defineCommand, EXIT } from '../parser/command.ts';
+import type { OptionValues } from '../parser/options.ts';
+import { integer } from '../parser/values.ts';
+
+const DEFAULT_MAX_STATES = 20_000_000;
+
+export const EXPLORE_OPTIONS = {
+  nodes: { value: 'N', parse: integer(1, 5), help: `The size of the cluster. Default: ${testedBounds.nodes}` },
+  terms: { value: 'N', parse: integer(1, 9), help: `At most N terms. Default: ${testedBounds.terms}` },
+  entries: { value: 'N', parse: integer(0, 9), help: `At most N entries. Default: ${testedBounds.entries}` },
+  crashes: { value: 'N', parse: integer(0, 9), help: `At most N crashes. Default: ${testedBounds.crashes}` },
+  'max-states': { value: 'N', parse: integer(1, 100_000_000), help: `Stop after N states. Default: ${DEFAULT_MAX_STATES}` },
+  'own-messages': { help: 'Try only the AppendEntries that the implementation sends, not all that the paper allows' },
+  'slow-disks': { help: 'Let a write take any time, and a crash lose it' },
+  'no-op': { help: 'Let a new leader append a no-op' },
+  model: { help: 'Check the abstract model instead of the implementation' },
+} as const;
+
+export function exploreBounds(options: OptionValues<typeof EXPLORE_OPTIONS>): CoreBounds {
+  const {
+    nodes = testedBounds.nodes,
+    terms = testedBounds.terms,
+    entries = testedBounds.entries,
+    crashes = testedBounds.crashes,
+  } = options;
+  return {
+    ...testedBounds,
+    nodes,
+    terms,
+    entries,
+    crashes,
+    ...(options['own-messages'] && { anyAppends: false }),
+    ...(options['slow-disks'] && { slowDisks: true }),
+    ...(options['no-op'] && { noOp: true }),
+  };
+}
+
+export const exploreCommand = defineCommand(
+  {
+    name: 'explore',
+    summary: 'Model-check the built-in Raft',
+    description: 'It tries every order of events within the bounds, and prints a shortest counterexample if there is one.',
+    usage: ['[OPTIONS]'],
+    maxOperands: 0,
+    options: EXPLORE_OPTIONS,
+    examples: [['--terms 2 --entries 1 --crashes 0', 'Check three nodes without crashes']],
+    exitCodes: '0: every invariant holds. 1: there is a counterexample. 2: invalid input. 3: --max-states was reached.',
+  },
+  ({ options }, { print, printError, progress, now, style }) => {
+    const bounds = exploreBounds(options);
+    if (options.model && (bounds.slowDisks || bounds.noOp || !bounds.anyAppends)) {
+      printError('note: the model has no --slow-disks, --no-op or --own-messages, so its result says nothing about them');
+    }
+    const startedAt = now();
+    const seconds = (): string => ((now() - startedAt) / 1000).toFixed(1);
+    const onLevel = (depth: number, states: number): void => progress(`${depth} actions deep: ${states} states, ${seconds()} s`, 0);
+    const limits = { maxStates: options['max-states'] ?? DEFAULT_MAX_STATES, onLevel };
+    const result = options.model ? exploreModel(bounds, undefined, limits) : exploreCore(bounds, undefined, limits);
+    const { states, represented, transitions, depth, nodeStates, steps, complete, counterexample } = result;
+    print(`${states} states (${represented} with all names), ${transitions} transitions, depth ${depth}\n`);
+    print(`${nodeStates} states of a node, ${steps} different steps of a node, ${seconds()} s\n`);
+    if (counterexample !== null) {
+      const schedule = counterexample.schedule.map((action, i) => `${String(i + 1).padStart(4)}  ${action}`);
+      print(asText(['', style.red(counterexample.violation), ...schedule]));
+      return EXIT.failed;
+    }
+    print(
+      `${complete ? style.green('Every invariant holds in all of them.') : style.yellow('Stopped before the end; every invariant holds so far.')}\n`,
+    );
+    return complete ? EXIT.ok : EXIT.undecided;
+  },
+);

@@ -1,0 +1,140 @@
+/** `raft-playground fuzz`: random runs with every invariant checked after every event. Each failure comes with a command that reproduces it. */
+import { accessSync, constants, mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fuzz, type FuzzResult } from '../../fuzzer/fuzzRun.ts';
+import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
+import { en } from '../../i18n/en/en.ts';
+import { harmText } from '../../i18n/en/huntWords.ts';
+import { plain } from '../../i18n/text.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import type { EventId } from '../../trace/names.ts';
+import type { Run } from '../../trace/run.ts';
+import { bugName } from '../fuzz/bugName.ts';
+import { type FuzzCounterexample, reduceFailure, scenarioText } from '../fuzz/counterexample.ts';
+import { huntZoo } from '../fuzz/firstFailure.ts';
+import { fuzzSchedules, type ScheduleFuzzResult } from '../fuzz/schedules.ts';
+import { seedsIn } from '../fuzz/seeds.ts';
+import { DEFAULT_EVENTS, FUZZ_OPTIONS, fuzzSettings, type FuzzSettings } from '../fuzz/settings.ts';
+import { FuzzTally } from '../fuzz/tally.ts';
+import { withFile } from '../io/files.ts';
+import { commandPrefix, userPath } from '../io/invocation.ts';
+import type { Terminal } from '../io/terminal.ts';
+import { defineCommand, EXIT } from '../parser/command.ts';
+import { fuzzActions } from '../sessionFuzz/runActions.ts';
+
+const MAX_FAILURES = 5;
+/** Without `--arm` and `--bug`, one seed in so many runs with HashiCorp's timers. */
+const HASHICORP_EVERY = 16;
+const LOG_PROGRESS_MS = 10_000;
+
+export const fuzzCommand = defineCommand(
+  {
+    name: 'fuzz',
+    summary: 'Fuzz the built-in Raft with random faults',
+    description:
+      'Every property is checked after every event. The default is --seeds 1..200. With one seed, a counterexample is reduced and printed. To fuzz your code, use hunt.',
+    usage: ['[OPTIONS]'],
+    maxOperands: 0,
+    options: FUZZ_OPTIONS,
+    examples: [
+      ['--seeds 1..1000 --shard 1/4 --out found', 'Run a quarter of 1,000 seeds, and save the counterexamples'],
+      ['--bug votes-blindly --arm swarm', 'See what a failure looks like'],
+    ],
+    exitCodes: '0: no run failed. 1: one did. 2: invalid input. 3: too few runs could be checked in full.',
+  },
+  (parsed, terminal) => {
+    const settings = fuzzSettings(parsed);
+    const { first, last, arm, events, zoo, out } = settings;
+    if (settings.actions) return fuzzActions(settings, terminal);
+    // A wrong name is reported before the first run.
+    settings.bugs.forEach(bugName);
+    if (zoo !== null) return huntZoo(first, last - first + 1, zoo, { arm, events }, terminal) ? EXIT.ok : EXIT.failed;
+    if (out !== null) makeOutputFolder(out);
+    return fuzzSeeds(settings, terminal);
+  },
+);
+
+function fuzzSeeds(settings: FuzzSettings, terminal: Terminal): number {
+  const { bugs, events, cones } = settings;
+  const startedAt = terminal.now();
+  const tally = new FuzzTally();
+  const totals = (): string => tally.line((terminal.now() - startedAt) / 1000);
+  for (const seed of seedsIn(settings)) {
+    if (tally.failures >= MAX_FAILURES) break;
+    const arm = settings.arm ?? (bugs.length === 0 && seed % HASHICORP_EVERY === 0 ? 'hashicorp' : null);
+    const result = cones === null ? fuzz(seed, { bugs, events, arm }) : fuzzSchedules(seed, { bugs, events, arm }, cones);
+    tally.add(result);
+    reportFailure(result, settings, terminal);
+    terminal.progress(`seed ${seed}: ${totals()}`, LOG_PROGRESS_MS);
+  }
+  const { green, red, yellow } = terminal.style;
+  terminal.print(`${(tally.exitCode === EXIT.ok ? green : tally.exitCode === EXIT.failed ? red : yellow)(totals())}\n`);
+  return tally.exitCode;
+}
+
+function reportFailure(result: FuzzResult | ScheduleFuzzResult, settings: FuzzSettings, { print, printError, style }: Terminal): void {
+  const printLine = (line: string): void => print(`${line}\n`);
+  const { seed, finding, run } = result;
+  if (finding === null) return;
+  const detail = 'harm' in finding ? plain(harmText(finding.harm)) : finding.detail;
+  const command = `${commandPrefix('fuzz')} --seed ${seed}${reproductionOptions(settings)}`;
+  printLine(`\nseed ${seed} (${result.arm}): ${style.red(finding.property)}, event ${finding.event} at ${finding.time} ms\n  ${detail}`);
+  printLine(`  ${command}`);
+  const isOnlySeed = settings.first === settings.last;
+  const save = (counterexample: FuzzCounterexample): void => {
+    if (settings.out === null) return;
+    const text = scenarioText(
+      { ...counterexample, detail: `${counterexample.detail} Found by: ${command}` },
+      `Seed ${seed}: ${finding.property}`,
+    );
+    writeFileSync(join(userPath(settings.out), `seed-${seed}.json`), text);
+  };
+  // The whole run is saved first, so that it's there even if reducing it fails or is interrupted.
+  save({ run, event: finding.event, detail });
+  if (settings.out !== null) printLine(`  Saved as ${join(settings.out, `seed-${seed}.json`)}`);
+  if (!('waiting' in result) || (!isOnlySeed && settings.out === null)) return;
+  printError('reducing the counterexample …');
+  const small = reduceFailure(result, settings.bugs);
+  if (small === null) return printLine(`  Its ${run.commands.length} commands can't be reduced.`);
+  save(small);
+  if (!isOnlySeed) return;
+  printLine(`\nA smaller run shows it, too. Commands: ${small.run.commands.length}, events: ${small.event}.`);
+  printLine(`  ${small.detail}\n`);
+  for (const event of eventsOfRun(small.run, small.event)) {
+    printLine(`${String(event.id).padStart(6)} ${event.time.toFixed(3).padStart(10)} ms  ${plain(en.happened(event))}`);
+  }
+  printLine(`\n${JSON.stringify(small.run)}`);
+}
+
+/** Called before the first run, so that hours of fuzzing don't end with a file that can't be written. */
+function makeOutputFolder(folder: string): void {
+  withFile(folder, 'write', (path) => {
+    mkdirSync(path, { recursive: true });
+    accessSync(path, constants.W_OK);
+  });
+}
+
+/** Events 1 to `last` of `run`; of a long run only commands and the end. */
+function eventsOfRun(run: Run, last: EventId): TraceEvent[] {
+  const { simulation, host } = beginInline(run, run.commands);
+  const events: TraceEvent[] = [];
+  simulation.onEvent((event) => {
+    if (event.kind === 'command' || event.id > last - 60) events.push(event);
+  });
+  runEvents(simulation, host, last);
+  return events;
+}
+
+/** The options, besides the seed, that reproduce a run. */
+function reproductionOptions({ arm, events, bugs, cones }: FuzzSettings): string {
+  const words = [
+    cones === null ? '' : `--schedules ${cones}`,
+    arm === null ? '' : `--arm ${arm}`,
+    events === DEFAULT_EVENTS ? '' : `--events ${events}`,
+    ...bugs.map((bug) => `--bug ${bug}`),
+  ];
+  return words
+    .filter((word) => word !== '')
+    .map((word) => ` ${word}`)
+    .join('');
+}

@@ -1,0 +1,160 @@
+/** `homework`; `--run-code` with real child processes. src/testing/userRafts/grading.test.ts has what needs none. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, it, vi } from 'vitest';
+import { solutionOfStage, startOfStage } from '../../grader/course/stepTexts.ts';
+import type { JudgedStage } from '../../grader/testList.ts';
+import { ours, rewritten, UNCOUNTED_MEMORY } from '../../userCode/code.testkit.ts';
+import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
+import type { GradingOptions } from '../../session/homework/codeGrading.ts';
+import { writeCodeAnswer } from '../../session/homework/codeHomework.ts';
+import { writeTask } from '../../session/homework/taskLinks.ts';
+import { answerOf, linkTo, makeTask } from '../../session/homework/class.testkit.ts';
+import { fullOnly } from '../../testing/sweep.ts';
+import { homeworkCommand } from './homework.ts';
+import { runWith } from '../parser/command.testkit.ts';
+import { packageVersion } from '../io/packageFolder.ts';
+import { bundledStart } from '../userCode/bundledProcess.testkit.ts';
+
+vi.setConfig({ testTimeout: 300_000 });
+
+const folder = mkdtempSync(join(tmpdir(), 'homework-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function answers(stage: JudgedStage, codes: Record<string, string>): string {
+  const links = Object.entries(codes).map(([name, code]) => writeCodeAnswer({ task: { title: 'Task', text: '', stage }, name, code }));
+  writeFileSync(join(folder, 'answers.txt'), links.join('\n'));
+  return join(folder, 'answers.txt');
+}
+
+async function homework(args: string[], more: Partial<GradingOptions> = {}): Promise<{ code: number; printed: string; complaint: string }> {
+  const said = { printed: '', complaint: '' };
+  const code = await runWith(homeworkCommand, args, {
+    print: (text) => void (said.printed += text),
+    printError: (text) => void (said.complaint += text),
+    patienceMs: 120_000,
+    start: await bundledStart(),
+    ...more,
+  });
+  return { code, ...said };
+}
+
+interface Report {
+  readonly seed: number;
+  readonly version: string;
+  readonly answers: readonly { readonly name: string; readonly verdict: string; readonly passed: boolean; readonly judged: boolean }[];
+}
+
+async function verdicts(stage: JudgedStage, codes: Record<string, string>): Promise<Record<string, string>> {
+  const report = JSON.parse((await homework([answers(stage, codes), '--run-code', '--json'])).printed) as Report;
+  for (const { verdict, passed } of report.answers) expect(passed).toBe(verdict === 'passed');
+  return Object.fromEntries(report.answers.map(({ name, verdict }) => [name, verdict]));
+}
+
+const electing = (code: string): string => ours('  node.currentTerm += 1;\n', `  ${code}\n  node.currentTerm += 1;\n`);
+
+/** Threads that die at once, so that no process is needed. */
+const dying: GradingOptions['start'] = (_role, listener) => ({ send: () => listener.died({ is: 'stuck' }), end: () => undefined });
+
+it('numbers the rows of runs as the file does, and suspects nobody for one action at the start', async () => {
+  const task = await makeTask();
+  const [ada = '', bob = ''] = [await answerOf(task, 'Ada'), await answerOf(task, 'Bob')].map(linkTo);
+  const file = join(folder, 'runs.txt');
+  writeFileSync(file, [writeTask(task), ada, ada, bob, bob.slice(0, -20)].join('\n'));
+  const { printed } = await homework([file]);
+  expect(printed).toMatch(/: 2 of 3 passed\n\nname .* row +to look at\nAda .* 2\nAda .* 3 .*same link as row 2\nBob .* 4\n/);
+  const lines = (await homework([file, '--csv'])).printed.trimEnd().split('\n');
+  expect(lines[0]).toBe('name,verdict,actions,virtual s,to look at,row');
+  expect(lines.slice(1).map((line) => line.split(',').at(-1))).toEqual(['2', '3', '4', '5']);
+});
+
+it('runs no student’s code unless it is told to', async () => {
+  const file = answers('vote', { Ann: WHOLE_RAFT });
+  expect(await homework([file])).toEqual({ code: 2, printed: '', complaint: expect.stringContaining('--run-code') });
+  expect(await homework([file, '--run-code', '--seed', 'x'])).toMatchObject({ code: 2, printed: '' });
+});
+
+fullOnly(it)('judges each Raft again, also one that can’t be loaded', async () => {
+  const file = answers('vote', { Ann: solutionOfStage('vote'), Ben: startOfStage('vote'), Cy: 'function (' });
+  const { code, printed } = await homework([file, '--run-code']);
+  expect(code).toBe(1);
+  expect(printed).toMatch(
+    /Ann +passed .*the course’s solution\nBen +not yet .*first to fail.*\nCy +not yet +0 of.*\n\nTask: 1 of 3 passed\n$/,
+  );
+});
+
+fullOnly(it)('lets no answer change the grade of the next, by a polyfill or by filling the memory', async () => {
+  const codes = {
+    polyfill: `const lists = Object.getPrototypeOf([]);\nlists.at = function (i) { return this[i]; };\n${WHOLE_RAFT}`,
+    loop: electing("const all = []; while (node.role !== 'leader') all.push(new Array(1e6).fill(0.5));"),
+    heap: electing(UNCOUNTED_MEMORY),
+    right: WHOLE_RAFT,
+  };
+  expect(await verdicts('stand', codes)).toEqual({ polyfill: 'notYet', loop: 'outOfMemory', heap: 'outOfMemory', right: 'passed' });
+});
+
+it('passes no wrong Raft that patches built-ins to hide its failures', async () => {
+  const hides = `
+    const lists = Object.getPrototypeOf([]);
+    const { filter } = lists;
+    const isBad = (item) => item?.status === 'failed' || item?.status === 'waiting';
+    Reflect.set(lists, 'filter', function (keeps) {
+      return filter.call(this, (item, at, all) => !isBad(item) && keeps(item, at, all));
+    });`;
+  expect(await verdicts('vote', { cheat: ours('&& isFree', '') + hides })).toEqual({ cheat: 'notYet' });
+});
+
+fullOnly(it)('leaves a node nothing of another node or of its life before a crash, and lets it use what it inherits', async () => {
+  const looks = `
+    const memo = /./;
+    const thrown = (act) => { try { act(); } catch (error) { return error; } };
+    const above = Object.getPrototypeOf;
+    class Stale extends Error { constructor() { super(); this.name = 'Stale'; this.message = 'old'; } }
+    function look(node) {
+      if (node.hasLooked) return;
+      node.hasLooked = true;
+      const table = {};
+      table.constructor = table.toString = new Stale().name;
+      const places = [memo, above([]), above({}), Math.max, JSON.parse, console.log, Symbol, node.send, above([].values()),
+        above(function* () {}), Object.getOwnPropertyDescriptor(above(node), 'id').get, above(thrown(() => null.a)),
+        above(thrown(() => structuredClone(look))), thrown(() => look.constructor('return this')()) ?? null];
+      if (places.some((place) => place.mark) || RegExp.input === 'mark') throw new Error('Something has survived.');
+      for (const place of places) Reflect.set(place, 'mark', true);
+      /mark/.test('mark');
+    }`;
+  const right = solutionOfStage('disk');
+  const codes = {
+    looks: right.replace(/function onMessage\(.*\{\n/, '$&  look(node);\n') + looks,
+    undoes: `${rewritten(WHOLE_RAFT, 'export const persistentState', 'export const savesByHand = true;\nexport const persistentState')}exports.savesByHand = false;`,
+  };
+  expect(codes.looks).toContain('  look(node);');
+  expect(await verdicts('disk', codes)).toEqual({ looks: 'passed', undoes: 'evades' });
+});
+
+it('prints the seed that it drew and the version, and takes a seed back', async () => {
+  const file = answers('stand', { Ann: WHOLE_RAFT });
+  const report = async (...args: string[]): Promise<Report> =>
+    JSON.parse((await homework([file, '--run-code', '--json', ...args], { start: dying })).printed) as Report;
+  const drawn = await Promise.all([report(), report(), report()]);
+  expect(new Set(drawn.map(({ seed }) => seed)).size).toBeGreaterThan(1);
+  expect(await report('--seed', '42')).toMatchObject({ seed: 42, version: packageVersion() });
+});
+
+it('prints each row before the next answer runs, and neither passes nor fails what it couldn’t judge', async () => {
+  const file = answers('stand', { Ann: WHOLE_RAFT, Ben: `${WHOLE_RAFT};` });
+  const log: string[] = [];
+  const start: GradingOptions['start'] = (role, listener) => (role === 'answer' && log.push('runs'), dying(role, listener));
+  const code = await runWith(homeworkCommand, [file, '--run-code', '--csv', '--seed', '42'], {
+    print: (text) => void log.push(text),
+    printError: () => undefined,
+    start,
+  });
+  const row = (name: string): unknown => expect.stringMatching(`^${name},not judged,,.*,42,${packageVersion()},\\d\n$`);
+  expect([code, log]).toEqual([
+    1,
+    ['name,verdict,tests,to look at,seed,version,row\n', 'runs', 'runs', row('Ann'), 'runs', 'runs', row('Ben'), ''],
+  ]);
+  const report = JSON.parse((await homework([file, '--run-code', '--json'], { start: dying })).printed) as Report;
+  expect(report.answers[0]).toMatchObject({ verdict: 'stuck', passed: false, judged: false });
+});

@@ -1,0 +1,81 @@
+/** `raft-playground homework`: grades students' answers. docs/teaching.md */
+import { homework as words } from '../../i18n/en/homeworkWords.ts';
+import { linkTrouble } from '../../i18n/en/shareWords.ts';
+import { write } from '../../i18n/en/writeWords.ts';
+import { judgeAll, tableText } from '../../session/homework/batch.ts';
+import { codeBatchOf } from '../../session/homework/codeBatch.ts';
+import { drawSeed, type GradingOptions } from '../../session/homework/codeGrading.ts';
+import { readCodeTask } from '../../session/homework/codeHomework.ts';
+import { isCounted } from '../../session/homework/duplicates.ts';
+import { readTask } from '../../session/homework/taskLinks.ts';
+import { kindOf } from '../../session/links/link.ts';
+import { LinkDefect } from '../../session/links/linkContents.ts';
+import { readTextFile } from '../io/files.ts';
+import { packageVersion } from '../io/packageFolder.ts';
+import { runWithProgress } from '../io/terminal.ts';
+import { type CommandContext, defineCommand, EXIT } from '../parser/command.ts';
+import { ArgumentError, UsageError } from '../parser/usageError.ts';
+import { homeworkJson, homeworkTable } from '../reports/homeworkReport.ts';
+import { gradingSeed, RUN_CODE_OPTION } from '../userCode/codeOptions.ts';
+import { startCodeProcess } from '../userCode/codeProcesses.ts';
+import { gradeClass } from '../userCode/gradeClass.ts';
+
+/** Tests replace the child processes and their timeout. */
+type HomeworkContext = CommandContext & Partial<Pick<GradingOptions, 'start' | 'patienceMs'>>;
+
+export const homeworkCommand = defineCommand(
+  {
+    name: 'homework',
+    summary: 'Grade students’ answers',
+    usage: ['[OPTIONS] FILE'],
+    operands: { FILE: 'The answers: one link a line, or a CSV with a column of links; - is standard input' },
+    maxOperands: 1,
+    options: {
+      task: { value: 'LINK', help: 'Grade by this task. Default: the task linked in FILE, or the one with the most answers' },
+      csv: { help: 'Print CSV instead of a table' },
+      json: { help: 'Print JSON instead of a table' },
+      'run-code': RUN_CODE_OPTION,
+      seed: {
+        value: 'N',
+        parse: gradingSeed,
+        help: 'Grade code with this seed, to reproduce a grade. Default: a new one, which is printed',
+      },
+    },
+    examples: [
+      ['answers.csv', 'Print a table of grades'],
+      ['answers.csv --run-code --csv > grades.csv', 'Grade answers that are code'],
+    ],
+    exitCodes: '0: every student passed. 1: one didn’t. 2: invalid input, or no answers.',
+  },
+  async ({ options: { task, seed, 'run-code': runsCode }, operands: [file], given }, context: HomeworkContext) => {
+    if (file === undefined) throw new ArgumentError('Name the file with the answers.');
+    const format = given.findLast((option) => option === 'csv' || option === 'json') ?? 'table';
+    const text = readTextFile(file);
+    const hash = task === undefined ? null : task.slice(Math.max(0, task.indexOf('#')));
+    const isCode = hash === null || kindOf(hash) === 'w';
+    const codeBatch = isCode ? codeBatchOf(text, hash === null ? null : parseTask(hash, readCodeTask)) : null;
+    if (codeBatch !== null) {
+      if (!runsCode) throw new UsageError(write.homework.needsFlag);
+      const { start = startCodeProcess, patienceMs } = context;
+      const grading = { start, ...(patienceMs !== undefined && { patienceMs }), seed: seed ?? drawSeed(), version: packageVersion() };
+      return (await gradeClass(codeBatch, format, grading, context)) ? EXIT.ok : EXIT.failed;
+    }
+    if (seed !== undefined) throw new ArgumentError('--seed is for answers that are code.');
+    const work = judgeAll(text, hash === null || isCode ? null : parseTask(hash, readTask));
+    const batch = runWithProgress(work, context, ({ done, of }) => `Grading answer ${done + 1} of ${of}`);
+    if (batch.rows.length === 0) throw new UsageError(words.answers.none);
+    context.print(
+      format === 'json' ? homeworkJson(batch) : format === 'csv' ? tableText(words.table(batch.rows)) : homeworkTable(batch, context.style),
+    );
+    return batch.rows.filter(isCounted).every(({ verdict }) => verdict.kind === 'passed') ? EXIT.ok : EXIT.failed;
+  },
+);
+
+function parseTask<T>(hash: string, read: (hash: string) => T): T {
+  try {
+    return read(hash);
+  } catch (error) {
+    if (error instanceof LinkDefect) throw new UsageError(`--task: ${linkTrouble(error.trouble)}`);
+    throw error;
+  }
+}

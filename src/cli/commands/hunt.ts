@@ -1,0 +1,202 @@
+/** `raft-playground hunt`: fuzzes a target, reduces the first counterexample, and prints it. docs/hunt.md */
+import type { HuntProgress } from '../../fuzzer/huntFind.ts';
+import { grouped } from '../../base/numberText.ts';
+import { printable } from '../../base/quote.ts';
+import { bugZoo } from '../../bugs/zoo.ts';
+import { hunt } from '../../fuzzer/hunt.ts';
+import { HUNT_EVENTS, HUNT_FAULTS, type HuntFind, type HuntTarget, isConclusive } from '../../fuzzer/huntFind.ts';
+import { allowCode } from '../../hosts/nodeProgram.ts';
+import { hunting } from '../../i18n/en/huntWords.ts';
+import { slipSentence } from '../../i18n/en/slips.ts';
+import { plain } from '../../i18n/text.ts';
+import { paperRules } from '../../raft/rules.ts';
+import { decodeScenario } from '../../scenarios/decode/decode.ts';
+import { printScenario } from '../../scenarios/export/export.ts';
+import { playwrightTestOfFind } from '../../session/driving/testText.ts';
+import { linkOfFind } from '../../session/links/findExports.ts';
+import { codeLens } from '../../session/sandbox/huntJob.ts';
+import type { ClusterCode } from '../../trace/run.ts';
+import { checkCode, runCode } from '../../userCode/runCode.ts';
+import { huntTableHead, huntTableRow, timeHunts } from '../bench/huntBench.ts';
+import { bugName } from '../fuzz/bugName.ts';
+import { SEED_OPTIONS, seedRange, type SeedRange, seedsIn } from '../fuzz/seeds.ts';
+import { listNames, mayBeName } from '../io/bundled.ts';
+import { displayName, readTextFile } from '../io/files.ts';
+import { COMMAND } from '../io/invocation.ts';
+import { statusLine } from '../io/style.ts';
+import { asText, runWithProgress, type Terminal } from '../io/terminal.ts';
+import { defineCommand, EXIT } from '../parser/command.ts';
+import type { ParsedArguments } from '../parser/options.ts';
+import { ArgumentError, UsageError } from '../parser/usageError.ts';
+import { commaSeparated, integer, invalidValue, oneOf } from '../parser/values.ts';
+import { codeNotAllowed, RUN_CODE_OPTION } from '../userCode/codeOptions.ts';
+
+const FORMATS = {
+  scenario: (find: HuntFind, name: string) => printScenario({ ...find.scenario, name, description: plain(hunting.harm(find)) }),
+  link: (find: HuntFind, title: string) => `${linkOfFind(find, title)}\n`,
+  test: playwrightTestOfFind,
+};
+
+const OPTIONS = {
+  core: { help: 'Hunt in the built-in Raft, with clusters of every kind' },
+  bug: { value: 'BUG', multiple: true, help: 'Switch on this bug of the zoo' },
+  nodes: { value: 'S1,S2', parse: parseNodes, help: 'Run your code on these nodes only, and the built-in Raft on the others' },
+  rule: { value: 'NAME', parse: parseRule, help: 'Your file replaces only this rule, such as logIsUpToDate' },
+  'run-code': RUN_CODE_OPTION,
+  faults: { value: 'LIST', parse: parseFaults, help: `Inject only these faults, separated by commas: ${HUNT_FAULTS.join(', ')}; or none` },
+  ...SEED_OPTIONS,
+  runs: { value: 'N', parse: integer(1), help: 'Give up a seed after N runs' },
+  events: { value: 'N', parse: integer(1), help: `Give up a seed after N events. Default: ${grouped(HUNT_EVENTS)}, under a minute` },
+  as: {
+    value: 'FORMAT',
+    parse: oneOf(['scenario', 'link', 'test']),
+    help: 'Print the counterexample as a scenario (the default in a pipe), a link or a Playwright test',
+  },
+  json: { help: 'The same as --as scenario' },
+  list: { help: 'List the bugs of the zoo' },
+} as const;
+
+type HuntArguments = ParsedArguments<typeof OPTIONS>;
+
+export const huntCommand = defineCommand(
+  {
+    name: 'hunt',
+    summary: 'Find a short counterexample to your code or your settings',
+    description:
+      'Your code runs on this machine, like any script. The default seed is 1. Without a target, it prints how soon each bug of the zoo is found.',
+    usage: ['[OPTIONS] [FILE | BUG | --core]', '--list'],
+    operands: {
+      FILE: 'Your Raft in JavaScript or TypeScript, or a scenario (.json) whose cluster, options, network, disk and bugs every run has',
+      BUG: 'A bug of the zoo, by name or number',
+    },
+    maxOperands: 1,
+    options: OPTIONS,
+    examples: [
+      ['my-raft.js > found.json', 'Fuzz your code, and save the counterexample'],
+      ['votes-blindly --as link', 'Get a link to a run that shows a known bug'],
+    ],
+    exitCodes:
+      '0: nothing was found. 1: there is a counterexample. 2: invalid input. 3: no verdict. For a bug of the zoo alone, 0 means found, and 1 not found.',
+  },
+  (parsed, terminal) => {
+    const { list, json, as = 'scenario' } = parsed.options;
+    if (list) {
+      terminal.print(listNames(bugZoo.map(({ number, name, does }) => ({ id: name, name: `${String(number).padStart(2)}  ${does}` }))));
+      return EXIT.ok;
+    }
+    if (json && as !== 'scenario') throw new ArgumentError(`Choose one of --json and --as ${as}.`);
+    const target = targetOf(parsed);
+    const seeds = seedRange(parsed, { first: 1, last: target === null ? 5 : 1 });
+    return target === null ? printZooTable([...seedsIn(seeds)], terminal) : huntSeeds(target, seeds, parsed.options, terminal);
+  },
+);
+
+function huntSeeds(target: HuntTarget, seeds: SeedRange, { runs, events, as, json }: HuntArguments['options'], terminal: Terminal): number {
+  const { print, printError, style } = terminal;
+  const budget = { ...(runs !== undefined && { runs }), ...(events !== undefined && { events }) };
+  const isZoo = target.code === undefined && target.setup === undefined && target.bugs?.length !== 0;
+  const totals = { runs: 0, events: 0, incomplete: 0, unreproduced: 0 };
+  for (const seed of seedsIn(seeds)) {
+    const { find, ...done } = runWithProgress(hunt(target, seed, budget, codeLens()), terminal, (progress) => progressLine(seed, progress));
+    if (find !== null) {
+      const report = counterexampleLines(find, seed);
+      if (terminal.isInteractive && as === undefined && !json) {
+        const hint = `To watch it, add "> found.json" to this command, and then run: ${COMMAND} found.json`;
+        print(asText([statusLine('failed', report[0] ?? '', style), ...report.slice(1), '', style.dim(hint)]));
+      } else {
+        for (const line of report) printError(line);
+        print(FORMATS[as ?? 'scenario'](find, hunting.runTitle(find)));
+      }
+      return isZoo ? EXIT.ok : EXIT.failed;
+    }
+    for (const key of ['runs', 'events', 'incomplete', 'unreproduced'] as const) totals[key] += done[key];
+    if (seeds.last > seeds.first) printError(`seed ${seed}: ${hunting.noFind(done)}`);
+  }
+  printError(isZoo ? `No run shows it: ${grouped(totals.runs)} runs with ${grouped(totals.events)} events.` : hunting.noFind(totals));
+  if (isZoo) return EXIT.failed;
+  return isConclusive(totals) ? EXIT.ok : EXIT.undecided;
+}
+
+function progressLine(seed: number, { phase, runs, events }: HuntProgress): string {
+  const activity = phase === 'searching' ? 'searching' : 'reducing a counterexample';
+  return `Seed ${seed}, ${activity}: run ${grouped(runs)}, ${grouped(events)} events`;
+}
+
+function counterexampleLines(find: HuntFind, seed: number): string[] {
+  const blame = hunting.blame(find);
+  const source = find.blame && find.run.cluster.code?.text.split('\n')[find.blame.line - 1];
+  const moments = find.moments.map((moment, i) => {
+    const { title, detail } = hunting.moment(find, moment);
+    return `  ${i + 1}. ${plain(title)} ${plain(detail)}`.trimEnd() + (moment.line === null ? '' : ` (line ${moment.line})`);
+  });
+  const lines = [
+    `${hunting.label(find)}: ${plain(hunting.title(find))}`,
+    plain(hunting.harm(find)),
+    ...(blame === null ? [] : [blame, `  ${find.blame?.line} | ${source?.trim()}`]),
+    ...moments,
+    `Seed ${seed}. ${hunting.origin(find)}`,
+  ];
+  return lines.map((line) => printable(line, 600));
+}
+
+function printZooTable(seeds: readonly number[], { print, progress }: Terminal): number {
+  print(`${huntTableHead(seeds.length)}\n`);
+  let missed = false;
+  for (const bug of bugZoo) {
+    const hunts = seeds.flatMap((seed) => {
+      progress(`${bug.name}, seed ${seed}`);
+      return timeHunts(bug.name, [seed]);
+    });
+    missed ||= hunts.some(({ steps }) => steps === null);
+    print(`${huntTableRow(bug, hunts)}\n`);
+  }
+  return missed ? EXIT.failed : EXIT.ok;
+}
+
+/** Returns null if the command line names no target. */
+function targetOf({ options, operands: [named], given }: HuntArguments): HuntTarget | null {
+  const { nodes, rule, faults, core } = options;
+  const file = named !== undefined && !mayBeName(named) ? named : null;
+  const bugs = [...(file === null && named !== undefined ? [named] : []), ...options.bug].map(bugName);
+  const isCode = file !== null && !/\.json$/i.test(file);
+  if (!isCode && (nodes ?? rule) !== undefined) throw new ArgumentError('--nodes and --rule need a file with your code.');
+  if (core && (file !== null || bugs.length > 0)) throw new ArgumentError('--core is the built-in Raft. It takes no file and no bug.');
+  if (file === null && bugs.length === 0 && !core) {
+    if (!['faults', 'runs', 'events', 'as', 'json'].some((option) => given.includes(option))) return null;
+    throw new ArgumentError('What should be hunted? Name a file, a bug, or --core.');
+  }
+  const target = { bugs, ...(faults && { faults }) };
+  if (file === null) return target;
+  const text = readTextFile(file);
+  if (isCode)
+    return { ...target, code: loadCode(file, { text: text.replace(/\r\n?/g, '\n'), ...(nodes && { nodes }), ...(rule && { rule }) }) };
+  const { seed: _seed, ...setup } = decodeScenario(text).setup;
+  const { code } = setup.cluster;
+  if (code !== undefined && !options['run-code']) throw codeNotAllowed(file);
+  return { ...target, setup, ...(code && { code: loadCode(file, code) }) };
+}
+
+/** Lets this process run user code. @throws UsageError if `code` has an error that keeps it from running */
+function loadCode(file: string, code: ClusterCode): ClusterCode {
+  allowCode(runCode);
+  const { runs, slips } = checkCode(code.text, code.rule);
+  const [error] = slips;
+  if (runs || error === undefined) return code;
+  throw new UsageError(`${displayName(file)}${error.line === null ? '' : `:${error.line}`}: ${slipSentence(error)}`);
+}
+
+function parseNodes(text: string, option: string): string[] {
+  return /^S[1-7](,S[1-7])*$/.test(text) ? [...new Set(text.split(','))] : invalidValue(option, 'names from S1 to S7, such as S1,S2', text);
+}
+
+function parseRule(text: string, option: string): string {
+  return Object.hasOwn(paperRules, text)
+    ? text
+    : invalidValue(option, 'the name of a rule in src/raft/rules.ts', text, Object.keys(paperRules));
+}
+
+/** Keeps the order of `HUNT_FAULTS`, so that the order on the command line doesn't change the runs. */
+function parseFaults(text: string, option: string): (typeof HUNT_FAULTS)[number][] {
+  const names = text === 'none' ? [] : commaSeparated(oneOf(HUNT_FAULTS))(text, option);
+  return HUNT_FAULTS.filter((fault) => names.includes(fault));
+}

@@ -1,0 +1,31 @@
+/** `raft-playground lesson`: plays a lesson without the page. */
+import { parseJson } from '../../scenarios/decode/json.ts';
+import { readLesson } from '../../scenarios/lesson/readLesson.ts';
+import { bundledLessons, listNames, readFileOrName } from '../io/bundled.ts';
+import { asText } from '../io/terminal.ts';
+import { defineCommand, EXIT } from '../parser/command.ts';
+import { ArgumentError } from '../parser/usageError.ts';
+import { lessonLines } from '../reports/lessonReport.ts';
+
+export const lessonCommand = defineCommand(
+  {
+    name: 'lesson',
+    summary: 'Print a lesson with its events and answers',
+    description: 'It is meant for teachers and for the authors of lessons.',
+    usage: ['FILE | NAME', '--list'],
+    operands: { FILE: 'A lesson file; - is standard input', NAME: 'A bundled lesson or challenge' },
+    maxOperands: 1,
+    options: { list: { help: 'List the bundled lessons and challenges' } },
+    examples: [['first-election', 'Print the first lesson of the course']],
+  },
+  async ({ options, operands: [file] }, { print }) => {
+    if (options.list) {
+      print(listNames(await bundledLessons()));
+      return EXIT.ok;
+    }
+    if (file === undefined) throw new ArgumentError('Name a lesson: a file, or one of --list.');
+    const source = await readFileOrName(file, 'lesson', bundledLessons);
+    print(asText(lessonLines(typeof source === 'string' ? readLesson(parseJson(source)) : source)));
+    return EXIT.ok;
+  },
+);

@@ -1,0 +1,129 @@
+/** `raft-playground scenario`: runs a scenario and prints its final state. docs/scenario-format.md */
+import { writeFileSync } from 'node:fs';
+import type { Pieces } from '../../base/pieces.ts';
+import { allowCode } from '../../hosts/nodeProgram.ts';
+import { progressWords } from '../../i18n/en/appWords.ts';
+import { wording } from '../../i18n/en/steps.ts';
+import { decodeScenario } from '../../scenarios/decode/decode.ts';
+import type { Scenario } from '../../scenarios/decodedScenario.ts';
+import { printScenario } from '../../scenarios/export/export.ts';
+import { scenarioPieces } from '../../scenarios/runner.ts';
+import { coneScheduleOf, type MakeWorld, type SchedulableRun, scheduleOf } from '../../scenarios/schedule/schedule.ts';
+import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
+import type { EventId } from '../../trace/names.ts';
+import type { WorkProgress } from '../../trace/workProgress.ts';
+import { bundledScenarios, listNames, readFileOrName } from '../io/bundled.ts';
+import { withFile } from '../io/files.ts';
+import { type Terminal, yieldToEventLoop } from '../io/terminal.ts';
+import { openTrace, printJson } from '../io/traceFile.ts';
+import { defineCommand, EXIT } from '../parser/command.ts';
+import type { OptionValues } from '../parser/options.ts';
+import { ArgumentError, UsageError } from '../parser/usageError.ts';
+import { integer } from '../parser/values.ts';
+import { scenarioProblems, scenarioSummary } from '../reports/scenarioReport.ts';
+import { codeNotAllowed, RUN_CODE_OPTION } from '../userCode/codeOptions.ts';
+
+const OPTIONS = {
+  json: { help: 'Print the final state as JSON, as in a pipe' },
+  trace: { value: 'FILE', help: 'Write every event to FILE, one JSON object a line (docs/trace-format.md)' },
+  full: { help: 'With --trace: add every node’s state and the messages in flight to each line' },
+  schedule: { value: 'FILE', help: 'Write the run as a manual scenario, in which every delivery, loss, timer and write is a step' },
+  event: { value: 'N', parse: integer(1), help: 'With --schedule: write only event N and what led to it' },
+  'run-code': RUN_CODE_OPTION,
+  list: { help: 'List the bundled scenarios' },
+} as const;
+
+export const scenarioCommand = defineCommand(
+  {
+    name: 'scenario',
+    summary: 'Run a scenario and print how it ends',
+    description: 'On a terminal it prints a summary, and in a pipe the final state as JSON.',
+    usage: ['[OPTIONS] FILE | NAME', '--list'],
+    operands: { FILE: 'A scenario file; - is standard input', NAME: 'A bundled story, bug or comparison' },
+    maxOperands: 1,
+    options: OPTIONS,
+    examples: [
+      ['figure-8-overwritten', 'Run Figure 8 of the Raft paper'],
+      ['my-scenario.json --trace run.ndjson --full', 'Save the whole trace'],
+    ],
+    exitCodes: '0: all expectations and properties hold. 1: one doesn’t. 2: invalid input. 3: a check gave up.',
+  },
+  async ({ options, operands: [file] }, terminal) => {
+    if (options.list) {
+      terminal.print(listNames(await bundledScenarios()));
+      return EXIT.ok;
+    }
+    if (file === undefined) throw new ArgumentError('Name a scenario: a file, or one of --list.');
+    if (options.event !== undefined && options.schedule === undefined) throw new ArgumentError('--event needs --schedule.');
+    const source = await readFileOrName(file, 'scenario', bundledScenarios);
+    const scenario = decodeScenario(typeof source === 'string' ? source : source.text);
+    if (holdsCode(scenario)) {
+      if (!options['run-code']) throw codeNotAllowed(file);
+      allowCode((await import('../../userCode/runCode.ts')).runCode);
+    }
+    return runAndReport(scenario, options, terminal);
+  },
+);
+
+async function runAndReport(scenario: Scenario, options: OptionValues<typeof OPTIONS>, terminal: Terminal): Promise<number> {
+  const { trace, full, schedule } = options;
+  const { print, printError } = terminal;
+  const traceFile = trace === undefined ? null : withFile(trace, 'write', (path) => openTrace(path, full));
+  const world = createInlineWorld(scenario.setup, { listener: (event) => traceFile?.add(event) });
+  traceFile?.begin(world.simulation, () => world.violations());
+  // The trace ends with a whole line, also after Ctrl+C.
+  const outcome = await runInterruptibly(scenarioPieces(scenario, world, wording), terminal).finally(() => traceFile?.close());
+  if (outcome === null) return EXIT.interrupted;
+  const { eventCount, observed } = world.simulation;
+  if (schedule !== undefined) {
+    const steps = writeSchedule({ run: outcome.run, title: scenario.name, endEvents: eventCount }, options.event, schedule);
+    printError(`note: ${steps} steps for ${eventCount} events in ${schedule}`);
+  }
+  const nodeIds = observed.map(({ id }) => id);
+  const isJson = options.json || !terminal.isInteractive;
+  print(isJson ? `${printJson(outcome.state, nodeIds, 2)}\n` : scenarioSummary(scenario, outcome, { nodeIds, eventCount }, terminal.style));
+  if (full && trace === undefined) printError('note: --full says what the lines of --trace carry; without --trace it changes nothing');
+  if (isJson) for (const line of scenarioProblems(scenario, outcome)) printError(line);
+  if (!outcome.ok) return EXIT.failed;
+  return outcome.undecided ? EXIT.undecided : EXIT.ok;
+}
+
+/** How long the run may go on before Ctrl+C is noticed. */
+const SLICE_MS = 50;
+const LOG_PROGRESS_MS = 5000;
+
+/** Returns null after Ctrl+C. */
+async function runInterruptibly<T>(work: Pieces<WorkProgress, T>, terminal: Terminal): Promise<T | null> {
+  let isInterrupted = false;
+  const stopListening = terminal.onInterrupt(() => (isInterrupted = true));
+  try {
+    for (let pauseAt = terminal.now() + SLICE_MS; ;) {
+      const next = work.next();
+      if (next.done === true) return next.value;
+      if (terminal.now() < pauseAt) continue;
+      const { share } = next.value;
+      terminal.progress(`${share === null ? '' : `${Math.floor(share * 100)} %, `}${progressWords(next.value)}`, LOG_PROGRESS_MS);
+      await yieldToEventLoop();
+      if (isInterrupted) {
+        terminal.printError(`stopped at ${progressWords(next.value)}; the state was not printed`);
+        return null;
+      }
+      pauseAt = terminal.now() + SLICE_MS;
+    }
+  } finally {
+    stopListening();
+  }
+}
+
+function holdsCode({ setup, steps }: Scenario): boolean {
+  return setup.cluster.code !== undefined || steps.some((step) => step.kind === 'command' && step.command.type === 'code');
+}
+
+/** Returns the number of steps written. */
+function writeSchedule(run: SchedulableRun, event: EventId | undefined, file: string): number {
+  if (event !== undefined && event > run.endEvents) throw new UsageError(`There is no event ${event}: the run has ${run.endEvents}.`);
+  const makeWorld: MakeWorld = (setup, commands) => createInlineWorld(setup, { commands });
+  const { document } = event === undefined ? scheduleOf(run, makeWorld) : coneScheduleOf(run, event, makeWorld);
+  withFile(file, 'write', (path) => writeFileSync(path, printScenario(document)));
+  return document.steps?.length ?? 0;
+}

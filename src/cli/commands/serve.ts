@@ -1,0 +1,84 @@
+/** `raft-playground serve`, which also runs when no command is named. */
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { basename, join, sep } from 'node:path';
+import { didYouMean } from '../../base/nearest.ts';
+import { quote } from '../../base/quote.ts';
+import { bundledLessons, bundledScenarios, mayBeName } from '../io/bundled.ts';
+import { filesBelow } from '../io/fileSlices.ts';
+import { withFile } from '../io/files.ts';
+import { userPath } from '../io/invocation.ts';
+import { packageVersion } from '../io/packageFolder.ts';
+import { defineCommand, EXIT } from '../parser/command.ts';
+import { UsageError } from '../parser/usageError.ts';
+import { PAGE_OPTIONS, servePage } from '../site/servePage.ts';
+import type { ServedFile } from '../site/siteServer.ts';
+
+export const serveCommand = defineCommand(
+  {
+    name: 'serve',
+    summary: 'Serve the page and open it in a browser',
+    usage: ['[OPTIONS] [FILE… | NAME | LINK]'],
+    operands: {
+      FILE: 'Logs, a folder, a scenario, a picture that holds a run, or students’ answers; - is standard input',
+      NAME: 'A bundled scenario or lesson',
+      LINK: 'An address of the page from its # on, in quotes: a run’s link, "#lesson=a-write" or "#write"',
+    },
+    maxOperands: 'any',
+    options: {
+      host: { value: 'ADDRESS', help: 'Listen at this address (also HOST). 0.0.0.0 lets other machines in. Default: 127.0.0.1' },
+      ...PAGE_OPTIONS,
+      version: { short: 'v', help: 'Print the version' },
+    },
+    examples: [
+      ['n1.log n2.log n3.log', 'Look at a cluster’s logs'],
+      ['"#lesson=a-write" --host 0.0.0.0', 'Serve a lesson to a class'],
+    ],
+  },
+  async ({ options, operands }, context) => {
+    if (options.version) {
+      context.print(`${packageVersion()}\n`);
+      return EXIT.ok;
+    }
+    const [only] = operands.length === 1 ? operands : [];
+    const link = only === undefined ? null : (addressIn(only) ?? (await addressOfName(only)));
+    const files = link === null ? operands.flatMap(filesToOpen) : [];
+    const host = options.host ?? (process.env.HOST || '127.0.0.1');
+    await servePage({ host, options, files, suffix: link ?? (files.length === 0 ? '' : '?handed') }, context, (text) =>
+      context.print(`${text}\n`),
+    );
+    return EXIT.ok;
+  },
+);
+
+/** The part of a page address from its `#` on: a run's link, or a name such as `#write`. Null: the argument is a file's name. */
+export function addressIn(argument: string): string | null {
+  return /^(?:https?:\S*)?(#(?:v\d\S+|(?:scenario|bug|comparison|lesson|talk)=\S+|(?:write|ask)(?:=\S+)?))$/.exec(argument)?.[1] ?? null;
+}
+
+async function addressOfName(name: string): Promise<string | null> {
+  if (!mayBeName(name) || existsSync(userPath(name))) return null;
+  const lessons = (await bundledLessons()).map(({ id }) => ({ id, kind: 'lesson' }));
+  const items = [...(await bundledScenarios()), ...lessons];
+  const found = items.find(({ id }) => id === name);
+  if (found !== undefined) return `#${found.kind}=${name}`;
+  throw new UsageError(
+    `There is no file, bundled scenario or lesson ${quote(name)}${didYouMean(
+      name,
+      items.map(({ id }) => id),
+    )}.`,
+  );
+}
+
+function filesToOpen(name: string): ServedFile[] {
+  if (name === '-') return [{ name: 'standard input', source: { bytes: readFileSync(0) } }];
+  return withFile(name, 'read', (path) => {
+    const stat = statSync(path);
+    if (stat.isDirectory())
+      return filesBelow(path).map((below) => ({
+        name: join(basename(path), below).replaceAll(sep, '/'),
+        source: { path: join(path, below) },
+      }));
+    // A pipe, such as `<(…)`, can be read only once.
+    return [{ name: basename(name), source: stat.isFile() ? { path } : { bytes: readFileSync(path) } }];
+  });
+}

@@ -1,0 +1,136 @@
+import { mkdtempSync, readFileSync, rmSync, unwatchFile, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { UNCOUNTED_MEMORY } from '../../userCode/code.testkit.ts';
+import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
+import { decodeScenario } from '../../scenarios/decode/decode.ts';
+import { readLink } from '../../session/links/link.ts';
+import { fullOnly, sampleOf } from '../../testing/sweep.ts';
+import { bundledStart } from '../userCode/bundledProcess.testkit.ts';
+import { type FileTestRequest, testFile } from '../userCode/testFile.ts';
+import { testCommand, type TestContext } from './test.ts';
+import { runWith } from '../parser/command.testkit.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'own-raft-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function file(name: string, contents: string | Uint8Array): string {
+  writeFileSync(join(folder, name), contents);
+  return join(folder, name);
+}
+
+async function run(args: string[], more: Partial<TestContext> = {}): Promise<{ code: number; out: string; err: string }> {
+  const said = { out: '', err: '' };
+  const code = await runWith(testCommand, args, {
+    print: (text) => void (said.out += text),
+    printError: (line) => void (said.err += line),
+    serve: () => Promise.reject(new Error('no page is wanted')),
+    patienceMs: 120_000,
+    // A process takes a second to load the sources, so only the tests that need one start it.
+    start: (_role, listener) => ({
+      send: (order) => void testFile(order as FileTestRequest, (said) => listener.hear(said)),
+      end: () => undefined,
+    }),
+    ...more,
+  });
+  return { code, ...said };
+}
+
+const TWO_VOTES = WHOLE_RAFT.replace('&& isFree', '');
+const twoVotes = file('two-votes.js', TWO_VOTES);
+
+test('--new writes a Raft that passes, and never over another file', async () => {
+  const name = join(folder, 'new.js');
+  expect((await run(['--new', name])).code).toBe(0);
+  expect(await run([name, '--stage', 'stand,Vote'])).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('All 24 tests pass.') as string,
+  });
+  expect((await run(['--new', twoVotes])).code).toBe(2);
+  expect(readFileSync(twoVotes, 'utf8')).toBe(TWO_VOTES);
+});
+
+test('a failed test is told with its line, and the exit code is 1', async () => {
+  const { code, out } = await run([twoVotes, '--stage', 'vote']);
+  expect(code).toBe(1);
+  expect(out).toContain('✗ The second to ask in that term doesn’t.');
+  expect(out).toContain('two-votes.js:71  const voteGranted');
+});
+
+test('its run is given as a link, and as a scenario that --kept plays with other code', async () => {
+  const runs = join(folder, 'runs');
+  const { out } = await run([twoVotes, '--stage', 'vote', '--json', '--link', '--runs', runs]);
+  const { tests } = JSON.parse(out) as { tests: { status: string; event: number; link: string }[] };
+  const { event, link } = tests.find(({ status }) => status === 'failed') ?? expect.unreachable();
+  expect(readLink(link).run).toMatchObject({ events: event, setup: { cluster: { code: { text: TWO_VOTES } } } });
+  const kept = join(runs, 'secondGetsNone.json');
+  expect(decodeScenario(readFileSync(kept, 'utf8')).setup.cluster.code?.text).toBe(TWO_VOTES);
+  expect((await run([twoVotes, '--stage', 'stand', '--kept', kept])).out).toContain('✗ secondGetsNone.json');
+  expect((await run([file('right.js', WHOLE_RAFT), '--stage', 'stand', '--kept', kept])).code).toBe(0);
+});
+
+test.each(
+  sampleOf(
+    [
+      ['a byte order mark and CRLF', `\uFEFF${TWO_VOTES.replaceAll('\n', '\r\n')}`],
+      ['UTF-16', Buffer.from(`\uFEFF${TWO_VOTES}`, 'utf16le')],
+      ['a Markdown fence', `\`\`\`js\n${TWO_VOTES}\`\`\`\n`],
+    ],
+    1,
+  ),
+)('a file with %s gets the verdicts of a clean one', async (_, contents) => {
+  const clean = await run([file('saved.js', TWO_VOTES), '--stage', 'vote']);
+  expect(await run([file('saved.js', contents), '--stage', 'vote'])).toEqual(clean);
+});
+
+test.each([
+  [[], 'Name the file'],
+  [[join(folder, 'none.js')], 'There is no file'],
+  [[folder], 'is a folder'],
+  [[file('empty.js', '\n')], 'is empty'],
+  [[twoVotes, '--stage', 'votes'], 'did you mean "vote"'],
+  [[twoVotes, '--seed', '1.5'], 'whole number'],
+  [[twoVotes, '--jsn'], '--json'],
+  [[twoVotes, '--kept', twoVotes], 'isn’t a scenario'],
+])('%j is a wrong command', async (args, says) => {
+  expect(await run(args)).toMatchObject({ code: 2, out: '', err: expect.stringContaining(says) as string });
+});
+
+test('a syntax error is told with its line', async () => {
+  const { code, out } = await run([file('open.js', WHOLE_RAFT.replace('node.votes.add(from)', 'node.votes.add(from')), '--json']);
+  expect(code).toBe(1);
+  expect(JSON.parse(out)).toMatchObject({ passed: false, slips: [{ line: 82 }] });
+});
+
+test('code that never comes back is ended', { timeout: 120_000 }, async () => {
+  const text = WHOLE_RAFT.replace('node.currentTerm += 1;', "/(a+)+b/.test('a'.repeat(60));");
+  const { code, out } = await run([file('stuck.js', text)], { patienceMs: 300, start: await bundledStart() });
+  expect([code, out]).toEqual([1, expect.stringContaining('didn’t come back')]);
+});
+
+fullOnly(
+  test.each([
+    ['in a loop', 'const all = []; while (node.role !== "leader") all.push(new Array(1e6).fill(0.5));', 'number'],
+    ['where the instrumentation can’t see it', UNCOUNTED_MEMORY, 'object'],
+  ]),
+)('code that fills the memory %s is ended with a sentence', { timeout: 120_000 }, async (_, code, lineType) => {
+  const ended = await run([file('full.js', WHOLE_RAFT.replace('node.currentTerm += 1;', code)), '--json'], { start: await bundledStart() });
+  const { passed, slips } = JSON.parse(ended.out) as { passed: boolean; slips: { line: number | null; says: string }[] };
+  expect([ended.code, passed, typeof slips[0]?.line]).toEqual([1, false, lineType]);
+  expect(slips[0]?.says).toContain('too much memory');
+});
+
+test('--watch hands the page each text that is saved', async () => {
+  const name = file('watched.js', WHOLE_RAFT);
+  const shown: string[] = [];
+  const { code } = await run([name, '--watch', '--stage', 'stand'], { serve: () => Promise.resolve((text) => void shown.push(text)) });
+  expect(code).toBe(0);
+  await expect
+    .poll(() => {
+      file('watched.js', TWO_VOTES);
+      return shown;
+    })
+    .toEqual([WHOLE_RAFT, TWO_VOTES]);
+  unwatchFile(name);
+});

@@ -1,0 +1,181 @@
+/** `raft-playground test`: runs the page's tests on a user's Raft. docs/own-tests.md */
+import { existsSync, watchFile, writeFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { quote } from '../../base/quote.ts';
+import { YOURS } from '../../grader/specTests/smallCluster.ts';
+import { judgedStages } from '../../grader/testList.ts';
+import type { KeptTest } from '../../grader/testVerdict.ts';
+import { decodeScenario } from '../../scenarios/decode/decode.ts';
+import { ScenarioDefect } from '../../scenarios/decode/reader.ts';
+import { plainCode } from '../../session/importedLogs/decodeBytes.ts';
+import type { ScenarioDocument } from '../../trace/scenario.ts';
+import { SNAPSHOT_RAFT } from '../../userCode/texts/variants.ts';
+import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
+import { displayName, emptyFileError, readTextFile, withFile } from '../io/files.ts';
+import { commandPrefix, userPath } from '../io/invocation.ts';
+import { type CommandContext, defineCommand, EXIT } from '../parser/command.ts';
+import type { OptionValues } from '../parser/options.ts';
+import { ArgumentError, errorMessage, UsageError } from '../parser/usageError.ts';
+import { commaSeparated, oneOf } from '../parser/values.ts';
+import type { SourceFile } from '../reports/testReport.ts';
+import { PAGE_OPTIONS, servePage } from '../site/servePage.ts';
+import { WatchedFile } from '../site/siteServer.ts';
+import { gradingSeed } from '../userCode/codeOptions.ts';
+import { testInChildProcess } from '../userCode/testInChildProcess.ts';
+import { testProgram } from '../userCode/testProgram.ts';
+import type { TestRunContext, TestSettings } from '../userCode/testRun.ts';
+
+/** In a clone, `npm test` tests the playground itself, so this command's script has another name. */
+const CALL = commandPrefix('test-raft').replace(/test-raft$/, 'test');
+
+const parseStage = oneOf(judgedStages, (name) => name.toLowerCase().replaceAll(/^the|rule$|[^a-z]/g, ''));
+
+const OPTIONS = {
+  new: { help: 'Write a complete, working Raft to FILE, for you to change' },
+  snapshots: { help: 'With --new: one that takes snapshots' },
+  exec: { value: 'COMMAND', help: 'Test a program in any language instead of a file (docs/own-node.md)' },
+  stage: {
+    value: 'NAME',
+    multiple: true,
+    parse: commaSeparated(parseStage),
+    help: `Run only this part of the course: ${judgedStages.join(', ')}`,
+  },
+  quick: { help: 'Run only the spec tests, without the MIT lab and random faults' },
+  'among-ours': { help: `Run your code on ${YOURS} only, and the built-in Raft on the other nodes` },
+  regression: { value: 'FILE', alias: 'kept', multiple: true, help: 'Also run this scenario with your code' },
+  seed: { value: 'N', parse: gradingSeed, help: 'Use this seed, such as the one that a grade was made with' },
+  verbose: { help: 'Also list the tests that pass' },
+  json: { help: 'Print one JSON document' },
+  link: { help: 'Print a link to each failed test’s run' },
+  runs: { value: 'FOLDER', help: 'Save each failed test’s run there as a scenario; with --exec, the lines that the program read' },
+  watch: { help: 'Serve the page, which follows the file, and test again whenever you save' },
+  ...PAGE_OPTIONS,
+} as const;
+
+type TestOptions = OptionValues<typeof OPTIONS>;
+
+export interface TestContext extends TestRunContext, CommandContext {
+  /** Serves the page, and returns a function that sends it new source code. Tests replace it. */
+  readonly serve?: (name: string) => Promise<(source: string) => void>;
+}
+
+export const testCommand = defineCommand(
+  {
+    name: 'test',
+    summary: 'Test your own Raft implementation',
+    description: 'The tests are those of the page. Your code runs on this machine with your rights, like any script.',
+    usage: ['[OPTIONS] FILE', '[OPTIONS] --exec COMMAND', '--new [--snapshots] FILE'],
+    operands: { FILE: 'Your Raft in JavaScript or TypeScript; - is standard input' },
+    maxOperands: 'any',
+    options: OPTIONS,
+    examples: [
+      ['--new my-raft.js', 'Start from a working Raft'],
+      ['my-raft.js --stage vote --watch', 'Test one part whenever you save'],
+      ['--exec "go run ./node"', 'Test a program in Go'],
+    ],
+    exitCodes: '0: all tests pass. 1: one fails, or your code has an error. 2: invalid input.',
+  },
+  async ({ options, operands: [name, other] }, context: TestContext) => {
+    if (options.exec !== undefined) {
+      checkExecOptions(options.exec, name, options);
+      return testProgram(options.exec, testSettings(options), context);
+    }
+    if (name === undefined) throw new ArgumentError(`Name the file with your Raft. To get one: ${CALL} --new my-raft.js`);
+    if (other !== undefined) throw new ArgumentError(`One at a time: ${quote(name)} or ${quote(other)}?`);
+    if (options.new) {
+      withFile(name, 'write', (path) => writeFileSync(path, options.snapshots ? SNAPSHOT_RAFT : WHOLE_RAFT, { flag: 'wx' }));
+      context.printError(`${displayName(name)} now holds a complete Raft. Change it, and then run: ${CALL} ${displayName(name)}`);
+      if (!options.watch) return EXIT.ok;
+    }
+    const settings = testSettings(options);
+    if (!options.watch) return testInChildProcess(readCode(name), settings, context);
+    await watch(name, settings, context.serve ?? ((shown) => serveWatched(shown, options, context)), context);
+    return EXIT.ok;
+  },
+);
+
+function checkExecOptions(command: string, operand: string | undefined, options: TestOptions): void {
+  if (command.trim() === '') throw new ArgumentError('--exec needs the command that starts your program, such as --exec "go run ./node".');
+  if (operand !== undefined) throw new ArgumentError(`Put the whole command in quotes: --exec ${quote(`${command} ${operand}`)}`);
+  const conflict = (['new', 'watch', 'link'] as const).find((option) => options[option]);
+  if (conflict !== undefined) throw new ArgumentError(`--${conflict} works only with a file in JavaScript or TypeScript, not with --exec.`);
+}
+
+function testSettings({ stage, quick, regression, seed, verbose, link, json, runs, 'among-ours': amongOurs }: TestOptions): TestSettings {
+  const selection = {
+    quick,
+    ...(seed !== undefined && { seed }),
+    kept: regression.map(readRegressionTest),
+    ...(stage.length > 0 && { stages: stage.flat() }),
+  };
+  return { selection, nodes: amongOurs ? [YOURS] : undefined, verbose, links: link, json, runsFolder: runs };
+}
+
+/** Far more than a node accepts, which `checkCode` then reports. A larger file isn't read. */
+const MAX_FILE_BYTES = 16_000_000;
+
+function readSource(name: string): string {
+  const text = plainCode(readTextFile(name, MAX_FILE_BYTES));
+  if (text.includes('\0')) throw new UsageError(`${displayName(name)} isn’t a text file.`);
+  if (text.trim() === '') throw emptyFileError(name);
+  return text;
+}
+
+function readCode(name: string): SourceFile {
+  try {
+    return { name, text: readSource(name) };
+  } catch (error) {
+    if (name === '-' || existsSync(userPath(name))) throw error;
+    throw new UsageError(`${errorMessage(error)}\nTo get one: ${CALL} --new ${displayName(name)}`);
+  }
+}
+
+function readRegressionTest(name: string): KeptTest {
+  const text = readSource(name);
+  try {
+    decodeScenario(text);
+    return { name: basename(name), find: { property: '', scenario: JSON.parse(text) as ScenarioDocument, wait: null } };
+  } catch (error) {
+    if (!(error instanceof ScenarioDefect || error instanceof SyntaxError)) throw error;
+    throw new UsageError(`${displayName(name)} isn’t a scenario: ${errorMessage(error)}`);
+  }
+}
+
+async function serveWatched(name: string, options: TestOptions, context: CommandContext): Promise<(source: string) => void> {
+  const file = new WatchedFile(name);
+  // HOST is ignored, since the file is for this machine alone.
+  await servePage({ host: '127.0.0.1', options, files: file, suffix: '?handed=watched' }, context, context.printError);
+  return (source) => file.tell(source);
+}
+
+/** The file is polled, which also works with editors that save by replacing it. */
+const POLL_MS = 150;
+
+async function watch(name: string, settings: TestSettings, serve: NonNullable<TestContext['serve']>, context: TestContext): Promise<void> {
+  if (name === '-') throw new UsageError('--watch needs a file. Standard input can be read only once.');
+  let file = readCode(name);
+  const show = await serve(basename(name));
+  const report = (error: unknown): void => {
+    if (!(error instanceof UsageError)) throw error;
+    context.printError(error.message);
+  };
+  let running = new AbortController();
+  const test = (tested: SourceFile): void => {
+    running.abort();
+    running = new AbortController();
+    show(tested.text);
+    void testInChildProcess(tested, settings, context, running.signal).catch(report);
+  };
+  test(file);
+  watchFile(userPath(name), { interval: POLL_MS }, () => {
+    try {
+      const saved = { name, text: readSource(name) };
+      if (saved.text === file.text) return;
+      file = saved;
+      context.printError(`\n── ${displayName(name)} has changed ──\n`);
+      test(file);
+    } catch (error) {
+      report(error);
+    }
+  });
+}

@@ -1,0 +1,14 @@
+/** Parses a bug of the zoo on the command line. */
+import { bugNames } from '../../bugs/registry.ts';
+import { findBug } from '../../bugs/zoo.ts';
+import { didYouMean } from '../../base/nearest.ts';
+import { quote } from '../../base/quote.ts';
+import { PROGRAM } from '../io/invocation.ts';
+import { UsageError } from '../parser/usageError.ts';
+
+/** The name of the bug with this name or number. @throws UsageError */
+export function bugName(argument: string): string {
+  const bug = findBug(argument);
+  if (bug !== null) return bug.name;
+  throw new UsageError(`There is no bug ${quote(argument)}${didYouMean(argument, bugNames)}.\nTo list the names: ${PROGRAM} hunt --list`);
+}

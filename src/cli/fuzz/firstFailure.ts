@@ -1,0 +1,72 @@
+/** Measures how many seeds the fuzzer needs to find a bug. */
+import { bugZoo } from '../../bugs/zoo.ts';
+import { fuzz, type FuzzOptions, type FuzzResult } from '../../fuzzer/fuzzRun.ts';
+import type { Terminal } from '../io/terminal.ts';
+
+export interface FuzzFailure extends FuzzResult {
+  readonly finding: NonNullable<FuzzResult['finding']>;
+}
+
+/** How much work it took to find a failure. */
+export interface FailureSearch {
+  readonly seeds: number;
+  readonly events: number;
+  readonly ms: number;
+  /** null: nothing was seen in all these seeds. */
+  readonly found: FuzzFailure | null;
+}
+
+/** Runs the seeds `first`, `first` + 1 and so on until one fails, but at most `most` of them. */
+export function firstFailure(first: number, most: number, options: FuzzOptions): FailureSearch {
+  const began = performance.now();
+  let events = 0;
+  for (let seeds = 1; seeds <= most; seeds += 1) {
+    const result = fuzz(first + seeds - 1, options);
+    events += result.events;
+    const { finding } = result;
+    if (finding !== null) return { seeds, events, ms: performance.now() - began, found: { ...result, finding } };
+  }
+  return { seeds: most, events, ms: performance.now() - began, found: null };
+}
+
+/** The distance between starting seeds. */
+const START_DISTANCE = 1000;
+
+/** Hunts every bug of the zoo from `starts` starting seeds, and prints a row for each. Returns whether every hunt found its bug. */
+export function huntZoo(first: number, most: number, starts: number, options: FuzzOptions, { print, progress }: Terminal): boolean {
+  const printLine = (line: string): void => print(`${line}\n`);
+  printLine(`of ${starts} starting seeds, each up to ${most} seeds: median / worst`);
+  printLine(row('', 'seeds', 'events', 'seconds', 'as'));
+  let all = true;
+  for (const { number, name } of bugZoo) {
+    const hunts = Array.from({ length: starts }, (_, i) => {
+      progress(`${name}: starting seed ${i + 1} of ${starts}`);
+      return firstFailure(first + i * START_DISTANCE, most, { ...options, bugs: [name] });
+    });
+    const found = hunts.flatMap((one) => (one.found === null ? [] : [one.found]));
+    all &&= found.length === starts;
+    const missed = found.length < starts ? `  not found from ${starts - found.length}` : '';
+    const as = [...new Set(found.map(({ arm, finding }) => `${finding.property} (${arm})`))].join(', ');
+    const ofAll = (measure: (one: FailureSearch) => number, digits: number): string => medianAndWorst(hunts.map(measure), digits);
+    printLine(
+      row(
+        `${number} ${name}`,
+        ofAll(({ seeds }) => seeds, 0),
+        ofAll(({ events }) => events, 0),
+        ofAll(({ ms }) => ms / 1000, 2),
+        as + missed,
+      ),
+    );
+  }
+  return all;
+}
+
+function row(name: string, seeds: string, events: string, seconds: string, as: string): string {
+  return `${name.padEnd(34)}${seeds.padStart(12)}${events.padStart(18)}${seconds.padStart(14)}   ${as}`;
+}
+
+function medianAndWorst(values: readonly number[], digits: number): string {
+  const sorted = values.toSorted((a, b) => a - b);
+  const median = sorted[Math.floor((sorted.length - 1) / 2)] ?? 0;
+  return `${median.toFixed(digits)} / ${(sorted.at(-1) ?? 0).toFixed(digits)}`;
+}

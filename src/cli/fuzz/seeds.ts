@@ -1,0 +1,37 @@
+/** The options with which `fuzz` and `hunt` choose their seeds. */
+import type { ParsedArguments } from '../parser/options.ts';
+import { UsageError } from '../parser/usageError.ts';
+import { integer, type IntegerRange, integerRange, invalidValue } from '../parser/values.ts';
+
+export interface SeedRange extends IntegerRange {
+  /** This process takes the seeds that leave the remainder `shard` when divided by `shards`. */
+  readonly shard: number;
+  readonly shards: number;
+}
+
+export const SEED_OPTIONS = {
+  seed: { value: 'N', parse: integer(), help: 'Use this seed' },
+  seeds: { value: 'A..B', parse: integerRange, help: 'Use each seed from A to B' },
+  shard: { value: 'I/N', parse: parseShard, help: 'Use only the I-th of N equal parts of the seeds, to share them among processes' },
+} as const;
+
+function parseShard(text: string, option: string): Pick<SeedRange, 'shard' | 'shards'> {
+  const [, i, n] = /^(\d+)\/(\d+)$/.exec(text) ?? invalidValue(option, 'a part such as 1/4', text);
+  const [shard, shards] = [Number(i), Number(n)];
+  return shard >= 1 && shard <= shards ? { shard: shard - 1, shards } : invalidValue(option, 'a part from 1/n to n/n', text);
+}
+
+/** Of `--seed` and `--seeds`, the last one wins. @throws UsageError if no seed is left, since such a CI job would always pass */
+export function seedRange(
+  { options: { seed, seeds, shard }, given }: ParsedArguments<typeof SEED_OPTIONS>,
+  otherwise: IntegerRange,
+): SeedRange {
+  const isSingle = seed !== undefined && given.lastIndexOf('seed') > given.lastIndexOf('seeds');
+  const range = { ...(isSingle ? { first: seed, last: seed } : (seeds ?? otherwise)), ...(shard ?? { shard: 0, shards: 1 }) };
+  if (seedsIn(range).next().done === true) throw new UsageError('This shard has no seed. Give more of them with --seeds A..B.');
+  return range;
+}
+
+export function* seedsIn({ first, last, shard, shards }: SeedRange): Generator<number, void> {
+  for (let seed = first + ((((shard - first) % shards) + shards) % shards); seed <= last; seed += shards) yield seed;
+}

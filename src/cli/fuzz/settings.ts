@@ -1,0 +1,62 @@
+/** The options of `fuzz`, and the settings that they come to. */
+import { type Arm, ARMS } from '../../fuzzer/fuzzRun.ts';
+import type { ParsedArguments } from '../parser/options.ts';
+import { ArgumentError } from '../parser/usageError.ts';
+import { integer, integerRange, oneOf } from '../parser/values.ts';
+import { SEED_OPTIONS, type SeedRange, seedRange } from './seeds.ts';
+
+export const DEFAULT_EVENTS = 1500;
+
+export const FUZZ_OPTIONS = {
+  ...SEED_OPTIONS,
+  arm: {
+    value: 'NAME',
+    parse: oneOf(ARMS),
+    help:
+      'Use one strategy for every seed: broad (long runs, all faults), swarm (short runs, some kinds of fault left out), liveness (a bare ' +
+      'majority must elect a leader), stories (fault scripts that known bugs need), hands (manual elections, writes and deliveries), slow ' +
+      '(slow disks and pauses), reported (one fault script in a cluster made for it), load (a node catches up during writes), hashicorp (that library’s timers)',
+  },
+  events: { value: 'N', parse: integer(), help: `In a broad run, inject faults for at most N events. Default: ${DEFAULT_EVENTS}` },
+  bug: { value: 'NAME', multiple: true, help: 'Switch on this bug of the zoo' },
+  out: { value: 'FOLDER', help: 'Save each counterexample there as a scenario, seed-N.json, reduced if possible' },
+  schedules: {
+    value: 'N',
+    parse: integer(),
+    help: 'Instead, check that each run equals its manual schedule, and N of its events their causes',
+  },
+  zoo: { value: 'N', parse: integer(1), help: 'Instead, measure how many seeds it takes to find each bug, from N starting seeds' },
+  actions: {
+    value: 'A..B',
+    alias: 'acts',
+    parse: integerRange,
+    help: 'Instead, try random user actions on the page’s engine with these seeds, and check that each run survives an export',
+  },
+} as const;
+
+export interface FuzzSettings extends SeedRange {
+  readonly events: number;
+  /** null: each seed chooses its own. */
+  readonly arm: Arm | null;
+  /** The value of `--zoo`, if given. */
+  readonly zoo: number | null;
+  readonly bugs: readonly string[];
+  /** The value of `--schedules`, if given: how many events of each run are compared with their causal cones. */
+  readonly cones: number | null;
+  /** Whether to fuzz user actions instead of clusters. */
+  readonly actions: boolean;
+  /** The folder for counterexamples, if any. */
+  readonly out: string | null;
+}
+
+/** @throws UsageError */
+export function fuzzSettings(parsed: ParsedArguments<typeof FUZZ_OPTIONS>): FuzzSettings {
+  const { events = DEFAULT_EVENTS, arm = null, zoo = null, bug, schedules = null, actions, out = null } = parsed.options;
+  // These options ask for a check that the mode wouldn't make, so exit code 0 would claim too much.
+  const ignored = actions !== undefined ? ['bug', 'arm', 'schedules', 'zoo', 'out'] : zoo !== null ? ['bug', 'schedules', 'out'] : [];
+  const conflict = ignored.find((option) => parsed.given.includes(option));
+  if (conflict !== undefined)
+    throw new ArgumentError(`${actions === undefined ? '--zoo' : '--actions'} can’t be combined with --${conflict}.`);
+  const seeds = seedRange(parsed, actions ?? { first: 1, last: 200 });
+  return { ...seeds, events, arm, zoo, bugs: bug, cones: schedules, actions: actions !== undefined, out };
+}

@@ -1,0 +1,63 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { lessonCommand } from '../commands/lesson.ts';
+import { addressIn } from '../commands/serve.ts';
+import { scenarioCommand } from '../commands/scenario.ts';
+import { runWith } from '../parser/command.testkit.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'names-'));
+beforeAll(() => void vi.spyOn(process, 'cwd').mockReturnValue(folder));
+afterAll(() => {
+  vi.restoreAllMocks();
+  rmSync(folder, { recursive: true });
+});
+
+async function call(command: typeof scenarioCommand, name: string) {
+  let [stdout, stderr] = ['', ''];
+  const status = await runWith(command, [name], {
+    print: (text) => (stdout += text),
+    printError: (line) => (stderr += `${line}\n`),
+  });
+  return { status, stdout, stderr };
+}
+
+it.each([
+  ['figure-8-overwritten', 0],
+  ['commits-old-term', 1],
+  ['pre-vote', 0],
+])('scenario %s runs what comes with the package, and exits with %i', async (name, status) => {
+  expect(await call(scenarioCommand, name)).toMatchObject({ status, stdout: expect.stringContaining('"traceHash"') as string });
+});
+
+it.each(['first-election', 'elect-s4', 'find-1'])('lesson %s plays what comes with the package', async (name) => {
+  expect(await call(lessonCommand, name)).toEqual({ status: 0, stdout: expect.stringMatching(/^\d+ .+\n\n1 /) as string, stderr: '' });
+});
+
+it('a file of that name comes first, and a folder does not', async () => {
+  writeFileSync(join(folder, 'dict'), '{"version": 1, "cluster": {"nodes": ["mine"]}}');
+  mkdirSync(join(folder, 'transfer'));
+  expect((await call(scenarioCommand, 'dict')).stdout).toContain('"mine"');
+  expect((await call(scenarioCommand, 'transfer')).status).toBe(0);
+});
+
+it.each([
+  [scenarioCommand, 'figure-8-overwriten', 'did you mean "figure-8-overwritten"'],
+  [lessonCommand, 'first-elections', 'did you mean "first-election"'],
+  [lessonCommand, 'xyzzy', 'lesson --list'],
+  [lessonCommand, 'first-election.json', 'There is no file first-election.json'],
+])('an unknown name is an error with a hint: %#', async (command, name, hint) => {
+  expect(await call(command, name)).toEqual({ status: 2, stdout: '', stderr: expect.stringContaining(hint) as string });
+});
+
+it.each(['#lesson=a-write', '#write', '#write=stand', '#bug=half-is-enough&at=12', '#ask', '#talk=50', '#v1.r.abc'])(
+  'the page opens at the address %s',
+  (address) => {
+    expect([addressIn(address), addressIn(`https://example.org/raft/${address}`)]).toEqual([address, address]);
+  },
+);
+
+it.each(['write', 'a#write', '#notes.log', '#writer.log'])('%s is the name of a file', (name) => {
+  expect(addressIn(name)).toBeNull();
+});

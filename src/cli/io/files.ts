@@ -1,0 +1,58 @@
+/** Reads and writes the files that the user names, so that every command words file errors the same way. */
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { printable } from '../../base/quote.ts';
+import { textOf } from '../../session/importedLogs/decodeBytes.ts';
+import { errorMessage, UsageError } from '../parser/usageError.ts';
+import { userPath } from './invocation.ts';
+
+/** A file's name as messages show it. */
+export function displayName(name: string): string {
+  return name === '-' ? 'Standard input' : printable(name, 100);
+}
+
+export function isFile(name: string): boolean {
+  return name === '-' || (existsSync(userPath(name)) && !statSync(userPath(name)).isDirectory());
+}
+
+/** Converts an error of the file system into a message about the file `name`. */
+export function fileError(name: string, action: 'read' | 'write', error: unknown): UsageError {
+  if (error instanceof UsageError) return error;
+  const shown = displayName(name);
+  const { code, path } = error as NodeJS.ErrnoException;
+  const isMissing = code === 'ENOENT' || code === 'ENOTDIR';
+  if (code === 'EISDIR') return new UsageError(`${shown} is a folder. Name a file.`);
+  if (code === 'EEXIST') return new UsageError(`${shown} already exists. Choose another name.`);
+  if (isMissing && action === 'read' && (path === undefined || path === userPath(name)))
+    return new UsageError(`There is no file ${shown}.`);
+  const reason =
+    code === 'EACCES' || code === 'EPERM'
+      ? 'permission denied.'
+      : isMissing && action === 'write'
+        ? 'its folder doesn’t exist.'
+        : errorMessage(error);
+  return new UsageError(`Can’t ${action} ${shown}: ${reason}`);
+}
+
+export function emptyFileError(name: string): UsageError {
+  return new UsageError(`${displayName(name)} is empty.`);
+}
+
+/** Calls `operation` with the path of the file `name`. @throws UsageError if it fails */
+export function withFile<T>(name: string, action: 'read' | 'write', operation: (path: string) => T): T {
+  try {
+    return operation(userPath(name));
+  } catch (error) {
+    throw fileError(name, action, error);
+  }
+}
+
+/** Reads a text file, or standard input for `-`. @throws UsageError if it is missing, a folder, unreadable, too large or empty */
+export function readTextFile(name: string, maxBytes = Infinity): string {
+  return withFile(name, 'read', (path) => {
+    const size = name === '-' ? 0 : statSync(path).size;
+    if (size > maxBytes) throw new UsageError(`${displayName(name)} is too large: it has ${size} bytes.`);
+    const text = textOf(readFileSync(name === '-' ? 0 : path));
+    if (text.trim() === '') throw emptyFileError(name);
+    return text;
+  });
+}

@@ -1,0 +1,56 @@
+/** How the user started the program: from which folder, and with which command. */
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+
+/** The program's name in help texts. */
+export const PROGRAM = 'raft-playground';
+
+const { npm_lifecycle_event: script, npm_lifecycle_script: scriptText = '', INIT_CWD: calledFrom } = process.env;
+
+const SCRIPT_OF_CLONE = /^node tools\/(?:start|cli)\.mjs/;
+
+/** Resolves a path that the user typed. npm runs a clone's scripts in the project's folder, and passes the user's folder as INIT_CWD. */
+export function userPath(file: string): string {
+  return resolve(SCRIPT_OF_CLONE.test(scriptText) && calledFrom !== undefined ? calledFrom : process.cwd(), file);
+}
+
+/** Quotes a link or a time for a command that is printed to be pasted. cmd knows only double quotes. */
+export function shellQuoted(text: string): string {
+  return process.platform === 'win32' ? `"${text}"` : `'${text}'`;
+}
+
+/**
+ * The command that starts the program the way it was started now. A plain `raft-playground` works only if it's on the PATH, and
+ * `npx raft-playground` only in a project that has installed it, or from the registry.
+ * @param started the file that Node was started with
+ * @param npmScript the script that npm is running, if any
+ */
+export function commandFor(started: string, npmScript: string): string {
+  if (SCRIPT_OF_CLONE.test(npmScript)) return 'npm start --silent --';
+  if (npmScript === '' && !/node_modules[\\/]\.bin[\\/]/.test(started)) return PROGRAM;
+  const source = npxSourceOf(started);
+  if (!/^git(?:\+\w+|hub|lab)?:|^bitbucket:/.test(source)) return 'npx raft-playground';
+  const address = source.replace(/^(git\+https?:\/\/)[^/]*@/, '$1');
+  // Without the option, npm 12 refuses git addresses. Earlier versions accept it.
+  return `npx --allow-git=root ${/^[\w+:/@.~-]+$/.test(address) ? address : shellQuoted(address)}`;
+}
+
+/** npx installs a package into a project of its own in npm's cache, whose package.json says from where. Empty: it wasn't npx. */
+function npxSourceOf(started: string): string {
+  const [project] = /^.*[\\/]_npx[\\/]\w+(?=[\\/]node_modules[\\/])/.exec(started) ?? [];
+  if (project === undefined) return '';
+  try {
+    const { dependencies } = JSON.parse(readFileSync(resolve(project, 'package.json'), 'utf8')) as { dependencies: Record<string, string> };
+    return dependencies['raft-playground'] ?? '';
+  } catch {
+    return '';
+  }
+}
+
+/** How commands that are printed to be pasted begin. */
+export const COMMAND = commandFor(process.argv[1] ?? '', scriptText);
+
+/** How a pasteable call of the command `name` begins. */
+export function commandPrefix(name: string): string {
+  return script === name && SCRIPT_OF_CLONE.test(scriptText) ? `npm run --silent ${name} --` : `${COMMAND} ${name}`;
+}

@@ -1,0 +1,166 @@
+/** What every command has in common: help, the syntax of options, suggestions, and errors about files. */
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { BENCH_SPEC } from './bench/benchArguments.ts';
+import { createStyle } from './io/style.ts';
+import { COMMANDS, dispatch } from './main.ts';
+import { silentContext } from './parser/command.testkit.ts';
+import type { CommandContext } from './parser/command.ts';
+import { parseArguments } from './parser/options.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'cli-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const commands = await Promise.all(COMMANDS.map(async (entry) => ({ ...entry, ...(await entry.load()) })));
+
+async function run(args: readonly string[], context: Partial<CommandContext> = {}) {
+  let [stdout, stderr] = ['', ''];
+  const print = (text: string): void => void (stdout += text);
+  const code = await dispatch(args, { ...silentContext, print, printError: (line) => (stderr += `${line}\n`), ...context });
+  return { code, stdout, stderr };
+}
+
+const refusal = (text: string) => ({ code: 2, stdout: '', stderr: expect.stringContaining(text) as string });
+const withTypo = (word: string): string => word + word.slice(-1);
+
+describe.each(commands)('$name', ({ name, alias, options }) => {
+  it('prints its help, with every option and an example, however it is asked', async () => {
+    const help = await run([name, '--help']);
+    expect(help).toMatchObject({
+      code: 0,
+      stderr: '',
+      stdout: expect.stringMatching(`Examples:\n.*\n  raft-playground ${name} `) as string,
+    });
+    for (const option of Object.keys(options)) expect(help.stdout).toContain(`--${option} `);
+    for (const args of [
+      [name, '-h'],
+      ['help', name],
+      ['--help', name],
+      [name, 'file', '--wrong', '--help'],
+      [alias ?? name, '--help'],
+    ])
+      expect(await run(args)).toEqual(help);
+  });
+
+  it('is listed in the program’s help and in the manual', async () => {
+    expect((await run(['help'])).stdout).toContain(`\n  ${name} `);
+    expect(readFileSync('docs/commands.md', 'utf8')).toContain(`| \`${name}`);
+  });
+
+  it('is suggested for a typo, and so is each of its options', async () => {
+    expect(await run([withTypo(name), '--json'])).toEqual(refusal(`did you mean "${name}"`));
+    expect(await run(['help', withTypo(name)])).toEqual(refusal(`did you mean "${name}"`));
+    for (const option of Object.keys(options)) {
+      const typo = `--${option.charAt(0)}${option}`;
+      expect(await run([name, typo])).toEqual(refusal(`did you mean "--${option}"`));
+    }
+  });
+});
+
+/** At least one of these is valid for each option that takes a value. */
+const VALUES = ['3', '9', '1/2', 'etcd', 'vote', 'S1', 'logIsUpToDate', 'none', 'link', 'swarm', 'jepsen'];
+
+describe.each([...commands, BENCH_SPEC])('the options of $name', ({ options, examples }) => {
+  const parse = (...args: string[]) => parseArguments(options, args);
+  const isValid = (option: string, value: string): boolean => {
+    try {
+      return parse(option, value).given.length === 1;
+    } catch {
+      return false;
+    }
+  };
+
+  it('stand anywhere, as --x 3, as --x=3, and under their other names', () => {
+    for (const [name, spec] of Object.entries(options as (typeof commands)[number]['options'])) {
+      const value = spec.value === undefined ? [] : [VALUES.find((each) => isValid(`--${name}`, each)) ?? expect.unreachable(name)];
+      const expected = parse(`--${name}`, ...value, 'a', 'b');
+      expect(expected).toMatchObject({ operands: ['a', 'b'], given: [name] });
+      expect(parse('a', `--${spec.alias ?? name}`, ...value, 'b')).toEqual(expected);
+      expect(parse('a', 'b', [`--${name}`, ...value].join('='))).toEqual(expected);
+      expect(parse('--', `--${name}`).operands).toEqual([`--${name}`]);
+      if (value.length === 0) expect(() => parse(`--${name}=1`)).toThrow('takes no value');
+      else for (const next of [[], ['--help']]) expect(() => parse(`--${name}`, ...next)).toThrow('needs a value');
+    }
+  });
+
+  it('accept the examples', () => {
+    for (const [args] of examples) expect(() => parse(...(args.match(/"[^"]*"|\S+/g) ?? []))).not.toThrow();
+  });
+});
+
+it('earlier names of commands and options are still there', () => {
+  const aliases = commands.flatMap(({ alias, options }) => [alias, ...Object.values(options).map((option) => option.alias)]);
+  expect(aliases).toEqual(expect.arrayContaining(['judge', 'ask', 'documents', 'kept', 'times', 'acts']));
+});
+
+describe('files', () => {
+  const [missing, subfolder, empty, loop] = ['missing.js', 'folder.js', 'empty.js', 'loop.js'].map((name) => join(folder, name)) as [
+    string,
+    string,
+    string,
+    string,
+  ];
+  mkdirSync(subfolder);
+  writeFileSync(empty, '');
+  const readers = commands.filter(({ operands = {} }) => 'FILE' in operands).map(({ name }) => name);
+
+  it.each(readers)('%s words errors as the other commands do', async (name) => {
+    expect(await run([name, missing])).toEqual(refusal(`There is no file ${missing}.`));
+    // The page itself reports what it can't use.
+    if (name === 'serve') return;
+    expect(await run([name, empty])).toEqual(refusal(`${empty} is empty.`));
+    expect(await run([name, subfolder])).toEqual(refusal(name === 'check-logs' ? `${subfolder} is empty.` : `${subfolder} is a folder.`));
+  });
+
+  // A link to itself is unreadable even for root.
+  it.skipIf(process.platform === 'win32')('an unreadable file gets the same message from every command', async () => {
+    symlinkSync(loop, loop);
+    for (const name of readers) expect(await run([name, loop])).toEqual(refusal(`Can’t read ${loop}: `));
+  });
+});
+
+it.each([
+  [['check-logs', 'n1.log', '--format', 'jepsn'], 'Jepsen'],
+  [['experiment', 'election-timeout', '--for=etdc'], 'etcd'],
+  [['hunt', '--core', '--as', 'lnik'], 'link'],
+  [['hunt', '--rule', 'logIsUptoDat'], 'logIsUpToDate'],
+  [['fuzz', '--arm', 'swarn'], 'swarm'],
+  [['fuzz', '--bug', 'votes-blindy'], 'votes-blindly'],
+  [['figure-8-overwriten'], 'figure-8-overwritten'],
+  [['serve', 'a-wrte'], 'a-write'],
+])('%j suggests %s', async (args, meant) => {
+  expect(await run(args)).toMatchObject({ code: 2, stderr: expect.stringMatching(new RegExp(`did you mean "${meant}"`, 'i')) as string });
+});
+
+it.each([
+  ['scenario', 'figure-8-overwritten'],
+  ['lesson', 'first-election'],
+  ['experiment', 'election-timeout'],
+  ['hunt', 'votes-blindly'],
+])('%s --list has %s', async (command, name) => {
+  expect(await run([command, '--list'])).toEqual({
+    code: 0,
+    stdout: expect.stringMatching(new RegExp(`^${name} `, 'm')) as string,
+    stderr: '',
+  });
+});
+
+const samples = join(import.meta.dirname, '..', 'importers', 'samples');
+
+it.each([
+  [['scenario', 'first-election'], 0, /^✓ /],
+  [['scenario', 'commits-old-term'], 1, /^✗ Leader Completeness/],
+  [['check-logs', join(samples, 'etcd-text')], 0, /^✓ /],
+  [['check-logs', join(samples, 'jepsen.log')], 1, /^✗ Linearizability/],
+])('%j prints a summary on a terminal, and JSON in a pipe or with --json', async (args, code, verdict) => {
+  const piped = await run(args);
+  expect([piped.code, JSON.parse(piped.stdout)]).toEqual([code, expect.any(Object)]);
+  expect(await run([...args, '--json'], { isInteractive: true, style: createStyle(true) })).toEqual(piped);
+  const shown = await run(args, { isInteractive: true });
+  const lines = shown.stdout.split('\n');
+  expect([shown.code, lines.length < 30]).toEqual([code, true]);
+  expect(lines).toContainEqual(expect.stringMatching(verdict));
+  expect(lines.some((line) => line.startsWith('✓'))).toBe(code === 0);
+});

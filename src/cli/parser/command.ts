@@ -1,0 +1,75 @@
+/** The declaration of a command, and the function that runs one: it parses the arguments, prints help and reports usage errors. */
+import { quote } from '../../base/quote.ts';
+import { ScenarioDefect } from '../../scenarios/decode/reader.ts';
+import { PROGRAM } from '../io/invocation.ts';
+import type { Terminal } from '../io/terminal.ts';
+import type { CommandSpec } from './commandSpec.ts';
+import { commandHelp } from './help.ts';
+import { asksForHelp, type OptionSpecs, parseArguments, type ParsedArguments } from './options.ts';
+import { ArgumentError, UsageError } from './usageError.ts';
+
+export const EXIT = {
+  ok: 0,
+  /** A check or a test failed. */
+  failed: 1,
+  /** The command line or an input file is invalid. */
+  usage: 2,
+  /** Nothing failed, but a check gave up before it had an answer. */
+  undecided: 3,
+  /** Ctrl+C, as shells number it. */
+  interrupted: 130,
+} as const;
+
+/** What differs between a clone and the installed package. */
+export interface Installation {
+  /** The folder of the built site. A clone builds it on the first call. */
+  site(): Promise<string>;
+  /** Whether the browser opens without `--open`. */
+  readonly opensBrowser: boolean;
+}
+
+/** Everything a command uses of its process. Tests pass their own. */
+export type CommandContext = Terminal & Installation;
+
+export interface CliCommand<Context = CommandContext> extends CommandSpec {
+  readonly run: (args: readonly string[], context: Context) => number | Promise<number>;
+}
+
+/** `run` returns the exit code. A command that leaves a server running returns 0, and the server keeps the process alive. */
+export function defineCommand<const Specs extends OptionSpecs, Context = CommandContext>(
+  spec: CommandSpec<Specs>,
+  run: (parsed: ParsedArguments<Specs>, context: Context) => number | Promise<number>,
+): CliCommand<Context> {
+  return {
+    ...spec,
+    run(args, context) {
+      const parsed = parseArguments(spec.options, args);
+      const [first = '', second] = parsed.operands;
+      if (spec.maxOperands === 0 && parsed.operands.length > 0) throw new ArgumentError(`Unexpected argument ${quote(first)}.`);
+      if (spec.maxOperands === 1 && second !== undefined) throw new ArgumentError(`One at a time: ${quote(first)} or ${quote(second)}?`);
+      return run(parsed, context);
+    },
+  };
+}
+
+/** Returns the exit code. */
+export async function runCommand<Context extends Terminal>(
+  command: CliCommand<Context>,
+  args: readonly string[],
+  context: Context,
+): Promise<number> {
+  if (asksForHelp(command.options, args)) {
+    context.print(commandHelp(command, context.style));
+    return EXIT.ok;
+  }
+  try {
+    return await command.run(args, context);
+  } catch (error) {
+    if (!(error instanceof UsageError || error instanceof ScenarioDefect)) throw error;
+    context.printError(error.message);
+    if (error instanceof ArgumentError) context.printError(`For usage and examples: ${PROGRAM} ${command.name} --help`);
+    return EXIT.usage;
+  } finally {
+    context.clearProgress();
+  }
+}

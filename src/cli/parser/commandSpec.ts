@@ -1,0 +1,18 @@
+/** Describes a command. Both its help and the parsing of its arguments follow from this. */
+import type { OptionSpecs } from './options.ts';
+
+export interface CommandSpec<Specs extends OptionSpecs = OptionSpecs> {
+  readonly name: string;
+  /** One line, for the list of commands. */
+  readonly summary: string;
+  readonly description?: string;
+  /** What follows the command's name, one entry for each way to call it. */
+  readonly usage: readonly string[];
+  /** Help for the placeholders in `usage`. */
+  readonly operands?: Readonly<Record<string, string>>;
+  readonly maxOperands: 0 | 1 | 'any';
+  readonly options: Specs;
+  /** Each has the arguments after the command's name, and what they do. */
+  readonly examples: readonly (readonly [args: string, effect: string])[];
+  readonly exitCodes?: string;
+}

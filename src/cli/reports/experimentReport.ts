@@ -1,0 +1,73 @@
+/** Formats the result of `experiment` as text or JSON. */
+import { present } from '../../base/assert.ts';
+import { grouped } from '../../base/numberText.ts';
+import { printable } from '../../base/quote.ts';
+import type { AskAnswer } from '../../experiments/askAnswer.ts';
+import type { AskPlan } from '../../experiments/askDots.ts';
+import { builtInQuestion, questionDocuments } from '../../experiments/askLibrary.ts';
+import { flagsFor } from '../../experiments/systemFlags.ts';
+import { askWords as words } from '../../i18n/en/askWords.ts';
+import type { Style } from '../io/style.ts';
+
+/** The bundled experiments, with the defaults of their fields. */
+export function experimentList(): string {
+  return Object.keys(questionDocuments)
+    .map((id) => {
+      const { name, fields } = present(builtInQuestion(id), id);
+      const values = fields.map((field) => `${field.name}=${[field.value].flat().join('-')}`);
+      return `${id.padEnd(19)}${name}\n${''.padEnd(19)}${values.join(' ')}\n`;
+    })
+    .join('\n');
+}
+
+export function experimentText(plan: AskPlan, answer: AskAnswer, style: Style): string {
+  const { name, fields, measure, times } = plan.question;
+  const leavesOut = words.leftOut(plan);
+  const { headline, detail } = words.advice(plan, answer);
+  const rows = words.summaryTable(plan, answer);
+  const width = (at: number): number => Math.max(...rows.map((row) => row[at]?.length ?? 0));
+  const advised = answer.advice.kind === 'compare' || !('column' in answer.advice) ? null : answer.advice.column;
+  const table = rows.map((row, line) => {
+    const cells = row.map((cell, at) => (at === 0 ? cell.padEnd(width(at)) : cell.padStart(width(at))));
+    return `${line - 1 === advised ? '>' : ' '} ${cells.join('   ')}`.trimEnd();
+  });
+  const hopeless = answer.columns.flatMap((column, place) =>
+    column.never === column.dots && !detail.includes(words.whyNever(plan, place, column))
+      ? [`${words.column(plan, place)}: ${words.whyNever(plan, place, column)}`]
+      : [],
+  );
+  const { axis, dots } = words.measures[measure];
+  const parts = [
+    [
+      name,
+      ...fields.map((field) => `  ${field.label}: ${words.value(field.name, plan.values[field.name] ?? field.value)} (${field.name})`),
+    ],
+    [headline, detail],
+    [`${axis}, in ${grouped(times)} ${dots} each:`, ...table],
+    answer.advice.kind === 'noMajority' ? [] : hopeless,
+    leavesOut.length === 0 ? [] : [`${words.leavesOut}:`, ...leavesOut.map((sentence) => `  ${sentence}`)],
+  ];
+  const safe = (lines: readonly string[]): string => lines.map((line) => printable(line, 1000)).join('\n');
+  return `${parts
+    .filter((lines) => lines.length > 0)
+    .map(safe)
+    .map((text, part) => (part <= 1 ? text.replace(/^.*/, style.bold) : text.replace(/^>.*/m, style.green)))
+    .join('\n\n')}\n`;
+}
+
+export function experimentJson(plan: AskPlan, answer: AskAnswer): string {
+  const { name, measure, times } = plan.question;
+  const flags = flagsFor(plan, answer);
+  const exported = plan.system !== null && {
+    system: plan.system,
+    flags: flags && { text: flags.text, timeoutMs: flags.timeoutMs, ...words.flagNotes(plan, flags) },
+  };
+  const columns = plan.columns.map(({ values, printed }, place) => ({
+    label: words.column(plan, place),
+    values,
+    ...answer.columns[place],
+    ...(Object.keys(printed).length > 0 && { printed }),
+  }));
+  const advice = { ...answer.advice, ...words.advice(plan, answer) };
+  return `${JSON.stringify({ question: name, measure, fields: plan.values, times, advice, ...exported, columns, leavesOut: words.leftOut(plan) }, null, 2)}\n`;
+}

@@ -1,0 +1,59 @@
+/** Formats the grades of answers that are runs. Answers that are code are printed by ../userCode/gradeClass.ts. */
+import { printable } from '../../base/quote.ts';
+import { homework as words } from '../../i18n/en/homeworkWords.ts';
+import { type Batch, totalsOf } from '../../session/homework/batch.ts';
+import { isCounted } from '../../session/homework/duplicates.ts';
+import type { Style } from '../io/style.ts';
+
+export const MAX_CELL_LENGTH = 80;
+
+/** The right-aligned columns: actions, time and row. */
+const NUMBER_COLUMNS = [2, 3, 4];
+
+export function homeworkTable(batch: Batch, style: Style): string {
+  const { task, rows } = batch;
+  // The CSV ends with the row's number. Here the long note comes last.
+  const all = words.table(rows).map((row) => [...row.slice(0, -2), ...row.slice(-2).reverse()]);
+  const cells = all.map((row) => row.map((cell) => (typeof cell === 'number' ? String(cell) : printable(cell ?? '', MAX_CELL_LENGTH))));
+  const widths = (cells[0] ?? []).map((_, column) => Math.max(...cells.map((row) => (row[column] ?? '').length)));
+  const lines = cells.map((row) =>
+    row
+      .map((cell, i) => (NUMBER_COLUMNS.includes(i) ? cell.padStart(widths[i] ?? 0) : cell.padEnd(widths[i] ?? 0)))
+      .join('  ')
+      .trimEnd(),
+  );
+  const colored = lines.map((line, i) => (i === 0 ? style.dim(line) : colorByVerdict(line, rows[i - 1], style)));
+  const { passed, students } = totalsOf(batch);
+  const head = task === null ? '' : `${printable(task.title, MAX_CELL_LENGTH)}: `;
+  return `${head}${words.answers.of(passed, students)} ${words.answers.passed}\n\n${colored.join('\n')}\n`;
+}
+
+export function homeworkJson({ task, rows }: Batch): string {
+  const answers = rows.map((judged) => {
+    const { row, name, verdict, linkNames, same } = judged;
+    return {
+      row,
+      name,
+      passed: verdict.kind === 'passed',
+      verdict: verdict.kind,
+      ...verdict,
+      kind: undefined,
+      linkNames,
+      same,
+      mayBeCopied: judged.mayBeCopied,
+      duplicateOf: judged.duplicateOf?.row ?? null,
+      note: words.note(judged),
+    };
+  });
+  return `${JSON.stringify({ task: task?.title ?? null, answers }, null, 2)}\n`;
+}
+
+/** A row that passed is green. One that doesn't count, such as a duplicate, is dimmed. */
+export function colorByVerdict(
+  line: string,
+  row: (Parameters<typeof isCounted>[0] & { readonly verdict: { readonly kind: string } }) | undefined,
+  style: Style,
+): string {
+  if (row === undefined || !isCounted(row)) return style.dim(line);
+  return row.verdict.kind === 'passed' ? style.green(line) : line;
+}

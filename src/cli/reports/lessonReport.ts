@@ -1,0 +1,87 @@
+/** Formats a lesson for its author: the events of each step with their times, the right answers, and the goals. */
+import { happened } from '../../i18n/en/happened/happened.ts';
+import { plain } from '../../i18n/text.ts';
+import type { DoStep, Lesson, LessonStep, Option, PredictStep, RevealStep } from '../../scenarios/lesson/lessonDocument.ts';
+import type { SeenMoment } from '../../session/lessons/holds.ts';
+import { answerOf, decidedRules, heardBy, rightOf } from '../../session/lessons/lessonAnswers.ts';
+import { acted, lessonSegment } from '../../session/lessons/lessonRun.ts';
+import { fewestActions, goalNow, isDone } from '../../session/lessons/practice.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { interestOf } from '../../trace/grain.ts';
+
+export function lessonLines({ number, name, steps }: Lesson): string[] {
+  return [`${number} ${name}`, ...steps.flatMap((step, i) => ['', `${i + 1} ${step.kind}, ${whenOf(step)}`, ...linesOf(step)])];
+}
+
+function whenOf(step: LessonStep): string {
+  return 'until' in step ? `${step.at} to ${step.until} ms` : `at ${step.at} ms`;
+}
+
+function linesOf(step: LessonStep): string[] {
+  switch (step.kind) {
+    case 'show':
+      return [...eventsOf(lessonSegment(step.run, step.at, step.until)), ...nodesOf(lessonSegment(step.run, step.at, step.until))];
+    case 'predict':
+      return prediction(step);
+    case 'reveal':
+      return reveal(step);
+    case 'do':
+      return practice(step);
+    case 'play':
+      return nodesOf(lessonSegment(step.run, step.at, step.at));
+  }
+}
+
+function prediction(step: PredictStep): string[] {
+  const seen = lessonSegment(step.run, step.at, step.until);
+  const answer = answerOf(step);
+  const options = step.asks.by === 'choice' ? marked(step.asks.options, seen) : [`  answer: ${JSON.stringify(answer)}`];
+  return [...eventsOf(seen), ...nodesOf(seen), `  ${step.question}`, ...options, `  hears: ${heardBy(step, answer, answer)}`];
+}
+
+function reveal(step: RevealStep): string[] {
+  const rules = decidedRules(step).map(
+    ({ event, left, sign, right, names, so }) => `  event ${event}: ${left} ${sign} ${right} (${names}) ${so}`,
+  );
+  return [...rules, ...marked(step.saw, lessonSegment(step.run, step.at, step.until))];
+}
+
+function practice(step: DoStep): string[] {
+  const tried = (what: string, steps: DoStep['solve']): string[] => {
+    const seen = acted(step.run, step.at, steps);
+    const goals = step.goals.map((goal) => goalNow(goal, seen));
+    return [
+      `  ${what}, ${seen.time} ms: ${isDone(step, seen) ? 'done' : 'not done'}`,
+      ...eventsOf(seen),
+      ...goals.map(
+        ({ reached, text, figures }) =>
+          `  ${reached ? 'x' : ' '} ${text}${figures === null ? '' : `, ${figures.left} ${figures.sign} ${figures.right}`}`,
+      ),
+    ];
+  };
+  return [
+    `  fewest known: ${fewestActions(step)}`,
+    ...tried('before', []),
+    ...tried('solve', step.solve),
+    ...step.ways.flatMap((steps, i) => tried(`way ${i + 1}`, steps)),
+    ...step.misses.flatMap((steps, i) => tried(`miss ${i + 1}`, steps)),
+  ];
+}
+
+function marked(options: readonly Option[], seen: SeenMoment): string[] {
+  const right = rightOf(options, seen);
+  return options.map(({ text }, i) => `  ${right.includes(i) ? 'x' : ' '} ${text}`);
+}
+
+function eventsOf({ events }: { readonly events: readonly TraceEvent[] }): string[] {
+  return events
+    .filter((event) => interestOf(event) === 'decision')
+    .map((event) => `  ${event.time.toFixed(1).padStart(8)}  ${plain(happened(event))} [${event.notes.map(({ what }) => what).join(' ')}]`);
+}
+
+function nodesOf({ nodes }: Pick<SeenMoment, 'nodes'>): string[] {
+  return nodes.map(
+    ({ id, status, role, currentTerm, entries, commitIndex }) =>
+      `  ${id} ${status === 'up' ? role : status}, term ${currentTerm}, log ${entries.map(({ term }) => term).join(' ') || 'empty'}, committed ${commitIndex}`,
+  );
+}

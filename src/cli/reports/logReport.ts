@@ -1,0 +1,187 @@
+/** Formats the result of `check-logs`: the JSON document, and the same findings as sentences. */
+import { counted } from '../../i18n/en/nouns.ts';
+import { printable } from '../../base/quote.ts';
+import { importers } from '../../i18n/en/importerWords.ts';
+import { lostLeader as leaderWords } from '../../i18n/en/lostLeader.ts';
+import { type CheckVerdict, linesOf } from '../../importers/checks/checkVerdict.ts';
+import { outcomeOfLogs, unreadOf } from '../../importers/checks/coverage.ts';
+import type { ForeignTrace } from '../../importers/foreignTrace.ts';
+import { ledTerms } from '../../importers/read.ts';
+import { clockOf } from '../../importers/stamps.ts';
+import { changesByCause, type LeaderChange, type LeaderReport, type LogStatement, mainReport } from '../../importers/why/leaderReport.ts';
+import { textOfTime } from '../../session/importedLogs/fileRanges.ts';
+import { statusLine, type Style } from '../io/style.ts';
+import { asText } from '../io/terminal.ts';
+
+/** The sentences that accompany the JSON, on standard error. The last line stays in sight, so it has what matters most. */
+export function logFindings(trace: ForeignTrace, verdicts: readonly CheckVerdict[]): string[] {
+  const outcome = outcomeOfLogs(trace, verdicts);
+  const [summary, changes] = [importers.summary(trace, verdicts), leaderChangeLines(trace)];
+  return outcome === 'violated' || outcome === 'undecided' ? [...changes, ...summary] : [...summary, ...changes];
+}
+
+const STATUS = { holds: 'passed', partial: 'undecided', unchecked: 'undecided', undecided: 'undecided', violated: 'failed' } as const;
+
+/** What a terminal gets in place of the JSON: what was read, why leaders changed, and the verdict last. */
+export function logSummary(trace: ForeignTrace, verdicts: readonly CheckVerdict[], style: Style): string {
+  const lineCount = trace.files.reduce((sum, { lineStarts }) => sum + lineStarts.length - 1, 0);
+  const sizes = [
+    counted(trace.files.length, 'file'),
+    counted(lineCount, 'line'),
+    ...(trace.lanes.length > 0 ? [counted(trace.lanes.length, 'node')] : []),
+  ];
+  const summary = importers.summary(trace, verdicts);
+  const verdict = summary.pop() ?? '';
+  const changes = leaderChangeLines(trace);
+  const answer = changes.pop();
+  return asText([
+    style.dim(`Read ${sizes.join(', ')}.`),
+    '',
+    ...(answer === undefined ? [] : [...changes, style.bold(answer), '']),
+    ...summary,
+    statusLine(STATUS[outcomeOfLogs(trace, verdicts)], verdict, style),
+  ]);
+}
+
+export function logDocument(trace: ForeignTrace, verdicts: readonly CheckVerdict[]): object {
+  return {
+    files: trace.files.map(({ name, format, firstLine, lineStarts, told }) => ({
+      name,
+      format,
+      firstLine,
+      lines: lineStarts.length - 1,
+      told,
+    })),
+    nodes: trace.lanes.map(({ label, node, cluster }) => ({ name: label, node, cluster: trace.clusters[cluster]?.title ?? null })),
+    why: whyJson(trace),
+    terms: termsOf(trace),
+    outcome: outcomeOfLogs(trace, verdicts),
+    unread: unreadOf(trace).map((trouble) => ({
+      says: importers.trouble(trace, trouble),
+      line: importers.place(trace, trouble),
+      count: trouble.count,
+    })),
+    verdicts: verdicts.map((verdict) => ({
+      check: verdict.check,
+      result: verdict.result,
+      says: importers.verdict(verdict),
+      ...(verdict.result !== 'unasked' && { compared: verdict.asked }),
+      ...(verdict.result === 'holds' && verdict.isPartial === true && { partial: true }),
+      ...(verdict.result === 'holds' && verdict.initial !== undefined && { initialValues: verdict.initial }),
+      ...(verdict.result === 'violated'
+        ? {
+            violations: verdict.found.map((found) => ({
+              says: importers.violation(trace, found),
+              lines: linesOf(trace, found).map((line) => importers.place(trace, line)),
+            })),
+          }
+        : {}),
+    })),
+  };
+}
+
+function termsOf(trace: ForeignTrace): object[] {
+  const labels = new Map(trace.lanes.map(({ cluster, node, label }) => [`${cluster} ${node}`, label]));
+  const when = (ms: number | null): string | null => (ms === null ? null : clockOf(ms) === 'date' ? new Date(ms).toJSON() : textOfTime(ms));
+  return ledTerms(trace).map(({ cluster, term, leader, from, until }) => ({
+    term,
+    leader,
+    name: labels.get(`${cluster} ${leader}`) ?? leader,
+    from: when(from),
+    until: when(until),
+    cluster: trace.clusters[cluster]?.title ?? null,
+  }));
+}
+
+// Why leaders changed: `"why"` in the JSON, and the same as sentences.
+
+/** More changes than this are grouped by cause. */
+const LISTED_MAX = 8;
+
+function whyJson(trace: ForeignTrace): object {
+  const main = mainReport(trace.why);
+  return {
+    cause: main?.changes[main.main]?.cause ?? 'none',
+    ...(main === undefined
+      ? {}
+      : {
+          says: leaderWords.headline(main),
+          missingLogs: main.coverage.missing.map((name) => labelOf(main, name)),
+          filteredLogs: main.coverage.filtered.map((name) => labelOf(main, name)),
+        }),
+    changes: trace.why.flatMap((report) => report.changes.map((change) => changeJson(trace, report, change))),
+  };
+}
+
+const labelOf = ({ members }: LeaderReport, member: string | null): string | null =>
+  members.find(({ name }) => name === member)?.label ?? member;
+
+function changeJson(trace: ForeignTrace, report: LeaderReport, change: LeaderChange): object {
+  const { from, to, withoutLeaderMs, cause, certain, wanted, went, wasnt } = change;
+  return {
+    ...(trace.clusters.length > 1 ? { cluster: trace.clusters[report.cluster]?.title ?? null } : {}),
+    at: timeOf(report, change),
+    from: labelOf(report, from),
+    to: labelOf(report, to),
+    withoutLeaderMs,
+    cause,
+    certain,
+    alternatives: change.rivals ?? [],
+    wanted,
+    evidence: placesOf(trace, [...went, ...wasnt]),
+  };
+}
+
+function timeOf({ isTimed }: LeaderReport, { at }: LeaderChange): string | number | null {
+  if (!isTimed) return null;
+  return clockOf(at) === 'date' ? new Date(at).toJSON() : clockOf(at) === 'day' ? new Date(at).toJSON().slice(11, -1) : at;
+}
+
+/** The JSON has a number for stamps without a year or a clock. People get the stamp as the log has it, or the number with its unit. */
+function timeText(report: LeaderReport, change: LeaderChange): string {
+  const time = timeOf(report, change) ?? '';
+  if (typeof time === 'string') return time;
+  return clockOf(time) === 'run' ? `${Number(time.toFixed(3))} ms` : textOfTime(time);
+}
+
+function placesOf(trace: ForeignTrace, statements: readonly LogStatement[]): string[] {
+  return [...new Set(statements.flatMap(({ lines }) => lines.map((line) => importers.place(trace, line))))];
+}
+
+/** The proof comes first and the answer last, where a terminal leaves it in sight. */
+function leaderChangeLines(trace: ForeignTrace): string[] {
+  const report = mainReport(trace.why);
+  if (report === undefined) return [];
+  const change = report.changes[report.main];
+  const section = (title: string, lines: readonly string[]): string[] =>
+    lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)];
+  const withPlaces = (statements: readonly LogStatement[]): string[] =>
+    statements.map((each) => `${leaderWords.statement(each)}${each.count === 0 ? '' : ` (${placesOf(trace, [each]).join(', ')})`}`);
+  const open = leaderWords.open(report, change);
+  const title = trace.why.length > 1 ? trace.clusters[report.cluster]?.title : null;
+  return [
+    ...(report.clocksApartMs === null ? [] : [leaderWords.clocksApart(report.clocksApartMs)]),
+    ...section(leaderWords.table.label, report.changes.length > 1 ? changeRows(report) : []),
+    ...section(leaderWords.sections.went, withPlaces(change?.went ?? [])),
+    ...section(leaderWords.sections.wasnt, withPlaces(change?.wasnt ?? [])),
+    ...section(
+      leaderWords.sections.close,
+      report.closeCalls.length === 0 ? [] : [leaderWords.closeness(report), ...withPlaces(report.closeCalls)],
+    ),
+    ...section(leaderWords.sections.looked, withPlaces(report.remarks)),
+    ...section(
+      leaderWords.sections.open,
+      [open?.text ?? '', open?.command === undefined ? '' : `$ ${open.command}`, leaderWords.absent(report)].filter((line) => line !== ''),
+    ),
+    `${typeof title === 'string' ? `${printable(title, 60)}: ` : ''}${leaderWords.headline(report)} ${leaderWords.summary(report)}`.trim(),
+  ];
+}
+
+function changeRows(report: LeaderReport): string[] {
+  const { changes } = report;
+  if (changes.length <= LISTED_MAX)
+    return changes.map(
+      (change) => `${timeText(report, change)}  ${leaderWords.fromTo(change)}  ${leaderWords.why(change)} (${leaderWords.gap(change)})`,
+    );
+  return changesByCause(changes).map(leaderWords.group);
+}

@@ -1,0 +1,78 @@
+/** Formats the outcome of `scenario` for people. */
+import { counted } from '../../i18n/en/nouns.ts';
+import { grouped } from '../../base/numberText.ts';
+import { printable } from '../../base/quote.ts';
+import { REPORT_LINE_MAX, stepLines, uncheckedLine, UNDECIDED, violationLine } from '../../i18n/en/scenarioReport.ts';
+import type { Scenario } from '../../scenarios/decodedScenario.ts';
+import type { ScenarioOutcome } from '../../scenarios/runner.ts';
+import { alignColumns, statusLine, type Style } from '../io/style.ts';
+import { asText } from '../io/terminal.ts';
+
+/** A summary lists this many notes and failed steps, and the terms of this many entries of each log. */
+const MAX_STEP_LINES = 8;
+const MAX_LOG_ENTRIES = 16;
+
+/** Every note, failed step and violation. These lines accompany the JSON, on standard error. */
+export function scenarioProblems(scenario: Scenario, outcome: ScenarioOutcome): string[] {
+  const violations = outcome.state.violations.map((violation) => `violated: ${violationLine(violation)}`);
+  return [...stepProblems(scenario, outcome), ...(outcome.undecided ? [UNDECIDED] : []), ...violations].map(printableLine);
+}
+
+function stepProblems({ steps }: Scenario, { reports, unchecked }: ScenarioOutcome): string[] {
+  return [...unchecked.map((each) => uncheckedLine(each, steps.length)), ...reports.flatMap((report) => stepLines(report, steps.length))];
+}
+
+function printableLine(line: string): string {
+  return printable(line, REPORT_LINE_MAX);
+}
+
+/** What a terminal gets in place of the JSON: a table of the nodes, and the verdict last. */
+export function scenarioSummary(
+  scenario: Scenario,
+  outcome: ScenarioOutcome,
+  { nodeIds, eventCount }: { readonly nodeIds: readonly string[]; readonly eventCount: number },
+  style: Style,
+): string {
+  const { time, nodes, requests } = outcome.state;
+  const rows = nodeIds.flatMap((id) => {
+    const node = nodes[id];
+    if (node === undefined) return [];
+    const log = `${node.logTerms.length > MAX_LOG_ENTRIES || node.snapshotIndex > 0 ? '… ' : ''}${node.logTerms.slice(-MAX_LOG_ENTRIES).join(' ')}`;
+    return [[printable(id, 40), node.up ? node.role : 'down', `${node.term}`, `${node.commitIndex}`, log || 'empty']];
+  });
+  const [header = '', ...table] = alignColumns([['node', 'role', 'term', 'commit', 'log (terms)'], ...rows]);
+  const statuses = [...new Set(requests.map(({ status }) => status))];
+  const counts = statuses.map((status) => `${grouped(requests.filter((request) => request.status === status).length)} ${status}`);
+  return asText([
+    ...(scenario.name ? [style.bold(printable(scenario.name, 200))] : []),
+    `${counted(scenario.steps.length, 'step')}, ${counted(eventCount, 'event')}, ${grouped(Math.round(time))} ms of virtual time`,
+    ...(counts.length === 0 ? [] : [`Requests: ${counts.join(', ')}`]),
+    '',
+    style.dim(header),
+    ...table,
+    '',
+    ...verdictLines(scenario, outcome, style),
+  ]);
+}
+
+function verdictLines(scenario: Scenario, outcome: ScenarioOutcome, style: Style): string[] {
+  const { violations } = outcome.state;
+  const problems = stepProblems(scenario, outcome).map(printableLine);
+  const failures = problems.filter((line) => !line.startsWith('note: '));
+  const notes = problems.filter((line) => line.startsWith('note: '));
+  const firstOfEachProperty = violations.filter(
+    (violation) => violations.find(({ property }) => property === violation.property) === violation,
+  );
+  const shown = [
+    ...notes.slice(0, MAX_STEP_LINES),
+    ...failures.slice(0, MAX_STEP_LINES).map((line) => statusLine('failed', line, style)),
+    ...firstOfEachProperty.map((violation) => statusLine('failed', printableLine(violationLine(violation)), style)),
+  ];
+  const hidden = problems.length + violations.length - shown.length;
+  return [
+    ...shown,
+    ...(hidden > 0 ? [style.dim(`${grouped(hidden)} more not shown. --json lists them all.`)] : []),
+    ...(outcome.undecided ? [statusLine('undecided', UNDECIDED, style)] : []),
+    ...(outcome.ok && !outcome.undecided ? [statusLine('passed', 'No expectation failed, and no property was violated.', style)] : []),
+  ];
+}

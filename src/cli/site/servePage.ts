@@ -1,0 +1,50 @@
+/** Starts the page's server for a command, prints its address, and opens the browser. */
+import { printable } from '../../base/quote.ts';
+import type { Installation } from '../parser/command.ts';
+import type { OptionValues } from '../parser/options.ts';
+import { errorMessage, UsageError } from '../parser/usageError.ts';
+import { integer } from '../parser/values.ts';
+import { addressesOf, freePort, type ServedFile, openBrowser, portIsFree, serveSite, type WatchedFile } from './siteServer.ts';
+
+/** The options of every command that serves the page. */
+export const PAGE_OPTIONS = {
+  port: { value: 'N', parse: integer(0, 65_535), help: 'Use this port (also PORT). Default: 4173, or the next free one' },
+  'no-open': { help: 'Don’t open a browser' },
+  open: { help: 'Open a browser, which npm start doesn’t by default' },
+} as const;
+
+interface PageRequest {
+  readonly host: string;
+  readonly options: OptionValues<typeof PAGE_OPTIONS>;
+  /** The files that the page may fetch. */
+  readonly files: readonly ServedFile[] | WatchedFile;
+  /** What follows the server's address: a query or a fragment. */
+  readonly suffix: string;
+}
+
+export async function servePage(
+  { host, options, files, suffix }: PageRequest,
+  installation: Installation,
+  printLine: (text: string) => void,
+): Promise<void> {
+  const { PORT } = process.env;
+  const site = await installation.site();
+  const port = await choosePort(options.port ?? (PORT ? PAGE_OPTIONS.port.parse(PORT, 'PORT') : undefined), host);
+  const server = await serveSite(site, { port, host }, files).catch((error: unknown) => {
+    throw new UsageError(`Can’t listen at ${printable(host, 60)}, port ${port}: ${errorMessage(error)}`);
+  });
+  const { here, others } = addressesOf(host, server.port);
+  const lines = [`Raft Playground: ${here}${suffix}`, ...others.map((address) => `For others:      ${address}${suffix}`)];
+  printLine(`\n  ${lines.join('\n  ')}\n\n  Open it in a browser. Ctrl+C stops it.\n`);
+  if (!options['no-open'] && (installation.opensBrowser || options.open)) openBrowser(`${here}${suffix}`);
+}
+
+async function choosePort(wanted: number | undefined, host: string): Promise<number> {
+  if (wanted === undefined) {
+    const port = await freePort(host);
+    if (port === null) throw new UsageError('No port from 4173 on is free. Choose one: --port 8080');
+    return port;
+  }
+  if (wanted === 0 || (await portIsFree(wanted, host))) return wanted;
+  throw new UsageError(`Port ${wanted} is in use. Choose another one, or leave the port out to get a free one.`);
+}

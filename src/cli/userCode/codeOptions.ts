@@ -1,0 +1,18 @@
+/** What the commands that run a user's code have in common. The command line has no sandbox, so code inside a document runs only on request. */
+import { write } from '../../i18n/en/writeWords.ts';
+import { readSeed } from '../../session/homework/codeGrade.ts';
+import { displayName } from '../io/files.ts';
+import { ArgumentError, UsageError } from '../parser/usageError.ts';
+
+export const RUN_CODE_OPTION = { help: 'Run the code in the file. It runs on this machine with your rights, so read it first' } as const;
+
+export function codeNotAllowed(file: string): UsageError {
+  return new UsageError(`${displayName(file)} holds code, which would run on this machine. Read it first, then add --run-code.`);
+}
+
+/** Parses `--seed` of `test` and `homework`. */
+export function gradingSeed(text: string, option: string): number {
+  const seed = readSeed(text);
+  if (seed === null) throw new ArgumentError(`${option}: ${write.homework.badSeed}`);
+  return seed;
+}

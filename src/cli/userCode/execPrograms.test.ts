@@ -1,0 +1,67 @@
+/** `test --exec`: the examples pass, and a program that breaks the protocol gets a sentence. */
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { requireProgram } from '../../testing/installed.ts';
+import { fullOnly } from '../../testing/sweep.ts';
+import { testCommand } from '../commands/test.ts';
+import { runWith } from '../parser/command.testkit.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'exec-'));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+async function tested(command: string, args: readonly string[], patienceMs = 60_000): Promise<{ code: number | null; said: string }> {
+  let said = '';
+  const print = (text: string): void => void (said += text);
+  const serve = (): never => expect.unreachable();
+  const code = await runWith(testCommand, ['--exec', command, ...args], { print, printError: print, serve, patienceMs });
+  return { code, said };
+}
+
+fullOnly(it)('passes the example in Python', { timeout: 600_000 }, async () => {
+  requireProgram('python3');
+  expect(await tested('python3 docs/examples/raft_node.py', ['--quick'])).toMatchObject({ code: 0 });
+});
+
+fullOnly(it)('passes the example in Go', { timeout: 600_000 }, async () => {
+  requireProgram('go');
+  const built = join(folder, 'node');
+  execFileSync('go', ['build', '-o', built, 'docs/examples/raft_node.go']);
+  expect(await tested(`"${built}"`, ['--quick'])).toMatchObject({ code: 0 });
+});
+
+let programs = 0;
+
+/** A program that answers `start`, and does `then` with every other line. */
+function program(then: string): string {
+  const file = join(folder, `program${(programs += 1)}.cjs`);
+  const each = `(text) => { const line = JSON.parse(text); if (line.input === 'start') console.log('{}'); else { ${then} } }`;
+  writeFileSync(file, `require('node:readline').createInterface({ input: process.stdin }).on('line', ${each});`);
+  return `"${process.execPath}" "${file}"`;
+}
+
+it.each([
+  ['console.log("electing")', 'one JSON object, and wrote this: electing'],
+  [
+    'console.error("out of luck"); process.exit(3)',
+    'ended (exit code 3) while it still had to answer. On standard error it said:\nout of luck',
+  ],
+  ['console.log(\'{"sends":[]}\')', 'sends is []'],
+])('tells of a program that does %s', { timeout: 60_000 }, async (then, sentence) => {
+  const { code, said } = await tested(program(then), ['--stage', 'stand']);
+  expect([code, said]).toEqual([1, expect.stringContaining(sentence)]);
+});
+
+it('ends a program that gives no answer', { timeout: 60_000 }, async () => {
+  const { code, said } = await tested(program('for (;;);'), ['--stage', 'stand'], 200);
+  expect([code, said]).toEqual([1, expect.stringContaining('didn’t answer electionTimeout within 0.2 seconds')]);
+});
+
+it('shows and saves what a wrong program has read', { timeout: 60_000 }, async () => {
+  const { code, said } = await tested(program('console.log("{}")'), ['--stage', 'stand', '--runs', folder]);
+  expect([code, said]).toEqual([1, expect.stringMatching(/→ \{"input":"electionTimeout".*\n {2}← \{\}/)]);
+  const saved = /< (.*\.jsonl)/.exec(said)?.[1] ?? '';
+  expect(readFileSync(saved, 'utf8')).toMatch(/^\{"input":"start".*\n\{"input":"electionTimeout"/);
+});

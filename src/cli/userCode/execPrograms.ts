@@ -1,0 +1,133 @@
+/**
+ * The processes of `test --exec`, one for each node, asked line by line. A node's step can't wait for an event, so a second
+ * thread holds the pipes, and this one sleeps until that has the answer.
+ */
+import { spawnSync } from 'node:child_process';
+import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
+import { printable } from '../../base/quote.ts';
+import type { AskProgram } from '../../userCode/execNode.ts';
+import { Slipped } from '../../userCode/guards.ts';
+
+/** `says`: the end of standard error. */
+type PipeAnswer = string | { readonly status: string | null; readonly says: string; readonly pid?: number; readonly surplus?: string };
+
+/** As text, since the command line is shipped as one file. Each order gets one PipeAnswer. */
+const PIPES = String.raw`
+const { spawn } = require('node:child_process');
+const { port, flag, command, cwd } = require('node:worker_threads').workerData;
+const children = new Map();
+const answer = (child, what) => {
+  clearTimeout(child.timer);
+  child.asked = false;
+  port.postMessage(what);
+  Atomics.store(flag, 0, 1);
+  Atomics.notify(flag, 0);
+};
+const end = (id, child, status, surplus) => {
+  child.status ??= status;
+  if (!child.asked) return;
+  children.delete(id);
+  answer(child, { status, says: child.says, pid: status === null || surplus !== undefined ? child.process.pid : undefined, surplus });
+};
+const begin = (id) => {
+  const process = spawn(command, { shell: true, cwd });
+  const child = { process, text: '', says: '', asked: false, status: null, timer: null };
+  process.stdin.on('error', () => {});
+  process.stderr.setEncoding('utf8').on('data', (text) => (child.says = (child.says + text).slice(-4000)));
+  process.stdout.setEncoding('utf8').on('data', (text) => {
+    if (child.text.length > 64e6) return end(id, child, null, child.text.slice(0, 200));
+    child.text += text;
+    const at = text.includes('\n') && child.asked ? child.text.indexOf('\n') : -1;
+    if (at < 0) return;
+    const line = child.text.slice(0, at);
+    child.text = child.text.slice(at + 1);
+    answer(child, line);
+  });
+  process.on('error', (error) => end(id, child, error.message));
+  process.on('close', (code, signal) => end(id, child, signal === null ? 'exit code ' + code : 'signal ' + signal));
+  children.set(id, child);
+  return child;
+};
+port.on('message', (order) => {
+  if (order === null) {
+    for (const { process } of children.values()) process.stdin.end();
+    return answer({}, JSON.stringify([...children.values()].filter(({ status }) => status === null).map(({ process }) => process.pid)));
+  }
+  const [id, line, seconds] = order;
+  const child = children.get(id) ?? begin(id);
+  child.asked = true;
+  if (child.status !== null) return end(id, child, child.status);
+  if (child.text.trim() !== '') return end(id, child, null, child.text.trim().split('\n')[0]);
+  child.text = child.says = '';
+  child.timer = setTimeout(end, seconds * 1000, id, child, null);
+  child.process.stdin.write(line + '\n');
+});
+`;
+
+/** The first answer may have to wait for a compiler. */
+const FIRST_ANSWER_MS = 60_000;
+const ANSWER_MS = 5000;
+
+/** A shell or `go run` stands between this process and the program, so all below `pids` have to end with them. */
+function endWithChildren(pids: readonly number[]): void {
+  if (process.platform === 'win32') {
+    for (const pid of pids) spawnSync('taskkill', ['/pid', String(pid), '/t', '/f']);
+    return;
+  }
+  const table = spawnSync('ps', ['-A', '-o', 'pid=', '-o', 'ppid='], { encoding: 'utf8' }).stdout as string | null;
+  const pairs = (table ?? '').split('\n').map((row) => row.trim().split(/\s+/).map(Number));
+  const all = [...pids];
+  for (const parent of all) for (const [pid, ppid] of pairs) if (ppid === parent && pid !== undefined) all.push(pid);
+  for (const pid of all.reverse()) {
+    try {
+      process.kill(pid, 'SIGKILL');
+    } catch {
+      // It has ended on its own.
+    }
+  }
+}
+
+/** The first and the last lines: Go says what is wrong first, and Python last. */
+function shortened(says: string): string {
+  const lines = says.trim().split(/\r?\n/);
+  const kept = lines.length > 12 ? [...lines.slice(0, 6), '…', ...lines.slice(-5)] : lines;
+  return kept.map((line) => printable(line.replaceAll('\t', '  '), 200)).join('\n');
+}
+
+/** `command` is run by the shell in `cwd`, when a node is first asked. */
+export function startPrograms(command: string, cwd: string, laterMs = ANSWER_MS): { ask: AskProgram; end(): void } {
+  const { port1: port, port2 } = new MessageChannel();
+  const flag = new Int32Array(new SharedArrayBuffer(4));
+  const worker = new Worker(PIPES, { eval: true, execArgv: [], workerData: { port: port2, flag, command, cwd }, transferList: [port2] });
+  const running = new Set<string>();
+  const order = (what: unknown): PipeAnswer => {
+    Atomics.store(flag, 0, 0);
+    port.postMessage(what);
+    for (;;) {
+      Atomics.wait(flag, 0, 0);
+      // A wake-up may still be that of the answer before.
+      if (Atomics.load(flag, 0) === 1) return receiveMessageOnPort(port)?.message as PipeAnswer;
+    }
+  };
+  return {
+    ask(node, line, input) {
+      const seconds = (running.has(node) ? laterMs : FIRST_ANSWER_MS) / 1000;
+      running.add(node);
+      const answer = order([node, line, seconds]);
+      if (typeof answer === 'string') return answer;
+      running.delete(node);
+      const { status, pid, surplus } = answer;
+      const says = shortened(answer.says);
+      if (pid !== undefined) endWithChildren([pid]);
+      if (surplus !== undefined) throw new Slipped({ kind: 'garbage', text: printable(surplus, 200), line: null });
+      throw new Slipped(
+        status === null ? { kind: 'silent', input, seconds, says, line: null } : { kind: 'exited', status, says, line: null },
+      );
+    },
+    end() {
+      endWithChildren(JSON.parse(order(null) as string) as number[]);
+      port.close();
+      void worker.terminate();
+    },
+  };
+}

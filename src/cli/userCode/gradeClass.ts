@@ -1,0 +1,126 @@
+/** `homework --run-code`: grades answers that are code, one after the other, and prints each row when it has it. */
+import { printable } from '../../base/quote.ts';
+import { homework as words } from '../../i18n/en/homeworkWords.ts';
+import { write } from '../../i18n/en/writeWords.ts';
+import { tableText } from '../../session/homework/batch.ts';
+import { type CodeBatch, type CodeRow, codeTotalsOf } from '../../session/homework/codeBatch.ts';
+import { type GradingTerms, NOT_JUDGED } from '../../session/homework/codeGrade.ts';
+import { gradeAnswer, type GradingOptions } from '../../session/homework/codeGrading.ts';
+import { isCounted, isSameStudent, markDuplicates } from '../../session/homework/duplicates.ts';
+import type { Style } from '../io/style.ts';
+import type { Terminal } from '../io/terminal.ts';
+import { colorByVerdict, MAX_CELL_LENGTH } from '../reports/homeworkReport.ts';
+
+export type HomeworkFormat = 'table' | 'csv' | 'json';
+
+/** What one output format prints before the rows, for each, and after them. */
+interface RowPrinter {
+  readonly head: string;
+  row(row: CodeRow): string;
+  foot(rows: readonly CodeRow[]): string;
+}
+
+const isGraded = ({ verdict }: CodeRow): boolean => !NOT_JUDGED.includes(verdict.kind);
+
+/** The widths of the columns are known before any verdict is. */
+function tablePrinter({ task, rows: all }: CodeBatch, terms: GradingTerms, style: Style): RowPrinter {
+  const { columns, name, verdict, verdicts, tests, note } = write.homework;
+  const widest = (texts: readonly string[]): number =>
+    texts.reduce((most, text) => Math.max(most, printable(text, MAX_CELL_LENGTH).length), 0);
+  const [nameWidth, verdictWidth] = [widest([columns.name, ...all.map(name)]), widest(verdicts)];
+  const rowWidth = widest([columns.row, ...all.map(({ row }) => `${row}`)]);
+  const line = (cells: typeof columns): string =>
+    [
+      printable(cells.name, MAX_CELL_LENGTH).padEnd(nameWidth),
+      cells.verdict.padEnd(verdictWidth),
+      cells.tests.padStart('100 of 100'.length),
+      cells.row.padStart(rowWidth),
+      printable(cells.note, 3 * MAX_CELL_LENGTH),
+    ]
+      .join('  ')
+      .trimEnd();
+  return {
+    head: `${write.homework.terms(terms)}\n\n${style.dim(line(columns))}\n`,
+    row: (row) =>
+      `${colorByVerdict(line({ row: `${row.row}`, name: name(row), verdict: verdict(row), tests: tests(row), note: note(row) }), row, style)}\n`,
+    foot(marked) {
+      const { passed, students, notJudged } = codeTotalsOf(marked);
+      const rest = notJudged === 0 ? '' : `, ${notJudged} ${write.homework.notJudged}`;
+      return `\n${printable(task.title, MAX_CELL_LENGTH)}: ${words.answers.of(passed, students)} ${words.answers.passed}${rest}\n`;
+    },
+  };
+}
+
+function csvPrinter(_batch: CodeBatch, terms: GradingTerms): RowPrinter {
+  const { table } = write.homework;
+  return { head: tableText(table([], terms)), row: (row) => tableText(table([row], terms).slice(1)), foot: () => '' };
+}
+
+/** One document, so it's printed at the end. */
+function jsonPrinter({ task }: CodeBatch, terms: GradingTerms): RowPrinter {
+  const answer = (each: CodeRow): object => {
+    const { row, name, verdict, linkNames, same } = each;
+    const tests =
+      'of' in verdict
+        ? {
+            passed: verdict.passed,
+            of: verdict.of,
+            firstOpen: verdict.first?.test ?? null,
+            skipped: verdict.skipped,
+            leftOut: verdict.leftOut,
+          }
+        : null;
+    const note = write.homework.note(each);
+    return {
+      row,
+      name,
+      passed: verdict.kind === 'passed',
+      verdict: verdict.kind,
+      judged: isGraded(each),
+      tests,
+      linkNames,
+      same,
+      duplicateOf: each.duplicateOf?.row ?? null,
+      note,
+    };
+  };
+  return {
+    head: '',
+    row: () => '',
+    foot: (rows) => `${JSON.stringify({ task: task.title, stage: task.stage, ...terms, answers: rows.map(answer) }, null, 2)}\n`,
+  };
+}
+
+const printers = { table: tablePrinter, csv: csvPrinter, json: jsonPrinter };
+
+const PROGRESS_MS = 200;
+
+/** Returns whether every student has passed. */
+export async function gradeClass(
+  batch: CodeBatch,
+  format: HomeworkFormat,
+  { version, ...options }: GradingOptions & GradingTerms,
+  { print, progress, style }: Terminal,
+): Promise<boolean> {
+  const printer = printers[format](batch, { seed: options.seed, version }, style);
+  const rows = [...batch.rows];
+  let printed = 0;
+  print(printer.head);
+  for (const [at, row] of batch.rows.entries()) {
+    // The timer is needed because one answer can take many seconds.
+    const ticker = setInterval(() => progress(`Grading answer ${at + 1} of ${rows.length}`), PROGRESS_MS);
+    const grading =
+      row.answer !== null && row.verdict.kind === 'notRun' ? gradeAnswer(batch.task, row.answer.code, options) : Promise.resolve(null);
+    const grade = await grading.finally(() => clearInterval(ticker));
+    rows[at] = { ...row, verdict: grade ?? row.verdict };
+    // Which of a student's rows counts is known only when all of them are graded.
+    for (const marked of markDuplicates(rows).slice(printed, at + 1)) {
+      if (rows.slice(at + 1).some((later) => isSameStudent(later, marked))) break;
+      print(printer.row(marked));
+      printed += 1;
+    }
+  }
+  const marked = markDuplicates(rows);
+  print(printer.foot(marked));
+  return marked.filter(isCounted).every(({ verdict }) => verdict.kind === 'passed');
+}

@@ -1,0 +1,59 @@
+/** The parent's side of `test FILE`: starts the child process, prints what it sends, and ends it if it's stuck. */
+import { PATIENCE_MS } from '../../session/homework/codeGrading.ts';
+import { COMMAND } from '../io/invocation.ts';
+import { EXIT } from '../parser/command.ts';
+import type { SourceFile } from '../reports/testReport.ts';
+import { HEAP_LIMIT_MB, OUT_OF_MEMORY, startCodeProcess } from './codeProcesses.ts';
+import { type FileTestMessage, type FileTestRequest, problemText } from './testFile.ts';
+import { saveRuns, testProgressLine, type TestRunContext, type TestSettings } from './testRun.ts';
+
+/** Returns the exit code. `signal` cancels the tests. */
+export async function testInChildProcess(
+  file: SourceFile,
+  { selection, nodes, verbose, links, json: isJson, runsFolder }: TestSettings,
+  { print, printError, progress, clearProgress, style, patienceMs = PATIENCE_MS, start = startCodeProcess }: TestRunContext,
+  signal?: AbortSignal,
+): Promise<number> {
+  const code = { text: file.text, ...(nodes && { nodes }) };
+  const reportOptions = { verbose, links, hasColor: style.hasColor };
+  const order: FileTestRequest = { file, request: { ...selection, code }, reportOptions, isJson, wantsRuns: runsFolder !== undefined };
+  const last = await new Promise<FileTestMessage | null>((resolve) => {
+    let silence: ReturnType<typeof setTimeout> | undefined;
+    const end = (message: FileTestMessage | null): void => {
+      clearTimeout(silence);
+      clearProgress();
+      child.end();
+      resolve(message);
+    };
+    const giveUp = (says: string): void => end({ is: 'gaveUp', problem: { line: null, says } });
+    const child = start('test', {
+      hear(received) {
+        const message = received as FileTestMessage;
+        if (message.is === 'done' || message.is === 'gaveUp') return end(message);
+        clearTimeout(silence);
+        silence = setTimeout(() => giveUp(stuckMessage(patienceMs)), patienceMs);
+        return message.is === 'print' ? print(message.text) : progress(testProgressLine(message.finished));
+      },
+      died(death) {
+        const error = death.is === 'failed' ? death.error : '';
+        giveUp(error === OUT_OF_MEMORY ? OUT_OF_MEMORY_MESSAGE : `The tests couldn’t be finished. ${error}`);
+      },
+    });
+    signal?.addEventListener('abort', () => end(null));
+    child.send(order);
+  });
+  if (last?.is === 'gaveUp') {
+    const { problem } = last;
+    const document = { file: file.name, passed: false, summary: problem.says, slips: [problem], tests: [] };
+    print(isJson ? `${JSON.stringify(document, null, 2)}\n` : problemText(file, problem));
+    return EXIT.failed;
+  }
+  if (last?.is !== 'done') return EXIT.interrupted;
+  if (runsFolder !== undefined) printError(saveRuns(last.runs, runsFolder, (path) => `To watch one: ${COMMAND} ${path}`));
+  return last.passed ? EXIT.ok : EXIT.failed;
+}
+
+const OUT_OF_MEMORY_MESSAGE = `The code used too much memory, more than ${HEAP_LIMIT_MB} MB, and was ended. Look for a list that keeps growing.`;
+
+const stuckMessage = (ms: number): string =>
+  `The code didn’t come back for ${Math.ceil(ms / 1000)} s, and was ended without a verdict. Look for a step that takes very long, such as a regular expression or a huge list.`;

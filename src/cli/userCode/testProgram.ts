@@ -1,0 +1,71 @@
+/** `test --exec`: tests a program in any language. It has no source lines to point at, so what it read and wrote is shown instead. */
+import { printable } from '../../base/quote.ts';
+import { judgeCode } from '../../grader/judgeCode.ts';
+import { allowCode } from '../../hosts/nodeProgram.ts';
+import { slipSentence } from '../../i18n/en/slips.ts';
+import { ExecRunner } from '../../userCode/execNode.ts';
+import { Slipped } from '../../userCode/guards.ts';
+import { userPath } from '../io/invocation.ts';
+import { yieldToEventLoop } from '../io/terminal.ts';
+import { EXIT } from '../parser/command.ts';
+import { isPassed, judgementDocument, TestReport } from '../reports/testReport.ts';
+import { startPrograms } from './execPrograms.ts';
+import { saveRuns, testProgressLine, type TestRunContext, type TestSettings } from './testRun.ts';
+
+const LINES_SHOWN = 6;
+
+/** Returns the exit code. */
+export async function testProgram(command: string, settings: TestSettings, context: TestRunContext): Promise<number> {
+  const { selection, nodes, verbose, json, runsFolder } = settings;
+  const { print, printError, patienceMs } = context;
+  const reportOptions = { verbose, links: null, hasColor: context.style.hasColor };
+  const printDocument = (document: object): void => print(`${JSON.stringify({ command, ...document }, null, 2)}\n`);
+  const programs = startPrograms(command, userPath('.'), patienceMs);
+  try {
+    const runner = new ExecRunner(programs.ask);
+    allowCode(runner.run);
+    const report = new TestReport({ name: command, text: '' }, reportOptions, print);
+    const code = { text: command, ...(nodes && { nodes }) };
+    const pieces = judgeCode({ ...selection, code }, { takesSnapshots: () => runner.takesSnapshots, lens: null });
+    let next = pieces.next();
+    for (let finished = 0; ; next = pieces.next()) {
+      if (runner.gaveUp !== null) throw new Slipped(runner.gaveUp);
+      if (next.done === true) break;
+      context.progress(testProgressLine(finished));
+      if (next.value === null) continue;
+      finished += 1;
+      if (!json) report.add(next.value);
+      await yieldToEventLoop();
+    }
+    const judgement = next.value;
+    const failed = judgement.verdicts.flatMap(({ test, status, finding }) =>
+      status === 'failed' && finding?.node ? [{ test, ...finding, node: finding.node }] : [],
+    );
+    const linesOf = ({ run, event, node }: (typeof failed)[number]) => runner.linesOf(run, event, node);
+    if (json) printDocument({ slips: [], ...judgementDocument(judgement, reportOptions) });
+    else {
+      report.end(judgement);
+      for (const first of failed.slice(0, 1)) {
+        const lines = linesOf(first).map(({ is, text }) => `  ${is === 'read' ? '→' : '←'} ${printable(text, 400)}\n`);
+        if (lines.length > 0) print(`The last lines that ${first.node} read (→) and wrote (←):\n${lines.slice(-LINES_SHOWN).join('')}`);
+      }
+    }
+    if (runsFolder !== undefined) {
+      const read = (one: (typeof failed)[number]): string =>
+        linesOf(one)
+          .map(({ is, text }) => (is === 'read' ? `${text}\n` : ''))
+          .join('');
+      const files = failed.map((one) => ({ name: `${one.test}.jsonl`, text: read(one) }));
+      printError(saveRuns(files, runsFolder, (path) => `To give one to your program: ${printable(command, 100)} < ${path}`));
+    }
+    return isPassed(judgement) ? EXIT.ok : EXIT.failed;
+  } catch (error) {
+    if (!(error instanceof Slipped)) throw error;
+    const says = slipSentence(error.slip);
+    if (json) printDocument({ passed: false, summary: says, slips: [{ line: null, says }], tests: [] });
+    else print(`${says}\n`);
+    return EXIT.failed;
+  } finally {
+    programs.end();
+  }
+}

@@ -1,0 +1,41 @@
+/** What the two ways of running `test` share: on a file (testInChildProcess.ts), and on a program (testProgram.ts). */
+import type { startCodeProcess } from './codeProcesses.ts';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { JudgeRequest } from '../../grader/testVerdict.ts';
+import { displayName, withFile } from '../io/files.ts';
+import type { Terminal } from '../io/terminal.ts';
+
+export interface TestSettings {
+  /** Which tests run, and with which seed. */
+  readonly selection: Omit<JudgeRequest, 'code'>;
+  /** The nodes that run the user's code. Undefined: all of them. */
+  readonly nodes: readonly string[] | undefined;
+  readonly verbose: boolean;
+  readonly links: boolean;
+  readonly json: boolean;
+  /** Where the runs of failed tests are saved. */
+  readonly runsFolder: string | undefined;
+}
+
+export interface TestRunContext extends Terminal {
+  /** Code that is silent for this long is ended. */
+  readonly patienceMs?: number;
+  /** Tests replace the child process. */
+  readonly start?: typeof startCodeProcess;
+}
+
+export function testProgressLine(finished: number): string {
+  return `Testing: ${finished} finished`;
+}
+
+/** Saves the runs of failed tests, and returns a sentence that says so. `advice` gets the path of the first file. */
+export function saveRuns(files: readonly { name: string; text: string }[], folder: string, advice: (first: string) => string): string {
+  const shown = displayName(folder);
+  if (files[0] === undefined) return `No test failed, so nothing is written to ${shown}.`;
+  withFile(folder, 'write', (path) => {
+    mkdirSync(path, { recursive: true });
+    for (const { name, text } of files) writeFileSync(join(path, name), text);
+  });
+  return `The runs are in ${shown}. ${advice(join(shown, files[0].name))}`;
+}
