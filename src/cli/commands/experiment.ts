@@ -13,7 +13,7 @@ import { plain } from '../../i18n/text.ts';
 import { ScenarioDefect } from '../../scenarios/decode/reader.ts';
 import { exportScenario, printScenario } from '../../scenarios/export/export.ts';
 import { tableText } from '../../session/homework/batch.ts';
-import { runTrials } from '../experiments/trialThreads.ts';
+import { runTrialsOnThreads } from '../experiments/trialThreads.ts';
 import { readFileOrName } from '../io/bundled.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { defineCommand, EXIT } from '../parser/command.ts';
@@ -66,14 +66,14 @@ export const experimentCommand = defineCommand(
     if (outputs.length > 1) throw new ArgumentError(`Choose one of --${outputs.join(' and --')}.`);
     const source = await readFileOrName(name, 'experiment', () => Object.keys(questionDocuments).map((id) => ({ id })));
     const text = typeof source === 'string' ? source : `${JSON.stringify(questionDocuments[source.id], null, 2)}\n`;
-    const experiment = decodeExperiment(name, text);
+    const experiment = parseExperimentFile(name, text);
     if (options.source) return done(text);
     const system = options.for ?? null;
     if (system !== null && !advisesTimeout(experiment))
       throw new UsageError('--for needs an experiment that advises a timeout, such as election-timeout.');
     const plan = planQuestion({ ...experiment, times: options.trials ?? experiment.times }, fieldValues(experiment, assignments), system);
     if (options.play !== undefined) return done(trialAsScenario(plan, options.play));
-    const trials = await runTrials(plan, terminal, options.threads);
+    const trials = await runTrialsOnThreads(plan, terminal, options.threads);
     if (options.csv) return done(tableText(words.dotTable(plan, trials)));
     const answer = answerOf(plan, trials);
     if (options.json) return done(experimentJson(plan, answer));
@@ -101,7 +101,7 @@ function printAdvisedSettings(plan: AskPlan, answer: AskAnswer, { print, printEr
   return EXIT.ok;
 }
 
-function decodeExperiment(name: string, text: string): AskQuestion {
+function parseExperimentFile(name: string, text: string): AskQuestion {
   try {
     return decodeQuestion(text);
   } catch (error) {

@@ -18,7 +18,11 @@ export function* runBatches({ plan, taken }: SharedWork): Generator<AskDot[]> {
 }
 
 /** Returns all trials of the plan, in any order. */
-export async function runTrials(plan: AskPlan, terminal: Terminal, threads = Math.min(8, availableParallelism())): Promise<AskDot[]> {
+export async function runTrialsOnThreads(
+  plan: AskPlan,
+  terminal: Terminal,
+  threads = Math.min(8, availableParallelism()),
+): Promise<AskDot[]> {
   const work = { plan, taken: new Int32Array(new SharedArrayBuffer(4)) };
   const trials: AskDot[] = [];
   const collect = (batch: readonly AskDot[]): void => {
