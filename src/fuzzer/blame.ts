@@ -1,6 +1,11 @@
 /**
- * Which line of somebody's code did it. Where the code is a right text with a few changes, each change is taken back by
- * itself, and the find is played again: that is proof. Else it's the line that decided in the mistaken step.
+ * Finds the line of user code that is responsible for a counterexample, in one of two ways.
+ *
+ * 1. By reverting. If the code differs from a known correct source in only a few places, each change is reverted on its own and
+ *    the counterexample is replayed. If the failure disappears, that change is proven to matter. For example, if the user turned
+ *    `>=` into `>` in line 30 and also added a counter in line 52, only reverting line 30 fixes the run, so line 30 is blamed.
+ * 2. By tracing. Otherwise the blame goes to the line that made the decision in the step where the node diverged from the paper.
+ *    This is only a hint.
  */
 import type { CodeMark, CodeTrace } from '../trace/code.ts';
 import type { EventId } from '../trace/names.ts';
@@ -8,32 +13,45 @@ import type { ClusterCode, Run } from '../trace/run.ts';
 import type { Departure, FindBlame, KeptFind, StepAspect } from './huntFind.ts';
 import { replayFind } from './replayFind.ts';
 
-/** What a hunt has to be given to name lines. */
+/** The tools that the fuzzer needs to blame a failure on a line of user code. */
 export interface CodeLens {
-  /** What the code did in one event of a run. */
+  /** Returns the trace of the user code that ran during one event of a run. */
   readonly trace: (run: Run, event: EventId) => CodeTrace | null;
-  /** Texts in which nothing is known to be wrong, and from which the code may have been made. */
+  /** Sources with no known bugs, from which the user's code may have been derived. */
   readonly rightTexts: readonly string[];
 }
 
-/** Lines `from` up to `to` of the code, counted from 0, stand where the right text has `right`. */
+/**
+ * One hunk of a diff: the user's lines `from` (inclusive) to `to` (exclusive), counted from 0, replace the lines `correct` of the
+ * correct source.
+ */
 interface TextChange {
   readonly from: number;
   readonly to: number;
   readonly right: readonly string[];
 }
 
-/** With more changes than these the text is another one, and a change of more lines names no line. */
+/**
+ * A source that differs in more places than this is treated as unrelated. A change longer than `MAX_CHANGE_LINES` is too large to
+ * point to a line.
+ */
 const MOST_CHANGES = 12;
 const LONGEST_CHANGE = 4;
 const MOST_LINES = 1500;
 
-/** The one change without which the find is mended; null: there is none. */
+/**
+ * Blames the one change in `code`, relative to a correct source, whose reversal makes the saved counterexample pass. Null if
+ * there is no such change.
+ */
 export function blameByChange(kept: KeptFind, code: ClusterCode, rightTexts: readonly string[]): Omit<FindBlame, 'effectLine'> | null {
   return mendingChange(code.text, rightTexts, (text) => replayFind(kept, { ...code, text }).harm === null);
 }
 
-/** The one change in `code` without which the text `isRight`; null: there is none. Of several lines it names `suspect`, or the first. */
+/**
+ * Diffs `code` against the closest of `correctSources`, and returns the line of the one small change whose reversal makes
+ * `isCorrect` true. Null if there is no such change. If the change spans several lines, returns `suspect` if it is among them,
+ * otherwise the first.
+ */
 export function mendingChange(
   code: string,
   rightTexts: readonly string[],
@@ -52,7 +70,7 @@ export function mendingChange(
   };
   const small = changes.filter(({ from, to }) => to - from <= LONGEST_CHANGE);
   const single = small.find((change) => mends([change]));
-  // A line that was moved is two changes, and its new place is the one to show.
+  // A moved line appears as two changes, which must be reverted together. Blame its new position.
   const moved = single === undefined && small.length === changes.length && sizeOf(small) <= 2 * LONGEST_CHANGE && mends(small);
   const change = single ?? (moved ? small.find(({ from, to }) => to > from) : undefined);
   if (change === undefined) return null;
@@ -66,12 +84,11 @@ function sizeOf(changes: readonly TextChange[]): number {
   return changes.reduce((size, { from, to, right }) => size + to - from + right.length, 0);
 }
 
-/** A line without what doesn't run. */
 function codeOf(line: string): string {
   return line.replace(/\/\/.*|^\s*\/?\*.*/, '').replace(/\s+/g, '');
 }
 
-/** By the longest common subsequence. Changes of comments and spaces are none. */
+/** Diffs two sources by their longest common subsequence of lines, ignoring comments and white space. */
 function changesIn(lines: readonly string[], right: readonly string[]): TextChange[] {
   const [a, b] = [lines.map(codeOf), right.map(codeOf)];
   const width = b.length + 1;
@@ -115,14 +132,17 @@ const fields: Readonly<Partial<Record<StepAspect, string>>> = {
   lastApplied: 'lastApplied',
 };
 
-/** The line that wrote what `aspect` is about, in one step; null: none did. */
+/** Returns the trace point at which the user code wrote the state that `aspect` describes, during one step. Undefined if it didn't. */
 function writerOf({ marks }: CodeTrace, aspect: StepAspect): CodeMark | undefined {
   if (aspect === 'timer') return marks.findLast((mark) => mark.kind === 'did' && mark.what === 'resetElectionTimer');
   if (aspect === 'acknowledges' || aspect === 'claims') return marks.find(({ kind }) => kind === 'sent');
   return marks.findLast((mark) => mark.kind === 'set' && mark.field.split(/[.[]/)[0] === fields[aspect] && mark.from.text !== mark.to.text);
 }
 
-/** The line that tells a moment beside the mistake: the one that wrote what the mistake is about, else the one that decided. */
+/**
+ * Returns the line of user code to show for a key moment other than the mistake itself: the line that raised an error, else the
+ * line that wrote the state that `divergence` concerns, else the line that made the step's decision. Null if there is none.
+ */
 export function lineOfMoment(trace: CodeTrace, ofMistake: Departure | null): number | null {
   const { marks, decided, slip } = trace;
   if (slip !== null) return slip.line;
@@ -130,10 +150,13 @@ export function lineOfMoment(trace: CodeTrace, ofMistake: Departure | null): num
   return (written ?? marks.findLast(({ kind }) => kind === 'returned') ?? marks[decided ?? -1])?.line ?? null;
 }
 
-/** What the paper looks at before it does otherwise than the code did. */
+/**
+ * The condition that the paper checks in a step where user code diverged from it, such as the message's term or whether a log is
+ * up to date.
+ */
 export type PaperAsks = 'term' | 'votedFor' | 'granted' | 'role' | 'logs' | 'entryTerm' | 'count';
 
-/** How conditions about these are usually written. */
+/** Patterns that match how each check is usually written in user code. */
 const wordings: Readonly<Record<PaperAsks, RegExp>> = {
   term: /^(?!.*(last|prev|log)).*currentTerm/is,
   votedFor: /voted/i,
@@ -145,12 +168,13 @@ const wordings: Readonly<Record<PaperAsks, RegExp>> = {
 };
 
 /**
- * The line of the mistaken step. Where the paper asks something first, it's the condition that asks that. Otherwise it's
- * the line that wrote the wrong value. If there is no such line, it's the head of the handler that lacks it.
+ * Returns the line of user code to blame for a step that diverged from the paper. In order of preference, this is the line at
+ * which the code returned, the condition that corresponds to `referenceCheck` (or, if that is null, the line that wrote the wrong
+ * value), and the first line of the handler that lacks such a line.
  */
 export function lineOfMistake(trace: CodeTrace, { aspect }: Departure, asks: PaperAsks | null, isLaterTerm: boolean): number | null {
   const { marks, handlers } = trace;
-  // A later term may be looked at before the message's own handler. An earlier one has to stop that handler.
+  // A later term may be handled before the message's own handler runs. An earlier term has to be rejected by that handler.
   const handler = isLaterTerm && ['term', 'vote', 'role'].includes(aspect) ? handlers[0] : handlers.at(-1);
   const head = marks.findIndex((mark) => mark.kind === 'called' && mark.name === handler);
   const within = marks.slice(Math.max(0, head));
@@ -159,7 +183,10 @@ export function lineOfMistake(trace: CodeTrace, { aspect }: Departure, asks: Pap
   return (marks.findLast(({ kind }) => kind === 'returned') ?? written ?? marks[head])?.line ?? null;
 }
 
-/** Where the text declares a field that should have survived a crash. */
+/**
+ * Returns the line (from 1) that declares the field for `aspect` in `volatileState`, for blaming a field that should have
+ * survived a crash. Null if it isn't declared there.
+ */
 export function lineOfField(text: string, aspect: StepAspect): number | null {
   const lines = text.split('\n');
   const from = lines.findIndex((line) => line.includes('volatileState'));

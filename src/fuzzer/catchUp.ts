@@ -1,9 +1,10 @@
 /**
- * Liveness under load: every connected member catches up while writes continue. P5.3, P7, T4.2.1
+ * Checks liveness under load: every connected member must catch up while writes continue (paper §5.3 and §7, dissertation
+ * §4.2.1). Also generates the runs of the fuzzer's `load` arm, which end with this check.
  *
- * The other liveness checks stop the clients first, so they miss a follower that only gets there once the writes end.
- * This one writes at a fixed rate, whatever the replies say. No protocol could keep up with every rate, so the rate is
- * derived from the run's own limits: at most half of what the leader can get to a follower in the worst case.
+ * The other liveness checks stop the clients first, so they miss a follower that only catches up once the writes end. This check
+ * writes at a fixed rate, regardless of the replies. No protocol can keep up with every rate, so the rate is derived from the
+ * run's own limits: at most half of what the leader can deliver to a follower in the worst case.
  */
 import { createPrng, type Prng } from '../base/prng.ts';
 import type { SeenNode } from '../checking/logView.ts';
@@ -16,21 +17,27 @@ import { randomMixture, someOf, swarm } from './swarm.ts';
 import { Teller } from './teller.ts';
 import type { WatchedRun } from './watchedRun.ts';
 
-/** Without a limit on entries per message, the load is that of this limit. */
+/** The batch size from which the write rate is derived if `maxEntriesPerAppend` is unlimited. */
 const NOMINAL_BATCH = 3;
-/** A follower has this many times as long as its snapshot and the writes meanwhile take at worst. */
+/** A follower gets this multiple of the worst-case time for receiving its snapshot and the writes made meanwhile. */
 const SAFETY_FACTOR = 4;
-/** Round trips on top of that, for finding where the logs agree and for a change of members. */
+/** Extra round trips allowed for finding where the logs match, and for a membership change. */
 const EXTRA_ROUND_TRIPS = 60;
-/** A new leader starts every transfer over. After this many, the check ends without a verdict. */
+/** Each new leader restarts every snapshot transfer. After this many leaders, the check ends as `undecided`. */
 const MOST_LEADERS = 4;
-/** It also ends without one after this many writes in a row that found no leader: other checks are about elections. */
+/** The check also ends as `undecided` after this many write intervals in a row without a leader. Other checks cover elections. */
 const MOST_LEADERLESS_WRITES = 100;
 
-/** `undecided`: no leader lasted long enough, or the run has found something else. */
+/**
+ * The outcome of the check that followers catch up under load. `undecided` means that no leader lasted long enough, that the run
+ * failed in another way, or that only safety is checked.
+ */
 export type CatchUpVerdict = 'caughtUp' | 'behind' | 'undecided';
 
-/** Repairs the cluster, sets the network of `wait`, and writes until every member has caught up. Reports one that doesn't. */
+/**
+ * Repairs the cluster, applies the network conditions in `goal`, and keeps writing until every member has caught up. Reports a
+ * failure to `run` if a member doesn't catch up in time.
+ */
 export function requireCatchUp(run: WatchedRun, wait: CatchUpWait): CatchUpVerdict {
   if (run.terms.safetyOnly === true) return 'undecided';
   run.waitFor(wait);
@@ -58,7 +65,7 @@ function connect(run: WatchedRun, { loss, duplicate, latency: [least, most] }: C
   run.give({ type: 'network', link: null, settings: { loss, duplicate, latencyMs: [least * timeoutMs, most * timeoutMs] } });
 }
 
-/** The longest that a request and its reply take, plus the average wait for the heartbeat that repeats a lost one. */
+/** Returns the worst-case time for a request and its reply, plus the average wait for the heartbeat that repeats a lost one. */
 function roundTripMs({ simulation }: WatchedRun, { loss }: CatchUpWait): number {
   const { network, disk } = simulation.conditions;
   const arrives = (1 - loss) ** 2;
@@ -66,16 +73,16 @@ function roundTripMs({ simulation }: WatchedRun, { loss }: CatchUpWait): number 
 }
 
 /**
- * Where messages overtake each other, pipelining may gain nothing: a refusal and a probe, two round trips, then move one
- * message's entries. Half of that rate is written.
+ * Returns the time between two writes. If messages are reordered, pipelining may gain nothing: a rejection and a probe, which
+ * take two round trips, then deliver only one message's entries. The check writes at half of that rate.
  */
 function writeIntervalMs(run: WatchedRun, wait: CatchUpWait): number {
   return (4 * roundTripMs(run, wait)) / (run.simulation.setup.cluster.options.maxEntriesPerAppend ?? NOMINAL_BATCH);
 }
 
 /**
- * Writes for as long as `leader` leads its term. A member has caught up when it has applied all that the leader had
- * committed a few round trips ago: under load nobody is level with the leader for long.
+ * Keeps writing for as long as `leader` leads its current term. A member counts as caught up once it has applied everything that
+ * the leader had committed a few round trips earlier, because under load no follower stays level with the leader.
  */
 function watchTerm(run: WatchedRun, wait: CatchUpWait, leader: SeenNode): CatchUpVerdict {
   const { simulation } = run;
@@ -94,7 +101,8 @@ function watchTerm(run: WatchedRun, wait: CatchUpWait, leader: SeenNode): CatchU
     for (const other of simulation.observed) if ((other.node?.lastApplied ?? 0) >= target) caughtUp.add(other.id);
     const behind = firstBehind(current, caughtUp, wait.newVoter);
     if (behind === null) return 'caughtUp';
-    // A chunk takes a round trip, and the writes meanwhile as long again. An entry of the old log may take one to find and two to send.
+    // Allow one round trip per snapshot chunk, and one more for the writes made meanwhile. Each entry of the old log may take one
+    // round trip to find and two to send.
     chunks = Math.max(chunks, Math.ceil((current.snapshot?.data.length ?? 0) / (snapshotChunkBytes ?? Infinity)));
     const roundTrips = SAFETY_FACTOR * (2 * chunks + 3 * began.entries) + EXTRA_ROUND_TRIPS;
     if (simulation.now - began.time > roundTrips * roundTripMs(run, wait)) {
@@ -109,19 +117,22 @@ function watchTerm(run: WatchedRun, wait: CatchUpWait, leader: SeenNode): CatchU
   return 'undecided';
 }
 
-/** A member that hasn't caught up yet, or the new voter while it isn't one. */
+/** Returns `newVoter` if it isn't a voter yet, else the first member that hasn't caught up. Null if all have. */
 function firstBehind({ config }: SeenNode, caughtUp: ReadonlySet<NodeId>, newVoter: NodeId | null): NodeId | null {
   if (newVoter !== null && !config.voters.includes(newVoter)) return newVoter;
   return [...config.voters, ...config.learners].find((id) => !caughtUp.has(id)) ?? null;
 }
 
-/** Asks again after every refusal, as an operator would: a few lost messages in a row are reason enough for one. */
+/**
+ * Asks the leader to make `newVoter` a voter, unless a change is in progress. Callers retry after every refusal, as an operator
+ * would, because a few lost messages in a row can cause one.
+ */
 function askForVoter(run: WatchedRun, { id, config, change }: SeenNode, newVoter: NodeId | null): void {
   if (newVoter === null || change !== null || config.voters.includes(newVoter)) return;
   run.give({ type: 'change', via: id, voters: [...config.voters, newVoter], learners: config.learners.filter((one) => one !== newVoter) });
 }
 
-/** Always the same key, so that the snapshot doesn't grow with the time that it takes. */
+/** Proposes a new value. Always uses the same key, so that the snapshot doesn't grow the longer the transfer takes. */
 function write(run: WatchedRun, to: NodeId): void {
   run.give({ type: 'propose', to, command: { set: ['x', `v${run.simulation.requests.length + 1}`] } });
 }
@@ -130,7 +141,10 @@ function write(run: WatchedRun, to: NodeId): void {
 
 const STREAM = 0x6c6f_6164;
 
-/** The run of `seed` in the load arm. `start` makes a run of the drawn setup. */
+/**
+ * Generates and executes the run for `seed` in the `load` arm: a node falls behind a compacted log and must catch up while writes
+ * continue. `start` creates the run from the generated setup.
+ */
 export function loadRun(seed: number, start: (drawn: RunSetup) => WatchedRun): { run: WatchedRun; verdict: CatchUpVerdict } {
   const prng = createPrng(seed, STREAM);
   const run = start(loadSetup(prng, seed));
@@ -156,7 +170,7 @@ export function loadRun(seed: number, start: (drawn: RunSetup) => WatchedRun): {
   return { run, verdict: run.finding === null ? requireCatchUp(run, wait) : 'undecided' };
 }
 
-/** A random cluster that takes snapshots, on a network and disks that let it elect a leader. */
+/** Returns a random cluster that takes snapshots, with a network and disks that are fast enough to elect a leader. */
 function loadSetup(prng: Prng, seed: number): RunSetup {
   const { cluster, network } = randomSetup(prng, seed, [3, 3, 3, 4, 5]);
   const [timeoutMs] = cluster.options.electionTimeoutMs;
@@ -175,7 +189,10 @@ function loadSetup(prng: Prng, seed: number): RunSetup {
   };
 }
 
-/** A member is down or cut off during some writes, or a new node joins after them. Gives the node that is to become a voter. */
+/**
+ * Leaves a node behind: either a member is down or partitioned during some writes, or a new node joins after them. Returns the
+ * new node if it is to become a voter, otherwise null.
+ */
 function leaveBehind(teller: Teller, leader: NodeId): NodeId | null {
   const { prng } = teller;
   const how = pick(prng, ['crash', 'partition', 'learner', 'voter'] as const);
@@ -193,7 +210,7 @@ function leaveBehind(teller: Teller, leader: NodeId): NodeId | null {
   return null;
 }
 
-/** The catching up begins, and in the middle of it some node crashes or campaigns, or the leader hands over. */
+/** Lets the catch-up begin, then interrupts it with a crash, an election or a leadership transfer. */
 function interruptTransfer(teller: Teller, wait: CatchUpWait): void {
   const { run, prng } = teller;
   connect(run, wait);

@@ -1,4 +1,7 @@
-/** The good end of a run: everything is repaired, and then a leader emerges and all become equal. */
+/**
+ * Checks that a cluster recovers at the end of a fuzz run. All faults are repaired; then a leader must emerge, all members must
+ * converge on the same log and data, and every reply that a client received must agree with that log.
+ */
 import type { SeenNode } from '../checking/logView.ts';
 import { applyEntry } from '../raft/replicatedState.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
@@ -8,12 +11,21 @@ import type { ObservedNode } from '../trace/event.ts';
 import type { ClusterLag, NodePart } from './huntFind.ts';
 import type { WatchedRun } from './watchedRun.ts';
 
-/** A leader has to emerge within this many times the longest election timeout. One campaign in a few is split. */
+/**
+ * After all faults are repaired, a leader must emerge within this many maximum election timeouts. The limit is generous because
+ * one election in a few ends in a split vote.
+ */
 export const TIMEOUTS_TO_LEAD = 40;
-/** And within this many more everybody has everything: entries may go one by one, a round trip each. */
+/**
+ * Once there is a leader, all members must converge within this many maximum election timeouts. Entries may be sent one at a
+ * time, at one round trip each.
+ */
 export const TIMEOUTS_TO_AGREE = 200;
 
-/** Ends what clients do by themselves and mends whatever is broken: links, processes, clocks, disks. Held messages are delivered, late as they are. */
+/**
+ * Stops the automatic clients and repairs every fault: links, processes, clocks and disks. Messages that were held back are
+ * delivered, however late they are.
+ */
 export function healAll(run: WatchedRun): void {
   const { simulation } = run;
   run.mend({ type: 'heal', links: null }, simulation.conditions.cuts.length > 0);
@@ -23,7 +35,7 @@ export function healAll(run: WatchedRun): void {
     run.mend({ type: 'clockRate', node: id, rate: 1 }, clockRate !== 1);
     if (status === 'down') run.give({ type: 'restart', node: id });
     if (status === 'paused') run.give({ type: 'resume', node: id });
-    // One that went on and left its inbox as it was.
+    // A node resumed with `keepInbox` still has queued inputs. Drain them.
     while (run.give({ type: 'take', node: id, nth: 1 }));
   }
   const soon = simulation.now + quickMs(run);
@@ -34,19 +46,25 @@ export function stopClients(run: WatchedRun): void {
   for (const { id } of run.simulation.clients) run.give({ type: 'stopClient', client: id });
 }
 
-/** A message or a write that takes no longer than this needs no repair. */
+/** Returns the longest message latency or disk write that needs no repair: a tenth of the minimum election timeout. */
 function quickMs({ simulation }: WatchedRun): number {
   return simulation.setup.cluster.options.electionTimeoutMs[0] / 10;
 }
 
-/** Does every link deliver each message once? A link with settings of its own may not. */
+/**
+ * Returns whether every link is known to deliver each message exactly once. False if the last `network` command gave one link its
+ * own settings, which may lose or duplicate messages.
+ */
 export function isReliable({ simulation }: WatchedRun): boolean {
   const { loss, duplicate } = simulation.conditions.network;
   const last = simulation.run().commands.findLast(({ command }) => command.type === 'network')?.command;
   return loss === 0 && duplicate === 0 && (last?.type !== 'network' || last.link === null);
 }
 
-/** A message and its answer have to be quick against an election timeout, or nobody could ever lead. */
+/**
+ * Makes the network reliable and fast, the disks fast, and slow nodes normal. No leader can be elected unless a request and its
+ * reply take much less than an election timeout.
+ */
 export function quicken(run: WatchedRun): void {
   const { network, disk } = run.simulation.conditions;
   const quick = quickMs(run);
@@ -57,10 +75,9 @@ export function quicken(run: WatchedRun): void {
 }
 
 /**
- * Whoever is outside the configuration that is in force and committed is shut
- * down, as an operator does: one that never heard that it was removed would
- * campaign for ever, and with neither check-quorum nor pre-vote disturb the
- * others for ever (P6). Whom the newest log counts on is brought back.
+ * Shuts down the nodes outside the current committed configuration, as an operator would. A node that never learned of its
+ * removal would start elections for ever, and without CheckQuorum or PreVote it would keep disrupting the others (paper §6).
+ * Restarts any node that is a member according to the newest log or the highest commit index.
  */
 function shutOutsidersDown(run: WatchedRun): void {
   const { observed } = run.simulation;
@@ -83,28 +100,31 @@ function isMember({ config }: SeenNode, id: NodeId): boolean {
   return config.voters.includes(id) || config.votersOutgoing.includes(id) || config.learners.includes(id);
 }
 
-/** Lets the repaired run go on and reports what isn't as it has to become. */
+/**
+ * Continues a run whose faults have been repaired, and reports a failure unless a leader emerges, all members converge, and the
+ * replies to clients agree with the final log. Does nothing if the run checks only safety.
+ */
 export function converge(run: WatchedRun): void {
   if (run.terms.safetyOnly === true) return;
   const { simulation } = run;
   const [, high] = simulation.setup.cluster.options.electionTimeoutMs;
   run.waitFor({ for: 'agreement' });
-  // Writes that were under way take the old disk's time; only then does the bound count.
+  // Disk writes in progress still take as long as before the repair. Let them finish before the time limit starts.
   pass(run, 400);
   if (!until(run, TIMEOUTS_TO_LEAD, () => newestLeader(run) !== null)) {
     return run.report({ kind: 'noLeader', core: null, timeouts: TIMEOUTS_TO_LEAD });
   }
-  // An old leader may still have to hear of its end.
+  // Give an old leader time to learn that it has been deposed.
   pass(run, 4 * high);
   if (run.isForeign && !restsUnasked(run)) return;
   propose(run);
-  // Code may gather commands, and put them into its log with the next heartbeat.
+  // User code may batch commands and append them to its log only with the next heartbeat.
   if (run.isForeign) pass(run, high);
   until(run, patience(run), () => {
     const waits = newestLeader(run)?.node;
-    // Without a no-op only a new command commits the old ones, in every term anew.
+    // Without a no-op entry, only a new command commits entries from earlier terms, so every new leader needs one.
     if (waits && waits.commitIndex < lastIndex(waits.log) && lastTerm(waits.log) < waits.currentTerm) propose(run);
-    // Code may keep a command for a while before it puts it into its log.
+    // User code may hold a command for a while before it appends it, so also wait for pending requests.
     return difference(run) === null && !(run.isForeign && simulation.requests.some(({ status }) => status === 'pending'));
   });
   const left = difference(run);
@@ -112,16 +132,22 @@ export function converge(run: WatchedRun): void {
   if (run.finding === null) checkRequests(run);
 }
 
-/** In election timeouts. Code may go back by one entry a heartbeat and forward by one again, and a timeout has five heartbeats or more. */
+/**
+ * Returns the time allowed for convergence, in election timeouts. User code gets a limit that grows with the log: it may step
+ * back and then forward by one entry per heartbeat, and a timeout spans at least five heartbeats.
+ */
 function patience(run: WatchedRun): number {
   if (!run.isForeign) return TIMEOUTS_TO_AGREE;
   return 10 + Math.max(...run.simulation.observed.map(({ disk }) => lastIndex(disk.log)));
 }
 
-/** In a network without faults, nobody has a reason to campaign this often. */
+/** In a network without faults, this many elections within this many timeouts count as a failure. */
 const RESTLESS = { elections: 3, timeouts: 8 };
 
-/** New commands would hide a Raft that repairs logs only when it has something new to send. Says whether all got done without one. */
+/**
+ * Checks that the cluster converges and keeps its leader without any new command, and returns whether it did. A new command would
+ * hide an implementation that repairs logs only when it has something new to send.
+ */
 function restsUnasked(run: WatchedRun): boolean {
   const latest = (): number => Math.max(...run.simulation.observed.map(({ node }) => node?.currentTerm ?? 0));
   if (!until(run, patience(run), () => behind(run) === null)) run.report({ kind: 'unequal', lag: behind(run) ?? { kind: 'leaderless' } });
@@ -131,7 +157,10 @@ function restsUnasked(run: WatchedRun): boolean {
   return run.finding === null;
 }
 
-/** What is missing of all that can be done without a new command. Entries from earlier terms may have to wait for one. P5.4.2 */
+/**
+ * Returns the first way in which a node lags behind the leader, counting only what can be fixed without a new command. Entries
+ * from earlier terms may need one before they can be committed (paper §5.4.2). Null if no node lags.
+ */
 function behind(run: WatchedRun): ClusterLag | null {
   const leader = newestLeader(run)?.node ?? null;
   if (leader === null) return { kind: 'leaderless' };
@@ -150,23 +179,28 @@ function behind(run: WatchedRun): ClusterLag | null {
   return null;
 }
 
-/** A client's last word, to whoever leads. */
 function propose(run: WatchedRun): void {
   const leader = newestLeader(run);
   if (leader !== null) run.try({ type: 'propose', to: leader.id, command: { set: ['end', 'last'] } });
 }
 
-/** Events for each node in a quarter of an election timeout: heartbeats make 20 at most, and one message after the other 60. */
+/**
+ * More events per node than this in a quarter of an election timeout suggest a message storm. Heartbeats cause at most 20, and
+ * back-to-back messages 60.
+ */
 const STORM = 150;
 
-/** Lets time pass. With code, somebody looks for a storm meanwhile. */
+/** Runs for `ms` of virtual time. With user code, also watches for a message storm. */
 function pass(run: WatchedRun, ms: number): void {
   const end = run.simulation.now + ms;
   if (run.isForeign) until(run, Infinity, () => run.simulation.now >= end);
   else run.to(end);
 }
 
-/** Runs until `done`, for so many of the longest election timeouts; says whether it came to that. */
+/**
+ * Runs until `done` returns true, for at most `timeouts` maximum election timeouts, and reports a message storm in user code.
+ * Returns false only if the time ran out without a failure.
+ */
 function until(run: WatchedRun, timeouts: number, done: () => boolean): boolean {
   const [, high] = run.simulation.setup.cluster.options.electionTimeoutMs;
   let busy = 0;
@@ -183,7 +217,7 @@ function until(run: WatchedRun, timeouts: number, done: () => boolean): boolean 
   return run.finding !== null || done();
 }
 
-/** The leader that no member of its own configuration has left behind. */
+/** Returns a leader whose term no member of its configuration has moved past. Null if there is none. */
 export function newestLeader(run: WatchedRun): ObservedNode | null {
   const { observed } = run.simulation;
   const leads = ({ node }: ObservedNode): boolean => {
@@ -195,12 +229,18 @@ export function newestLeader(run: WatchedRun): ObservedNode | null {
   return observed.find(leads) ?? null;
 }
 
-/** Code may keep its leader under any name, or not at all. */
+/**
+ * Returns whether `node` follows `leader`. For user code only the terms are compared, because it may store the leader's id under
+ * any name, or not at all.
+ */
 export function follows(run: Pick<WatchedRun, 'isForeign'>, node: SeenNode | null, leader: SeenNode): boolean {
   return node?.currentTerm === leader.currentTerm && (run.isForeign || node.leaderId === leader.id);
 }
 
-/** The first thing that keeps the members from being equal, committed and durable; null when nothing does. */
+/**
+ * Returns the first reason why the members aren't yet identical, with everything committed, applied and on disk. Null if they
+ * have converged.
+ */
 function difference(run: WatchedRun): ClusterLag | null {
   const { observed } = run.simulation;
   const first = newestLeader(run)?.node ?? null;
@@ -216,7 +256,7 @@ function difference(run: WatchedRun): ClusterLag | null {
     if (!follows(run, node, first)) {
       return { kind: 'astray', node: id, leader: first.id };
     }
-    // Code that saves by hand need only have saved what it has promised.
+    // User code that persists its state explicitly only needs to have saved what it has promised.
     if (!run.isForeign && (disk.currentTerm !== node.currentTerm || JSON.stringify(disk.log) !== JSON.stringify(node.log))) {
       return { kind: 'unsaved', node: id };
     }
@@ -225,33 +265,33 @@ function difference(run: WatchedRun): ClusterLag | null {
     const from = Math.max(node.log.snapshotIndex, first.log.snapshotIndex);
     if (tail(node, from) !== tail(first, from)) return differs('log');
     if (JSON.stringify(node.config) !== JSON.stringify(first.config)) return differs('members');
-    // Code need not apply an empty entry, and then its sessions count entries otherwise.
+    // User code need not apply an empty entry, in which case its sessions count entries differently.
     if (!run.isForeign && JSON.stringify([...node.sessions]) !== JSON.stringify([...first.sessions])) return differs('sessions');
     if (JSON.stringify([...node.dict].sort()) !== JSON.stringify([...first.dict].sort())) return differs('data');
   }
   return null;
 }
 
-/** The entries after `from`, as text. */
 function tail({ log }: NonNullable<ObservedNode['node']>, from: LogIndex): string {
   return JSON.stringify(log.entries.slice(from - log.snapshotIndex).map(({ term, command }) => [term, command]));
 }
 
-// What clients were told, against the log that all nodes agree on in the end. P8
+// Checks the replies that clients received against the log on which all nodes finally agree (paper §8).
 
-/** The value that makes a command unique in its run; null for one that has none. */
+/** Returns the value that identifies a command within its run. Null if the command has no such value. */
 function markOf(command: Command): string | null {
   if (command === null || 'delete' in command || 'config' in command || 'read' in command) return null;
   const value = 'set' in command ? command.set[1] : 'cas' in command ? command.cas[2] : command.append[1];
-  // Clients that act by themselves send theirs again.
+  // Only the fuzzer's own values (`v1`, `v2`, …) qualify. Automatic clients resend their commands.
   return value.startsWith('v') ? value : null;
 }
 
 /**
- * `ok`: the command is in the log, once, and the result is what applying the
- * log gives. `refused`: it is not in the log. Nothing is pending any more. A log
- * that was compacted has no account of what was in it, and a command of a
- * session may be in it more than once: those are left to the checkers.
+ * Reports a request that is still pending, or whose reply contradicts the final log. A command that got `ok` must be in the log
+ * exactly once, with the result that applying the log gives. A command that was `refused` must not be in the log.
+ *
+ * Two cases are left to the invariant checkers: a compacted log, which no longer shows all its entries, and commands in a client
+ * session, which may be in the log more than once.
  */
 function checkRequests(run: WatchedRun): void {
   const { observed, requests } = run.simulation;

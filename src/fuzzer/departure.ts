@@ -1,7 +1,10 @@
 /**
- * Where a node does what the paper's wouldn't. A run without such a step is a run of the paper's rules, however long,
- * so the search goes on from these steps, and the first of them in a find is its mistake. A departure alone is never
- * a find: a right Raft in another style has many.
+ * Detects divergences: steps in which a node behaves differently from the reference, which is Raft as the paper describes it. For
+ * example, a node grants a vote where the paper refuses it, which is recorded as `{ aspect: 'grants', is: true, paper: false }`.
+ *
+ * A run without a divergence is a run of the paper's rules, however long it is, so it can't expose the bug. The fuzzer therefore
+ * branches off new runs from these steps, and uses them to point out the mistake in a counterexample. A divergence alone is never
+ * a failure, because a correct implementation in another style has many.
  */
 import type { NodeProgram } from '../hosts/nodeProgram.ts';
 import { cloneNode } from '../raft/clone.ts';
@@ -16,7 +19,10 @@ import type { Departure, StepAspect } from './huntFind.ts';
 
 type AnyRule = (...facts: readonly unknown[]) => unknown;
 
-/** `rules`, which call `differed` whenever one of them answers otherwise than the paper's. It costs far less than a second step. */
+/**
+ * Wraps `rules` so that `onDivergence` is called whenever a rule returns something different from the paper's rule. This is much
+ * cheaper than running each step twice.
+ */
 export function comparedRules(rules: Rules, differed: () => void): Rules {
   const compared: Record<string, AnyRule> = {};
   for (const name of Object.keys(paperRules) as (keyof Rules)[]) {
@@ -28,16 +34,19 @@ export function comparedRules(rules: Rules, differed: () => void): Rules {
 function comparedRule(wrong: AnyRule, right: AnyRule, differed: () => void): AnyRule {
   return (...facts) => {
     const [answer, paper] = [wrong(...facts), right(...facts)];
-    // Some answers are lists of small records.
+    // Some rules return lists of small records, so compare by value too.
     if (answer !== paper && JSON.stringify(answer) !== JSON.stringify(paper)) differed();
     return answer;
   };
 }
 
-/** What a step came to. Where the paper leaves something open, its side lacks that aspect. */
+/** The observable outcome of one step. On the reference's side, an aspect is absent if the paper leaves it open. */
 type StepResult = Partial<Record<StepAspect, Departure['is'] | undefined>>;
 
-/** Causes before their effects: a wrong term makes the vote wrong too, and not the other way round. */
+/**
+ * The order in which aspects are compared, with causes before effects: a wrong term also makes the vote wrong, but not the other
+ * way round.
+ */
 const ASPECTS: readonly StepAspect[] = [
   'term',
   'claims',
@@ -92,7 +101,10 @@ function resultOf(node: RaftNode, input: NodeInput, outcome: Outcome, deadlineBe
   };
 }
 
-/** For the core with a wrong rule: each step is done by the paper's rules too, on a copy of the node. */
+/**
+ * Wraps a node program so that each step is also run with the paper's rules, on a copy of the node, and calls `onDivergence` with
+ * the first difference. Meant for the built-in Raft with a replaced rule.
+ */
 export function besideTheCore(program: NodeProgram, departed: (departure: Departure) => void): NodeProgram {
   const whole = (node: RaftNode, input: NodeInput, outcome: Outcome, deadline: number | null): StepResult => ({
     ...resultOf(node, input, outcome, deadline),
@@ -115,7 +127,10 @@ export function besideTheCore(program: NodeProgram, departed: (departure: Depart
   };
 }
 
-/** null: the wrong rule has brought the node to a state in which the paper's rules can't go on. */
+/**
+ * Runs one step with the paper's rules. Null if they throw, because the faulty rule has left the node in a state that they can't
+ * handle.
+ */
 function paperStep(node: RaftNode, input: NodeInput): Outcome | null {
   try {
     return step(node, input, paperRules);
@@ -125,8 +140,9 @@ function paperStep(node: RaftNode, input: NodeInput): Outcome | null {
 }
 
 /**
- * For a whole Raft of somebody's: each step is held against Figure 2. The core is no measure here, since it knows more
- * than the figure and waits for its own disk.
+ * Wraps a user's complete Raft so that each step is compared with Figure 2 of the paper, and calls `onDivergence` with the first
+ * difference. The built-in Raft can't be the reference here, because it does more than the figure and waits for its own disk.
+ * `userSide` lists the nodes that run the user's code; undefined means all.
  */
 export function besideFigure2(
   program: NodeProgram,
@@ -148,7 +164,7 @@ export function besideFigure2(
   };
 }
 
-/** Votes are counted here, as code may keep them under any name. */
+/** The votes that a candidate has received in one term. They are counted here because user code may store them under any name. */
 interface Tally {
   readonly term: Term;
   readonly voters: Set<NodeId>;
@@ -201,7 +217,7 @@ function onRequestVote(node: RaftNode, { from, lastLogIndex, lastLogTerm }: Requ
   if (!stale && free && paperRules.logIsUpToDate(lastLogTerm, lastLogIndex, lastTerm(node.log), lastIndex(node.log))) {
     return { grants: true, vote: from, timer: true };
   }
-  // A leader that steps down needs a timer.
+  // A leader that steps down has to start an election timer, so the timer isn't compared in that case.
   return { grants: false, timer: node.role === 'leader' ? undefined : false };
 }
 
@@ -217,7 +233,7 @@ function termAt({ log }: RaftNode, index: LogIndex): Term | undefined {
 }
 
 function onEntries(node: RaftNode, { prevLogIndex, prevLogTerm, entries, leaderCommit }: AppendEntries): StepResult {
-  // Figure 2 knows of no snapshot.
+  // Figure 2 doesn't cover snapshots.
   if (prevLogIndex < node.log.snapshotIndex) return {};
   if (termAt(node, prevLogIndex) !== prevLogTerm) return { accepts: false, commitIndex: node.commitIndex };
   const proven = prevLogIndex + entries.length;

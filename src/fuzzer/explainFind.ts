@@ -1,4 +1,7 @@
-/** From the steps that show a harm to a find: its run, and the three moments that tell it. */
+/**
+ * Turns a shrunk scenario into the counterexample that the user sees. Replays the scenario, picks up to three key moments that
+ * explain the failure, and for user code finds the line to blame and a known bug that behaves the same way.
+ */
 import { present } from '../base/assert.ts';
 import type { Pieces } from '../base/pieces.ts';
 import { bugZoo } from '../bugs/zoo.ts';
@@ -18,7 +21,7 @@ import type { WatchedRun } from './watchedRun.ts';
 
 type NodeValues = Partial<Record<StepAspect, Departure['is']>>;
 
-/** An event, and its node after it and before. A node that is down keeps the values that it had. */
+/** An event with its node's state after it (`is`) and before it (`was`). A node that is down keeps its last known values. */
 interface SeenEvent {
   readonly event: TraceEvent;
   readonly is: NodeValues;
@@ -26,7 +29,10 @@ interface SeenEvent {
   readonly departure: Departure | null;
 }
 
-/** `steps` have to show `wanted` on a cluster that begins as `setup`. */
+/**
+ * Replays `steps` from `setup` and builds the counterexample with its key moments. The steps must reproduce the failure
+ * `expected`. With a `blameContext`, also names the responsible lines of user code. Yields between expensive parts.
+ */
 export function* explained(
   quarry: Quarry,
   setup: RunSetup,
@@ -66,7 +72,10 @@ export function* explained(
   return { property, harm, run, event, time, scenario, kept, moments, blame: blameOf(changed, moments, harm), alike };
 }
 
-/** A find whose code has changed: what its steps show now, told with the new lines. Null: nothing. `unknown`: they couldn't be checked to the end. */
+/**
+ * Replays a counterexample after the user has changed the code. Returns the updated counterexample if the steps still fail, null
+ * if they pass, and `'unknown'` if they couldn't be checked to the end.
+ */
 export function* findAgain(
   { kept, origin }: Pick<HuntFind, 'kept' | 'origin'>,
   code: ClusterCode,
@@ -79,7 +88,10 @@ export function* findAgain(
   return { ...(yield* explained(quarryOf({ setup }), setup, kept, finding.harm, lens)), origin };
 }
 
-/** With this bug the core breaks the same property in the same steps, and first departs from the paper in the same way at the same node. */
+/**
+ * Returns the name of a known bug that breaks the same property in the same steps, and first diverges from the paper in the same
+ * way at the same node. Null if there is none.
+ */
 function* bugAlike(
   setup: RunSetup,
   kept: KeptFind,
@@ -102,13 +114,16 @@ function* bugAlike(
 
 function blameOf(changed: Omit<FindBlame, 'effectLine'> | null, moments: readonly FindMoment[], harm: Harm): FindBlame | null {
   const last = moments.at(-1)?.line ?? null;
-  // Without a step that differs from the paper's, any line would be a guess.
+  // Unless a node threw an error or diverged from the paper, any line would be a guess.
   const traced = harm.kind === 'stopped' ? last : (moments.find(({ departure }) => departure !== null)?.line ?? null);
   const blame = changed ?? (traced === null ? null : ({ line: traced, by: 'trace' } as const));
   return blame && { ...blame, effectLine: last === blame.line ? null : last };
 }
 
-/** Null: the paper asks nothing more than the code did, which only wrote another value. */
+/**
+ * Returns the condition that the paper checks in the diverging step and the user code presumably got wrong. Null if no check is
+ * involved and the code only wrote a different value.
+ */
 function paperAsks({ event, was, departure }: SeenEvent, harm: Harm): PaperAsks | null {
   const message = event.message?.message;
   if (departure === null || departure.aspect === 'claims') return null;
@@ -146,27 +161,36 @@ function watch({ simulation, departures }: WatchedRun): SeenEvent[] {
   return seen;
 }
 
-/** What a node comes back without, though no write was under way when it crashed. */
+/**
+ * Returns the term, vote or log that a node lost across a restart, as a divergence. Only meaningful if no disk write was in
+ * progress when the node crashed.
+ */
 function forgotten(was: NodeValues, is: NodeValues): Departure | null {
   const aspect = (['term', 'vote', 'lastIndex'] as const).find((each) => was[each] !== undefined && was[each] !== is[each]);
   return aspect === undefined ? null : { aspect, is: is[aspect] ?? null, paper: was[aspect] ?? null };
 }
 
-/** A node that is only later than the paper's, or that has another timer, can't do harm by that. It can only get nothing done. */
+/**
+ * Returns whether a divergence can only delay progress and not break safety: the node commits or applies later than the paper,
+ * refuses something, or handles its timer differently.
+ */
 function isCautious({ aspect, is, paper }: Departure): boolean {
   if (aspect === 'commitIndex' || aspect === 'lastApplied') return Number(is) < Number(paper);
   return aspect === 'timer' || ((aspect === 'grants' || aspect === 'accepts') && is === false);
 }
 
-/** The most events whose lines are looked at for the blamed one: each look plays the run again. */
+/** The maximum number of events that are searched for the blamed line. Tracing each one replays the run. */
 const MOST_TRACED = 8;
 
-/** The first step that differs from the paper's; better, the first such step in which the blamed line ran. */
+/**
+ * Returns the step to present as the mistake: the first one that diverges from the paper, preferring one in which the blamed line
+ * ran. For a failure that happens at one event, conservative divergences count only if there are no others.
+ */
 function mistakeIn(seen: readonly SeenEvent[], harm: Harm, ranBlamed: ((seen: SeenEvent) => boolean) | null): SeenEvent | undefined {
   const all = seen.filter(({ departure }) => departure !== null);
   const bold = all.filter(({ departure }) => departure !== null && !isCautious(departure));
   const likely = isEvent(harm) && bold.length > 0 ? bold : all;
-  // A crash tells more than the write that was missing before it.
+  // A restart that loses state explains more than the missing disk write before it.
   const restart = likely.find(({ event }) => event.command?.type === 'restart');
   return restart ?? (ranBlamed === null ? undefined : likely.slice(0, MOST_TRACED).find(ranBlamed)) ?? likely[0];
 }
@@ -186,14 +210,18 @@ function momentsOf(seen: readonly SeenEvent[], harm: Harm, mistake: SeenEvent | 
   parts.set(effect, 'effect').set(end, 'harm');
   if (mistake !== null) parts.set(mistake, 'mistake');
   parts.delete(undefined);
-  // What is forgotten shows only in the next answer, and the harm has the title anyway.
+  // Keep at most three moments. A lost vote only becomes visible in the node's next reply, so keep that and drop the failure,
+  // which the title already describes.
   if (parts.size > 3) parts.delete(mistake?.departure?.aspect === 'vote' ? end : effect);
   return [...parts]
     .flatMap(([each, part]) => (each ? [{ event: each.event, part, departure: part === 'mistake' ? each.departure : null }] : []))
     .sort((a, b) => a.event.id - b.event.id);
 }
 
-/** The answer by which the mistaken node has brought the harm about at another. */
+/**
+ * Returns the later delivery at which the faulty node sent the message that led to the failure, by following the chain of causes
+ * back from the failure.
+ */
 function effectOf(seen: readonly SeenEvent[], mistake: SeenEvent, end: SeenEvent): SeenEvent | undefined {
   const causeOf = ({ event: { cause } }: SeenEvent): SeenEvent | undefined => seen[(cause ?? 0) - 1];
   for (let at = causeOf(end); at !== undefined && at.event.id > mistake.event.id; at = causeOf(at)) {
@@ -202,7 +230,10 @@ function effectOf(seen: readonly SeenEvent[], mistake: SeenEvent, end: SeenEvent
   return undefined;
 }
 
-/** The promise that is broken: the first vote, the first leader, the commit. Else what the mistake has undone or built on. */
+/**
+ * Returns the event that made the promise that the failure breaks: the first vote, the first leader of the term, or the commit.
+ * Failing that, returns the event that the mistake undid or built on.
+ */
 function witnessOf(seen: readonly SeenEvent[], harm: Harm, { event: { id, node }, departure }: SeenEvent): SeenEvent | undefined {
   const changes = (aspect: StepAspect): SeenEvent[] => seen.filter(({ is, was }) => is[aspect] !== was[aspect]);
   const own = (aspect: StepAspect): SeenEvent | undefined => changes(aspect).findLast(({ event }) => event.node === node && event.id < id);

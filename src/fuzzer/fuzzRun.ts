@@ -1,4 +1,7 @@
-/** One fuzz run: a cluster, trouble of one of several kinds, and an end at which something must have come about. All from one seed. */
+/**
+ * Generates and executes a single fuzz run from a seed: a random cluster, faults and requests chosen by one of several strategies
+ * (arms), and usually a liveness check at the end.
+ */
 import { createPrng, nextBelow, type Prng } from '../base/prng.ts';
 import { rulesWith } from '../bugs/registry.ts';
 import type { Rules } from '../raft/rules.ts';
@@ -17,27 +20,33 @@ import { Teller } from './teller.ts';
 import { type FuzzFinding, type RunTerms, type WaitMark, WatchedRun } from './watchedRun.ts';
 
 /**
- * `broad`: everything at once, long, up to seven nodes. `swarm`: short, few nodes, whole kinds of commands left out.
- * `liveness`: the same, shorter, and then a majority has to elect a leader. `stories`: what known mistakes have needed.
- * `hands`: like `swarm`, with somebody who campaigns, completes writes and empties inboxes by hand, whatever the clocks say.
- * `slow`: like `swarm`, on nodes with slow disks, pauses and busy machines. `reported`: one story in a cluster made for it.
- * `load`: a node falls behind a compacted log, and has to catch up while writes continue.
- * `hashicorp`: the arm that the seed draws, with the option `hashicorpTimers`. No seed draws this one, so each keeps its run.
+ * The strategies by which a fuzz run is generated. There are several because no single mix of faults finds every bug.
+ * - `broad`: long runs with all kinds of faults, on up to seven nodes.
+ * - `swarm`: short runs on few nodes, each leaving out whole kinds of commands.
+ * - `liveness`: shorter swarm runs, after which a majority must elect a leader.
+ * - `stories`: fault scripts, which are the sequences that known bugs needed.
+ * - `hands`: like `swarm`, but also triggers elections, completes disk writes and drains inboxes manually, regardless of the
+ *   clocks.
+ * - `slow`: like `swarm`, on nodes with slow disks, pauses and busy machines.
+ * - `reported`: one fault script for a reported bug, in a cluster built for it.
+ * - `load`: a node falls behind a compacted log and must catch up while writes continue.
+ * - `hashicorp`: the seed's own arm, with the option `hashicorpTimers`. No seed selects this arm by itself, so it doesn't change
+ *   any seed's run.
  */
 export const ARMS = ['broad', 'swarm', 'liveness', 'stories', 'hands', 'slow', 'reported', 'load', 'hashicorp'] as const;
 export type Arm = (typeof ARMS)[number];
 
 export interface FuzzOptions extends RunTerms {
   readonly rules?: Rules;
-  /** Bugs of the zoo that are switched on, unless `rules` says otherwise. */
+  /** The names of the known bugs to switch on. If `rules` is given, the nodes follow those rules instead. */
   readonly bugs?: readonly string[];
-  /** Most events of trouble in a run of the broad arm. */
+  /** The maximum number of events in the fault phase of a run in the `broad` arm. */
   readonly events?: number;
-  /** The arm, whichever the seed would draw. */
+  /** Forces this arm instead of the one that the seed selects. */
   readonly arm?: Arm | null;
-  /** Makes the setup of a run from the one that chance has drawn. */
+  /** Converts the randomly generated setup into the one that the run uses. */
   readonly adapt?: (drawn: RunSetup) => RunSetup;
-  /** Gets the simulation before its first event, to listen to it. */
+  /** Called with the simulation before the random part of the run begins, to add event listeners. */
   readonly watch?: (simulation: Simulation) => void;
 }
 
@@ -45,16 +54,17 @@ export interface FuzzResult {
   readonly seed: number;
   readonly arm: Arm;
   readonly events: number;
-  /** What was wrong; null: nothing. */
+  /** The first failure. Null if the run passed. */
   readonly finding: FuzzFinding | null;
-  /** Linearizability could not be decided. */
+  /** True if the linearizability check gave up. */
   readonly undecided: boolean;
-  /** All that happened, to be replayed. */
+  /** The recorded run, for replay. */
   readonly run: Run;
+  /** The point at which the run's last liveness check began. Null if it had none. */
   readonly waiting: WaitMark | null;
 }
 
-/** Keeps the generators of one seed apart. */
+/** Stream numbers that keep the random generators of one seed independent of each other. */
 const STREAM = {
   broad: 0x66757a7a,
   arm: 1,
@@ -69,7 +79,7 @@ const STREAM = {
   isLoad: 10,
   again: 100,
 };
-/** Each arm as often as it stands here. */
+/** An arm's probability is proportional to how often it appears in this list. */
 const DRAWN: readonly Arm[] = [
   'broad',
   'swarm',
@@ -83,14 +93,17 @@ const DRAWN: readonly Arm[] = [
   'stories',
   'hands',
 ];
-/** Drawn apart from the others, so that the other seeds make the runs that they are known by. */
+/** The next three arms are drawn from random streams of their own, so that all other seeds keep the runs that they are known by. */
 const SLOW_SHARE = 0.06;
 const REPORTED_SHARE = 0.1;
 const LOAD_SHARE = 0.06;
-/** A run that a wrong rule has infected is gone on with so many times, from a moment when it mattered. */
+/** The maximum number of extra runs that branch off from a run in which a faulty rule diverged from the paper. */
 const MOST_AGAIN = 3;
 
-/** What `seed` makes: one run, and where a wrong rule mattered and nothing was seen, others from there. Until the first thing that is wrong. */
+/**
+ * Executes the fuzz run for `seed` and returns its first failure, if any. If a faulty rule diverged from the paper but nothing
+ * failed, tries up to three more runs that branch off at a divergence.
+ */
 export function fuzz(seed: number, options: FuzzOptions = {}): FuzzResult {
   const arm = options.arm ?? armOf(seed);
   let run = beginning(seed, arm, options);
@@ -126,7 +139,7 @@ function reported(seed: number, options: FuzzOptions): WatchedRun {
   return teller.run;
 }
 
-/** The run of `seed` in this arm, with its end. */
+/** Generates and executes the run for `seed` in the given arm, including its final liveness check if it has one. */
 export function beginning(seed: number, arm: Arm, options: FuzzOptions): WatchedRun {
   if (arm === 'hashicorp') {
     const { bugs = [], adapt } = options;
@@ -156,7 +169,10 @@ export function beginning(seed: number, arm: Arm, options: FuzzOptions): Watched
   return run;
 }
 
-/** The run of `seed` in the arm of hands with all its trouble, not yet repaired. */
+/**
+ * Executes the fault phase of the run for `seed` in the `hands` arm, which triggers timers, disk writes and inboxes manually. The
+ * faults are left unrepaired.
+ */
 export function byHand(seed: number, options: FuzzOptions): WatchedRun {
   const prng = createPrng(seed, STREAM.hands);
   const run = started(storySetup(prng, seed), options);
@@ -170,7 +186,10 @@ export function byHand(seed: number, options: FuzzOptions): WatchedRun {
   return run;
 }
 
-/** The run of `seed` in the slow arm with all its trouble, not yet repaired. */
+/**
+ * Executes the fault phase of the run for `seed` in the `slow` arm, in which nodes get slow disks, pauses and busy machines. The
+ * faults are left unrepaired.
+ */
 export function slowly(seed: number, options: FuzzOptions): WatchedRun {
   const prng = createPrng(seed, STREAM.slow);
   const run = started(storySetup(prng, seed), options);
@@ -182,7 +201,10 @@ export function slowly(seed: number, options: FuzzOptions): WatchedRun {
   return run;
 }
 
-/** A core that needs a leader, with this probability; or all is repaired; or neither. */
+/**
+ * Ends a run that hasn't failed. With `majorityProbability`, an isolated majority must elect a leader. Otherwise, in half of the
+ * cases, all faults are repaired and the cluster must converge.
+ */
 function end(run: WatchedRun, prng: Prng, core: number): void {
   if (run.finding !== null) return;
   if (chance(prng, core)) requireLeader(run, prng);
@@ -194,14 +216,17 @@ function repair(run: WatchedRun): void {
   converge(run);
 }
 
-/** `before`, up to an event in which a rule differed from the paper's, and from there on with other chance. */
+/** Replays `before` up to an event in which a rule diverged from the paper, then continues with new random choices. */
 function goOnFromInfection(before: WatchedRun, prng: Prng, options: FuzzOptions): WatchedRun {
   const [first = 0] = before.infected;
   const from = chance(prng, 0.5) ? first : pick(prng, before.infected);
   return goOn(before.simulation.run(), from, prng, { ...options, rules: before.rules });
 }
 
-/** `before` up to event `from`, and from there on with other chance: random commands, or a story if `tells`. */
+/**
+ * Replays the run `before` up to event `from`, then continues it with new random choices: random commands, or fault scripts if
+ * `useScripts` is true.
+ */
 export function goOn(before: Run, from: EventId, prng: Prng, options: FuzzOptions, tells = false): WatchedRun {
   const { commands, version: _version, ...setup } = before;
   const given = commands.filter(({ afterEvents }) => afterEvents < from);
@@ -221,12 +246,15 @@ function started(drawn: RunSetup, options: FuzzOptions): WatchedRun {
   return run;
 }
 
-/** The run of `seed` in the broad arm with all its trouble, not yet repaired. */
+/**
+ * Executes the fault phase of the run for `seed` in the `broad` arm, which mixes all kinds of faults and requests. The faults are
+ * left unrepaired.
+ */
 export function trouble(seed: number, options: FuzzOptions = {}): WatchedRun {
   const { events = 1500 } = options;
   const prng = createPrng(seed, STREAM.broad);
   const run = started(randomSetup(prng, seed), options);
-  // Some runs are nearly quiet, some are all trouble.
+  // Vary the fault rate, from nearly quiet runs to runs full of faults.
   const faults = pick(prng, [0.005, 0.02, 0.05, 0.15]);
   const proposals = pick(prng, [0.01, 0.05, 0.2]);
   const end = events / 2 + nextBelow(prng, events / 2);
@@ -238,9 +266,12 @@ export function trouble(seed: number, options: FuzzOptions = {}): WatchedRun {
   return run;
 }
 
-// A run that is told: a cluster in which stories can come about, and a few of them one after the other.
+// Runs made of fault scripts: a cluster that suits them, and a few scripts in a row.
 
-/** A random cluster of three to five whose messages are quick against its timeouts, as somebody has to lead it first. */
+/**
+ * Returns a random cluster of three to five nodes whose messages are fast compared with its timeouts, because fault scripts need
+ * a leader to start from.
+ */
 function storySetup(prng: Prng, seed: number): RunSetup {
   const setup = randomSetup(prng, seed, [3, 3, 4, 5, 5]);
   const { options } = setup.cluster;
@@ -276,7 +307,10 @@ function storySetup(prng: Prng, seed: number): RunSetup {
   };
 }
 
-/** A few stories, each while somebody leads; sometimes with other trouble after it, or a core that needs a leader. */
+/**
+ * Runs a random number of fault scripts, each starting once there is a leader. After a script, sometimes adds random faults, a
+ * liveness check or a full repair.
+ */
 function tellStories(run: WatchedRun, prng: Prng, least: number, most: number): void {
   const teller = new Teller(run, prng);
   const mixture = randomMixture(prng);

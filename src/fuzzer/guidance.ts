@@ -1,4 +1,7 @@
-/** Where a hunt spends its time: on the kinds of runs that pay, and on moments of earlier runs that looked promising. */
+/**
+ * Decides where the fuzzer spends its budget. A multi-armed bandit favours the strategies (arms) that produce interesting runs, a
+ * corpus keeps promising moments of earlier runs to branch from, and state coverage detects runs that reach something new.
+ */
 import { nextBelow, type Prng } from '../base/prng.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { Simulation } from '../simulation/simulation.ts';
@@ -8,7 +11,7 @@ import type { Run } from '../trace/run.ts';
 import type { HuntArm, HuntProgress } from './huntFind.ts';
 import { chance, pick } from './randomSetup.ts';
 
-/** The shares of the time that the arms begin with. */
+/** The relative share of events that each arm gets before rewards are taken into account. */
 const SHARES: Readonly<Record<HuntArm, number>> = {
   stories: 5,
   again: 4,
@@ -29,13 +32,13 @@ interface ArmRecord {
 }
 
 /**
- * Shares time among the arms. One that pays gets up to three times its share, and none less than half of it: what an arm
- * brings in is only a hint of where the mistake is.
+ * A multi-armed bandit that divides the fuzzer's events among its strategies (arms). An arm that earns rewards gets up to three
+ * times its base share. No arm gets less than half of its share, because rewards only hint at where the bug is.
  */
 export class Bandit {
   readonly #arms: ArmRecord[] = (Object.keys(SHARES) as HuntArm[]).map((arm) => ({ arm, runs: 0, events: 0, departed: 0, reward: 0 }));
 
-  /** The arm that is furthest behind its share. */
+  /** Returns the arm that is furthest behind its share. The `again` arm is considered only if `canBranch` is true. */
   next(canGoOn: boolean): HuntArm {
     const sum = (of: 'events' | 'reward'): number => this.#arms.reduce((all, each) => all + each[of], 1);
     const usual = sum('reward') / sum('events');
@@ -59,7 +62,7 @@ export class Bandit {
   }
 }
 
-/** A run up to an event from which it's worth going on. */
+/** A recorded run, and an event in it from which new runs are worth branching off. */
 export interface HuntLead {
   readonly run: Run;
   readonly event: EventId;
@@ -68,9 +71,10 @@ export interface HuntLead {
 
 const MOST_LEADS = 60;
 const MOST_TRIES = 6;
-/** Each try plays the run up to there again. */
+/** Later events aren't added to the corpus, because every branch has to replay the run up to its event. */
 const LATEST_EVENT = 2500;
 
+/** A bounded pool of promising moments from earlier runs. When it is full, a new entry replaces a random one. */
 export class Leads {
   readonly #leads: HuntLead[] = [];
 
@@ -84,7 +88,10 @@ export class Leads {
     this.#leads.push({ run, event, tries: 0 });
   }
 
-  /** The newest, or the earlier of any two: that one is cheaper, and what it finds is shorter. */
+  /**
+   * Picks an entry to branch from: sometimes the newest, otherwise the earlier of two random ones, which is cheaper to replay and
+   * gives shorter counterexamples. An entry is removed after `MAX_TRIES` picks.
+   */
   take(prng: Prng): HuntLead {
     const [one, other] = [pick(prng, this.#leads), pick(prng, this.#leads)];
     const lead = (chance(prng, 0.3) ? this.#leads.at(-1) : null) ?? (one.event < other.event ? one : other);
@@ -94,13 +101,16 @@ export class Leads {
   }
 }
 
-/** More than this many abstract states aren't told apart: by then nearly every one is new. */
+/** Coverage tracking stops at this many abstract states, because by then nearly every state is new. */
 const MOST_STATES = 200_000;
 
-/** Which abstract states a hunt has seen: roles, and how terms, logs and commits stand to each other (as in ModelFuzz, 2025). */
+/**
+ * Tracks which abstract cluster states the fuzzer has reached. An abstract state consists of the nodes' roles and how their
+ * terms, logs and commit indexes compare (as in ModelFuzz, 2025).
+ */
 export class Novelty {
   readonly #seen = new Set<number>();
-  /** The events of the latest run that led to a new state. */
+  /** The events of the latest run that reached a state not seen before. */
   news: EventId[] = [];
 
   readonly watch = (simulation: Simulation): void => {
@@ -113,7 +123,10 @@ export class Novelty {
   };
 }
 
-/** The same for clusters that differ only in the names of their nodes, or by a constant in terms and indexes. */
+/**
+ * Hashes the cluster's abstract state. Clusters that differ only in their node names, or by a constant offset in terms and
+ * indexes, get the same hash.
+ */
 function abstractState(observed: readonly ObservedNode[]): number {
   let [term, index, entryTerm, commit] = [0, 0, 0, 0];
   for (const { node, disk } of observed) {
@@ -129,7 +142,7 @@ function abstractState(observed: readonly ObservedNode[]): number {
     const role = node === null ? 0 : node.role === 'leader' ? 1 : node.role === 'candidate' ? 2 : 3;
     const behind = [currentTerm < term, lastTerm(log) < entryTerm, lastIndex(log) < index, lastIndex(log) < commit];
     const own = behind.reduce((bits, is) => 2 * bits + Number(is), role + 4);
-    // A sum forgets the order.
+    // Add the hashes, so that the order of the nodes doesn't matter.
     state = (state + Math.imul(Math.imul(own, 0x9e37_79b1) >>> 9, 0x85eb_ca6b)) | 0;
   }
   return state;

@@ -1,4 +1,25 @@
-/** One hunt, for code, a bug of the zoo, somebody's options, or the core. It follows from its target, seed and budget. */
+/**
+ * The fuzzer's main loop. It searches for a run in which a target fails, and returns it as a short, explained counterexample. The
+ * target is user code, a known bug, a user's cluster configuration or the built-in Raft. Budgets count events instead of time, so
+ * the same target, seed and budget give the same result on every machine.
+ *
+ * 1. Search. Execute random runs, checking every invariant after every event. A multi-armed bandit chooses the strategy (arm) for
+ *    each run. Promising moments go into a corpus, and the `again` arm replays a run up to such a moment and continues it
+ *    differently. A moment is promising if a node diverged from the paper there or, until any node has, if the cluster reached a
+ *    new abstract state.
+ * 2. Shrink. Reduce the first failing run to a few steps (shrink.ts) and explain them (explainCounterexample.ts).
+ * 3. Polish. Search a little longer, and keep a new counterexample if it is more severe, or equally severe and shorter. Most of
+ *    these runs ignore mild failures to see what they lead to, and those moments go into the corpus too.
+ *
+ * For example, with the known bug `clears-its-vote` a node forgets its vote when it steps down. The search may first catch a node
+ * voting twice in one term, which breaks One Vote. Polishing then lets such runs continue, in the hope of showing the more severe
+ * consequence: two leaders in one term.
+ *
+ *   const test = hunt({ bugs: ['clears-its-vote'] }, 1);
+ *   let next = test.next();
+ *   while (!next.done) next = test.next(); // the caller can show progress or cancel here
+ *   next.value.counterexample?.scenario; // the steps that reproduce the failure
+ */
 import type { Pieces } from '../base/pieces.ts';
 import { createPrng, nextBelow, type Prng } from '../base/prng.ts';
 import type { EventId } from '../trace/names.ts';
@@ -15,22 +36,22 @@ import { shrink } from './shrink.ts';
 import type { FailedRun } from './shrinkTrial.ts';
 import type { FuzzFinding } from './watchedRun.ts';
 
-/** Polishing takes a second or two. */
+/** The default `polish` budget takes a second or two. */
 const USUAL = { runs: Infinity, events: HUNT_EVENTS, polish: 100_000 };
-/** While polishing, the best of the runs that failed is made small after this many events. */
+/** While polishing, the most promising failed run is shrunk once per this many events. */
 const ROUND_EVENTS = 12_000;
-/** Of one run. It's given up after that, so that a piece stays short. */
+/** A run is abandoned after this many events, so that the fuzzer yields to its caller often. */
 const RUN_EVENTS = 20_000;
-/** After a find, only a short run can be better. */
+/** The lower limit once a counterexample that is more than a lack of progress is known, because only a short run can improve on it. */
 const POLISH_RUN_EVENTS = 2500;
 const LONG_STEPS = 24;
 const STREAM = 0x68756e74;
 
 /**
- * Looks for a run in which something goes wrong, and then for a while for a worse or a shorter one. It yields after each run.
- * With a `lens`, a find in code names its lines.
- *
- * @throws RangeError for a bug that isn't in the zoo
+ * Fuzzes a target: searches for a failing run, shrinks it, and then searches a while longer for a more severe or shorter one.
+ * Yields its progress after each run, and returns the final progress with the best counterexample. With a `blameContext`, a
+ * counterexample in user code names the responsible lines.
+ * @throws RangeError for an unknown bug name
  */
 export function* hunt(target: HuntTarget, seed: number, budget: HuntBudget = {}, lens?: CodeLens): Pieces<HuntProgress, HuntProgress> {
   const { runs, events, polish } = { ...USUAL, ...(budget.runs !== undefined && { events: Infinity }), ...budget };
@@ -41,7 +62,7 @@ export function* hunt(target: HuntTarget, seed: number, budget: HuntBudget = {},
     yield search.progress(search.find === null ? 'searching' : 'polishing');
   }
   const found = search.events;
-  // A run that nobody would read is worth more time.
+  // Polish four times as long while the counterexample has too many steps to read.
   const end = (): number => found + polish * (search.find !== null && stepsOf(search.find) > LONG_STEPS ? 4 : 1);
   while (search.find !== null && search.events < end()) {
     let best: Failure | null = null;
@@ -56,7 +77,7 @@ export function* hunt(target: HuntTarget, seed: number, budget: HuntBudget = {},
 }
 
 interface Failure extends FailedRun {
-  /** Its place among the runs of the hunt. */
+  /** The run's number within the fuzz test, from 1. */
   readonly number: number;
 }
 
@@ -75,7 +96,7 @@ function isBetter(one: HuntFind, other: HuntFind): boolean {
   );
 }
 
-/** A snapshot in many chunks takes many steps, and none of them can be left out. */
+/** Resets the snapshot chunk size to its default. A snapshot in many small chunks takes many steps, none of which shrinking can remove. */
 function withWholeSnapshots({ cluster, ...drawn }: RunSetup): RunSetup {
   return { ...drawn, cluster: { ...cluster, options: { ...cluster.options, snapshotChunkBytes: defaultOptions.snapshotChunkBytes } } };
 }
@@ -93,7 +114,10 @@ class Search {
   readonly #leads = new Leads();
   readonly #novelty = new Novelty();
   readonly #passed = new Map<string, number>();
-  /** Some node has departed from the paper: from then on that guides the hunt, which is a far better guide than novelty. */
+  /**
+   * True once any node has diverged from the paper. From then on divergences guide the search, because they are a far better
+   * guide than state coverage.
+   */
   #hasDeparted = false;
 
   constructor(quarry: Quarry, prng: Prng, lens: CodeLens | undefined) {
@@ -107,7 +131,10 @@ class Search {
     return { phase, ...evidence, events: this.events, arms: this.#bandit.records, find: this.find };
   }
 
-  /** One run more; gives it if it failed in a way that may be better than the find so far. */
+  /**
+   * Executes one more run, and updates the corpus and the scheduler. Returns the run if it failed at least as severely as the
+   * best counterexample so far, otherwise null.
+   */
   once(): Failure | null {
     const prng = this.#prng;
     const arm = this.#bandit.next(this.#leads.any);
@@ -126,11 +153,12 @@ class Search {
     const marks = [passed, departed, news.slice(-1)].find((events) => events.length > 0) ?? [];
     const [first] = marks;
     if (first !== undefined) this.#leads.add(prng, simulation.run(), chance(prng, 0.5) ? first : pick(prng, marks));
-    // A run without an event costs something too, and a hunt of nothing but those has to end.
+    // Charge at least 10 events per run, so that the budget runs out even if runs have no events.
     const events = Math.max(10, simulation.eventCount);
-    // Of the core, a run without end is a find for `npm run fuzz`, which can wait for it.
+    // A run that hits its event limit isn't a failure here. For the built-in Raft, `npm run fuzz` reports those, since it can
+    // afford to wait for them.
     const failed = finding !== null && finding.harm.kind !== 'overlong';
-    // Going on from a lead departs again nearly always, so that is no merit.
+    // A run that branches off from the corpus nearly always diverges again, so that earns a smaller reward.
     this.#bandit.paid(arm, events, departed.length > 0, (failed ? 3 : 0) + (first === undefined ? 0 : lead === null ? 1 : 0.5));
     this.runs += 1;
     if (!failed && (finding !== null || run.isUndecided)) this.#incomplete += 1;
@@ -139,7 +167,10 @@ class Search {
     return failed && gravity(finding.harm) >= least ? { run: simulation.run(), finding, waiting: run.waiting, number: this.runs } : null;
   }
 
-  /** The events of that kind of harm which the hunt has gone past least often: it's the closest to a worse one. */
+  /**
+   * Returns the events of the kind of ignored failure that the search has seen least often. That kind is the most likely to be
+   * close to a more severe failure.
+   */
   #rarest(passed: readonly FuzzFinding[]): EventId[] {
     const kinds = passed.map(({ harm }) => (harm.kind === 'violated' ? harm.violation.detail.kind : harm.kind));
     const times = (kind: string): number => this.#passed.get(kind) ?? 0;
@@ -151,7 +182,7 @@ class Search {
   #options(): FuzzOptions {
     const { rules, adapt, instead, counts, safetyOnly, keepsSetup } = this.#quarry;
     const known = this.find === null ? 0 : gravity(this.find.harm);
-    // After a mild find, most runs go on past what is mild, to see what comes of it.
+    // After a mild counterexample, most runs continue past mild failures to see whether they lead to a severe one.
     const least = known > 0 && (known === GRAVEST || chance(this.#prng, 0.7)) ? GRAVEST : 0;
     return {
       rules,
@@ -165,7 +196,7 @@ class Search {
     };
   }
 
-  /** Makes a failure small, and keeps it if it's the best so far. */
+  /** Shrinks and explains a failed run, and keeps the counterexample if it is the best so far. */
   *consider(failure: Failure): Pieces<HuntProgress, void> {
     const { finding, number } = failure;
     const quarry = this.#quarry;
@@ -182,7 +213,10 @@ class Search {
     this.find = hasLines ? { ...(yield* this.#told(explained(quarry, trial.setup, kept, finding.harm, this.#lens))), origin } : find;
   }
 
-  /** Work that yields the events that it has spent. */
+  /**
+   * Runs `work`, which yields the number of events that it has spent. Charges those to the budget and yields the fuzzer's
+   * progress instead.
+   */
   *#told<T>(pieces: Pieces<number | null, T>): Pieces<HuntProgress, T> {
     for (;;) {
       yield this.progress(this.find === null ? 'shrinking' : 'polishing');

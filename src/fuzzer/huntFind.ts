@@ -1,4 +1,7 @@
-/** What a hunt is asked for and what it comes back with. All of it is plain data, so it can cross to another thread. */
+/**
+ * Defines the fuzzer's inputs and outputs: targets, budgets, progress, failures and counterexamples. All of them are plain data,
+ * so they can be sent between threads.
+ */
 import type { LogIndex, NodeId, RequestId } from '../raft/types.ts';
 import type { CodeSlip } from '../trace/code.ts';
 import type { TraceEvent } from '../trace/event.ts';
@@ -7,45 +10,54 @@ import type { ClusterCode, Run, RunSetup } from '../trace/run.ts';
 import type { ScenarioDocument } from '../trace/scenario.ts';
 import type { Violation } from '../trace/verdict.ts';
 
-/** What is hunted. With nothing said it's the plain core, in clusters of every kind. */
+/** Describes what the fuzzer should test. An empty object means the built-in Raft, in random clusters of every kind. */
 export interface HuntTarget {
-  /** Somebody's Raft or one rule of it. The thread has to `allowCode`. */
+  /** User code to test: a complete Raft or a single rule. The thread must have called `allowCode`. */
   readonly code?: ClusterCode;
-  /** Names from the bug zoo. */
+  /** The names of known bugs to switch on. */
   readonly bugs?: readonly string[];
-  /** Every run begins with this cluster, network and disk, in place of random ones. Its bugs and code count too. */
+  /**
+   * A fixed cluster, network and disk that every run starts with, instead of random ones. The bugs and code of this cluster are
+   * tested too.
+   */
   readonly setup?: Omit<RunSetup, 'seed'>;
-  /** Only these kinds of trouble. Left out: all that the nodes can deal with. */
+  /** Restricts the fuzzer to these categories of faults. By default it uses all that the target supports. */
   readonly faults?: readonly HuntFault[];
-  /** Only what breaks a property or stops a node counts: for code that isn't meant to make progress yet. */
+  /**
+   * Skips the liveness checks, so that only violated invariants and thrown errors count. Meant for code that isn't expected to
+   * make progress yet.
+   */
   readonly safetyOnly?: boolean;
 }
 
-/** After this many events a hunt gives up, unless it's told otherwise: between half a minute and a minute of one core. */
+/** The number of simulated events after which the fuzzer gives up by default. This takes 30 to 60 seconds on one CPU core. */
 export const HUNT_EVENTS = 4_000_000;
 
+/** The categories of faults that the user can allow or forbid in a fuzz test. */
 export const HUNT_FAULTS = ['crashes', 'pauses', 'partitions', 'messages', 'clocks', 'disks', 'snapshots', 'members'] as const;
 export type HuntFault = (typeof HUNT_FAULTS)[number];
 
-/** How long a hunt goes on, in work done: the same on every machine. */
+/** Limits how long the fuzzer runs. The limits count work instead of time, so the result is the same on every machine. */
 export interface HuntBudget {
-  /** It gives up after this many runs, or this many events, whichever comes first. */
+  /** The search gives up after this many runs or after `events` events, whichever comes first. */
   readonly runs?: number;
   readonly events?: number;
-  /** After the first find it spends this many events more on a worse or a shorter one. 0: the first one will do. */
+  /** The number of extra events to spend, after the first counterexample, on finding a more severe or shorter one. 0 accepts the first. */
   readonly polish?: number;
 }
 
-/** The kinds of runs that share a hunt's time. `again` goes on from a promising moment of an earlier run. */
+/**
+ * The strategies (arms) among which the fuzzer divides its budget. `again` branches off from a promising moment of an earlier
+ * run; `FUZZ_ARMS` describes the others.
+ */
 export type HuntArm = 'stories' | 'again' | 'swarm' | 'liveness' | 'hands' | 'broad' | 'slow' | 'reported';
 
-/** How far a hunt is, and in the end its result. */
-/** What a hunt that has no find is worth. */
+/** Counts the runs of a fuzz test, to judge how much it means that no counterexample was found. */
 export interface HuntEvidence {
   readonly runs: number;
-  /** Of these, the runs that were given up as too long, or whose linearizability could not be decided. */
+  /** The number of runs that were abandoned as too long, or whose linearizability couldn't be decided. */
   readonly incomplete: number;
-  /** Runs that failed, but didn't fail again when they were made small and written as a scenario. */
+  /** The number of runs that failed, but didn't fail again after being shrunk and converted to a scenario. */
   readonly unreproduced: number;
 }
 
@@ -55,76 +67,104 @@ export function sumOfEvidence(a: HuntEvidence, b: HuntEvidence): HuntEvidence {
   return { runs: a.runs + b.runs, incomplete: a.incomplete + b.incomplete, unreproduced: a.unreproduced + b.unreproduced };
 }
 
-/** Whether it may be said that nothing is wrong: no run failed, and most were checked to their end. */
+/**
+ * Returns whether a fuzz test without a counterexample may be reported as passed: no run failed, and more than half of the runs
+ * were checked to their end.
+ */
 export function isConclusive({ runs, incomplete, unreproduced }: HuntEvidence): boolean {
   return unreproduced === 0 && incomplete < runs / 2;
 }
 
+/** The state of a fuzz test while it runs, and its result once `phase` is `done`. */
 export interface HuntProgress extends HuntEvidence {
-  /** `shrinking`: something is broken, and its run is being made small. `polishing`: it looks for a worse or a shorter one. */
+  /**
+   * `shrinking`: a run has failed and is being reduced. `polishing`: the fuzzer has a counterexample and is looking for a more
+   * severe or shorter one.
+   */
   readonly phase: 'searching' | 'shrinking' | 'polishing' | 'done';
   readonly events: number;
-  /** `departed`: runs in which a node decided otherwise than the paper's. */
+  /** Statistics for each arm. `departed` counts the runs in which a node diverged from the paper. */
   readonly arms: readonly { readonly arm: HuntArm; readonly runs: number; readonly events: number; readonly departed: number }[];
-  /** The best so far, already made small; null: nothing is broken. */
+  /** The best counterexample so far, already shrunk. Null if none has been found. */
   readonly find: HuntFind | null;
 }
 
-/** What is kept of a find, to try other code on it. Plain JSON. */
+/** The part of a counterexample that is needed to replay it with other code, for example as a regression test. It is stored as JSON. */
 export interface KeptFind {
-  /** An invariant's name, or one of those of `propertyOf`. */
+  /** The property that failed, as `violatedPropertyName` names it. */
   readonly property: string;
-  /** Its steps, without the code. */
+  /** The steps that lead to the failure, without the user's code. */
   readonly scenario: ScenarioDocument;
-  /** What has to come about after the steps; null: the steps show it. */
+  /** The liveness goal that the cluster must reach after the steps. Null if the steps themselves show the failure. */
   readonly wait: FindWait | null;
 }
 
-/** A leader among `core`, which is left alone; or, once everything is repaired, equal logs or catching up under load. */
+/**
+ * The state that a cluster must reach once the faults stop.
+ * - `leader`: the majority `core`, isolated from the other nodes, elects a leader.
+ * - `agreement`: after all faults are repaired, all members converge.
+ * - `catchUp`: after all faults are repaired, all members catch up while writes continue.
+ */
 export type FindWait = { readonly for: 'leader'; readonly core: readonly NodeId[] } | { readonly for: 'agreement' } | CatchUpWait;
 
-/** Every member has to catch up on this network while writes continue, and `newVoter` has to become a voter. */
+/**
+ * A liveness goal: every member must catch up on the network described here while writes continue, and `newVoter`, if given, must
+ * become a voter.
+ */
 export interface CatchUpWait {
   readonly for: 'catchUp';
   readonly newVoter: NodeId | null;
-  /** As shares of the least election timeout. */
+  /** The range of message latencies, as fractions of the minimum election timeout. */
   readonly latency: readonly [least: number, most: number];
   readonly loss: number;
   readonly duplicate: number;
 }
 
-/** A short run that shows something wrong. */
+/** A short failing run that the fuzzer found, together with its explanation. */
 export interface HuntFind {
   readonly property: string;
+  /** The failure that the run shows. */
   readonly harm: Harm;
-  /** It has the target's code and bugs, and plays by itself. */
+  /** The recorded run. It includes the target's code and bugs, so it can be played on its own. */
   readonly run: Run;
-  /** The event that shows the harm, and the time. A wait may end long after its last event. */
+  /** The event at which the failure shows. A liveness failure's `time` may be long after this event. */
   readonly event: EventId;
   readonly time: VirtualMs;
-  /** The same run as a scenario file, code and waiting included. */
+  /** The same run as a scenario file, including the code and the wait for the liveness goal. */
   readonly scenario: ScenarioDocument;
+  /** The form in which the counterexample is saved and replayed with other code. */
   readonly kept: KeptFind;
-  /** At most three, oldest first. */
+  /** Up to three events that explain the failure, oldest first. */
   readonly moments: readonly FindMoment[];
-  /** Of code; null: there is none, or no line can be named. */
+  /** The line of user code that is responsible. Null if there is no user code or no line can be named. */
   readonly blame: FindBlame | null;
-  /** Of code: a bug of the zoo that goes wrong in the same way in these steps. */
+  /** The name of a known bug that fails in the same way as the user's code in these steps. Null if there is none. */
   readonly alike: string | null;
-  /** The random run that it was made from: its number in the hunt, and its events. */
+  /** The random run that was shrunk to this one: its number within the fuzz test, and its number of events up to the failure. */
   readonly origin: { readonly run: number; readonly events: number };
 }
 
+/** One of the few events that explain a counterexample to the user. */
 export interface FindMoment {
   readonly event: TraceEvent;
-  /** `mistake`: a node does what the paper's wouldn't. `before`, `effect`: what made that matter, earlier or later. */
+  /**
+   * The event's role. `mistake`: a node diverges from the paper. `before` and `effect`: an earlier or later event that makes the
+   * mistake matter. `harm`: the failure itself.
+   */
   readonly part: 'before' | 'mistake' | 'effect' | 'harm';
   readonly departure: Departure | null;
-  /** The line of code that decided here, from 1. */
+  /** The line of user code that made the decision in this event, from 1. Null if it is unknown. */
   readonly line: number | null;
 }
 
-/** `claims`: what a vote request says of its log. `timer`: whether the election timer was started again. `writes`, `replies`, `sends`: to the disk, to clients, to nodes. */
+/**
+ * The parts of a step's outcome that are compared with the paper. The less obvious ones are:
+ * - `claims`: the last log index and term that a vote request states.
+ * - `grants`, `accepts`: whether the reply grants the vote or accepts the entries.
+ * - `acknowledges`: the index that a successful AppendEntries reply confirms.
+ * - `timer`: whether the election timer was reset.
+ * - `writes`, `replies`, `sends`: the output to the disk, to clients and to other nodes.
+ */
 export type StepAspect =
   | 'term'
   | 'claims'
@@ -143,38 +183,45 @@ export type StepAspect =
   | 'sends'
   | 'timer';
 
-/** The first thing in which a step came out otherwise than by the paper. */
+/**
+ * The first aspect in which a node's step differs from what the paper prescribes. `is` holds the node's value and `paper` the
+ * expected one.
+ */
 export interface Departure {
   readonly aspect: StepAspect;
   readonly is: string | number | boolean | null;
   readonly paper: string | number | boolean | null;
 }
 
+/** The line of user code (from 1) that is held responsible for a counterexample. */
 export interface FindBlame {
   readonly line: number;
   /**
-   * `change`: with this line as a right text has it, the find is mended. `gap`: the same with what a right text has after
-   * it. `trace`: it decided in the mistaken step, though the mistake may be in what it was given.
+   * How the line was identified.
+   * - `change`: restoring this line from a correct source fixes the counterexample.
+   * - `gap`: inserting what a correct source has after this line fixes it.
+   * - `trace`: this line made the decision in the diverging step, although the bug may be in its inputs.
    */
   readonly by: 'change' | 'gap' | 'trace';
-  /** Where it took effect, if that is another line. */
+  /** The line at which the bug took effect. Null if that is the same line or is unknown. */
   readonly effectLine: number | null;
 }
 
+/** The ways in which a fuzz run can fail, each with the details needed to describe it. */
 export type Harm =
   | { readonly kind: 'violated'; readonly violation: Violation }
-  /** A node threw: for code, a slip of the pen. */
+  /** A node threw an error. For user code, `slip` holds the diagnostic. */
   | { readonly kind: 'stopped'; readonly node: NodeId; readonly error: string; readonly slip?: CodeSlip }
-  /** The run was given up. That tells nothing of code, which may only be wasteful. */
+  /** The run was abandoned at its event limit. This proves nothing about user code, which may only be inefficient. */
   | { readonly kind: 'overlong'; readonly events: number }
-  /** Nodes answer each other without end: this many events in a row came far faster than heartbeats, after the repair. */
+  /** Nodes keep replying to each other without end: after the repair, this many events in a row came far faster than heartbeats explain. */
   | { readonly kind: 'storm'; readonly events: number }
   | { readonly kind: 'restless'; readonly elections: number }
-  /** `core`: the majority that was left alone; null: everything was repaired. */
+  /** No leader was elected in time. `core` is the isolated majority that should have elected one, or null if all faults were repaired. */
   | { readonly kind: 'noLeader'; readonly core: readonly NodeId[] | null; readonly timeouts: number }
   | { readonly kind: 'noCommit'; readonly core: readonly NodeId[] }
   | { readonly kind: 'unequal'; readonly lag: ClusterLag }
-  /** After so many `writes` under one leader, `node` is still far behind, or still isn't the voter that it was to become. */
+  /** After this many `writes` under one leader, `node` is still far behind, or still hasn't been promoted to voter. */
   | {
       readonly kind: 'neverCatchesUp';
       readonly node: NodeId;
@@ -184,11 +231,11 @@ export type Harm =
       readonly writes: number;
     }
   | { readonly kind: 'unanswered'; readonly request: RequestId }
-  /** `times`: how often its command is in the log in the end. */
+  /** A client's reply (`told`) contradicts the final log, which holds the command `times` times. */
   | { readonly kind: 'misled'; readonly request: RequestId; readonly told: 'ok' | 'refused'; readonly times: number }
   | { readonly kind: 'wrongResult'; readonly request: RequestId; readonly told: string; readonly right: string };
 
-/** What keeps a repaired cluster from being equal, long after the repair. */
+/** The reason why a cluster still hasn't converged long after all faults were repaired. */
 export type ClusterLag =
   | { readonly kind: 'leaderless' }
   | { readonly kind: 'joint' | 'down' | 'unsaved'; readonly node: NodeId }
@@ -198,7 +245,10 @@ export type ClusterLag =
 
 export type NodePart = 'log' | 'members' | 'sessions' | 'data';
 
-/** The name of what should have held: it tells harms of one kind. */
+/**
+ * Returns the name of the property that a failure violates. The name is shown to the user, and used to decide whether two
+ * failures are of the same kind.
+ */
 export function propertyOf(harm: Harm): string {
   switch (harm.kind) {
     case 'violated':

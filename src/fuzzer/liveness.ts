@@ -1,6 +1,10 @@
 /**
- * A majority that could elect a leader has to. Of the nodes whose quorums are among them, newest log included, the links
- * are made whole and all others crash or are cut off for good (TigerBeetle's liveness mode). P5.2, P5.4.1
+ * Checks that a majority that is able to elect a leader does so (paper §5.2 and §5.4.1), in the manner of TigerBeetle's liveness
+ * mode.
+ *
+ * The check picks a set of nodes that includes the newest log and a quorum of each of its members' configurations. It repairs the
+ * links among them, and crashes or cuts off all other nodes for good. For example, S1, S3 and S4 of five nodes stay connected,
+ * and must elect a leader without S2 and S5. This finds bugs that repairing the whole cluster would hide.
  */
 import type { Prng } from '../base/prng.ts';
 import type { SeenNode } from '../checking/logView.ts';
@@ -13,24 +17,29 @@ import { follows, isReliable, quicken, stopClients } from './converge.ts';
 import { chance, pick, shuffled } from './randomSetup.ts';
 import type { WatchedRun } from './watchedRun.ts';
 
-/** A leader has to be heard within this many of the longest election timeouts. */
+/** A quorum must be following a leader within this many maximum election timeouts. */
 const TIMEOUTS = 40;
-/** By the paper's rules it may take this many from the same moment, or nobody can tell a mistake from bad luck. */
+/**
+ * A missing leader counts as a failure only if the paper's rules elect one from the same state within this many timeouts.
+ * Otherwise a bug can't be told from bad luck.
+ */
 const PAPER_TIMEOUTS = 10;
 const PAPER_EVENTS = 50_000;
 
 /**
- * Brings the run to a core and reports when nobody is heard leading there. By the paper's rules the core is a good one:
- * quick messages and disks, true clocks. With others it may be as slow as the run was, and counts only if the paper's
- * rules, from the very same moment, elect somebody soon.
+ * Isolates a random majority that is able to elect a leader, and reports a failure if it doesn't elect one in time.
+ *
+ * The majority normally gets fast messages, fast disks and accurate clocks. With a replaced rule, half of the checks keep the
+ * run's slow conditions instead, and a failure counts only if the paper's rules elect a leader quickly from the same state.
  */
 export function requireLeader(run: WatchedRun, prng: Prng): void {
   const { simulation } = run;
-  // A whole Raft in another style may be slower than the paper's, and still right.
+  // A user's complete Raft always gets good conditions, because it may be slower than the paper's and still be correct.
   const asItIs = chance(prng, 0.5) && !run.isPaper && !run.isForeign;
   if (run.terms.safetyOnly === true) return;
   for (const { id } of [...simulation.observed]) bringBack(run, id);
-  // What waited for a paused process may be a change of members: the core is one of those that are in force after it (seed 102639).
+  // First process the inputs that were queued for frozen nodes. One may be a membership change, and the majority must come from
+  // the configuration after it (seed 102639).
   while (run.finding === null && simulation.nextEventAt() === simulation.now && run.one(simulation.now));
   const core = chooseCore(prng, simulation.observed);
   if (core === null || run.finding !== null || !run.try({ type: 'partition', groups: [core] })) return;
@@ -41,7 +50,10 @@ export function requireLeader(run: WatchedRun, prng: Prng): void {
   awaitLeader(run, core, asItIs);
 }
 
-/** The same for a core that is given, after other trouble than it was chosen for. Nothing is asked of one that isn't a majority any more. */
+/**
+ * Isolates the given majority and reports a failure if it doesn't elect a leader in time. Does nothing if these nodes can't elect
+ * one, which can happen when a run is replayed with different faults.
+ */
 export function requireLeaderOf(run: WatchedRun, core: readonly NodeId[]): void {
   if (run.terms.safetyOnly === true) return;
   const { simulation } = run;
@@ -62,7 +74,10 @@ export function requireLeaderOf(run: WatchedRun, core: readonly NodeId[]): void 
   awaitLeader(run, core, !run.isPaper && !run.isForeign);
 }
 
-/** Nodes that were made voters without ever having an entry. The paper's rules wait for them, so they're no excuse. T4.2.1 */
+/**
+ * Returns the nodes that were made voters without ever receiving an entry. The paper's rules wait for a new voter to catch up
+ * first, so such nodes don't excuse a missing leader (dissertation §4.2.1).
+ */
 function absentVoters(observed: readonly ObservedNode[]): NodeId[] {
   const wasAdded = (id: NodeId): boolean =>
     observed.some(({ node }) => node !== null && node.config.voters.includes(id) && !node.bootConfig.voters.includes(id));
@@ -98,7 +113,10 @@ function awaitLeader(run: WatchedRun, core: readonly NodeId[], asItIs: boolean):
   if (run.finding === null && (start === null || paperElects(start, core))) run.report({ kind: 'noLeader', core, timeouts: TIMEOUTS });
 }
 
-/** Code may wait for more nodes than a majority. It has as long as it may take to go back through its log, entry by entry. */
+/**
+ * Reports a failure unless the majority commits a new entry, which catches user code that waits for more nodes than a majority.
+ * The time limit allows for backtracking through the log one entry at a time.
+ */
 function requireCommit(run: WatchedRun, core: readonly NodeId[]): void {
   const { simulation } = run;
   const nodes = (): SeenNode[] => simulation.observed.flatMap(({ id, node }) => (node !== null && core.includes(id) ? [node] : []));
@@ -117,7 +135,10 @@ function requireCommit(run: WatchedRun, core: readonly NodeId[]): void {
   run.report({ kind: 'noCommit', core });
 }
 
-/** A random majority of the newest log's configuration, and whoever it takes until each of its members' configurations has one; null: there is none. */
+/**
+ * Picks a random set of nodes that is able to elect a leader. Starts with a voter that has the newest log, and adds nodes until
+ * the set holds a quorum of every member's configuration. Null if there is no such set.
+ */
 export function chooseCore(prng: Prng, observed: readonly ObservedNode[]): NodeId[] | null {
   const nodes = observed.flatMap(({ node }) => (node === null ? [] : [node]));
   const newest = nodes.filter((node) => nodes.every((other) => compareLogs(node, other) >= 0) && voters(node).includes(node.id));
@@ -145,7 +166,7 @@ function voters({ config }: SeenNode): readonly NodeId[] {
   return [...config.voters, ...config.votersOutgoing];
 }
 
-/** The voters of a half that has no majority among `ids` yet. */
+/** Returns the voters of each half of a (possibly joint) configuration that has no majority among `ids` yet. */
 function lacking({ config }: SeenNode, ids: readonly NodeId[]): readonly NodeId[] {
   return [config.voters, config.votersOutgoing].filter((half) => !isMajority(half, ids)).flat();
 }
@@ -158,7 +179,7 @@ function isMajority(half: readonly NodeId[], ids: readonly NodeId[]): boolean {
   return half.length === 0 || half.filter((id) => ids.includes(id)).length > half.length / 2;
 }
 
-/** Does one of `core` lead, followed there by a quorum of its own configuration? */
+/** Returns whether a node in `majority` is a leader, and a quorum of its configuration within `majority` follows it. */
 function isLed(run: Pick<WatchedRun, 'simulation' | 'isForeign'>, core: readonly NodeId[]): boolean {
   const { observed } = run.simulation;
   return observed.some(({ id, node }) => {
@@ -171,7 +192,7 @@ function isLed(run: Pick<WatchedRun, 'simulation' | 'isForeign'>, core: readonly
   });
 }
 
-/** Do nodes that go by the paper's rules from `start` on have a leader soon? */
+/** Returns whether nodes that follow the paper's rules from the state `start` elect a leader within `REFERENCE_TIMEOUTS`. */
 function paperElects(start: SimulationState, core: readonly NodeId[]): boolean {
   const host = new InlineHost();
   const simulation = restoreInline(start, host);

@@ -1,4 +1,7 @@
-/** A hunt's target as the search needs it: which clusters it runs in, what may be done to them, and what is held against it. */
+/**
+ * Configures the fuzzer for one target: which clusters to generate, which faults to inject, and which failures to report. Also
+ * ranks failures by severity.
+ */
 import { rulesWith } from '../bugs/registry.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { CommandType, RunCommand } from '../trace/command.ts';
@@ -9,16 +12,18 @@ import { WatchedRun } from './watchedRun.ts';
 
 export interface Quarry {
   readonly rules: Rules;
-  /** The setup of a run for which chance has drawn `drawn`. */
+  /** Converts a randomly generated setup into one that suits the target. */
   readonly adapt: (drawn: RunSetup) => RunSetup;
+  /** Returns the command to apply in place of a generated one. Null if the command isn't allowed for this target. */
   readonly instead: (command: RunCommand) => RunCommand | null;
+  /** Returns whether a failure should be reported for this target. */
   readonly counts: (harm: Harm) => boolean;
   readonly safetyOnly: boolean;
-  /** The cluster, its options, network and disk are the asker's, so a find keeps them. */
+  /** True if the user supplied the cluster, its options, the network and the disk. Shrinking then keeps the nodes and the options. */
   readonly keepsSetup: boolean;
 }
 
-/** What repairs, asks or lets a timer fire belongs to no kind: it's always allowed. */
+/** The commands in each category of faults. Repairs, client requests and timer commands are in no category, so they are always allowed. */
 const commandsOf: Readonly<Record<HuntFault, readonly CommandType[]>> = {
   crashes: ['crash'],
   pauses: ['pause'],
@@ -30,7 +35,11 @@ const commandsOf: Readonly<Record<HuntFault, readonly CommandType[]>> = {
   members: ['change', 'addNode', 'transfer'],
 };
 
-/** @throws RangeError for a bug that isn't in the zoo */
+/**
+ * Builds the fuzzer's configuration from a description of the target. A user's complete Raft gets no membership changes, and gets
+ * snapshots only if it implements them.
+ * @throws RangeError for an unknown bug name
+ */
 export function quarryOf(target: HuntTarget): Quarry {
   const { setup, safetyOnly = false } = target;
   const code = target.code ?? setup?.cluster.code;
@@ -46,7 +55,8 @@ export function quarryOf(target: HuntTarget): Quarry {
       return { ...chosen, cluster: { ...chosen.cluster, bugs, ...(code && { code }) } };
     },
     instead(command) {
-      // Stories hand over to bring about a certain leader. Without that, the successor campaigns by itself.
+      // Fault scripts use a leadership transfer to get a particular leader. A user's Raft has no transfer, so the successor
+      // starts an election instead.
       if (whole !== undefined && command.type === 'transfer') return { type: 'campaign', node: command.to };
       return barred.has(command.type) ? null : command;
     },
@@ -56,21 +66,25 @@ export function quarryOf(target: HuntTarget): Quarry {
   };
 }
 
-/** Our core never does this, but a right Raft may. */
+/** Returns whether a violation describes something that the built-in Raft never does, but that a correct implementation may do. */
 export function isLeftOpen({ detail }: Violation): boolean {
-  // A refusal that comes twice takes nextIndex back twice, which only sends some entries again.
+  // A duplicated rejection lowers nextIndex twice, which only resends some entries.
   if (detail.kind === 'nextNotAfterMatch') return true;
   // Figure 2's own min(leaderCommit, index of last new entry) lowers commitIndex when a message ends before it.
   if (detail.kind === 'fell' && detail.what === 'commitIndex') return true;
   return detail.kind === 'indexesOutOfOrder' && Math.max(detail.commitIndex, detail.lastApplied) <= detail.lastIndex;
 }
 
-/** The paper says otherwise, but no data and no election depends on it. In somebody's own Raft that is a remark. */
+/**
+ * Returns whether a violation contradicts the paper without endangering any data or election. In a user's complete Raft, such a
+ * violation is only a remark and not a failure.
+ */
 export function isHarmless({ detail }: Violation): boolean {
-  // A request promises nothing. A candidate that also leads before its vote is saved can break Election Safety, which counts.
+  // A vote request promises nothing. If the candidate also becomes leader before its vote is saved, it can break Election Safety,
+  // which is reported.
   if (detail.kind === 'voteNotDurable') return detail.isSaving === true;
-  // A leader that knows less of a follower asks it again. A later term may be adopted at any time, and a second vote
-  // breaks One Vote. A candidate that passes up a win is like one that has crashed; if it always does, no leader is found.
+  // A leader that lowers a follower's matchIndex just asks again. A later term may be adopted at any time, and a second vote
+  // would break One Vote. A candidate that ignores its win is like one that crashed; if it always does, the liveness check fails.
   return detail.kind === 'matchFell' || detail.kind === 'preVoteBinds' || detail.kind === 'wonAndDoesNotLead';
 }
 
@@ -80,7 +94,10 @@ function timed({ cluster, network, disk }: Omit<RunSetup, 'seed'>, seed: number)
 
 const RARE_SIZES = [2, 6, 7];
 
-/** A cluster that a Raft after Figure 2 can run in: at least two nodes, theirs among them, all voters, and none of the later features. */
+/**
+ * Restricts a generated setup to what a Raft that implements only Figure 2 can run: at least two nodes, including those that run
+ * the user's code, all of them voters, and no extensions such as PreVote.
+ */
 function plain(drawn: RunSetup, { nodes = [] }: ClusterCode): RunSetup {
   const least = Math.max(2, ...nodes.map((id) => Number(id.slice(1)) || 0));
   const options = {
@@ -92,12 +109,12 @@ function plain(drawn: RunSetup, { nodes = [] }: ClusterCode): RunSetup {
     snapshotChunkBytes: null,
     maxSessions: null,
   };
-  // Code counts by itself, and may count wrong only in clusters that the other arms rarely draw.
+  // User code counts its own majorities, and may get that wrong only for cluster sizes that are otherwise rarely generated.
   const size = RARE_SIZES[drawn.seed % 24] ?? drawn.cluster.nodes.length;
   return { ...drawn, cluster: freshCluster(Math.max(least, size), options) };
 }
 
-/** `drawn` without the trouble that wasn't asked for. */
+/** Removes from a generated setup the faults whose categories aren't in `faults`. */
 function within(faults: readonly HuntFault[], drawn: RunSetup): RunSetup {
   const { cluster, network, disk } = drawn;
   return {
@@ -108,18 +125,21 @@ function within(faults: readonly HuntFault[], drawn: RunSetup): RunSetup {
   };
 }
 
-/** Code that has no word of snapshots is never asked to take one or sent one. */
+/** Returns whether the user's code mentions both snapshot handlers. Code that doesn't is never asked to take a snapshot, or sent one. */
 function takesSnapshots({ text }: ClusterCode): boolean {
   return /\bonSnapshot\b/.test(text) && /\bonInstallSnapshot\b/.test(text);
 }
 
-/** The same cluster with the core in every node, by the paper's rules. */
+/** Creates a run with the same setup in which every node is the built-in Raft with the paper's rules, without user code or bugs. */
 export function paperRun(setup: RunSetup): WatchedRun {
   const { code: _code, ...cluster } = setup.cluster;
   return new WatchedRun({ ...setup, cluster: { ...cluster, bugs: [] } }, paperRules, [], { spares: true });
 }
 
-/** Properties whose breach a client can feel, or soon will. The others are promises that lead up to them. */
+/**
+ * The properties whose violation clients can observe, or soon will. The other invariants are intermediate guarantees that lead up
+ * to these.
+ */
 const GRAVE = new Set([
   'Election Safety',
   'Leader Append-Only',
@@ -132,12 +152,18 @@ const GRAVE = new Set([
 
 export const GRAVEST = 2;
 
-/** 2: data is lost, or two nodes lead. 1: a promise is broken, or a node stops. 0: nothing gets done. */
+/**
+ * Ranks a failure from 0 to 2.
+ * - 2: data is lost, two nodes lead one term, or a client gets a wrong reply.
+ * - 1: another invariant is violated, or a node throws an error.
+ * - 0: the cluster makes no progress.
+ */
 export function gravity(harm: Harm): number {
   if (harm.kind === 'stopped') return 1;
   if (harm.kind === 'misled' || harm.kind === 'wrongResult') return GRAVEST;
   if (harm.kind !== 'violated') return 0;
   const { property, detail } = harm.violation;
-  // A leader without a majority is bad because there can be a second one: that is the run to show.
+  // A leader without a majority is bad because a second leader can follow. Rank it lower, so that the fuzzer looks for the run
+  // that shows both.
   return GRAVE.has(property) && detail.kind !== 'electedWithoutQuorum' ? GRAVEST : 1;
 }

@@ -1,4 +1,4 @@
-/** What chance does to a run, one command at a time. */
+/** Generates the random commands of a fuzz run, one at a time: faults, repairs, client requests and manual actions. */
 import { nextBelow, type Prng } from '../base/prng.ts';
 import type { NodeId, DictCommand, SessionStamp } from '../raft/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
@@ -7,7 +7,7 @@ import type { LinkEnd, RunCommand, RequestCommand } from '../trace/command.ts';
 import type { MessageId } from '../trace/names.ts';
 import { chance, pick, trustsClocks } from './randomSetup.ts';
 
-/** A fault, a repair, or a hand on a message. Not all can be carried out at any time. */
+/** Returns a random fault or repair of a process, link, message, clock or disk. The command may not be applicable in the current state. */
 export function randomFault(prng: Prng, simulation: Simulation): RunCommand {
   const makers = [processFault, processFault, linkFault, messageFault, messageFault, otherFault];
   return pick(prng, makers)(prng, simulation);
@@ -17,13 +17,13 @@ function processFault(prng: Prng, simulation: Simulation): RunCommand {
   const node = randomNode(prng, simulation);
   const down = simulation.observed.filter(({ status }) => status === 'down');
   const paused = simulation.observed.filter(({ status }) => status === 'paused');
-  // Repairs are as likely as faults, so that something goes on.
+  // Repairs are as likely as faults, so that the cluster keeps making progress.
   const repairs: RunCommand[] = [
     ...down.map(({ id }): RunCommand => ({ type: 'restart', node: id })),
     ...paused.map(({ id }): RunCommand => ({ type: 'resume', node: id })),
   ];
   if (repairs.length > 0 && chance(prng, 0.5)) return pick(prng, repairs);
-  // Where leases are read from, leaders have to last for it: there the arm of hands and the stories campaign by hand.
+  // Lease reads need leaders that last, so start no early elections in such runs. The `hands` arm and the fault scripts cover those.
   const early: RunCommand[] = trustsClocks(simulation.setup)
     ? []
     : [
@@ -112,12 +112,15 @@ function randomLink(prng: Prng, simulation: Simulation): LinkEnd {
   return { from: randomNode(prng, simulation), to: randomNode(prng, simulation) };
 }
 
-// What somebody asks of a run: commands, some of them in sessions and retried; reads; changes of members; transfers.
+// Requests to the cluster: writes (some in client sessions, with retries), reads, membership changes and leadership transfers.
 
 const KEYS = ['x', 'y', 'z'];
 const MOST_NODES = 9;
 
-/** A request, for the leader as a rule. */
+/**
+ * Returns a random request, usually addressed to a leader: a write, a read, a leadership transfer or a membership change. May
+ * also add a node, or start or stop a client.
+ */
 export function randomRequest(prng: Prng, simulation: Simulation): RunCommand {
   const to = asked(prng, simulation);
   const draw = nextBelow(prng, 100);
@@ -132,7 +135,7 @@ export function randomRequest(prng: Prng, simulation: Simulation): RunCommand {
   return randomChange(prng, simulation, to);
 }
 
-/** A client that acts by itself comes, changes its ways, or goes. */
+/** Returns a command that starts, reconfigures or stops an automatic client. */
 function randomClient(prng: Prng, simulation: Simulation): RunCommand {
   const client = pick(prng, ['k1', 'k2', 'k3']);
   if (chance(prng, 0.3)) return { type: 'stopClient', client };
@@ -157,13 +160,13 @@ function randomClient(prng: Prng, simulation: Simulation): RunCommand {
   return { type: 'startClient', client, settings };
 }
 
-/** A leader most of the time. */
+/** Picks the node to send a request to: a leader nine times out of ten, if there is one. */
 function asked(prng: Prng, simulation: Simulation): NodeId {
   const leaders = simulation.observed.filter(({ node }) => node?.role === 'leader');
   return leaders.length > 0 && chance(prng, 0.9) ? pick(prng, leaders).id : randomNode(prng, simulation);
 }
 
-/** Values are never repeated, so each can be found again. */
+/** Returns a random command for the key-value store. Written values never repeat, so each can be identified in the log. */
 function randomDictCommand(prng: Prng, simulation: Simulation, to: NodeId, stamp: SessionStamp = {}): DictCommand {
   const value = `v${simulation.requests.length + 1}`;
   const key = pick(prng, KEYS);
@@ -176,7 +179,10 @@ function randomDictCommand(prng: Prng, simulation: Simulation, to: NodeId, stamp
   ]);
 }
 
-/** A client's next command; or its last one again, if that wasn't answered, or just so. */
+/**
+ * Returns the next command of a client session. Retries the previous command instead if it wasn't acknowledged, and occasionally
+ * even if it was.
+ */
 function inSession(prng: Prng, simulation: Simulation, to: NodeId): RequestCommand {
   const client = pick(prng, ['c1', 'c2', 'c3']);
   const last = simulation.requests.findLast((request) => request.op === 'propose' && request.command?.client === client);
@@ -188,7 +194,7 @@ function inSession(prng: Prng, simulation: Simulation, to: NodeId): RequestComma
   return { type: 'propose', to, command: randomDictCommand(prng, simulation, to, { client, seq }) };
 }
 
-/** Has any try of this command been answered? */
+/** Returns whether any attempt of this session command got OK. */
 function answeredFor(simulation: Simulation, { client, seq }: DictCommand): boolean {
   return simulation.requests.some(
     (request) => request.op === 'propose' && request.command?.client === client && request.command?.seq === seq && request.status === 'ok',
@@ -202,7 +208,7 @@ function randomRead(prng: Prng, simulation: Simulation, to: NodeId): RunCommand 
   return { type: 'read', to, key: pick(prng, [...KEYS, 'list']), mode: pick(prng, modes) };
 }
 
-/** Mostly one step from the configuration in force, sometimes anything. */
+/** Returns a membership change that usually differs from the current configuration by one node, and is sometimes arbitrary. */
 function randomChange(prng: Prng, simulation: Simulation, via: NodeId): RunCommand {
   const all = simulation.observed.map(({ id }) => id);
   const config = simulation.observed.find(({ id }) => id === via)?.node?.config ?? { voters: all, learners: [] };
@@ -220,7 +226,10 @@ function randomChange(prng: Prng, simulation: Simulation, via: NodeId): RunComma
   return { type: 'change', via, voters, learners };
 }
 
-/** What a person does by hand: campaigns and timers before their time, writes that wait, inboxes in any order. Not all can be carried out at any time. */
+/**
+ * Returns a random command that takes manual control of something that normally happens by itself: firing a timer early, holding
+ * or completing a disk write, or processing a node's inbox out of order. The command may not be applicable in the current state.
+ */
 export function randomHand(prng: Prng, simulation: Simulation): RunCommand {
   const { observed } = simulation;
   const paused = observed.filter(({ status }) => status === 'paused');
@@ -250,7 +259,10 @@ export function randomHand(prng: Prng, simulation: Simulation): RunCommand {
   ]);
 }
 
-/** One node becomes slow in any of the ways, by up to twice the least election timeout. */
+/**
+ * Returns a command that makes a random node slow, by some mix of a slow disk, pauses and a busy machine. Writes and pauses take
+ * up to twice the minimum election timeout.
+ */
 export function randomSlowness(prng: Prng, simulation: Simulation): RunCommand {
   const [low] = simulation.setup.cluster.options.electionTimeoutMs;
   const upTo = (): number => low * pick(prng, [0.1, 0.5, 2]);

@@ -1,14 +1,17 @@
-/** A random cluster: sizes, options, network and disk, drawn so that extremes and plain ones both come up. */
+/**
+ * Generates the random setup of a fuzz run: cluster size, Raft options, network and disk. The choices include both ordinary and
+ * extreme values.
+ */
 import { nextBelow, nextUnit, type Prng } from '../base/prng.ts';
 import type { NodeId } from '../raft/types.ts';
 import { freshCluster, type ClusterSetup, type RunSetup } from '../trace/run.ts';
 
-/** One of `from`. */
+/** Returns a random element of `from`, which must not be empty. */
 export function pick<T>(prng: Prng, from: readonly T[]): T {
   return from[nextBelow(prng, from.length)] as T;
 }
 
-/** All of `from`, in any order. */
+/** Returns a copy of `from` in random order. */
 export function shuffled<T>(prng: Prng, from: readonly T[]): T[] {
   const left = [...from];
   const order: T[] = [];
@@ -16,15 +19,15 @@ export function shuffled<T>(prng: Prng, from: readonly T[]): T[] {
   return order;
 }
 
-/** True with this probability. */
+/** Returns true with the given probability. */
 export function chance(prng: Prng, probability: number): boolean {
   return nextUnit(prng) < probability;
 }
 
-/** One to seven nodes. */
+/** Cluster sizes from one to seven nodes, weighted towards three and five. */
 const ANY_SIZE: readonly number[] = [1, 2, 3, 3, 3, 4, 5, 5, 5, 6, 7];
 
-/** As many nodes as one of `sizes` says, sometimes with learners among them. */
+/** Returns a cluster with random options and a size picked from `sizes`. Sometimes one node is a learner, or not yet a member. */
 function randomCluster(prng: Prng, sizes: readonly number[]): ClusterSetup {
   const size = pick(prng, sizes);
   const electionTimeoutMs = pick(prng, [
@@ -47,23 +50,29 @@ function randomCluster(prng: Prng, sizes: readonly number[]): ClusterSetup {
     snapshotThreshold: pick(prng, [null, null, null, 1, 3, 20]),
     snapshotChunkBytes: pick(prng, [null, 1024, 100, 17]),
     membership: pick(prng, ['joint', 'single'] as const),
-    // 0: clocks run as they like, and nobody reads by lease.
+    // With 0, clocks may drift freely and no reads use leases.
     clockDriftBound: pick(prng, [0, 0.1, 1]),
     maxSessions: pick(prng, [null, null, 2]),
   });
   const ids: NodeId[] = cluster.nodes.map(({ id }) => id);
   const learners = size > 2 && chance(prng, 0.2) ? ids.slice(-1) : [];
-  // Nobody has heard of an outsider until a change brings it in.
+  // An outsider is in no configuration until a membership change adds it.
   const outsiders = size > 3 && chance(prng, 0.2) ? ids.slice(2, 3) : [];
   return { ...cluster, voters: ids.filter((id) => !learners.includes(id) && !outsiders.includes(id)), learners };
 }
 
-/** In such a run leases are read from, so what they rely on holds: clocks stay within the drift bound (T6.4.1). */
+/**
+ * Returns whether a fuzz run with this setup makes lease reads. Its faults must then keep all clocks within the drift bound, on
+ * which leases rely (dissertation §6.4.1).
+ */
 export function trustsClocks({ cluster }: RunSetup): boolean {
   return cluster.options.checkQuorum && cluster.options.clockDriftBound > 0;
 }
 
-/** The setup of the run with this seed, for `prng` at its start. */
+/**
+ * Returns a random cluster, network and disk for the run with `seed`. `prng` should be freshly seeded, so that the setup depends
+ * only on the seed.
+ */
 export function randomSetup(prng: Prng, seed: number, sizes: readonly number[] = ANY_SIZE): RunSetup {
   const someTimes = [0, 0, 0.02, 0.1, 0.3];
   return {

@@ -1,4 +1,4 @@
-/** A shrunk trial as a scenario that people read, and that scenario played again: with the same code, or with other code. */
+/** Converts a shrunk run into a readable scenario, and replays such a saved counterexample with the same or with different user code. */
 import type { Pieces } from '../base/pieces.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { exportScenario } from '../scenarios/export/export.ts';
@@ -15,19 +15,22 @@ import { isLike, runFor } from './shrink.ts';
 import { awaitEnd, play, type ShrinkTrial } from './shrinkTrial.ts';
 import { WatchedRun } from './watchedRun.ts';
 
-/** What the steps of a kept find come to now. */
+/** The outcome of replaying a saved counterexample. */
 export interface ReplayedFind {
-  /** The same property if that still breaks, else the first other one; null: it's mended. */
+  /**
+   * The failure that the replay shows: one of the original property if that still fails, otherwise the first other one. Null if
+   * the replay passes.
+   */
   readonly harm: Harm | null;
-  /** The linearizability check gave up, so the lack of harm proves nothing. */
+  /** True if the linearizability check gave up, so that a replay without a failure proves nothing. */
   readonly isUndecided: boolean;
   readonly run: Run;
-  /** Of the harm, or the end. */
+  /** The event at which the replay failed, or its last event if it passed. */
   readonly event: EventId;
   readonly time: VirtualMs;
 }
 
-/** Plays a kept find with `code`; without it, with the core and the find's own bugs. */
+/** Replays a saved counterexample with the user code `code`. Without `code`, uses the built-in Raft with the counterexample's own bugs. */
 export function replayFind(kept: KeptFind, code?: ClusterCode): ReplayedFind {
   const { finding, simulation, isUndecided } = playKeptWith(kept, code);
   return {
@@ -39,7 +42,10 @@ export function replayFind(kept: KeptFind, code?: ClusterCode): ReplayedFind {
   };
 }
 
-/** The run of `replayFind`, as it was watched. */
+/**
+ * Replays a saved counterexample like `replayCounterexample`, but returns the `CheckedRun` itself. If another property fails
+ * first, replays once more to see whether the original one fails later.
+ */
 export function playKeptWith(kept: KeptFind, code?: ClusterCode): WatchedRun {
   const { setup } = scenarioOf(kept.scenario);
   const quarry = quarryOf({ setup, ...(code && { code }) });
@@ -56,10 +62,13 @@ function scenarioOf(document: ScenarioDocument): Scenario {
   return decodeScenario(JSON.stringify(document));
 }
 
-/** Wrong code may answer itself for ever, and a step that delivers everything would never end. */
+/** Limits a replay, because faulty nodes may reply to each other for ever, and a step that delivers all messages would then never end. */
 const MOST_EVENTS_OF_STEPS = 60_000;
 
-/** The steps of `kept` on a fresh `run`, up to its first finding, and then the wait. */
+/**
+ * Plays the steps of a saved counterexample on a fresh `run` until the first failure. If there is none, checks the
+ * counterexample's liveness goal. Returns `run`.
+ */
 export function playKept({ scenario, wait }: Omit<KeptFind, 'property'>, run: WatchedRun): WatchedRun {
   const steps = scenarioPieces(scenarioOf(scenario), run.world, kindsOnly);
   while (steps.next().done !== true && run.finding === null && run.simulation.eventCount < MOST_EVENTS_OF_STEPS);
@@ -69,13 +78,16 @@ export function playKept({ scenario, wait }: Omit<KeptFind, 'property'>, run: Wa
   return run;
 }
 
-/** The steps of `trial`, as few as still show `wanted`; null: as a scenario it doesn't. */
+/**
+ * Converts a shrunk candidate into the steps of a saved counterexample, as few as still reproduce the failure `expected`. Null if
+ * the failure doesn't occur when the candidate is played as a scenario.
+ */
 export function* keptOf(quarry: Quarry, trial: ShrinkTrial, wanted: Harm): Pieces<null, Omit<KeptFind, 'property'> | null> {
   const { wait, setup } = trial;
   const run = runFor(quarry, setup, wanted);
   play(run, { ...trial, wait: null });
   const exported = exportedRun(run.simulation, null);
-  /** The event at which a document shows it. */
+  /** Returns the event at which a scenario shows the expected failure, or Infinity if it doesn't. */
   const shownAt = (scenario: ScenarioDocument): number => {
     const { finding } = playKept({ scenario, wait }, runFor(quarry, setup, wanted));
     return finding !== null && isLike(finding.harm, wanted) ? finding.event : Infinity;
@@ -92,7 +104,10 @@ function withoutCode({ description: _description, cluster: { code: _code, ...clu
   return { ...rest, cluster };
 }
 
-/** Steps that deliver one message after the other become one step that delivers all, if few events come on top by that. */
+/**
+ * Shortens a scenario without losing its failure. Replaces sequences of single deliveries with one step that delivers everything,
+ * provided that the run grows by only a few events. Then removes the steps that aren't needed.
+ */
 function* terser(document: ScenarioDocument, shownAt: (document: ScenarioDocument) => number): Pieces<null, ScenarioDocument> {
   const mostEvents = 2 * shownAt(document) + 10;
   let steps = document.steps ?? [];
@@ -115,7 +130,7 @@ function* terser(document: ScenarioDocument, shownAt: (document: ScenarioDocumen
   for (let before = Infinity; steps.length < before;) {
     before = steps.length;
     yield null;
-    // Later steps can't name a node that has never joined.
+    // Keep `addNode` steps, because later steps can't refer to a node that never joined.
     for (let at = steps.length - 1; at >= 0; at -= 1) if (!('addNode' in (steps[at] ?? {}))) takes(at, 1);
   }
   return { ...document, steps };

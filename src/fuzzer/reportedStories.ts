@@ -1,6 +1,6 @@
 /**
- * Stories that need a cluster of their own, such as one with a node that has never started. Each is what a reported mistake
- * needed, and none of the other arms comes to it soon.
+ * Fault scripts that reproduce the conditions of bugs reported in real Raft implementations. Each needs a specially configured
+ * cluster, such as one with a node that has never started, and the fuzzer's other strategies are slow to reach it.
  */
 import type { Prng } from '../base/prng.ts';
 import type { NodeId, RaftOptions } from '../raft/types.ts';
@@ -14,7 +14,7 @@ import type { Teller } from './teller.ts';
 export interface ReportedStory {
   readonly sizes: readonly number[];
   readonly options: Partial<RaftOptions>;
-  /** The last node is no member yet. */
+  /** If true, the last node starts outside the configuration. */
   readonly hasOutsider?: boolean;
   readonly tell: FuzzStory;
 }
@@ -29,7 +29,10 @@ function votersOf(t: Teller, id: NodeId): readonly NodeId[] {
   return t.node(id)?.config.voters ?? [];
 }
 
-/** A key is deleted, or the members change, while a node is away. It learns of that from a snapshot (P7, Fig. 13). */
+/**
+ * A key is deleted, or the membership changes, while a node is partitioned. The node learns of it from a snapshot (paper §7,
+ * Figure 13).
+ */
 function missedChange(t: Teller, leader: NodeId): void {
   const away = t.any(leader);
   t.write(leader);
@@ -47,7 +50,7 @@ function missedChange(t: Teller, leader: NodeId): void {
   t.wait(t.high, 3 * t.high);
 }
 
-/** A leader removes itself, and only half of those who stay hear of it (P6, T4.2.2). */
+/** A leader removes itself, and only half of the remaining nodes receive the change (paper §6, dissertation §4.2.2). */
 function leavingLeader(t: Teller, leader: NodeId): void {
   t.write(leader);
   t.apart(t.any(leader));
@@ -55,7 +58,7 @@ function leavingLeader(t: Teller, leader: NodeId): void {
   t.wait(t.low / 2, t.low);
 }
 
-/** The leader is gone, and a node that can't win is needed by one that could (T9.6). */
+/** The leader crashes, and the node that could win needs the vote of a node whose log is too old to win (dissertation §9.6). */
 function neededLoser(t: Teller, leader: NodeId): void {
   t.apart(t.any(leader));
   t.write(leader);
@@ -64,7 +67,7 @@ function neededLoser(t: Teller, leader: NodeId): void {
   requireLeader(t.run, t.prng);
 }
 
-/** Two logs differ by so much that going back entry by entry takes longer than an election timeout (P5.2, P5.3). */
+/** Two logs differ by so much that backtracking one entry at a time takes longer than an election timeout (paper §5.2 and §5.3). */
 function longRepair(t: Teller, leader: NodeId): void {
   const entries = pick(t.prng, [16, 24]);
   t.apart(leader);
@@ -73,14 +76,14 @@ function longRepair(t: Teller, leader: NodeId): void {
   if (next === null) return;
   t.propose(next, entries);
   t.wait(t.low / 2);
-  // Only a leader that is elected after those entries begins its search at their end.
+  // Elect another leader, because only one that is elected after those entries starts backtracking from their end.
   t.campaign(t.any(leader, next));
   t.wait(t.low / 2);
   t.heal();
   converge(t.run);
 }
 
-/** A node that has never started is to become a voter, while the cluster has none to spare (T4.2.1). */
+/** A node that has never started is proposed as a voter while only a bare majority is up (dissertation §4.2.1). */
 function absentVoter(t: Teller, leader: NodeId): void {
   const voters = votersOf(t, leader);
   const [absent] = t.others(...voters);

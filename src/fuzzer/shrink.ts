@@ -1,4 +1,22 @@
-/** Makes a failing run small: takes out whatever it fails without. */
+/**
+ * Shrinks a failing fuzz run, often thousands of events long, to a few moves that a person can read. It repeatedly replays a
+ * simpler candidate, and keeps it if the same property fails with the same severity and the paper's rules pass it. The second
+ * condition stops shrinking from inventing a start state that is itself broken.
+ *
+ * 1. Remove chance. In a timed run, deleting one command shifts all later timers and latencies, and the failure is usually lost.
+ *    So the run is first rewritten as explicit moves on a manual network (shrinkCandidate.ts), if possible with only the events
+ *    that caused the failure. Liveness failures need time to pass, so they stay timed.
+ * 2. Make the cheap, large cuts: drop routine heartbeats, make disks instant, and replace the early moves with the terms and logs
+ *    that they left on the disks (simplifiers.ts).
+ * 3. Alternate delta debugging, which removes ever smaller chunks of moves, with simplifying nodes, options, times and values.
+ *    Stop when nothing changes or the budget of events is spent, so the result is small but not always minimal.
+ *
+ * For example, a five-node run in which a node forgets its vote on restart could shrink to three nodes and these moves:
+ *
+ *   campaign S1, deliver its request to S2, deliver the reply   // S1 leads term 1
+ *   crash S2, restart S2                                        // S2 forgets its vote
+ *   campaign S3, deliver its request to S2, deliver the reply   // S3 leads term 1 too
+ */
 import type { Pieces } from '../base/pieces.ts';
 import type { RunSetup } from '../trace/run.ts';
 import { type Harm, propertyOf } from './huntFind.ts';
@@ -17,27 +35,32 @@ import {
 import { type FailedRun, play, timedTrial, type ShrinkTrial, trialsByHand } from './shrinkTrial.ts';
 import { type RunTerms, WatchedRun } from './watchedRun.ts';
 
-/** Starting a run costs about as much as this many events. */
+/** Starting a run costs about as much as this many events, and is charged to the budget accordingly. */
 const START_EVENTS = 30;
 const SHRINK_EVENTS = 50_000;
-/** A replay that ends with a wait has many more events, and cheaper ones. */
+/** Liveness failures get this multiple of the budget, because their replays have many more, but cheaper, events. */
 const WAIT_TIMES = 3;
-/** Between two pieces. */
+/** Shrinking yields to its caller after about this many events. */
 const PIECE_EVENTS = 2000;
 
+/** Returns whether two failures violate the same property with the same severity. */
 export function isLike(harm: Harm, wanted: Harm): boolean {
   return propertyOf(harm) === propertyOf(wanted) && gravity(harm) === gravity(wanted);
 }
 
-/** A fresh run that goes on past what is milder than `wanted`, if that is grave. */
+/**
+ * Creates a fresh run for reproducing the failure `expected`. If that failure has the highest severity, the run ignores all other
+ * failures, so that a milder one on the way doesn't end it early.
+ */
 export function runFor(quarry: Quarry, setup: RunSetup, wanted: Harm, terms: RunTerms = {}): WatchedRun {
   const counts = (harm: Harm): boolean => quarry.counts(harm) && (gravity(wanted) < GRAVEST || isLike(harm, wanted));
   return new WatchedRun(setup, quarry.rules, [], { counts, spares: true, compares: null, mostEvents: 60_000, ...terms });
 }
 
 /**
- * The smallest trial that a budget of replays comes to, in which the same property fails and the paper's rules
- * are clean. null: not even the run itself is like that. It yields the events that it has spent since it last did.
+ * Returns the smallest candidate found within the budget that fails in the same way as `failed` and passes with the paper's
+ * rules. Null if not even the original run meets these conditions. Yields regularly, with the number of events spent since the
+ * previous yield.
  */
 export function* shrink(quarry: Quarry, failed: FailedRun): Pieces<number, ShrinkTrial | null> {
   const { finding } = failed;
@@ -48,7 +71,7 @@ export function* shrink(quarry: Quarry, failed: FailedRun): Pieces<number, Shrin
   const ofSetup = quarry.keepsSetup ? [] : [plainOptions, fewerNodes];
   const prepared: Simplifier = (trial) => preparedStarts(trial, shrinking.fresh(trial));
   const routine: Simplifier = (trial) => withoutRoutine(trial, shrinking.fresh(trial));
-  // What is cheap and takes much away comes first, so that the many replays of `leaveOut` are short ones.
+  // Apply the cheap simplifiers that remove the most first, so that the many replays of `removeMoves` are short.
   yield* shrinking.simplify([routine, quickDisks, prepared], 1);
   yield* shrinking.simplify([roundTimes, ...ofSetup], 1);
   for (let before = ''; before !== shrinking.text && shrinking.goesOn;) {
@@ -67,7 +90,7 @@ class Shrinking {
   readonly #mostEvents: number;
   #spent = 0;
   #told = 0;
-  /** Trials that didn't do: simplifiers offer the same again after each success. */
+  /** The keys of the short candidates already tried. Simplifiers offer the same candidates again after each success. */
   readonly #refused = new Set<string>();
 
   constructor(quarry: Quarry, first: ShrinkTrial, wanted: Harm, mostEvents: number) {
@@ -98,14 +121,17 @@ class Shrinking {
     return run;
   }
 
-  /** Each simplifier in turn, until it has nothing more to give or has given this often. */
+  /** Applies each simplifier in turn, until it offers no failing candidate or has succeeded `times` times. */
   *simplify(simplifiers: readonly Simplifier[], times: number): Pieces<number, void> {
     for (const simplifier of simplifiers) {
       for (let left = times; left > 0 && (yield* this.takeFirst(simplifier(this.best)));) left -= 1;
     }
   }
 
-  /** Zeller's delta debugging, greedy: first many moves at once, in the end a message with its answer, and single ones. */
+  /**
+   * Removes moves by greedy delta debugging (Zeller), working backwards from the end. Starts with half of the moves at once and
+   * halves the chunk size. Chunks of up to four moves, such as a message with its reply, are tried at every position.
+   */
   *leaveOut(): Pieces<number, void> {
     for (let chunk = Math.ceil(this.best.moves.length / 2); chunk >= 1; chunk = chunk <= 4 ? chunk - 1 : Math.ceil(chunk / 2)) {
       for (let end = this.best.moves.length; end > 0 && this.goesOn;) {
@@ -116,7 +142,7 @@ class Shrinking {
     }
   }
 
-  /** Makes the first of these that still fails the best; says whether one did. */
+  /** Replaces `best` with the first of `candidates` that still fails. Returns whether there was one. */
   *takeFirst(candidates: Iterable<ShrinkTrial>, atAnyCost = false): Pieces<number, boolean> {
     for (const candidate of candidates) {
       if (!this.goesOn && !atAnyCost) return false;
@@ -133,7 +159,7 @@ class Shrinking {
     const run = this.fresh(trial);
     const moves = play(run, trial);
     const { finding, passed } = run;
-    // A start that is wrong in itself tells nothing about the nodes.
+    // Reject a start state that already violates an invariant (at event 0), because it proves nothing about the nodes.
     if (finding === null || (passed[0] ?? finding).event === 0 || !isLike(finding.harm, this.#wanted)) return false;
     if (!run.isPaper && !this.#isCleanByThePaper(trial)) return false;
     this.best = { ...trial, moves, until: trial.wait === null ? Math.min(trial.until, finding.time) : trial.until };
@@ -142,7 +168,7 @@ class Shrinking {
 
   #isCleanByThePaper(trial: ShrinkTrial): boolean {
     const { setup, wait } = trial;
-    // From empty logs the paper's rules are safe whatever happens.
+    // Starting from empty logs, the paper's rules are safe whatever happens, so no replay is needed.
     if (wait === null && setup.cluster.nodes.every(({ term }) => term === 0)) return true;
     const paper = paperRun(setup);
     play(paper, trial);

@@ -1,7 +1,10 @@
 /**
- * A failing run in a form that parts can be taken out of. By hand, a delivery names its message by what it says, not by
- * its number, and takes the most similar one if that is gone (as in DEMi, Scott et al. 2016): so the rest of a run keeps
- * its meaning when a step before it is left out.
+ * Represents a failing run as a list of moves from which the shrinker can remove any part, and replays such a list.
+ *
+ * A recorded run refers to messages by id, and ids change as soon as an earlier step is removed. So on a manual network a move
+ * describes the message to deliver by its content, and the replay picks the most similar message in flight (as in DEMi, Scott et
+ * al. 2016). For example, if removing an election lowers all later terms, the move "deliver RequestVote from S1 to S2 in term 3"
+ * delivers S1's request for term 2 instead. A move that matches no message is skipped.
  */
 import type { Message } from '../raft/messages.ts';
 import type { Rules } from '../raft/rules.ts';
@@ -19,26 +22,29 @@ import { requireLeaderOf } from './liveness.ts';
 import { type FuzzFinding, type WaitMark, WatchedRun } from './watchedRun.ts';
 
 export type TrialMove =
-  /** `afterEvents`: while time runs, its place among the events of its instant. */
+  /** Applies a command. In a timed run, `afterEvents` fixes its position among the events of the same instant. */
   | { readonly at: VirtualMs; readonly command: RunCommand; readonly afterEvents?: EventId }
-  /** `again`: the network keeps a copy. */
+  /** Delivers the message in flight that is most similar to `message`. If `again` is true, a copy stays in flight. */
   | { readonly at: VirtualMs; readonly message: Message; readonly again: boolean };
 
+/** A version of a failing run that the shrinker can simplify and replay. */
 export interface ShrinkTrial {
   readonly setup: RunSetup;
   readonly moves: readonly TrialMove[];
-  /** While time runs: how long it does before the wait, or before the trial is over. */
+  /** The time up to which a timed run continues, before its liveness check begins or it ends. */
   readonly until: VirtualMs;
+  /** The liveness goal to check after the moves. Null if the moves themselves show the failure. */
   readonly wait: FindWait | null;
 }
 
+/** A recorded run with its failure, and the point at which its last liveness check began. */
 export interface FailedRun {
   readonly run: Run;
   readonly finding: FuzzFinding;
   readonly waiting: WaitMark | null;
 }
 
-/** The commands of a run that has found something, with time running as it did. */
+/** Converts a failed run into a candidate that keeps its timed network and applies its commands at their original times. */
 export function timedTrial({ run: { commands: all, version: _version, ...setup }, finding, waiting }: FailedRun): ShrinkTrial {
   const mark = finding.harm.kind === 'violated' || finding.harm.kind === 'stopped' ? null : waiting;
   const commands = all.slice(0, mark?.commands);
@@ -46,7 +52,10 @@ export function timedTrial({ run: { commands: all, version: _version, ...setup }
   return { setup, moves, until: mark?.time ?? finding.time, wait: mark?.wait ?? null };
 }
 
-/** The same run by hand, without chance: first only what led to the harm, then with what the other nodes did meanwhile. */
+/**
+ * Converts a failed run into two candidates with a manual network and manual disks, in which every delivery, timeout and disk
+ * write is an explicit move. The first has only the events that caused the failure. The second has all events up to the failure.
+ */
 export function trialsByHand({ run, finding: { event, harm } }: FailedRun, rules: Rules): ShrinkTrial[] {
   const { commands, version: _version, ...setup } = run;
   const happenings = record(new WatchedRun(setup, rules, commands, { compares: null }).world, event);
@@ -70,7 +79,10 @@ export function trialsByHand({ run, finding: { event, harm } }: FailedRun, rules
 }
 
 const WITH_CLOCKS = { led: null, timed: true, fromManual: false, gathers: false };
-/** A message that isn't delivered needs no cut and no loss, and a node that is given nothing needs no pause. */
+/**
+ * Commands that a manual run doesn't need. An undelivered message needs no partition or drop, and a node that gets no input
+ * needn't be frozen.
+ */
 const NEEDLESS: ReadonlySet<RunCommand['type']> = new Set(['partition', 'cut', 'heal', 'drop', 'pause', 'resume', 'slow']);
 
 function commandFor(happening: Happening): RunCommand | null {
@@ -84,14 +96,14 @@ function commandFor(happening: Happening): RunCommand | null {
     return before?.mayCampaign === true ? { type: 'campaign', node } : { type: 'timer', node, which: 'election' };
   }
   if (kind !== 'command' || command === null || NEEDLESS.has(command.type) || !isCarriedOver(happening, WITH_CLOCKS)) return null;
-  // A request waits in the inbox of a paused node, and comes again when it's handled.
+  // A request to a frozen node waits in its inbox, and appears again as a later event when it is handled.
   if (before?.status === 'paused' && happening.opensRequest !== null) return null;
   return command.type === 'advance' ? { ...command, look: false } : command;
 }
 
 /**
- * Plays `trial` on a fresh run of its setup, until the first finding. Gives the moves that were made, as they came out.
- * `afterMove` may look at the run between them.
+ * Plays `candidate` on `run`, which must be a fresh run of its setup, until the first failure. Returns the moves that could be
+ * applied, updated to what actually happened. `afterMove` is called after each of them.
  */
 export function play(run: WatchedRun, trial: ShrinkTrial, afterMove?: () => void): TrialMove[] {
   const made = trial.setup.network.mode === 'manual' ? playByHand(run, trial.moves, afterMove) : playTimed(run, trial, afterMove);
@@ -99,6 +111,7 @@ export function play(run: WatchedRun, trial: ShrinkTrial, afterMove?: () => void
   return made;
 }
 
+/** Continues `run` until it reaches the liveness goal, and reports a failure to `run` if it doesn't. */
 export function awaitEnd(run: WatchedRun, wait: FindWait): void {
   if (wait.for === 'leader') return requireLeaderOf(run, wait.core);
   if (wait.for === 'catchUp') return void requireCatchUp(run, wait);
@@ -106,7 +119,10 @@ export function awaitEnd(run: WatchedRun, wait: FindWait): void {
   converge(run);
 }
 
-/** Each command comes at its time and, among the events of one time, as nearly at its place as what was left out before allows. */
+/**
+ * Applies each command at its time. Among events of the same instant, keeps the command as close to its original position as the
+ * removed moves allow.
+ */
 function playTimed(run: WatchedRun, { moves, until }: ShrinkTrial, afterMove?: () => void): TrialMove[] {
   const { simulation } = run;
   const made: TrialMove[] = [];
@@ -156,7 +172,10 @@ function playByHand(run: WatchedRun, moves: readonly TrialMove[], afterMove?: ()
   return made;
 }
 
-/** The place of the message of the same kind on the same link that has most fields in common with `wanted`; past the end: there is none. */
+/**
+ * Returns the index of the message that has the same type, sender and receiver as `wanted`, and the most fields in common with
+ * it. Returns `inFlight.length` if there is none.
+ */
 function mostLike(flying: readonly Envelope[], wanted: Message): number {
   let [best, most] = [flying.length, -1];
   flying.forEach(({ message }, at) => {

@@ -1,4 +1,7 @@
-/** Trials that are like a given one, and simpler in one respect. Whether one of them still fails is for shrink.ts to find out. */
+/**
+ * The simplification passes of the shrinker. Each takes a failing candidate and proposes variants that are simpler in one
+ * respect. shrink.ts replays them to see which still fail.
+ */
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { Entry, NodeId, RaftOptions } from '../raft/types.ts';
 import type { RunCommand } from '../trace/command.ts';
@@ -6,7 +9,7 @@ import { defaultDisk, defaultNetwork, defaultOptions, freshNode, type PreparedNo
 import { play, type ShrinkTrial, type TrialMove } from './shrinkTrial.ts';
 import type { WatchedRun } from './watchedRun.ts';
 
-/** Makes candidates, the boldest first. */
+/** Proposes simpler variants of a shrink candidate, the most aggressive first. */
 export type Simplifier = (trial: ShrinkTrial) => Iterable<ShrinkTrial>;
 
 const isByHand = ({ setup }: ShrinkTrial): boolean => setup.network.mode === 'manual';
@@ -17,7 +20,10 @@ function withCluster(trial: ShrinkTrial, change: Partial<RunSetup['cluster']>): 
   return { ...trial, setup: { ...trial.setup, cluster: { ...trial.setup.cluster, ...change } } };
 }
 
-/** Only the moves that change a node, and those that send what these deliver. Most of a long run is heartbeats. */
+/**
+ * Proposes keeping only the moves that change a node's state, and the moves that send the messages that those deliver. This
+ * removes the heartbeats that make up most of a long run. `run` must be a fresh run of the candidate's setup.
+ */
 export function* withoutRoutine(trial: ShrinkTrial, run: WatchedRun): Iterable<ShrinkTrial> {
   if (!isByHand(trial) || trial.moves.length < 20) return;
   const moveOf: number[] = [];
@@ -36,7 +42,7 @@ export function* withoutRoutine(trial: ShrinkTrial, run: WatchedRun): Iterable<S
     states.set(at, state);
   });
   const moves = play(run, trial, () => (made += 1));
-  // A lease or a read may hang on the last heartbeats, though they change nothing that can be seen.
+  // A lease or a read may depend on the last heartbeats although they change no visible state, so also try keeping the last 30 moves.
   for (const tail of [1, 30]) {
     for (let at = moves.length - 1; at >= 0; at -= 1) {
       const isRoutine = ['deliver', 'heartbeat'].includes(typeOf(moves[at] as TrialMove));
@@ -47,7 +53,10 @@ export function* withoutRoutine(trial: ShrinkTrial, run: WatchedRun): Iterable<S
   }
 }
 
-/** Every write is durable at once; or all but those of one stretch. */
+/**
+ * Proposes making every disk write durable immediately, which removes the `write` moves. Then proposes the same for all but one
+ * section of the run.
+ */
 export function* quickDisks(trial: ShrinkTrial): Iterable<ShrinkTrial> {
   if (!isByHand(trial) || trial.setup.disk.mode !== 'manual') return;
   const setup = { ...trial.setup, disk: defaultDisk };
@@ -66,7 +75,10 @@ export function* quickDisks(trial: ShrinkTrial): Iterable<ShrinkTrial> {
   }
 }
 
-/** Options, network and disk as a new run has them. For a whole Raft of somebody's, ours keep to Figure 2. */
+/**
+ * Proposes resetting the Raft options, the membership, the network and the disk to their defaults. For a user's complete Raft,
+ * the defaults are limited to what Figure 2 covers.
+ */
 export function* plainOptions(trial: ShrinkTrial): Iterable<ShrinkTrial> {
   const { setup } = trial;
   const { options, code } = setup.cluster;
@@ -99,7 +111,10 @@ function scaled(trial: ShrinkTrial, factor: number): ShrinkTrial {
   return { ...trial, setup, until: by(trial.until), moves: trial.moves.map((move) => ({ ...move, at: by(move.at) })) };
 }
 
-/** No time passes at all, or none between two moves, or a round number of milliseconds. */
+/**
+ * Proposes simpler timing: all moves at time 0, no delay between two consecutive moves, or a delay that is a round number of
+ * milliseconds.
+ */
 export function* roundTimes(trial: ShrinkTrial): Iterable<ShrinkTrial> {
   const times = [...new Set([0, ...trial.moves.map(({ at }) => at), ...(isByHand(trial) ? [] : [trial.until])])];
   const mapped = (to: (at: number) => number): ShrinkTrial => ({
@@ -122,7 +137,10 @@ export function* roundTimes(trial: ShrinkTrial): Iterable<ShrinkTrial> {
   }
 }
 
-/** Messages come once, requests are plain writes of x, and a timer is named by what it does. */
+/**
+ * Proposes simplifying one move at a time: a message is delivered without a duplicate, a proposal becomes a plain write of `x`,
+ * or a `timer` command becomes `campaign`.
+ */
 export function* plainMoves(trial: ShrinkTrial): Iterable<ShrinkTrial> {
   const replaced = (at: number, move: TrialMove): ShrinkTrial => ({ ...trial, moves: trial.moves.with(at, move) });
   let writes = trial.setup.cluster.nodes.reduce((most, { log }) => Math.max(most, log.length), 0);
@@ -140,14 +158,17 @@ export function* plainMoves(trial: ShrinkTrial): Iterable<ShrinkTrial> {
   }
 }
 
-/** One node less, or two, since it takes two to change a majority. The last nodes take the names that come free. */
+/**
+ * Proposes removing two nodes (it takes two to be sure of a smaller majority) or one, starting with the least involved. The last
+ * nodes are renamed to fill the gaps.
+ */
 export function* fewerNodes(trial: ShrinkTrial): Iterable<ShrinkTrial> {
   const { nodes, code } = trial.setup.cluster;
   const busy = (id: NodeId): number => JSON.stringify(trial.moves).split(`"${id}"`).length;
   const ours = nodes.map(({ id }) => id).filter((id) => code?.nodes?.includes(id) !== true);
   const idle = ours.toSorted((a, b) => busy(a) - busy(b));
   const pairs = idle.flatMap((id, i) => idle.slice(i + 1, 4).map((other) => [id, other]));
-  // Three is the cluster that everybody knows.
+  // Don't go below three nodes, the cluster size that everybody knows.
   for (const gone of [...pairs, ...idle.map((id) => [id])]) {
     const fewer = nodes.length - gone.length >= 3 ? without(trial, gone) : null;
     if (fewer !== null) yield fewer;
@@ -171,7 +192,8 @@ function without(trial: ShrinkTrial, gone: readonly NodeId[]): ShrinkTrial | nul
     typeof value === 'object' && value !== null && ['id', 'node', 'from', 'to', 'via'].some((key) => isGone(Reflect.get(value, key)));
   const renamed = <T>(value: T): T =>
     JSON.parse(JSON.stringify(value), (key, part: unknown) => {
-      // Inner values come first, so they still have to have their old names when a list is looked at.
+      // The reviver sees inner values first, and they must still have their old names when their list is filtered. So nodes are
+      // renamed in a separate pass below.
       if (Array.isArray(part)) return part.filter((each) => !isGone(each) && !isAboutGone(each));
       return key === 'votedFor' && isGone(part) ? null : part;
     }) as T;
@@ -187,12 +209,16 @@ function without(trial: ShrinkTrial, gone: readonly NodeId[]): ShrinkTrial | nul
   return { ...withCluster(trial, members), moves: left.moves, wait: left.wait };
 }
 
-// A prepared start: the disks as they were at some moment, in place of the moves that led there.
+// A prepared start state holds the disks as they were at some moment, and replaces the moves that led up to that moment.
 
-/** Of a prepared log. `plainerStart` takes most of them out again. */
+/** The longest log that a prepared start state may have. `simplifyStartState` removes most of its entries later. */
 const LONGEST_LOG = 100;
 
-/** Latest first. Only moments before anything was violated are taken, so no start has the harm in it already. */
+/**
+ * Proposes replacing the first moves of a candidate with the terms, votes and logs that they leave on the disks, trying the
+ * latest moment first. Uses only moments before any violation, so that no start state already contains the failure. `run` must be
+ * a fresh run of the candidate's setup.
+ */
 export function* preparedStarts(trial: ShrinkTrial, run: WatchedRun): Iterable<ShrinkTrial> {
   const starts: (ShrinkTrial | null)[] = [];
   const logs = new WholeLogs();
@@ -212,7 +238,7 @@ export function* preparedStarts(trial: ShrinkTrial, run: WatchedRun): Iterable<S
   play(run, { ...trial, wait: null }, () => {
     made += 1;
     const next = trial.moves[made];
-    // Who leads can't be prepared, so what follows has to begin with an election.
+    // A start state can't name a leader, so the remaining moves must begin with an election.
     if (next !== undefined && isByHand(trial) && ['campaign', 'timer', 'restart'].includes(typeOf(next)))
       starts.push(startNow(made, next.at));
     if (isByHand(trial) && trial.moves.length <= 80) starts.push(...reelected(startNow(made, simulation.now), run));
@@ -221,12 +247,15 @@ export function* preparedStarts(trial: ShrinkTrial, run: WatchedRun): Iterable<S
   for (const start of starts.toReversed()) if (start !== null && (start.moves.length < trial.moves.length || trial.until > 0)) yield start;
 }
 
-/** Timers are drawn again at a start, and what they bring about may hang on the draw. */
+/** Returns `start` with several seeds. A new start draws its timers again, and the failure may depend on those values. */
 function otherSeeds(start: ShrinkTrial | null): ShrinkTrial[] {
   return start === null ? [] : [4, 3, 2, 1].map((seed) => ({ ...start, setup: { ...start.setup, seed } }));
 }
 
-/** `start`, in which the latest leader of `run` is elected once more, by those that follow it. */
+/**
+ * Returns `start` with extra moves in which the newest leader of the run is elected again by its followers. Empty if there is no
+ * leader or PreVote is on.
+ */
 function reelected(start: ShrinkTrial | null, { simulation }: WatchedRun): ShrinkTrial[] {
   const leaders = simulation.observed.flatMap(({ node }) => (node?.role === 'leader' ? [node] : []));
   const [leader] = leaders.sort((a, b) => b.currentTerm - a.currentTerm);
@@ -251,7 +280,7 @@ function reelected(start: ShrinkTrial | null, { simulation }: WatchedRun): Shrin
   return [{ ...start, moves }];
 }
 
-/** What a start can't say: snapshots, clocks, cuts. */
+/** Returns the commands that restore what a start state can't express: snapshots, clock rates and cut links. */
 function standingOf({ simulation }: Pick<WatchedRun, 'simulation'>): RunCommand[] {
   const { cuts } = simulation.conditions;
   const ofNodes = simulation.observed.flatMap(({ id: node, disk, clockRate: rate }): RunCommand[] => [
@@ -261,7 +290,10 @@ function standingOf({ simulation }: Pick<WatchedRun, 'simulation'>): RunCommand[
   return cuts.length === 0 ? ofNodes : [...ofNodes, { type: 'cut', links: cuts }];
 }
 
-/** Remembers what snapshots stand for. By Log Matching, an index and a term name all entries up to there. */
+/**
+ * Remembers the entries that snapshots have replaced, so that a compacted log can be written out in full. By Log Matching, an
+ * index and a term identify all entries up to that index.
+ */
 class WholeLogs {
   readonly #upTo = new Map<string, readonly Entry[]>([['0 0', []]]);
 
@@ -281,7 +313,7 @@ class WholeLogs {
     for (const { id, node, disk } of simulation.observed) {
       const log = this.#whole(disk.log)?.map(({ index, term, command }) => ({ index, term, command }));
       if (log === undefined || log.length > LONGEST_LOG) return null;
-      // What is committed in memory may not be on this disk yet.
+      // An entry that is committed in memory may not be on this node's disk yet.
       const isSaved = node !== null && node.writes.length === 0 && lastIndex(node.log) === log.length;
       const commitIndex = Math.max(disk.log.snapshotIndex, isSaved ? node.commitIndex : 0);
       nodes.push({ id, term: disk.currentTerm, votedFor: disk.votedFor, log, commitIndex, up: node !== null });
@@ -295,7 +327,7 @@ class WholeLogs {
   }
 }
 
-/** A prepared start with less in it: an index less in every log, lower terms, plain commands. */
+/** Proposes simpler versions of a prepared start state: entries removed from every log, lower terms, and plain commands. */
 export function* plainerStart(trial: ShrinkTrial): Iterable<ShrinkTrial> {
   const { nodes } = trial.setup.cluster;
   const changed = (change: (node: PreparedNode) => PreparedNode): ShrinkTrial => withCluster(trial, { nodes: nodes.map(change) });
@@ -324,7 +356,10 @@ export function* plainerStart(trial: ShrinkTrial): Iterable<ShrinkTrial> {
   if (trial.setup.seed !== 1 && isByHand(trial)) yield { ...trial, setup: { ...trial.setup, seed: 1 } };
 }
 
-/** Entries `after` + 1 to `last` go from every log. What follows them may no longer fit: the checker and the paper's run tell. */
+/**
+ * Removes the entries from `after` + 1 to `last` from every log, and renumbers the rest. The result may be inconsistent, in which
+ * case the invariant checker or the replay with the paper's rules rejects it.
+ */
 function withoutIndexes(trial: ShrinkTrial, after: number, last: number): ShrinkTrial {
   const lower = (index: number): number => (index <= after ? index : Math.max(after, index - (last - after)));
   const nodes = trial.setup.cluster.nodes.map((node) => ({

@@ -1,4 +1,7 @@
-/** What mistakes have needed, told with chance in every detail: a dozen short sequences that random commands hardly come to. */
+/**
+ * The fuzzer's fault scripts: short sequences of faults that known Raft bugs have needed, and that purely random commands rarely
+ * produce. Each script randomises its details, such as the nodes and the delays.
+ */
 import { lastIndex } from '../raft/log.ts';
 import type { Message } from '../raft/messages.ts';
 import type { NodeId } from '../raft/types.ts';
@@ -7,10 +10,13 @@ import { chance, pick, trustsClocks } from './randomSetup.ts';
 import { believers } from './swarm.ts';
 import type { Teller } from './teller.ts';
 
-/** One story, for a cluster that `leader` leads now. */
+/** A scripted sequence of faults and requests, for a cluster whose current leader is `leader`. */
 export type FuzzStory = (teller: Teller, leader: NodeId) => void;
 
-/** A leader whose clock is slow is cut off; the others elect and write; it is read from (T6.4.1). */
+/**
+ * A leader with a slow clock is partitioned. The others elect a new leader and write, and then the old leader gets reads
+ * (dissertation §6.4.1).
+ */
 function slowLeader(t: Teller, leader: NodeId): void {
   const { clockDriftBound } = t.run.simulation.setup.cluster.options;
   for (const node of t.others(leader)) t.give({ type: 'clockRate', node, rate: 1 + clockDriftBound });
@@ -27,7 +33,10 @@ function slowLeader(t: Teller, leader: NodeId): void {
   t.heal();
 }
 
-/** A leader is cut off and doesn't know of the next one; both are read from at once, and what the first heard before comes late (T6.4). */
+/**
+ * A partitioned leader doesn't know that it has been replaced. Both leaders get reads, and replies sent to the old one before the
+ * partition arrive late (dissertation §6.4).
+ */
 function blindLeader(t: Teller, leader: NodeId): void {
   if (chance(t.prng, 0.5)) t.write(leader);
   const late = t.hold(t.low / pick(t.prng, [100, 4]), ({ to, type }) => to === leader && type === 'AppendEntriesReply');
@@ -41,19 +50,19 @@ function blindLeader(t: Teller, leader: NodeId): void {
   t.heal();
 }
 
-/** Has this leader committed the configuration that it goes by, and is it no joint one? */
+/** Returns whether the leader's current configuration is committed and is not a joint one. */
 function isSettled(t: Teller, leader: NodeId): boolean {
   const node = t.node(leader);
   return node !== null && node.configIndex <= node.commitIndex && node.config.votersOutgoing.length === 0;
 }
 
-/** Does this leader know that `id` has all of its log? */
+/** Returns whether the leader knows that node `id` has its whole log. */
 function holdsAll(t: Teller, leader: NodeId, id: NodeId): boolean {
   const node = t.node(leader);
   return node !== null && node.progress[id]?.matchIndex === lastIndex(node.log);
 }
 
-/** A learner is promoted, doesn't hear of it, and is needed when the leader crashes (T4.2.1). */
+/** A learner is promoted but doesn't hear of it, and its vote is needed when the leader crashes (dissertation §4.2.1). */
 function unheardPromotion(t: Teller, leader: NodeId): void {
   const { config } = t.node(leader) ?? {};
   if (config === undefined || !t.write(leader)) return;
@@ -72,14 +81,17 @@ function unheardPromotion(t: Teller, leader: NodeId): void {
   t.heal();
 }
 
-/** Two campaign, more than once; requests and votes are held, and arrive in any order, some twice (P5.2). */
+/**
+ * Two nodes start elections, sometimes repeatedly. Their requests and votes are held back and then arrive in any order, some of
+ * them twice (paper §5.2).
+ */
 function rivals(t: Teller, leader: NodeId): void {
   const one = t.any(leader);
   const two = t.any(one, leader);
   const isVote = ({ type }: Message): boolean => type === 'RequestVote' || type === 'RequestVoteReply';
   if (chance(t.prng, 0.7)) {
     t.give({ type: 'crash', node: leader });
-    // Until nobody keeps to the leader that it heard.
+    // Wait until the followers stop ignoring vote requests in favour of the old leader.
     t.wait(0.8 * t.low, 1.1 * t.low);
   }
   t.campaign(one);
@@ -89,14 +101,17 @@ function rivals(t: Teller, leader: NodeId): void {
   const held = [...first, ...t.hold(t.low / pick(t.prng, [50, 4]), isVote)];
   for (const { id } of held) if (chance(t.prng, 0.2)) t.give({ type: 'duplicate', message: id });
   t.give({ type: 'restart', node: leader });
-  // The other candidate may hear of the winner before it hears its request.
+  // The losing candidate may hear from the winner as leader before it receives the winner's vote request.
   const toWin = ({ message: { from, to } }: Envelope): boolean => from === one && to !== two;
   t.release(held.filter((envelope) => toWin(envelope) || chance(t.prng, 0.2)));
   t.wait(t.low / 10, t.low / 2);
   t.release(held);
 }
 
-/** A voter crashes between the vote and the disk, comes back, and is asked by another (P Fig. 2). */
+/**
+ * A voter crashes between granting a vote and writing it to disk, restarts, and gets a request from another candidate (paper,
+ * Figure 2).
+ */
 function forgottenVote(t: Teller, leader: NodeId): void {
   t.give({ type: 'disk', settings: { fsyncMs: [t.low / 20, t.low / 5] } });
   const candidate = t.any(leader);
@@ -112,7 +127,10 @@ function forgottenVote(t: Teller, leader: NodeId): void {
   t.heal();
 }
 
-/** A leader goes on with one follower, the rest elects another; then the old one is back with a tail (P5.3, P5.4.2). */
+/**
+ * A leader keeps appending, alone or with one follower, while the rest elect another. Then the old leader returns with
+ * uncommitted entries (paper §5.3 and §5.4.2).
+ */
 function oldLeaderReturns(t: Teller, leader: NodeId): void {
   const friends = chance(t.prng, 0.6) ? [leader, t.any(leader)] : [leader];
   t.apart(...friends);
@@ -130,7 +148,7 @@ function oldLeaderReturns(t: Teller, leader: NodeId): void {
   t.wait(0, t.low);
 }
 
-/** A node without the newest entries has a fast clock: it campaigns before those that could win (P5.2). */
+/** A node that lacks the newest entries has a fast clock, so it starts elections before the nodes that could win (paper §5.2). */
 function eagerLoser(t: Teller, leader: NodeId): void {
   const loser = t.any(leader);
   t.apart(loser);
@@ -141,7 +159,10 @@ function eagerLoser(t: Teller, leader: NodeId): void {
   t.heal();
 }
 
-/** Who was away, perhaps with a tail of its own, finds the log compacted (P7, Fig. 13). */
+/**
+ * A partitioned node, perhaps with uncommitted entries of its own, returns after the others have compacted their logs (paper §7,
+ * Figure 13).
+ */
 function compacted(t: Teller, leader: NodeId): void {
   const away = chance(t.prng, 0.6) ? leader : t.any(leader);
   t.apart(away);
@@ -155,7 +176,7 @@ function compacted(t: Teller, leader: NodeId): void {
   t.wait(t.low / 4, t.low);
 }
 
-/** What a leader sent long ago arrives when its receiver has compacted it away (P7). */
+/** An old AppendEntries arrives after its receiver has compacted those entries (paper §7). */
 function lateEntries(t: Teller, leader: NodeId): void {
   const follower = t.any(leader);
   t.propose(leader, 2);
@@ -171,7 +192,7 @@ function lateEntries(t: Teller, leader: NodeId): void {
   t.release(again);
 }
 
-/** A client hears nothing, and asks again, at the next leader too (T6.3). */
+/** A client gets no reply and sends its command again, possibly to the next leader (dissertation §6.3). */
 function retried(t: Teller, leader: NodeId): void {
   const seq = t.run.simulation.requests.length + 1;
   const command = { append: ['list', `v${seq}`], client: 'c1', seq } as const;
@@ -184,7 +205,10 @@ function retried(t: Teller, leader: NodeId): void {
   t.give({ type: 'restart', node: leader });
 }
 
-/** Members change as soon as somebody leads, while an earlier leader is at it too (T4.1). */
+/**
+ * A new leader changes the membership immediately after its election, while the previous leader is making a different change
+ * (dissertation §4.1).
+ */
 function earlyChange(t: Teller, leader: NodeId): void {
   const change = (via: NodeId, leaves: NodeId): void => {
     const voters = t.node(via)?.config.voters ?? [];
@@ -203,7 +227,10 @@ function earlyChange(t: Teller, leader: NodeId): void {
   t.heal();
 }
 
-/** A leader hands over, and the network parts then: it goes on alone, or its successor does, and is read from (T3.10, T6.4.1). */
+/**
+ * The network is partitioned during a leadership transfer. Either the successor wins and the old leader gets reads, or the others
+ * carry on without the successor (dissertation §3.10 and §6.4.1).
+ */
 function handover(t: Teller, leader: NodeId): void {
   const successor = t.any(leader);
   t.write(leader);
@@ -211,12 +238,12 @@ function handover(t: Teller, leader: NodeId): void {
   const isTold = (): boolean => t.node(leader)?.transfer?.told === true;
   if (!t.until(isTold, 1)) return;
   if (chance(t.prng, 0.5)) {
-    // The successor wins, and its old leader doesn't hear of it.
+    // The successor wins, and the old leader doesn't hear of it.
     t.give({ type: 'cut', links: t.others(leader).map((from) => ({ from, to: leader })) });
     const next = t.leader(leader);
     if (next !== null && t.write(next)) for (let reads = 0; reads < 3; reads += 1) t.read(leader);
   } else {
-    // The successor campaigns and isn't heard; the others go on without it, in the earlier term.
+    // The successor's vote requests are lost, and the others continue without it in the earlier term.
     t.give({ type: 'cut', links: t.others(successor).map((to) => ({ from: successor, to })) });
     t.wait(t.low, 1.5 * t.low);
     t.propose(leader, 2);
@@ -227,7 +254,10 @@ function handover(t: Teller, leader: NodeId): void {
   t.heal();
 }
 
-/** One asks for votes again and again, and its requests are lost; the others go on in an earlier term, and lose their leader (T9.6). */
+/**
+ * One node's vote requests are lost again and again, which raises its term. The others continue in an earlier term and then lose
+ * their leader (dissertation §9.6).
+ */
 function lostRequests(t: Teller, leader: NodeId): void {
   const candidate = t.any(leader);
   t.apart(...t.others(leader));
@@ -241,9 +271,12 @@ function lostRequests(t: Teller, leader: NodeId): void {
   t.heal();
 }
 
-/** A leader leads again, after another that had its log cut; what was acknowledged in between times arrives now (P5.1). */
+/**
+ * A deposed leader has its log truncated by its successor, and then becomes leader again. Acknowledgements from its first term
+ * arrive only now (paper §5.1).
+ */
 function lateAcknowledgements(t: Teller, leader: NodeId): void {
-  // The two have to be fewer than half, and the others a majority.
+  // The leader and one follower must be a minority, and the other nodes a majority.
   if (t.ids.length < 5) return;
   const friend = t.any(leader);
   t.apart(leader, friend);
@@ -264,7 +297,7 @@ function lateAcknowledgements(t: Teller, leader: NodeId): void {
   t.heal();
 }
 
-/** The power goes, everywhere or nearly, at any moment (P Fig. 2). */
+/** All or most nodes lose power at once, at a random moment during some writes (paper, Figure 2). */
 function powerCut(t: Teller, leader: NodeId): void {
   t.give({ type: 'disk', settings: { fsyncMs: [0, t.low / pick(t.prng, [2, 10, 50])] } });
   t.propose(leader, 2);
@@ -276,8 +309,8 @@ function powerCut(t: Teller, leader: NodeId): void {
 }
 
 /**
- * Others than `leader` are told to campaign while it still reads by what they promised it; one of them may have heard
- * nothing of it for as long as a promise holds (T6.4.1).
+ * A fault script that forces other nodes to start elections while `leader` may still serve reads from its lease. One of them may
+ * not have heard from the leader for a whole lease (dissertation §6.4.1).
  */
 export function earlyCampaign(t: Teller, leader: NodeId): void {
   t.give({ type: 'network', link: null, settings: { latencyMs: [0, t.low / 50], loss: 0 } });

@@ -1,6 +1,6 @@
 /**
- * Short runs of few nodes in which chance leaves whole kinds of commands out: what needs many of one kind is found
- * rarely where all kinds compete (Groce et al., "Swarm testing", 2012).
+ * Implements swarm testing (Groce et al., "Swarm testing", 2012): short runs on few nodes, each of which leaves out a random half
+ * of the command types. A bug that needs many commands of one type is rarely found when all types compete in every run.
  */
 import { nextBelow, type Prng } from '../base/prng.ts';
 import type { NodeId, ReadMode } from '../raft/types.ts';
@@ -13,8 +13,10 @@ import type { WatchedRun } from './watchedRun.ts';
 export const FEW_NODES: readonly number[] = [3, 3, 3, 3, 4, 5];
 
 /**
- * Every kind of command, and whether a run may go without it. A new kind belongs here and into `randomCommand.ts`: a test holds that
- * chance draws what this says. New ones come last, or every seed would make another run.
+ * Says for every command type whether a swarm run may leave it out (`optional`), always allows it, or never generates it.
+ *
+ * Add a new command type both here and to `randomCommand.ts`; a test checks that the two agree. Add it at the end, or every seed
+ * would produce a different run.
  */
 export const drawnKinds: Readonly<Record<CommandType, 'optional' | 'always' | 'never'>> = {
   campaign: 'optional',
@@ -39,35 +41,35 @@ export const drawnKinds: Readonly<Record<CommandType, 'optional' | 'always' | 'n
   disk: 'optional',
   clockRate: 'optional',
   advance: 'optional',
-  // What repairs.
+  // Repairs.
   restart: 'always',
   resume: 'always',
   heal: 'always',
   stopClient: 'always',
-  // What has an arm of its own.
+  // Commands that have an arm of their own.
   timer: 'always',
   write: 'always',
   take: 'always',
   slow: 'always',
-  // Chance writes no code.
+  // The fuzzer doesn't generate code.
   code: 'never',
 };
 const OPTIONAL = (Object.keys(drawnKinds) as CommandType[]).filter((kind) => drawnKinds[kind] === 'optional');
 const MOST_DRAWS = 20;
 
-/** What may happen in one run, and how often. */
+/** The commands that one swarm run may use. The numbers are the probabilities of each kind of action per step. */
 export interface Mixture {
-  /** Kinds of commands that don't happen. */
+  /** The command types that this run leaves out. */
   readonly without: ReadonlySet<CommandType>;
   readonly faults: number;
   readonly requests: number;
-  /** How often two that believe to lead are asked for the same. */
+  /** The probability of writing to the newest leader and then reading from the other nodes that believe they lead. */
   readonly rivals: number;
-  /** How often somebody does by hand what happens by itself. */
+  /** The probability of manually triggering something that normally happens by itself, such as a timer. */
   readonly hands: number;
 }
 
-/** Each kind of command with probability ½; what repairs is never left out. */
+/** Returns a random mix that leaves out each optional command type with probability ½. Repairs are never left out. */
 export function randomMixture(prng: Prng): Mixture {
   return {
     without: new Set(OPTIONAL.filter(() => chance(prng, 0.5))),
@@ -78,7 +80,7 @@ export function randomMixture(prng: Prng): Mixture {
   };
 }
 
-/** So many events more, with what the mixture has. */
+/** Continues `run` for about `events` more events, or until it fails, injecting random commands from `mix`. */
 export function swarm(run: WatchedRun, prng: Prng, mixture: Mixture, events: number): void {
   const { simulation } = run;
   const { faults, requests, rivals, hands } = mixture;
@@ -98,23 +100,27 @@ export function swarm(run: WatchedRun, prng: Prng, mixture: Mixture, events: num
   }
 }
 
-/** A whole number from `low` to `high`. */
+/** Returns a random integer from `low` to `high`, inclusive. */
 export function someOf(prng: Prng, low: number, high: number): number {
   return low + nextBelow(prng, high - low + 1);
 }
 
-// Reads from whoever believes to lead what was just written by another: each answer must have it. T6.4
+// Probes for stale reads: a value that was just written through one leader must be visible at any other node that answers as
+// leader (dissertation §6.4).
 
 const KEY = 'x';
 const MOST_EVENTS_TO_WRITE = 60;
 
-/** Who believes to lead, the latest term first. */
+/** Returns the nodes that believe they are the leader, highest term first. */
 export function believers({ observed }: Simulation): NodeId[] {
   const leaders = observed.flatMap(({ node }) => (node?.role === 'leader' ? [node] : []));
   return leaders.sort((a, b) => b.currentTerm - a.currentTerm).map(({ id }) => id);
 }
 
-/** With two that believe to lead: a value that was never written goes to the newer, and when that is answered, the others are asked for it. */
+/**
+ * Tries to provoke a stale read if several nodes believe they are the leader. Writes a new value through the newest one and, once
+ * the write gets OK, reads it from the others.
+ */
 export function readWhatIsWrittenElsewhere(run: WatchedRun, prng: Prng): void {
   const { simulation } = run;
   const [newest, ...rivals] = believers(simulation);
@@ -122,7 +128,7 @@ export function readWhatIsWrittenElsewhere(run: WatchedRun, prng: Prng): void {
   if (write(run, newest)) for (const rival of rivals) readFrom(run, prng, rival);
 }
 
-/** A new value, through `to`; says whether it was answered soon. */
+/** Proposes a new value to node `to` and runs a few events. Returns whether the write got OK in that time. */
 export function write(run: WatchedRun, to: NodeId): boolean {
   const { simulation } = run;
   run.try({ type: 'propose', to, command: { set: [KEY, `v${simulation.requests.length + 1}`] } });
@@ -132,7 +138,7 @@ export function write(run: WatchedRun, to: NodeId): boolean {
   return isOk();
 }
 
-/** Reads what `write` writes, in a way that has to be linearizable. */
+/** Asks node `to` for the key that `writeAndWait` writes, using a random read mode that must be linearizable. */
 export function readFrom(run: WatchedRun, prng: Prng, to: NodeId): void {
   const modes: readonly ReadMode[] = trustsClocks(run.simulation.setup) ? ['lease', 'readIndex'] : ['readIndex'];
   run.try({ type: 'read', to, key: KEY, mode: pick(prng, modes) });

@@ -1,4 +1,7 @@
-/** The words in which stories are told: each gives commands to a run and lets virtual time pass. */
+/**
+ * Provides the operations in which fault scripts are written, such as partitioning nodes, holding back messages and waiting for a
+ * leader. Each one applies commands to a run or lets virtual time pass.
+ */
 import { nextMs, type Prng } from '../base/prng.ts';
 import type { Message } from '../raft/messages.ts';
 import type { NodeId } from '../raft/types.ts';
@@ -9,13 +12,17 @@ import { chance, pick, shuffled } from './randomSetup.ts';
 import { believers, readFrom, write } from './swarm.ts';
 import type { WatchedRun } from './watchedRun.ts';
 
-/** How long one waits for something to come about, in election timeouts. */
+/** The default limit for waiting on a condition, in maximum election timeouts. */
 const PATIENCE = 12;
 
+/**
+ * Drives a run on behalf of a fault script. Commands that the target forbids, or that aren't applicable at the moment, are
+ * silently skipped.
+ */
 export class Teller {
   readonly run: WatchedRun;
   readonly prng: Prng;
-  /** The least and the longest election timeout. */
+  /** The cluster's minimum and maximum election timeout in ms. Scripts scale their delays by these. */
   readonly low: number;
   readonly high: number;
 
@@ -37,12 +44,12 @@ export class Teller {
     for (const command of commands) this.run.try(command);
   }
 
-  /** Some time between `from` and `to`. */
+  /** Runs for a random time between `from` and `to` ms. */
   wait(from: number, to = from): void {
     this.run.to(this.run.simulation.now + nextMs(this.prng, from, to));
   }
 
-  /** Until `done`; says whether it came to that in time. */
+  /** Runs until `done` returns true. Returns false if that takes more than `timeouts` election timeouts, or if the run fails first. */
   until(done: () => boolean, timeouts = PATIENCE): boolean {
     const { run } = this;
     const end = run.simulation.now + timeouts * this.high;
@@ -50,7 +57,10 @@ export class Teller {
     return run.finding === null;
   }
 
-  /** The latest leader that a majority of its voters follows, waited for; null: nobody leads soon. Not one of `but`. */
+  /**
+   * Waits for a leader that a majority of its voters follows and that isn't in `except`, and returns the newest one. Null if none
+   * appears in time.
+   */
   leader(...but: readonly NodeId[]): NodeId | null {
     this.until(() => this.#led(but) !== null);
     return this.#led(but);
@@ -69,7 +79,7 @@ export class Teller {
     return found ?? null;
   }
 
-  /** One of the nodes, not of `but`. */
+  /** Returns a random node that isn't in `except`. */
   any(...but: readonly NodeId[]): NodeId {
     return pick(
       this.prng,
@@ -81,7 +91,7 @@ export class Teller {
     return this.ids.filter((id) => !but.includes(id));
   }
 
-  /** These can talk to each other, and so can all others. */
+  /** Partitions the network into `group` and all other nodes. */
   apart(...group: readonly NodeId[]): void {
     this.give({ type: 'partition', groups: [group, this.others(...group)] });
   }
@@ -90,7 +100,7 @@ export class Teller {
     this.give({ type: 'heal', links: null });
   }
 
-  /** New values, through `to`, not waited for. */
+  /** Proposes `times` new values to node `to`, without waiting for replies. */
   propose(to: NodeId, times = 1): void {
     const { simulation } = this.run;
     for (let i = 0; i < times; i += 1) this.give({ type: 'propose', to, command: { set: ['x', `v${simulation.requests.length + 1}`] } });
@@ -104,17 +114,17 @@ export class Teller {
     readFrom(this.run, this.prng, from);
   }
 
-  /** As if its timer had fired. */
+  /** Makes `node` start an election, as if its timer had fired. */
   campaign(node: NodeId): void {
     this.give({ type: 'campaign', node });
   }
 
-  /** For `ms`, holds every message that is `meant`; gives them, oldest first. */
+  /** Runs for `ms`, holding back every message that `matches`. Returns the held messages, oldest first. */
   hold(ms: number, meant: (message: Message) => boolean): Envelope[] {
     return this.#each('hold', ms, meant);
   }
 
-  /** For `ms`, every message that is `meant` is lost. */
+  /** Runs for `ms`, dropping every message that `matches`. */
   lose(ms: number, meant: (message: Message) => boolean): void {
     this.#each('drop', ms, meant);
   }
@@ -133,7 +143,7 @@ export class Teller {
     return touched;
   }
 
-  /** Held messages arrive, in any order, some never. */
+  /** Delivers held messages in random order, with short random delays. About one in ten stays held, unless `always` is true. */
   release(held: readonly Envelope[], always = false): void {
     for (const { id } of shuffled(this.prng, held)) {
       if (always || chance(this.prng, 0.9)) this.give({ type: 'deliver', message: id });

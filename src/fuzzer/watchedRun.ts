@@ -1,4 +1,7 @@
-/** A simulation on this thread with every invariant checked after every event. */
+/**
+ * The harness in which every fuzz run executes. It runs a simulation on the current thread, checks every invariant after every
+ * event, and records the first failure.
+ */
 import { type Checker, createChecker } from '../checking/checker.ts';
 import { InlineHost, runOne } from '../hosts/inline/inlineHost.ts';
 import { CoreProgram, type NodeProgram, programOf } from '../hosts/nodeProgram.ts';
@@ -12,7 +15,10 @@ import type { RunSetup } from '../trace/run.ts';
 import { besideFigure2, besideTheCore, comparedRules } from './departure.ts';
 import { type Departure, type FindWait, type Harm, propertyOf } from './huntFind.ts';
 
-/** Something that must not be, and when; `property` tells failures of one kind. */
+/**
+ * A failure together with the event and the virtual time at which it was detected. `property` names the violated property, and
+ * `harm` holds the details.
+ */
 export interface FuzzFinding {
   readonly property: string;
   readonly harm: Harm;
@@ -21,27 +27,34 @@ export interface FuzzFinding {
 }
 
 /**
- * A run has at most this many events in all, about two seconds of work: the longest of thousands by the paper's rules has
- * a sixth. One that goes round in circles would otherwise be busy for minutes and look like a fuzz that hangs.
+ * The default limit on the events of one run, which is about two seconds of work. The longest of thousands of runs with the
+ * paper's rules had a sixth of this. Without a limit, a livelocked run would keep the fuzzer busy for minutes and look like a
+ * hang.
  */
 export const MOST_EVENTS = 200_000;
 
-/** What may be done to a run, and what counts in it. */
+/** Controls which faults may be injected into a checked run, and which failures end it. */
 export interface RunTerms {
   readonly mostEvents?: number;
-  /** What is done in place of a command of trouble; null: nothing. */
+  /** Returns the command to apply in place of an injected fault, or null to skip it. */
   readonly instead?: (command: RunCommand) => RunCommand | null;
-  /** The run goes on past a harm that doesn't count. */
+  /** Returns whether a failure ends the run. If not, it is added to `ignoredFailures` and the run continues. */
   readonly counts?: (harm: Harm) => boolean;
-  /** Nobody waits for a leader or for agreement. */
+  /** Skips the liveness checks. */
   readonly safetyOnly?: boolean;
-  /** Repairs that nothing needs are left out, for a run that somebody will read. */
+  /** Leaves out repair commands when there is nothing to repair, to keep a run short for a human reader. */
   readonly spares?: boolean;
-  /** Each step is held against the paper's, for `departures`; null: none is. Left out: as far as guidance needs it. */
+  /**
+   * Controls the comparison with the paper. True compares every step in full and fills `divergences`. Null turns the comparison
+   * off. By default, it does only as much as the fuzzer's guidance needs.
+   */
   readonly compares?: true | null;
 }
 
-/** Where the trouble ended and the waiting began. */
+/**
+ * The point in a run at which fault injection ended and a liveness check began. `wait` is the check's goal, and `commands` and
+ * `events` count what had happened by then.
+ */
 export interface WaitMark {
   readonly wait: FindWait;
   readonly commands: number;
@@ -49,22 +62,27 @@ export interface WaitMark {
   readonly time: VirtualMs;
 }
 
+/** A simulation that checks every invariant after every event and records the first failure. */
 export class WatchedRun {
   readonly simulation: Simulation;
   readonly rules: Rules;
   readonly terms: RunTerms;
-  /** Somebody's whole Raft runs here: only what Figure 2 names can be read from its nodes. */
+  /**
+   * True if the run has a user's complete Raft, rather than no user code or a single rule. Only the state that Figure 2 names can
+   * be read from such nodes.
+   */
   readonly isForeign: boolean;
-  /** The core, with no rule changed. */
+  /** True if all nodes run the built-in Raft with the paper's rules unchanged. */
   readonly isPaper: boolean;
-  /** The first thing found; the run need not go on after it. */
+  /** The first failure that counts, or null. The run need not continue after it. */
   finding: FuzzFinding | null = null;
-  /** What came before it and didn't count. */
+  /** The earlier failures that `options.isFailure` rejected. */
   readonly passed: FuzzFinding[] = [];
-  /** The events in which a node decided otherwise than the paper's would have. */
+  /** The events in which a node decided differently from the paper. */
   readonly infected: EventId[] = [];
-  /** How, where that is known. */
+  /** The details of those divergences by event, where they are known. */
   readonly departures = new Map<EventId, Departure>();
+  /** The start of the most recent liveness check. Null if there hasn't been one. */
   waiting: WaitMark | null = null;
   readonly #host: InlineHost;
   readonly #checker: Checker;
@@ -107,28 +125,28 @@ export class WatchedRun {
     return this.isForeign ? besideFigure2(program, code.nodes, departed) : besideTheCore(program, departed);
   }
 
-  /** The search for a linearization gave up, so that property is neither violated nor checked. */
+  /** True if the linearizability check gave up, so that property is neither confirmed nor violated. */
   get isUndecided(): boolean {
     return this.#checker.linearizable === 'unknown';
   }
 
-  /** Keeps the first finding. */
+  /** Records a failure at the current event, unless the run has already failed. */
   report(harm: Harm): void {
     if (this.finding !== null) return;
     const { eventCount: event, now: time } = this.simulation;
     const finding = { property: propertyOf(harm), harm, event, time };
-    // Nothing can follow a run that is over.
+    // A run that has hit its event limit can't continue, so that failure is never ignored.
     if (harm.kind === 'overlong' || (this.terms.counts?.(harm) ?? true)) this.finding = finding;
     else this.passed.push(finding);
   }
 
-  /** From here on the run only waits for this. */
+  /** Records that fault injection ends here, and that the run only waits for `goal` from now on. */
   waitFor(wait: FindWait): void {
     const { commandsDone: commands, eventCount: events, now: time } = this.simulation;
     this.waiting = { wait, commands, events, time };
   }
 
-  /** The next event, if one is due by `until`. */
+  /** Runs the next event if one is due by `until`, and returns whether it did. Reports a failure if the run has reached its event limit. */
   one(until: VirtualMs): boolean {
     return this.simulation.eventCount < (this.terms.mostEvents ?? MOST_EVENTS) ? this.#next(until) : this.#giveUp();
   }
@@ -147,23 +165,23 @@ export class WatchedRun {
     return false;
   }
 
-  /** Events up to `until`, or the first finding. */
+  /** Runs all events up to the time `until`, or up to the first failure. */
   to(until: VirtualMs): void {
     while (this.finding === null && this.one(until));
   }
 
-  /** Makes trouble by `command`, if the terms allow it and it's possible now; says whether it was. */
+  /** Applies a fault or request, as mapped by `options.mapFault`. Returns false if it is forbidden or not applicable now. */
   try(command: RunCommand): boolean {
     const allowed = this.terms.instead === undefined ? command : this.terms.instead(command);
     return allowed !== null && this.give(allowed);
   }
 
-  /** A repair, which no terms forbid. */
+  /** Applies a repair, which `options.mapFault` can't forbid. Skips it if it isn't needed and `options.skipNeedlessRepairs` is set. */
   mend(command: RunCommand, isNeeded: boolean): void {
     if (isNeeded || this.terms.spares !== true) this.give(command);
   }
 
-  /** Carries out `command` if that is possible now; says whether it was. */
+  /** Applies `command` if it is applicable now, and returns whether it was. */
   give(command: RunCommand): boolean {
     if (this.simulation.whyNot(command) !== null) return false;
     this.simulation.command(command);
@@ -171,7 +189,7 @@ export class WatchedRun {
     return true;
   }
 
-  /** This run for the steps of a scenario. */
+  /** An adapter through which the steps of a scenario can drive this run. */
   get world(): ScenarioWorld {
     return {
       simulation: this.simulation,
