@@ -1,24 +1,30 @@
 /**
- * Estimates how much memory user code takes, since a browser has no memory limit for a worker.
+ * Estimates how much memory user code allocates, because a browser has no memory limit for a worker.
  *
- * The instrumented code reports what `new`, a method call or a spread has produced. Only large values count: the loop budget
- * already bounds the small ones. Sizes are computed from lengths, never measured, so every engine stops at the same line.
- * This catches accidents. It doesn't see memory that one built-in call takes before it returns.
+ * The instrumented code reports the result of every `new`, method call and spread. Only large values count, since the loop budget
+ * already bounds the small ones. Sizes are computed from lengths and never measured, so every JavaScript engine stops at the same
+ * line. This only catches accidents: it doesn't see memory that a single built-in call allocates before it returns.
  */
 import type { PackedValue } from '../raft/state.ts';
 
 const MB = 1_000_000;
-/** For the allocations of one step, and for the state of one node. */
+/** The memory limit for user code. It applies separately to the allocations of one step and to the state of one node. */
 export const MEMORY_LIMIT_MB = 16;
 const SMALL_BYTES = 1024;
 const ITEM_BYTES = 8;
 const MAP_ENTRY_BYTES = 32;
 
 let bytesLeft = 0;
-/** The size that each large object has been charged for in this step. A method may return the same list many times. */
+/**
+ * The bytes already charged for each large object in this step, so that a method which returns the same array again isn't charged
+ * twice.
+ */
 let charged: WeakMap<object, number> | null = null;
 
-/** Starts the count for one step. Correct code may copy its log a few times for each entry, so the limit grows with `logLength`. */
+/**
+ * Resets the allocation budget at the start of a step. Correct code may copy its log a few times per entry, so the budget grows
+ * with the square of `logLength`.
+ */
 export function resetAllocation(logLength: number): void {
   bytesLeft = MEMORY_LIMIT_MB * MB + 4 * ITEM_BYTES * logLength ** 2;
   charged = null;
@@ -32,7 +38,10 @@ function bytesOf(value: unknown): number {
   return ArrayBuffer.isView(value) ? value.byteLength : 0;
 }
 
-/** Charges for a value that may be new, or may have grown. Returns whether the step is still within its limit. */
+/**
+ * Deducts the size of a new value, or the growth of a known one, from the step's allocation budget. Returns false if the budget
+ * is exceeded.
+ */
 export function chargeValue(value: unknown): boolean {
   let bytes = bytesOf(value);
   if (bytes < SMALL_BYTES) return true;
@@ -45,13 +54,16 @@ export function chargeValue(value: unknown): boolean {
   return (bytesLeft -= bytes) >= 0;
 }
 
-/** Charges for a list that is about to be made of the items of `source`. Returns whether the step is still within its limit. */
+/**
+ * Deducts the size of an array that is about to be built from the items of `source` from the step's allocation budget. Returns
+ * false if the budget is exceeded.
+ */
 export function chargeCopy(source: unknown): boolean {
   const count = source instanceof Map || source instanceof Set ? source.size : (source as { length?: unknown } | null | undefined)?.length;
   return typeof count !== 'number' || !(count * ITEM_BYTES >= SMALL_BYTES) || (bytesLeft -= count * ITEM_BYTES) >= 0;
 }
 
-/** Whether a node's packed state is over the limit. This stops state that grows a little in every step. */
+/** Returns whether a node's packed state exceeds the memory limit. This catches state that grows a little in every step. */
 export function isStateTooLarge(state: PackedValue): boolean {
   let bytes = state.length * ITEM_BYTES;
   for (const item of state) if (typeof item === 'string') bytes += item.length;

@@ -1,4 +1,7 @@
-/** Small runs of a text, for tests. */
+/**
+ * Provides helpers for unit tests of user code: editing the reference Raft's source, and running the result in a small simulated
+ * cluster.
+ */
 import { createChecker, type Checker } from '../checking/checker.ts';
 import { beginInline, commandNow, runUntil, type InlineHost } from '../hosts/inline/inlineHost.ts';
 import { allowCode } from '../hosts/nodeProgram.ts';
@@ -10,7 +13,10 @@ import { defaultNetwork, freshCluster, type ClusterCode } from '../trace/run.ts'
 import { runCode } from './runCode.ts';
 import { WHOLE_RAFT } from './texts/wholeRaft.ts';
 
-/** The text with each `was` replaced by what follows it. */
+/**
+ * Applies search-and-replace edits to a source. `edits` alternates between a string to find and its replacement.
+ * @throws Error if a string to find is missing
+ */
 export function rewritten(text: string, ...edits: readonly string[]): string {
   const [was, is, ...rest] = edits;
   if (was === undefined || is === undefined) return text;
@@ -21,16 +27,21 @@ export function rewritten(text: string, ...edits: readonly string[]): string {
   );
 }
 
+/** Returns the source of the reference Raft with the given search-and-replace edits (see `applyEdits`). */
 export const ours = (...edits: readonly string[]): string => rewritten(WHOLE_RAFT, ...edits);
 
-/** Takes 2.4 GB within calls of built-ins, which allocation.ts doesn't see. */
+/** A snippet that allocates 2.4 GB inside calls of built-ins, where the estimate in allocation.ts can't see it. */
 export const UNCOUNTED_MEMORY = 'const big = Array(1e6).fill(0.5); Array(300).fill(0).map(big.slice.bind(big, 0, 1e6));';
 
-/** The line that has this mark, or these words. */
+/**
+ * Returns the 1-based number of the first line that contains `words` (by default a marker comment with an exclamation mark), or
+ * null if there is none.
+ */
 export function lineWith(text: string, words = '/*!*/'): number | null {
   return text.split('\n').findIndex((line) => line.includes(words)) + 1 || null;
 }
 
+/** A small simulated cluster that runs user code, records every event and checks the invariants. */
 export class CodeRun {
   readonly simulation: Simulation;
   readonly events: TraceEvent[] = [];
@@ -62,7 +73,7 @@ export class CodeRun {
     return this.leader === 'S1' ? 'S2' : 'S1';
   }
 
-  /** What each node has for x. */
+  /** The value of the key `x` on each node. */
   get xs(): unknown[] {
     return this.simulation.observed.map(({ node }) => node?.dict.get('x'));
   }

@@ -1,4 +1,7 @@
-/** What runs, and probably doesn't do what its author meant. None of it stops a node. */
+/**
+ * Lints user code for mistakes that don't raise an error: missing or misspelt handlers, misspelt fields, and changes to a message
+ * that no other node will see.
+ */
 import type { Node } from '@babel/types';
 import { nearest } from '../base/nearest.ts';
 import type { CodeSlip } from '../trace/code.ts';
@@ -8,6 +11,7 @@ import { nameOf, rootOf } from './rewrite.ts';
 import { bare, childrenOf, isFunction, lineOf } from './scopes.ts';
 import { HANDLERS, MESSAGE_FIELDS, NODE_MEMBERS } from './texts/nodeInterface.ts';
 
+/** Returns warnings about code that runs but probably doesn't do what its author meant. A warning never stops a node. */
 export function doubtsOf(loaded: LoadedCode, module: RaftModule): CodeSlip[] {
   const uses = usesOf(loaded.tree);
   return [...missingHandlers(loaded, module), ...misspeltFields(uses, module), ...uses.changedMessages];
@@ -20,7 +24,7 @@ function missingHandlers({ named, tree }: LoadedCode, { handlers, snapshots }: R
     if (name in handlers) return [];
     const alike = others.filter((other) => /^(on|handle)/i.test(other));
     const near = alike.find((other) => other.replace(/^handle/, 'on').replace(/Response$/, 'Reply') === name) ?? nearest(name, alike);
-    // Each handler may take a higher term by itself.
+    // `onMessage` is optional, because each handler may adopt a higher term itself. It is reported only if it looks misspelt.
     const isNeeded = name === 'onMessage' ? false : snapshots || !name.includes('Snapshot');
     return isNeeded || (near !== null && name === 'onMessage')
       ? [{ kind: 'missingHandler', name, near, line: lines.get(near ?? '') ?? null }]
@@ -28,13 +32,14 @@ function missingHandlers({ named, tree }: LoadedCode, { handlers, snapshots }: R
   });
 }
 
-/** Where each name is first used, and in which way. */
+/** How the source uses field names. The maps give the line of each name's first use. */
 interface FieldUses {
   readonly read: Map<string, number>;
   readonly assigned: Map<string, number>;
   readonly readOfMessage: Map<string, number>;
-  /** Every name that stands anywhere as a key, or after a dot on anything but the node. */
+  /** Names that are a key of an object literal, or are assigned to on an object other than the node. */
   readonly keys: Set<string>;
+  /** Names that are destructured from any object, or read from an object other than the node. */
   readonly mentioned: Set<string>;
   readonly changedMessages: CodeSlip[];
 }
@@ -50,7 +55,10 @@ function usesOf(tree: Node): FieldUses {
     for (const one of pattern.properties) if (one.type === 'ObjectProperty' && !one.computed) add(to, one.key);
   };
   let self = 'node';
-  /** `message`: what the handler around calls its message. `sent`: variables that were given to send(), in this function. */
+  /**
+   * Collects the uses in one subtree. `message` is the name of the enclosing handler's message parameter. `sent` maps each
+   * variable that the enclosing function has passed to `send()` to the warning about a later change, if any.
+   */
   const visit = (node: Node, parent: Node, message: string | null, sent: Map<string, CodeSlip | null>): void => {
     if (isFunction(node) && 'params' in node) {
       const name = 'id' in node && node.id ? nameOf(node.id) : parent.type === 'VariableDeclarator' ? nameOf(parent.id) : '';
@@ -79,7 +87,7 @@ function usesOf(tree: Node): FieldUses {
       else if (isSet && of === root && sent.has(root)) sent.set(root, { ...changed, sent: true });
     }
     for (const child of childrenOf(node)) visit(child, node, message, sent);
-    // A message that is changed and then sent again is used as a form, which is fine.
+    // Sending the variable again clears the warning: reusing a message object as a template is fine.
     if (node.type === 'CallExpression' && node.callee.type === 'MemberExpression' && nameOf(node.callee.property) === 'send') {
       if (node.arguments[1]?.type === 'Identifier') sent.set(node.arguments[1].name, null);
     }

@@ -1,6 +1,12 @@
 /**
- * A program in any language as a node: a line of JSON for each input, and a line in answer (docs/own-node.md). The program
- * keeps its state to itself. So a copy of a node is made by telling a program again all that the node has heard.
+ * Runs an external program, written in any language, as a Raft node (`--exec`). The program reads one line of JSON per input and
+ * writes one line in reply; docs/own-node.md specifies the protocol.
+ *
+ * The program's state can't be copied, but the simulation needs copies of nodes for checkpoints. So each node state is linked to
+ * the list of all exchanges since the node started. When the simulation steps a node from any state but the program's latest,
+ * that list is replayed first. For example, if the program has read `start, a, b, c` and the simulation goes back to the state
+ * after `a` to deliver `d`, the program reads `start, a, d`. A replayed line must get the same reply as before; otherwise the
+ * program is reported as non-deterministic.
  */
 import { beginInline, runEvents } from '../hosts/inline/inlineHost.ts';
 import type { NodeProgram } from '../hosts/nodeProgram.ts';
@@ -16,10 +22,14 @@ import { commandIn, isRecord, isWhole } from './ownEntries.ts';
 import { NO_CONSTANTS, pack } from './packedValue.ts';
 import { CodeProgram } from './runCode.ts';
 
-/** Writes a line to the program that plays this node, and gives its answer. `input` names the line. @throws Slipped */
+/**
+ * Writes a line to the process that runs `node`, and returns the line that it replies with. `input` names the kind of input for
+ * error messages.
+ * @throws UserCodeError
+ */
 export type AskProgram = (node: NodeId, line: string, input: string) => string;
 
-/** One input and its answer, after all that came before it since the node's start. */
+/** One input line and its reply. `before` links to the previous exchange, back to the node's start. */
 interface Exchange {
   readonly before: Exchange | null;
   readonly input: string;
@@ -27,12 +37,13 @@ interface Exchange {
   readonly answer: string;
 }
 
+/** One line that an external program read or wrote. */
 export interface ProgramLine {
   readonly is: 'read' | 'written';
   readonly text: string;
 }
 
-/** The `node` that handlers get (ownNode.ts). */
+/** The fields and methods of the `node` argument (see userNode.ts) that this adapter uses. */
 interface HandledNode {
   readonly id: NodeId;
   readonly peers: NodeId[];
@@ -51,7 +62,7 @@ interface HandledNode {
 const PERSISTENT = { currentTerm: 0, votedFor: null, log: [], snapshot: null };
 const INITIAL = pack({ ...PERSISTENT, role: 'follower', commitIndex: 0 }, NO_CONSTANTS);
 const ANSWER_FIELDS = ['role', 'commitIndex', 'save', 'restore', 'apply', 'send', 'resetElectionTimer', 'snapshots'];
-/** Each costs a new process. */
+/** The runner gives up after the program has exited this many times, because every exit costs a new process. */
 const EXITS_MAX = 10;
 
 function fail(what: UnplacedSlip): never {
@@ -60,12 +71,12 @@ function fail(what: UnplacedSlip): never {
 
 const badReply = (field: string, value: unknown): never => fail({ kind: 'badReply', field, value: described(value) });
 
-/** Go writes an empty list as null. */
+/** Reads an array from a reply. Null counts as empty, because Go encodes a nil slice as null. */
 function listOf(field: string, value: unknown): unknown[] {
   return Array.isArray(value) ? value : value === null || value === undefined ? [] : badReply(field, value);
 }
 
-/** A command is a text to the program, so that no language has to know its shapes or keep the order of its keys. */
+/** Encodes a command as an opaque string, so that the program needn't know the shapes of commands or preserve the order of their keys. */
 const textOf = (command: unknown): string | null => (command === null ? null : JSON.stringify(command));
 
 function commandOf(text: unknown): Command {
@@ -79,7 +90,7 @@ function commandOf(text: unknown): Command {
 const toldEntry = (entry: unknown): object => ({ ...(entry as object), command: textOf((entry as OwnFields)['command']) });
 const heardEntry = (entry: unknown): unknown => (isRecord(entry) ? { ...entry, command: commandOf(entry['command']) } : entry);
 
-/** Messages come in the order of their receivers: a program may go through its peers in any order. */
+/** Parses and validates a reply. Its messages are sorted by receiver, because a program may iterate over its peers in any order. */
 function readAnswer(line: string): OwnFields {
   let answer: unknown;
   try {
@@ -126,23 +137,27 @@ function carryOut(node: HandledNode, answer: OwnFields): void {
   }
 }
 
+/** Adapts an external program to the handlers of a user Raft, so that it can be simulated and graded like JavaScript code. */
 export class ExecRunner {
   readonly takesSnapshots: boolean;
-  /** Why it makes no sense to go on; null: it does. */
+  /** The error after which further tests are pointless, such as a program that hangs or keeps exiting. Null while the program is usable. */
   gaveUp: CodeSlip | null = null;
   readonly #ask: AskProgram;
   readonly #module: RaftModule;
-  /** By a node's own part, which its copies share. */
+  /** The latest exchange of each node state. The key is `RaftNode.own`, which copies of a node share. */
   readonly #pasts = new WeakMap<OwnPart, Exchange>();
-  /** What each program has heard last. */
+  /** The latest exchange of each node's operating system process. */
   readonly #heard = new Map<NodeId, Exchange>();
-  /** Of the node whose step is under way. */
+  /** The latest exchange of the node that is being stepped. */
   #past: Exchange | null = null;
   #now: LocalMs = 0;
   #exits = 0;
   #listener: { readonly node: NodeId; readonly lines: ProgramLine[] } | null = null;
 
-  /** Starts the program once, to see whether it answers at all. @throws Slipped */
+  /**
+   * Starts the program once, to check that it replies and to learn whether it supports snapshots.
+   * @throws UserCodeError
+   */
   constructor(ask: AskProgram) {
     this.#ask = ask;
     const start = { input: 'start', id: 'S1', peers: ['S2', 'S3'], ...PERSISTENT, commitIndex: 0 };
@@ -163,7 +178,7 @@ export class ExecRunner {
     this.#module = { handlers, initial: INITIAL, persistent, base: 0, savesByHand: false, snapshots: this.takesSnapshots, ...noText };
   }
 
-  /** For `allowCode`. The text of the cluster's code says nothing to it. */
+  /** Creates the node program; pass this function to `allowCode`. The source in `code` is ignored. */
   readonly run = (code: ClusterCode, rules: Rules): NodeProgram => {
     const program = new CodeProgram(code, rules, { raft: () => this.#module, rule: (_, rule) => fail({ kind: 'noRule', rule }) });
     return {
@@ -179,7 +194,10 @@ export class ExecRunner {
     };
   };
 
-  /** What the program of `node` reads and writes in `run`, from its last start up to event `event`. The thread has to `allowCode(run)`. */
+  /**
+   * Replays `run` up to `event`, and returns the lines that the program of `node` read and wrote since it last started. The
+   * thread must have passed `createProgram` to `allowCode`.
+   */
   linesOf(run: Run, event: EventId, node: NodeId): readonly ProgramLine[] {
     const lines: ProgramLine[] = [];
     this.#listener = { node, lines };

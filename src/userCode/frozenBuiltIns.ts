@@ -1,9 +1,10 @@
 /**
- * Freezes JavaScript's built-ins on a thread that runs user code. After that, no code can change how other code behaves, or keep
- * state in a built-in: a polyfill in one text can't reach the next text, the checkers, or its own node after a crash.
+ * Freezes JavaScript's built-ins on a thread that runs user code. After that, user code can neither change how other code behaves
+ * nor hide state in a built-in. For example, a polyfill in one source can't affect the next source, the checkers, or its own node
+ * after a crash.
  */
 
-/** Every built-in that user code can name, or can get from a value that it makes. */
+/** Every built-in that user code can name, or can reach from a value that it creates. */
 const GLOBALS = `Object Function Array Map Set WeakMap WeakSet Number String Boolean BigInt Symbol RegExp Promise Iterator Reflect Math JSON
   Error AggregateError EvalError RangeError ReferenceError SuppressedError InternalError SyntaxError TypeError URIError ArrayBuffer
   Int32Array Uint32Array Uint8Array Float64Array parseInt parseFloat isNaN isFinite encodeURIComponent decodeURIComponent
@@ -11,14 +12,15 @@ const GLOBALS = `Object Function Array Map Set WeakMap WeakSet Number String Boo
 
 const builtIns = new WeakSet<object>();
 
+/** Returns whether `value` was frozen by `freezeDeeply`, as the built-ins are. */
 export const isFrozenBuiltIn = (value: object): boolean => builtIns.has(value);
 
 const isObject = (value: unknown): value is object => (typeof value === 'object' && value !== null) || typeof value === 'function';
 
-/** One function of each kind. Their prototypes have no global name. */
+/** Returns a sample of each kind of function. Their prototypes have no global name, so they can only be reached through a sample. */
 const functionsOfEachKind = (): unknown[] => [() => undefined, function* () {}, async () => {}, async function* () {}];
 
-/** One iterator of each kind, for the same reason. */
+/** Returns a sample of each kind of iterator, whose prototypes have no global name either. */
 function iteratorsOfEachKind(): unknown[] {
   const list = [].values() as { drop?(count: number): unknown };
   const { Iterator } = globalThis as { Iterator?: { from(source: object): unknown } };
@@ -27,8 +29,9 @@ function iteratorsOfEachKind(): unknown[] {
 }
 
 /**
- * `object.name = …` throws if `object` inherits a frozen `name`, which would break every error class that sets its name. An
- * accessor in place of the inherited value lets the assignment define an own property, as it does without freezing.
+ * Replaces a prototype's property by an accessor, so that objects can still override it once the prototype is frozen. Without
+ * this, `object.name = …` throws if `object` inherits a frozen `name`, which would break every error class that sets its name.
+ * Returns the property's value, which the caller must freeze too.
  */
 function allowOverride(prototype: object, key: PropertyKey): unknown {
   const { value, writable, configurable } = Object.getOwnPropertyDescriptor(prototype, key) as Omit<PropertyDescriptor, 'value'> & {
@@ -44,19 +47,19 @@ function allowOverride(prototype: object, key: PropertyKey): unknown {
   return value;
 }
 
-/** `structuredClone` throws errors of the host, whose classes aren't frozen here. */
+/** Wraps `structuredClone` so that it throws a plain TypeError. Its own errors belong to host classes, which aren't frozen. */
 function withPlainErrors(clone: (value: unknown) => unknown): (value: unknown) => unknown {
   return (value) => {
     try {
       return clone(value);
     } catch (error) {
-      // No `cause`: it would hand out the host's error.
+      // Setting `cause` would leak the host's error object.
       throw new TypeError((error as Error).message);
     }
   };
 }
 
-/** Freezes these values, and all that can be reached from them by properties, accessors and prototypes. */
+/** Freezes the given values and everything reachable from them through properties, accessors and prototypes. */
 export function freezeDeeply(roots: readonly unknown[]): void {
   const waiting = [...roots];
   for (const value of waiting) {
@@ -68,7 +71,10 @@ export function freezeDeeply(roots: readonly unknown[]): void {
   }
 }
 
-/** Call it before any user code runs. It can't be undone, so never call it on a thread that has other work, such as a test runner's. */
+/**
+ * Freezes all built-ins that user code can reach. Call it before any user code runs. It can't be undone, so never call it on a
+ * thread that has other work, such as a test runner's.
+ */
 export function freezeBuiltIns(): void {
   const scope = globalThis as unknown as Record<string, unknown>;
   scope['structuredClone'] = withPlainErrors(scope['structuredClone'] as (value: unknown) => unknown);
@@ -82,8 +88,8 @@ export function freezeBuiltIns(): void {
 }
 
 /**
- * Takes away `(() => {}).constructor`, with which user code could make uninstrumented code and reach the thread's globals.
- * Call it before `freezeBuiltIns`.
+ * Disables the function constructors, such as `(() => {}).constructor`. User code could use them to create uninstrumented code
+ * and reach the thread's globals. Call it before `freezeBuiltIns`.
  */
 export function removeFunctionConstructors(): void {
   const refuse = (): never => {

@@ -1,6 +1,8 @@
 /**
- * A text as functions that can be called. Its top level runs once, and all that it has made is frozen then: so all nodes
- * and all runs of a thread can share it, and none can leave anything behind for another.
+ * Compiles user source into callable functions, and validates it as a Raft implementation.
+ *
+ * The top level of a source runs once, and everything that it created is then frozen. All nodes and runs on a thread can
+ * therefore share the loaded code, and none of them can leave state behind for another.
  */
 import type { Program } from '@babel/types';
 import { nearest } from '../base/nearest.ts';
@@ -14,44 +16,51 @@ import { nameOf, Rewriter } from './rewrite.ts';
 import { bare, childrenOf, lineOf } from './scopes.ts';
 import { HANDLERS, NODE_MEMBERS } from './texts/nodeInterface.ts';
 
+/** An object that comes from user code, and whose fields haven't been validated. */
 export type OwnFields = Record<string, unknown>;
+/** A function defined by user code. Call it through `callUserCode`. */
 export type CodeFunction = (...args: never[]) => unknown;
 
+/** The result of running the top level of an instrumented source. */
 export interface LoadedCode {
   readonly tree: Program;
-  /** What the top level has named or exported. */
+  /** The values that the top level declares or exports, by name. */
   readonly named: Readonly<OwnFields>;
   readonly sites: readonly GuardSite[];
-  /** What goes wrong if the code gets there. */
+  /** Mistakes found during instrumentation that don't prevent loading. Most of them throw only if execution reaches them. */
   readonly slips: readonly CodeSlip[];
   readonly constants: Constants;
 }
 
-/** A whole Raft, from a text or from a program in another language. */
+/** A user's complete Raft implementation: its handlers and declared state. It comes from JavaScript source or from an external program. */
 export interface RaftModule {
   readonly handlers: Readonly<Record<string, CodeFunction | undefined>>;
-  /** The state of a node that has never run, and the names in it that are persistent. */
+  /** The packed state of a node that has never run. */
   readonly initial: PackedValue;
+  /** The names of the fields that survive a crash. */
   readonly persistent: readonly string[];
-  /** 1: the log begins with a placeholder. 0: the first entry is log[0]. */
+  /** 1 if the user's log array starts with a placeholder, so that entry 1 is `log[1]`. 0 if entry 1 is `log[0]`. */
   readonly base: 0 | 1;
+  /** True if state is written to disk only when the code calls `node.save()`. */
   readonly savesByHand: boolean;
+  /** True if the code has a handler for taking or installing snapshots. */
   readonly snapshots: boolean;
   readonly sites: readonly GuardSite[];
   readonly constants: Constants;
-  /** Where each field is declared. */
+  /** The line on which each top-level name and each state field is declared. */
   readonly lines: ReadonlyMap<string, number>;
 }
 
-/** Rounds of loops and calls for the top level, and for one input at a node with a short log. */
+/** The number of loop iterations and calls that user code may spend on its top level, or on one input. Inputs get more as the log grows. */
 export const BUDGET = 100_000;
 
-/** Hears what the code prints. */
+/** Holds the listener that receives the `console` output of user code. Without a listener the output is discarded. */
 export const printing = { to: null as ((values: readonly unknown[]) => void) | null };
 
 const print = (...values: unknown[]): void => printing.to?.(values);
 const copyOf = (builtIn: object, more: PropertyDescriptorMap = {}): unknown =>
   Object.freeze(Object.defineProperties({}, { ...Object.getOwnPropertyDescriptors(builtIn), ...more }));
+/** The versions of `Math`, `JSON` and `console` that user code sees. `Math.random` throws, because runs must be deterministic. */
 export const standIns = {
   Math: copyOf(Math, { random: { value: () => slip({ kind: 'chance', name: 'Math.random' }) } }),
   JSON: copyOf(JSON),
@@ -61,18 +70,25 @@ export const standIns = {
   }),
 };
 
-/** `hooks` are what a rewriter of another kind calls, or takes over from the guards. @throws Slipped */
+/**
+ * Compiles a source and runs its top level, without caching. `hooks` adds or overrides runtime checks for a custom instrumenter.
+ * @throws UserCodeError
+ */
 export function loadText(text: string, rewriterOf?: (source: string) => Rewriter, hooks?: object): LoadedCode {
   return compileText(text, rewriterOf, hooks)();
 }
 
-/** Parses and instruments a text once. Each call of the result runs the top level anew, and shares no value with another. Both throw Slipped. */
+/**
+ * Parses and instruments a source once, and returns a function that instantiates it. Each call of that function runs the top
+ * level again, and the instances share no values.
+ * @throws UserCodeError, as does the returned function
+ */
 export function compileText(text: string, rewriterOf = (source: string) => new Rewriter(source), hooks: object = {}): () => LoadedCode {
   const { source, tree } = parseText(text);
   const rewriter = rewriterOf(source);
   const given: OwnFields = { ...standIns, $$: guard };
   for (const [name, hook] of Object.entries({ ...guards, ...hooks })) given[`$$${name}`] = hook;
-  // The inner function lets the text declare a name that is given to it.
+  // The inner arrow function lets user code declare a name that is also a parameter here, such as `module`.
   const compile = (): unknown =>
     new Function(...Object.keys(given), 'module,exports,$$sites,$$later', `"use strict";return (()=>{${rewriter.program(tree)}})()`);
   beginGuarding([], BUDGET);
@@ -105,7 +121,7 @@ function runTopLevel(run: TopLevel, tree: Program, rewriter: Rewriter): LoadedCo
   }
 }
 
-/** Freezes all that can be reached, and names it by the way there. */
+/** Freezes everything reachable from the top level, and names each object by the path that leads to it. */
 function frozen(named: OwnFields, unnamed: readonly unknown[]): Constants {
   const names = new Map<unknown, string>();
   const values = new Map<string, unknown>();
@@ -117,7 +133,7 @@ function frozen(named: OwnFields, unnamed: readonly unknown[]): Constants {
     values.set(name, value);
     if (!isObject || isBuiltIn(value)) continue;
     outsideNames.set(value, name.startsWith('#') ? '' : name);
-    // These keep a state that freezing doesn't reach.
+    // Typed arrays and iterators have mutable state that freezing doesn't protect.
     if (ArrayBuffer.isView(value) || (Symbol.iterator in value && 'next' in value)) slip({ kind: 'stateOutside', name }, null);
     if (value instanceof RegExp) continue;
     Object.freeze(value);
@@ -128,23 +144,29 @@ function frozen(named: OwnFields, unnamed: readonly unknown[]): Constants {
   return { names, values };
 }
 
-/** `const { max } = Math` names what isn't the text's to freeze. */
+/**
+ * Returns whether `value` belongs to JavaScript itself. User code can alias one, as in `const { max } = Math`, and loading must
+ * not freeze it.
+ */
 function isBuiltIn(value: object): boolean {
   const maker: unknown = typeof value === 'function' ? value : Object.getOwnPropertyDescriptor(value, 'constructor')?.value;
   if (isFrozenBuiltIn(value)) return true;
   return value === Reflect || (typeof maker === 'function' && /\[native code\]\s*\}\s*$/.test(Function.prototype.toString.call(maker)));
 }
 
-/** The stage and the checkers read these. */
+/** The state fields that user code must declare under these names, because the stage and the checkers read them. */
 const NEEDED = ['currentTerm', 'votedFor', 'log', 'role', 'commitIndex'];
-/** For a text that declares no state. */
+/** The state from Figure 2 of the paper, used for a source that declares none. */
 const FIGURE_2 = {
   persistentState: { currentTerm: 0, votedFor: null, log: [{ term: 0 }] },
   volatileState: { role: 'follower', leaderId: null, commitIndex: 0, lastApplied: 0, votes: new Set(), nextIndex: {}, matchIndex: {} },
 };
 const OPTIONAL_HANDLERS = ['onPreVote', 'onPreVoteReply', 'onTimeoutNow'];
 
-/** @throws Slipped */
+/**
+ * Extracts the handlers and the declared state from loaded user code, and validates them.
+ * @throws UserCodeError if there is no handler, or a state field is missing, reserved or malformed
+ */
 export function raftOf({ tree, named, sites, constants }: LoadedCode): RaftModule {
   const names = [...HANDLERS.map(({ name }) => name), ...OPTIONAL_HANDLERS].filter((name) => typeof named[name] === 'function');
   if (names.length === 0) throw new Slipped({ kind: 'noHandlers', line: null });
@@ -188,7 +210,10 @@ export function raftOf({ tree, named, sites, constants }: LoadedCode): RaftModul
   };
 }
 
-/** Each node gets a copy of its own, of each field: what was frozen with the text isn't in it. */
+/**
+ * Packs the declared state. It is copied first, so that each node gets mutable fields of its own instead of references to the
+ * frozen top-level objects.
+ */
 function initialOf(state: OwnFields, { names }: Constants, lines: RaftModule['lines']): PackedValue {
   const thawed = (value: unknown, depth: number): unknown => {
     if (typeof value !== 'object' || value === null || depth > 20) return value;
@@ -206,7 +231,7 @@ function initialOf(state: OwnFields, { names }: Constants, lines: RaftModule['li
   }
 }
 
-/** The lines of the top level's names, and of the fields that the two states declare. */
+/** Returns the line of each top-level function and variable, and of each field of `persistentState` and `volatileState`. */
 export function declaredLines(tree: Program): Map<string, number> {
   const lines = new Map<string, number>();
   for (const statement of tree.body) {
@@ -222,7 +247,10 @@ export function declaredLines(tree: Program): Map<string, number> {
   return lines;
 }
 
-/** Makes each text's `Made` once, and keeps the latest few: somebody who types makes a new text twice a second. */
+/**
+ * Wraps a function of a source string so that its result, or its `UserCodeError`, is cached. Only the 16 newest sources are
+ * cached, because a user who is typing produces a new one twice a second.
+ */
 export function onceEach<Made>(make: (key: string) => Made): (key: string) => Made {
   const kept = new Map<string, { readonly made: Made } | Slipped>();
   return (key) => {
@@ -242,7 +270,13 @@ export function onceEach<Made>(make: (key: string) => Made): (key: string) => Ma
   };
 }
 
-/** @throws Slipped */
+/**
+ * Compiles a source and runs its top level, or returns the cached result.
+ * @throws UserCodeError
+ */
 export const loadCode = onceEach((text) => loadText(text));
-/** @throws Slipped */
+/**
+ * Loads a source as a complete Raft implementation, or returns the cached result.
+ * @throws UserCodeError
+ */
 export const loadRaft = onceEach((text) => raftOf(loadCode(text)));

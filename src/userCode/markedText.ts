@@ -1,17 +1,24 @@
-/** A text that also tells what its lines do, for one step that is made again (traceCode.ts). */
+/**
+ * Extends the instrumenter with trace points, which report every statement, call, comparison and branch as it executes.
+ * traceCode.ts uses them to replay one step and show what each line did.
+ *
+ * For example, the condition of `if (term < node.currentTerm)` becomes, in outline:
+ *
+ *   $$branched(point0, $$compared(point1, term, node.currentTerm))
+ */
 import type { Function as FunctionNode, Node } from '@babel/types';
 import { nameOf, Rewriter } from './rewrite.ts';
 import { bare, childrenOf, isFunction, lineOf, namesIn } from './scopes.ts';
 
-/** What a mark knows of its place in the text. */
+/** Describes a trace point: its line, and what the instrumenter knows about the syntax there. */
 export type MarkPlace = { readonly line: number } & (
   | { readonly is: 'statement'; readonly lines: readonly number[] }
-  /** `names`: of the values that it takes from its arguments. */
+  /** `names` lists the variables that the function's parameters bind. */
   | { readonly is: 'function'; readonly lines: readonly number[]; readonly names: readonly string[] }
   | { readonly is: 'comparison'; readonly text: string; readonly operator: string; readonly ofTerms: boolean }
-  /** `variable`: it is no more than this variable. */
+  /** An operand of a condition that isn't a comparison. If it is a plain variable, `variable` is that variable's id. */
   | { readonly is: 'part'; readonly text: string; readonly negated: boolean; readonly ofTerms: boolean; readonly variable: number | null }
-  /** `leaves`: it is an `if` whose body ends the function. */
+  /** `leaves` is true for an `if` whose body ends in `return`. */
   | { readonly is: 'condition'; readonly of: 'if' | 'other'; readonly leaves: boolean }
   | { readonly is: 'variable'; readonly variable: number }
 );
@@ -21,11 +28,15 @@ const isComparison = (node: Node): boolean => node.type === 'BinaryExpression' &
 const isLogic = (node: Node): boolean => node.type === 'LogicalExpression' && node.operator !== '??';
 const range = (from: number, to: number): number[] => Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => from + i);
 
-/** By the last name in it: `node.log[i].term`, `lastTerm(node)`, `myTerm + 1`. */
+/**
+ * Guesses whether an identifier holds a Raft term, such as `term`, `myLastTerm` or `termAt`, so that the page can display its
+ * value as one.
+ */
 export function isTermName(name: string): boolean {
   return /(^t|T|_t)erm$|^term(At|Of)/.test(name);
 }
 
+/** Guesses from the identifiers in an expression whether it is a Raft term, as for `node.log[i].term`, `lastTerm(node)` or `myTerm + 1`. */
 function isTerm(node: Node): boolean {
   const it = bare(node);
   if (it.type === 'MemberExpression' || it.type === 'OptionalMemberExpression') return !it.computed && isTerm(it.property);
@@ -33,7 +44,7 @@ function isTerm(node: Node): boolean {
   return it.type === 'BinaryExpression' || it.type === 'LogicalExpression' ? isTerm(it.left) : isTermName(nameOf(it));
 }
 
-/** The lines of a statement that are its own: not those of the statements and functions in it. */
+/** Returns the lines of a statement, without those of nested statements and function bodies. */
 function ownLines(node: Node): number[] {
   if (/^(If|While|For\w*|Switch|Try|DoWhile|Labeled)Statement$/.test(node.type)) {
     const inner = childrenOf(node).filter(({ type }) => !/Statement$|^SwitchCase$|^CatchClause$/.test(type));
@@ -56,6 +67,10 @@ function leaves(node: Node): boolean {
   return last?.type === 'ReturnStatement';
 }
 
+/**
+ * An instrumenter that inserts trace points as well as runtime checks. It appends a description of each point to the array passed
+ * to its constructor.
+ */
 export class MarkingRewriter extends Rewriter {
   readonly #places: MarkPlace[];
 
@@ -78,7 +93,7 @@ export class MarkingRewriter extends Rewriter {
   protected override condition(node: Node, owner: Node): string {
     const isIf = owner.type === 'IfStatement';
     const place = this.#place({ is: 'condition', line: lineOf(node), of: isIf ? 'if' : 'other', leaves: isIf && leaves(owner.consequent) });
-    // A loop's head runs again with each round.
+    // A loop's condition counts as a statement, because it runs again in every iteration.
     const again = /^(While|For)Statement$/.test(owner.type)
       ? `$$at(${this.#place({ is: 'statement', line: lineOf(node), lines: ownLines(node) })}),`
       : '';
@@ -97,7 +112,7 @@ export class MarkingRewriter extends Rewriter {
       });
       return `($$compared(${place},${this.emit(left)},${this.emit(right)}))`;
     }
-    // `x || 0` is a value with a default, and no condition.
+    // `x || 0` supplies a default value, so it isn't traced as a condition.
     if (node.type === 'LogicalExpression' && isLogic(node) && !/Literal$|^(Object|Array|New)Expression$/.test(bare(node.right).type))
       return this.#part(node);
     if (node.type === 'VariableDeclarator' && node.id.type === 'Identifier' && node.init && !isFunction(bare(node.init))) {
@@ -107,7 +122,7 @@ export class MarkingRewriter extends Rewriter {
     return super.emit(node);
   }
 
-  /** A condition or a part of one, so that each of its smallest parts tells what it came to. */
+  /** Emits a condition so that each of its smallest operands reports its value. */
   #part(node: Node): string {
     const it = bare(node);
     if (it.type === 'LogicalExpression' && isLogic(it)) return `(${this.#part(it.left)}${it.operator}${this.#part(it.right)})`;

@@ -1,6 +1,7 @@
 /**
- * Log entries on both sides: as the code wrote them, with whatever fields it likes, and as the checkers and the page read
- * them. Both are frozen, so logs, messages, disks and checkpoints share them.
+ * Converts log entries, commands and snapshots between the form that user code gives them, with any fields it likes, and the
+ * standard form that the checkers and the page read. Entries are frozen in both forms, so logs, messages, disks and checkpoints
+ * can share them.
  */
 import { decodeState } from '../raft/snapshotState.ts';
 import type { PackedValue } from '../raft/state.ts';
@@ -8,12 +9,17 @@ import type { Command, Entry, Snapshot } from '../raft/types.ts';
 import type { OwnFields } from './loadCode.ts';
 import { pack, samePacked, unpack, type Constants } from './packedValue.ts';
 
-/** `written`: the entry as the code has it, unless that is no more than term and command. */
+/**
+ * A standard log entry that was created by user code. `written` holds the packed original; it is absent if the original had only
+ * a term, a command and perhaps an index.
+ */
 export interface OwnEntry extends Entry {
   readonly written?: PackedValue;
 }
 
+/** Returns whether `value` is a safe integer of 0 or more. */
 export const isWhole = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
+/** Returns whether `value` is a non-null object. Arrays count too. */
 export const isRecord = (value: unknown): value is OwnFields => typeof value === 'object' && value !== null;
 
 const isText = (value: unknown): boolean => typeof value === 'string';
@@ -26,10 +32,13 @@ const OPERATIONS = new Map<string, (value: unknown) => boolean>([
   ['cas', (value) => Array.isArray(value) && value.length === 3 && value.every((part, at) => isText(part) || (at === 1 && part === null))],
 ]);
 
-/** Of these it is known that they are commands, and that they never change. */
+/** Commands that have already been validated and frozen. */
 const sound = new WeakSet<object>();
 
-/** The client's command that `value` is, or holds under any name. All else is a no-op, whatever it is called. */
+/**
+ * Finds the client command in a value from user code: the value itself, or a field of any name up to two levels deep. Returns a
+ * frozen command, or null (a no-op) if there is none.
+ */
 export function commandIn(value: unknown, depth = 0): Command {
   if (!isRecord(value)) return null;
   if (sound.has(value)) return value as Command;
@@ -54,6 +63,7 @@ export function commandIn(value: unknown, depth = 0): Command {
   return null;
 }
 
+/** Compares two commands by deep equality. */
 export function sameCommand(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (!isRecord(a) || !isRecord(b)) return false;
@@ -62,11 +72,16 @@ export function sameCommand(a: unknown, b: unknown): boolean {
   return true;
 }
 
+/** Returns whether two entries have the same term, command and user-defined fields. Their indexes aren't compared. */
 export function sameOwnEntry(a: OwnEntry, b: OwnEntry): boolean {
   return a === b || (a.term === b.term && sameCommand(a.command, b.command) && samePacked(a.written, b.written));
 }
 
-/** What the code wrote, as the entry at `index`; null: it isn't an entry. @throws NotData */
+/**
+ * Converts a value from user code into a standard, frozen log entry at `index`. Returns null if the value isn't an object with a
+ * valid term.
+ * @throws NotSerializableError
+ */
 export function entryOf(written: unknown, index: number, constants: Constants): OwnEntry | null {
   if (!isRecord(written) || !isWhole(written['term'])) return null;
   const { term, command: given = null } = written;
@@ -77,10 +92,10 @@ export function entryOf(written: unknown, index: number, constants: Constants): 
   return Object.freeze(isPlain ? { index, term, command } : { index, term, command, written: pack(written, constants) });
 }
 
-/** For each loaded text apart: an entry may be an instance of one of its classes. */
+/** Caches unpacked entries separately for each loaded source, because an entry may be an instance of a class that the source defines. */
 const unpackedFor = new WeakMap<Constants, WeakMap<OwnEntry, object>>();
 
-/** `entry` as the code reads it. */
+/** Converts a standard log entry back into the frozen object that user code sees, including its user-defined fields. */
 export function writtenOf(entry: OwnEntry, constants: Constants): object {
   if (entry.written === undefined) return Object.isFrozen(entry) ? entry : frozenWhole(entry);
   let unpacked = unpackedFor.get(constants);
@@ -95,7 +110,10 @@ function frozenWhole(value: object): object {
   return value;
 }
 
-/** The snapshot that the code holds; null: none yet; undefined: this is no snapshot. `known` spares reading its data again. */
+/**
+ * Validates a snapshot that comes from user code. Returns null if the value means "no snapshot yet", and undefined if it is
+ * malformed. If its data equals that of `known`, the data isn't decoded again.
+ */
 export function snapshotIn(value: unknown, known: Snapshot | null): Snapshot | null | undefined {
   if (value === null || value === undefined) return null;
   if (!isRecord(value)) return undefined;

@@ -1,7 +1,14 @@
 /**
- * Messages on both sides. On the network each is one of the core's, so that the core, the checkers and the page understand
- * it: what it lacks for that is filled in truthfully, and taken out again for the code that receives it. Fields of the
- * code's own travel with it.
+ * Converts messages between the form that user code sends and the standard form on the simulated network, which the built-in
+ * core, the checkers and the page understand.
+ *
+ * User code may omit, rename and add fields. On sending, each missing standard field is inferred from a similarly named field,
+ * the request being answered, or the sender's state, and is flagged in the bit mask `filled`. Non-standard fields are packed into
+ * `extra`. On receiving, both steps are undone, so the receiver sees what the sender wrote:
+ *
+ *   sent:      { type: 'RequestVoteReply', term: 2, ok: true }
+ *   network:   { type, from, to, term: 2, forTerm: 2, voteGranted: true, filled: 0b110, extra: packed({ ok: true }) }
+ *   received:  { type: 'RequestVoteReply', from: 'S2', term: 2, ok: true }
  */
 import { nearest } from '../base/nearest.ts';
 import { entryAt, firstIndexOfTerm, lastIndex, lastTerm, termAt } from '../raft/log.ts';
@@ -15,14 +22,18 @@ import { entryOf, isRecord, isWhole, sameOwnEntry, snapshotIn, writtenOf, type O
 import { packed, type OwnProcess, type OwnStep } from './ownProcess.ts';
 import { NO_CONSTANTS, pack, unpack } from './packedValue.ts';
 
-/** `filled`: a bit for each field of its type that the code didn't write. `extra`: the code's other fields. */
+/**
+ * A network message. If user code sent it, `filled` has a bit set for each standard field that was inferred, and `extra` holds
+ * the packed non-standard fields.
+ */
 type OwnMessage = Message & { readonly filled?: number; readonly extra?: PackedValue };
 
+/** Returns whether a message was sent by user code, as opposed to the built-in core. */
 export function isFromOwnCode({ filled }: Pick<OwnMessage, 'filled' | 'type'> | OwnFields): boolean {
   return filled !== undefined;
 }
 
-/** The fields that the sender's code has added to ours, in the message and in its clients' entries. */
+/** Returns the names of the non-standard fields that user code put in a message, or in those of its entries that hold a client command. */
 export function ownFieldNames(message: OwnMessage): string[] {
   const namesIn = (fields?: PackedValue): string[] => (fields === undefined ? [] : Object.keys(unpack(fields, NO_CONSTANTS) as OwnFields));
   const entries: readonly OwnEntry[] = message.type === 'AppendEntries' ? message.entries : [];
@@ -30,7 +41,10 @@ export function ownFieldNames(message: OwnMessage): string[] {
   return [...namesIn(message.extra), ...inEntries.filter((name) => !['index', 'term', 'command'].includes(name))];
 }
 
-/** What is known while a message is filled in. `asked`: what its receiver sent, if it is sent in answer. */
+/**
+ * The inputs for inferring missing fields. `said` is the object that user code passed to `send`, and `message` is the network
+ * message being built. `asked` is the request that it replies to, or an empty object.
+ */
 interface Sending {
   readonly process: OwnProcess;
   readonly said: OwnFields;
@@ -40,14 +54,22 @@ interface Sending {
 
 interface MessageField {
   readonly name: string;
-  /** `whole`, `entries`: anything else is a slip. `hint`: anything but a whole number travels as the code's own. `core`: the core's alone. */
+  /**
+   * How the user's value is treated:
+   * - `whole`, `entries`: a value of another type is an error.
+   * - `hint`: anything but a whole number is sent as an extra field.
+   * - `core`: only the built-in core uses the field, so it is always inferred.
+   */
   readonly kind: 'whole' | 'boolean' | 'entries' | 'hint' | 'text' | 'core';
   readonly fill: (sending: Sending) => unknown;
 }
 
 const field = (name: string, kind: MessageField['kind'], fill: MessageField['fill']): MessageField => ({ name, kind, fill });
 
-/** The value of a field that the code has named otherwise. */
+/**
+ * Returns the value of the first field whose name matches the pattern and whose value has the right type. This finds fields that
+ * user code has renamed.
+ */
 function alias(said: OwnFields, name: RegExp, fits: (value: unknown) => boolean = isWhole): unknown {
   for (const key in said) if (name.test(key) && fits(said[key])) return said[key];
   return undefined;
@@ -55,13 +77,13 @@ function alias(said: OwnFields, name: RegExp, fits: (value: unknown) => boolean 
 
 const isBoolean = (value: unknown): boolean => typeof value === 'boolean';
 
-/** A yes or no under another name. */
+/** Finds a reply's yes or no under another name, such as `ok` or `rejected`. */
 function answerIn(said: OwnFields): unknown {
   const no = alias(said, /reject|refus|fail|den[iy]/i, isBoolean);
   return no === undefined ? alias(said, /^ok$|grant|vote|accept|succe|agree|yes|^ack|install|result/i, isBoolean) : no === false;
 }
 
-/** Where the entries of a message attach: before the first of them, or where a field with a telling name says. */
+/** Infers `prevLogIndex`: from the position of the first entry in the sender's log, or else from a field with a similar name. */
 function indexBefore({ said, process: { node, module, memory } }: Sending): unknown {
   const entries = (alias(said, /./, Array.isArray) ?? []) as unknown[];
   const place = entries.length > 0 && Array.isArray(node['log']) ? node['log'].lastIndexOf(entries[0]) : -1;
@@ -76,15 +98,17 @@ const askedIndex = ({ asked }: Sending): number => (asked['prevLogIndex'] as num
 const askedCount = ({ asked }: Sending): number => (asked['entries'] as unknown[] | undefined)?.length ?? 0;
 
 /**
- * What a success confirms when the code doesn't say. One of our leaders takes it for the whole message. The code's own
- * leader never sees this number, and may mean less: a heartbeat that checks nothing, or entries that are taken in part.
- * The checkers hold a node to what it confirms, so there it's only as much of the message as the node's log has.
+ * Infers the `matchIndex` of a successful AppendEntries reply that doesn't state one.
+ *
+ * A built-in leader takes success to confirm the whole request. A user's leader never sees the inferred number, and success may
+ * mean less to it: a heartbeat may check nothing, or entries may be accepted in part. The checkers hold a node to whatever it
+ * confirms, so in that case only the part of the request that is in the node's log is confirmed.
  */
 function confirmedIndex(sending: Sending): number {
   const { asked, process } = sending;
   const before = askedIndex(sending);
   if (!isFromOwnCode(asked)) return before + askedCount(sending);
-  // The code's own list, since the node's memory gets new entries only when the handler has returned.
+  // Read the user's log array, because new entries reach the `RaftNode` only after the handler has returned.
   const log = (Array.isArray(process.node['log']) ? process.node['log'] : []) as readonly (OwnFields | undefined)[];
   const { snapshotIndex } = ownLog(sending);
   const holds = (index: number, term: unknown): boolean =>
@@ -94,7 +118,7 @@ function confirmedIndex(sending: Sending): number {
   return before + (lacking < 0 ? askedCount(sending) : lacking);
 }
 
-/** The snapshot may be sent as one field. */
+/** Defines a field of InstallSnapshot that can be inferred from a nested snapshot object, or else from the node's snapshot. */
 const ofSnapshot = (name: string, kind: MessageField['kind']): MessageField =>
   field(name, kind, ({ said, process }) => ((alias(said, /snapshot/i, isRecord) ?? process.node['snapshot'] ?? {}) as OwnFields)[name]);
 
@@ -174,12 +198,18 @@ const FIELDS: Readonly<Record<MessageType, readonly MessageField[]>> = {
 const TYPES = Object.keys(FIELDS);
 const NOTHING_ASKED: OwnFields = {};
 
-/** The fields that a message of this type has on the network, besides type, sender and receiver; undefined: there is no such type. */
+/**
+ * Returns the standard fields of a network message of this type, apart from `type`, `from` and `to`. Returns undefined for an
+ * unknown type.
+ */
 export function fieldNamesOf(type: unknown): readonly string[] | undefined {
   return TYPES.includes(type as string) ? FIELDS[type as MessageType].map(({ name }) => name) : undefined;
 }
 
-/** What the code gives to `node.send`, as a message for the network. @throws Slipped */
+/**
+ * Validates the object that user code passed to `node.send`, and converts it into a standard network message.
+ * @throws UserCodeError
+ */
 export function posted({ process, heard }: OwnStep, to: NodeId, said: unknown): Message {
   const type = isRecord(said) ? said['type'] : undefined;
   if (!isRecord(said) || typeof type !== 'string' || !Object.hasOwn(FIELDS, type)) {
@@ -215,7 +245,10 @@ function badMessage({ message }: Sending, name: string, value: unknown, wanted: 
   return slip({ kind: 'badMessage', type: message['type'] as MessageType, field: name, value: described(value), wanted });
 }
 
-/** `isSaid`: under the name `entries`. A list of another name that holds no entries is just the code's own. */
+/**
+ * Converts the entries of an outgoing message. `isExplicit` is true if the field was called `entries`. An array of another name
+ * that doesn't hold entries is no error, just an extra field.
+ */
 function postedEntries(sending: Sending, list: unknown, isSaid: boolean): readonly OwnEntry[] {
   if (!Array.isArray(list)) badMessage(sending, 'entries', list, 'entries');
   const { process, message } = sending;
@@ -243,7 +276,10 @@ function addExtra({ process, said, message }: Sending, fields: readonly MessageF
   if (Object.keys(extra).length > 0) message['extra'] = packed(process, () => pack(extra, process.module.constants), 'message');
 }
 
-/** `message` as its sender's code wrote it, with `from`. It is the receiver's own copy. */
+/**
+ * Converts a network message into the object that a user's handler receives: the fields that the sender wrote, plus `from`. The
+ * receiver gets its own copy.
+ */
 export function received(process: OwnProcess, message: OwnMessage): OwnFields {
   const { type, from, filled, extra } = message;
   const fields = FIELDS[type];
@@ -254,12 +290,15 @@ export function received(process: OwnProcess, message: OwnMessage): OwnFields {
     given[name] = kind === 'entries' ? receivedEntries(process, message as AppendEntries) : (message as unknown as OwnFields)[name];
   }
   if (extra !== undefined) Object.assign(given, unpack(extra, process.module.constants));
-  // The core says `from` where Figure 2 has these.
+  // The built-in core sends only `from`, where Figure 2 has `candidateId` or `leaderId`.
   if (filled === undefined && !type.endsWith('Reply')) given[type.endsWith('Vote') ? 'candidateId' : 'leaderId'] = from;
   return given;
 }
 
-/** An entry that the node has already is that very object, on every host: so `===` compares entries by value. */
+/**
+ * Converts the entries of an incoming message. An entry that the node already has is returned as the very object in its log, so
+ * `===` in user code gives the same result on every host.
+ */
 function receivedEntries({ memory: { log }, written, module }: OwnProcess, { entries }: AppendEntries): unknown[] {
   return entries.map((entry) => {
     const mine = entry.index > log.snapshotIndex ? entryAt(log, entry.index) : undefined;

@@ -1,4 +1,7 @@
-/** Somebody's whole Raft as a node: an input comes in, its handlers run, and an outcome goes out. */
+/**
+ * Runs a user's complete Raft implementation as a simulated node. It dispatches each input to the user's handlers, implements the
+ * methods that they call on `node`, and returns the same kind of outcome as the built-in core.
+ */
 import { nextUnit } from '../base/prng.ts';
 import type { NodeInput, Outcome } from '../raft/contract.ts';
 import { entryAt, lastIndex, lastTerm, termAt } from '../raft/log.ts';
@@ -20,23 +23,29 @@ import { notesOf, stateBefore } from './ownNotes.ts';
 import { beginProcess, keepProcess, resumeProcess, type DictOrder, type OwnProcess, type OwnStep } from './ownProcess.ts';
 import { save, show, showPersistent, startTimer } from './shownState.ts';
 
-/** Hears what the code does, while a step is traced. */
+/** Receives a callback for each handler call, sent message and other action of user code while a step is traced. */
 export interface StepWatcher {
   calls(handler: string, node: OwnFields): void;
   sends(message: Message): void;
   does(what: 'resetElectionTimer' | 'apply' | 'save' | 'restore' | 'random', value?: unknown): void;
 }
 
+/** Holds the observer of the step that is being traced, or null if none is. */
 export const watching = { by: null as StepWatcher | null };
 
-/** No right Raft sends this many more messages than it gets, within so many ms, apart from what its log's length explains. */
+/**
+ * The flood limit. No correct Raft sends this many extra messages within `BURST_MS`, apart from an allowance for the length of
+ * its log. One reply per message, or one message per peer for other inputs, isn't extra.
+ */
 const BURST_MAX = 1000;
 const BURST_MS = 100;
 
+/** The step in progress, on which the methods of `node` operate. */
 let current: OwnStep;
-/** Of the step at hand; kept here until its handlers have returned. */
+/** The `apply` and `restore` calls of the step in progress. They are queued until its handlers have returned. */
 let orders: DictOrder[] = [];
 
+/** The methods that user code calls on `node`. Their names are public API. */
 const methods = {
   send(to: unknown, said: unknown): void {
     const { process, sendNow, sendAfterPersist, persist, now } = current;
@@ -54,7 +63,7 @@ const methods = {
       if (count >= most) slip({ kind: 'flood', messages: most });
       process.burst = [since, count + 1];
     }
-    // What was not saved before holds nothing back.
+    // With manual saving, a message waits only for writes that were started before it was sent.
     const isFree = process.module.savesByHand && persist.length === 0 && memory.writes.length === 0;
     (isFree ? sendNow : sendAfterPersist).push(message);
     watching.by?.sends(message);
@@ -88,7 +97,10 @@ const methods = {
   },
 };
 
-/** The prototype of every `node`. There is only one, so that the engine sees all nodes as one shape. */
+/**
+ * The prototype of the `node` object that user handlers receive. It provides `id`, `peers`, `send` and the other methods. All
+ * nodes share it, so that the JavaScript engine sees a single object shape.
+ */
 export const abilities = {};
 const members: Record<string, () => unknown> = { id: () => current.process.memory.id, peers: () => current.process.peers.slice() };
 for (const [name, method] of Object.entries(methods))
@@ -101,6 +113,7 @@ for (const [field, get] of Object.entries(members)) {
 }
 Object.freeze(abilities);
 
+/** Caches the live process of each node, so that its state needn't be unpacked for every step. */
 const processes = new WeakMap<RaftNode, OwnProcess>();
 
 function stepOf(process: OwnProcess, now: LocalMs, heard: Message | null): OwnStep {
@@ -118,13 +131,17 @@ function stepOf(process: OwnProcess, now: LocalMs, heard: Message | null): OwnSt
   };
 }
 
-/** `memory`, which the core has made from `start` or has run until now, is `module`'s from here on. @throws Slipped */
+/**
+ * Switches a node from the built-in core to user code. Either the core has just created the node from `start`, or `start` is null
+ * and the core has been running it, in which case it becomes a follower.
+ * @throws UserCodeError
+ */
 export function takeOver(memory: RaftNode, module: RaftModule, start: NodeStart | null, now: LocalMs): OwnStep {
   beginGuarding(module.sites, BUDGET);
-  // The code knows nothing of what the core had begun as a leader or a candidate.
+  // User code can't continue what the core had started as leader or candidate.
   const handover = beginStep(memory, paperRules, now);
   if (start === null) becomeFollower(handover, memory.currentTerm);
-  // Whether it asks before it stands, and whether it steps down when it's alone, is up to the code.
+  // User code decides for itself whether to use pre-votes, and whether to step down without a quorum.
   Object.assign(memory, {
     options: { ...memory.options, preVote: false, checkQuorum: false, hashicorpTimers: false },
     transfer: null,
@@ -138,7 +155,11 @@ export function takeOver(memory: RaftNode, module: RaftModule, start: NodeStart 
   return step;
 }
 
-/** `isNew`: the node has run another text until now. @throws Slipped */
+/**
+ * Handles one input on a node that runs user code, and returns its messages, disk writes and client replies. `codeChanged` is
+ * true if the node ran a different source before this input.
+ * @throws UserCodeError
+ */
 export function stepOwn(memory: RaftNode, input: NodeInput, module: RaftModule, isNew: boolean): Outcome {
   const replies = memory.own === undefined ? takeOver(memory, module, null, input.now).replies : null;
   const heard = input.kind === 'message' ? input.message : null;
@@ -163,12 +184,13 @@ function call({ process }: OwnStep, name: string, given?: unknown): void {
   const handler = process.module.handlers[name];
   if (handler === undefined) return;
   watching.by?.calls(name, process.node);
-  // What goes wrong in its parameters has this line.
+  // An error while destructuring the parameters is reported on the handler's first line.
   guard.line = process.module.lines.get(name) ?? 0;
   guarded(handler, process.node, given);
   guard.line = 0;
 }
 
+/** Queues the state machine operations that the handlers requested, and copies their state changes to the `RaftNode`. */
 function settle(step: OwnStep): void {
   if (orders.length > 0) {
     step.process.orders = [...step.process.orders, ...orders];
@@ -197,11 +219,12 @@ function handle(step: OwnStep, input: NodeInput): void {
     case 'propose':
       return offer(step, input.request, 'propose', input.command);
     case 'read':
-      // The simulation refuses other ways to read, and what follows. An automatic client's read goes through the log.
+      // The simulation rejects lease and ReadIndex reads, membership changes and leadership transfers for user code. The reads of
+      // automatic clients go through the log.
       return input.mode === 'local' ? readLocally(step, input.request, input.key) : offer(step, input.request, 'read', { read: input.key });
     case 'change':
     case 'transfer':
-      // It has waited in the inbox while the node was given the code, and became a follower.
+      // This request was already in the inbox when the node switched to user code and became a follower.
       return sendOn(step, input.request, input.kind);
     case 'compact':
       return offerSnapshot(step, input.upTo ?? step.process.applied);
@@ -217,7 +240,10 @@ function expire(step: OwnStep): void {
   call(step, 'onElectionTimeout');
 }
 
-/** The core's nodes may use more of Raft than the code knows. What the paper leaves no choice about is done for it. */
+/**
+ * Passes a message to the user's handlers. Built-in nodes may use features that user code lacks (pre-votes, snapshots in chunks),
+ * so those are handled on its behalf.
+ */
 function hear(step: OwnStep, heard: Message): void {
   const { process } = step;
   const { handlers, snapshots } = process.module;
@@ -242,7 +268,10 @@ const HANDLER_OF = {
   TimeoutNow: 'onTimeoutNow',
 } as const;
 
-/** Code that sends pre-votes and has no handler for either type deals with both in `onMessage`, as a program behind --exec does. */
+/**
+ * Returns whether user code handles this pre-vote itself. Code that sends pre-votes but has no handler for either type must be
+ * handling both in `onMessage`, as an `--exec` program does.
+ */
 function answersPreVote(handlers: RaftModule['handlers'], heard: PreVote): boolean {
   return handlers['onPreVote'] !== undefined || (handlers['onPreVoteReply'] === undefined && isFromOwnCode(heard));
 }
@@ -261,7 +290,10 @@ function answerPreVote({ process: { memory }, sendNow }: OwnStep, { from, term, 
   });
 }
 
-/** The core sends a snapshot in chunks, and the code gets it whole; null: more has to come. */
+/**
+ * Reassembles a snapshot that a built-in leader sends in chunks, because user code expects it in one piece. Returns null while
+ * chunks are missing.
+ */
 function joinChunks(step: OwnStep, chunk: InstallSnapshot): InstallSnapshot | null {
   const { memory } = step.process;
   const { from: leader, term, lastIncludedIndex, lastIncludedTerm, offset, done, round } = chunk;
@@ -282,7 +314,10 @@ function joinChunks(step: OwnStep, chunk: InstallSnapshot): InstallSnapshot | nu
   return null;
 }
 
-/** A command is taken when the node puts it into its log, or leads and may do so later. Else the client is sent on. P8 */
+/**
+ * Passes a client command to `onCommand`. The command counts as accepted if the node appends it, or is leader and may append it
+ * later. Otherwise the client is redirected to the leader (paper §8).
+ */
 function offer(step: OwnStep, request: RequestId, op: RequestOp, given: Command): void {
   const { process } = step;
   const { memory, node } = process;
@@ -311,7 +346,10 @@ function sendOn(step: OwnStep, request: RequestId, op: RequestOp): void {
   step.replies.push({ request, status: 'refused', result: null, reason, leader });
 }
 
-/** A leader may leave out a command that its client has sent before: the client then waits for the first one. T6.3 */
+/**
+ * Handles a retried command, which a leader needn't append again (dissertation §6.3). The client gets the earlier result, or
+ * waits for the earlier entry. Returns false if the command isn't a retry.
+ */
 function answersAgain({ process, replies }: OwnStep, request: RequestId, command: Command): boolean {
   const { memory } = process;
   const { client, seq } = (command ?? {}) as SessionStamp;
@@ -337,7 +375,7 @@ function readLocally(step: OwnStep, request: RequestId, key: string): void {
   step.replies.push({ request, status: 'ok', result: dict.get(key) ?? null, reason: null, leader });
 }
 
-/** The dictionary takes a snapshot through `upTo`, and hands it to the code. P7 */
+/** Takes a snapshot of the state machine up to index `upTo`, and passes it to the user's `onSnapshot` (paper §7). */
 function offerSnapshot(step: OwnStep, upTo: LogIndex): void {
   const { memory, module, applied } = step.process;
   const lastIncludedTerm = termAt(memory.log, upTo);

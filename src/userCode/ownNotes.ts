@@ -1,6 +1,7 @@
 /**
- * What a step of somebody's code did, read from what is different after it, in the notes that the core writes: so the page
- * has its sentences. A note names a rule of the paper only where the code did what that rule says.
+ * Infers the notes that explain a step of user code, by comparing the node's state before and after it. The built-in core writes
+ * such notes itself, and the page turns them into sentences. A note cites a rule of the paper only if the code followed that
+ * rule; otherwise the note is `unlikePaper`.
  */
 import type { NodeInput } from '../raft/contract.ts';
 import { entryAt, lastIndex, lastTerm, termAt } from '../raft/log.ts';
@@ -11,7 +12,7 @@ import type { RaftNode } from '../raft/state.ts';
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
 import type { OwnStep } from './ownProcess.ts';
 
-/** What notes compare with. */
+/** The parts of a node's state before a step that are needed to infer its notes. */
 interface StateBefore {
   readonly role: Role;
   readonly currentTerm: Term;
@@ -22,14 +23,15 @@ interface StateBefore {
   readonly snapshotIndex: LogIndex;
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
-  /** The log's term where the message that is heard attaches. */
+  /** The term in the node's log at the incoming message's `prevLogIndex` or `lastIncludedIndex`. */
   readonly haveTerm: Term | null;
-  /** Of that message's sender. */
+  /** The vote recorded for the incoming message's sender. `nextIndex` and `matchIndex` refer to that sender too. */
   readonly vote: boolean | undefined;
   readonly nextIndex: LogIndex;
   readonly matchIndex: LogIndex;
 }
 
+/** Records a node's state before a step, so that `inferNotes` can tell what the step changed. */
 export function stateBefore(memory: RaftNode, heard: Message | null): StateBefore {
   const { role, currentTerm, votedFor, leaderId, commitIndex, lastApplied, log } = memory;
   const at = heard?.type === 'AppendEntries' ? heard.prevLogIndex : heard?.type === 'InstallSnapshot' ? heard.lastIncludedIndex : 0;
@@ -58,6 +60,7 @@ interface Telling {
   readonly notes: Note[];
 }
 
+/** Returns the notes that explain a finished step of user code, such as why a vote was granted or an entry committed. */
 export function notesOf(step: OwnStep, before: StateBefore, input: NodeInput): readonly Note[] {
   const { heard } = step;
   const { memory } = step.process;
@@ -122,7 +125,7 @@ function tellHeard(telling: Telling, heard: Message): void {
 function tellVote(telling: Telling, heard: RequestVote): void {
   const { step, memory, before, notes } = telling;
   const answer = answerOf(step, 'RequestVoteReply');
-  // A node that has a leader may ignore the request. P6
+  // A node that knows a leader may ignore the request (paper §6).
   if (answer === undefined)
     return heard.term < before.currentTerm || before.leaderId !== null ? undefined : unlike(telling, 'ignores', 'mayVoteFor');
   const values = {
@@ -169,7 +172,7 @@ function tellAppend(telling: Telling, heard: AppendEntries): void {
   const against = messageTerm < before.currentTerm ? 'isStale' : haveTerm === prevLogTerm ? null : 'matchesPrevious';
   if (answer?.success === false) {
     const values = { leader, messageTerm, currentTerm: memory.currentTerm, prevLogIndex, prevLogTerm, haveTerm, lastLogIndex };
-    // The paper leaves open what is done about entries before a snapshot.
+    // The paper leaves open how to treat entries that precede the snapshot.
     if (against === null) unlike(telling, 'refuses', 'matchesPrevious');
     else if (!isCompacted || against === 'isStale') notes.push(note('appendRefused', against, values));
     return;
@@ -210,7 +213,7 @@ function tellAnswer({ memory, before, notes }: Telling, peer: NodeId, heard: App
   const { matchIndex, nextIndex, rollbacks } = progress;
   if (matchIndex > before.matchIndex) notes.push(note('matchAdvanced', 'matchAfterAck', { peer, from: before.matchIndex, to: matchIndex }));
   else if (heard?.success === false && nextIndex < before.nextIndex) {
-    // Whether the code has gone by a hint in the refusal isn't known.
+    // There is no way to tell whether the code used a hint in the rejection, so the note names none.
     notes.push(
       note('rolledBack', 'backtrack', { peer, from: before.nextIndex, to: nextIndex, conflictTerm: null, conflictIndex: 0, rollbacks }),
     );
@@ -222,7 +225,7 @@ function tellLeading(telling: Telling, input: NodeInput): void {
   const { currentTerm: term, log } = memory;
   if (before.role !== 'leader') {
     const [votes, needed] = [votesOf(memory), neededOf(memory)];
-    // Code that waits for more votes than it needs has no more than a majority to show for them.
+    // Code may wait for more votes than it needs. The note reports just the majority.
     if (votes >= needed) notes.push(note('becameLeader', 'quorumSize', { term, votes: needed, needed }));
     else unlike(telling, 'leads', 'quorumSize');
   }

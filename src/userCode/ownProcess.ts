@@ -1,6 +1,20 @@
 /**
- * The process of a node that runs somebody's Raft: the `node` that its code works on, made from the node's plain memory
- * and packed into it again after every step. A copy of that memory, on any thread, makes the same process.
+ * Manages the state of a node that runs user code, as it moves between live JavaScript objects and plain data.
+ *
+ * User handlers mutate an ordinary object, their `node` argument, which may hold Sets, Maps and class instances. The rest of the
+ * playground needs a `RaftNode`: plain data that can be cloned into a checkpoint or sent to a worker. A `UserProcess` pairs the
+ * two, as `node` and `memory`. For example, after S2's first election timeout:
+ *
+ *   process.node    { currentTerm: 1, role: 'candidate', votes: Set { 'S2' }, log: [{ term: 0 }], myCounter: 7, … }
+ *   process.memory  { currentTerm: 1, role: 'candidate', votes: { S2: true }, own: { fields: <node, packed>, … }, … }
+ *
+ * 1. `startProcess` builds `node` from the state that the source declares, and fills in what is on disk.
+ * 2. The handlers change `node`, and syncState.ts copies the standard Raft fields to `memory`.
+ * 3. After every step, `storeProcess` packs all of `node` into `memory.own`. Log entries are left out, because `memory.log` has
+ *    them.
+ * 4. Given any copy of `memory`, on any thread, `restoreProcess` unpacks an identical `node`.
+ *
+ * The live process is therefore only a cache, and going back in time works for user code as it does for the built-in core.
  */
 import type { ClientReply, DiskWrite } from '../raft/contract.ts';
 import { lastIndex } from '../raft/log.ts';
@@ -15,7 +29,7 @@ import type { OwnFields, RaftModule } from './loadCode.ts';
 import { isRecord, writtenOf } from './ownEntries.ts';
 import { NotData, pack, unpack } from './packedValue.ts';
 
-/** What the disk was given last. Entries from `changedFrom` on aren't there yet. */
+/** The state in the latest disk write. Entries from `changedFrom` onwards have changed since then; null if none have. */
 interface SavedState {
   readonly currentTerm: Term;
   readonly votedFor: NodeId | null;
@@ -25,50 +39,64 @@ interface SavedState {
   readonly fields: PackedValue | null;
 }
 
-/** What the code has told its dictionary to do. */
+/** A call of `node.apply` or `node.restore`, which user code makes to update the key-value state machine. */
 export type DictOrder = { readonly apply: Command } | { readonly restore: Snapshot };
 
-/** Each field is replaced, never changed. */
+/** The part of a process that is stored in `RaftNode.own`. Values are replaced and never mutated, so copies of a node can share them. */
 interface Bookkeeping {
+  /** The user's `node` object, packed, without its log entries. */
   fields: PackedValue;
+  /** Counts the changes to the state machine. */
   changes: number;
   saved: SavedState;
-  /** The entry that the dictionary has got to. */
+  /** The index of the last entry that was applied to the state machine. */
   applied: LogIndex;
-  /** Not carried out yet. */
+  /** State machine operations that user code has requested and that haven't been executed yet. */
   orders: readonly DictOrder[];
-  /** Commands that a leader has taken, and not put into its log yet. */
+  /** Client commands that the leader has accepted but not yet appended to its log. */
   unplaced: readonly { readonly request: RequestId; readonly command: Command }[];
-  /** Messages beyond one answer to each, since when. */
+  /** The flood counter: when the current window began, and how many extra messages have been sent in it. */
   burst: readonly [since: LocalMs, messages: number];
 }
 
+/** The live state of a node that runs user code: the object that its handlers mutate, and the plain `RaftNode` that mirrors it. */
 export interface OwnProcess extends Bookkeeping {
+  /** The plain-data state that the simulation, the checkers and the page read. */
   readonly memory: RaftNode;
   readonly module: RaftModule;
   readonly peers: readonly NodeId[];
+  /** The object that user handlers receive as their first argument. */
   readonly node: OwnFields;
-  /** The entries of `memory.log` as the code had them when they were last looked at. */
+  /**
+   * The entries of `memory.log` as user code sees them, as of the last sync. Comparing by identity with `node.log` shows what has
+   * changed.
+   */
   readonly written: unknown[];
 }
 
-/** One input, while it is worked on. */
+/** Collects the effects of user code while it handles one input. */
 export interface OwnStep {
   readonly process: OwnProcess;
   readonly now: LocalMs;
+  /** The message being handled, or null for any other input. */
   readonly heard: Message | null;
   readonly sendNow: Message[];
   readonly sendAfterPersist: Message[];
   readonly persist: DiskWrite[];
   readonly replies: ClientReply[];
-  /** Of the dictionary and the clients; ownNotes.ts finds the others. */
+  /** Notes about the state machine and client requests. inferNotes.ts adds the others after the step. */
   notes: Note[] | null;
-  /** The first entry that this step has changed or removed, and the term that it had; null: none. */
+  /** The first log index that this step added, replaced or removed, and the term that was there before. Null if the log is unchanged. */
   changed: { readonly from: LogIndex; readonly term: Term | null } | null;
   timerReset: boolean;
 }
 
-/** `memory` was made by the core from the disk in `start`, or has run the core until now. @throws Slipped */
+/**
+ * Creates the process for a node that begins to run user code. Either the core has just created `memory` from the disk in
+ * `start`, or `start` is null and the core has been running the node. After a restart, only fields that the source declares
+ * persistent keep their values.
+ * @throws UserCodeError
+ */
 export function beginProcess(memory: RaftNode, module: RaftModule, abilities: object, start: NodeStart | null): OwnProcess {
   const node = unpack(module.initial, module.constants, Object.create(abilities) as object) as OwnFields;
   const { currentTerm, votedFor, log, snapshot } = memory;
@@ -85,7 +113,7 @@ export function beginProcess(memory: RaftNode, module: RaftModule, abilities: ob
     const kept = unpack(fields, module.constants) as OwnFields;
     for (const field of module.persistent) if (field in kept) node[field] = kept[field];
   }
-  // The dictionary begins with what the snapshot holds, or with what a prepared cluster has committed.
+  // The state machine already reflects the snapshot, or the entries that a prepared cluster has committed, so both indexes start there.
   for (const field of ['commitIndex', 'lastApplied'] as const) {
     const declared = node[field];
     if (typeof declared === 'number' && declared >= 0) node[field] = Math.max(declared, memory[field]);
@@ -93,7 +121,11 @@ export function beginProcess(memory: RaftNode, module: RaftModule, abilities: ob
   return process;
 }
 
-/** The process whose state `memory` holds. `isNew`: another text has left that state. @throws Slipped */
+/**
+ * Rebuilds a process from the state that `storeProcess` left in `memory`. `codeChanged` is true if a different source stored that
+ * state.
+ * @throws UserCodeError
+ */
 export function resumeProcess(memory: RaftNode, module: RaftModule, abilities: object, isNew: boolean): OwnProcess {
   const books = memory.own as OwnPart & Bookkeeping;
   const node = unpack(books.fields, module.constants, Object.create(abilities) as object) as OwnFields;
@@ -102,7 +134,7 @@ export function resumeProcess(memory: RaftNode, module: RaftModule, abilities: o
   const declared = isNew ? (unpack(module.initial, module.constants) as OwnFields) : {};
   if (log.length !== module.base) log.splice(0, 1, ...placeholderOf(module, declared, memory));
   for (const entry of process.written) log.push(entry);
-  // A field that is new, or is of another kind now, begins as it is declared.
+  // After a code change, a field that is new or has a different type gets its declared initial value.
   for (const [field, value] of Object.entries(declared)) {
     const old = node[field];
     const isOther = isRecord(value) && old !== null && Object.getPrototypeOf(Object(old)) !== Object.getPrototypeOf(value);
@@ -119,14 +151,20 @@ function processOf(memory: RaftNode, module: RaftModule, node: OwnFields, books:
   return { memory, module, peers, node, written, fields, changes, saved, applied, orders, unplaced, burst };
 }
 
-/** What stands before the first entry: as it is declared, or the snapshot's last entry. */
+/**
+ * Returns the placeholder that precedes the first log entry, as a list of zero or one items. After a snapshot it has the
+ * snapshot's last index and term.
+ */
 function placeholderOf({ base }: RaftModule, declared: OwnFields, { log }: RaftNode): unknown[] {
   if (base === 0) return [];
   const [first] = declared['log'] as unknown[];
   return [log.snapshotIndex === 0 ? first : { ...(first as object), index: log.snapshotIndex, term: log.snapshotTerm }];
 }
 
-/** Puts the process into its node's memory. @throws Slipped */
+/**
+ * Packs the state of a process into its `RaftNode`, so that a copy of the node can be resumed anywhere.
+ * @throws UserCodeError if the state can't be serialised or is too large
+ */
 export function keepProcess(process: OwnProcess): void {
   const { memory, node, module } = process;
   const log = node['log'] as unknown[];
@@ -141,7 +179,10 @@ export function keepProcess(process: OwnProcess): void {
   memory.own = books;
 }
 
-/** What `packing` gives; what can't be packed is a slip. `place`: what is packed, unless it is fields of the node. */
+/**
+ * Calls `packing`, and converts a `NotSerializableError` into a diagnostic with a line number. `place` names the value being
+ * packed: 'node', 'message' or the path of a log entry.
+ */
 export function packed<Result>(process: OwnProcess, packing: () => Result, place = 'node'): Result {
   try {
     return packing();
@@ -152,7 +193,10 @@ export function packed<Result>(process: OwnProcess, packing: () => Result, place
   }
 }
 
-/** The line that has given this field its value. */
+/**
+ * Returns the line that gave a field of the node its value: the last modification in this step, or the declaration if the node
+ * has just started. Null if unknown.
+ */
 export function lineOfField({ module, memory }: OwnProcess, field: string): number | null {
   return lineOfChange(field) ?? (memory.own === undefined ? (module.lines.get(field) ?? null) : null);
 }

@@ -1,4 +1,7 @@
-/** Somebody's function in the place of one rule of raft/rules.ts. The core gets only answers that it can work with. */
+/**
+ * Wraps a user's function so that it can replace one rule of raft/rules.ts. Its results are validated, so the built-in core only
+ * receives values that it can work with.
+ */
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { WantedValue } from '../trace/code.ts';
 import { beginGuarding, described, guard, guarded, Slipped } from './guards.ts';
@@ -6,9 +9,10 @@ import { BUDGET, declaredLines, type CodeFunction, type LoadedCode } from './loa
 import { isRecord, isWhole } from './ownEntries.ts';
 import { NO_CONSTANTS, pack, unpack } from './packedValue.ts';
 
+/** A user's implementation of one Raft rule, wrapped in runtime checks and result validation. */
 export type RuleFunction = (...args: unknown[]) => unknown;
 
-/** What a rule answers, unless it is yes or no. */
+/** The result type of each rule that doesn't return a boolean. */
 const WANTED: Readonly<Partial<Record<keyof Rules, WantedValue>>> = {
   voteAfterTermChange: 'node',
   quorumSize: 'whole',
@@ -23,11 +27,11 @@ const WANTED: Readonly<Partial<Record<keyof Rules, WantedValue>>> = {
 
 const isVote = (value: unknown): boolean => value === null || typeof value === 'string';
 
-/** The answer as the core takes it; undefined: it is none. */
+/** Converts a rule's result to the type that the core expects. Returns undefined if the result is invalid. */
 function answerOf(value: unknown, wanted: WantedValue): unknown {
   switch (wanted) {
     case 'boolean':
-      // As in an `if`: `votedFor && votedFor !== candidate` may give null.
+      // Primitives are coerced as in an `if`, because an expression like `votedFor && votedFor !== candidate` may give null.
       return isRecord(value) || typeof value === 'function' ? undefined : Boolean(value);
     case 'node':
       return isVote(value) ? value : undefined;
@@ -46,11 +50,15 @@ function answerOf(value: unknown, wanted: WantedValue): unknown {
   }
 }
 
-/** The function that has the rule's name, or the text's only one. Its calls throw Slipped and nothing else. @throws Slipped */
+/**
+ * Finds the user's implementation of `rule` in loaded code: the function of that name, the default export, or the only function.
+ * The returned wrapper throws nothing but `UserCodeError`.
+ * @throws UserCodeError if there is no such function, or the rule can't be replaced
+ */
 export function ruleIn({ named, sites, tree }: LoadedCode, rule: string): RuleFunction {
   const functions = [...new Set(Object.values(named).filter((value) => typeof value === 'function'))];
   const found = named[rule] ?? named['default'] ?? (functions.length === 1 ? functions[0] : undefined);
-  // `recover` is asked by the simulated disk, where nobody's code runs.
+  // `recover` can't be replaced, because the simulated disk calls it, and no user code runs there.
   if (typeof found !== 'function' || !Object.hasOwn(paperRules, rule) || rule === 'recover')
     throw new Slipped({ kind: 'noRule', rule, line: null });
   const wanted = WANTED[rule as keyof Rules] ?? 'boolean';

@@ -1,30 +1,44 @@
 /**
- * Somebody's own data as a flat list that JSON can hold: sets, maps, instances of the text's classes, and one object in
- * two places. A node's state is packed after every step. So checkpoints, disks and other threads hold nothing that its
- * code could still change, and a step that changed nothing costs no memory.
+ * Serialises the data of user code into a flat, JSON-compatible array, and back. It supports Sets, Maps, instances of the user's
+ * classes, and shared or cyclic references.
+ *
+ * Each value is a tag and one operand, followed by its contents:
+ *
+ *   { term: 2, votes: new Set(['S1']) }  →  [OBJECT, 2, 'term', PLAIN, 2, 'votes', SET, 1, PLAIN, 'S1']
+ *
+ * A node's state is packed after every step, so checkpoints, disks and other threads never hold an object that user code could
+ * still mutate. If nothing has changed, the previous array is reused and the step costs no memory.
  */
 import type { PackedValue } from '../raft/state.ts';
 
-/** What the text's top level has made, by name: it is never copied. */
+/**
+ * The frozen objects that the top level of a source created, indexed by object and by name. They are packed by name instead of
+ * being copied.
+ */
 export interface Constants {
   readonly names: ReadonlyMap<unknown, string>;
   readonly values: ReadonlyMap<string, unknown>;
 }
 
+/** An empty table of top-level constants, for packing values that don't refer to any source. */
 export const NO_CONSTANTS: Constants = { names: new Map(), values: new Map() };
 
-/** A node's log: only its first `keep` items are packed, as its entries are in the node's memory anyway. */
+/**
+ * Identifies a node's log array, of which only the first `keep` items (the placeholder) are packed. The entries are stored in the
+ * `RaftNode` anyway.
+ */
 interface Shortened {
   readonly list: readonly unknown[];
   readonly keep: number;
 }
 
-/** `path`: the fields that lead to it, the innermost last. */
+/** Thrown when a value can't be packed, such as a closure. `path` lists the fields that lead to it, outermost first. */
 export class NotData extends Error {
   readonly path: string[] = [];
 }
 
-// Each value is one of these, followed by what it holds. FROZEN stands before the object that it is said of.
+// The tags. AGAIN refers back to an object that was already packed, BARE is an object without a prototype, and FROZEN precedes
+// the object that it applies to.
 const [PLAIN, UNDEFINED, NUMBER, BIG, OBJECT, ARRAY, SPARSE, SET, MAP, INSTANCE, CONSTANT, AGAIN, FROZEN, BARE, TYPED] = [
   0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14,
 ] as const;
@@ -33,13 +47,17 @@ const DEPTH_MAX = 200;
 
 const out: PackedValue[number][] = [];
 const seen: object[] = [];
-/** Takes over from `seen` where looking through a list would be slow. */
+/** An index of `seen`, built once that list is too long for a linear search. */
 let places: Map<object, number> | null = null;
 let size = 0;
 let constants = NO_CONSTANTS;
 let shortened: Shortened | null = null;
 
-/** `before` if nothing has changed since it was packed. With `log`, `value` is a node. @throws NotData */
+/**
+ * Serialises a value into a flat array. Returns `before` itself if the result is equal to it. Pass `log` when the value is a
+ * node, to leave out its log entries.
+ * @throws NotSerializableError
+ */
 export function pack(value: unknown, known: Constants, before: PackedValue | null = null, log: Shortened | null = null): PackedValue {
   size = 0;
   seen.length = 0;
@@ -77,12 +95,12 @@ function put(value: unknown, depth: number): void {
 
 function putObject(value: object, depth: number): void {
   const prototype: unknown = Object.getPrototypeOf(value);
-  // The node itself has its abilities in its prototype.
+  // The node is packed as a plain object, although it inherits its methods from a prototype.
   if (prototype === Object.prototype || (depth === 1 && shortened !== null)) putFields(OBJECT, value, depth);
   else if (value === shortened?.list) putItems(ARRAY, shortened.keep, shortened.list.slice(0, shortened.keep), depth);
   else if (prototype === Array.prototype) {
     const list = value as unknown[];
-    // `nextIndex: []` with names as indexes works in JavaScript.
+    // An array may be used as a dictionary, as with `nextIndex: []` indexed by node names.
     if (Object.keys(list).length === list.length) putItems(ARRAY, list.length, list, depth);
     else {
       add(SPARSE, list.length);
@@ -132,7 +150,7 @@ function putFields(tag: number, value: object, depth: number): void {
   }
 }
 
-/** A value of its own, as it was packed. `into` is filled as the outermost object. */
+/** Deserialises a packed value into fresh objects. If `into` is given, it is filled in as the outermost object. */
 export function unpack(packed: PackedValue, known: Constants, into?: object): unknown {
   const made: unknown[] = [];
   let at = 0;
@@ -194,6 +212,7 @@ export function unpack(packed: PackedValue, known: Constants, into?: object): un
   return take();
 }
 
+/** Returns whether two packed values have the same contents. */
 export function samePacked(a: PackedValue | undefined, b: PackedValue | undefined): boolean {
   return a === b || (a !== undefined && a.length === b?.length && a.every((item, i) => item === b[i]));
 }

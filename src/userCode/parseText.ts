@@ -1,16 +1,23 @@
-/** A text as a syntax tree, or the one place that a person would look at to mend it. */
+/**
+ * Parses user source, in JavaScript or TypeScript, into a syntax tree. A syntax error is reported where a person would fix it,
+ * which is often before the point at which the parser gave up.
+ */
 import { parse, type ParseError } from '@babel/parser';
 import type { Program } from '@babel/types';
 import type { CodeSlip, SyntaxProblem } from '../trace/code.ts';
 import { CODE_MAX } from '../trace/inputLimits.ts';
 import { Slipped } from './guards.ts';
 
-/** `source` is what the tree's positions count in; its lines are the text's. @throws Slipped */
+/**
+ * Parses user source. Also returns the normalised `source` to which the tree's positions refer; it has the same line numbers as
+ * the input.
+ * @throws UserCodeError if the source is too long or has a syntax error
+ */
 export function parseText(text: string): { readonly source: string; readonly tree: Program } {
   if (text.length > CODE_MAX) throw new Slipped({ kind: 'tooLarge', length: text.length, most: CODE_MAX, line: null });
   const source = unfenced(text.replace(/\r\n?/g, '\n').replace(/^\uFEFF/, ''));
   let furthest: ParseError | null = null;
-  // JavaScript first: TypeScript reads `a < b > (c)` as a call.
+  // Try JavaScript first, because TypeScript reads `a < b > (c)` as a generic call.
   for (const plugins of [[], ['typescript' as const]]) {
     try {
       const options = { sourceType: 'module', plugins, attachComment: false, createParenthesizedExpressions: true } as const;
@@ -23,7 +30,10 @@ export function parseText(text: string): { readonly source: string; readonly tre
   throw new Slipped(syntaxSlip(source, furthest as ParseError));
 }
 
-/** Code that was copied from a chat or a page of notes, with its fence and the words around it: those lines are left empty. */
+/**
+ * Blanks the Markdown code fence, and the prose around it, in code that was pasted from a chat or from notes. Line numbers are
+ * preserved.
+ */
 function unfenced(text: string): string {
   const lines = text.split('\n');
   const fences = lines.flatMap((line, at) => (/^(```|~~~)[\w`~]*\s*$/.test(line) ? [at] : []));
@@ -60,7 +70,7 @@ function syntaxSlip(source: string, error: ParseError): CodeSlip {
   const known = 'missingPlugin' in error ? undefined : PROBLEMS[reason];
   if (known !== undefined && known !== 'misplaced') return at(pos, known, known === 'openText' ? '' : token);
   const bracket = unmatchedBracket(source);
-  // A bracket further down is another mistake, unless the parser only stumbled over what follows from it.
+  // An unmatched bracket after the parser's error is a separate mistake, unless it explains a misplaced statement.
   if (bracket !== null && (bracket.at <= next || known === 'misplaced')) return at(bracket.at, bracket.problem, source[bracket.at] ?? '');
   if (known !== undefined) return at(next, known, token);
   const end = source.slice(0, next).trimEnd().length;
@@ -68,7 +78,7 @@ function syntaxSlip(source: string, error: ParseError): CodeSlip {
   const { expected } = ((error as { details?: unknown }).details ?? {}) as { expected?: string | null };
   const isNewLine = source.slice(end, next).includes('\n');
   if (typeof expected === 'string' && (isNewLine || expected !== ',')) return at(end, 'expected', expected);
-  // A line that was broken off shows only in the next one.
+  // The parser notices an unfinished line only on the next line, so point back to its end.
   if (isNewLine && /[=<>&|.+*(?:-]$/.test(source.slice(0, end))) return at(end - 1, 'endsEarly', '');
   return at(next, 'unexpected', token);
 }
@@ -81,7 +91,10 @@ interface Bracket {
 const CLOSER: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' };
 const TEXTS_AND_BRACKETS = /\/\/.*|\/\*[^]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\.|[^`\\])*`|[()[\]{}]/g;
 
-/** A parser misses a brace at the end of the file. People find it by the indentation, and so does this. */
+/**
+ * Finds the bracket that lacks a partner, or returns null. A parser notices a missing brace only at the end of the file, so this
+ * uses the indentation to locate it, as a person would.
+ */
 function unmatchedBracket(source: string): Bracket | null {
   const indentAt = (at: number): number => source.slice(source.lastIndexOf('\n', at - 1) + 1, at + 1).search(/\S/);
   const beginsLine = (at: number): boolean => source.slice(source.lastIndexOf('\n', at - 1) + 1, at).trim() === '';

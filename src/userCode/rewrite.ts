@@ -1,6 +1,33 @@
 /**
- * A text, made ready to run: types are taken out, and guards are put in (guards.ts), each with its line of the text. With
- * `marks` it also tells what its lines do (markedText.ts).
+ * Instruments user source: strips TypeScript types and inserts calls to the checks in runtimeChecks.ts.
+ *
+ * User code runs synchronously inside the simulation, so an endless loop would hang it, and JavaScript engines differ in their
+ * error messages and stack traces. Instrumented code therefore counts its own loop iterations and calls, and keeps track of its
+ * current line. For example,
+ *
+ *   function onHeartbeatTimeout(node) {
+ *     for (const peer of node.peers) sendEntries(node, peer);
+ *   }
+ *
+ * becomes, slightly simplified:
+ *
+ *   function onHeartbeatTimeout(node) {
+ *     const $$from = $$enter($$sites[3]);             // count the call, check the depth
+ *     try {
+ *       $$.line = 2; $$loop($$sites[0]);
+ *       for (const peer of $$each($$has(node, $$sites[1]).peers, $$sites[2])) {
+ *         $$round($$sites[0]);                        // count the iteration, check the budget
+ *         $$.line = 2; sendEntries(node, peer);
+ *       }
+ *     } catch ($$error) { throw $$passing($$error); } finally { $$leave($$from); }
+ *   }
+ *
+ * Each element of `$$sites` holds the line and source of one checked expression, for diagnostics. loadCode.ts supplies the `$$`
+ * names as function parameters.
+ *
+ * The instrumenter also resolves every variable (scopes.ts). An undefined or forbidden name, such as `Date`, becomes a call to
+ * `$$fail`, which throws only if it is reached. Constructs that can never work, such as `async`, are rejected at once. All this
+ * guards against accidents; malicious code is contained by the sandbox.
  */
 import type {
   AssignmentExpression,
@@ -21,22 +48,30 @@ const TYPES =
 const LOOPS = /^(While|DoWhile|For|ForIn|ForOf)Statement$/;
 const CHANGING = new Set('push pop shift unshift splice sort reverse fill copyWithin add set delete clear'.split(' '));
 
+/**
+ * Generates instrumented JavaScript from the syntax tree of one user source. Subclasses can add instrumentation by overriding the
+ * protected methods.
+ */
 export class Rewriter {
+  /** The sites of all inserted checks. Generated code refers to them as `$$sites[i]`. */
   readonly sites: GuardSite[] = [];
-  /** What goes wrong if the code gets there. */
+  /** Mistakes that don't prevent loading. Most of them throw only if execution reaches them. */
   readonly slips: CodeSlip[] = [];
   protected readonly source: string;
   readonly #scopes: Scope[] = [];
-  /** For the top level and each function around the place at hand: does an inner function assign to one of its variables? */
+  /** For the top level and each enclosing function, whether an inner function assigns to one of its variables. */
   readonly #assignedWithin = [false];
-  /** The line that `guard.line` holds at the place at hand. */
+  /** The value that `runtimeState.line` will have when the code being emitted runs. */
   #line = 0;
 
   constructor(source: string) {
     this.source = source;
   }
 
-  /** The body of a function that gives all that the text's top level has named. @throws Slipped */
+  /**
+   * Returns the instrumented program as a function body, which returns an object with all top-level declarations.
+   * @throws UserCodeError for an unsupported construct
+   */
   program(tree: Program): string {
     const scope = blockScope(tree.body, 0);
     hoist(scope, tree, 0);
@@ -57,25 +92,26 @@ export class Rewriter {
     return this.#scopes.findLast((scope) => scope.has(name))?.get(name);
   }
 
-  /** What stands before a statement. */
+  /** Returns the code to insert before a statement. */
   protected before(node: Node): string {
     return `$$.line=${lineOf(node)};`;
   }
 
-  /** What stands first in a function. */
+  /** Returns the code to insert at the start of a function body. */
   protected entered(_node: FunctionNode): string {
     return '';
   }
 
-  /** The condition of `owner`. */
+  /** Emits the condition of `owner`, which is an `if`, a loop or a conditional expression. */
   protected condition(node: Node, owner: Node): string {
-    // `while (entry = list.pop())` is meant.
+    // Only `if` gets this warning, because `while (entry = list.pop())` is a common idiom.
     if (owner.type === 'IfStatement' && node.type === 'AssignmentExpression' && node.operator === '=') {
       this.slips.push({ kind: 'assignsInCondition', name: this.textOf(node.left), line: lineOf(node) });
     }
     return this.emit(node);
   }
 
+  /** Returns the instrumented code for any syntax node. */
   protected emit(node: Node): string {
     if (TYPES.test(node.type) || (node as { declare?: boolean }).declare === true) return '';
     switch (node.type) {
@@ -132,7 +168,7 @@ export class Rewriter {
     }
   }
 
-  /** The text of `node` as it is, but for its children. */
+  /** Copies the source of `node` unchanged, except that each child is replaced by its instrumented code. */
   protected copy(node: Node, each: (child: Node) => string = (child) => this.emit(child)): string {
     let text = '';
     let at = node.start ?? 0;
@@ -166,7 +202,7 @@ export class Rewriter {
       case 'ContinueStatement':
         return this.textOf(node);
       case 'ExpressionStatement':
-        // A rule may be no more than `(a, b) => a > b`.
+        // A bare function expression at the top level becomes the default export, so a rule can be just `(a, b) => a > b`.
         return this.depth === 0 && /FunctionExpression$/.test(bare(node.expression).type)
           ? `exports.default=${this.emit(node.expression)}`
           : this.emit(node.expression);
@@ -178,7 +214,7 @@ export class Rewriter {
   #declaration(node: Node): string {
     switch (node.type) {
       case 'ImportDeclaration':
-        // What is used only as a type needs no file. A use as a value is refused where it stands.
+        // An import that is only used as a type can be dropped. Using it as a value is rejected at the place of use.
         return node.specifiers.length === 0 ? refuse({ kind: 'imports' }, node) : '';
       case 'ExportNamedDeclaration':
         if (node.declaration) return this.emit(node.declaration);
@@ -280,7 +316,7 @@ export class Rewriter {
     return text;
   }
 
-  /** What is declared or assigned to. */
+  /** Emits the target of a declaration or an assignment. */
   #pattern(node: Node): string {
     switch (node.type) {
       case 'Identifier':
@@ -345,7 +381,7 @@ export class Rewriter {
     const field = computed ? null : nameOf(property);
     const root = object.type === 'Identifier' && this.#isBuiltIn(object.name) ? object.name : null;
     if (root === 'Math' && field === 'random') return this.#failing({ kind: 'chance', name: 'Math.random' }, node);
-    // `Object.prototype.hasOwnProperty.call` only reads.
+    // `Object.prototype.hasOwnProperty.call` is allowed, because it doesn't modify the prototype.
     const isLent = /^\.\w+\.(call|apply)\b/.test(this.source.slice(node.end ?? 0, (node.end ?? 0) + 40));
     if (field === '__proto__' || (field === 'prototype' && !isLent && (root !== null || /\.constructor$/.test(this.textOf(object))))) {
       refuse({ kind: 'changesBuiltIn', name: this.textOf(node) }, node);
@@ -366,9 +402,9 @@ export class Rewriter {
     const called = isMethod ? this.#member(callee, CHANGING.has(nameOf(callee.property)) ? 'alters' : 'can') : this.emit(callee);
     const args = node.arguments.map((one) => (one.type === 'SpreadElement' ? `...$$copied(${this.#each(one.argument)})` : this.emit(one)));
     this.#line = outer;
-    // `Array.from({ length })` takes all its memory before it returns.
+    // `Array.from({ length })` allocates all its memory before it returns, so it is charged in advance.
     if (this.textOf(callee) === 'Array.from' && args[0]?.startsWith('...') === false) args[0] = `$$copied(${args[0]})`;
-    // A function of the text counts its own allocations.
+    // A user function is instrumented itself, so its result needn't be charged again.
     const isOwn = callee.type === 'Identifier' && !this.#isBuiltIn(callee.name);
     const call = isOwn ? `${called}(${args.join()})` : `($$made(${called}(${args.join()})))`;
     return line === outer ? call : `($$back(($$.line=${line},${call}),${outer}))`;
@@ -390,6 +426,7 @@ export class Rewriter {
     return result;
   }
 
+  /** Records a diagnostic, and returns code that throws it when reached. */
   #failing(what: UnplacedSlip, node: Node): string {
     if (what.kind === 'async' || what.kind === 'imports') refuse(what, node);
     const slip = { ...what, line: lineOf(node) };
@@ -397,6 +434,7 @@ export class Rewriter {
     return `($$fail(${this.#site(node, { slip })}))`;
   }
 
+  /** Registers a check site, and returns the expression that refers to it. */
   #site(node: Node, more: Partial<GuardSite> = {}): string {
     const { line = lineOf(node), text = this.textOf(node), field = null, changes = null, slip = null } = more;
     return `$$sites[${this.sites.push({ line, text, field, changes, slip, beganAt: 0, at: 0 }) - 1}]`;
@@ -407,17 +445,18 @@ function refuse(what: UnplacedSlip, node: Node): never {
   throw new Slipped({ ...what, line: lineOf(node) });
 }
 
+/** Returns the name of an identifier or the value of a string literal, and '' for any other syntax node. */
 export function nameOf(key: Node): string {
   return key.type === 'Identifier' ? key.name : key.type === 'StringLiteral' ? key.value : '';
 }
 
-/** `a` of `a.b[c].d`. */
+/** Returns the variable at the root of a member expression, such as `a` for `a.b[c].d`. Null if the root isn't a variable. */
 export function rootOf(node: Node): string | null {
   const it = bare(node);
   return it.type === 'MemberExpression' ? rootOf(it.object) : it.type === 'Identifier' ? it.name : null;
 }
 
-/** `log` of `node.log[i]`, and of `log[i]`. */
+/** Returns the node field that an expression probably refers to: `log` for both `node.log[i]` and `log[i]`. */
 function fieldOf(node: Node): string | null {
   const it = bare(node);
   if (it.type !== 'MemberExpression') return rootOf(it);

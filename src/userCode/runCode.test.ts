@@ -1,4 +1,4 @@
-/** Slips of the pen: each is told by its kind and its line, and stops no more than one node. */
+/** Tests that each kind of mistake in user code is reported with the right diagnostic and line, and stops at most one node. */
 import { describe, expect, it } from 'vitest';
 import type { CodeSlip } from '../trace/code.ts';
 import { checkCode, ruleOf } from './runCode.ts';

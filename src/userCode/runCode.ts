@@ -1,4 +1,7 @@
-/** Somebody's text as what a cluster's nodes run: `allowCode(runCode)`. */
+/**
+ * Provides the entry points for running user code on a cluster's nodes, and for checking it beforehand. A thread enables user
+ * code by passing `createUserCodeProgram` to `allowCode`.
+ */
 import type { NodeProgram } from '../hosts/nodeProgram.ts';
 import type { NodeInput, Outcome } from '../raft/contract.ts';
 import { createNode, step, type NodeStart } from '../raft/node.ts';
@@ -12,13 +15,16 @@ import { loadCode, loadRaft, type RaftModule } from './loadCode.ts';
 import { stepOwn, takeOver } from './ownNode.ts';
 import { ruleIn, type RuleFunction } from './ownRule.ts';
 
-/** Where the functions of a text come from. Both throw Slipped. */
+/** Loads user source as a complete Raft or as a single rule. Both methods throw `UserCodeError`. */
 export interface CodeLoader {
   raft(text: string): RaftModule;
   rule(text: string, rule: string): RuleFunction;
 }
 
-/** A node's memory says which code it runs, so a host needn't know when that changes. */
+/**
+ * The node program for a cluster with user code. Each node runs the built-in core, the core with one rule replaced, or a user's
+ * complete Raft. The choice is part of the node's state, so hosts needn't know when it changes.
+ */
 export class CodeProgram implements NodeProgram {
   readonly #code: NodeCode;
   readonly #nodes: ClusterCode['nodes'];
@@ -33,7 +39,10 @@ export class CodeProgram implements NodeProgram {
     this.#loader = loader;
   }
 
-  /** A text that can't even start stops its node with the first step: then that is an event like any other. */
+  /**
+   * Creates a node. If its code fails to load, the node gets an expired timer instead, so that the error occurs in its first step
+   * and is recorded as an ordinary event.
+   */
   create(start: NodeStart): RaftNode {
     const code = start.code ?? (this.#nodes?.includes(start.id) === false ? undefined : this.#code);
     if (code === undefined) return createNode(start, this.#rules);
@@ -66,16 +75,23 @@ export class CodeProgram implements NodeProgram {
   }
 }
 
-/** The text's function for this rule, with the arguments of raft/rules.ts. It and its calls throw Slipped. */
+/**
+ * Loads the user's implementation of one rule. It takes the same arguments as the rule in raft/rules.ts.
+ * @throws UserCodeError, as does the returned function
+ */
 export function ruleOf(text: string, rule: string): RuleFunction {
   return ruleIn(loadCode(text), rule);
 }
 
+/** Creates the program that runs user code on a cluster's nodes. Pass this function to `allowCode`. */
 export function runCode(code: ClusterCode, rules: Rules): NodeProgram {
   return new CodeProgram(code, rules, { raft: loadRaft, rule: ruleOf });
 }
 
-/** What can be said of a whole Raft, or of one `rule`, before any node runs it. It runs the text's top level. */
+/**
+ * Checks user source without running any node, and returns its load error or its warnings. The source is a complete Raft unless
+ * `rule` is given. This executes the top level of the source.
+ */
 export function checkCode(text: string, rule?: string): CodeCheck {
   try {
     const loaded = loadCode(text);
@@ -89,6 +105,7 @@ export function checkCode(text: string, rule?: string): CodeCheck {
   }
 }
 
+/** Removes duplicate diagnostics, sorts the rest by line, and keeps the first 50. */
 function inOrder(slips: readonly CodeSlip[]): CodeSlip[] {
   const once = new Map(slips.map((slip) => [JSON.stringify(slip), slip]));
   return [...once.values()].sort((a, b) => (a.line ?? Number.MAX_VALUE) - (b.line ?? Number.MAX_VALUE)).slice(0, 50);

@@ -1,22 +1,25 @@
-/** What the names in a text stand for: its own variables, what it may use of JavaScript, and what it may not. */
+/** Provides syntax tree helpers and scope analysis for the instrumenter, and lists the globals that user code may and may not use. */
 import type { Node } from '@babel/types';
 import type { UnplacedSlip } from './guards.ts';
 
+/** A variable that is declared in user source. */
 export interface Binding {
   readonly kind: 'const' | 'let' | 'var' | 'import';
-  /** How many functions are around it. */
+  /** The number of functions that enclose the declaration. */
   readonly depth: number;
-  /** Before this place in the text it has no value yet; 0: it is hoisted. */
+  /** The source offset before which the variable is uninitialised, or 0 if it is hoisted. */
   readonly from: number;
-  /** Tells it from every other variable of the text. */
+  /** A number that is unique among the variables of the source: the offset of the declaration. */
   readonly id: number;
 }
 
+/** The variables that one block or function declares, by name. */
 export type Scope = Map<string, Binding>;
 
+/** Returns the 1-based line on which a syntax node starts. */
 export const lineOf = (node: Node): number => node.loc?.start.line ?? 0;
 
-/** The nodes right below `node`, in the order of the text. */
+/** Returns the direct children of a syntax node, in source order. */
 export function childrenOf(node: Node): Node[] {
   const children: Node[] = [];
   for (const key in node) {
@@ -31,13 +34,13 @@ export function childrenOf(node: Node): Node[] {
 
 export const isFunction = (node: Node): boolean => /Function(Expression|Declaration)$|(Object|Class)Method$/.test(node.type);
 
-/** `node` without the parentheses and types around it. */
+/** Returns the expression inside any parentheses and TypeScript assertions, such as `x` for `(x as number)!`. */
 export function bare(node: Node): Node {
   const isWrapper = /^(Parenthesized|TSAs|TSSatisfies|TSNonNull|TSInstantiation)Expression$|^TSTypeAssertion$/.test(node.type);
   return isWrapper ? bare((node as { expression: Node }).expression) : node;
 }
 
-/** The variables that a pattern makes, with their places. */
+/** Returns the identifiers that a binding pattern declares, such as `a` and `c` for `{ a, b: [c] }`. */
 export function namesIn(pattern: Node | null | undefined): (Node & { type: 'Identifier' })[] {
   switch (pattern?.type) {
     case 'Identifier':
@@ -55,11 +58,12 @@ export function namesIn(pattern: Node | null | undefined): (Node & { type: 'Iden
   }
 }
 
+/** Adds the variables of a binding pattern to `scope`. */
 export function declare(scope: Scope, pattern: Node | null | undefined, kind: Binding['kind'], depth: number, from = 0): void {
   for (const { name, start } of namesIn(pattern)) scope.set(name, { kind, depth, from, id: start ?? 0 });
 }
 
-/** What these statements declare for their block. */
+/** Returns a scope with the block-level declarations in these statements: `let`, `const`, functions, classes, enums and imports. */
 export function blockScope(statements: readonly (Node | null | undefined)[], depth: number): Scope {
   const scope: Scope = new Map();
   for (const one of statements) {
@@ -74,7 +78,7 @@ export function blockScope(statements: readonly (Node | null | undefined)[], dep
   return scope;
 }
 
-/** Adds every `var` below `node`, other functions' left out. */
+/** Adds every `var` declared below `node` to `scope`, except those in nested functions. */
 export function hoist(scope: Scope, node: Node, depth: number): void {
   for (const child of childrenOf(node)) {
     if (child.type === 'VariableDeclaration' && child.kind === 'var')
@@ -83,7 +87,10 @@ export function hoist(scope: Scope, node: Node, depth: number): void {
   }
 }
 
-/** These give the same in every run. `Math`, `JSON` and `console` are stand-ins (loadCode.ts). */
+/**
+ * The globals that user code may use, because they behave the same in every run. loadCode.ts substitutes its own `Math`, `JSON`
+ * and `console`.
+ */
 export const BUILT_INS: readonly string[] = `undefined NaN Infinity Object Array Map Set WeakMap WeakSet Number String Boolean BigInt Symbol
   RegExp Error TypeError RangeError SyntaxError Reflect Math JSON console parseInt parseFloat isNaN isFinite structuredClone arguments
   encodeURIComponent decodeURIComponent Int32Array Uint32Array Uint8Array Float64Array module exports`.split(/\s+/);
@@ -97,7 +104,7 @@ const BARRED = {
     postMessage importScripts process eval Function Proxy alert`,
 } as const;
 
-/** Why a text may not use this name of the world around it; null: it isn't one of those. */
+/** Returns the diagnostic for a global that user code must not use, such as `Date` or `fetch`. Returns null for any other name. */
 export function barred(name: string): UnplacedSlip | null {
   if (name === 'require') return { kind: 'imports' };
   const kind = (Object.keys(BARRED) as (keyof typeof BARRED)[]).find((one) => BARRED[one].split(/\s+/).includes(name));

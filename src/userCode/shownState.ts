@@ -1,6 +1,10 @@
 /**
- * What the code's state comes to for everyone else: the fields of a `RaftNode` that checkers and page read, what goes to
- * the disk, what the dictionary does, and what clients are told.
+ * Propagates the effects of a user's handler to the rest of the simulation. It validates the user's `node` object, copies its
+ * Raft fields to the `RaftNode` that the checkers and the page read, writes persistent state to disk, applies commands to the
+ * state machine, and replies to clients.
+ *
+ * User code must name only five fields as Figure 2 does. Whatever else the page shows (the leader, votes, `nextIndex`,
+ * `matchIndex`) is inferred from the node's messages if the code has no such field.
  */
 import { nextMs } from '../base/prng.ts';
 import { entryAt, lastIndex, termAt } from '../raft/log.ts';
@@ -19,14 +23,18 @@ import { lineOfField, packed, type OwnProcess, type OwnStep } from './ownProcess
 import { pack } from './packedValue.ts';
 
 const ROLES = ['follower', 'candidate', 'leader', 'preCandidate'];
-/** The disk has a place of its own for these. */
+/** The fields that a disk write stores in dedicated slots. All other persistent fields are packed together. */
 const ON_DISK = ['currentTerm', 'votedFor', 'log', 'snapshot'];
 
 function badField(process: OwnProcess, field: string, wanted: WantedValue): never {
   return slip({ kind: 'badField', field, value: described(process.node[field]), wanted }, lineOfField(process, field));
 }
 
-/** Shows all that a handler has left behind. @throws Slipped */
+/**
+ * Validates the state that a user's handler left behind and copies it to the `RaftNode`. Also saves it (unless the code saves
+ * manually), applies commands, and updates the timers.
+ * @throws UserCodeError
+ */
 export function show(step: OwnStep): void {
   const { process, now } = step;
   const { memory, node } = process;
@@ -38,9 +46,10 @@ export function show(step: OwnStep): void {
   }
   if (!isWhole(commitIndex)) badField(process, 'commitIndex', 'whole');
   if (!process.module.savesByHand && memory.own !== undefined) save(step);
-  // In a cluster of one no message waits for the disk. So what the node does with its own vote and copy has to wait.
+  // In a cluster of one there is no message to hold back until a write is durable. The node's election and commits are delayed instead.
   const isAlone = process.peers.length === 0 && memory.writes.length > 0;
-  // So does a leader's commit of entries that it has sent first and saved then: to the code, they're on disk once saved. T10.2.1
+  // A commit also waits if the leader sent entries before saving them, because user code treats them as durable once `save()`
+  // returns (dissertation §10.2.1).
   const isAheadOfDisk =
     said === 'leader' && commitIndex > memory.durableIndex && memory.writes.some((write) => write.lastIndex >= commitIndex);
   const waits = isAlone || (isAheadOfDisk && process.module.savesByHand);
@@ -69,6 +78,7 @@ export function show(step: OwnStep): void {
   }
 }
 
+/** Starts a new, random election timeout. Does nothing on a node that isn't a voter. */
 export function startTimer(memory: RaftNode, now: LocalMs): void {
   if (!memory.config.voters.includes(memory.id)) return;
   const [low, high] = memory.options.electionTimeoutMs;
@@ -76,7 +86,10 @@ export function startTimer(memory: RaftNode, now: LocalMs): void {
   memory.electionDeadline = now + memory.electionTimeoutMs;
 }
 
-/** Term, vote, snapshot and log. @throws Slipped */
+/**
+ * Validates the term, vote, snapshot and log in the user's state, and copies them to the `RaftNode`.
+ * @throws UserCodeError
+ */
 export function showPersistent(step: OwnStep): void {
   const { process } = step;
   const { memory, node } = process;
@@ -100,7 +113,8 @@ function showSnapshot(step: OwnStep): void {
   if (snapshot === memory.snapshot) return;
   const { log } = memory;
   const index = snapshot?.lastIncludedIndex ?? 0;
-  // A snapshot that goes back is a mistake, which the checkers will name. Every entry is at another index then.
+  // A snapshot older than the previous one is a bug that the checkers will report. It shifts the index of every entry, so the
+  // whole log counts as changed.
   const gone = index < log.snapshotIndex ? Infinity : index - log.snapshotIndex;
   if (gone === Infinity) noteChange(step, index + 1, null);
   written.splice(0, gone);
@@ -108,7 +122,7 @@ function showSnapshot(step: OwnStep): void {
   memory.log = { entries: log.entries.slice(gone), snapshotIndex: index, snapshotTerm: snapshot?.lastIncludedTerm ?? 0 };
 }
 
-/** An entry that is put in again as it was has not changed. */
+/** Copies changes in the user's log array to the `RaftNode`. Replacing an entry by an equal one doesn't count as a change. */
 function showLog(step: OwnStep, log: unknown[]): void {
   const { process } = step;
   const { written, module, memory } = process;
@@ -145,7 +159,7 @@ function noteChange(step: OwnStep, from: LogIndex, term: number | null): void {
   for (const write of process.memory.writes) write.lastIndex = Math.min(write.lastIndex, from - 1);
 }
 
-/** Hands the disk what has changed of all that is declared persistent, in one write. */
+/** Issues one disk write with all changes to the fields that user code declares persistent. Does nothing if none has changed. */
 export function save({ process, persist }: OwnStep): void {
   const { memory, module, saved } = process;
   const { persistent } = module;
@@ -186,7 +200,7 @@ function otherFields(process: OwnProcess): OwnProcess['saved']['fields'] {
   return fields === null ? saved.fields : packed(process, () => pack(fields, module.constants, saved.fields));
 }
 
-/** The leader of the node's term, as far as the node has heard: whatever the code calls it, or if it keeps none. */
+/** Infers `leaderId` from the messages that the node receives, because user code may give the field another name or omit it. */
 function showLeader({ process: { memory }, heard }: OwnStep, isNew: boolean): void {
   const leads = heard?.type === 'AppendEntries' || heard?.type === 'InstallSnapshot';
   if (memory.role === 'leader') memory.leaderId = memory.id;
@@ -194,7 +208,7 @@ function showLeader({ process: { memory }, heard }: OwnStep, isNew: boolean): vo
   else if (isNew) memory.leaderId = null;
 }
 
-/** The answers that a candidate has got, and the votes that its code counts. */
+/** Updates a candidate's votes from the replies that it receives, and from the user's `votes` field if there is one. */
 function showVotes({ process: { memory, node }, heard }: OwnStep, isNew: boolean): void {
   if (isNew) memory.votes = {};
   if (memory.role === 'follower' || memory.role === 'learner') return;
@@ -211,7 +225,7 @@ function numberFor(table: unknown, peer: NodeId): number | null {
   return isWhole(value) ? value : null;
 }
 
-/** nextIndex and matchIndex as the code has them. Under other names, they are what the messages show. */
+/** Copies `nextIndex` and `matchIndex` from the user's state, or infers them from the messages if the code names them differently. */
 function showProgress({ process, heard, now, sendNow, sendAfterPersist }: OwnStep, isNew: boolean): void {
   const { memory, node, peers } = process;
   if (isNew) memory.progress = {};
@@ -239,7 +253,10 @@ function firstProgress({ log }: RaftNode, now: LocalMs): Progress {
   return { nextIndex: lastIndex(log) + 1, matchIndex: 0, state: 'stream', rollbacks: 0, heardAt: now, sentAgainAt: now, ...unused };
 }
 
-/** Commands that were taken and stand in the log now: their clients wait for those entries. */
+/**
+ * Matches accepted client commands to the entries appended from index `from` onwards, so that each client gets its reply when its
+ * entry is applied.
+ */
 function placeCommands(process: OwnProcess, from: LogIndex): void {
   const { memory } = process;
   const fresh = memory.log.entries.slice(Math.max(0, from - memory.log.snapshotIndex - 1));
@@ -250,7 +267,7 @@ function placeCommands(process: OwnProcess, from: LogIndex): void {
   });
 }
 
-/** Does what the code has told the dictionary, for entries up to `upTo`. */
+/** Executes the queued `apply` and `restore` calls on the state machine, up to log index `upTo`. */
 function carryOut(step: OwnStep, upTo: LogIndex): void {
   const { process } = step;
   const { memory, orders } = process;
@@ -276,8 +293,8 @@ function carryOut(step: OwnStep, upTo: LogIndex): void {
 }
 
 /**
- * Code may leave out `apply` for an entry that does nothing: a no-op, or a command that its client has sent before.
- * `applied`: what the code applies next. It hasn't left out that entry, even if it's a repetition.
+ * Applies the entries that user code may skip because they have no effect: no-ops and retried commands. Stops at an entry whose
+ * command is `applied`, the one that the code applies next, since the code evidently hasn't skipped it.
  */
 function passOver(step: OwnStep, upTo: LogIndex, applied?: Command): void {
   const { process } = step;
@@ -309,7 +326,7 @@ function applyNext(step: OwnStep, command: Command): void {
   memory.proposals = memory.proposals.filter((proposal) => proposal.index !== index);
 }
 
-/** A leader that steps down can't know what will happen to the commands that it took. P8 */
+/** Replies "unknown" to all pending requests, because a leader that steps down can't know whether they will be committed (paper §8). */
 function loseRequests(step: OwnStep): void {
   const { process } = step;
   const { memory } = process;

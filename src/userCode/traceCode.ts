@@ -1,4 +1,7 @@
-/** One step of a node, made again on a copy with a text that tells what its lines do. The run stays as it is. */
+/**
+ * Records what each line of user code does during one step, for display beside the editor. The step is repeated on a copy of the
+ * node, with source that has trace points (tracePoints.ts), so the run itself is unaffected.
+ */
 import { beginInline, runEvents } from '../hosts/inline/inlineHost.ts';
 import { cloneNode } from '../raft/clone.ts';
 import type { NodeInput } from '../raft/contract.ts';
@@ -24,7 +27,7 @@ type Unplaced<Mark> = Mark extends unknown ? Omit<Mark, 'line' | 'round'> : neve
 const MARKS_MAX = 2000;
 const STATEMENTS_MAX = 5000;
 
-/** A value for the lane beside the code. */
+/** Formats a value for display beside the code. */
 function valueOf(value: unknown, isTerm = false): CodeValue {
   if (isTerm && isWhole(value)) return { text: String(value), term: value };
   return { text: cut(shortly(value), 60) };
@@ -40,7 +43,7 @@ function shortly(value: unknown): string {
   return operation === undefined ? described(value).replaceAll("'", '') : [operation[0], operation[1]].flat().map(String).join(' ');
 }
 
-/** The node's fields one level down, each as text: `nextIndex.S2`. The log is looked at apart. */
+/** Formats the node's fields, flattened by one level, as in `nextIndex.S2`. The log is compared separately. */
 function fieldsOf(node: OwnFields): Map<string, CodeValue> {
   const fields = new Map<string, CodeValue>();
   for (const [name, value] of Object.entries(node)) {
@@ -55,33 +58,38 @@ function fieldsOf(node: OwnFields): Map<string, CodeValue> {
   return fields;
 }
 
+/** An `if` statement that was executed. */
 interface Branch {
-  /** The part that settled it. */
+  /** The index of the mark for the operand that determined the condition. */
   readonly part: number;
   readonly depth: number;
   readonly hasLeft: boolean;
 }
 
+/** Collects the marks of one traced step, and works out which condition decided its result. */
 class Recording implements StepWatcher {
   readonly handlers: string[] = [];
   readonly marks: CodeMark[] = [];
   readonly rounds = new Map<number, number>();
   cut = false;
   #statements = 0;
-  /** The line whose work is under way. */
+  /** The line that is executing. */
   #line = 0;
   readonly #runs = new Map<MarkPlace, number>();
   #node: OwnFields = {};
   #fields = new Map<string, CodeValue>();
   #log: unknown[] = [];
-  /** The handler whose function is about to begin. */
+  /** The name of the handler that is about to be entered. */
   #calling: string | null = null;
-  /** Of the handler at hand: its `if`s, the last part of any condition, and the `if` before the node's role last changed. */
+  /**
+   * The `if` statements that the current handler has executed. The next two fields hold the last operand of any condition, and
+   * the `if` that preceded the latest change of role or of a leader's commit index.
+   */
   #branches: Branch[] = [];
   #lastPart: number | null = null;
   #turning: Branch | null = null;
   #decidedBefore: number | null = null;
-  /** The part that gave a variable, or another part, its value. */
+  /** Maps a variable, or in the next field an operand, to the mark of the operand that gave it its value. */
   readonly #ofVariable = new Map<number, number>();
   readonly #ofPart = new Map<number, number>();
 
@@ -109,14 +117,17 @@ class Recording implements StepWatcher {
     return this.cut ? null : this.marks.push({ line, round: this.rounds.get(line) ?? 1, ...mark }) - 1;
   }
 
-  /** A line has run as often as the most frequent of the statements on it. */
+  /** Counts an execution. A line's count is that of its most frequently executed statement. */
   #ran(place: Place<'statement' | 'function'>): void {
     const runs = (this.#runs.get(place) ?? 0) + 1;
     this.#runs.set(place, runs);
     for (const line of place.lines) this.rounds.set(line, Math.max(runs, this.rounds.get(line) ?? 0));
   }
 
-  /** What has changed since the last look was done by `line`: so a push or an add is seen like an assignment. */
+  /**
+   * Compares the node's state with the previous comparison, and attributes any differences to `line`. This detects `push` and
+   * `add` as well as assignments.
+   */
   look(line: number): void {
     this.cut ||= (this.#statements += 1) > STATEMENTS_MAX;
     if (this.cut || line === 0) return;
@@ -175,7 +186,10 @@ class Recording implements StepWatcher {
     this.#lastPart = at;
   }
 
-  /** The part that gave a value: of this variable, or found while the value was worked out, `since` so many marks. */
+  /**
+   * Returns the mark of the operand that produced a value: the one recorded for `variable`, or else the last one since mark
+   * number `since`.
+   */
   originOf(variable: number | null, since: number): number | undefined {
     if (variable !== null) return this.#ofVariable.get(variable);
     return this.#lastPart !== null && this.#lastPart >= since ? this.#lastPart : undefined;
@@ -194,8 +208,11 @@ class Recording implements StepWatcher {
   }
 
   /**
-   * The `if` that made the node lead or commit; else the one that ended the work; else the handler's own last. Then down to
-   * the comparison that gave its variable or its call that value.
+   * Returns the index of the mark that decided the step, or null if no condition ran.
+   *
+   * It picks the `if` that preceded a change of role or a leader's commit; failing that, the one that returned early; failing
+   * that, the last one in the handler itself. It then follows variables and calls back to the comparison that produced the value.
+   * For `if (voteGranted)` with `voteGranted = isFree && isUpToDate`, that may be the comparison of log terms in `isUpToDate`.
    */
   decided(): number | null {
     const last = this.#branches.at(-1);
@@ -227,7 +244,10 @@ const compare: Readonly<Record<string, (a: never, b: never) => boolean>> = {
   '!==': (a, b) => a !== b,
 };
 
-/** What markedText.ts puts into the text. */
+/**
+ * The functions that trace points call. Generated source refers to each one as `$$` plus its key, so the keys must match the
+ * strings in tracePoints.ts.
+ */
 const hooks = {
   at: (place: Place<'statement'>) => recording?.at(place),
   entered: (place: Place<'function'>, values: readonly unknown[]) => recording?.entered(place, values),
@@ -250,7 +270,7 @@ const hooks = {
   tested({ line, text, negated, ofTerms, variable }: Place<'part'>, since: number, value: unknown): unknown {
     if (recording?.cut === false) {
       const result = Boolean(value) !== negated;
-      // `!isFree` turns the answer round, so it decides itself.
+      // `!isFree` inverts the variable's value, so the negation itself counts as the deciding operand.
       const origin = negated && variable !== null ? undefined : recording.originOf(variable, since);
       recording.part({ kind: 'tested', text, value: valueOf(value, ofTerms), result }, line, origin);
     }
@@ -290,7 +310,10 @@ const loader = {
   },
 };
 
-/** What the code of `node` does with `input`; null: it runs the core. `rules`: the cluster's, which matter to a text that is one rule. */
+/**
+ * Runs `input` on a copy of `node`, and returns what each line of its user code did. Returns null if the node runs no user code.
+ * `rules` are the cluster's rules, which matter when the user code replaces only one of them.
+ */
 export function traceStep(node: Readonly<RaftNode>, input: NodeInput, rules: Rules = paperRules): CodeTrace | null {
   const code = input.code ?? node.code;
   if (code === undefined) return null;
@@ -302,7 +325,7 @@ export function traceStep(node: Readonly<RaftNode>, input: NodeInput, rules: Rul
   try {
     new CodeProgram(code, rules, loader).step(cloneNode(node), input);
   } catch (error) {
-    // The core may give up on what a rule has answered. The lines that ran are true all the same.
+    // Other errors are ignored: the core may throw because of what a user's rule returned, and the trace up to there is still valid.
     if (error instanceof Slipped) slip = error.slip;
   } finally {
     recording = watching.by = printing.to = null;
@@ -320,7 +343,7 @@ export function traceStep(node: Readonly<RaftNode>, input: NodeInput, rules: Rul
   };
 }
 
-/** Of the event that comes next in `simulation`; null: no code has a part in it. */
+/** Traces the user code in the next event of `simulation`, without advancing it. Returns null if that event runs no user code. */
 export function traceNext(simulation: Simulation): CodeTrace | null {
   const copy = Simulation.restore(simulation.checkpoint());
   const work = copy.next(Infinity);
@@ -329,7 +352,10 @@ export function traceNext(simulation: Simulation): CodeTrace | null {
   return traceStep(node, work.input, rulesWith(simulation.setup.cluster.bugs));
 }
 
-/** Of event `event` of a run, which is made again up to there. The thread has to `allowCode`. */
+/**
+ * Replays `run` up to `event`, and traces the user code in that event. Returns null if it runs none. The thread must have called
+ * `allowCode`.
+ */
 export function traceEvent(run: Run, event: EventId): CodeTrace | null {
   const { simulation, host } = beginInline(run, run.commands);
   runEvents(simulation, host, event - 1);

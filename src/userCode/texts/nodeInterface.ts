@@ -1,13 +1,17 @@
-/** What a text can use and has to offer, as the editor's completion shows it. docs/own-node.md says the same at length. */
+/**
+ * Lists the API that user code can call and the handlers that it should define, for the editor's autocompletion and the lint
+ * warnings. docs/own-node.md is the full reference.
+ */
 
+/** A field, method or handler of the API for user code, with its description for autocompletion. */
 export interface InterfaceMember {
   readonly name: string;
-  /** The arguments of a function, as they are written; null: it is a value. */
+  /** The parameter list as it is written in source, or null for a member that isn't a function. */
   readonly takes: string | null;
   readonly says: string;
 }
 
-/** What `node` has besides the fields that the text declares. */
+/** The properties and methods that the playground provides on `node`, in addition to the state that user code declares. */
 export const NODE_MEMBERS: readonly InterfaceMember[] = [
   { name: 'id', takes: null, says: 'This node’s name, such as S1.' },
   { name: 'peers', takes: null, says: 'The names of all other nodes.' },
@@ -23,7 +27,7 @@ export const NODE_MEMBERS: readonly InterfaceMember[] = [
   { name: 'random', takes: '', says: 'A number from 0 to 1. It’s the same number when the run is made again.' },
 ];
 
-/** The fields of Figure 2. The first five have to have these names. */
+/** The state fields from Figure 2 of the paper. User code must give the first five exactly these names. */
 export const NODE_FIELDS: readonly InterfaceMember[] = [
   { name: 'currentTerm', takes: null, says: 'The latest term that this node has seen.' },
   { name: 'votedFor', takes: null, says: 'Whom this node has voted for in its current term, or null.' },
@@ -38,7 +42,7 @@ export const NODE_FIELDS: readonly InterfaceMember[] = [
   { name: 'snapshot', takes: null, says: 'What stands for the dropped entries: lastIncludedIndex, lastIncludedTerm and data.' },
 ];
 
-/** The functions that are called, if the text has them. */
+/** The handlers that user code can define. A handler that is missing is simply not called. */
 export const HANDLERS: readonly InterfaceMember[] = [
   { name: 'onMessage', takes: 'node, message', says: 'Runs first, for every message.' },
   { name: 'onElectionTimeout', takes: 'node', says: 'The election timer has run out.' },
@@ -53,7 +57,7 @@ export const HANDLERS: readonly InterfaceMember[] = [
   { name: 'onInstallSnapshotReply', takes: 'node, message', says: 'A peer answers an InstallSnapshot.' },
 ];
 
-/** The fields of each message besides `type` and `term`. The receiver also gets `from`. */
+/** The standard fields of each message type, besides `type` and `term`. The receiver also gets `from`. */
 export const MESSAGE_FIELDS = {
   RequestVote: ['lastLogIndex', 'lastLogTerm'],
   RequestVoteReply: ['voteGranted'],

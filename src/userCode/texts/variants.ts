@@ -1,4 +1,7 @@
-/** The whole Raft with one thing more, made from it: so that each differs from it only in what it is about. */
+/**
+ * Defines two variants of the reference Raft source: one with manual saving and one with snapshots. Both are derived from
+ * `WHOLE_RAFT` by text replacement, so each differs from it only in that feature.
+ */
 import { assert } from '../../base/assert.ts';
 import { WHOLE_RAFT } from './wholeRaft.ts';
 
@@ -12,7 +15,7 @@ function changed(changes: readonly (readonly [was: string, is: string])[]): stri
 const after = (was: string, more: string): [string, string] => [was, was + more];
 const before = (was: string, more: string): [string, string] => [was, more + was];
 
-/** It says itself when its persistent state goes to disk. */
+/** The source of a reference Raft that calls `node.save()` itself, instead of having its persistent state saved automatically. */
 export const SAVING_RAFT = changed([
   [
     'leaves once my persistent state is on disk\n',
@@ -27,7 +30,7 @@ export const SAVING_RAFT = changed([
   after('Infinity, entry);\n  });\n', '  node.save();\n'),
 ]);
 
-/** It shortens its log by snapshots, and sends them to peers that are far behind. P7 */
+/** The source of a reference Raft that compacts its log with snapshots, and sends them to peers that are far behind (paper §7). */
 export const SNAPSHOT_RAFT = changed([
   after('and answers the client\n', "//   node.restore(snapshot)     replaces my data with the snapshot's\n"),
   [

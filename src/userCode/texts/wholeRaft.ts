@@ -1,4 +1,7 @@
-/** The Raft that stands in the editor at first. Links hold a text by its difference from this one, so it never changes. */
+/**
+ * The source of the complete reference Raft, which the editor starts with. It must never change, because shared links store user
+ * code as a diff against it.
+ */
 export const WHOLE_RAFT = `// A whole Raft, as one node sees it.
 //
 // Names and rules are from Figure 2 of the paper. § names the paper's section.
