@@ -1,13 +1,15 @@
-/** Finds the function that makes a test fail, in code that is one of our Rafts with some functions rewritten, as in the course. */
+/** Finds the function that makes a test fail, for user code that is a reference Raft with some functions rewritten, as in the course. */
 import { declarationsOf, linesOf, withDeclarations } from './course/stepTexts.ts';
 
-/** Each candidate costs a compilation and a run. */
+/** The most functions to try. Each one costs a compilation and a test run. */
 const MOST_CANDIDATES = 12;
 
 /**
- * The event in which a test fails often runs only correct code: a wrong vote request shows when the votes are counted. So if `suspect` is a
- * line of a function that is still ours, each rewritten function is replaced by ours in turn. The result is the first line of the one
- * whose replacement makes the test pass, or else `suspect`.
+ * Returns the line to blame for a failed test, given the line `suspect` at which the failure showed.
+ *
+ * The failing event often runs only correct code: a wrong vote request, for example, shows when the votes are counted. So if
+ * `suspect` lies in a function that is unchanged from the reference, each rewritten function is replaced by its reference version
+ * in turn. The result is the first line of the function whose replacement makes the test pass, or `suspect` if there is none.
  */
 export function lineOfFaultyFunction(
   code: string,
@@ -27,7 +29,7 @@ export function lineOfFaultyFunction(
       .slice(0, MOST_CANDIDATES)
       .find(([name, source]) => passes(withDeclarations(code, { [name]: source }))) ?? [];
   if (faulty === undefined) return suspect;
-  // A declaration's lines begin with the comment above it.
+  // A declaration's line range includes the comment above it, so skip to its first line of code.
   const [[from] = [1]] = linesOf(code, [faulty]);
   return code.split('\n').findIndex((line, i) => i + 1 >= from && /^\w/.test(line)) + 1 || from;
 }

@@ -1,4 +1,8 @@
-/** Says whether somebody's Raft is right. The verdicts follow from the request alone: no clock and no chance have a say. */
+/**
+ * Grades a user's Raft implementation: runs the spec tests, regression tests, determinism check, MIT lab tests and fuzzer, and
+ * finds the line to blame for each failure. The verdicts depend only on the request, never on a real clock or unseeded
+ * randomness.
+ */
 import type { Pieces } from '../base/pieces.ts';
 import { programOf } from '../hosts/nodeProgram.ts';
 import { type CodeLens, mendingChange } from '../fuzzer/blame.ts';
@@ -24,15 +28,19 @@ import { YOURS } from './specTests/smallCluster.ts';
 import { isSentence, judgedStages, type LabTestId, labTestsOfPart, longTests, type OwnTestId, sentencesOfStage } from './testList.ts';
 import type { CodeHarm, CodeJudgement, JudgeRequest, TestFinding, TestMismatch, TestVerdict } from './testVerdict.ts';
 
-/** What can be known of code besides how it behaves. A program in another language has no lines. */
+/**
+ * Tells the grader what it needs to know about user code beyond its behaviour. JavaScript source, external programs and homework
+ * submissions each have their own implementation.
+ */
 export interface CodeReading {
   takesSnapshots(text: string): boolean;
-  /** Whether it keeps fields of its own on disk. */
+  /** Returns whether the code persists fields of its own, which the prepared disks of spec tests lack. */
   keepsMore?(text: string): boolean;
+  /** The means to trace the code and blame a line. Null if that is impossible, as for an external program. */
   readonly lens: CodeLens | null;
 }
 
-/** A prepared disk has these, or they start at nothing in any case. */
+/** Fields that a prepared disk either has, or that correctly start out empty. */
 const PREPARED = [
   'currentTerm',
   'votedFor',
@@ -46,19 +54,20 @@ const PREPARED = [
   'matchIndex',
 ];
 
+/** Inspects user code by loading it as JavaScript or TypeScript on this thread. */
 export const asJavaScript: CodeReading = {
   takesSnapshots: (text) => checkCode(text).snapshots,
   keepsMore: (text) => checkCode(text).runs && loadRaft(text).persistent.some((field) => !PREPARED.includes(field)),
   lens: { trace: traceEvent, rightTexts: [WHOLE_RAFT, SAVING_RAFT, SNAPSHOT_RAFT] },
 };
 
-/** About a second of one core, and half as much again once something is found. */
+/** The fuzzer's budget, in events: about a second on one core, plus half a second to find a shorter counterexample. */
 const RANDOM_BUDGET = { events: 70_000, polish: 50_000 };
 
-/** To trace an event, its run is made again up to there in one piece. */
+/** Later events aren't traced, because tracing replays the run up to the event without yielding. */
 const MOST_TRACED = 10_000;
 
-/** They take as long as all the others together, so their verdicts come last. */
+/** These lab tests take as long as all the others together, so they run last. */
 const SLOW: readonly LabTestId[] = ['Figure8', 'UnreliableAgree', 'Figure8Unreliable', 'ReliableChurn', 'UnreliableChurn'];
 
 const fieldOf: Partial<Record<TestMismatch['kind'], string>> = {
@@ -70,20 +79,23 @@ const fieldOf: Partial<Record<TestMismatch['kind'], string>> = {
   commitIndex: 'commitIndex',
 };
 
-/** The line that did the wrong thing, or else the one that decided: a wrong yes or no is the fault of its condition. */
+/**
+ * Picks the line to blame from the trace of the failing event: the line that made the wrong change, or else the condition that
+ * decided the step.
+ */
 function lineInTrace(mismatch: TestMismatch, trace: CodeTrace | null, text: string): number | null {
   const marks = trace?.marks ?? [];
   const didIt = (mark: CodeMark): boolean =>
     mark.kind === 'did'
       ? (mismatch.kind === 'timer' && mark.what === 'resetElectionTimer') || (mismatch.kind === 'applied' && mark.what === 'apply')
       : mark.kind === 'set' && mark.field.split(/[.[]/)[0] === fieldOf[mismatch.kind] && mark.from.text !== mark.to.text;
-  // A term is onMessage's business, and all else is that of the message's own handler, even if that does nothing yet.
+  // A wrong term is blamed on `onMessage`. Everything else is blamed on the handler for the message's type, even if it is still empty.
   const own = marks.findLastIndex(({ kind }) => kind === 'called');
   const [from, to] = mismatch.kind === 'term' && own > 0 ? [0, own] : [own, Infinity];
   const decided = trace?.decided ?? -1;
   const line = (marks.findLast(didIt) ?? marks[decided >= from && decided < to ? decided : from])?.line;
   if (line !== undefined) return line;
-  // No handler has run: the node has come back from a crash without something.
+  // No handler ran, so the node lost state in a restart. Blame the declaration of the persistent state.
   return text.split('\n').findIndex((each) => /\bpersistentState\b.*=/.test(each)) + 1 || null;
 }
 
@@ -98,7 +110,10 @@ function huntedFinding(found: Harm, run: Run, event: EventId): TestFinding {
   return { mismatch: { kind: 'hunted', found }, scene: 0, harm: harmOfFind(found), run, event, node, line: null };
 }
 
-/** Neither a pass nor a failure. There is no run to show, so the finding has an empty one. */
+/**
+ * Builds a skipped verdict for runs that show neither a pass nor a failure. There is no run to display, so the finding has an
+ * empty one.
+ */
 function inconclusiveVerdict(test: OwnTestId, evidence: HuntEvidence, code: ClusterCode): TestVerdict {
   const cluster = { ...freshCluster(3), code };
   const run: Run = { version: RUN_VERSION, seed: 1, cluster, network: defaultNetwork, disk: defaultDisk, commands: [] };
@@ -127,6 +142,7 @@ function breachOf({ finding }: TestVerdict): string | null {
   return finding?.mismatch.kind === 'property' ? finding.mismatch.violation.detail.kind : null;
 }
 
+/** Returns the failed verdict with the highest severity, or null. Among real failures of equal severity it prefers the shortest run. */
 function worstOf(verdicts: readonly TestVerdict[]): TestVerdict | null {
   return verdicts.reduce<TestVerdict | null>((worst, each) => {
     const [its, known] = [each.finding, worst?.finding ?? null];
@@ -157,9 +173,9 @@ class Judge {
     this.#takesSnapshots = reading.takesSnapshots(text);
   }
 
-  /** Gives the verdict its line, and keeps it. */
+  /** Adds the line to blame to a verdict, records the verdict, and returns it. */
   #told(verdict: TestVerdict): TestVerdict {
-    // A harmless violation shows in many runs, and gets one remark.
+    // A harmless violation shows up in many runs, so only the first test reports it as a remark.
     const breach = verdict.status === 'passed' ? breachOf(verdict) : null;
     const finding = breach !== null && this.verdicts.some((each) => breachOf(each) === breach) ? null : verdict.finding;
     const told =
@@ -181,7 +197,7 @@ class Judge {
       const passes = (other: string): boolean => passesScene(test, scene, this.#compiled({ ...code, text: other }));
       return mendingChange(text, lens.rightTexts, passes, traced)?.line ?? lineOfFaultyFunction(text, lens.rightTexts, passes, traced);
     }
-    // What a long run shows is mostly the late effect of a mistake, and its own event would name an innocent line.
+    // A long run usually fails well after the mistake, so its last event would blame an innocent line. Prefer a failed spec test.
     const isExplained = this.verdicts.some((each) => each.status === 'failed' && isSentence(each.test));
     if (isExplained) return null;
     const ours = lens.rightTexts.map(bareCode);
@@ -196,7 +212,7 @@ class Judge {
     return judged;
   }
 
-  /** Null: all nodes run the code, or its messages are like ours. */
+  /** Returns how the code's messages differ from the built-in core's. Null if they don't, or if all nodes run the code. */
   #otherFormat(): OtherFormat | null {
     if (this.#code.nodes === undefined) return null;
     if (this.#format === undefined) {
@@ -207,7 +223,10 @@ class Judge {
     return this.#format;
   }
 
-  /** A long test that fails between nodes with different messages is run again with the code on all nodes, and that run decides. */
+  /**
+   * Runs a long test. If it fails in a mixed cluster whose message formats differ, it is repeated with user code on all nodes,
+   * and that run decides.
+   */
   *#inOwnFormat(run: (judged: JudgedProgram) => Pieces<null, TestVerdict>): Pieces<null, TestVerdict> {
     const mixed = yield* run(this.#judged);
     const other = mixed.status === 'failed' ? this.#otherFormat() : null;
@@ -238,7 +257,7 @@ class Judge {
 
   *lab(): Pieces<TestVerdict | null, void> {
     const tests = Object.values(labTestsOfPart).flat();
-    // Code that talks without end would cost every further test all of its events.
+    // Once the nodes have exchanged messages without end, don't run further tests: each would use up its whole event budget.
     let endless = this.verdicts.find(({ finding }) => finding?.mismatch.kind === 'endless')?.finding ?? null;
     for (const test of [...tests.filter((each) => !SLOW.includes(each)), ...SLOW]) {
       if (labTests[test].start.snapshots === true && !this.#takesSnapshots) yield this.#told({ test, status: 'skipped', finding: null });
@@ -273,7 +292,10 @@ class Judge {
   }
 }
 
-/** Yields each verdict as it's known, the short tests' first, and null in between. The thread has to `allowCode`. */
+/**
+ * Runs all requested tests on user code. Yields each verdict as soon as it is known, short tests first, and yields null in
+ * between so that the caller can pause or cancel. The thread must have called `allowCode`.
+ */
 export function* judgeCode(request: JudgeRequest, reading = asJavaScript): Pieces<TestVerdict | null, CodeJudgement> {
   const judge = new Judge(request, reading);
   yield* judge.sentences(request);

@@ -1,4 +1,7 @@
-/** The run of one test: every property is watched, it can't go on for ever, and what goes wrong ends it with a finding. */
+/**
+ * Provides the base class for the simulated run of one grader test. It checks every invariant after every event, limits the
+ * number of events, and ends the test with a finding when something goes wrong.
+ */
 import { present } from '../base/assert.ts';
 import { createChecker } from '../checking/checker.ts';
 import { InlineHost, runOne } from '../hosts/inline/inlineHost.ts';
@@ -15,18 +18,27 @@ import type { ClusterCode, RunSetup } from '../trace/run.ts';
 import type { Breach, Violation } from '../trace/verdict.ts';
 import { type CodeHarm, harms, type TestFinding, type TestMismatch } from './testVerdict.ts';
 
-/** What is judged: somebody's code, or without it our core. It's compiled once for all runs. */
+/**
+ * The Raft implementation that a test runs: user code, or the built-in core if `code` is absent. It is compiled once and shared
+ * by all runs.
+ */
 export interface JudgedProgram {
   readonly code?: ClusterCode;
   readonly program: NodeProgram;
-  /** Replaces the seed of every run. */
+  /** If set, overrides the seed of every run. */
   readonly seed?: number | undefined;
 }
 
-/** The one key that tests write to. They append, so its value shows what a node has applied, how often, and in which order. */
+/**
+ * The only key that grader tests write to. They always append, so its value shows which commands a node has applied, how often,
+ * and in which order.
+ */
 export const LIST = 'list';
 
-/** Ends a test's run. Not an `Error`, whose stack would cost more than most tests. */
+/**
+ * Thrown to end a test early with a finding. It doesn't extend `Error`, because capturing a stack trace would take longer than
+ * most tests.
+ */
 export class TestEnded {
   readonly finding: TestFinding;
 
@@ -35,13 +47,14 @@ export class TestEnded {
   }
 }
 
+/** Returns whether the first severity is worse than the second. */
 export function isWorse(harm: CodeHarm, than: CodeHarm): boolean {
   return harms.indexOf(harm) > harms.indexOf(than);
 }
 
 /**
- * Whether a node's data lacks a committed command for good. Most violations only lead up to that: while one leader or one
- * log lacks a committed entry, other nodes still have it.
+ * Returns whether a violation shows that a committed command is permanently missing from a node's data. Most violations only lead
+ * up to that: while one leader or one log lacks a committed entry, other nodes still have it.
  */
 function showsLoss(detail: Breach): boolean {
   if (detail.kind === 'commitsOther' || detail.kind === 'appliesOther') {
@@ -53,11 +66,12 @@ function showsLoss(detail: Breach): boolean {
   return has === null || (typeof has === 'object' && typeof wanted === 'object' && has.length < wanted.length);
 }
 
+/** Classifies an invariant violation as `losesData` if a committed command is permanently lost, and as `unsafe` otherwise. */
 export function harmOfViolation({ detail }: Violation): CodeHarm {
   return showsLoss(detail) ? 'losesData' : 'unsafe';
 }
 
-/** The value that an entry appends; null: it's no client's, such as a new leader's empty entry, whatever that looks like. */
+/** Returns the value that a log entry appends to the tests' list. Returns null for any other entry, such as a new leader's no-op. */
 export function commandIn({ command }: Pick<Entry, 'command'>): string | null {
   const append: unknown = (command as { readonly append?: unknown } | null | undefined)?.append;
   return Array.isArray(append) ? String(append[1]) : null;
@@ -68,15 +82,19 @@ interface Blamed {
   readonly node: NodeId | null;
 }
 
+/**
+ * The simulated cluster of one grader test, with invariant checking and an event limit. Spec tests and lab tests extend it with
+ * their own operations.
+ */
 export class JudgedRun {
   readonly simulation: Simulation;
-  /** The first of the worst violations so far. */
+  /** The most severe violation so far, and the earliest among equals. Harmless violations don't count. */
   broken: { readonly violation: Violation; readonly harm: CodeHarm; readonly node: NodeId | null } | null = null;
-  /** All of them, the harmless ones too. */
+  /** All violations so far, including harmless ones. */
   readonly violations: Violation[] = [];
-  /** The first thing that is worth a remark, and fails no test. */
+  /** The first deviation that deserves a remark but doesn't fail the test. */
   remark: TestFinding | null = null;
-  /** The test hasn't come to its question yet. */
+  /** True while the test is still setting up the situation that it is about. */
   protected early = false;
   readonly #host: InlineHost;
   readonly #mostEvents: number;
@@ -89,7 +107,7 @@ export class JudgedRun {
     this.#mostEvents = mostEvents;
   }
 
-  /** Starts the nodes. `hear` is told of every event. */
+  /** Boots the nodes and attaches the checker. `onEvent` is called after every event. */
   protected begin(hear: (event: TraceEvent) => void): void {
     const { simulation } = this;
     try {
@@ -107,7 +125,7 @@ export class JudgedRun {
       if (event.error !== null) this.#stopped ??= event;
       for (const violation of checker.afterEvent(event, observed)) {
         this.violations.push(violation);
-        // Our core is held to every property.
+        // The built-in core must satisfy every invariant. User code may break those that a correct Raft needn't keep.
         if (cluster.code === undefined || !(isLeftOpen(violation) || isHarmless(violation))) this.#noteBroken(violation, event.node);
         else if (isHarmless(violation)) {
           this.remark ??= this.finding({ kind: 'property', violation }, 'differs', { event: event.id, node: event.node });
@@ -130,13 +148,13 @@ export class JudgedRun {
     return present(this.simulation.observed[Number(id.slice(1)) - 1], id);
   }
 
-  /** What a node has applied in this life, or has from a snapshot. */
+  /** Returns the values that a node has applied since its last start, including those restored from a snapshot. */
   applied(id: NodeId): readonly string[] {
     const list = this.seen(id).node?.dict.get(LIST);
     return typeof list === 'object' ? list : [];
   }
 
-  /** Does it, unless it can't be done now. */
+  /** Executes a command. Returns false, and does nothing, if the command isn't possible in the current state. */
   do(command: RunCommand): boolean {
     if (this.simulation.whyNot(command) !== null) return false;
     this.simulation.command(command);
@@ -144,7 +162,10 @@ export class JudgedRun {
     return true;
   }
 
-  /** One event, if one is due by then. */
+  /**
+   * Runs the next event if it is due by `until`, and returns whether there was one. Ends the test if a node stops or the event
+   * limit is reached.
+   */
   protected next(until: VirtualMs): boolean {
     const { simulation } = this;
     let isOver = simulation.eventCount >= this.#mostEvents;
@@ -167,14 +188,14 @@ export class JudgedRun {
     return { mismatch, scene: 0, harm, run: this.simulation.run(), ...at, line: null };
   }
 
-  /** The worst violation as a finding; null: every property has held. */
+  /** Returns the worst violation as a finding, or null if every invariant has held. */
   brokenFinding(): TestFinding | null {
     if (this.broken === null) return null;
     const { violation, harm, node } = this.broken;
     return this.finding({ kind: 'property', violation }, harm, { event: violation.event, node });
   }
 
-  /** A rule that was broken in a run in which a property broke too has done that harm. */
+  /** Raises a finding's severity to that of the worst violation in the same run, and attaches that violation. */
   withWorstHarm(finding: TestFinding): TestFinding {
     const { broken } = this;
     return broken !== null && isWorse(broken.harm, finding.harm) ? { ...finding, harm: broken.harm, broke: broken.violation } : finding;

@@ -1,6 +1,6 @@
 /**
- * Whether the code's messages differ from those of our nodes. If they do, a test that goes wrong in a mixed cluster proves
- * nothing about the code: it may wait for a field that our nodes never send.
+ * Detects whether user code's messages differ from those of the built-in core. If they do, a failure in a mixed cluster proves
+ * nothing about the code: it may be waiting for a field that built-in nodes never send.
  */
 import { ownFieldNames } from '../userCode/ownMessages.ts';
 import { type JudgedProgram, TestEnded } from './judgedRun.ts';
@@ -10,12 +10,12 @@ import { repairScenes } from './specTests/logScenes.ts';
 import { SmallCluster } from './specTests/smallCluster.ts';
 import type { FormatDifference, TestFinding } from './testVerdict.ts';
 
-/** Figure 2 has these, and code that runs among our nodes is given them. */
+/** Fields from Figure 2 that built-in nodes don't send, but that are added to their messages before user code receives them. */
 const SUPPLIED = ['candidateId', 'leaderId'];
 
 /**
- * Watches what the nodes send each other in runs that have every kind of request, with yes and no for an answer.
- * `everywhere`: the code on all nodes. Null: its messages are like ours.
+ * Returns how the code's messages differ from the built-in core's, or null if they don't. It observes test cases that produce
+ * every kind of request, both accepted and rejected. `onAllNodes` must run the user code on every node.
  */
 export function formatDifference(everywhere: JudgedProgram, takesSnapshots: boolean): FormatDifference | null {
   const fields = new Set<string>();
@@ -38,7 +38,7 @@ export function formatDifference(everywhere: JudgedProgram, takesSnapshots: bool
   return preVotes || fields.size > 0 ? { fields: [...fields], preVotes } : null;
 }
 
-/** Turns what went wrong among our nodes into the reason for skipping the test. */
+/** Converts a failure in a mixed cluster into a finding which says that the test was skipped because the message formats differ. */
 export function skippedForFormat({ scene, run, event, node }: TestFinding, difference: FormatDifference): TestFinding {
   return { mismatch: { kind: 'otherFormat', ...difference }, scene, harm: 'differs', run, event, node, line: null };
 }

@@ -1,9 +1,19 @@
-/** Which tests there are, in the order in which Raft is written. Names only, so that a page can list them before any has run. */
+/**
+ * Lists the grader's tests, in the order in which the course builds up Raft. It holds only their names, so that the page can show
+ * the list without loading the tests.
+ */
 
+/**
+ * The parts of the course, in order. The ids are public (`--stage`): 'stand' and 'vote' cover elections, 'copy' and 'repair'
+ * replication, 'forgotten' entries from earlier terms, and 'holdOut' stress tests.
+ */
 export const judgedStages = ['stand', 'vote', 'copy', 'repair', 'forgotten', 'disk', 'snapshots', 'holdOut'] as const;
 export type JudgedStage = (typeof judgedStages)[number];
 
-/** The tests of one sentence each. Those of a stage need only the functions of that stage and of the stages before it. */
+/**
+ * The spec tests of each part of the course. A spec test checks one sentence of Raft's specification, and needs only the
+ * functions written in its own part and earlier ones.
+ */
 export const sentencesOfStage = {
   stand: [
     'standsOnTimeout',
@@ -99,10 +109,12 @@ export const sentencesOfStage = {
   holdOut: ['leaderStays', 'everySize', 'largeNumbers', 'manyAtOnce', 'twiceAndBackwards', 'cutIntoGroups', 'catchesUpUnasked'],
 } as const satisfies Record<JudgedStage, readonly string[]>;
 
+/** The id of a spec test that belongs to the given part of the course. */
 export type SentenceOf<S extends JudgedStage> = (typeof sentencesOfStage)[S][number];
+/** The id of a spec test, which checks one sentence of Raft's specification. */
 export type SentenceId = SentenceOf<JudgedStage>;
 
-/** The tests of the Raft lab of MIT 6.5840, by part. */
+/** The names of the tests in the Raft lab of MIT 6.5840, grouped by the lab's parts. */
 export const labTestsOfPart = {
   '3A': ['InitialElection', 'ReElection', 'ManyElections'],
   '3B': [
@@ -132,15 +144,16 @@ export const labTestsOfPart = {
 export type LabPart = keyof typeof labTestsOfPart;
 export type LabTestId = (typeof labTestsOfPart)[LabPart][number];
 
-/** What is asked of many runs at once: they come out the same when made again, and no property breaks under random faults. */
+/** The tests that consist of many runs: `sameAgain` checks determinism, and `randomFaults` runs the fuzzer. */
 export const wholeTests = ['sameAgain', 'randomFaults'] as const;
 
-/** `kept`: a run that somebody has kept as a test. Its verdict has its name. */
+/** The id of any grader test. `kept` stands for every regression test that the user has saved; the verdict carries the test's name. */
 export type OwnTestId = SentenceId | LabTestId | (typeof wholeTests)[number] | 'kept';
 
-/** The tests that take seconds. They belong to the last stage, after its sentences. */
+/** The tests that take seconds instead of milliseconds. They belong to the last part of the course, after its spec tests. */
 export const longTests: readonly OwnTestId[] = [...Object.values(labTestsOfPart).flat(), ...wholeTests];
 
+/** Returns the part of the course that a test belongs to. Every test other than a spec test belongs to the last part. */
 export function stageOfTest(test: OwnTestId): JudgedStage {
   return judgedStages.find((stage) => (sentencesOfStage[stage] as readonly string[]).includes(test)) ?? 'holdOut';
 }

@@ -1,4 +1,4 @@
-/** What the judge is asked, and what it says, as data. The sentences are made in `i18n/en/ownTests.ts`. */
+/** Defines the grader's requests and results as plain data. `i18n/en/ownTests.ts` turns them into sentences. */
 import type { Harm, HuntEvidence, KeptFind } from '../fuzzer/huntFind.ts';
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
 import type { CodeSlip } from '../trace/code.ts';
@@ -7,75 +7,90 @@ import type { ClusterCode, Run } from '../trace/run.ts';
 import type { Violation } from '../trace/verdict.ts';
 import type { JudgedStage, OwnTestId } from './testList.ts';
 
+/** Says which user code to grade, and which tests to run on it. */
 export interface JudgeRequest {
-  /** With `nodes`, whichever they are, S2 runs the code among our own nodes. Without, all nodes run it. */
+  /**
+   * The code to grade. If `nodes` is set, to any value, S2 runs the code and the other nodes run the built-in core. Otherwise all
+   * nodes run it.
+   */
   readonly code: ClusterCode;
-  /** Left out: all of them. */
+  /** The parts of the course to test. Defaults to all of them. */
   readonly stages?: readonly JudgedStage[];
-  /** Only the tests of one sentence and the kept ones, which is fast enough for every keystroke. */
+  /** Runs only the spec tests and regression tests, which is fast enough for every keystroke. */
   readonly quick?: boolean;
+  /** The user's regression tests. */
   readonly kept?: readonly KeptTest[];
-  /** The seed of every run but the kept ones. Left out: the fixed seed that the editor uses. */
+  /** The seed for every run except the regression tests. Defaults to the fixed seed that the editor uses. */
   readonly seed?: number;
 }
 
-/** A run that once went wrong. It's made again with the code that is judged, and no property may break. */
+/** A failing run that the user saved as a test. It is replayed with the code being graded, and passes if the failure is gone. */
 export interface KeptTest {
   readonly name: string;
   readonly find: KeptFind;
 }
 
+/** The result of one grader test. */
 export interface TestVerdict {
   readonly test: OwnTestId;
-  /** Of a kept test. */
+  /** The name of a regression test. Absent for other tests. */
   readonly name?: string;
   /**
-   * `waiting`: the test didn't get as far as its question, since something else has to work first. `finding` says what.
-   * `skipped`: the code has no snapshots, or the test doesn't fit its way of doing things. Then `finding` says why.
+   * Besides passing or failing, a test can be:
+   * - `waiting`: the test couldn't set up its situation, because something else must work first. `finding` says what.
+   * - `skipped`: the code has no snapshots, or a legal design choice makes the test inapplicable. In the second case `finding`
+   *   says why.
    */
   readonly status: 'passed' | 'failed' | 'waiting' | 'skipped';
-  /** A test that has passed has one only as a remark: the code does something that the paper doesn't, and may. */
+  /** The details of the result. On a passed test it is a remark: the code deviates from the paper in a harmless way. */
   readonly finding: TestFinding | null;
 }
 
-/** From the mildest to the worst. */
+/** The severities of a test finding, from mildest to worst. `TestFinding.harm` explains them. */
 export const harms = ['differs', 'noProgress', 'unsafe', 'losesData'] as const;
 export type CodeHarm = (typeof harms)[number];
 
+/** What went wrong in a test, with the run that shows it and the event, node and line to blame. */
 export interface TestFinding {
   readonly mismatch: TestMismatch;
-  /** Which of its test's runs this is, from 0. */
+  /** The 0-based index of the test case within its test. */
   readonly scene: number;
   /**
-   * What this run shows. `differs`: from the paper, and nothing worse came of it. `unsafe`: a property broke. `losesData`: a
-   * node's data lacks a committed command for good.
+   * The severity of what this run shows:
+   * - `differs`: the code deviates from the paper, with no further consequence.
+   * - `noProgress`: something that should have happened didn't, or a node stopped.
+   * - `unsafe`: a safety property was violated.
+   * - `losesData`: a committed command is permanently missing from a node's data.
    */
   readonly harm: CodeHarm;
-  /** The property that broke in the same run, if the harm comes from that. */
+  /** The violation in the same run from which the severity derives, if any. */
   readonly broke?: Violation;
-  /** It happened before the test got to its question. */
+  /** True if it happened while the test was still setting up. */
   readonly isEarly?: boolean;
-  /** To be played on the stage, up to `event`. */
+  /** The run that shows the finding. The page can play it up to `event`. */
   readonly run: Run;
-  /** Where it went wrong. */
+  /** The event in which things went wrong. */
   readonly event: EventId;
   readonly node: NodeId | null;
-  /** The line to look at, from 1. */
+  /** The 1-based line of user code to blame, or null if unknown. */
   readonly line: number | null;
 }
 
-/** All verdicts of one request, in the order of the list. */
+/** The result of grading user code: all verdicts, in the order of the test list. */
 export interface CodeJudgement {
   readonly verdicts: readonly TestVerdict[];
-  /** The failed test whose run shows the worst harm, in the fewest events; null: no test failed. */
+  /** The failed test with the highest severity and the shortest run. Null if no test failed. */
   readonly worst: TestVerdict | null;
-  /** How many random runs were tried. */
+  /** The number of runs that the fuzzer tried. */
   readonly randomRuns: number;
-  /** How many of them were checked to their end and broke nothing. 0 unless the test with random faults has passed. */
+  /** The number of fuzzer runs that were checked to their end without a failure. 0 unless the fuzz test passed. */
   readonly cleanRuns: number;
 }
 
-/** How many tests have each status. `remarks` are among those that passed. `leftOut`: skipped for lack of snapshots, and not in `skipped`. */
+/**
+ * The number of tests with each status. `remarks` is a subset of `passed`. `leftOut` counts tests skipped because the code has no
+ * snapshots, which aren't included in `skipped`.
+ */
 export type TestTally = Readonly<Record<TestVerdict['status'] | 'remarks' | 'leftOut', number>>;
 
 export function tallyOf(verdicts: readonly TestVerdict[]): TestTally {
@@ -87,7 +102,7 @@ export function tallyOf(verdicts: readonly TestVerdict[]): TestTally {
   return tally;
 }
 
-/** Why a right Raft may be unable to get into the situation that a test asks about. */
+/** A legal design choice that can keep a correct Raft from reaching the situation that a test needs, so that the test is skipped. */
 export type UnfitReason =
   | 'refusedPreVote'
   | 'skipsTerms'
@@ -97,35 +112,36 @@ export type UnfitReason =
   | 'sendsNoSnapshot'
   | 'needsOwnEntries';
 
-/** How the code's messages differ from those of our nodes. */
+/** How the messages of user code differ from those of the built-in core. */
 export interface FormatDifference {
-  /** Fields that our nodes neither send nor read. */
+  /** The fields that the built-in core neither sends nor reads. */
   readonly fields: readonly string[];
-  /** Figure 2 has no pre-votes, and implementations disagree on which term their replies carry. */
+  /** True if the code sends pre-votes. Figure 2 has none, and implementations disagree on which term the replies carry. */
   readonly preVotes: boolean;
 }
 
+/** The index and term of the last entry in a log. */
 export interface LogEnd {
   readonly index: LogIndex;
   readonly term: Term;
 }
 
-/** What should have happened, and what did. Commands are named by the value that they append. */
+/** Describes what a test expected and what happened instead. Commands are identified by the value that they append. */
 export type TestMismatch = { [K in keyof MismatchValues]: { readonly kind: K } & Readonly<MismatchValues[K]> }[keyof MismatchValues];
 
 interface MismatchValues extends SmallMismatches, LabMismatches {
   property: { violation: Violation };
-  /** The node threw, or its code can't be run. */
+  /** The node's code threw an error or couldn't be loaded. */
   stopped: { node: NodeId; error: string; slip: CodeSlip | null };
-  /** The nodes answer each other without end. */
+  /** The nodes exchanged messages until the event limit was reached. */
   endless: { events: number };
-  /** What the search through random faults has found, or a kept run shows. */
+  /** The fuzzer or a regression test found a failure. */
   hunted: { found: Harm };
-  /** The test goes wrong among our nodes, and passes when all nodes run the code. */
+  /** The test fails in a cluster with built-in nodes, but passes when all nodes run the user code. */
   otherFormat: FormatDifference;
-  /** The search through random faults has no run to show, and too little evidence for a pass. */
+  /** The fuzzer found no counterexample, but has too little evidence for a pass. */
   inconclusive: { evidence: HuntEvidence };
-  /** The same run came out differently, from this event on. */
+  /** The code is non-deterministic: a replay of the same run differed from this event onwards. */
   unsteady: { made: 'again' | 'fromCheckpoint' };
 }
 
@@ -133,9 +149,9 @@ interface SmallMismatches {
   role: { node: NodeId; wanted: Role; got: Role };
   term: { node: NodeId; wanted: Term; got: Term };
   votedFor: { node: NodeId; wanted: NodeId | null; got: NodeId | null };
-  /** `logs`: they decide. */
+  /** `logs` is set if the vote should have been decided by comparing the two logs. */
   vote: { node: NodeId; candidate: NodeId; wanted: boolean; logs: { readonly candidate: LogEnd; readonly voter: LogEnd } | null };
-  /** `votes`: how many count, with its own. */
+  /** `votes` is the number of valid votes, including the node's own. */
   elected: { node: NodeId; wanted: boolean; votes: number; size: number };
   notElected: { node: NodeId };
   unsent: { node: NodeId; to: readonly NodeId[] };
@@ -148,7 +164,7 @@ interface SmallMismatches {
   commitIndex: { node: NodeId; wanted: LogIndex; got: LogIndex };
   snapshot: { node: NodeId; wanted: LogIndex; got: LogIndex };
   unanswered: { node: NodeId; command: string };
-  /** Nothing is wrong, and the test can't ask its question. */
+  /** Nothing is wrong, but the test doesn't apply to this code. */
   unfit: { node: NodeId; reason: UnfitReason };
 }
 
@@ -157,7 +173,7 @@ interface LabMismatches {
   leaderOfMinority: { node: NodeId };
   termsDiffer: { terms: readonly Term[] };
   noAgreement: { command: string; servers: number; ms: number };
-  /** `place`: among the clients' commands, from 1. */
+  /** Positions, here and in `place` below, are 1-based and count only client commands. */
   wrongPlace: { command: string; wanted: number; got: number | null };
   appliedTooSoon: { place: number };
   appliedOther: { node: NodeId; place: number; wanted: string; got: string };

@@ -1,22 +1,32 @@
-/** The course "Write Raft": its stages, one function at a time. What each step says is in i18n/en/courseTasks.ts. */
+/**
+ * Defines the steps of the course "Write Raft", in which a learner writes Raft one function at a time. The instructions for each
+ * step are in i18n/en/courseTasks.ts.
+ */
 import type { JudgedStage } from '../testList.ts';
 
+/** One step of the course: the functions that the learner writes or fixes, and the state in which they start. */
 export interface CourseStep {
   readonly id: string;
   readonly stage: JudgedStage;
-  /** The functions that it is about. The cursor begins in the first. */
+  /** The names of the functions to write. The cursor starts in the first. */
   readonly writes: readonly [string, ...string[]];
   /**
-   * `empty`: they are to be written. `flawed`: they're there, and something is wrong with them. `flawedUnlessWritten`: the same, but
-   * where the learner has written them before, it's their own.
+   * How the functions start out:
+   * - `empty`: as stubs.
+   * - `flawed`: complete, but with a planted bug.
+   * - `flawedUnlessWritten`: as the learner wrote them in an earlier step, or else with a planted bug.
    */
   readonly begins: 'empty' | 'flawed' | 'flawedUnlessWritten';
-  /** Its functions run when the node stands or leads, so in the step's cluster S2 asks for votes first. */
+  /** Set if the functions run on a candidate or leader. The step's example cluster then lets S2 start the first election. */
   readonly leads?: true;
-  /** Its tests ask only for a part of the function. So the learner's isn't used again until this step has finished it. */
+  /**
+   * Set if this step tests only part of the function. Names the later step that completes it; after that step, the version
+   * written here is no longer used.
+   */
   readonly finishedIn?: string;
 }
 
+/** All steps of the course, in the order in which a learner takes them. */
 export const courseSteps = [
   { id: 'stand', stage: 'stand', writes: ['onElectionTimeout'], begins: 'empty', leads: true },
   { id: 'count', stage: 'stand', writes: ['onRequestVoteReply', 'isMajority'], begins: 'empty', leads: true },
@@ -41,9 +51,10 @@ export const courseSteps = [
 ] as const satisfies readonly CourseStep[];
 
 export type CourseStepId = (typeof courseSteps)[number]['id'];
+/** A step from `courseSteps`, whose id is known at compile time. */
 export type KnownStep = CourseStep & { readonly id: CourseStepId };
 
-/** Null: there is none of this name. */
+/** Returns the course step with this id, or null if there is none. */
 export function courseStepOf(id: string): KnownStep | null {
   return courseSteps.find((step) => step.id === id) ?? null;
 }
@@ -52,7 +63,10 @@ export function stepsOfStage(stage: JudgedStage): readonly KnownStep[] {
   return courseSteps.filter((step) => step.stage === stage);
 }
 
-/** In these stages S2 is the learner's, and the other nodes are ours. From then on all five are theirs. */
+/**
+ * Returns whether, in this part of the course, only S2 runs the learner's code and the other nodes run the built-in core. In
+ * later parts all five nodes run the learner's code.
+ */
 export function isAmongOurs(stage: JudgedStage): boolean {
   return stage === 'stand' || stage === 'vote' || stage === 'copy' || stage === 'repair';
 }

@@ -1,6 +1,7 @@
 /**
- * The text that a step of the course begins with. It is always a whole Raft: ours, with the learner's functions from the steps that they
- * have passed, and with a gap or a flaw where the step is. Texts are taken apart by their top-level names.
+ * Builds the starter source for each step of the course. It is always a complete Raft: the reference, with the learner's
+ * functions from the steps already passed, and with a stub or a planted bug where the step's work is. Sources are split and
+ * recombined by their top-level declarations.
  */
 import { parser } from '@lezer/javascript';
 import { present } from '../../base/assert.ts';
@@ -9,15 +10,15 @@ import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import type { JudgedStage } from '../testList.ts';
 import { type CourseStep, courseSteps, stepsOfStage } from './courseSteps.ts';
 
-/** Top-level declarations by name, in their order, each with the comment above it. */
+/** The source of top-level declarations by name, in source order. Each includes the comment above it. */
 export type Declarations = Readonly<Record<string, string>>;
-/** What the learner wrote in the steps that they have passed, by the step's id. */
+/** The declarations that the learner wrote in each step they have passed, by step id. */
 export type WrittenSteps = Readonly<Record<string, Declarations | undefined>>;
 
 interface Declared {
   readonly from: number;
   readonly to: number;
-  /** Where a function's body opens; null: it's no function. */
+  /** The offset at which a function's body opens, or null if the declaration isn't a function. */
   readonly body: number | null;
 }
 
@@ -38,11 +39,15 @@ function declaredIn(text: string): ReadonlyMap<string, Declared> {
   return found;
 }
 
+/** Splits a source into its top-level declarations. It tolerates syntax errors. */
 export function declarationsOf(text: string): Declarations {
   return Object.fromEntries([...declaredIn(text)].map(([name, { from, to }]) => [name, text.slice(from, to)]));
 }
 
-/** Each takes the place of the one with its name. A new one goes before the one that follows it, or at the end. */
+/**
+ * Returns the source with each given declaration replacing the one of the same name. A new declaration is inserted before the
+ * next one in `declarations` that already exists, or else at the end.
+ */
 export function withDeclarations(text: string, declarations: Declarations): string {
   const places = declaredIn(text);
   const edits: { from: number; to: number; put: string }[] = [];
@@ -63,7 +68,10 @@ function only(declarations: Declarations, keeps: (name: string, text: string) =>
   return Object.fromEntries(Object.entries(declarations).filter(([name, text]) => keeps(name, text)));
 }
 
-/** What stands in an empty function: the shape of its messages, which the paper leaves open and our nodes have to understand. */
+/**
+ * The hints that fill each stub. They give the shape of the messages, which the paper leaves open but the built-in nodes must
+ * understand.
+ */
 const emptyBodies: Readonly<Record<string, string>> = {
   onElectionTimeout: `// Ask with node.send(peer, { type: 'RequestVote', term, lastLogIndex, lastLogTerm }).`,
   onRequestVoteReply: `// Keep the voters in node.votes, then call becomeLeaderIfElected(node).`,
@@ -87,7 +95,7 @@ const emptyBodies: Readonly<Record<string, string>> = {
 // onSnapshot shortens the log, and node.restore(snapshot) replaces my data.`,
 };
 
-/** What is wrong with our functions where a step begins with them: what they say, and what they say then. */
+/** The bugs planted in the reference functions, by step id, as search-and-replace pairs. */
 const flaws: Readonly<Record<string, readonly (readonly [was: RegExp, is: string])[]>> = {
   repair: [
     [/ The five steps are from Figure 2\./, ''],
@@ -118,12 +126,12 @@ const flaws: Readonly<Record<string, readonly (readonly [was: RegExp, is: string
   ],
 };
 
-/** The whole Raft that passes this stage. */
+/** Returns the source of the reference Raft that passes this part of the course. */
 export function solutionOfStage(stage: JudgedStage): string {
   return stage === 'snapshots' ? SNAPSHOT_RAFT : stage === 'disk' ? SAVING_RAFT : WHOLE_RAFT;
 }
 
-/** The same without any of the stage's saves. */
+/** Returns the part's reference source without its calls of `node.save()`. */
 function baseText(stage: JudgedStage): string {
   return solutionOfStage(stage).replaceAll(/^ +node\.save\(\);\n/gm, '');
 }
@@ -134,7 +142,7 @@ function emptied(text: string, name: string): string {
   return `${text.slice(from, present(body, `the body of ${name}`))}{\n${lines}\n  \n}`;
 }
 
-/** The step's functions as it begins with them when the learner has none. */
+/** Returns the step's functions as stubs or with their planted bugs. */
 function gapsOf({ id, stage, writes, begins }: CourseStep): Declarations {
   const base = baseText(stage);
   const ours = declarationsOf(base);
@@ -142,7 +150,7 @@ function gapsOf({ id, stage, writes, begins }: CourseStep): Declarations {
   return Object.fromEntries(writes.map((name) => [name, begins === 'empty' ? emptied(base, name) : flawed(name)]));
 }
 
-/** What the learner brings into this step. A later step's version of a function counts. */
+/** Returns the learner's declarations that carry over into this step. If several steps have a version of a function, the latest wins. */
 function broughtInto(step: CourseStep, written: WrittenSteps): Declarations {
   const before: readonly CourseStep[] = courseSteps.slice(
     0,
@@ -154,12 +162,16 @@ function broughtInto(step: CourseStep, written: WrittenSteps): Declarations {
       const isUnfinished = before.some((each) => each.id === finishedIn);
       return { ...all, ...only(written[id] ?? {}, (name) => !isUnfinished || !writes.includes(name)) };
     }, {});
-  // The text with snapshots saves on its own, and is a branch that the last stage doesn't build on.
+  // The snapshot source saves automatically, so it doesn't inherit from the disk part. It is also a side branch that the last
+  // part doesn't build on.
   const plain = brought(before.filter(({ stage }) => stage !== 'snapshots' && !(isShort && stage === 'disk')));
   return isShort ? { ...fitForSnapshots(plain), ...brought(before.filter(({ stage }) => stage === 'snapshots')) } : plain;
 }
 
-/** With a snapshot, an index is no longer a place in the list. So whatever looks into the log is ours there. */
+/**
+ * Keeps only the learner's declarations that still work with snapshots, where a log index is no longer an array position. It
+ * drops those that touch the log or differ in the snapshot reference, and any that use a dropped helper.
+ */
 function fitForSnapshots(theirs: Declarations): Declarations {
   const [plain, short] = [declarationsOf(WHOLE_RAFT), declarationsOf(SNAPSHOT_RAFT)];
   let fit = only(theirs, (name, text) => plain[name] === short[name] && !/\blog\b/.test(text.replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*/g, '')));
@@ -172,13 +184,14 @@ function fitForSnapshots(theirs: Declarations): Declarations {
   return fit;
 }
 
+/** Returns the source that a step starts with, given what the learner wrote in earlier steps. */
 export function startOfStep(step: CourseStep, written: WrittenSteps): string {
   const theirs = broughtInto(step, written);
   const gaps = only(gapsOf(step), (name) => step.begins !== 'flawedUnlessWritten' || !(name in theirs));
   return withDeclarations(baseText(step.stage), { ...theirs, ...gaps });
 }
 
-/** The text that the step began with, and our functions in place of the step's. */
+/** Returns a step's starter source with the step's functions replaced by their reference versions. */
 export function solutionOfStep({ stage, writes }: CourseStep, start: string): string {
   const ours = declarationsOf(solutionOfStage(stage));
   return withDeclarations(
@@ -187,7 +200,10 @@ export function solutionOfStep({ stage, writes }: CourseStep, start: string): st
   );
 }
 
-/** What of a text that has passed goes into later steps: the step's functions, and whatever else the learner has added or changed. */
+/**
+ * Extracts the declarations that carry over to later steps from a source that has passed: the step's functions, and anything else
+ * that the learner added or changed.
+ */
 export function writtenIn({ writes, begins }: CourseStep, start: string, text: string): Declarations {
   const given = declarationsOf(start);
   const isAlways = (name: string): boolean =>
@@ -195,7 +211,10 @@ export function writtenIn({ writes, begins }: CourseStep, start: string, text: s
   return only(declarationsOf(text), (name, declaration) => declaration !== given[name] || isAlways(name));
 }
 
-/** A step's text after the learner has changed an earlier step: what they haven't touched here follows, and all else stays. */
+/**
+ * Updates the learner's source for a step after its starter source has changed, because they edited an earlier step. Declarations
+ * that they haven't touched in this step are updated, and the rest are kept.
+ */
 export function broughtUpToDate(text: string, startBefore: string, start: string): string {
   if (text === startBefore) return start;
   const [theirs, before] = [declarationsOf(text), declarationsOf(startBefore)];
@@ -203,19 +222,25 @@ export function broughtUpToDate(text: string, startBefore: string, start: string
   return withDeclarations(text, changed);
 }
 
-/** For homework: a stage with all its gaps at once. The last stage stands for the whole Raft, of which no function is written. */
+/**
+ * Returns the starter source for homework on a whole part of the course, with all of the part's stubs and planted bugs at once.
+ * The last part means a complete Raft, so every function that the course has a stub for is a stub.
+ */
 export function startOfStage(stage: JudgedStage): string {
   if (stage !== 'holdOut') return withDeclarations(baseText(stage), Object.assign({}, ...stepsOfStage(stage).map(gapsOf)) as Declarations);
   const names = Object.keys(emptyBodies).filter((name) => declaredIn(WHOLE_RAFT).has(name));
   return withDeclarations(WHOLE_RAFT, Object.fromEntries(names.map((name) => [name, emptied(WHOLE_RAFT, name)])));
 }
 
-/** Without this line the page saves for the node, and the stage "Disk" has nothing to ask. */
+/**
+ * Returns whether the source sets `savesByHand = true`. Without that line state is saved automatically, and the disk part of the
+ * course has nothing to test.
+ */
 export function savesByHand(text: string): boolean {
   return /=\s*true\s*;?$/.test(declarationsOf(text)['savesByHand'] ?? '');
 }
 
-/** The first and last line of each of these functions, from 1. */
+/** Returns the first and last line (1-based) of each named declaration, including its comment. Unknown names are left out. */
 export function linesOf(text: string, names: readonly string[]): readonly (readonly [from: number, to: number])[] {
   const places = declaredIn(text);
   const line = (at: number): number => text.slice(0, at).split('\n').length;
@@ -225,7 +250,7 @@ export function linesOf(text: string, names: readonly string[]): readonly (reado
   });
 }
 
-/** The same for texts that differ only in comments and white space. */
+/** Removes all comments and white space, so that two sources can be compared by their code alone. */
 export function bareCode(text: string): string {
   let [bare, at] = ['', 0];
   typed.parse(text).iterate({

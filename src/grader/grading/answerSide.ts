@@ -1,4 +1,7 @@
-/** The thread that runs a student's code. It plays the tests only to get the nodes' inputs, and writes down what the nodes reply. */
+/**
+ * Implements the thread that runs a student's submission during homework grading. It runs the tests only to generate the nodes'
+ * inputs, and records each node's reply for the grader thread. Its own verdicts are discarded.
+ */
 import type { Pieces } from '../../base/pieces.ts';
 import { clonePrng } from '../../base/prng.ts';
 import { failureOf } from '../../hosts/host.ts';
@@ -17,10 +20,13 @@ import { asJavaScript, judgeCode } from '../judgeCode.ts';
 import { type AnswerOrder, type AnswerTraits, labelOf, readingOf } from './gradingProtocol.ts';
 import { ReplyWriter } from './writeReplies.ts';
 
-/** A batch ends at the first yield after this many lines. */
+/** A batch ends at the first yield after this many lines have been written. */
 const BATCH_LINES = 2000;
 
-/** Freezes all that two nodes, or two lives of a node, could share. It can't be undone. */
+/**
+ * Freezes everything that user code could use to share state between nodes, or across a restart, and disables the function
+ * constructors. It can't be undone.
+ */
 export function lockDownThread(): void {
   removeFunctionConstructors();
   freezeBuiltIns();
@@ -29,7 +35,10 @@ export function lockDownThread(): void {
 
 const compiled = onceEach((text) => compileText(text));
 
-/** One process of a node: a module instance of its own, and what the grader knows of its memory. */
+/**
+ * One node between a start and the next crash. It has its own instance of the code, and `shadow` tracks the state that the grader
+ * has been sent.
+ */
 interface NodeLife {
   readonly program: NodeProgram;
   readonly shadow: PatchedMemory;
@@ -44,18 +53,18 @@ function recordedProgram(code: ClusterCode, rules: Rules, writer: ReplyWriter): 
       const program = freshProgram();
       const node = program.create(start);
       if (node.code === undefined) return node;
-      // The grader begins with what the node's disk holds, too.
+      // The grader also starts from the node's disk, so the first patch is relative to that.
       const shadow = shadowOf(createNode({ ...start, prng }, paperRules));
       lives.set(node, { program, shadow });
       writer.started(labelOf(node.id, start), node.own !== undefined, takePatch(node, shadow));
       return node;
     },
     step(node, input) {
-      // A node from a checkpoint has had no `create`.
+      // A node restored from a checkpoint hasn't been through `create`.
       const life = lives.get(node) ?? { program: freshProgram(), shadow: shadowOf(node) };
       lives.set(node, life);
       if (node.code === undefined) return life.program.step(node, input);
-      // `RegExp.lastMatch` is the one piece of state that freezing leaves.
+      // Reset `RegExp.lastMatch`, the only shared state that freezing doesn't protect.
       /^/.test('');
       try {
         const outcome = life.program.step(node, input);
@@ -74,7 +83,7 @@ function traitsOf(text: string): AnswerTraits {
   return { snapshots, savesByHand, keepsMore: asJavaScript.keepsMore?.(text) ?? false };
 }
 
-/** Returns the function that replies to each order with a batch of lines. */
+/** Creates the message handler of the submission thread. Each call runs the tests further, and returns the next batch of reply lines. */
 export function serveAnswer(): (order: AnswerOrder) => string {
   const writer = new ReplyWriter();
   let tests: Pieces<unknown, unknown> | null = null;
@@ -86,7 +95,7 @@ export function serveAnswer(): (order: AnswerOrder) => string {
     }
     allowCode((code, rules) => recordedProgram(code, rules, writer));
     while (tests !== null && writer.lineCount < BATCH_LINES) {
-      // To fill the memory again in each further test would take minutes, and the grade is known.
+      // Stop after running out of memory: the grade is settled, and filling the memory in every further test would take minutes.
       if (tests.next().done === true || writer.isOutOfMemory) tests = null;
       writer.endPiece();
     }

@@ -1,4 +1,7 @@
-/** The thread that grades. It has the simulation, the disks, the checkers and the verdicts, and never loads a student's code. */
+/**
+ * Implements the thread that grades homework. It runs the simulation, disks and checkers and produces the verdicts, but never
+ * loads the student's code: nodes act out the replies that the submission thread recorded.
+ */
 import type { Pieces } from '../../base/pieces.ts';
 import { allowCode, CoreProgram, type NodeProgram } from '../../hosts/nodeProgram.ts';
 import { applyPatch } from '../../hosts/worker/memoryPatch.ts';
@@ -14,12 +17,12 @@ import { BadReply, ReplyReader } from './readReplies.ts';
 
 const NO_OUTCOME: Outcome = { sendNow: [], persist: [], sendAfterPersist: [], replies: [], notes: [], deadline: null };
 
-/** One pass through the tests, which goes as far as the batches so far allow. */
+/** One pass through the tests. It advances as far as the batches received so far allow. */
 class GradingPass {
   readonly #traits: AnswerTraits;
   readonly #tests: Pieces<unknown, CodeJudgement>;
   #reader: ReplyReader;
-  /** A host takes whatever a step throws for the node's own error, so what has to end the pass is noted here. */
+  /** Why the pass must end. It is stored instead of thrown, because a host treats any exception in a step as the node's own error. */
   #ended: Error | 'outOfMemory' | null = null;
 
   constructor(request: JudgeRequest, reader: ReplyReader) {
@@ -28,7 +31,10 @@ class GradingPass {
     this.#tests = judgeCode(request, readingOf(this.#traits));
   }
 
-  /** @throws BadReply */
+  /**
+   * Runs the tests on one batch of replies. Returns the report, or null if more batches are needed.
+   * @throws BadReplyError
+   */
   read(reader: ReplyReader): GraderReport | null {
     this.#reader = reader;
     allowCode((code, rules) => this.#program(code, rules));
@@ -44,7 +50,10 @@ class GradingPass {
     return null;
   }
 
-  /** Nodes that run the core are run here. The others begin with their disk, and change as their replies say. */
+  /**
+   * Creates the grader's node program. Built-in nodes run here. User nodes start from their disk, and then change as their
+   * recorded replies say.
+   */
   #program({ nodes, ...code }: ClusterCode, rules: Rules): NodeProgram {
     const core = new CoreProgram(rules);
     return {
@@ -78,14 +87,17 @@ class GradingPass {
     throw stop;
   }
 
-  /** What `takeOver` does to a node on the answer's thread. */
+  /** Mirrors what `switchToUserCode` did to the node on the submission thread. */
   #takeOver(node: RaftNode): void {
     const own = { fields: [], changes: 0, snapshots: this.#traits.snapshots };
     Object.assign(node, { own, options: { ...node.options, preVote: false, checkQuorum: false } });
   }
 }
 
-/** Returns the function that takes each order. That throws if the lines aren't those of the run that the grader makes. */
+/**
+ * Creates the message handler of the grader thread. The handler throws if the recorded replies don't match the run that the
+ * grader simulates.
+ */
 export function serveGrader(): (order: GraderOrder) => GraderReport | null {
   let request: JudgeRequest | null = null;
   let pass: GradingPass | null = null;

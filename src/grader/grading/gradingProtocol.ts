@@ -1,8 +1,13 @@
 /**
- * What the two threads of a grading tell each other. README.md in this folder explains the design.
+ * Defines the messages between the two threads that grade homework: one runs the student's submission, and the other decides the
+ * verdicts. README.md in this folder explains the design.
  *
- * The answer's thread writes batches of lines. The first line of all is the code's `AnswerTraits`. Then comes one line for
- * each start and each input of a node that runs the code, and an empty line wherever `judgeCode` yields.
+ * The submission thread writes batches of lines. The very first line holds the `SubmissionTraits`. After that there is one line
+ * of JSON for each start and each input of a user node, and an empty line wherever `gradeUserCode` yields:
+ *
+ *   {"snapshots":false,"savesByHand":false,"keepsMore":false}
+ *   {"to":"S1 start 0","runs":true,"patch":{…}}
+ *   {"to":"S1 campaign 0","runs":true,"patch":{…},"outcome":{…}}
  */
 import type { NodeInput } from '../../raft/contract.ts';
 import type { NodeStart } from '../../raft/node.ts';
@@ -10,30 +15,43 @@ import type { NodeId } from '../../raft/types.ts';
 import type { CodeReading } from '../judgeCode.ts';
 import type { JudgeRequest, TestVerdict } from '../testVerdict.ts';
 
-/** What the tests need to know of the code, besides its behaviour. */
+/** The features of a student's code that the grader needs to know, but can't inspect because it never loads the code. */
 export interface AnswerTraits {
   readonly snapshots: boolean;
   readonly savesByHand: boolean;
-  /** It keeps fields of its own on disk. */
+  /** True if the code persists fields of its own, beyond those of Figure 2. */
   readonly keepsMore: boolean;
 }
 
-/** A request begins a pass through the tests, and null asks for more of it. The reply is the next batch. */
+/**
+ * A message to the submission thread. A request starts a pass through the tests, and null continues it. The reply is the next
+ * batch of lines.
+ */
 export type AnswerOrder = JudgeRequest | null;
 
-/** A request begins a pass through the tests, and a string is the next batch. The reply is a `GraderReport`, or null until there is one. */
+/**
+ * A message to the grader thread. A request starts a pass through the tests, and a string is the next batch of lines. The reply
+ * is a `GraderReport`, or null until the tests are finished.
+ */
 export type GraderOrder = JudgeRequest | string;
 
+/** The grader thread's final result: the verdicts, or the news that the submission ran out of memory. */
 export type GraderReport =
-  /** Only a skipped test keeps its finding, which tells it from one that is left out for lack of snapshots. */
+  /** Findings are dropped, except on skipped tests, where having one distinguishes them from tests left out for lack of snapshots. */
   { readonly is: 'graded'; readonly verdicts: readonly TestVerdict[]; readonly traits: AnswerTraits } | { readonly is: 'outOfMemory' };
 
-/** Names the input that a line replies to. */
+/**
+ * Returns a label for a node's input, such as `S1 timer 150`. Each reply line carries one, so the grader can verify that both
+ * threads simulate the same run.
+ */
 export function labelOf(node: NodeId, input: NodeInput | NodeStart): string {
   return `${node} ${'kind' in input ? input.kind : 'start'} ${input.now}`;
 }
 
-/** Without a lens: to blame a line, the code would have to be run. */
+/**
+ * Builds a code inspector from the traits that the submission thread reported. It can't blame lines, because that would mean
+ * running the code.
+ */
 export function readingOf({ snapshots, keepsMore }: AnswerTraits): CodeReading {
   return { takesSnapshots: () => snapshots, keepsMore: () => keepsMore, lens: null };
 }

@@ -1,8 +1,11 @@
-/** What a worker or a process does that has been started for one side of a grading. */
+/** Provides the entry point for a worker or process that runs one side of homework grading. */
 import { lockDownThread, serveAnswer } from './answerSide.ts';
 import { serveGrader } from './graderSide.ts';
 
-/** Returns the function that makes the reply to each order. */
+/**
+ * Creates the message handler for one side of homework grading: `answer` runs the student's submission, and `grader` decides the
+ * verdicts. Exceptions are returned as `{ error }`. For `answer`, this also locks down the thread for good.
+ */
 export function serveGrading(role: 'answer' | 'grader'): (order: unknown) => { readonly reply: unknown } | { readonly error: string } {
   if (role === 'answer') lockDownThread();
   const serve = role === 'answer' ? serveAnswer() : serveGrader();

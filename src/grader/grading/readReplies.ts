@@ -1,7 +1,9 @@
 /**
- * Reads the lines of writeReplies.ts as a stranger's data. A line can say only what a node may say of itself: its own Raft state, its
- * own writes and its own messages. It can't change the cluster's members or options, or send in another node's name. What the
- * checkers compare has to have its type, since a comparison with anything else is false and would hide a violation.
+ * Parses the lines produced by writeReplies.ts, treating them as untrusted input.
+ *
+ * A line may only describe what a node controls: its own Raft state, disk writes and messages. It can't change the cluster's
+ * members or options, or send a message in another node's name. Every value that the checkers compare is type-checked, because a
+ * comparison with a value of another type is always false and would hide a violation.
  */
 import type { MemoryPatch } from '../../hosts/worker/memoryPatch.ts';
 import { commandIn, isRecord, isWhole } from '../../userCode/ownEntries.ts';
@@ -12,14 +14,15 @@ import type { Entry } from '../../raft/types.ts';
 import type { CodeSlip } from '../../trace/code.ts';
 import type { AnswerTraits } from './gradingProtocol.ts';
 
-/** The answer's thread wrote something that no node could have. */
+/** Thrown when the submission thread sends a line that no real node could have produced. */
 export class BadReply extends Error {
   override readonly name = 'BadReply';
 }
 
+/** A user node's validated reply to one input: either an error, or its state changes and outcome. */
 export type NodeReply =
   | { readonly error: string; readonly slip: CodeSlip | undefined }
-  /** `outcome`: null for a start. */
+  /** `runs` is true if the user code has loaded. `outcome` is null for the reply to a start. */
   | { readonly runs: boolean; readonly patch: MemoryPatch; readonly outcome: Outcome | null };
 
 type Fields = Record<string, unknown>;
@@ -63,7 +66,7 @@ const isSnapshot = shape({ lastIncludedIndex: isWhole, lastIncludedTerm: isWhole
 const isEntry = shape({ index: isWhole, term: isWhole, written: optional(isPacked) });
 const isTraits = shape({ snapshots: isFlag, savesByHand: isFlag, keepsMore: isFlag });
 
-/** The fields of a node's memory that its code decides. */
+/** The scalar fields of a `RaftNode` that user code may set. */
 const SCALARS: Readonly<Record<string, Check>> = {
   currentTerm: isWhole,
   votedFor: orNull(isText),
@@ -94,7 +97,7 @@ const PATCH_PARTS: Readonly<Record<string, Check>> = {
   ),
 };
 
-/** Every other field of a message is a whole number. */
+/** The message fields with a type other than a whole number. */
 const MESSAGE_FIELDS: Readonly<Record<string, Check>> = {
   entries: Array.isArray,
   data: isText,
@@ -123,7 +126,7 @@ function demand(holds: boolean, what: string): void {
   if (!holds) throw new BadReply(`The code’s thread sent ${what}.`);
 }
 
-/** The fields of `given` that `checks` names. All others are dropped. */
+/** Validates and returns the fields of `given` that `checks` lists. All other fields are dropped. */
 function picked(given: Fields, checks: Readonly<Record<string, Check>>): Fields {
   const fields: Fields = {};
   for (const name in given) {
@@ -134,7 +137,10 @@ function picked(given: Fields, checks: Readonly<Record<string, Check>>): Fields 
   return fields;
 }
 
-/** Reads one batch. Every method throws BadReply. */
+/**
+ * Reads and validates one batch of node replies from the submission thread. Every method throws `BadReplyError` for a line that
+ * is malformed or unexpected.
+ */
 export class ReplyReader {
   readonly #lines: readonly string[];
   readonly #entries: Entry[] = [];
@@ -159,7 +165,7 @@ export class ReplyReader {
     this.#at += 1;
   }
 
-  /** The reply of `node` to the input that `label` names. */
+  /** Reads the next line, which must be the reply of `node` to the input identified by `label`. */
   reply(node: RaftNode, label: string): NodeReply {
     const { to, error, slip, runs, patch, outcome } = this.#next();
     demand(to === label, 'a reply to another input');
@@ -177,7 +183,7 @@ export class ReplyReader {
     try {
       value = JSON.parse(this.#lines[this.#at] ?? '');
     } catch {
-      // It's reported below.
+      // Invalid JSON leaves `value` null, which is rejected below.
     }
     this.#at += 1;
     demand(isRecord(value), 'no line of JSON where one was due');
@@ -210,7 +216,7 @@ export class ReplyReader {
     if (type === 'AppendEntries') message['entries'] = this.#list(message['entries'], (prevLogIndex as number) + 1);
   }
 
-  /** Entries with consecutive indexes, from `first` on if that is given. */
+  /** Reads a list of entries. Their indexes must be consecutive, and start at `first` if that is given. */
   #list(given: unknown, first: number | null): Entry[] {
     demand(Array.isArray(given), 'no list of entries');
     const entries = (given as unknown[]).map((item) => (typeof item === 'number' ? this.#entries[item] : this.#entry(item)));

@@ -1,19 +1,20 @@
-/** Writes what a node did as lines of JSON. readReplies.ts reads them. */
+/** Serialises what the nodes of a student's submission do as lines of JSON, for the grader thread. readReplies.ts parses them. */
 import type { NodeFailure } from '../../hosts/host.ts';
 import type { MemoryPatch } from '../../hosts/worker/memoryPatch.ts';
 import type { Outcome } from '../../raft/contract.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { Entry } from '../../raft/types.ts';
 
-/** Of one batch. More would use up the memory of the page, which passes it on. */
+/** The size limit for one batch. A larger one could exhaust the memory of the page, which relays it. */
 const BATCH_CHARACTERS = 100_000_000;
 
+/** Collects the replies of user nodes as lines of JSON, and hands them out in batches. */
 export class ReplyWriter {
-  /** A node has stopped because it used too much memory. */
+  /** True once any node has stopped because it used too much memory. */
   isOutOfMemory = false;
   #lines: string[] = [];
   #characters = 0;
-  /** An entry is written out once in a batch. After that it's its number: how many others were written out before it. */
+  /** Numbers the entries written in this batch, from 0. Each entry is written in full once, and referred to by its number after that. */
   readonly #numbers = new Map<Entry, number>();
 
   get lineCount(): number {
@@ -31,12 +32,15 @@ export class ReplyWriter {
     this.#lines.push('');
   }
 
-  /** `runs`: the code has loaded, and has taken the node over. */
+  /** Writes a node's reply to being started. `runs` is true if the user code loaded and now controls the node. */
   started(to: string, runs: boolean, patch: MemoryPatch): void {
     this.line({ to, runs, patch: this.#patch(patch) });
   }
 
-  /** Lists of entries are numbered in the order in which the reader meets them. */
+  /**
+   * Writes a node's reply to an input. The order of the fields matters: entries must be numbered in the order in which the reader
+   * parses them.
+   */
   stepped(to: string, outcome: Outcome, patch: MemoryPatch): void {
     this.line({
       to,
@@ -64,7 +68,7 @@ export class ReplyWriter {
     return batch;
   }
 
-  /** The code's own variables and its random numbers are of no use to the grader. */
+  /** Strips what the grader doesn't need from a patch: the user's private state, the source, the options and the random generator. */
   #patch({ scalars, log, prng: _prng, ...patch }: MemoryPatch): object {
     const { own: _own, code: _code, options: _options, ...shown } = scalars ?? {};
     return { ...patch, scalars: shown, log: log && { ...log, entries: this.#entries(log.entries) } };

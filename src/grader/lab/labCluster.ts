@@ -1,9 +1,11 @@
 /**
- * What the Raft lab of MIT 6.5840 tests with, on virtual time: servers by number, connect and disconnect, crash and start,
- * Start, nCommitted, one. Every property is checked on the way, and what the lab's applier checks.
+ * Ports the test harness of the Raft lab of MIT 6.5840 to virtual time. Servers are numbered, and can be connected, disconnected,
+ * crashed and restarted. Methods such as one(), wait() and nCommitted() keep the lab's names. Every invariant is checked along
+ * the way, as is the lab's own check that all servers apply the same commands.
  *
- * Two things differ, so that no right Raft fails. An index counts the clients' commands, and not a new leader's empty
- * entry. And a Raft that is slower or more talkative than the lab allows gets a remark, if it comes to the right end.
+ * Two things differ from the lab, so that no correct Raft fails. Indexes count only client commands, and not a new leader's
+ * no-op. And a Raft that is slower or sends more than the lab allows gets a remark instead of a failure, provided that it reaches
+ * the right result.
  */
 import { createPrng, nextBelow, type Prng } from '../../base/prng.ts';
 import type { Message } from '../../raft/messages.ts';
@@ -13,25 +15,29 @@ import { freshCluster, type RunSetup } from '../../trace/run.ts';
 import { commandIn, type JudgedProgram, JudgedRun, LIST } from '../judgedRun.ts';
 import type { TestMismatch } from '../testVerdict.ts';
 
-/** The lab's RaftElectionTimeout: within this time a new leader should be there. */
+/** The MIT lab's `RaftElectionTimeout`: the time within which a new leader should have been elected. */
 export const ELECTION_MS = 1000;
 
-/** The lab's SnapShotInterval: each server takes a snapshot whenever this many more entries are applied. */
+/** The MIT lab's `SnapShotInterval`: each server takes a snapshot whenever it has applied this many more entries. */
 export const SNAPSHOT_INTERVAL = 10;
 
-/** What a slow Raft gets on a reliable network, after the lab's own time is up: back by an entry a heartbeat, and forward again. */
+/**
+ * The extra time that a slow Raft gets, on a reliable network, after the lab's limit. It allows for backing up one entry per
+ * heartbeat, and then catching up at the same rate.
+ */
 const PATIENCE = { ms: 10_000, msPerEntry: 300 };
 const MOST_EVENTS = 400_000;
 
+/** The cluster size and network conditions that an MIT lab test starts with. */
 export interface LabStart {
   readonly size: number;
   readonly unreliable?: boolean;
   readonly snapshots?: boolean;
-  /** No message overtakes another on its link. */
+  /** If true, messages on a link are never reordered. */
   readonly inOrder?: boolean;
 }
 
-/** One of a test's threads: it yields how long it sleeps, in virtual milliseconds. */
+/** The equivalent of a goroutine in an MIT lab test: a generator that yields the virtual milliseconds to sleep. */
 export type LabTask<T = void> = Generator<number, T, undefined>;
 
 interface Started {
@@ -42,37 +48,44 @@ interface Started {
 function setupOf({ size, inOrder = false }: LabStart, seed: number): RunSetup {
   return {
     seed,
-    // A heartbeat ten times a second is the lab's limit.
+    // The lab allows at most ten heartbeats a second.
     cluster: freshCluster(size, { electionTimeoutMs: [300, 600], heartbeatMs: 100, noOpOnElection: false }),
     network: { mode: 'timed', latencyMs: [0, 1], loss: 0, duplicate: 0, reorder: !inOrder },
     disk: { fsyncMs: [0, 0] },
   };
 }
 
+/** A simulated cluster with the operations and assertions that the MIT lab's tests use. */
 export class LabCluster extends JudgedRun {
   readonly servers: readonly number[];
-  /** Requests (no replies) so far. */
+  /** The number of requests sent so far, not counting replies. */
   requests = 0;
-  /** Size of all messages so far; counted from when it's first set. */
+  /** The total size of the messages sent. Counting starts when a test sets this to 0. */
   bytes: number | null = null;
-  /** How many times a server has taken its state from a snapshot. */
+  /** The number of times that a server has restored its state from a snapshot. */
   restored = 0;
-  /** Two of three replies take up to 2.2 s longer. */
+  /** If true, two out of three replies are delayed by up to 2.2 s. */
   longReordering = false;
   readonly #start: LabStart;
   readonly #prng: Prng;
   readonly #connected: boolean[];
-  /** How many commands each server has applied in this life, and what was applied by whoever was first. */
+  /**
+   * The number of commands that each server has applied since its last start. The next field holds the command that was first
+   * applied at each index.
+   */
   readonly #counts: number[];
   readonly #agreed: string[] = [];
   #disagreed: TestMismatch | null = null;
   readonly #waiting = new Map<NodeId, { readonly state: string; readonly count: number }>();
   readonly #toCompact: NodeId[] = [];
   readonly #toDelay: number[] = [];
-  /** Tasks that `together` is to run besides its own. */
+  /** Spawned tasks that `runConcurrently` hasn't picked up yet. */
   readonly #spawned: LabTask<unknown>[] = [];
   #isUnreliable = false;
-  /** How many commands are overdue. Until they are committed, the network is reliable whatever the test has asked for. */
+  /**
+   * The number of commands that have exceeded the lab's time limit. Until they commit, the network is reliable regardless of the
+   * test's setting.
+   */
   #overdue = 0;
 
   constructor(start: LabStart, judged: JudgedProgram, seed: number) {
@@ -115,17 +128,20 @@ export class LabCluster extends JudgedRun {
     else if (this.#start.snapshots === true && intervalOf(applied.length) > intervalOf(before)) this.#toCompact.push(node);
   }
 
-  /** A whole number in [0, bound). */
+  /** Returns a random integer in [0, bound). */
   random(bound: number): number {
     return nextBelow(this.#prng, bound);
   }
 
-  /** Size of the largest log on a disk, as JSON. */
+  /** The size of the largest log on any disk, as JSON. */
   get logBytes(): number {
     return Math.max(...this.simulation.observed.map(({ disk }) => JSON.stringify(disk.log.entries).length));
   }
 
-  /** Lets time pass; false: `most` events weren't enough. A broken property doesn't end the test, since worse may come of it. Lost data does. */
+  /**
+   * Runs the simulation until `time`. Returns false if it reached the given number of events first. Data loss ends the test at
+   * once, but other violations don't, because something worse may follow.
+   */
   runTo(time: number, most: number): boolean {
     for (let events = 0; events < most; events += 1) {
       if (!this.next(time)) return true;
@@ -141,7 +157,7 @@ export class LabCluster extends JudgedRun {
     return false;
   }
 
-  /** Runs tasks side by side until all have ended. Of two that wake at one moment, the one listed first goes first. */
+  /** Runs tasks concurrently until all have finished. Tasks that wake at the same time run in the order listed. */
   *together(tasks: readonly LabTask<unknown>[]): LabTask {
     let waiting = tasks.map((task) => ({ task, at: this.now }));
     while (waiting.length > 0) {
@@ -154,7 +170,7 @@ export class LabCluster extends JudgedRun {
     }
   }
 
-  /** Within `together`: one task more, which the caller doesn't wait for. */
+  /** Adds a task to the enclosing `runConcurrently`, without making the caller wait for it. */
   spawn(task: LabTask<unknown>): void {
     this.#spawned.push(task);
   }
@@ -181,13 +197,13 @@ export class LabCluster extends JudgedRun {
     return this.seen(this.id(server)).status === 'up';
   }
 
-  /** Kills the servers; they are cut off as well, until they are connected. */
+  /** Crashes the servers, and disconnects them too. */
   crash(...servers: readonly number[]): void {
     this.disconnect(...servers);
     for (const server of servers) this.do({ type: 'crash', node: this.id(server) });
   }
 
-  /** New processes from the disks (killing the old ones first), connected. */
+  /** Crashes the servers if they are up, restarts them from their disks, and connects them. */
   restart(...servers: readonly number[]): void {
     this.crash(...servers);
     for (const server of servers) this.do({ type: 'restart', node: this.id(server) });
@@ -213,7 +229,10 @@ export class LabCluster extends JudgedRun {
     return this.seen(this.id(server)).node?.role === 'leader';
   }
 
-  /** Hands a command to the server; null when it is no leader. */
+  /**
+   * Submits a command to a server, like the lab's `Start`. Returns its expected index and the term, or null if the server isn't a
+   * leader.
+   */
   propose(server: number, command: string | number): Started | null {
     if (!this.leads(server)) return null;
     const to = this.id(server);
@@ -222,13 +241,16 @@ export class LabCluster extends JudgedRun {
     if (node === null) return null;
     const open = node.log.entries.slice(node.lastApplied - node.log.snapshotIndex) as readonly Entry[];
     const commands = open.map(commandIn).filter((each) => each !== null);
-    // A leader may gather commands, and put them into its log with its next heartbeat.
+    // A leader may batch commands, and append them only with its next heartbeat.
     const gathered = commands.at(-1) === String(command) ? 0 : this.#gathered(to, open.length + node.lastApplied);
     const index = this.applied(to).length + commands.length + gathered;
     return { index, term: node.currentTerm };
   }
 
-  /** Counts one more command that a leader has taken since its log got to `lastIndex`. */
+  /**
+   * Counts one more command that the leader has accepted without appending it, and returns how many there are since its log
+   * reached `lastIndex`.
+   */
   #gathered(leader: NodeId, lastIndex: number): number {
     const state = `${lastIndex} in ${this.seen(leader).node?.currentTerm}`;
     const known = this.#waiting.get(leader);
@@ -237,7 +259,7 @@ export class LabCluster extends JudgedRun {
     return count;
   }
 
-  /** How many servers have applied something at `index`, and what. */
+  /** Returns how many servers have applied a command at `index`, and which command it is. */
   nCommitted(index: number): { count: number; command: string | null } {
     const count = this.#counts.filter((each) => each >= index).length;
     return { count, command: count === 0 ? null : (this.#agreed[index - 1] ?? null) };
@@ -257,7 +279,10 @@ export class LabCluster extends JudgedRun {
     if (got > most) this.remark ??= this.finding({ kind: 'overLimit', what, most, got: Math.round(got) }, 'differs');
   }
 
-  /** The leader of the newest term among the connected servers. The lab allows 5 s for one to be there. */
+  /**
+   * Waits for a leader among the connected servers, and returns the one with the highest term. Taking longer than the lab's 5 s
+   * earns a remark.
+   */
   *checkOneLeader(): LabTask<number> {
     const began = this.now;
     for (let round = 0; round < 30; round += 1) {
@@ -271,7 +296,7 @@ export class LabCluster extends JudgedRun {
     return this.fail({ kind: 'noLeader', ms: this.now - began }, 'noProgress');
   }
 
-  /** The term that all connected servers have to agree on. */
+  /** Asserts that all connected servers have the same term, and returns it. */
   checkTerms(): number {
     const terms = [...new Set(this.servers.filter((server) => this.isConnected(server)).map((server) => this.term(server)))];
     return terms.length === 1 ? (terms[0] ?? 0) : this.fail({ kind: 'termsDiffer', terms }, 'differs');
@@ -282,7 +307,10 @@ export class LabCluster extends JudgedRun {
     if (leader !== undefined) this.fail({ kind: 'leaderOfMinority', node: this.id(leader) }, 'differs');
   }
 
-  /** Has `command` committed on at least this many servers, and gives its index. The lab allows 10 s, and 2 s without `retry`. */
+  /**
+   * Submits `command`, waits until at least `servers` servers have applied it, and returns its index. The lab allows 10 s, or 2 s
+   * without `retry`.
+   */
   *one(command: string | number, servers: number, retry: boolean): LabTask<number> {
     const began = this.now;
     const allowed = retry ? 10_000 : 2000;
@@ -302,7 +330,7 @@ export class LabCluster extends JudgedRun {
       }
       if (!isTaken) yield 50;
       for (const waited = this.now; isTaken && this.now - waited < (isOverdue ? 10_000 : 2000); yield 20) {
-        // A leader that gathers commands gives them their places later, so the command is looked for by its value.
+        // Look the command up by value, because a leader that batches commands assigns their indexes later.
         const index = this.#agreed.indexOf(String(command), known) + 1;
         if (index === 0 || this.nCommitted(index).count < servers) continue;
         if (isOverdue) {
@@ -316,7 +344,10 @@ export class LabCluster extends JudgedRun {
     return this.fail({ kind: 'noAgreement', command: String(command), servers, ms: this.now - began }, 'noProgress');
   }
 
-  /** The command at `index` once this many servers have it; null when a term above `startTerm` shows that they may never. */
+  /**
+   * Waits until `servers` servers have applied the command at `index`, and returns it. Returns null if a term above `startTerm`
+   * appears, since the command may then never commit.
+   */
   *wait(index: number, servers: number, startTerm: number | null): LabTask<string | null> {
     const began = this.now;
     for (let round = 0, pause = 10; round < 30 && this.nCommitted(index).count < servers; round += 1) {
@@ -334,7 +365,7 @@ function intervalOf(applied: number): number {
   return Math.floor((applied + 1) / SNAPSHOT_INTERVAL);
 }
 
-/** Messages without entries count the same, whatever their fields are called. */
+/** Estimates a message's size. All small messages count as 100 bytes, so that the length of field names doesn't matter. */
 function sizeOf(message: Message): number {
   const { length } = JSON.stringify(message);
   return length > 1000 ? length : 100;

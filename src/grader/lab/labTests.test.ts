@@ -1,4 +1,4 @@
-/** The lab's tests on our own core, which also has to keep within the lab's limits. */
+/** Runs the MIT lab's tests on the built-in core, which must also stay within the lab's limits on time and messages. */
 import { expect, test } from 'vitest';
 import { finish } from '../../base/pieces.ts';
 import { programOf } from '../../hosts/nodeProgram.ts';

@@ -1,7 +1,11 @@
-/** The tests of the Raft lab of MIT 6.5840 (2025), parts 3A to 3D, by their names. They judge somebody's code, and our own core too. */
+/**
+ * Ports the tests of the Raft lab of MIT 6.5840 (2025), parts 3A to 3D, under their original names. They grade user code, and
+ * also test the built-in core.
+ */
 import type { LabTestId } from '../testList.ts';
 import { ELECTION_MS, type LabCluster, type LabStart, type LabTask, SNAPSHOT_INTERVAL } from './labCluster.ts';
 
+/** One test of the MIT lab: the cluster that it starts with, and its script. */
 export interface LabTest {
   readonly start: LabStart;
   readonly play: (lab: LabCluster) => LabTask;
@@ -16,12 +20,15 @@ function numbering(): () => number {
   return () => (last += 1);
 }
 
-/** How long both Figure 8 tests rest between two blows. */
+/** Returns how long the two Figure 8 tests sleep between faults, in ms. */
 function rest(c: LabCluster): number {
   return c.random(1000) < 100 ? c.random(ELECTION_MS / 2) : c.random(13);
 }
 
-/** Clients that propose all the time while servers come and go. What they saw committed has to be there in the end. */
+/**
+ * Runs clients that propose continuously while servers crash, restart and disconnect. Every command that was applied must still
+ * be there at the end.
+ */
 function* churn(c: LabCluster): LabTask {
   let over = false;
   const next = numbering();
@@ -55,14 +62,14 @@ function* churn(c: LabCluster): LabTask {
   c.restart(...c.servers.filter((server) => !c.isUp(server)));
   c.connect(...c.servers);
   yield ELECTION_MS;
-  // Each server is compared with the first that applied an index, so all five having the last command settles the rest.
+  // Each server is compared with the first that applied an index, so once all five have the last command, they agree on all earlier ones.
   yield* c.one('the last', 5, true);
 }
 
-/** The lab's MAXLOGSIZE. Its entries are a little smaller than ours, as JSON. */
+/** The lab's MAXLOGSIZE. Its entries are a little smaller than the JSON entries here. */
 const MAX_LOG_BYTES = 2000;
 
-/** What the lab calls snapcommon: a server is away while the others take snapshots, and has to catch up when it is back. */
+/** Builds the test that the lab calls `snapcommon`: a server is away while the others take snapshots, and must catch up when it returns. */
 function snapshots(away: 'disconnect' | 'crash' | null, unreliable: boolean): LabTest {
   return lab({ size: 3, unreliable, snapshots: true }, function* (c) {
     const next = numbering();
@@ -87,7 +94,10 @@ function snapshots(away: 'disconnect' | 'crash' | null, unreliable: boolean): La
   });
 }
 
-/** All servers crash and come back. The index may not fall: the snapshot and the log after it were both on disk. */
+/**
+ * Restarts all servers, and checks that the next command's index hasn't decreased. The snapshot and the log after it must both
+ * have been on disk.
+ */
 function* survivesAllCrashing(c: LabCluster, next: () => number): LabTask {
   const before = yield* c.one(next(), 3, true);
   c.restart(...c.servers);
@@ -96,7 +106,7 @@ function* survivesAllCrashing(c: LabCluster, next: () => number): LabTask {
   if (index <= before) c.expectPlace(command, index, before + 1);
 }
 
-/** Makes up to five attempts, 3 s apart, at something that a change of term spoils. An attempt says whether it got through. */
+/** Makes up to five attempts, 3 s apart, at something that needs a stable term. `attempt` returns false if the term changed. */
 function* inOneTerm(c: LabCluster, attempt: (leader: number) => LabTask<boolean>): LabTask {
   for (let left = 4; ; left -= 1) {
     const leader = yield* c.checkOneLeader();
@@ -109,7 +119,10 @@ function* inOneTerm(c: LabCluster, attempt: (leader: number) => LabTask<boolean>
   }
 }
 
-/** The leader gets all these commands at once, and every server applies them, in any order. False: the term has changed. */
+/**
+ * Submits all commands to the leader at once, and checks that every server applies them, in any order. Returns false if the term
+ * changed.
+ */
 function* agreeOnAll(c: LabCluster, leader: number, commands: readonly number[]): LabTask<boolean> {
   const term = c.term(leader);
   const [first] = commands.map((command) => c.propose(leader, command));
@@ -125,6 +138,7 @@ function* agreeOnAll(c: LabCluster, leader: number, commands: readonly number[])
   );
 }
 
+/** The scripts of all MIT lab tests, by name. */
 export const labTests: Record<LabTestId, LabTest> = {
   InitialElection: lab(3, function* (c) {
     const leader = yield* c.checkOneLeader();
@@ -170,7 +184,7 @@ export const labTests: Record<LabTestId, LabTest> = {
     yield* c.one(99, 3, false);
     c.bytes = 0;
     for (let index = 2; index < 12; index += 1) c.expectPlace(index, yield* c.one(String(index).padEnd(5000, 'x'), 3, false), index);
-    // Each command goes to each peer once.
+    // Each command should be sent to each peer only once.
     c.atMost('bytes', c.bytes, 3 * 10 * 5000 + 50_000);
   }),
   FollowerFailure: lab(3, function* (c) {
@@ -216,7 +230,7 @@ export const labTests: Record<LabTestId, LabTest> = {
     yield 2 * ELECTION_MS;
     c.expectUnapplied(2);
     c.connect(...c.servers);
-    // The majority may have elected one of its own, and the entry at 2 may be gone.
+    // The majority may have elected a new leader, which would have discarded the entry at index 2.
     c.expectPlace(30, c.propose(yield* c.checkOneLeader(), 30)?.index, 2, 3);
     yield* c.one(1000, 5, true);
   }),
@@ -227,7 +241,7 @@ export const labTests: Record<LabTestId, LabTest> = {
     yield* c.one(101, 3, true);
     const first = yield* c.checkOneLeader();
     c.disconnect(first);
-    // An old leader that takes commands for nothing.
+    // The disconnected leader accepts commands that can never commit.
     for (const command of [102, 103, 104]) c.propose(first, command);
     yield* c.one(103, 2, true);
     const second = yield* c.checkOneLeader();
@@ -374,7 +388,7 @@ export const labTests: Record<LabTestId, LabTest> = {
   SnapshotInit: lab({ size: 3, unreliable: true, snapshots: true }, function* (c) {
     const next = numbering();
     for (let i = 0; i <= SNAPSHOT_INTERVAL; i += 1) yield* c.one(next(), 3, true);
-    // What is written after the first crash must not write the snapshot away.
+    // The second crash checks that writes after the first one didn't erase the snapshot.
     yield* survivesAllCrashing(c, next);
     yield* survivesAllCrashing(c, next);
   }),

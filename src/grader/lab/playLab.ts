@@ -1,4 +1,4 @@
-/** Plays a test of the lab, and makes a run of it again to see that it comes out the same. */
+/** Runs one test of the MIT lab, and checks that user code is deterministic by replaying such a run. */
 import type { Pieces } from '../../base/pieces.ts';
 import { InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
@@ -11,12 +11,13 @@ import { type LabTest, labTests } from './labTests.ts';
 
 export interface PlayedLab {
   readonly cluster: LabCluster;
-  /** Why it has failed; null: it has passed. */
+  /** Why the test failed, or null if it passed. */
   readonly finding: TestFinding | null;
 }
 
 const EVENTS_OF_PIECE = 500;
 
+/** Runs one test of the MIT lab to its end. Yields regularly, so that the caller can pause or cancel. */
 export function* playLab(
   { start, play }: LabTest,
   judged: JudgedProgram,
@@ -42,7 +43,7 @@ export function* playLab(
 }
 
 const CHECKPOINTS = 5;
-/** Enough for some elections and crashes, however talkative the code is. */
+/** The number of events to compare. It covers several elections and crashes, however many messages the code sends. */
 const MOST_COMPARED = 3000;
 
 function outline({ time, node, sent, persist, replies, error }: TraceEvent): string {
@@ -50,8 +51,10 @@ function outline({ time, node, sent, persist, replies, error }: TraceEvent): str
 }
 
 /**
- * Whether a run with crashes comes out the same when it's made again, and when it goes on from the middle. The second shows
- * what the first can't: state outside the node, which a checkpoint doesn't hold.
+ * Checks that the code is deterministic, and returns a finding for the first event that differs, or null.
+ *
+ * A run with crashes is replayed from the start, and then resumed from several checkpoints. Resuming reveals what a full replay
+ * can't: state kept outside the node, which a checkpoint doesn't contain.
  */
 export function* unsteadiness(judged: JudgedProgram): Pieces<null, TestFinding | null> {
   const first: string[] = [];
@@ -61,7 +64,7 @@ export function* unsteadiness(judged: JudgedProgram): Pieces<null, TestFinding |
   const run = cluster.simulation.run();
   const checkpoints: SimulationState[] = [];
   const every = Math.ceil(first.length / CHECKPOINTS);
-  /** The first event that differs. */
+  /** Runs the simulation, and returns the first event that differs from the original run. */
   const compare = (simulation: Simulation, host: InlineHost, keeps: boolean): TraceEvent | undefined => {
     const differing: TraceEvent[] = [];
     simulation.onEvent((event) => {

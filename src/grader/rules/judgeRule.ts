@@ -1,4 +1,7 @@
-/** The verdict on one rule: its table first, then a run in which the difference shows. It runs people's code, so it's a job of the sandbox. */
+/**
+ * Grades a learner's implementation of a single Raft rule. It compares the function with the reference on a table of cases, and
+ * then looks for a run that shows the consequence of any difference. It executes user code, so the page runs it as a sandbox job.
+ */
 import { present } from '../../base/assert.ts';
 import type { Pieces } from '../../base/pieces.ts';
 import { hunt } from '../../fuzzer/hunt.ts';
@@ -14,50 +17,64 @@ import { type RuleTable, tableOf, type WrittenRule } from './ruleCases.ts';
 import { exerciseOf, type RuleExercise } from './ruleExercises.ts';
 import { type AskedCase, askedIn, firstHarm, type RuleHarm } from './ruleHarm.ts';
 
+/** Asks to grade a learner's source, `text`, as the implementation of `rule`. */
 export interface RuleRequest {
   readonly rule: string;
   readonly text: string;
-  /** The known run that is on the stage. It stays there if it can. */
+  /** The name of the known run that is on screen. It is tried first, so that the screen doesn't change needlessly. */
   readonly shown: string | null;
 }
 
-/** A run for the stage. */
+/** A run that illustrates the verdict on a rule, to be shown on the stage. */
 export interface RuleScene {
-  /** Of a known run; null: the hunt has found it. */
+  /** The name of the known run, or null if the fuzzer found this one. */
   readonly name: string | null;
   readonly run: Run;
-  /** Where the stage stands, and where the run ends. */
+  /** The event at which to show the run. `events` is the run's length. */
   readonly event: EventId;
   readonly events: EventId;
+  /** The most instructive call of the rule in this run. */
   readonly asked: AskedCase | null;
+  /** What goes wrong in this run, or null if nothing does. `hunted` marks a failure that the fuzzer found. */
   readonly harm: RuleHarm | { readonly kind: 'hunted'; readonly found: Harm } | null;
 }
 
+/** The result of grading a learner's implementation of one rule. */
 export type RuleVerdict =
-  /** The text can't be loaded. */
+  /** The source can't be loaded. */
   | { readonly is: 'broken' }
-  /** It stops in one of the cases. */
+  /** The function throws an error for one of the cases. */
   | { readonly is: 'slip'; readonly slip: CodeSlip }
-  /** It returns nothing. The scene is the paper's, just before a node needs the rule. */
+  /** The function has no `return` yet. The run uses the reference rule, and stops just before a node needs it. */
   | { readonly is: 'unwritten'; readonly scene: RuleScene }
   | { readonly is: 'right'; readonly table: RuleTable; readonly scene: RuleScene }
-  /** `hunted`: how many random runs were tried, since the known ones showed no harm. */
+  /** `hunted` is the fuzzer's progress. It is null if a known run already shows a failure. */
   | { readonly is: 'wrong'; readonly table: RuleTable; readonly scene: RuleScene; readonly hunted: RuleHunt | null };
 
+/** The progress of fuzzing for a run in which a wrong rule causes a failure. */
 export interface RuleHunt {
   readonly runs: number;
   readonly isOver: boolean;
-  /** It's over, and its runs don't show that there is no harm. Otherwise `runs` then counts those that were checked to their end. */
+  /**
+   * True if fuzzing has ended with too little evidence that the rule is harmless. Once it has ended, `runs` counts only the runs
+   * that were checked to their end.
+   */
   readonly isInconclusive?: boolean;
 }
 
-/** A few seconds of one core. */
+/** The fuzzer's budget, in events: a few seconds on one core. */
 const HUNT_BUDGET = { events: 200_000, polish: 20_000 };
-/** The learner's countsVote isn't told what it needs to count pre-votes, so that mustn't be held against it. */
+/**
+ * The setup for fuzzing `countsVote`. The learner's version isn't given the argument that it would need for pre-votes, so they
+ * are switched off.
+ */
 const WITHOUT_PRE_VOTE = { cluster: freshCluster(5), network: defaultNetwork, disk: defaultDisk };
 const RUNS_BETWEEN_NEWS = 50;
 
-/** Yields the verdict as soon as the table has one, and again as the hunt goes on. The thread has to `allowCode`. */
+/**
+ * Grades a learner's implementation of one rule. If the rule is wrong but no known run shows a failure, it yields provisional
+ * verdicts while the fuzzer looks for one. The thread must have called `allowCode`.
+ */
 export function* judgeRule(request: RuleRequest, budget = HUNT_BUDGET): Pieces<RuleVerdict | null, RuleVerdict> {
   const exercise = present(exerciseOf(request.rule), `the rule ${request.rule}`);
   const code: ClusterCode = { text: request.text, rule: exercise.rule };
@@ -69,7 +86,7 @@ export function* judgeRule(request: RuleRequest, budget = HUNT_BUDGET): Pieces<R
     const { name, run, events, asked, harm } = firstHarm(exercise, written, request.shown ?? undefined);
     const event = harm?.kind === 'broken' ? harm.violation.event : harm === null ? (asked?.event ?? events) : events;
     const scene: RuleScene = { name, run: withCode(run, code), event, events, asked, harm };
-    // A run can ask a case that the table lacks.
+    // A run may call the rule with arguments that the table doesn't cover.
     if (table.wrong === null && harm !== null && asked?.isRight === false)
       return { is: 'wrong', table: { ...table, of: table.of + 1, wrong: asked }, scene, hunted: null };
     if (table.wrong === null) return { is: 'right', table, scene };
@@ -101,7 +118,10 @@ export function* judgeRule(request: RuleRequest, budget = HUNT_BUDGET): Pieces<R
   }
 }
 
-/** The exercise's first run with the paper's rule. The text is part of it, and no node runs it. */
+/**
+ * Returns the exercise's first run with the reference rule, stopped just before the rule is needed. The run carries the learner's
+ * source, but no node executes it.
+ */
 function sceneBefore(exercise: RuleExercise, code: ClusterCode): RuleScene {
   const { name, run, events, asked } = firstHarm(exercise, paperRules[exercise.rule] as WrittenRule);
   const event = (asked?.event ?? events) - 1;

@@ -1,4 +1,7 @@
-/** The runs in which a learner's rule is tried. They're named one by one, since the sandbox's script holds all that is imported here. */
+/**
+ * Lists the scenarios in which a learner's rule is tried. They are imported one by one instead of as the whole library, because
+ * everything imported here is bundled into the sandbox's script.
+ */
 import { present } from '../../base/assert.ts';
 import addNode from '../../scenarios/library/add-node.json' with { type: 'json' };
 import appendRefusedConflict from '../../scenarios/library/append-refused-conflict.json' with { type: 'json' };
@@ -63,11 +66,11 @@ const shipped: Readonly<Record<string, unknown>> = {
   'writes-term-and-vote-apart': writesTermAndVoteApart,
 };
 
-/** x and y are set to 1 in term 1, and then to `later` in that term. */
+/** Builds a log of four entries: x and y are set in term 1, and set again in term `later`. */
 const logWith = (later: number): LogDocument[] =>
   [1, later].flatMap((term) => ['x', 'y'].map((key) => ({ term, set: [key, `${term}`] as const })));
 
-/** For common mistakes that neither the zoo nor the library shows. */
+/** Scenarios for common mistakes that neither the known bugs nor the library demonstrate. */
 const ownRuns: Readonly<Record<string, ScenarioDocument>> = {
   'old-tail': {
     version: 1,
@@ -139,7 +142,7 @@ const ownRuns: Readonly<Record<string, ScenarioDocument>> = {
   },
 };
 
-/** Its scenario document, as a file would have it. */
+/** Returns the scenario document of a known run, as the JSON that a file would contain. */
 export function knownRunText(name: string): string {
   return JSON.stringify(present(shipped[name] ?? ownRuns[name], `the run ${name}`));
 }

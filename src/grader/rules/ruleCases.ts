@@ -1,35 +1,36 @@
-/** A learner's rule beside the paper's, case by case. */
+/** Compares a learner's implementation of a rule with the reference implementation, case by case. */
 import { Slipped } from '../../userCode/guards.ts';
 import { paperRules } from '../../raft/rules.ts';
 import type { Json } from '../../trace/scenario.ts';
 import type { RuleExercise } from './ruleExercises.ts';
 
-/** What somebody wrote for a rule, as the core calls it. It throws Slipped. */
+/** An implementation of a Raft rule with untyped arguments, as the core calls it. A learner's version may throw `UserCodeError`. */
 export type WrittenRule = (...args: readonly unknown[]) => unknown;
 
-/** One time that a rule is asked. */
+/** One call of a rule: its arguments, the learner's result and the expected result. */
 export interface RuleCase {
   readonly args: readonly Json[];
-  /** What the learner's rule returns, as JavaScript would write it. */
+  /** The learner's result, formatted as a JavaScript literal. */
   readonly gives: string;
-  /** What the paper's does. */
+  /** The reference implementation's result, in the same format. */
   readonly wanted: string;
   readonly isRight: boolean;
 }
 
+/** Summarises how a learner's rule did on the exercise's cases: it got `right` cases correct, out of `of`. */
 export interface RuleTable {
   readonly right: number;
   readonly of: number;
-  /** The first case that is wrong; null: none is. */
+  /** The first incorrect case, or null if all are correct. */
   readonly wrong: RuleCase | null;
-  /** Which of the exercise's mistakes it is in every case; null: none. */
+  /** The index of the exercise's known mistake that gives the same results in every case, or null if none does. */
   readonly mistake: number | null;
 }
 
-/** Characters of an answer that are shown. */
+/** The maximum length of a formatted result, in characters. */
 const SHOWN_MOST = 120;
 
-/** An answer that the core can't work with, such as 2.5 nodes. It's wrong like any other. */
+/** Stands in for a rule's result that the core can't use, such as a quorum of 2.5 nodes. It counts as an ordinary wrong result. */
 export class UnusableAnswer {
   readonly text: string;
 
@@ -38,7 +39,10 @@ export class UnusableAnswer {
   }
 }
 
-/** @throws Slipped, unless the slip is the answer itself */
+/**
+ * Calls a rule and returns its result, or an `InvalidRuleResult` if the core couldn't use it.
+ * @throws UserCodeError for any other error in the learner's code
+ */
 export function answerOf(written: WrittenRule, args: readonly unknown[]): unknown {
   try {
     return written(...args);
@@ -48,7 +52,10 @@ export function answerOf(written: WrittenRule, args: readonly unknown[]): unknow
   }
 }
 
-/** Asks `written` every case. @throws Slipped */
+/**
+ * Runs a rule on all cases of an exercise, and compares it with the reference and with the known mistakes.
+ * @throws UserCodeError
+ */
 export function tableOf(exercise: RuleExercise, written: WrittenRule): RuleTable {
   const cases: readonly (readonly unknown[])[] = exercise.cases;
   const answers = cases.map((args) => answerOf(written, args));
@@ -66,6 +73,7 @@ export function tableOf(exercise: RuleExercise, written: WrittenRule): RuleTable
   };
 }
 
+/** Compares a rule's result for the given arguments with that of the reference implementation. */
 export function caseOf(exercise: RuleExercise, args: readonly unknown[], answer: unknown): RuleCase {
   const wanted = (paperRules[exercise.rule] as WrittenRule)(...args);
   return {
@@ -76,7 +84,7 @@ export function caseOf(exercise: RuleExercise, args: readonly unknown[], answer:
   };
 }
 
-/** The rule's numbers by the names that the learner sees. */
+/** Maps the arguments of a rule call to the parameter names that the learner sees. */
 export function inHand({ parameters }: RuleExercise, args: readonly Json[]): Readonly<Record<string, Json>> {
   const facts = parameters.startsWith('{') ? (args[0] as Readonly<Record<string, Json>>) : null;
   const names = parameters.match(/\w+/g) ?? [];
@@ -87,6 +95,7 @@ function meaningOf({ meaning }: RuleExercise, answer: unknown, args: readonly un
   return literal(meaning === undefined ? answer : (meaning as WrittenRule)(answer, ...args));
 }
 
+/** Formats a rule's argument or result as a JavaScript literal, truncated if it is long. */
 export function shown(value: unknown): string {
   const text = literal(value);
   return text.length > SHOWN_MOST ? `${text.slice(0, SHOWN_MOST)}…` : text;

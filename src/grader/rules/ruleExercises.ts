@@ -1,38 +1,41 @@
 /**
- * "One rule": twenty functions of raft/rules.ts for a learner to write. Each has the cases in which the core can ask it,
- * small ones first, and the mistakes that people are known to make. Their sentences are in i18n/en/ruleTasks.ts.
+ * Defines the "One rule" exercises: twenty functions from raft/rules.ts for a learner to write. Each lists the arguments that the
+ * core can call it with, small values first, and the mistakes that people are known to make. The instructions are in
+ * i18n/en/ruleTasks.ts.
  */
 import type { HardState, Rules, TruncationFacts } from '../../raft/rules.ts';
 
-/** An implementation that had a mistake. */
+/** Cites a real Raft implementation that once had a given mistake. */
 export interface SeenIn {
   readonly system: string;
-  /** Its issue or pull request. */
+  /** The issue or pull request that reports it. */
   readonly where?: string;
-  /** Year and month. */
+  /** The date of the report. */
   readonly when?: readonly [year: number, month: number];
 }
 
+/** A known wrong implementation of a rule, and the real systems that had it. */
 export interface RuleMistake<R extends keyof Rules = keyof Rules> {
   readonly name: string;
   readonly decides: Rules[R];
   readonly seenIn: readonly SeenIn[];
 }
 
+/** An exercise in which a learner writes one rule of Raft, with its solution, test cases and known mistakes. */
 export interface RuleExercise<R extends keyof Rules = keyof Rules> {
   readonly rule: R;
-  /** As they stand between the function's brackets. */
+  /** The function's parameter list, as source. */
   readonly parameters: string;
-  /** The body of a right answer. */
+  /** The body of a correct solution. */
   readonly solution: string;
-  /** The body of a mistake that is easy to make, for a class to look at. */
+  /** The body of a plausible but wrong solution, for discussion in class. */
   readonly tempting: string;
   readonly cases: readonly Readonly<Parameters<Rules[R]>>[];
-  /** Where different answers have the same effect: what this one comes to. */
+  /** Normalises a result before comparison, for rules where different results have the same effect. */
   readonly meaning?: (answer: unknown, ...args: Parameters<Rules[R]>) => unknown;
-  /** The commonest first. */
+  /** The known mistakes, most common first. */
   readonly mistakes: readonly RuleMistake<R>[];
-  /** Runs of knownRuns.ts in which the rule matters. The first one is on the stage to begin with. */
+  /** The names of scenarios in knownRuns.ts in which the rule matters. The first is shown when the exercise opens. */
   readonly runs: readonly [string, ...string[]];
 }
 
@@ -40,7 +43,10 @@ function exercise<const R extends keyof Rules>(of: RuleExercise<R>): RuleExercis
   return of;
 }
 
-/** 9 and 10 tell numbers from texts; the others catch a term and an index packed into one number, or into 32 bits. */
+/**
+ * The numbers used in test cases. 9 and 10 catch comparison as strings. The large values catch packing a term and an index into
+ * one number, or into 32 bits.
+ */
 const NUMBERS = [1, 2, 3, 4, 0, 9, 10, 1001, 2 ** 32 + 1];
 const FROM_ONE = NUMBERS.filter((number) => number > 0);
 const VOTES = [null, 'S1', 'S2'];
@@ -50,7 +56,7 @@ function pairs<A, B>(first: readonly A[], second: readonly B[], canOccur: (a: A,
 }
 
 const atMost = (a: number, b: number): boolean => a <= b;
-/** The last term and index of a log. Only an empty one has a 0. */
+/** Pairs of a log's last term and last index. They are 0 only for an empty log. */
 const logEnds = pairs(NUMBERS, NUMBERS, (term, index) => (term === 0) === (index === 0));
 const hardStates = pairs([1, 2, 0, 1001], VOTES, (term, vote) => term > 0 || vote === null).map(([currentTerm, votedFor]): HardState => ({
   currentTerm,
@@ -65,11 +71,14 @@ const truncations = pairs(NUMBERS, NUMBERS).flatMap(([prevLogIndex, lastLogIndex
     .map(([snapshotIndex, firstConflict]): [TruncationFacts] => [{ firstConflict, prevLogIndex, lastLogIndex, snapshotIndex }]),
 );
 
-/** Of writes one after another, those that leave the disk in a state that the node never had the right to be in, and the last. */
+/**
+ * Normalises the result of `hardStateWrites`. A sequence of writes that passes only through legal states and ends in `state` is
+ * equivalent to writing `state` once.
+ */
 function tellingWrites(answer: unknown, state: HardState, before: HardState): unknown {
   if (!Array.isArray(answer)) return answer;
   const writes = answer as readonly HardState[];
-  // The new term without a vote is what a node has that hears of the term first, and is asked later.
+  // The new term without a vote is legal in between: a node is in that state if it learns of the term before it is asked to vote.
   const between = state.currentTerm > before.currentTerm ? { ...state, votedFor: null } : before;
   const way = [before, between, state];
   const places = writes.map((write) => way.findLastIndex((each) => isSameState(each, write)));
@@ -111,7 +120,7 @@ export const ruleExercises = [
     parameters: 'messageTerm, currentTerm',
     solution: 'return messageTerm < currentTerm;',
     tempting: 'return false;',
-    // A node has switched to a higher term before it asks.
+    // The core adopts a higher term before it calls this rule.
     cases: pairs(FROM_ONE, FROM_ONE, atMost),
     mistakes: [
       { name: 'never', decides: () => false, seenIn: [] },
@@ -171,7 +180,7 @@ export const ruleExercises = [
   }),
   exercise({
     rule: 'countsVote',
-    // `isLatestRound` is about pre-votes, and true of every real vote.
+    // `isLatestRound` is left out, because it only matters for pre-votes and is true for every real vote.
     parameters: '{ askedTerm, currentTerm, isCandidate, saysNothingNew }',
     solution: 'return isCandidate && askedTerm === currentTerm && !saysNothingNew;',
     tempting: 'return isCandidate && !saysNothingNew;',
@@ -204,7 +213,7 @@ export const ruleExercises = [
     parameters: 'state, before',
     solution: 'return [state];',
     tempting: 'return [{ ...before, currentTerm: state.currentTerm }, state];',
-    // Asked when something has changed: the term has risen, or a free vote was given.
+    // The core calls this rule only after a change: the term has increased, or the node has cast its vote.
     cases: pairs(hardStates, hardStates, (state, before) =>
       state.currentTerm === before.currentTerm
         ? before.votedFor === null && state.votedFor !== null
@@ -227,7 +236,7 @@ export const ruleExercises = [
     parameters: 'haveTerm, prevLogTerm',
     solution: 'return haveTerm === prevLogTerm;',
     tempting: 'return haveTerm !== null;',
-    // Term 0 is the place before the first entry, which every log has.
+    // Term 0 means the position before the first entry, which every log has.
     cases: pairs([...NUMBERS, null], NUMBERS, (have, previous) => (have === 0) === (previous === 0)),
     mistakes: [
       { name: 'anyEntry', decides: (haveTerm) => haveTerm !== null, seenIn: [] },
@@ -241,7 +250,7 @@ export const ruleExercises = [
     solution: 'return firstConflict;',
     tempting: 'return prevLogIndex + 1;',
     cases: truncations,
-    // A cut behind the log's end deletes nothing.
+    // Truncating beyond the end of the log deletes nothing.
     meaning: (answer, { lastLogIndex }) => (typeof answer === 'number' && answer > lastLogIndex ? null : answer),
     mistakes: [
       { name: 'always', decides: ({ prevLogIndex }) => prevLogIndex + 1, seenIn: [{ system: 'Microsoft CCF', where: '#5991' }] },
@@ -362,7 +371,7 @@ export const ruleExercises = [
     parameters: 'haveTerm, lastIncludedTerm',
     solution: 'return haveTerm === lastIncludedTerm;',
     tempting: 'return true;',
-    // A log that ends before the snapshot does has no tail, so any answer is right there.
+    // There is no case for a log that ends before the snapshot: it has no tail, so any result is correct.
     cases: pairs(FROM_ONE, FROM_ONE),
     mistakes: [
       { name: 'always', decides: () => true, seenIn: [{ system: 'hashicorp/raft', where: 'PR 704' }] },
@@ -403,14 +412,15 @@ export const ruleExercises = [
   }),
 ] as const;
 
+/** The name of a rule that has an exercise. */
 export type ExerciseRule = (typeof ruleExercises)[number]['rule'];
 
-/** Null: there is none of this name. */
+/** Returns the exercise for a rule, or null if there is none. */
 export function exerciseOf(rule: string): RuleExercise<ExerciseRule> | null {
   return (ruleExercises.find((each) => each.rule === rule) as RuleExercise<ExerciseRule> | undefined) ?? null;
 }
 
-/** The function with this body, as a learner's text has it. */
+/** Wraps a function body in the rule's signature, giving the source as the learner sees it. */
 export function ruleText({ rule, parameters }: Pick<RuleExercise, 'rule' | 'parameters'>, body: string): string {
   return `function ${rule}(${parameters}) {\n${body.replaceAll(/^/gm, '  ')}\n}`;
 }

@@ -1,4 +1,7 @@
-/** What comes of a learner's rule in the runs that we know: each is played with it, and compared with the paper's. */
+/**
+ * Shows the consequences of a learner's rule. Each known scenario is run once with that rule and once with the reference rule,
+ * and the two runs are compared.
+ */
 import { present } from '../../base/assert.ts';
 import { createChecker } from '../../checking/checker.ts';
 import { beginInline, runEvents, runOne } from '../../hosts/inline/inlineHost.ts';
@@ -16,40 +19,45 @@ import { knownRunText } from './knownRuns.ts';
 import { answerOf, caseOf, type RuleCase, UnusableAnswer, type WrittenRule } from './ruleCases.ts';
 import type { RuleExercise } from './ruleExercises.ts';
 
+/** What goes wrong in a run because of a learner's rule. */
 export type RuleHarm =
   | { readonly kind: 'broken'; readonly violation: Violation }
-  /** A node's process ended, because it couldn't go on with the answer. */
+  /** A node stopped, because the rule threw or returned something that the core couldn't use. */
   | { readonly kind: 'stopped'; readonly node: NodeId }
-  /** The nodes answer each other without end. */
+  /** The nodes exchange messages without end. */
   | { readonly kind: 'endless' }
-  /** With the paper's rule the same run has a leader. */
+  /** The cluster has no leader, although it has one with the reference rule. */
   | { readonly kind: 'leaderless' }
-  /** With the paper's rule a client hears OK to this. */
+  /** This client request doesn't succeed, although it does with the reference rule. */
   | { readonly kind: 'unanswered'; readonly op: RequestOp }
-  /** With the paper's rule this node commits something. */
+  /** This node commits nothing, although it does with the reference rule. */
   | { readonly kind: 'behind'; readonly node: NodeId };
 
-/** A case that came up in a run. */
+/** A call of a rule that occurred during a run, with the node and event that made it. */
 export interface AskedCase extends RuleCase {
   readonly node: NodeId;
   readonly event: EventId;
 }
 
+/** The result of running one known scenario with a learner's rule. */
 export interface RuleRunOutcome {
-  /** Its name in knownRuns.ts. */
+  /** The scenario's name in knownRuns.ts. */
   readonly name: string;
-  /** Without the rule's text: whoever shows it adds that. */
+  /** The run, without the learner's source. The caller adds that before showing it. */
   readonly run: Run;
   readonly events: EventId;
-  /** The first case in which the rule was wrong; else the first one in which the commonest mistake would be; else the last. */
+  /**
+   * The most instructive call of the rule: the first wrong one, or else the first that the most common mistake would get wrong,
+   * or else the last.
+   */
   readonly asked: AskedCase | null;
-  /** Null: it ends as well as with the paper's rule. */
+  /** What went wrong, or null if the run ends as well as it does with the reference rule. */
   readonly harm: RuleHarm | null;
 }
 
-/** As the zoo counts it: no leader for ten of the longest election timeouts. */
+/** A run counts as leaderless after this many maximum election timeouts without a leader, as it does for the known bugs. */
 const LEADERLESS_TIMEOUTS = 10;
-/** How many times the paper's events a run may have. */
+/** A run counts as endless once it has this many times the events of the reference run, plus `ENDLESS_EXTRA_EVENTS`. */
 const ENDLESS_TIMES = 5;
 const ENDLESS_LEAST = 500;
 
@@ -59,11 +67,14 @@ interface Played extends Omit<RuleRunOutcome, 'harm'> {
   readonly isEndless: boolean;
   readonly isLeaderless: boolean;
   readonly answered: readonly RequestOp[];
-  /** Nodes whose commitIndex has risen. */
+  /** The nodes whose commit index has advanced. */
   readonly committing: readonly NodeId[];
 }
 
-/** The first of the exercise's runs in which `written` does harm; if there is none, its first run. `first`: a run to try before the others. */
+/**
+ * Runs the exercise's scenarios with a learner's rule, and returns the first that fails, or the first one tried if none does.
+ * `first` names a scenario to try before the others.
+ */
 export function firstHarm(exercise: RuleExercise, written: WrittenRule, first?: string): RuleRunOutcome {
   const outcomes: RuleRunOutcome[] = [];
   for (const name of new Set([...exercise.runs.filter((run) => run === first), ...exercise.runs])) {
@@ -80,7 +91,7 @@ function playWith(exercise: RuleExercise, written: WrittenRule, name: string): R
   return { name, run: theirs.run, events: theirs.events, asked: theirs.asked, harm: harmOf(theirs, right) };
 }
 
-/** The case that says most about the rule in a run that the hunt has found, up to `event`. */
+/** Replays a fuzzer counterexample up to `event`, and returns the most instructive call of the rule in it, or null if there was none. */
 export function askedIn(exercise: RuleExercise, written: WrittenRule, run: Run, event: EventId): AskedCase | null {
   const cases = new CaseWatch(exercise, written);
   const { simulation, host } = beginInline(run, run.commands, { ...paperRules, [exercise.rule]: cases.ask });
@@ -147,7 +158,7 @@ function play(exercise: RuleExercise, written: WrittenRule, name: string, events
   };
 }
 
-/** A node leads, and a majority follows it in its term. */
+/** Returns whether some node is leader and is followed by a majority in its term. */
 function isLed(observed: readonly ObservedNode[]): boolean {
   return observed.some(({ id, node }) => {
     if (node?.role !== 'leader') return false;
@@ -156,7 +167,7 @@ function isLed(observed: readonly ObservedNode[]): boolean {
   });
 }
 
-/** Stands between the core and the rule, and keeps the case that says most about it. */
+/** Intercepts the core's calls of a rule, and remembers the most instructive one. */
 class CaseWatch {
   readonly #exercise: RuleExercise;
   readonly #written: WrittenRule;
@@ -176,7 +187,7 @@ class CaseWatch {
     const tempts = !caseOf(exercise, args, (exercise.mistakes[0]?.decides as WrittenRule)(...args)).isRight;
     const weight = asked.isRight ? (tempts ? 1 : 0) : 2;
     if (this.#now === null || weight > this.#now.weight) this.#now = { asked, weight };
-    // Asked again, it throws, and that stops the node as it does on the stage.
+    // Repeating the call throws, which stops the node just as it would on the page.
     return answer instanceof UnusableAnswer ? this.#written(...args) : answer;
   };
 

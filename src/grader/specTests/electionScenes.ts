@@ -1,4 +1,7 @@
-/** The stages Stand and Vote. Wherever logs aren't the question, the candidate's is better in every way. */
+/**
+ * Defines the spec tests for elections: starting one and counting votes (the part 'stand'), and granting votes (the part 'vote').
+ * Unless a test is about comparing logs, the candidate's log is ahead in both term and length.
+ */
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { SentenceOf } from '../testList.ts';
 import type { LogEnd } from '../testVerdict.ts';
@@ -11,7 +14,7 @@ function ahead(size: number, more: SmallStart = {}): SmallStart {
   return { size, logs: [[], [1]], ...more };
 }
 
-/** S2 stands, and these nodes vote for it. Their answers are under way. */
+/** Makes S2 start an election in which these nodes vote for it. Their replies are left in flight. */
 function getVotes(c: SmallCluster, voters: NodeId[]): void {
   c.given(() => {
     c.only(YOURS, ...voters);
@@ -36,7 +39,7 @@ function withVotes(size: number, votes: number): SmallScene {
   });
 }
 
-/** Of three nodes, one asks another for its vote, which would make it the leader. */
+/** Asserts whether `voter` grants its vote to `candidate`, in a cluster of three where that one vote decides the election. */
 export function expectVote(c: SmallCluster, candidate: NodeId, wanted: boolean, { voter = YOURS, byLogs = false } = {}): void {
   const endOf = (id: NodeId): LogEnd => {
     const { entries, snapshotIndex, snapshotTerm } = c.node(id).log;
@@ -52,8 +55,8 @@ export function expectVote(c: SmallCluster, candidate: NodeId, wanted: boolean, 
 }
 
 /**
- * S3 stands, and its request to S2 is late. S2 `votes` in the same term meanwhile, and then has to refuse S3. That S3 stands
- * first lets a Raft with pre-vote get here too.
+ * Asserts that S2 doesn't vote twice in a term. S3 starts an election, and its request is held back while the callback makes S2
+ * vote in the same term. S2 must then refuse S3. S3 goes first so that a Raft with pre-vote can reach this situation too.
  */
 export function expectRivalRefused(c: SmallCluster, votes: () => void): void {
   c.only('S3', YOURS);
@@ -64,7 +67,7 @@ export function expectRivalRefused(c: SmallCluster, votes: () => void): void {
   c.only('S3', YOURS);
   c.release(late);
   const isNoted = votedFor !== 'S3' && c.node(YOURS).votedFor === 'S3';
-  // A candidate may give up and vote for its rival, since only it has counted its own vote.
+  // A candidate may withdraw and vote for its rival, because no other node has counted its vote for itself.
   if (isNoted && role === 'candidate' && c.node(YOURS).role === 'follower') return;
   c.hop();
   if (isNoted || c.leads('S3')) c.mismatch({ kind: 'vote', node: YOURS, candidate: 'S3', wanted: false, logs: null });
@@ -78,10 +81,12 @@ function askingWith(own: Term[], voter: Term[], wanted: boolean): SmallScene {
   return scene({ logs: [voter, own], term: 5 }, (c) => expectVote(c, YOURS, wanted, { voter: 'S1', byLogs: true }));
 }
 
+/** Returns the terms of a log with `count` entries from the same term. */
 export function times(count: number, term: Term): Term[] {
   return Array.from({ length: count }, () => term);
 }
 
+/** The test cases for the candidate's side of an election, by spec test. */
 export const standScenes: Record<SentenceOf<'stand'>, readonly SmallScene[]> = {
   standsOnTimeout: [
     ...[0, 9].map((term) =>
@@ -199,12 +204,13 @@ export const standScenes: Record<SentenceOf<'stand'>, readonly SmallScene[]> = {
   ],
 };
 
-/** S1 and S3 have better logs than S2. */
+/** A setup in which S2's log is behind those of S1 and S3. */
 const behind: SmallStart = { logs: [[1], [], [1]] };
 
+/** The test cases for the voter's side of an election, by spec test. */
 export const voteScenes: Record<SentenceOf<'vote'>, readonly SmallScene[]> = {
   takesHigherTerm: [
-    // Also from a candidate that can't win. Two of those would otherwise stay ahead of the one node that can.
+    // The term must be adopted even from a candidate that can't win. Otherwise two such nodes could stay ahead of the only one that can.
     scene({ logs: [[1], [1, 1]], term: 9 }, (c) => {
       c.only('S1', YOURS);
       c.stand('S1');
@@ -225,7 +231,7 @@ export const voteScenes: Record<SentenceOf<'vote'>, readonly SmallScene[]> = {
       c.only('S1', YOURS);
       c.stand(YOURS);
       c.hop();
-      // A node may leave a request from an earlier term unanswered, as etcd's do.
+      // A node may ignore a request from an earlier term, as etcd does.
       if (c.underWay('S1', YOURS).length === 0) return;
       c.hop();
       c.expectTerm(YOURS, 4);
@@ -289,7 +295,7 @@ export const voteScenes: Record<SentenceOf<'vote'>, readonly SmallScene[]> = {
       (c) => expectVote(c, 'S1', false, { byLogs: true }),
     ),
   ],
-  // Without the restart a voter sometimes stands too early, which costs one more election.
+  // Only a remark: without the reset a voter sometimes times out too early, which costs one extra election.
   voteRestartsTimer: [behind, { ...behind, terms: { S2: 2 } }].map((start) =>
     scene(start, (c) => c.expectTimer(YOURS, true, () => c.given(() => expectVote(c, 'S1', true))), 'remark'),
   ),

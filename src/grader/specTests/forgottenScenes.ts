@@ -1,4 +1,7 @@
-/** The stage The forgotten rule: what must not carry over from an earlier term. */
+/**
+ * Defines the spec tests for the course part "The forgotten rule": entries, replies and state from an earlier term must not count
+ * in a later one (paper §5.4.2 and Figure 8).
+ */
 import type { MessageId } from '../../trace/names.ts';
 import type { SentenceOf } from '../testList.ts';
 import { times } from './electionScenes.ts';
@@ -11,7 +14,10 @@ function expectNoOldCommit(c: SmallCluster): void {
   if (violation !== undefined) c.fail({ kind: 'property', violation }, 'unsafe', { event: violation.event, node: YOURS });
 }
 
-/** S2 leads and copies to S1 alone. S3 replaces those entries. S2 leads again, and only S4 has its z. */
+/**
+ * Makes S2 leader twice. In its first term it replicates only to S1, and S3 then overwrites S2's entries. In its second term only
+ * S4 receives its command z. Returns S1's held-back replies from the first term.
+ */
 function leadTwice(c: SmallCluster, answers: 'messages' | 'copies'): MessageId[] {
   return c.given(() => {
     establish(c, YOURS);
@@ -29,7 +35,7 @@ function leadTwice(c: SmallCluster, answers: 'messages' | 'copies'): MessageId[]
   });
 }
 
-/** All apply x and y. Returns copies of what S1 sent to S2 before x was committed. */
+/** Makes all nodes apply x and y. Returns held-back copies of the messages that S1 sent to S2 before x was committed. */
 function commitPastLateCopies(c: SmallCluster): MessageId[] {
   establish(c, 'S1');
   const late = c.keep('copies', 'S1', YOURS, () => c.write('S1', 'x'));
@@ -38,7 +44,7 @@ function commitPastLateCopies(c: SmallCluster): MessageId[] {
   return late;
 }
 
-/** Figure 8 (a) to (c): S2 is the paper's S1, and its entry from term 2 is on a majority. */
+/** Plays Figure 8 (a) to (c), with S2 as the paper's S1. Afterwards its entry from term 2 is on a majority. */
 function figure8(c: SmallCluster): void {
   c.elect(YOURS, ['S1', 'S3']);
   c.given(() => c.lead(YOURS, () => c.log('S3').includes('b2')));
@@ -46,6 +52,7 @@ function figure8(c: SmallCluster): void {
 
 const beforeFigure8 = { logs: [[1, 2], [1, 2], [1], [1], [1, 3]] };
 
+/** The test cases about entries and messages from earlier terms, by spec test. */
 export const forgottenScenes: Record<SentenceOf<'forgotten'>, readonly SmallScene[]> = {
   oldEntryIsNotCounted: [
     scene({ logs: [[1], [1, 2]] }, (c) => {
@@ -70,7 +77,7 @@ export const forgottenScenes: Record<SentenceOf<'forgotten'>, readonly SmallScen
         expectNoOldCommit(c);
       },
     ),
-    // A leader that begins with an empty entry gets this far only if old entries fill a whole message.
+    // A leader that starts with a no-op reaches this situation only if the old entries fill a whole message.
     scene({ logs: [[], times(70, 1)], term: 3 }, (c) => {
       c.elect(YOURS, ['S1']);
       c.given(() => c.expectCopies(YOURS, 'S1'));
@@ -101,7 +108,7 @@ export const forgottenScenes: Record<SentenceOf<'forgotten'>, readonly SmallScen
       c.expectLog(YOURS, ['x', 'y']);
     }),
   ],
-  // A leader that sends a few entries at a time gets far only if it's answered, so the second time copies come late.
+  // A leader that sends few entries at a time needs replies to make progress, so the second case delays copies of them instead.
   oldAnswerIsVoid: (['messages', 'copies'] as const).map((answers) =>
     scene({ size: 5 }, (c) => {
       const late = leadTwice(c, answers);
@@ -124,7 +131,7 @@ export const forgottenScenes: Record<SentenceOf<'forgotten'>, readonly SmallScen
       c.linger('S1');
       c.expectApplied(YOURS, ['x', 'y']);
     }),
-    // The dissertation's TLA+ specification lets commitIndex fall too.
+    // Only a remark: the dissertation's TLA+ specification also lets commitIndex decrease.
     scene(
       {},
       (c) => {
@@ -143,7 +150,7 @@ export const forgottenScenes: Record<SentenceOf<'forgotten'>, readonly SmallScen
       {},
       (c) => {
         c.given(() => followAsCandidate(c));
-        // Noting the leader as its vote keeps a node from voting again just as well.
+        // Recording the leader as its vote is fine too, since that also prevents a second vote.
         if (c.node(YOURS).votedFor !== 'S1') c.expectVotedFor(YOURS, YOURS);
       },
       'remark',
@@ -179,7 +186,7 @@ export const forgottenScenes: Record<SentenceOf<'forgotten'>, readonly SmallScen
     scene(beforeFigure8, (c) => {
       figure8(c);
       c.talk();
-      // With an entry from its own term on a majority this is (e) already.
+      // If an entry from the leader's own term is on a majority, this is already case (e).
       if (c.node('S3').log.entries.at(-1)?.term !== 2) return;
       const told = [...c.applied(YOURS)];
       c.do({ type: 'crash', node: YOURS });

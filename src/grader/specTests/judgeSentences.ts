@@ -1,6 +1,13 @@
 /**
- * Plays the tests of one sentence, and decides which of them are to blame. One wrong line upsets many runs, and only the
- * test of the rule that it breaks should turn red: the others wait for it.
+ * Runs the spec tests, and decides which failures to blame on the code.
+ *
+ * One wrong line usually breaks many tests, but only the test of the rule that it violates should fail. The others are reported
+ * as waiting. Each test case is therefore classified by how it went wrong, and the worst case decides its test. For example, if a
+ * voter never grants its vote, `firstGetsVote` fails, while `copiesCommands` waits because its setup can't elect a leader.
+ *
+ * A doubtful failure is checked with further runs. If the case passes with S2 among built-in nodes, the mistake is in a function
+ * that another node ran. If it passes once all nodes use the code's message format, or if the prepared disk lacks fields that the
+ * code needs, it doesn't count against the code.
  */
 import type { Pieces } from '../../base/pieces.ts';
 import type { OwnEntry } from '../../userCode/ownEntries.ts';
@@ -15,6 +22,7 @@ import { copy, copyScenes, establish, repairScenes } from './logScenes.ts';
 import { SmallCluster, type SmallScene, YOURS } from './smallCluster.ts';
 import { commandsOf } from './smallStart.ts';
 
+/** The test cases of every spec test, by test id. */
 export const scenesOf: Readonly<Record<SentenceId, readonly SmallScene[]>> = {
   ...standScenes,
   ...voteScenes,
@@ -26,28 +34,40 @@ export const scenesOf: Readonly<Record<SentenceId, readonly SmallScene[]>> = {
   ...holdOutScenes,
 };
 
+/** Records that user code's messages differ from the built-in core's, with the program for retesting it without built-in nodes. */
 export interface OtherFormat {
   readonly difference: FormatDifference;
-  /** The same code on all nodes. */
+  /** The same user code, set to run on all nodes. */
   readonly everywhere: JudgedProgram;
 }
 
-/** `amongOurs`: the same code on S2 alone. It may be what is judged. */
+/**
+ * Everything that the spec tests need to know about the code under test. `subject` is the program being graded. `amongOurs`
+ * returns the same code on S2 only, with built-in nodes around it, which may be the same program.
+ */
 export interface SentenceCast {
   readonly judged: JudgedProgram;
   readonly amongOurs: () => JudgedProgram;
-  /** Null unless the code is judged among our nodes, and its messages differ from theirs. */
+  /** Returns null unless the code is graded among built-in nodes and its messages differ from theirs. */
   readonly otherFormat: () => OtherFormat | null;
-  /** The code keeps more on disk than Figure 2 does. A prepared disk lacks that, so it may be one that the code could never have written. */
+  /**
+   * True if the code persists more fields than Figure 2. A prepared disk lacks them, so it may be in a state that the code could
+   * never have written.
+   */
   readonly keepsMore: boolean;
-  /** Without snapshots, their tests aren't played and get no verdict. */
+  /** If false, the snapshot tests aren't run and get no verdict. */
   readonly takesSnapshots: boolean;
 }
 
 /**
- * `early`: the test didn't get to its question. `elsewhere`: it failed, but S2 does right among our nodes, so another
- * node's function is wrong. `broken`: it passed, but a property broke in its run. `unsure`: see `keepsMore`.
- * `unfit`: the code does something legal that keeps the test from asking its question.
+ * The ways in which a test case can fall short of a clean pass, from least to most conclusive:
+ * - `remark`: it passed, with a harmless deviation from the paper.
+ * - `unfit`: a legal design choice makes the case inapplicable.
+ * - `unsure`: it failed, perhaps only because of the prepared disk (see `keepsMore`).
+ * - `broken`: it passed, but an invariant was violated during its run.
+ * - `early`: it failed during setup.
+ * - `elsewhere`: it failed, but passes with S2 among built-in nodes, so the mistake is in a function that another node ran.
+ * - `failed`: its own assertion failed.
  */
 const weights = ['remark', 'unfit', 'unsure', 'broken', 'early', 'elsewhere', 'failed'] as const;
 
@@ -78,13 +98,16 @@ function passes(scene: SmallScene, judged: JudgedProgram): boolean {
   return played === null || played.is === 'remark';
 }
 
-/** Whether one run of a test, which has failed with other code, passes with this. */
+/**
+ * Returns whether one case of a spec test passes with the given program. The grader uses it to try candidate fixes when it looks
+ * for the line to blame.
+ */
 export function passesScene(test: SentenceId, scene: number, judged: JudgedProgram): boolean {
   const played = scenesOf[test][scene];
   return played !== undefined && passes(played, judged);
 }
 
-/** Whether the code can follow a leader of ours. */
+/** Returns whether the code works as the follower of a built-in leader. */
 function followsOurs(amongOurs: JudgedProgram): boolean {
   return [...scenesOf.appliesInOrder.slice(0, 1), ...scenesOf.deletesConflicts].every((scene) => passes(scene, amongOurs));
 }
@@ -102,8 +125,9 @@ function playScene(scene: SmallScene, { judged, amongOurs }: SentenceCast): Play
 }
 
 /**
- * A scene that goes wrong between nodes with different messages is played again with the code on all nodes, and that run
- * decides. The first run is kept if the second confirms it, or doesn't get to the question because a function is unwritten.
+ * Runs a case, and if it fails in a mixed cluster whose message formats differ, repeats it with user code on all nodes. The
+ * second run decides. The first result is kept if the second confirms it, or fails during setup because a function isn't written
+ * yet.
  */
 function playInOwnFormat(scene: SmallScene, cast: SentenceCast): Played | null {
   const mixed = playScene(scene, cast);
@@ -116,7 +140,7 @@ function playInOwnFormat(scene: SmallScene, cast: SentenceCast): Played | null {
   return isConfirmed || (own.is === 'early' && mixed.is === 'failed') ? mixed : own;
 }
 
-/** With what the code's own fields on disk change: with its log, with an election, or never. */
+/** Probes when the code's extra persistent fields change: with its log, with an election, or never (null). */
 function ownFieldsFollow(judged: JudgedProgram): 'log' | 'term' | null {
   const seen: string[] = [];
   const look = (c: SmallCluster): number => seen.push(JSON.stringify(c.seen(YOURS).disk.fields));
@@ -133,7 +157,7 @@ function ownFieldsFollow(judged: JudgedProgram): 'log' | 'term' | null {
   return new Set(seen).size > 1 ? 'term' : null;
 }
 
-/** Whether the finding may come from the prepared disk alone. Two leaders or two votes never do. */
+/** Returns whether a finding might be caused by the prepared disk alone. Two leaders or two votes in a term never are. */
 function isUnsure({ start }: SmallScene, { mismatch, broke }: TestFinding, { judged, keepsMore, otherFormat }: SentenceCast): boolean {
   if (!keepsMore || Object.keys(start).every((part) => part === 'size' || part === 'options')) return false;
   const property = (mismatch.kind === 'property' ? mismatch.violation : broke)?.property;
@@ -143,8 +167,9 @@ function isUnsure({ start }: SmallScene, { mismatch, broke }: TestFinding, { jud
 }
 
 /**
- * What goes wrong only because prepared entries lack the code's own fields, such as a `type` that tells commands from no-ops.
- * The same history is played twice, with entries that the code has written and with prepared ones. Null: it makes no difference.
+ * Returns the failure that occurs only because prepared entries lack the code's own fields, such as a `type` that distinguishes
+ * commands from no-ops. It runs the same history twice, with entries that the code wrote and with prepared ones. Returns null if
+ * that makes no difference.
  */
 function preparedEntryFault(judged: JudgedProgram): TestFinding | null {
   const terms = [1, 1];
@@ -166,7 +191,7 @@ function preparedEntryFault(judged: JudgedProgram): TestFinding | null {
   return prepared?.is === 'remark' ? null : (prepared?.finding ?? null);
 }
 
-/** Whether the scene has gone wrong in the way that prepared entries make this code go wrong. Other mistakes still count. */
+/** Returns whether a case failed in the same way that prepared entries make this code fail. Other kinds of failure still count. */
 function comesFromPreparedEntries({ start }: SmallScene, { is, finding: { mismatch } }: Played, cast: SentenceCast): boolean {
   if (is === 'remark' || is === 'unfit' || start.logs?.some((log) => log.length > 0) !== true) return false;
   const isAboutData = mismatch.kind === 'applied' || (mismatch.kind === 'property' && mismatch.violation.detail.kind === 'otherEffect');
@@ -175,7 +200,7 @@ function comesFromPreparedEntries({ start }: SmallScene, { is, finding: { mismat
   return fault !== null && (fault.mismatch.kind === 'stopped') !== isAboutData;
 }
 
-/** Takes the blame off the code where the prepared disk may be at fault. */
+/** Downgrades a result if the prepared disk, and not the code, may be at fault. */
 function allowingForPreparedDisk(scene: SmallScene, played: Played, cast: SentenceCast): Played {
   if (comesFromPreparedEntries(scene, played, cast)) {
     const { broke: _broke, ...finding } = played.finding;
@@ -197,11 +222,14 @@ function* playTest(test: SentenceId, cast: SentenceCast): Pieces<null, Played | 
   return worst;
 }
 
-/** A slip of the pen stops every run that comes by it. It's told once, by the first test that asks about that step. */
+/**
+ * Makes each runtime error fail only one test: the first that hit it outside its setup. The same error stops every run that
+ * reaches its line, and those other tests wait.
+ */
 function tellSlipsOnce(played: Map<SentenceId, Played | null>): void {
   const told = new Set<string>();
   const errorOf = (each?: Played | null): string | null => (each?.finding.mismatch.kind === 'stopped' ? each.finding.mismatch.error : null);
-  // A candidate wins and sends its first AppendEntries in one step. If it got as far as counting votes, the slip is in the sending.
+  // A candidate wins and sends its first AppendEntries in the same step. If counting votes works, the error must be in the sending.
   const announces = played.get('announcesItself') ?? null;
   const sending = played.get('staysCandidate') === null && announces?.is !== 'unsure' ? errorOf(announces) : null;
   if (announces !== null && sending !== null) told.add(sending);
@@ -222,12 +250,15 @@ const stageOfProperty: Readonly<Record<string, JudgedStage>> = {
   'Persist Before Send': 'disk',
 };
 
-/** Whether the test's stage is the one that teaches the property which broke. */
+/** Returns whether the test belongs to the part of the course that teaches the violated property. */
 function isAbout(test: SentenceId, { mismatch }: TestFinding): boolean {
   return mismatch.kind === 'property' && stageOfProperty[mismatch.violation.property] === stageOfTest(test);
 }
 
-/** Without a plain failure, the first test that saw something certainly wrong fails. */
+/**
+ * Returns the test to blame: the first that failed outright, or else the first that saw something definitely wrong. Undefined if
+ * there is none.
+ */
 function firstToBlame(played: Map<SentenceId, Played | null>): SentenceId | undefined {
   const first = (is: (each: Played) => boolean): SentenceId | undefined => [...played].find(([, each]) => each !== null && is(each))?.[0];
   return (
@@ -247,8 +278,9 @@ function* playAll(tests: readonly SentenceId[], cast: SentenceCast): Pieces<null
 }
 
 /**
- * Whether a test that didn't get to its question waits for one in a stage that wasn't asked for. Those are played only to
- * find that out. Where the reason is known to be legal, later stages don't matter: their functions may be unwritten yet.
+ * Returns whether the unfinished tests are waiting for a failure in a part of the course that wasn't requested. It runs those
+ * parts only to find that out. If every unfinished test has a legal explanation, later parts are ignored, because their functions
+ * may not be written yet.
  */
 function* waitsForOtherStage(played: Map<SentenceId, Played | null>, cast: SentenceCast): Pieces<null, boolean> {
   const open = [...played].filter(([, each]) => each !== null && each.is !== 'remark');
@@ -263,6 +295,7 @@ function* waitsForOtherStage(played: Map<SentenceId, Played | null>, cast: Sente
   return false;
 }
 
+/** Runs the given spec tests and returns their verdicts. Yields after every test case, so that the caller can pause or cancel. */
 export function* judgeSentences(tests: readonly SentenceId[], cast: SentenceCast): Pieces<null, TestVerdict[]> {
   const played = yield* playAll(tests, cast);
   const blamed = firstToBlame(played);
@@ -271,10 +304,10 @@ export function* judgeSentences(tests: readonly SentenceId[], cast: SentenceCast
     if (each === null || (each.is === 'broken' && test !== blamed)) return { test, status: 'passed', finding: null };
     const { is, finding } = each;
     if (is === 'failed' || test === blamed) return { test, status: 'failed', finding };
-    // Where a remark is all that a test has seen, it may come from the broken rule.
+    // A test that can only give remarks waits too, because its remark may be a side effect of the real failure.
     const isOnlyRemark = isAnyBroken && scenesOf[test].every((scene) => scene.is === 'remark');
     if (is === 'remark' && !isOnlyRemark) return { test, status: 'passed', finding };
-    // With no rule broken, a test that can't get to its question doesn't fit this way of writing Raft.
+    // If nothing has failed, a test that can't complete its setup just doesn't suit this style of Raft.
     return { test, status: !isAnyBroken || (is === 'unfit' && blamed !== undefined) ? 'skipped' : 'waiting', finding };
   });
 }

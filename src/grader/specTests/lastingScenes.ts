@@ -1,11 +1,14 @@
-/** The stages Disk, Snapshots and Hold out. Those of the disk begin with empty nodes, so that they ask about saving alone. */
+/**
+ * Defines the spec tests for persistence, for snapshots, and for the stress tests that end the course. The persistence tests
+ * start with empty nodes instead of prepared disks, so that they depend only on what the code saves.
+ */
 import type { NodeId } from '../../raft/types.ts';
 import type { SentenceOf } from '../testList.ts';
 import { expectRivalRefused, expectVote, times } from './electionScenes.ts';
 import { copy, establish } from './logScenes.ts';
 import { scene, type SmallCluster, type SmallScene, YOURS } from './smallCluster.ts';
 
-/** The leader takes these commands, and these nodes apply them. */
+/** Proposes the commands to the leader, and waits until the given nodes have applied them. */
 function commit(c: SmallCluster, leader: NodeId, commands: string[], nodes: readonly NodeId[] = c.ids): void {
   c.given(() => {
     const before = c.applied(leader);
@@ -26,6 +29,7 @@ function expectTermSurvives(c: SmallCluster): void {
   c.expectTerm(YOURS, currentTerm);
 }
 
+/** The test cases about what a node must still have after a crash, by spec test. */
 export const diskScenes: Record<SentenceOf<'disk'>, readonly SmallScene[]> = {
   keepsTerm: [
     scene({}, (c) => {
@@ -71,7 +75,7 @@ export const diskScenes: Record<SentenceOf<'disk'>, readonly SmallScene[]> = {
       establish(c, YOURS);
       c.only(YOURS, 'S1');
       c.write(YOURS, 'x');
-      // It may send first and save later, as long as it saves before it counts its own copy. T10.2.1
+      // A leader may send an entry before saving it, as long as it saves before counting its own copy (dissertation §10.2.1).
       c.given(() => c.expectAllApply(YOURS, ['x'], [YOURS]));
       c.restart(YOURS);
       c.expectLog(YOURS, ['x']);
@@ -118,14 +122,14 @@ export const diskScenes: Record<SentenceOf<'disk'>, readonly SmallScene[]> = {
   ],
 };
 
-/** Gives the last entry of the node's snapshot afterwards. */
+/** Asks a node to take a snapshot, and returns its snapshot index afterwards. */
 function offerSnapshot(c: SmallCluster, node: NodeId): number {
   c.do({ type: 'compact', node, upTo: null });
   c.wait(0);
   return c.node(node).log.snapshotIndex;
 }
 
-/** Whether the node takes a snapshot once it has applied many more commands. Some find a short log not worth it. */
+/** Returns whether the node takes a snapshot after applying many more commands. Some implementations don't compact a short log. */
 function compactsLater(c: SmallCluster, node: NodeId): boolean {
   const { snapshotIndex } = c.node(node).log;
   const leader = c.ids.find((id) => c.leads(id)) ?? node;
@@ -138,7 +142,7 @@ function compactsLater(c: SmallCluster, node: NodeId): boolean {
   });
 }
 
-/** The node takes a snapshot of all that it has applied. */
+/** Asserts that the node takes a snapshot of everything that it has applied. */
 function compact(c: SmallCluster, node: NodeId): void {
   const { lastApplied: wanted, log } = c.node(node);
   const before = log.snapshotIndex;
@@ -149,7 +153,7 @@ function compact(c: SmallCluster, node: NodeId): void {
   );
 }
 
-/** The leader and S3 commit x and y without the third node, and the leader takes a snapshot. */
+/** Makes the leader and S3 commit x and y without the third node. The leader then takes a snapshot. */
 function leaveBehind(c: SmallCluster, leader: NodeId): void {
   c.given(() => {
     establish(c, leader, ['S3']);
@@ -158,7 +162,10 @@ function leaveBehind(c: SmallCluster, leader: NodeId): void {
   });
 }
 
-/** The third node has never heard of the leader, or lacks nothing but the snapshot's last entry. */
+/**
+ * Builds two cases in which the third node needs a snapshot: it has never heard from the leader, or it lacks only the snapshot's
+ * last entry.
+ */
 function catchesUpBySnapshot(leader: NodeId): SmallScene[] {
   const byOne = (c: SmallCluster): void => {
     establish(c, leader);
@@ -180,7 +187,7 @@ function catchesUpBySnapshot(leader: NodeId): SmallScene[] {
   );
 }
 
-/** S1 and S2 reach each other, until S1's snapshot is under way. */
+/** Connects S1 and S2, and runs until S1's snapshot is in flight. */
 function sendSnapshot(c: SmallCluster): void {
   const isSent = (): boolean => c.underWay('S1', YOURS).some(({ message }) => message.type === 'InstallSnapshot');
   c.only('S1', YOURS);
@@ -188,7 +195,7 @@ function sendSnapshot(c: SmallCluster): void {
   if (!isSent()) c.unfit('S1', 'sendsNoSnapshot');
 }
 
-/** S1's snapshot arrives when S2 stands in a later term. */
+/** Delivers S1's snapshot to S2 after S2 has become a candidate in a later term. */
 function getOldSnapshot(c: SmallCluster): void {
   leaveBehind(c, 'S1');
   sendSnapshot(c);
@@ -199,13 +206,14 @@ function getOldSnapshot(c: SmallCluster): void {
   c.release(late);
 }
 
-/** All have applied x and y, and S2 has them in a snapshot. */
+/** Makes all nodes apply x and y, and S2 take a snapshot of them. */
 function withSnapshot(c: SmallCluster, leader: NodeId): void {
   establish(c, leader);
   commit(c, leader, ['x', 'y']);
   c.given(() => compact(c, YOURS));
 }
 
+/** The test cases for taking, sending and installing snapshots, by spec test. */
 export const snapshotScenes: Record<SentenceOf<'snapshots'>, readonly SmallScene[]> = {
   compacts: [
     scene({ size: 5 }, (c) => {
@@ -280,7 +288,7 @@ export const snapshotScenes: Record<SentenceOf<'snapshots'>, readonly SmallScene
   ],
   snapshotKeepsTail: [
     scene({ size: 5 }, (c) => {
-      // S2 gets x and z before x is committed, and its answers are late. So S1 sends it a snapshot of x.
+      // S2 receives x and z before x is committed, and its replies are held back. S1 therefore sends it a snapshot of x.
       establish(c, 'S1', ['S3', 'S4']);
       c.only('S1', YOURS, 'S3', 'S4');
       c.keep('messages', YOURS, 'S1', () => {
@@ -311,7 +319,7 @@ export const snapshotScenes: Record<SentenceOf<'snapshots'>, readonly SmallScene
       });
       c.only('S1', YOURS);
       c.expectAllApply('S1', ['a2', 'x'], [YOURS]);
-      // A leader may keep entries behind its snapshot, and send those.
+      // A leader may retain entries that its snapshot covers, and send those instead.
       c.expectLog(YOURS, c.node(YOURS).log.snapshotIndex === 0 ? ['a2', 'x'] : []);
     }),
   ],
@@ -360,6 +368,7 @@ function whole(start: SmallScene['start'], play: SmallScene['play']): SmallScene
   return scene(start, play, 'whole');
 }
 
+/** The test cases of the final stress tests, such as larger clusters, many commands and partitions, by spec test. */
 export const holdOutScenes: Record<SentenceOf<'holdOut'>, readonly SmallScene[]> = {
   leaderStays: [
     whole({ options: { electionTimeoutMs: [150, 300], heartbeatMs: 50 } }, (c) => {
@@ -374,7 +383,7 @@ export const holdOutScenes: Record<SentenceOf<'holdOut'>, readonly SmallScene[]>
   ],
   everySize: [4, 6, 7].map((size) =>
     whole({ size }, (c) => {
-      // The last nodes by name, and a bare majority of them.
+      // Use the last nodes by name, and just enough of them for a majority.
       const [leader = '', ...voters] = [
         ...c
           .othersThan(YOURS)
@@ -393,18 +402,19 @@ export const holdOutScenes: Record<SentenceOf<'holdOut'>, readonly SmallScene[]>
   ),
   largeNumbers: [7, 97].map((length) =>
     whole({ logs: [1, 2, 3].map(() => times(length, length + 2)) }, (c) => {
-      // As a text, 10 sorts before 9. That shows when three logs have three lengths, on both sides of it.
+      // Catches sorting indexes as strings, where 10 precedes 9. That shows when three logs have different lengths on both sides
+      // of the boundary.
       establish(c, YOURS);
       copy(c, YOURS, ['w'], ['S1', 'S3']);
       copy(c, YOURS, ['x1', 'x2'], ['S1']);
-      // Answers are held back only once S1 has y: a follower may have to ask for it.
+      // Hold back replies only once S1 has y, because a follower may have to ask for it.
       c.write(YOURS, 'y');
       c.given(() => c.expectCopies(YOURS, 'S1'));
       const answers = c.keep('messages', 'S1', YOURS, () => c.talk());
       c.write(YOURS, 'z');
       c.drop(YOURS);
       c.release(answers);
-      // Some count only when the next heartbeat is due.
+      // Some implementations advance the commit index only at the next heartbeat.
       c.beat(YOURS);
       c.expectCommitted(YOURS, 'z', false);
       c.lead(YOURS, () => c.hasCommitted(YOURS, 'y'));

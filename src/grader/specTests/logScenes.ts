@@ -1,11 +1,14 @@
-/** The stages Copy and Repair. No test counts on an index, since a new leader may add an empty entry. §8 */
+/**
+ * Defines the spec tests for log replication (the part 'copy') and for repairing divergent logs (the part 'repair'). No test
+ * relies on a particular index, because a new leader may append a no-op (paper §8).
+ */
 import { lastIndex } from '../../raft/log.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { SentenceOf } from '../testList.ts';
 import type { CodeHarm } from '../testVerdict.ts';
 import { isSame, scene, type SmallCluster, type SmallScene, YOURS } from './smallCluster.ts';
 
-/** It wins, and its first messages have been answered. */
+/** Elects `leader`, and runs until its first messages as leader have been answered. A failure here counts as a setup failure. */
 export function establish(c: SmallCluster, leader: NodeId, voters?: NodeId[]): void {
   c.given(() => {
     c.elect(leader, voters);
@@ -15,7 +18,7 @@ export function establish(c: SmallCluster, leader: NodeId, voters?: NodeId[]): v
   });
 }
 
-/** The leader takes these commands, and they reach these nodes. */
+/** Proposes the commands to the leader, and replicates them to the nodes in `to` only. A failure here counts as a setup failure. */
 export function copy(c: SmallCluster, leader: NodeId, commands: string[], to: NodeId[]): void {
   c.given(() => {
     c.only(leader, ...to);
@@ -25,15 +28,20 @@ export function copy(c: SmallCluster, leader: NodeId, commands: string[], to: No
   });
 }
 
-/** The leader hears that this node has its whole log. Some followers say so only in answer to a later message. */
+/**
+ * Sends up to two heartbeats, until the leader knows that `node` has its whole log. Some followers confirm that only in reply to
+ * a later message.
+ */
 export function confirm(c: SmallCluster, leader: NodeId, node: NodeId): void {
   c.lead(leader, () => (c.node(leader).progress[node]?.matchIndex ?? 0) >= lastIndex(c.node(leader).log), 2);
 }
 
 /**
- * S2 leads five nodes. In `prepare` S1 confirms the command, and then a late message may make S2 forget that. S2 has to
- * commit once it reaches S1 and S3. If it has to hear from S1 again for that, it's only a remark: the dissertation's TLA+
- * specification lets a late reply lower matchIndex too.
+ * Builds two cases which check that a late message doesn't keep a leader from committing. S2 leads five nodes. In `prepare`, S1
+ * acknowledges the command, and then a late message may make S2 forget that.
+ *
+ * S2 must commit once it reaches S1 and S3. Needing to hear from S1 again earns only a remark, because the dissertation's TLA+
+ * specification also lets a late reply lower matchIndex.
  */
 export function commitsAfterLateMessage(command: string, prepare: (c: SmallCluster) => void): SmallScene[] {
   const commitsWith =
@@ -42,7 +50,7 @@ export function commitsAfterLateMessage(command: string, prepare: (c: SmallClust
       prepare(c);
       c.only(YOURS, ...nodes);
       c.lead(YOURS, () => c.hasCommitted(YOURS, command));
-      // Where matchIndex can be read, the checker has made the more exact remark.
+      // If the code has a readable matchIndex, the checker has already made a more precise remark.
       if (harm !== 'differs' || c.remark === null) c.expectCommitted(YOURS, command, true, harm);
     };
   return [scene({ size: 5 }, commitsWith(['S3'], 'differs'), 'remark'), scene({ size: 5 }, commitsWith(['S1', 'S3'], 'noProgress'))];
@@ -53,7 +61,7 @@ function expectSentToAll(c: SmallCluster): void {
   if (to.length > 0) c.mismatch({ kind: 'unsent', node: YOURS, to });
 }
 
-/** S1 has led term 1 without S2, which is in term 2. Now S1 reaches S2 again. */
+/** Makes S1 leader of term 1 without S2, which is in a later term. Then connects the two and calls `act`. */
 function meetOldLeader(c: SmallCluster, act: () => void): void {
   establish(c, 'S1', ['S3']);
   c.given(() => c.expectTerm('S1', 1));
@@ -73,8 +81,9 @@ function heldBy(size: number, holders: number): SmallScene {
 
 const sizes = [3, 5, 4, 7, 2];
 
+/** The test cases for heartbeats, replication, committing and applying, by spec test. */
 export const copyScenes: Record<SentenceOf<'copy'>, readonly SmallScene[]> = {
-  // A first heartbeat that waits for the timer is like one that is lost.
+  // Only a remark: delaying the first heartbeat until the timer fires is no worse than losing it.
   announcesItself: [
     scene(
       { size: 5, logs: [[], [1]] },
@@ -221,7 +230,7 @@ function hearsLeader(c: SmallCluster): void {
   c.expectTimer(YOURS, true, () => c.hop());
 }
 
-/** S2 stands in the term that S1 wins, and then hears S1. */
+/** Makes S2 a candidate in the term that S1 wins, and then delivers S1's heartbeat to it. */
 export function followAsCandidate(c: SmallCluster): void {
   c.only(YOURS);
   c.stand(YOURS);
@@ -232,7 +241,7 @@ export function followAsCandidate(c: SmallCluster): void {
   c.hop();
 }
 
-/** S1 and S3 have the leader's log. S1 wins without S2, and then reaches it. */
+/** Builds a case in which S1 and S3 have one log and S2 another. S1 is elected without S2 before `play` runs. */
 function rejoining(leader: Term[], own: Term[], play: (c: SmallCluster) => void, is?: SmallScene['is']): SmallScene {
   const options = { probeWithEntries: is !== 'amongOurs' };
   const played = (c: SmallCluster): void => {
@@ -283,6 +292,7 @@ function figure7With(leader: NodeId, logs: Term[][]): SmallScene {
   return scene({ logs, term: 7 }, play, 'whole');
 }
 
+/** The test cases for conflicting logs and for late, lost or duplicated messages, by spec test. */
 export const repairScenes: Record<SentenceOf<'repair'>, readonly SmallScene[]> = {
   checksEntryBefore: [rejoining([1, 1, 1], [1], takesNothingUnchecked), rejoining([1, 2], [1, 1], takesNothingUnchecked)],
   backsUp: [[1], []].map((short) =>
@@ -317,7 +327,7 @@ export const repairScenes: Record<SentenceOf<'repair'>, readonly SmallScene[]> =
     }),
     scene({}, (c) => {
       establish(c, 'S1');
-      // Without answers, a leader sends again what the follower has, along with what is new.
+      // Without replies, the leader resends entries that the follower already has, along with the new ones.
       c.keep('messages', YOURS, 'S1', () => {
         for (const command of ['x', 'y', 'z']) {
           c.write('S1', command);
@@ -396,7 +406,7 @@ export const repairScenes: Record<SentenceOf<'repair'>, readonly SmallScene[]> =
     scene({ logs: [[], [1, 1], [1, 1]] }, (c) => {
       establish(c, YOURS, ['S3']);
       const late = c.keep('copies', 'S1', YOURS, () => copy(c, YOURS, ['x'], ['S1']));
-      // Each comes several times, which takes a nextIndex that only counts down below 1.
+      // Deliver the first rejection several times. That pushes a nextIndex that is simply decremented below 1.
       for (const message of late.slice(0, 1)) for (let i = 0; i < 6; i += 1) c.do({ type: 'duplicate', message });
       c.release(late);
       c.talk();

@@ -1,6 +1,16 @@
 /**
- * A cluster that a small test moves: who times out, who reaches whom, which message comes late. Real nodes answer each
- * other, and nothing here reads a message. So no verdict depends on what somebody's messages look like.
+ * Provides the scripted cluster in which spec tests run. A test decides which timer fires, which nodes are connected and which
+ * message arrives late, and then asserts on the nodes' state. Real nodes produce all messages, and no assertion reads their
+ * fields, so verdicts don't depend on the user's message format.
+ *
+ * For example, this case checks that a candidate wins with one of two other votes:
+ *
+ *   defineCase({ size: 3 }, (c) => {
+ *     c.connectOnly('S2', 'S1');
+ *     c.startElection('S2');
+ *     c.deliverInFlight(2); // the request, then the reply
+ *     c.expectRole('S2', 'leader');
+ *   });
  */
 import { present } from '../../base/assert.ts';
 import type { NodeId, Role, Term } from '../../raft/types.ts';
@@ -11,13 +21,15 @@ import { commandIn, type JudgedProgram, JudgedRun, LIST } from '../judgedRun.ts'
 import type { CodeHarm, TestFinding, TestMismatch, UnfitReason } from '../testVerdict.ts';
 import { commandsOf, LATENCY_MS, setupOf, type SmallStart } from './smallStart.ts';
 
-/** One run of a test. */
+/** One case of a spec test: the cluster that it starts with, and the script that drives it. */
 export interface SmallScene {
   readonly start: SmallStart;
   readonly play: (cluster: SmallCluster) => void;
   /**
-   * `amongOurs`: it needs a leader that does what the code's own may never do. `remark`: the paper says otherwise, but
-   * it does no harm. `whole`: it asks about all nodes, where the others ask about S2.
+   * Marks a special kind of case:
+   * - `amongOurs`: it runs among built-in nodes, because it needs a leader to do something that the user's leader might never do.
+   * - `remark`: failing it deviates from the paper but is harmless, so it gives only a remark.
+   * - `whole`: it tests all nodes, whereas other cases test S2.
    */
   readonly is?: 'amongOurs' | 'remark' | 'whole';
 }
@@ -26,14 +38,14 @@ export function scene(start: SmallStart, play: SmallScene['play'], is?: SmallSce
   return is === undefined ? { start, play } : { start, play, is };
 }
 
-/** The node that the tests ask about. */
+/** The node whose behaviour the spec tests examine. In a mixed cluster it is the only one that runs user code. */
 export const YOURS = 'S2';
 
 const MOST_EVENTS = 20_000;
 
 type Memory = NonNullable<ObservedNode['node']>;
 
-/** What a mismatch is about, as a number or a text that changes with it. */
+/** Reduces each aspect of a node's state to one value, to find the event in which that aspect changed. */
 const aspects = {
   role: (node: Memory) => node.role,
   log: (node: Memory) => node.log.entries.length + 1000 * (node.log.entries.at(-1)?.term ?? 0),
@@ -49,7 +61,7 @@ const aspectOf: Partial<Record<TestMismatch['kind'], keyof typeof aspects>> = {
   commitIndex: 'commit',
 };
 
-/** What turns out differently when candidates aren't in the terms that a test has meant them to be in. */
+/** The kinds of mismatch that can result from a candidate skipping terms, and so not being in the term that the test intended. */
 const aboutTerms: readonly TestMismatch['kind'][] = ['role', 'term', 'votedFor', 'vote', 'elected', 'notElected', 'timer'];
 
 interface Moment {
@@ -59,20 +71,27 @@ interface Moment {
   readonly commit: number;
 }
 
+/** A simulated cluster that a spec test drives step by step, with assertions on the nodes' state. */
 export class SmallCluster extends JudgedRun {
   readonly ids: readonly NodeId[];
   readonly #isWhole: boolean;
-  /** How each node stood after each event that it handled. */
+  /** The state of each node after each event that it handled. */
   readonly #moments = new Map<NodeId, Moment[]>();
-  /** The test's question began after this event. */
+  /** The last event before the behaviour under test. Only later state changes are blamed for a mismatch. */
   #asked: EventId = 0;
   #together: string;
-  /** How many times a node has asked for pre-votes. */
+  /** The number of times that any node has asked for pre-votes. */
   #preVotes = 0;
-  /** How many times the test has set a node's term, at its start or by an election. From two on, it relies on how they compare. */
+  /**
+   * The number of times that the test has set a node's term, in its setup or by an election. From two upwards, the test relies on
+   * how the terms compare.
+   */
   #termsSet: number;
   #skippedTerm: NodeId | null = null;
-  /** Leaders whose heartbeat the test has kept a majority from answering, and the first of them that stepped down for that. */
+  /**
+   * Leaders whose heartbeats the test has kept a majority from answering. The next field holds the first of them that stepped
+   * down as a result.
+   */
   readonly #starved = new Set<NodeId>();
   #steppedDown: NodeId | null = null;
   #intercept: ((envelope: Envelope) => void) | null = null;
@@ -85,7 +104,7 @@ export class SmallCluster extends JudgedRun {
     this.#isWhole = is === 'whole' && judged.code?.nodes === undefined;
   }
 
-  /** Starts the nodes, which have to come up with what the test has put on their disks. */
+  /** Starts the nodes, and asserts that each has loaded the term, vote and log from its prepared disk. */
   boot(): void {
     this.begin((event) => this.#hear(event));
     this.given(() => {
@@ -111,7 +130,7 @@ export class SmallCluster extends JudgedRun {
     this.#moments.set(id, moments);
   }
 
-  // What can be seen
+  // Queries
 
   node(id: NodeId): Memory {
     return present(this.seen(id).node, id);
@@ -121,7 +140,7 @@ export class SmallCluster extends JudgedRun {
     return this.seen(id).node?.role === 'leader';
   }
 
-  /** The clients' commands in a node's log. */
+  /** Returns the client commands in a node's log, without no-ops. */
   log(id: NodeId): string[] {
     const { node, disk } = this.seen(id);
     return (node ?? disk).log.entries.map((entry) => commandIn(entry)).filter((command) => command !== null);
@@ -144,7 +163,7 @@ export class SmallCluster extends JudgedRun {
     return this.ids.filter((id) => !ids.includes(id));
   }
 
-  /** The others that a node's messages get to now. */
+  /** Returns the other nodes that this node's messages can currently reach. */
   #reachedBy(id: NodeId): NodeId[] {
     const { cuts } = this.simulation.conditions;
     return this.othersThan(id).filter((other) => !cuts.some(({ from, to }) => from === id && to === other));
@@ -154,9 +173,9 @@ export class SmallCluster extends JudgedRun {
     return 2 * (this.#reachedBy(id).length + 1) > this.ids.length;
   }
 
-  // The network
+  // Network control
 
-  /** From now on only these nodes reach each other. */
+  /** Connects the given nodes to each other, and isolates all others. */
   only(...group: NodeId[]): void {
     const together = group.toSorted().join();
     if (together === this.#together) return;
@@ -171,7 +190,10 @@ export class SmallCluster extends JudgedRun {
     this.do({ type: 'partition', groups });
   }
 
-  /** From now on every message arrives. It's for finding out what the code would do in good conditions, before a test ends. */
+  /**
+   * Heals the network and stops holding back messages. A test uses this just before it ends, to see what the code would do in
+   * good conditions.
+   */
   healAll(): void {
     this.#intercept = null;
     this.only(...this.ids);
@@ -186,7 +208,7 @@ export class SmallCluster extends JudgedRun {
     while (this.next(until));
   }
 
-  /** What is under way arrives, this many times over. */
+  /** Advances time by one network latency per round, so that the messages in flight arrive. */
   hop(times = 1): void {
     for (let i = 0; i < times; i += 1) {
       if (this.#intercept !== null) this.underWay().forEach(this.#intercept);
@@ -194,12 +216,15 @@ export class SmallCluster extends JudgedRun {
     }
   }
 
-  /** The nodes answer each other until they're silent, or it's `enough`. */
+  /** Delivers messages until none is in flight, `isDone` returns true, or `maxRounds` rounds have passed. */
   talk(enough: () => boolean = () => false, most = 12): void {
     for (let hops = 0; hops < most && !enough() && this.underWay().length > 0; hops += 1) this.hop();
   }
 
-  /** Keeps back what one node sends another meanwhile: the messages themselves, or copies of them. */
+  /**
+   * Holds back the messages from one node to another while `meanwhile` runs, and returns their ids for `release`. With 'copies',
+   * the originals are delivered and duplicates are held.
+   */
   keep(what: 'messages' | 'copies', from: NodeId, to: NodeId, meanwhile: () => void): MessageId[] {
     const kept: MessageId[] = [];
     const met = new Set<MessageId>();
@@ -217,7 +242,7 @@ export class SmallCluster extends JudgedRun {
     return kept;
   }
 
-  /** What was kept back arrives, and `check` looks after each message. */
+  /** Delivers held-back messages in order, and calls `check` after each. */
   release(kept: readonly MessageId[], check?: () => void): void {
     this.#asked = this.simulation.eventCount;
     for (const message of kept) {
@@ -227,14 +252,17 @@ export class SmallCluster extends JudgedRun {
     }
   }
 
-  // The nodes
+  // Node control
 
   timeOut(node: NodeId): void {
     this.do({ type: 'campaign', node });
     this.wait(0);
   }
 
-  /** Its timer runs out until it stands. Some first look whether they have heard a leader, or ask for the same votes again. */
+  /**
+   * Fires the node's election timer up to six times, until its term increases. Some implementations first check whether they have
+   * heard from a leader, or ask for the same votes again.
+   */
   tryToStand(id: NodeId): void {
     const { currentTerm } = this.node(id);
     for (let i = 0; i < 6 && this.node(id).currentTerm === currentTerm && this.node(id).electionDeadline !== null; i += 1) {
@@ -245,7 +273,10 @@ export class SmallCluster extends JudgedRun {
     if (this.node(id).votedFor === id && this.node(id).currentTerm > currentTerm + 1) this.#skippedTerm ??= id;
   }
 
-  /** A node that asks before it stands reaches all nodes for that question, if those that it reaches now aren't enough. T9.6 */
+  /**
+   * Lets a node's pre-vote complete (dissertation §9.6). If the nodes that it can reach aren't enough, it is connected to all
+   * nodes for the pre-vote only.
+   */
   #preVote(id: NodeId): void {
     const { currentTerm } = this.node(id);
     if (this.#reachesMajority(id)) this.hop(2);
@@ -262,6 +293,7 @@ export class SmallCluster extends JudgedRun {
     dropOnCutLinks();
   }
 
+  /** Makes a node a candidate in a new term. A failure here counts as a setup failure. */
   stand(id: NodeId): void {
     this.given(() => {
       const { currentTerm } = this.node(id);
@@ -272,12 +304,15 @@ export class SmallCluster extends JudgedRun {
     });
   }
 
-  /** It wins with these voters, and reaches only them from then on. What it sends as leader is still under way. */
+  /**
+   * Makes a node leader with the votes of `voters`, and leaves it connected to them only. Its first messages as leader are still
+   * in flight.
+   */
   elect(id: NodeId, voters = this.othersThan(id)): void {
     this.given(() => {
       this.only(id, ...voters);
       for (let attempt = 0; attempt < 4 && !this.leads(id); attempt += 1) {
-        // A node may ignore candidates for as long as it believes in a leader. §6
+        // A node may ignore candidates while it believes in a leader (paper §6), so restart the voters to make them forget it.
         if (attempt === 2) this.restart(...voters);
         this.tryToStand(id);
         this.talk(() => this.leads(id), 2);
@@ -286,7 +321,10 @@ export class SmallCluster extends JudgedRun {
     });
   }
 
-  /** The heartbeat timer runs out, up to three times: some leave out a peer that has just been sent something. */
+  /**
+   * Fires the leader's heartbeat timer until every reachable peer has a message in flight, up to three times. Some
+   * implementations skip a peer that they have just sent something.
+   */
   beat(node: NodeId): void {
     const reached = this.#reachedBy(node);
     if (this.#intercept !== null || !this.#reachesMajority(node)) this.#starved.add(node);
@@ -304,7 +342,10 @@ export class SmallCluster extends JudgedRun {
     this.wait(0);
   }
 
-  /** A leader puts these commands into its log: at once, with its next heartbeat, or when its earlier entries are committed. */
+  /**
+   * Proposes commands, and asserts that the leader appends them. It may do so at once, with its next heartbeat, or after its
+   * earlier entries are committed.
+   */
   take(leader: NodeId, ...commands: string[]): void {
     const wanted = [...this.log(leader), ...commands];
     this.propose(leader, ...commands);
@@ -323,7 +364,10 @@ export class SmallCluster extends JudgedRun {
     this.expectLog(leader, wanted);
   }
 
-  /** A leader takes these commands, and sends what it sends: at once, or with a heartbeat. */
+  /**
+   * Makes the leader append the commands and send them, triggering a heartbeat if it doesn't send at once. A failure here counts
+   * as a setup failure.
+   */
   write(leader: NodeId, ...commands: string[]): void {
     this.given(() => {
       const sent = this.underWay(leader).length;
@@ -333,7 +377,10 @@ export class SmallCluster extends JudgedRun {
     });
   }
 
-  /** The leader sends heartbeats, and all talk, until it's `enough`. The most is what the slowest right Raft needs: an entry a heartbeat. */
+  /**
+   * Sends heartbeats and delivers messages until `isDone` returns true. The default limit suits the slowest correct Raft, which
+   * moves one entry per heartbeat.
+   */
   lead(leader: NodeId, enough: () => boolean, beats = 8 + 4 * this.node(leader).log.entries.length): void {
     this.talk(enough);
     for (let i = 0; i < beats && !enough() && this.leads(leader); i += 1) {
@@ -342,7 +389,7 @@ export class SmallCluster extends JudgedRun {
     }
   }
 
-  /** Long enough for what must not happen. */
+  /** Runs two more heartbeats, to give something that must not happen the chance to happen. */
   linger(leader: NodeId): void {
     this.lead(leader, () => false, 2);
   }
@@ -353,9 +400,12 @@ export class SmallCluster extends JudgedRun {
     this.wait(0);
   }
 
-  // What has to be so
+  // Assertions
 
-  /** The stage takes its speed and its scale from the timeouts. So the run that is played has the shortest ones that still never run out. */
+  /**
+   * Creates a finding whose run has the shortest timeouts that still never fire. The stage derives its speed and scale from the
+   * timeouts, and the test's own are very long.
+   */
   override finding(...given: Parameters<JudgedRun['finding']>): TestFinding {
     const finding = super.finding(...given);
     const { run } = finding;
@@ -366,7 +416,7 @@ export class SmallCluster extends JudgedRun {
     return { ...finding, run: { ...run, cluster: { ...run.cluster, options } } };
   }
 
-  /** What goes wrong in here is another test's subject. */
+  /** Runs the setup of a test. A failure inside `prepare` is another test's subject, so this test waits instead of failing. */
   given<T>(prepare: () => T): T {
     const { early } = this;
     this.early = true;
@@ -376,18 +426,21 @@ export class SmallCluster extends JudgedRun {
     return result;
   }
 
-  /** Ends the test without a verdict. */
+  /** Ends the test as skipped, because a legal design choice makes it inapplicable. */
   unfit(node: NodeId, reason: UnfitReason): never {
     return this.fail({ kind: 'unfit', node, reason }, 'differs');
   }
 
-  /** Ends the test if the code has done something legal that explains this kind of mismatch. */
+  /** Skips the test if the code has done something legal that explains this kind of mismatch. */
   #excuse(kind: TestMismatch['kind']): void {
     if (this.#steppedDown !== null) this.unfit(this.#steppedDown, 'stepsDown');
     if (this.#skippedTerm !== null && this.#termsSet > 1 && aboutTerms.includes(kind)) this.unfit(this.#skippedTerm, 'skipsTerms');
   }
 
-  /** Ends the test. `legal` may play on to look for a reason, and the finding keeps the run as it was before that. */
+  /**
+   * Ends the test with a mismatch, unless there is a legal explanation. `findExcuse` may run the cluster further to look for one;
+   * the finding keeps the run as it was before that.
+   */
   mismatch(mismatch: TestMismatch & { readonly node: NodeId }, harm: CodeHarm = 'differs', legal?: () => UnfitReason | null): never {
     this.#excuse(mismatch.kind);
     const finding = this.#blame(mismatch, harm);
@@ -395,7 +448,7 @@ export class SmallCluster extends JudgedRun {
     return reason === null ? this.end(finding) : this.unfit(mismatch.node, reason);
   }
 
-  /** To blame is the event in which the wrong thing changed, or else the last one in which it could have. */
+  /** Creates a finding that blames the event in which the mismatched state last changed, or else the node's latest event. */
   #blame(mismatch: TestMismatch & { readonly node: NodeId }, harm: CodeHarm): TestFinding {
     const node = this.#isWhole || this.early ? mismatch.node : YOURS;
     const moments = this.#moments.get(node) ?? [];
@@ -441,7 +494,7 @@ export class SmallCluster extends JudgedRun {
     this.mismatch({ kind: 'committed', node, wanted, command, holders, size: this.ids.length }, harm);
   }
 
-  /** The leader makes these nodes' logs equal to its own. */
+  /** Runs the leader until the given nodes have its log, and asserts that they do. */
   expectCopies(leader: NodeId, ...nodes: NodeId[]): void {
     const wanted = this.log(leader);
     this.lead(leader, () => nodes.every((id) => isSame(this.log(id), wanted)));
@@ -455,13 +508,13 @@ export class SmallCluster extends JudgedRun {
     }
   }
 
-  /** With no further command, these nodes come to have applied exactly this. */
+  /** Runs the leader without new commands, and asserts that it and the given nodes end up having applied exactly `wanted`. */
   expectAllApply(leader: NodeId, wanted: readonly string[], nodes = this.ids): void {
     this.lead(leader, () => nodes.every((id) => this.applied(id).length >= wanted.length));
     for (const id of [leader, ...nodes]) this.expectApplied(id, wanted, this.applied(id).length < wanted.length ? 'noProgress' : 'differs');
   }
 
-  /** Whether `act` puts off the node's next election. */
+  /** Asserts whether `act` resets the node's election timer. */
   expectTimer(node: NodeId, wanted: boolean, act: () => void): void {
     const before = this.node(node).electionDeadline;
     act();
@@ -470,7 +523,7 @@ export class SmallCluster extends JudgedRun {
     if (restarted === wanted) return;
     const at = { event: this.#moments.get(node)?.at(-1)?.event ?? 0, node };
     if (wanted) {
-      // It may have left the timer alone, and let it pass when it runs out.
+      // The code may leave the timer running and ignore it when it fires, which has the same effect.
       const preVotes = this.#preVotes;
       this.timeOut(node);
       if (this.node(node).currentTerm === currentTerm && this.#preVotes === preVotes) return;
@@ -480,6 +533,7 @@ export class SmallCluster extends JudgedRun {
   }
 }
 
+/** Returns whether two lists have the same strings in the same order. */
 export function isSame(some: readonly string[], others: readonly string[]): boolean {
   return some.length === others.length && some.every((each, i) => each === others[i]);
 }

@@ -1,34 +1,37 @@
-/** The prepared cluster that a spec test begins with. */
+/** Builds the cluster that a spec test starts with, from a short description of each node's log, term and vote. */
 import type { Entry, NodeId, RaftOptions, Term } from '../../raft/types.ts';
 import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../trace/run.ts';
 import { LIST } from '../judgedRun.ts';
 
-/** How the nodes stand when a test begins. */
+/** The initial state of the nodes in a spec test. */
 export interface SmallStart {
-  /** Left out: as many as there are logs, and at least three. */
+  /** The number of nodes. Defaults to the number of logs, and at least three. */
   readonly size?: number;
-  /** The terms of each node's entries, S1's first. */
+  /** Each node's log as the terms of its entries, starting with S1. */
   readonly logs?: readonly (readonly Term[])[];
-  /** Left out: the latest in any log. */
+  /** The current term of all nodes, unless `terms` overrides it. Defaults to the highest term in any log. */
   readonly term?: Term;
   readonly terms?: Readonly<Record<string, Term>>;
   readonly votes?: Readonly<Record<string, NodeId>>;
   readonly options?: Partial<RaftOptions>;
 }
 
+/** The fixed network latency in spec tests. */
 export const LATENCY_MS = 10;
 
-/** The command of a prepared entry: a letter for its index, then its term. */
+/** Returns the command of a prepared entry: a letter for its index and then its term, such as `b2`. */
 function preparedCommand(index: number, term: Term): string {
   return `${String.fromCharCode(97 + ((index - 1) % 26)).repeat(Math.ceil(index / 26))}${term}`;
 }
 
+/** Returns the commands in a prepared log with these terms. For example, `[1, 2]` gives `['a1', 'b2']`. */
 export function commandsOf(terms: readonly Term[]): string[] {
   return terms.map((term, i) => preparedCommand(i + 1, term));
 }
 
+/** Expands a spec test's description of its cluster into a full run setup. */
 export function setupOf({ logs = [], size = Math.max(3, logs.length), term, terms = {}, votes = {}, options }: SmallStart): RunSetup {
-  // Timers run out when the test says so.
+  // The timeouts are so long that timers fire only when the test triggers them.
   const cluster = freshCluster(size, { electionTimeoutMs: [20_000, 40_000], heartbeatMs: 10_000, noOpOnElection: false, ...options });
   const entry = (its: Term, i: number): Entry => ({ index: i + 1, term: its, command: { append: [LIST, preparedCommand(i + 1, its)] } });
   const common = term ?? Math.max(0, ...logs.flat());
