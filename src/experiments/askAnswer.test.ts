@@ -1,4 +1,7 @@
-/** What the questions answer, against what is known: from Raft's rules, from publications and from incidents. docs/numbers.md */
+/**
+ * Checks the results of the built-in experiments against what is known from Raft's rules, from publications and from incident
+ * reports. See docs/numbers.md.
+ */
 import { describe, expect, it } from 'vitest';
 import { present } from '../base/assert.ts';
 import { fullOnly, sampleOf, sweep } from '../testing/sweep.ts';

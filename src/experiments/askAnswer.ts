@@ -1,43 +1,61 @@
-/** What the dots come to: figures for each column, and one piece of advice as data. Their order doesn't matter. */
+/**
+ * Turns the trials of an experiment into its result: statistics for each column, and one piece of advice as data. The order of
+ * the trials doesn't affect the result.
+ */
 import { present } from '../base/assert.ts';
 import type { AskDot, AskPlan, DotCause } from './askDots.ts';
 import type { AdviceRule } from './askQuestion.ts';
 import { type AskSettingName, type AskSettings, longestStall, stallProofMs, timingOf } from './askSettings.ts';
 import { isSettable, minimumTimeout, type TimeoutMinimum } from './systems.ts';
 
-/** Times in ms. A share that reaches into the dots that never ended is null; for reads, only answered ones count. */
+/**
+ * Statistics of the trials in one column of an experiment, with times in ms. A percentile is null if it falls among the trials
+ * that never ended. For the `read` measure, percentiles cover only the reads that were answered. `ask --json` prints these fields
+ * under these names.
+ */
 export interface ColumnSummary {
+  /** The number of trials. */
   readonly dots: number;
-  /** No leader, commit or answer ever came. */
+  /** The number of trials in which the awaited leader, commit or reply never came. */
   readonly never: number;
-  /** Ended, but later than the axis reaches. */
+  /** The number of trials that ended, but beyond the end of the plot's axis. */
   readonly beyond: number;
+  /** The number of trials that measured more than 0 ms. For the `read` measure, these are the stale reads. */
   readonly aboveZero: number;
+  /** The median. */
   readonly half: number | null;
   readonly p95: number | null;
   readonly p999: number | null;
   readonly longest: number | null;
-  /** Of those that ended. */
+  /** The mean of the trials that ended. Null if none did. */
   readonly mean: number | null;
-  /** Elections a day for `stall`, writes a second for `write` with clients, the mean time to an answer for `read`. */
+  /**
+   * An extra metric that depends on the measure: elections per day for `stall`, writes per second for `write` with clients, and
+   * the mean time to a reply for `read`. Otherwise null.
+   */
   readonly figure: number | null;
-  /** The cluster's own stalls can depose a leader with this timeout. */
+  /** True if the cluster's own stalls can depose a leader at this column's election timeout. */
   readonly trippedByStalls: boolean;
+  /** The number of trials for each cause. */
   readonly causes: Partial<Record<DotCause, number>>;
 }
 
-/** Numbers are places of columns. */
+/**
+ * The recommendation that an experiment arrives at, as data without text. `column`, `best`, `next`, `stalest` and `slowest` are
+ * indexes into the plan's columns. The kind `counting` means that too few trials have finished to give advice.
+ */
 export type AskAdvice =
   | { readonly kind: 'counting' }
-  /** Too few nodes are up, or no column gets an answer often enough. */
+  /** No advice is possible: too few nodes are up for a majority, or too few trials ended in every column. */
   | { readonly kind: 'noMajority' | 'noAnswer' }
-  /** Every timeout that was tried is shorter than `neededMs`. */
+  /** The cluster's stalls would trip every timeout that was tried. The timeout has to be longer than `neededMs`. */
   | { readonly kind: 'stallsTooLong'; readonly stallMs: number; readonly neededMs: number }
-  /** Every timeout that does well is below the minimum. `best`: the one that does best. */
+  /** Every timeout that performs well is below the advisable minimum. `best` is the column that performs best. */
   | { readonly kind: 'belowMinimum'; readonly best: number; readonly minimum: TimeoutMinimum }
   /**
-   * `best`: what the runs alone would advise; `column` is longer where that is below the minimum. `shorter`: what speaks
-   * against the column before it; null: there is none.
+   * Recommends the election timeout of `column`. `best` is the column that the trials alone favour; `column` has a longer timeout
+   * if that one is below the minimum. `shorter` is the reason against the next shorter timeout, or null if there is no shorter
+   * one.
    */
   | {
       readonly kind: 'timeout';
@@ -47,15 +65,24 @@ export type AskAdvice =
       readonly shorter: 'gainsLittle' | 'stalls' | 'minimum' | null;
       readonly stallMs: number;
     }
-  /** From `best` on there are no elections without a failure, and `column` is the first such that may be advised; null: not even the last is calm. */
+  /**
+   * From column `best` on, no election happens unless a node fails, and `column` is the first of those columns that may be
+   * advised. Both are null if even the longest timeout has such elections.
+   */
   | { readonly kind: 'fewElections'; readonly column: number | null; readonly best: number | null; readonly minimum: TimeoutMinimum }
-  /** The last column that is at most twice as slow as the first, and the one after it. */
+  /** `next` is the first column that is more than twice as slow as column 0, or null if none is. `column` is the last one before it. */
   | { readonly kind: 'slowNodes'; readonly column: number; readonly next: number | null }
-  /** The first column that is about as good as any. */
+  /** Recommends the first column that performs about as well as the best one. */
   | { readonly kind: 'best'; readonly column: number }
-  /** The quickest kind of read that can be trusted and was never stale, and the one that was most. */
+  /**
+   * `column` is the fastest read mode that guarantees fresh values and never returned a stale one. `stalest` is the mode that
+   * returned the stalest value.
+   */
   | { readonly kind: 'freshRead'; readonly column: number | null; readonly stalest: number | null }
-  /** `factors`: how many times slower the last value of each varied setting is than its first. */
+  /**
+   * Names the columns with the lowest and the highest median. If two settings vary, `factors` says for each how many times slower
+   * its last value is than its first.
+   */
   | {
       readonly kind: 'compare';
       readonly column: number;
@@ -63,29 +90,31 @@ export type AskAdvice =
       readonly factors: readonly { readonly setting: AskSettingName; readonly times: number }[];
     };
 
+/** The statistics and the advice of an experiment, computed from the trials that have finished so far. */
 export interface AskAnswer {
   readonly columns: readonly ColumnSummary[];
-  /** Where the axis of the dots ends. */
+  /** The upper end of the plot's time axis. */
   readonly axisMs: number;
   readonly advice: AskAdvice;
   readonly isComplete: boolean;
 }
 
-/** The column whose timeout may be exported; null: the answer advises none. */
+/** Returns the index of the column whose election timeout is advised and may be exported. Null if the result advises no timeout. */
 export function advisedTimeout({ advice }: AskAnswer): number | null {
   return advice.kind === 'timeout' || advice.kind === 'fewElections' ? advice.column : null;
 }
 
-/** Advice waits for this many dots in each column. */
+/** No advice is given until every column has this many trials (or all of its trials, if the experiment has fewer). */
 const ENOUGH_DOTS = 200;
-/** What is at most this many times the best is as good. */
+/** A time of at most this multiple of the best time counts as equally good. */
 const AS_GOOD = 1.15;
 const DAY_MS = 86_400_000;
 
+/** Computes the result of an experiment from its trials, which may be incomplete and in any order. */
 export function answerOf(plan: AskPlan, dots: readonly AskDot[]): AskAnswer {
   const byColumn = plan.columns.map((): AskDot[] => []);
   for (const dot of dots) byColumn[dot.column]?.push(dot);
-  // Sums of fractions depend on their order.
+  // Sort first, because floating-point sums depend on the order of their terms.
   for (const own of byColumn) own.sort((a, b) => a.number - b.number);
   const summaries = byColumn.map((own, column) => summarize(plan, column, own));
   const axisMs = axisOf(plan, summaries);
@@ -131,7 +160,10 @@ function summarize(plan: AskPlan, column: number, dots: readonly AskDot[]): Colu
   };
 }
 
-/** A round number above 95 of 100 of every column, unless a few columns would squeeze all the others flat. */
+/**
+ * Returns the end of the time axis in ms: a round number above every column's 95th percentile. If only the timeout varies, a
+ * linear axis is capped near four times the middle column's value, so that a few slow columns don't flatten the others.
+ */
 function axisOf({ question }: AskPlan, columns: readonly ColumnSummary[]): number {
   const highs = columns.flatMap(({ p95, half, mean }) => p95 ?? half ?? mean ?? []).sort((a, b) => a - b);
   const [middle = 0, highest = 0] = [highs[highs.length >> 1], highs.at(-1)];
@@ -143,7 +175,7 @@ function axisOf({ question }: AskPlan, columns: readonly ColumnSummary[]): numbe
   return power * ([1, 1.5, 2, 3, 4, 5, 6, 8].find((step) => step * power >= 1.05 * wanted) ?? 10);
 }
 
-/** The places, among `places`, of the columns whose half and 95 of 100 are both about as good as the best. */
+/** Returns those of `columnIndexes` whose median and 95th percentile are both close to the best. */
 function nearBest(columns: readonly ColumnSummary[], places: readonly number[]): number[] {
   const known = places.flatMap((place) => {
     const { half = null, p95 = null } = columns[place] ?? {};
@@ -152,7 +184,7 @@ function nearBest(columns: readonly ColumnSummary[], places: readonly number[]):
   const [half, p95] = [Math.min(...known.map((each) => each.half)), Math.min(...known.map((each) => each.p95))];
   const above = (each: (typeof known)[number]): number =>
     Math.max(each.half === half ? 1 : each.half / half, each.p95 === p95 ? 1 : each.p95 / p95);
-  // The best half and the best 95 of 100 may lie so far apart that no column is near both.
+  // Widen the tolerance if the best median and the best 95th percentile are so far apart that no column is near both.
   const allowed = Math.max(AS_GOOD, Math.min(...known.map(above)));
   return known.filter((each) => above(each) <= allowed).map(({ place }) => place);
 }
@@ -161,14 +193,17 @@ function settingsAt({ columns }: AskPlan, place: number): AskSettings {
   return present(columns[place], 'the column').settings;
 }
 
-/** The system can be given this column's timeout, and that isn't below the minimum. */
+/** Returns whether the plan's system accepts this column's timeout, and the timeout isn't below the advisable minimum. */
 function mayBeAdvised(plan: AskPlan, place: number): boolean {
   const settings = settingsAt(plan, place);
   return isSettable(plan.system, settings) && timingOf(settings).nominalMs >= minimumTimeout(settings).ms;
 }
 
 const RULES: Readonly<Record<AdviceRule, (plan: AskPlan, columns: readonly ColumnSummary[]) => AskAdvice>> = {
-  /** Longer is safer, so of timeouts that are about as good the longest is advised. The runs have no outliers, so it's never below the minimum. */
+  /**
+   * Advises the longest of the timeouts that perform about equally well, because longer is safer. The simulated network has no
+   * sudden delays, so the advice never goes below the minimum, whatever the trials show.
+   */
   timeout(plan, columns) {
     const settings = settingsAt(plan, 0);
     const [stallMs, minimum] = [longestStall(settings), minimumTimeout(settings)];
@@ -210,7 +245,7 @@ const RULES: Readonly<Record<AdviceRule, (plan: AskPlan, columns: readonly Colum
 
   freshRead(plan, columns) {
     const answered = [...columns.entries()].filter(([, { figure }]) => figure !== null);
-    // A local read that happened to be fresh promises nothing.
+    // Exclude local reads: even if all of them happened to be fresh, they guarantee nothing.
     const fresh = answered.filter(([place, { aboveZero }]) => aboveZero === 0 && plan.columns[place]?.settings.read !== 'local');
     const [quickest] = fresh.sort(([, a], [, b]) => (a.figure ?? 0) - (b.figure ?? 0));
     const [stalest] = answered.filter(([, { aboveZero }]) => aboveZero > 0).sort(([, a], [, b]) => (b.longest ?? 0) - (a.longest ?? 0));

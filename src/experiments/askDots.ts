@@ -1,6 +1,7 @@
 /**
- * From a question and its fields to dots. A dot follows from question, values, column and number alone, so whoever makes
- * it, and whenever, gets the same one.
+ * Plans an experiment and runs its trials. An experiment has columns, each with its own settings, and runs many numbered trials
+ * in each column. A trial is a pure function of the experiment, its field values, the column and the trial's number, so any
+ * thread can run it at any time and get the same result.
  */
 import { present } from '../base/assert.ts';
 import { type ExportedRun, exportedRun } from '../scenarios/export/exportedRun.ts';
@@ -15,23 +16,33 @@ export interface PlannedColumn extends AskColumn {
   readonly settings: AskSettings;
 }
 
-/** A question with its fields filled in. Plain data, for a worker. */
+/** An experiment that is ready to run: its fields are filled in and its columns are chosen. Plain data, so it can be sent to a worker. */
 export interface AskPlan {
+  /** The experiment's definition. */
   readonly question: AskQuestion;
-  /** Of every field. */
+  /** The value of every field, including those that the user didn't change. */
   readonly values: AskValues;
   readonly columns: readonly PlannedColumn[];
-  /** The place of the question's usual column; null: it has none, or not among these. */
+  /**
+   * The index of the baseline column that the others are compared with. Null if the experiment has no baseline, or it isn't among
+   * these columns.
+   */
   readonly usual: number | null;
-  /** The system whose timers the runs have, and whose timeouts the columns are; null: the question as it is written. */
+  /**
+   * The real system, such as etcd, whose timers the trials use and whose accepted timeouts form the columns. Null to run the
+   * experiment as it is defined.
+   */
   readonly system: FlagSystem | null;
 }
 
-/** `changed`: the values of fields that were changed. `chosen` counts only for a question that advises a timeout. */
+/**
+ * Fills in an experiment's fields and chooses its columns. `changed` holds the field values that differ from the definition's.
+ * `chosenSystem` is ignored unless the experiment advises an election timeout.
+ */
 export function planQuestion(question: AskQuestion, changed: AskValues = {}, chosen: FlagSystem | null = null): AskPlan {
   const values: AskValues = Object.fromEntries(question.fields.map(({ name, value }) => [name, changed[name] ?? value]));
   const system = advisesTimeout(question) ? chosen : null;
-  // Today's versions of all the systems have PreVote. A question may ask about older ones.
+  // Current versions of all the modelled systems have PreVote. An experiment can override this to model older ones.
   const shared = {
     ...usualSettings,
     ...(system && { preVote: true }),
@@ -49,9 +60,10 @@ export function planQuestion(question: AskQuestion, changed: AskValues = {}, cho
     usualValues !== null &&
     Object.entries(usualValues).every(([key, value]) => JSON.stringify(settings[key as keyof AskSettings]) === JSON.stringify(value));
   const tried = suiting(possible.length > 0 ? possible : all, question.atMost);
-  // What people have is always there to compare with.
+  // Always keep the baseline column, for comparison.
   const kept = all.filter((column) => tried.includes(column) || (isUsual(column) && possible.includes(column)));
-  // So is a timeout that may be advised. Without a system it's added only at the end, since links name columns by their place.
+  // Also keep at least one timeout that is long enough to be advised. Without a system it is only ever added at the end, because
+  // links refer to columns by index.
   const reachesMinimum = ({ settings }: PlannedColumn): boolean => timingOf(settings).nominalMs >= minimumTimeout(settings).ms;
   const lacksMinimum = advisesTimeout(question) && !(system === null ? kept : tried).some(reachesMinimum);
   const least = lacksMinimum ? all.find(reachesMinimum) : undefined;
@@ -60,7 +72,10 @@ export function planQuestion(question: AskQuestion, changed: AskValues = {}, cho
   return { question, values, columns, usual: usual < 0 ? null : usual, system };
 }
 
-/** Is the plan's usual column its system's default, rather than what the question names? */
+/**
+ * Returns whether the plan's baseline column is the chosen system's default timeout, rather than the baseline that the experiment
+ * names.
+ */
 export function comparesWithDefault({ question, system }: Pick<AskPlan, 'question' | 'system'>): boolean {
   return system !== null && question.usual?.isDefault !== false;
 }
@@ -70,7 +85,10 @@ function usualOf(question: AskQuestion, system: FlagSystem | null): AskValues | 
   return question.usual?.values ?? null;
 }
 
-/** The question's timeouts as the system can be given them, or every multiplier; with its minimum and the usual timeout. */
+/**
+ * Returns the columns for a real system: the experiment's timeouts and the advisable minimum, rounded up to values that the
+ * system accepts, plus the baseline. A system that is configured with a multiplier gets one column per multiplier instead.
+ */
 function systemColumns(question: AskQuestion, system: FlagSystem, shared: AskSettings): AskColumn[] {
   const { stepMs, mostMs } = systemProfiles[system];
   const nominalOf = (values: AskValues): number => timingOf({ ...shared, ...values }).nominalMs;
@@ -82,7 +100,10 @@ function systemColumns(question: AskQuestion, system: FlagSystem, shared: AskSet
   return [...timeouts].sort((a, b) => a - b).map((timeoutMs) => ({ label: null, values: { timeoutMs }, printed: {} }));
 }
 
-/** The shortest timeouts that still reach well beyond what stalls and elections need. */
+/**
+ * Selects at most `atMost` consecutive columns: the shortest timeouts that still extend a few columns beyond what stalls and
+ * elections need.
+ */
 function suiting(columns: readonly PlannedColumn[], atMost: number): readonly PlannedColumn[] {
   const enough = columns.findIndex(({ settings }) => {
     const { nominalMs, roundTrip, write } = timingOf(settings);
@@ -92,7 +113,7 @@ function suiting(columns: readonly PlannedColumn[], atMost: number): readonly Pl
   return columns.slice(Math.max(0, end - atMost), end);
 }
 
-/** One word for a reason, to count and colour dots by. */
+/** A one-word summary of a `TrialReason`, by which trials are counted and labelled. */
 export type DotCause =
   | Exclude<DotReason['kind'], 'failover' | 'stall' | 'write' | 'rollingRestart' | 'read'>
   | ('firstTry' | 'splitVote' | 'oldLog' | 'lateVotes' | 'leaderKept')
@@ -101,31 +122,34 @@ export type DotCause =
   | ('handedOver' | 'leaderStopped' | 'disturbed')
   | ('fresh' | 'behind' | 'cutOff' | 'noAnswer');
 
+/** The result of one simulated run of an experiment. The plot draws it as one dot. */
 export interface AskDot {
-  /** Its place among the plan's columns, from 0. */
+  /** The index into the plan's columns, from 0. */
   readonly column: number;
-  /** From 1. */
+  /** The trial's number within its column, from 1. */
   readonly number: number;
-  /** Null: no leader, commit or answer ever came. */
+  /** The measured time. Null if the awaited leader, commit or reply never came. */
   readonly ms: number | null;
   readonly cause: DotCause;
   readonly elections: number;
   readonly tally: Measured['tally'] | null;
 }
 
-/** A dot with all that is needed to watch it. */
+/** A trial together with its recorded run and its explanation, so that the page can play it. */
 export interface PlayedDot extends ExportedRun {
+  /** The trial's result. */
   readonly dot: AskDot;
-  /** The stretches of virtual time that add up to the dot's `ms`. */
+  /** The intervals of virtual time that add up to the trial's `ms`. */
   readonly spans: readonly MsSpan[];
   readonly reason: DotReason;
 }
 
-/** Keeps the dots of different seeds of a question apart. */
+/** Multiplies the experiment's seed, so that experiments with different seeds share no trial seed. */
 const DOTS_OF_SEED = 1_000_000;
 
+/** Simulates trial `number` (from 1) of the column with index `column` (from 0), and returns it with its recorded run. */
 export function playDot({ question, columns }: AskPlan, column: number, number: number): PlayedDot {
-  // The same number has the same luck in every column, so that columns differ by their settings more than by chance.
+  // The seed doesn't depend on the column, so that columns differ by their settings more than by chance.
   const trial = new TrialRun(present(columns[column], `column ${column}`).settings, question.seed * DOTS_OF_SEED + number);
   const { spans, ended, reason, elections, tally = null } = measure(question, trial);
   const ms = ended ? toMicros(spans.reduce((sum, [from, to]) => sum + to - from, 0)) : null;
@@ -167,18 +191,21 @@ function causeOf(reason: DotReason, ended: boolean): DotCause {
   }
 }
 
-/** The dots `from` to `to` of every column, both included: a share of the work. */
+/** A unit of work for one thread: the trials numbered `from` to `to`, inclusive, in every column. */
 export interface DotBatch {
   readonly from: number;
   readonly to: number;
 }
 
-/** All of a plan's dots in shares of `size` a column, in the order in which they should be made. */
+/** Splits a plan's trials into batches of `size` trials per column, in the order in which they should run. */
 export function dotBatches({ question: { times } }: AskPlan, size = 10): DotBatch[] {
   return Array.from({ length: Math.ceil(times / size) }, (_, i) => ({ from: i * size + 1, to: Math.min(times, (i + 1) * size) }));
 }
 
-/** One dot at a time, across the columns first; whoever asks can stop between any two. */
+/**
+ * Runs a batch of trials (by default all of them) and yields after each, so that the caller can stop at any point. Runs a trial
+ * number in every column before it moves to the next number.
+ */
 export function* dotsOf(plan: AskPlan, { from, to }: DotBatch = { from: 1, to: plan.question.times }): Generator<AskDot, void, undefined> {
   for (let number = from; number <= to; number += 1) {
     for (let column = 0; column < plan.columns.length; column += 1) yield playDot(plan, column, number).dot;

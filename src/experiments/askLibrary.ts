@@ -1,4 +1,4 @@
-/** The questions that come with the page. A new one is a file in ../scenarios/questions and two lines here. */
+/** Lists the built-in experiments. To add one, put its file in ../scenarios/questions, then import and list it here. */
 import commandsASecond from '../scenarios/questions/commands-a-second.json' with { type: 'json' };
 import electionTimeout from '../scenarios/questions/election-timeout.json' with { type: 'json' };
 import electionsADay from '../scenarios/questions/elections-a-day.json' with { type: 'json' };
@@ -11,7 +11,7 @@ import wideArea from '../scenarios/questions/wide-area.json' with { type: 'json'
 import type { Json } from '../trace/scenario.ts';
 import { type AskQuestion, readAskQuestion } from './askQuestion.ts';
 
-/** By the names of their files, in the order in which they are offered. */
+/** The JSON documents of the built-in experiments, keyed by file name, in the order in which they are offered to the user. */
 export const questionDocuments: Readonly<Record<string, unknown>> = {
   'election-timeout': electionTimeout,
   'elections-a-day': electionsADay,
@@ -24,7 +24,7 @@ export const questionDocuments: Readonly<Record<string, unknown>> = {
   'wide-area': wideArea,
 };
 
-/** Null: there is none of that name. */
+/** Returns the definition of the built-in experiment named `id`. Null if there is none. */
 export function builtInQuestion(id: string): AskQuestion | null {
   return Object.hasOwn(questionDocuments, id) ? readAskQuestion(questionDocuments[id] as Json) : null;
 }

@@ -1,4 +1,7 @@
-/** A question as its file says it: fields, what varies, what is measured and how often. docs/numbers.md is the contract. */
+/**
+ * Defines an experiment and reads one from its JSON file: the fields that the user can change, the settings that vary between
+ * columns, what is measured, and how many trials are run. docs/numbers.md specifies the file format.
+ */
 import { quoteList } from '../base/quote.ts';
 import {
   COUNT_MAX,
@@ -49,7 +52,10 @@ const CLUSTER: readonly AskSettingName[] = [
   'slowFirst',
 ];
 
-/** What one dot can be, with the settings that only it looks at and the advice that can be drawn from it. */
+/**
+ * The quantities that a trial can measure. Each lists the settings that it uses in addition to `CLUSTER_SETTINGS`, and the advice
+ * rules that apply to it.
+ */
 const MEASURES = {
   failover: { settings: ['failing', 'logs', 'begin', 'until', 'stallMs'], advice: ['timeout'] },
   stall: { settings: ['stallMs', 'stallsPerDay', 'writeEveryMs'], advice: ['fewElections'] },
@@ -59,42 +65,55 @@ const MEASURES = {
 } as const;
 
 export type AskMeasure = keyof typeof MEASURES;
+/** The method by which an experiment derives its advice from the statistics of its columns. */
 export type AdviceRule = 'compare' | 'best' | (typeof MEASURES)[AskMeasure]['advice'][number];
 
-/** The setting that has to vary, alone, for this advice to mean anything. */
+/** The setting that an experiment must vary, and vary alone, for each of these advice rules to make sense. */
 const ADVISED: Partial<Record<AdviceRule, AskSettingName>> = { timeout: 'timeoutMs', fewElections: 'timeoutMs', slowNodes: 'slowNodes' };
 
+/** A setting that the user can change, with its label, its preset value and the values that it allows. */
 export type AskField = AskValueKind & { readonly name: AskSettingName; readonly label: string; readonly value: AskValue };
 
 const PRINTED = ['half', 'mean', 'p999', 'longest'] as const;
-/** What a publication says of a column, in ms. */
+/** The statistics that a publication reports for one column of an experiment, in ms. `half` is the median. */
 export type PrintedFigures = Partial<Record<(typeof PRINTED)[number], number>>;
 
+/** One combination of settings that an experiment compares with the others. */
 export interface AskColumn {
-  /** Null: it goes by its values. */
+  /** Null if the column is labelled with its values. */
   readonly label: string | null;
   readonly values: AskValues;
+  /** The published statistics to compare this column with. Empty if there are none. */
   readonly printed: PrintedFigures;
 }
 
+/** An experiment as its file defines it, with the defaults filled in. */
 export interface AskQuestion {
   readonly name: string;
   readonly description: string | null;
   readonly measure: AskMeasure;
   readonly fields: readonly AskField[];
+  /** The settings that are fixed for all columns. */
   readonly given: AskValues;
-  /** The settings whose values make the columns, the last one changing fastest; empty: the columns are listed by name. */
+  /**
+   * The settings whose combinations of values form the columns; the last one changes fastest. Empty if the file lists its columns
+   * explicitly.
+   */
   readonly varies: readonly AskSettingName[];
   readonly columns: readonly AskColumn[];
-  /** Of a long list of timeouts, this many are tried: those that suit the fields. */
+  /** The maximum number of columns to run from a long list of timeouts. The plan picks those that suit the field values. */
   readonly atMost: number;
-  /** The column that people have unless they choose. `isDefault`: it's one system's default, and gives way to a chosen system's. */
+  /**
+   * The baseline column to compare with, such as etcd's default timeout. If `isDefault` is true, the default of the system that
+   * the user chooses replaces it.
+   */
   readonly usual: { readonly label: string; readonly values: AskValues; readonly isDefault: boolean } | null;
-  /** Dots in a column. */
+  /** The number of trials per column. */
   readonly times: number;
   readonly seed: number;
   readonly advice: AdviceRule;
   readonly scale: 'linear' | 'log';
+  /** Sentences that tell the user what the experiment's model leaves out. */
   readonly leavesOut: readonly string[];
 }
 
@@ -102,13 +121,17 @@ export function advisesTimeout({ advice }: AskQuestion): boolean {
   return ADVISED[advice] === 'timeoutMs';
 }
 
-/** It repeats a publication's experiment, so its numbers are the publication's and not the reader's. */
+/**
+ * Returns whether the experiment repeats one from a publication. Such an experiment keeps the publication's field values instead
+ * of taking over the user's.
+ */
 export function isPublished({ columns }: AskQuestion): boolean {
   return columns.some(({ printed }) => Object.keys(printed).length > 0);
 }
 
 const FIELDS_MAX = 5;
 const COLUMNS_MAX = 40;
+/** The allowed number of trials per column. */
 export const TIMES = { low: 1, high: 100_000 };
 const KEYS = ['version', 'name', 'description', 'measure', 'fields', 'given', 'vary', 'columns'].concat([
   'atMost',
@@ -120,18 +143,27 @@ const KEYS = ['version', 'name', 'description', 'measure', 'fields', 'given', 'v
   'leavesOut',
 ]);
 
-/** A question from the text of its file. @throws ScenarioDefect */
+/**
+ * Parses and validates the text of an experiment file.
+ * @throws `ScenarioDefect` if the text is not a valid experiment
+ */
 export function decodeQuestion(text: string): AskQuestion {
   return readAskQuestion(questionJson(text));
 }
 
-/** The text may be a Markdown code block. @throws ScenarioDefect */
+/**
+ * Parses the text of an experiment file as JSON. The text may be wrapped in a Markdown code block.
+ * @throws `ScenarioDefect` if the text is not valid JSON
+ */
 export function questionJson(text: string): Json {
-  // The fence's lines stay as empty ones, so that an error names the right line.
+  // Blank the fence lines instead of removing them, so that errors report the right line number.
   return parseJson(text.replace(/^\uFEFF?[ \t]*(?:```|~~~).*$/gm, ''));
 }
 
-/** @throws ScenarioDefect */
+/**
+ * Validates a JSON value as an experiment definition and fills in its defaults.
+ * @throws `ScenarioDefect` if the value is not a valid experiment
+ */
 export function readAskQuestion(value: Json): AskQuestion {
   const place = { path: ROOT, value };
   const loose = readFields(place, null, 'a question (an object)');
@@ -175,7 +207,10 @@ export function readAskQuestion(value: Json): AskQuestion {
   };
 }
 
-/** A setting that its measure ignores, or that stands in two places, would silently answer another question. */
+/**
+ * Tracks which part of an experiment file sets each setting. Rejects a setting that the measure ignores or that is set in two
+ * places, because the experiment would then silently measure something other than its author intended.
+ */
 class SettingNames {
   readonly #measure: AskMeasure;
   readonly #claimed = new Map<string, string>();
@@ -184,7 +219,7 @@ class SettingNames {
     this.#measure = measure;
   }
 
-  /** An object of settings that no other part has, and of `others`. */
+  /** Reads an object whose keys are either in `others`, or settings that the measure uses and no other part has claimed. */
   check(place: DocumentValue, others: readonly string[] = []): DocumentFields {
     const fields = readFields(place, [...others, ...askSettingNames], 'an object of settings');
     const known: readonly string[] = [...others, ...CLUSTER, ...MEASURES[this.#measure].settings];
@@ -268,13 +303,16 @@ function readSome(place: DocumentValue, what: string): DocumentValue[] {
 
 const UP_TO = /^\s*(?:up to|at most|under|below|max\.?|<=?|≤)\s*/i;
 
-/** What somebody has typed into a field; null: it is no value of that field, or out of its range. `up to 95` begins at the field's least. */
+/**
+ * Parses text that the user typed into a field. `up to 95` means the range from the field's minimum to 95. Null if the text is
+ * not a valid value for the field, or is out of its range.
+ */
 export function typedInto(field: AskField, text: string): AskValue | null {
   if (field.kind !== 'span' || !UP_TO.test(text)) return fittingValue(field, typedValue(text));
   return fittingValue(field, [field.range.low, typedValue(text.replace(UP_TO, ''))]);
 }
 
-/** Null: it is no value of that field, or out of its range. */
+/** Returns `value` if it is valid for `field`. Null if it has the wrong type or is out of the field's range. */
 export function fittingValue(field: AskField, value: Json): AskValue | null {
   try {
     return readAskValue({ path: field.name, value }, field);
@@ -284,7 +322,10 @@ export function fittingValue(field: AskField, value: Json): AskValue | null {
   }
 }
 
-/** Values for a question's fields, as a link holds them. @throws ScenarioDefect */
+/**
+ * Reads values for an experiment's fields from an object keyed by setting name, such as the one in a link.
+ * @throws `ScenarioDefect` for an unknown field or an invalid value
+ */
 export function readFieldValues({ fields }: AskQuestion, place: DocumentValue): AskValues {
   const said = readFields(
     place,

@@ -1,4 +1,7 @@
-/** Everything that a question can fix, vary or leave to its reader. docs/numbers.md says what each means. */
+/**
+ * Defines every setting that an experiment can fix, vary or let the user change, with its range and default. Also works out which
+ * election timeouts a cluster's stalls would trip. docs/numbers.md explains each setting.
+ */
 import type { ReadMode } from '../raft/types.ts';
 import {
   type DocumentValue,
@@ -15,16 +18,19 @@ export type MsSpan = readonly [low: number, high: number];
 
 export interface AskSettings {
   readonly nodes: number;
-  /** One number: within a tenth of it. */
+  /** A single number means a range of ±10 % around it. */
   readonly roundTripMs: number | MsSpan;
   readonly lossPercent: number;
   readonly writeMs: number | MsSpan;
   readonly waitsForDisk: boolean;
-  /** One number: from it to twice as much. */
+  /** The election timeout. A single number means the range from it to twice as much. */
   readonly timeoutMs: number | MsSpan;
-  /** The heartbeat interval, as a share of the least election timeout. */
+  /** The heartbeat interval, as a fraction of the minimum election timeout. */
   readonly heartbeatShare: number;
-  /** `ticks`: counted in tenths of the least timeout, as in etcd. `hashicorp`: the cluster's option `hashicorpTimers`. */
+  /**
+   * How election timers work. `ticks` counts in tenths of the minimum timeout, as etcd does. `hashicorp` turns on the cluster
+   * option `hashicorpTimers`.
+   */
   readonly timers: 'paper' | 'ticks' | 'hashicorp';
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
@@ -53,10 +59,10 @@ export interface AskSettings {
 
 export type AskSettingName = keyof AskSettings;
 export type AskValue = AskSettings[AskSettingName];
-/** Some of the settings, such as what somebody has put into a question's fields. */
+/** Values for a subset of the settings, such as those that the user has entered in an experiment's fields. */
 export type AskValues = Partial<AskSettings>;
 
-/** What a value may be. A `span` is one number or `[low, high]`. */
+/** Describes the type and the allowed values of a setting. A `span` is either one number or a range `[low, high]`. */
 export type AskValueKind =
   | { readonly kind: 'count' | 'number' | 'span'; readonly unit: '' | 'ms' | '%'; readonly range: NumberRange }
   | { readonly kind: 'switch' }
@@ -68,7 +74,7 @@ const span = (low: number, high: number): AskValueKind => ({ kind: 'span', unit:
 const choice = (...choices: string[]): AskValueKind => ({ kind: 'choice', choices });
 const SWITCH: AskValueKind = { kind: 'switch' };
 
-/** Each setting's kind, and what it is where a question doesn't say. Questions of version 1 rely on these for ever. */
+/** The kind and the default value of each setting. Experiment files of version 1 rely on these defaults, so they must never change. */
 export const askSettings: { readonly [Name in AskSettingName]: readonly [AskValueKind, AskSettings[Name]] } = {
   nodes: [count(2, 15), 3],
   roundTripMs: [span(0.01, 5000), 20],
@@ -107,7 +113,10 @@ export const askSettingNames = Object.keys(askSettings) as AskSettingName[];
 
 export const usualSettings = Object.fromEntries(askSettingNames.map((name) => [name, askSettings[name][1]])) as unknown as AskSettings;
 
-/** @throws ScenarioDefect */
+/**
+ * Reads one setting's value from a JSON document and checks it against the setting's kind.
+ * @throws `ScenarioDefect` if the value has the wrong type or is out of range
+ */
 export function readAskValue(place: DocumentValue, of: AskValueKind): AskValue {
   if (of.kind === 'switch') return readBoolean(place);
   if (of.kind === 'choice') return readWord(place, of.choices) as AskValue;
@@ -120,7 +129,10 @@ const TYPED = /^([\d.]+)\s*(ms|s|[uµμ]s|%)?(?:\s*(?:[-–—]|\.\.|to)\s*([\d.
 const EXPONENTS: Partial<Record<string, string>> = { s: 'e3', us: 'e-3', µs: 'e-3', μs: 'e-3' };
 const SWITCH_WORDS = new Map(Object.entries({ on: true, yes: true, true: true, off: false, no: false, false: false }));
 
-/** What somebody has typed (`20`, `5–95 ms`, `1.5 s`, `300us`, `1,000`, `on`), as a document would say it. Anything else stays text. */
+/**
+ * Converts text that the user typed (`20`, `5–95 ms`, `1.5 s`, `300us`, `1,000`, `on`) to the JSON value that an experiment file
+ * would hold, with times in ms. Unrecognised text is returned as a string.
+ */
 export function typedValue(text: string): Json {
   const plain = text
     .trim()
@@ -135,13 +147,13 @@ export function typedValue(text: string): Json {
   return numbers.length === 1 ? (numbers[0] ?? 0) : numbers.toSorted((a, b) => a - b);
 }
 
-/** What the settings that may be one number come to. */
+/** The time settings of an experiment in ms, with single numbers expanded to ranges. */
 export interface AskTiming {
   readonly roundTrip: MsSpan;
   readonly write: MsSpan;
-  /** What timers really wait. */
+  /** The range that election timers actually wait. With tick-based timers it is one tick shorter than configured. */
   readonly timeout: MsSpan;
-  /** The least timeout as it is configured. */
+  /** The minimum election timeout as it is configured. */
   readonly nominalMs: number;
   readonly stall: MsSpan;
   readonly heartbeatMs: number;
@@ -169,24 +181,34 @@ function micros(ms: number): number {
   return Math.round(ms * 1000) / 1000;
 }
 
-/** The longest that a leader which is up may send nothing, beyond its heartbeat interval. */
+/**
+ * Returns the longest time for which a live leader may send nothing, on top of its heartbeat interval. The cause is a stall, or a
+ * disk write if the node waits for its disk.
+ */
 export function longestStall(settings: AskSettings): number {
   const { stall, write } = timingOf(settings);
   return Math.max(stall[1], settings.waitsForDisk ? write[1] : 0);
 }
 
-/** hashicorp/raft waits one to two heartbeat intervals between heartbeats, but tells an idle follower its commit index this often. */
+/** hashicorp/raft waits one to two heartbeat intervals between heartbeats, but sends an idle follower its commit index at this interval. */
 const HASHICORP_COMMIT_MS = 100;
 
-/** The leader's lease of half a timeout ends long before any follower's timer does. */
+/**
+ * Returns whether the leader has hashicorp/raft's leader lease. The lease lasts half an election timeout, so it expires long
+ * before any follower's timer does.
+ */
 export function hasLeaderLease({ timers, checkQuorum }: AskSettings): boolean {
   return timers === 'hashicorp' && checkQuorum;
 }
 
 /**
- * The configured timeout has to be longer than this, or the cluster's own stalls depose its leader: the last heartbeat was
- * quick and left a whole interval before the longest stall, and the next one is slow. With a leader's lease, the interval,
- * the stall and a whole round trip have to fit into half of the timeout.
+ * Returns the value that the configured election timeout must exceed, so that the cluster's own stalls can't depose its leader.
+ *
+ * In the worst case a heartbeat arrives quickly, the longest stall begins a whole heartbeat interval later, and the next
+ * heartbeat arrives slowly. For example, take a stall of 170 ms, round trips of 10 to 30 ms, the paper's timers and ten
+ * heartbeats per timeout T. A follower may hear nothing for T/10 + 170 + (15 − 5) ms, so T must exceed 200 ms.
+ *
+ * With a leader lease, the interval, the stall and a whole round trip must fit into half of the timeout.
  */
 export function stallProofMs(settings: AskSettings): number {
   const { heartbeatShare, timers } = settings;
@@ -199,7 +221,7 @@ export function stallProofMs(settings: AskSettings): number {
   return Math.max(withIntervals(1), Math.min(withIntervals(2), 2 * (silentMs + HASHICORP_COMMIT_MS)));
 }
 
-/** The other way round: the longest stall that these settings' timeout is sure to outlast. */
+/** Returns the longest stall that the election timeout in `settings` is sure to outlast. This is the inverse of `minStallSafeTimeoutMs`. */
 export function stallOutlastedMs(settings: AskSettings): number {
   const { timeout, roundTrip, heartbeatMs } = timingOf(settings);
   if (!hasLeaderLease(settings)) return Math.max(0, timeout[0] - heartbeatMs - (roundTrip[1] - roundTrip[0]) / 2);

@@ -1,4 +1,7 @@
-/** What is done to a cluster for one dot, and what is measured. Everything goes through commands, so each is a run like any other. */
+/**
+ * Implements each measure of an experiment: what is done to the cluster during one trial, and which time is measured. Measures
+ * act only through commands, so every trial can be replayed like any other run.
+ */
 import { present } from '../base/assert.ts';
 import { nextBelow } from '../base/prng.ts';
 import type { NodeId } from '../raft/types.ts';
@@ -9,12 +12,15 @@ import type { AskMeasure } from './askQuestion.ts';
 import type { MsSpan } from './askSettings.ts';
 import type { ElectionStory, TrialRun } from './trialRun.ts';
 
-/** Why a dot is where it is. */
+/** Explains the time that a trial measured, as data from which the page builds a sentence. */
 export type DotReason =
-  /** `up` of `nodes` are no majority. */
+  /** Only `up` of the `nodes` are up, which is not a majority. */
   | { readonly kind: 'noMajority'; readonly up: number; readonly nodes: number }
   | { readonly kind: 'failover'; readonly elections: ElectionStory }
-  /** `node` led, and stood still for `stallMs`. `steppedDown`: CheckQuorum then ended its lead, before any election did. */
+  /**
+   * The leader `node` was frozen for `stallMs`. `steppedDown` is true if CheckQuorum then made it step down, before any election
+   * deposed it.
+   */
   | {
       readonly kind: 'stall';
       readonly node: NodeId;
@@ -22,7 +28,10 @@ export type DotReason =
       readonly steppedDown: boolean;
       readonly elections: ElectionStory;
     }
-  /** `last`: whose copy made the majority; null: the write was never committed. `stalledMs`: the leader itself stood still. */
+  /**
+   * `last` is the node whose copy completed the majority, or null if the write was never committed. `stalledMs` is how long the
+   * leader itself was frozen during the write.
+   */
   | {
       readonly kind: 'write';
       readonly leader: NodeId;
@@ -31,39 +40,53 @@ export type DotReason =
       readonly stalledMs: number;
       readonly elections: ElectionStory;
     }
-  /** How often the leader was stopped, handed over first, or was deposed by a node that came back. */
+  /**
+   * Counts how often the leader was stopped and how often it handed over first. `disturbedBy` lists the nodes that deposed a
+   * leader when they came back.
+   */
   | { readonly kind: 'rollingRestart'; readonly stopped: number; readonly handedOver: number; readonly disturbedBy: readonly NodeId[] }
-  /** `missed`: writes that had been acknowledged, and that the answer lacks. `cutOffMs`: since when the node was; null: it wasn't. */
+  /**
+   * `missed` counts the acknowledged writes that the read didn't see. `cutOffMs` is how long the node had been cut off, or null
+   * if it wasn't.
+   */
   | { readonly kind: 'read'; readonly node: NodeId; readonly missed: number; readonly cutOffMs: number | null }
-  /** The cluster had no leader to begin with, or lost it for good, without any failure. */
+  /** The cluster never had a leader, or lost it for good, although no fault was injected. */
   | { readonly kind: 'neverLed' }
-  /** It needs more events than a dot may have. */
+  /** The trial exceeded its limit of events. */
   | { readonly kind: 'tooLong' };
 
+/** The raw outcome of one trial, as a measure function returns it. */
 export interface Measured {
-  /** The stretches of virtual time whose lengths add up to the dot. */
+  /** The intervals of virtual time whose lengths add up to the measured time. */
   readonly spans: readonly MsSpan[];
-  /** False: no leader, commit or answer ever came, and the spans only say how long that was waited for. */
+  /** False if the awaited leader, commit or reply never came. The spans then only say how long the trial waited. */
   readonly ended: boolean;
   readonly reason: DotReason;
-  /** Terms that began during what was measured. */
+  /** The number of terms that began during the measurement. */
   readonly elections: number;
-  /** What was counted beside it, and in how many ms: elections without a stall, writes of all clients, one answered read. */
+  /**
+   * An extra count, and the time in ms over which it was taken: elections before the stall (`stall`), writes of all clients
+   * (`write`), or one answered read (`read`).
+   */
   readonly tally?: readonly [count: number, ms: number];
 }
 
+/** The function that drives the cluster and takes the measurement, for each measure. */
 export const measures: Readonly<Record<AskMeasure, (trial: TrialRun) => Measured>> = { failover, stall, write, rollingRestart, read };
 
 const NEVER_LED: Measured = { spans: [], ended: false, reason: { kind: 'neverLed' }, elections: 0 };
 
-/** The leader crashes at any moment between two heartbeats, and `failing − 1` others with it. P9.3, T9.4 */
+/**
+ * Measures the time without a leader after the leader crashes, at a random moment between two heartbeats, together with
+ * `failing − 1` other nodes (paper §9.3, dissertation §9.4).
+ */
 function failover(trial: TrialRun): Measured {
   const { settings, timing, ids, simulation } = trial;
   const differ = settings.logs === 'different';
   if (settings.begin === 'crash' || differ) trial.beginLed(differ ? () => staggerLogs(trial) : undefined);
   else trial.slowDown();
   if (settings.begin === 'crash' && settings.timers === 'hashicorp' && !differ) {
-    // Free-running timers all start at time 0, and need some rounds to drift apart as they have in a cluster that is up for long.
+    // Free-running timers all start at time 0. Let them drift apart for a few rounds, as they have in a long-running cluster.
     trial.pass(trial.between([1.5 * timing.timeout[0], 3 * timing.timeout[0]]));
     if (trial.leader()?.id !== 'S1') return NEVER_LED;
   }
@@ -71,7 +94,7 @@ function failover(trial: TrialRun): Measured {
   const down = ids.slice(0, settings.failing);
   for (const node of down) trial.give({ type: 'crash', node });
   if (differ) trial.give({ type: 'heal', links: null });
-  // Where the leader doesn't fail, it has only served to fill the logs.
+  // If no node is to fail, the leader was only needed to fill the logs. Restart it so that it loses its leadership.
   if (differ && down.length === 0) for (const type of ['crash', 'restart'] as const) trial.give({ type, node: 'S1' });
   const from = trial.now;
   const before = trial.term;
@@ -90,7 +113,10 @@ function failover(trial: TrialRun): Measured {
   return { spans: [[from, trial.now]], ended, reason: { kind: 'failover', elections: story() }, elections: trial.term - before };
 }
 
-/** Each node gets one entry fewer than the one before it. The leader hears no answer any more, so it can't repair that. */
+/**
+ * Gives each node one log entry fewer than the node before it. Replies to the leader are then cut off, so that it can't repair
+ * the logs.
+ */
 function staggerLogs(trial: TrialRun): void {
   const followers = trial.ids.slice(1);
   for (const to of followers.toReversed()) {
@@ -106,21 +132,21 @@ function linksTo({ ids }: TrialRun, to: NodeId): LinkEnd[] {
   return ids.filter((from) => from !== to).map((from) => ({ from, to }));
 }
 
-/** Clients are next to whichever node they ask, so that only the cluster's own time is measured. */
+/** Returns settings for a client with almost no latency to any node, so that only the cluster's own time is measured. */
 function clientOf({ timing }: TrialRun, thinkMs: MsSpan): ClientSettings {
   const { roundTrip, write, timeout } = timing;
   const timeoutMs = Math.max(timeout[0], 4 * (roundTrip[1] + write[1]));
   return { ...defaultClient, does: 'set', key: 'x', thinkMs, latencyMs: [0.01, 0.01], timeoutMs };
 }
 
-/** Election timeouts for which a cluster is watched before its leader stalls. */
+/** The number of election timeouts for which the cluster is observed before its leader stalls. */
 const QUIET_TIMEOUTS = 5;
 
-/** A cluster takes writes for a while, and then its leader stands still once. */
+/** Measures the time without a working leader when the cluster takes writes for a while and its leader then freezes once. */
 function stall(trial: TrialRun): Measured {
   const { settings, timing } = trial;
   trial.beginLed();
-  // More than one write in a heartbeat interval would cost events and change nothing.
+  // More than one write per heartbeat interval would cost events without changing the result.
   const everyMs = Math.max(settings.writeEveryMs, timing.heartbeatMs);
   trial.give({ type: 'startClient', client: 'c1', settings: clientOf(trial, [everyMs, 3 * everyMs]) });
   trial.pass(QUIET_TIMEOUTS * timing.timeout[0] + trial.between([0, timing.heartbeatMs]));
@@ -137,11 +163,11 @@ function stall(trial: TrialRun): Measured {
     if (own?.role === 'follower' && own.currentTerm === before) steppedDown = true;
   });
   trial.give({ type: 'pause', node });
-  // A node that was replaced long ago comes back as a follower, and changes nothing.
+  // If the leader is replaced during the stall, there is no need to resume it: it would come back as a follower and change nothing.
   const replaced = trial.until(() => trial.leader() !== null, stallMs);
   if (!replaced) {
     trial.give({ type: 'resume', node });
-    // A vote request may be on its way to it.
+    // Wait for any vote request that is still on its way to the resumed node.
     trial.pass(timing.roundTrip[1] + 2 * timing.write[1]);
   }
   const ended = awaitLeader(trial) !== null;
@@ -159,7 +185,7 @@ function awaitLeader(trial: TrialRun): NodeId | null {
   return trial.leader()?.id ?? null;
 }
 
-/** The fate of the request that was given last. */
+/** Waits up to `ms` for the most recent request to finish, and returns its record. */
 function answerTo(trial: TrialRun, ms?: number): RequestRecord {
   const { requests } = trial.simulation;
   const at = requests.length - 1;
@@ -167,7 +193,10 @@ function answerTo(trial: TrialRun, ms?: number): RequestRecord {
   return present(requests[at], 'the request');
 }
 
-/** One write comes to the leader at any moment, while `clients` others each send theirs as fast as they are answered. */
+/**
+ * Measures the time to commit one write that reaches the leader at a random moment. Meanwhile, `clients` other clients each send
+ * a new write as soon as their last one gets a reply.
+ */
 function write(trial: TrialRun): Measured {
   const { settings, simulation } = trial;
   trial.beginLed();
@@ -201,7 +230,7 @@ function write(trial: TrialRun): Measured {
   return { spans: [[from, trial.now]], ended, reason, elections: trial.term - before, ...(tally && { tally }) };
 }
 
-/** Starts the clients, lets each find the leader, and counts two rounds of their writes. */
+/** Starts the clients, lets each find the leader, and times two rounds of their writes. */
 function loadWithClients(trial: TrialRun): readonly [count: number, ms: number] {
   const { clients } = trial.settings;
   let done = 0;
@@ -218,7 +247,10 @@ function loadWithClients(trial: TrialRun): readonly [count: number, ms: number] 
   return tally;
 }
 
-/** Every node is stopped and started again, one after the other, each as soon as the one before follows a leader. */
+/**
+ * Measures the time without a leader while the nodes are stopped and restarted one by one. Each node is stopped once the previous
+ * one has rejoined and caught up with the leader.
+ */
 function rollingRestart(trial: TrialRun): Measured {
   const { settings, timing, ids, simulation } = trial;
   trial.beginLed();
@@ -237,7 +269,7 @@ function rollingRestart(trial: TrialRun): Measured {
   for (const [at, node] of order.entries()) {
     trial.pass(trial.between([timing.heartbeatMs, 2 * timing.heartbeatMs]));
     if (settings.handOver && trial.leader()?.id === node) {
-      // To the node that was restarted last, so that it needn't hand over again.
+      // Hand over to the node that was restarted last, so that it won't have to hand over again.
       trial.give({ type: 'transfer', from: node, to: present(order.at(at - 1), 'another node') });
       if (answerTo(trial).status === 'ok') reason.handedOver += 1;
     }
@@ -257,8 +289,9 @@ function rollingRestart(trial: TrialRun): Measured {
 }
 
 /**
- * One client keeps writing, and one read comes at any moment; for every second dot the node has been cut off by then. It is
- * stale by the time since a newer write than the one it returns was acknowledged.
+ * Measures how stale one read is that arrives at a random moment while a client keeps writing. If `cutOffMs` is set, the node has
+ * been cut off by then in about half of the trials. The staleness is the time since the first write that the read missed was
+ * acknowledged.
  */
 function read(trial: TrialRun): Measured {
   const { settings, timing, simulation } = trial;

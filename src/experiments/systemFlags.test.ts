@@ -1,4 +1,7 @@
-/** Advice and exported settings against each system's own rules, which are written out here again from its documentation. */
+/**
+ * Checks the advised timeouts and the exported configuration against each real system's rules, which this file restates
+ * independently from the system's documentation.
+ */
 import { describe, expect, it } from 'vitest';
 import { present } from '../base/assert.ts';
 import { createPrng, nextBelow, nextUnit } from '../base/prng.ts';

@@ -1,4 +1,7 @@
-/** The advised timeout as a real system's configuration, with what its operator should be warned of. */
+/**
+ * Formats the election timeout that an experiment advises as the configuration of a real system such as etcd or Consul, and
+ * detects what its operator should be warned about.
+ */
 import { present } from '../base/assert.ts';
 import { advisedTimeout, type AskAnswer } from './askAnswer.ts';
 import type { AskPlan } from './askDots.ts';
@@ -7,18 +10,21 @@ import { etcdHeartbeatMs, type FlagSystem, statedRoundTripMs, systemProfiles } f
 
 export interface SystemFlags {
   readonly system: FlagSystem;
-  /** To copy into its command line, its configuration file or its code. */
+  /** The text to copy into the system's command line, configuration file or code. */
   readonly text: string;
-  /** Of the advised column. */
+  /** The settings of the advised column. */
   readonly settings: AskSettings;
   readonly timeoutMs: number;
-  /** Less than half of the system's default. */
+  /** True if the timeout is less than half of the system's default. */
   readonly isFarBelowDefault: boolean;
-  /** The round trip is longer than the system's documentation allows, whatever the timeout. */
+  /** True if the round trip is longer than the system's documentation allows, whatever the timeout. */
   readonly isTooFarApart: boolean;
 }
 
-/** Null: the plan is for no system, or the answer advises no timeout. Only an advised timeout is ever exported. */
+/**
+ * Returns the advised election timeout as configuration for the plan's system. Null if the plan has no system or the result
+ * advises no timeout, because only an advised timeout is ever exported.
+ */
 export function flagsFor(plan: AskPlan, answer: AskAnswer): SystemFlags | null {
   const { system } = plan;
   const settings = plan.columns[advisedTimeout(answer) ?? -1]?.settings;
@@ -47,12 +53,13 @@ function configuration(system: FlagSystem, ms: number, settings: AskSettings): s
     case 'Nomad':
       return `server {\n  raft_multiplier = ${multiplier}\n}`;
     case 'hashicorp/raft':
-      // Its HeartbeatTimeout is a follower's election timeout. The lease is half of it, as by default and in the runs.
+      // In hashicorp/raft, HeartbeatTimeout is a follower's election timeout. The lease is half of it, as in the library's
+      // defaults and in the trials.
       return Object.entries({ HeartbeatTimeout: ms, ElectionTimeout: ms, LeaderLeaseTimeout: Math.ceil(ms / 2) })
         .map(([name, value]) => `config.${name} = ${value} * time.Millisecond`)
         .join('\n');
     case 'TiKV':
-      // The counts of ticks stay at their defaults. The lease has to end a tick before the timeout.
+      // The tick counts stay at their defaults. The lease must end one tick before the timeout.
       return [
         '[raftstore]',
         `raft-base-tick-interval = "${ms / 10}ms"`,

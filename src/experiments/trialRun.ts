@@ -1,4 +1,7 @@
-/** One cluster of a question, run by the real core and simulation, with an eye on who leads and why nobody does. */
+/**
+ * Simulates the cluster of one trial with the real Raft implementation. Gives the measure functions helpers to apply commands,
+ * wait for conditions, and record elections and the time without a leader.
+ */
 import { createPrng, nextMs, type Prng } from '../base/prng.ts';
 import { beginInline, commandNow, type InlineRun, runOne } from '../hosts/inline/inlineHost.ts';
 import type { NodeId, Term } from '../raft/types.ts';
@@ -10,40 +13,47 @@ import type { VirtualMs } from '../trace/names.ts';
 import { defaultNetwork, freshCluster, type RunSetup } from '../trace/run.ts';
 import { askSettings, type AskSettings, type AskTiming, type MsSpan, timingOf } from './askSettings.ts';
 
-/** An election that made no leader. `split`: several asked. `behind`: their logs were too old. `late`: the votes came too late. `kept`: a voter hadn't given up the old leader. */
+/**
+ * An election that produced no leader. `by` is the reason:
+ * - `split`: several candidates competed.
+ * - `behind`: the candidates' logs were out of date.
+ * - `late`: the votes arrived too late.
+ * - `kept`: a voter ignored the request because it still trusted the old leader.
+ */
 export interface LostElection {
   readonly term: Term;
   readonly candidates: readonly NodeId[];
   readonly by: 'split' | 'behind' | 'late' | 'kept';
 }
 
-/** The elections since some moment. */
+/** A summary of the elections since `TrialRun.watchElections` was called. */
 export interface ElectionStory {
-  /** Until the first node asked for votes; null: none did. */
+  /** The time until the first node started an election. Null if none did. */
   readonly waitedMs: number | null;
   readonly lost: readonly LostElection[];
-  /** Every node that won, oldest first. */
+  /** Every election that was won, oldest first. */
   readonly won: readonly { readonly node: NodeId; readonly term: Term }[];
-  /** The longest write of a term and vote. */
+  /** The slowest disk write of a term and vote. Null if none took any time. */
   readonly slowestWrite: { readonly node: NodeId; readonly ms: number } | null;
 }
 
-/** Thrown when a run has cost more than one dot may. */
+/** Thrown when a trial exceeds its limit of events, or another limit of the simulation. */
 export class TrialTooLong extends Error {
   override readonly name = 'TrialTooLong';
 }
 
 const EVENTS_MAX = 200_000;
-/** A cluster that has elected no leader within this many of its longest timeouts counts as one that never does. */
+/** A trial gives up waiting after this many maximum election timeouts, and counts as one that never ends. */
 const TIMEOUTS_MAX = 100;
 const TRIAL_STREAM = 0x61736b;
 
+/** The simulated cluster of one trial. For speed, it checks no invariants. */
 export class TrialRun {
   readonly settings: AskSettings;
   readonly timing: AskTiming;
   readonly simulation: Simulation;
   readonly ids: readonly NodeId[];
-  /** For what the question leaves to chance, such as when the leader crashes. */
+  /** The random generator for the measure's own choices, such as when the leader crashes. */
   readonly prng: Prng;
   readonly #run: InlineRun;
 
@@ -60,7 +70,7 @@ export class TrialRun {
     return this.simulation.now;
   }
 
-  /** How long anything is waited for. */
+  /** The default limit for `waitUntil`, in virtual ms. */
   get patienceMs(): number {
     return TIMEOUTS_MAX * this.timing.timeout[1];
   }
@@ -77,7 +87,10 @@ export class TrialRun {
     this.until(() => false, ms);
   }
 
-  /** Goes on to the first event after which `holds`; false: that didn't come within `ms`. @throws TrialTooLong */
+  /**
+   * Runs events until `condition` holds. Returns false if that doesn't happen within `ms`.
+   * @throws TrialTooLong if the trial exceeds its limit of events
+   */
   until(holds: () => boolean, ms = this.patienceMs): boolean {
     const end = Math.round((this.now + ms) * 1000) / 1000;
     try {
@@ -92,8 +105,8 @@ export class TrialRun {
   }
 
   /**
-   * S1 leads from time 0. It is elected while network and disks take no time, since a question may well be about settings
-   * with which no election is ever won. `prepare` runs before they get their real speed.
+   * Makes S1 the leader at time 0. The election runs with an instant network and instant disks, because an experiment may use
+   * settings under which no election is ever won. `prepare` runs before their real speeds are restored.
    */
   beginLed(prepare?: () => void): void {
     const { network, disk } = this.simulation.setup;
@@ -108,7 +121,7 @@ export class TrialRun {
     this.slowDown();
   }
 
-  /** The nodes that are slow. S1 is the first or the last of them. */
+  /** The nodes that are slow. S1, the initial leader, is chosen first or last, depending on `slowFirst`. */
   get slowIds(): readonly NodeId[] {
     const { slowFirst, slowNodes } = this.settings;
     return (slowFirst === 'leader' ? this.ids : this.ids.toReversed()).slice(0, slowNodes);
@@ -126,8 +139,8 @@ export class TrialRun {
   }
 
   /**
-   * The node that takes writes: it leads, isn't handing over, wasn't stopped, and no majority has left its term. The short
-   * stalls of a slow node don't count against it.
+   * Returns the node that can accept writes, or null. It must be a leader that is up and not transferring its leadership, and a
+   * majority must not have moved past its term. The short stalls of a slow node don't disqualify it.
    */
   leader(): ObservedNode | null {
     const { observed } = this.simulation;
@@ -141,12 +154,12 @@ export class TrialRun {
     return null;
   }
 
-  /** The highest term so far. */
+  /** The highest term of any node. */
   get term(): Term {
     return Math.max(...this.simulation.observed.map(({ node, disk }) => (node ?? disk).currentTerm));
   }
 
-  /** Watches the elections from now on; what it gives tells them as far as they have got. */
+  /** Starts recording elections. Returns a function that summarises those seen so far. */
   watchElections(): () => ElectionStory {
     const since = this.now;
     const terms = new Map<Term, { candidates: NodeId[]; behind: Set<NodeId> }>();
@@ -172,7 +185,7 @@ export class TrialRun {
         } else if (note.what === 'becameLeader') won.push({ node, term: note.values.term });
         else if (note.what === 'voteRefused' && note.rule === 'logIsUpToDate')
           terms.get(note.values.messageTerm)?.behind.add(note.values.candidate);
-        // After a pre-vote, a majority has given up the old leader.
+        // With PreVote an ignored request can't be the reason: a majority had already given up the old leader.
         else if (note.what === 'voteIgnored' && note.rule === 'keepsKnownLeader' && !this.settings.preVote)
           kept.add(note.values.messageTerm);
       }
@@ -195,7 +208,10 @@ export class TrialRun {
     };
   }
 
-  /** Notes from now on when there is no leader; what it gives has those stretches, the last one up to then. */
+  /**
+   * Starts recording the intervals without a leader. Returns a function that lists them; an interval that is still open ends at
+   * the time of that call.
+   */
   watchGaps(): () => MsSpan[] {
     const gaps: MsSpan[] = [];
     let since: VirtualMs | null = this.leader() === null ? this.now : null;
@@ -210,7 +226,7 @@ export class TrialRun {
 
 function setupOf(settings: AskSettings, { roundTrip, write, timeout, heartbeatMs }: AskTiming, seed: number): RunSetup {
   const { nodes, preVote, checkQuorum, lossPercent } = settings;
-  // The most that can be set stands for no limit.
+  // The default, which is the highest allowed value, means no limit.
   const limit = (name: 'entriesPerAppend' | 'appendsInFlight'): number | null =>
     settings[name] === askSettings[name][1] ? null : settings[name];
   return {
@@ -224,7 +240,7 @@ function setupOf(settings: AskSettings, { roundTrip, write, timeout, heartbeatMs
       maxEntriesPerAppend: limit('entriesPerAppend'),
       maxInflightAppends: limit('appendsInFlight'),
     }),
-    // In order, as over TCP.
+    // Messages arrive in order, as over TCP.
     network: { ...defaultNetwork, latencyMs: [roundTrip[0] / 2, roundTrip[1] / 2], loss: lossPercent / 100, reorder: false },
     disk: { fsyncMs: write },
   };
