@@ -1,19 +1,19 @@
-/** Tells packed files by their first bytes. */
+/** Detects archives and compressed files by their magic bytes, and defines the limits for unpacking them. */
 
-/** What may be unpacked at once: a few kilobytes can hold terabytes. */
+/** Limits on the entries, total bytes and nesting depth of one unpacking, since a few kilobytes can expand to terabytes. */
 export const ARCHIVE_LIMITS = { entries: 5000, bytes: 2e9, depth: 4 } as const;
 
 export type ArchiveLimit = keyof typeof ARCHIVE_LIMITS;
 
 /**
- * Put before the bytes of an archive that is past a limit. Only a file's name and bytes go to the worker that reads it, are kept for
- * a reload, and are unpacked again when more files are added, so the reason has to be in the bytes.
+ * Returns the marker that is put in front of an archive that exceeds a limit. The reason has to be stored in the bytes, because
+ * only a file's name and bytes are sent to the worker, saved for a reload, and unpacked again when more files are added.
  */
 export function limitMark(limit: ArchiveLimit): string {
   return `\0archive past the limit of ${limit}\0`;
 }
 
-/** Where each has which bytes. */
+/** Each row has a kind of archive, a byte offset, and the bytes that are found at that offset. */
 const MARKS = [
   ['tooManyEntries', 0, limitMark('entries')],
   ['tooLarge', 0, limitMark('bytes')],
@@ -31,8 +31,10 @@ const MARKS = [
   ['journal', 0, 'LPKSHHRH'],
 ] as const;
 
+/** An archive or compression format, or the limit that an archive exceeded (see `archiveLimitMarker`). */
 export type ArchiveKind = (typeof MARKS)[number][0];
 
+/** Returns the kind of archive that `bytes` start with, or null if they aren't an archive. */
 export function archiveKind(bytes: Uint8Array): ArchiveKind | null {
   return MARKS.find(([, at, mark]) => String.fromCharCode(...bytes.subarray(at, at + mark.length)) === mark)?.[0] ?? null;
 }

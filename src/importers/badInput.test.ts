@@ -1,4 +1,4 @@
-// Whatever a text holds, reading it ends, soon, with a sentence and without an exception.
+// Tests that importing any input, however damaged, finishes quickly and reports problems as warnings instead of throwing.
 import { describe, expect, it } from 'vitest';
 import { finish } from '../base/pieces.ts';
 import { createPrng, nextBelow, type Prng } from '../base/prng.ts';

@@ -1,4 +1,4 @@
-// Each rule is seen to be broken in a text that breaks it, and its lawful neighbour passes.
+// Tests each check on imported logs twice: with a log that violates the rule, and with a similar log that doesn't.
 import { describe, expect, it } from 'vitest';
 import { judged, readTexts } from './read.testkit.ts';
 

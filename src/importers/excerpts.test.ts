@@ -1,4 +1,5 @@
-// Logs as people have them: a lawful one breaks no rule, and its unlawful neighbour does.
+// Tests realistic log excerpts (cut, filtered or pasted together). An excerpt from a correct cluster must pass every check, and a
+// similar one from a broken cluster must fail.
 import { describe, expect, it } from 'vitest';
 import { sweep } from '../testing/sweep.ts';
 import { knownAfter } from './known.ts';

@@ -1,9 +1,10 @@
-// A foreign trace: what the log of another system tells of its cluster, as
-// plain data that survives structured cloning. It is an observation, no run:
-// what no line says is null or absent, and never guessed. Everything keeps the
-// line that said it, so that a mark can show its line and a line its mark.
+// Defines `ImportedTrace`, the common form into which the logs of every other system (etcd, Consul, Jepsen, …) are parsed. It is
+// plain data, so it can be sent from a worker.
 //
-// What refers to something holds its index in the list of that name.
+// Unlike a run, an imported trace is only an observation and can't be simulated. Anything that the logs don't state is null or
+// absent, never guessed. Each item records its source line, so the page can go from an event to its line and back.
+//
+// Items refer to each other by index. For example, `event.lane` is an index into `trace.lanes`.
 
 import type { CallAnswer, DictCall, RegisterCall } from '../checking/linearizability/objectModel.ts';
 import type { Message } from '../raft/messages.ts';
@@ -14,44 +15,46 @@ import type { TermRun } from './termRuns.ts';
 import type { Trouble } from './trouble.ts';
 import type { LeaderReport } from './why/leaderReport.ts';
 
+/** Describes one input file of an import: its format, its line offsets and the time span that it covers. */
 export interface ForeignFile {
   readonly name: string;
-  /** null: it was left out, and `troubles` says why. */
+  /** Null if the file was skipped. `ImportedTrace.troubles` then has a warning with the reason. */
   readonly format: FormatId | null;
-  /** Where each line that was read begins, in bytes; one more for the end. `textOf` gives a line. */
+  /** The byte offset of each line that was read, plus one offset for the end. Use `lineText` to get a line's text. */
   readonly lineStarts: Uint32Array;
-  /** The number of the first line that was read: 1, unless only a part of the file was. */
+  /** The number of the first line that was read. This is 1 unless only a part of the file was read. */
   readonly firstLine: number;
   readonly encoding: Encoding;
-  /** As its format says of itself. */
+  /** Copied from the file's format; see `LineFormat.isServerLog`. */
   readonly isServerLog: boolean;
-  /** Of a history: whether it begins with the first operation. */
+  /** For a client history: whether the file starts with the history's first operation. */
   readonly beginning: 'there' | 'missing' | 'unknown';
-  /** Lines that told something of a cluster or its clients. */
+  /** The number of lines that yielded an event or a client operation. The name is part of the JSON that `judge` prints. */
   readonly told: number;
-  /** null: no line has a time. */
+  /** The kind of clock that the timestamps use. Null if no line has a timestamp. */
   readonly clock: Clock | null;
-  /** What two times have to be apart so that one was earlier, in ms: 1,000 where lines carry whole seconds. */
+  /** The precision of the timestamps in ms, such as 1,000 for whole seconds. Times that are closer than this can't be ordered. */
   readonly resolution: number;
+  /** The earliest timestamp among the parsed lines (`last` is the latest). Null if they have none. */
   readonly first: LogMs | null;
   readonly last: LogMs | null;
-  /** The last line has no line break and no closing bracket: it may be half. */
+  /** True if the last line may be truncated, because it ends with neither a line break nor a closing bracket. */
   readonly isOpen: boolean;
 }
 
 export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be' | 'windows-1252';
 
-/** What a line tells, for its mark. */
+/** The kind of event that a log line reports. It selects the symbol that the page draws for the line. */
 export type ForeignEventKind =
-  /** The process begins; what is on disk stays, unless the line says otherwise. */
+  /** The process starts. Its data on disk is assumed to be intact unless the line says otherwise. */
   | 'start'
   | 'stop'
   | 'role'
-  /** An election timer fired. */
+  /** The election timer fired. */
   | 'timeout'
   | 'send'
   | 'receive'
-  /** A vote (or pre-vote) was given, or refused. */
+  /** The node granted a vote or pre-vote. A refused one is a `refusal`. */
   | 'vote'
   | 'refusal'
   | 'tally'
@@ -59,19 +62,19 @@ export type ForeignEventKind =
   | 'commit'
   | 'snapshot'
   | 'members'
-  /** Leadership is handed over. */
+  /** A leadership transfer. */
   | 'transfer'
-  /** Whom it takes for the leader. */
+  /** The node reports which node it believes to be the leader. */
   | 'leader'
-  /** Anything else that names a node. */
+  /** Any other line that belongs to a node. */
   | 'note';
 
-/** What a line says is so for its node from then on. What is absent is as it was. */
+/** The parts of a node's state that one log line reports. An absent field is unchanged. */
 export interface ReportedState {
   readonly role?: Role;
-  /** null: it may have changed, and nothing says to what. */
+  /** Null if the term may have changed but the new value isn't logged. */
   readonly term?: Term | null;
-  /** For whom it voted in `term`; null: for nobody yet. */
+  /** The candidate that the node voted for in `term`. Null if it hasn't voted yet. */
   readonly vote?: NodeId | null;
   readonly commit?: LogIndex;
   readonly log?: LogSaid;
@@ -80,127 +83,143 @@ export interface ReportedState {
   readonly tally?: { readonly granted: number; readonly refused: number };
 }
 
-/** The log ends at `last`, and has `terms` from index `from` on (null: there, its term unknown). */
+/**
+ * The part of a node's Raft log that one line reports. The log ends at index `last`, and `terms` lists the terms of the entries
+ * from index `from` on. A null in `terms` is an entry whose term is unknown.
+ */
 export interface LogSaid {
   readonly last: LogIndex;
   readonly from: LogIndex;
   readonly terms: readonly (Term | null)[];
-  /** All that is known of the log at this line, where that is more than `terms`. */
+  /** Everything that is known about the log at this line, if that is more than `terms` holds. */
   readonly runs?: readonly TermRun[];
 }
 
+/** One event at one node, parsed from a log line. */
 export interface ForeignEvent extends LineRef {
-  /** null: no line up to here had a time. */
+  /** Null if neither this line nor any earlier one has a timestamp. */
   readonly time: LogMs | null;
   readonly lane: number;
   readonly kind: ForeignEventKind;
+  /** The node's state as this line reports it. */
   readonly says: ReportedState;
+  /** The messages that the node sent, as indexes into `ImportedTrace.messages`. `receives` is such an index too. */
   readonly sends: readonly number[];
   readonly receives: number | null;
 }
 
-/** A message as far as lines tell: an end that nobody wrote is null. */
+/** A message between two nodes, reconstructed from the log lines about its send and its receipt. Either line may be missing. */
 export interface ForeignMessage {
   readonly type: ForeignMessageType;
   readonly from: NodeId;
   readonly to: NodeId;
   readonly term: Term | null;
-  /** Of an answer: whether it says yes. */
+  /** For a reply: whether the request was granted. Null otherwise. */
   readonly granted: boolean | null;
-  /** Events. */
+  /** The index of the send event (`received` is that of the receive event). Null if no line reports it. */
   readonly sent: number | null;
   readonly received: number | null;
-  /** Its format writes when such messages are sent: if `sent` is null, a line is missing. */
+  /** True if the format always logs the sending of such a message, so that a null `sent` means that a line is missing. */
   readonly isTraced: boolean;
 }
 
 export type ForeignMessageType = Message['type'] | 'other';
 
-/** A stretch of one role and one term. */
+/** A period in which a node kept the same role and term. */
 export interface LaneSpan {
   readonly role: Role | null;
   readonly term: Term | null;
-  /** The event that began it. */
+  /** The index of the event that started the span. */
   readonly from: number;
-  /** The event that ended it; null: the end of its life. */
+  /** The index of the event that ended the span. Null if the span lasts to the end of the process's lifetime. */
   readonly to: number | null;
 }
 
-/** From a start of the process to the last line that it wrote; what lies between two lives is unknown. */
+/**
+ * One lifetime of a node's process, from its first event to the last line that it logged. Nothing is known about the time between
+ * two lifetimes.
+ */
 export interface Life {
   readonly from: number;
   readonly until: LineRef & { readonly time: LogMs | null };
-  /** What is known of its end: another start follows, a line says so, or the file just ends. */
+  /** How the lifetime ended: another start follows (`restart`), a line reports the stop (`stop`), or the file just ends (`file`). */
   readonly end: 'restart' | 'stop' | 'file';
 }
 
-/** One node of one cluster. */
+/** The timeline of one node in one cluster: its process lifetimes, and the roles and terms that it had. */
 export interface Lane {
   readonly cluster: number;
   readonly node: NodeId;
-  /** What to call it: what stands before its lines, or the name of its file, else `node`. */
+  /** The name to display: the host or container in front of the node's lines, else the name of its file, else `node`. */
   readonly label: string;
-  /** No line says whose it is, so the file may hold the lines of several nodes. */
+  /** True if no line identifies the node, so that it is named after its file. Such a file may mix the lines of several nodes. */
   readonly isOnlyFile: boolean;
   readonly spans: readonly LaneSpan[];
   readonly lives: readonly Life[];
 }
 
-/** A file may tell of several: the tests of a lab one after another, or groups side by side. */
+/** One cluster in the imported logs. A file can hold several, such as the successive tests of an MIT lab or the regions of TiKV. */
 export interface ForeignCluster extends LineRef {
-  /** null: the only one. */
+  /** Null if the logs don't distinguish between clusters. */
   readonly title: string | null;
-  /** Of a test: how it ended. */
+  /** For a cluster that is a test: whether the test passed. Null otherwise. */
   readonly passed: boolean | null;
 }
 
+/** Everything that was parsed from a set of log files. `importLogs` produces it. */
 export interface ForeignTrace {
   readonly files: readonly ForeignFile[];
   readonly clusters: readonly ForeignCluster[];
   readonly lanes: readonly Lane[];
   /**
-   * In an order that keeps every node's own, puts a receive after its send, and else goes by time. Between files
-   * nothing more is claimed where times are nearer than `resolution`.
+   * All events, merged so that each node's events keep their order, each receive follows its send, and the rest is sorted by
+   * time. For events from different files whose times are closer than `resolution`, the order proves nothing beyond the first two
+   * rules.
    */
   readonly events: readonly ForeignEvent[];
   readonly messages: readonly ForeignMessage[];
-  /** What clients asked and heard, in the order of asking. */
+  /** The client operations, in the order in which they were invoked. */
   readonly operations: readonly ForeignOperation[];
+  /** The warnings about problems in the input, such as malformed lines or skipped files. */
   readonly troubles: readonly Trouble[];
-  /** What was checked in our own traces while they were read. */
+  /** The results of the checks that run while the playground's own trace files are parsed. */
   readonly stateFindings: readonly StateFindings[];
-  /** Why leaders changed, for each cluster. */
+  /** For each cluster, the report on its leader changes and their causes. */
   readonly why: readonly LeaderReport[];
 }
 
-// What clients asked and heard, as logs of other systems tell it.
+// Client operations, as client histories report them.
 
-/** `version`: the register's version after the call, where its answer gives one. */
+/** A call on a register. `version` is the register's version after the call, if the response includes it. */
 export type VersionedCall = RegisterCall & { readonly version?: number };
 
+/** The request of a client operation, tagged with the kind of object that it acts on. */
 export type ClientCall =
   | { readonly of: 'register'; readonly call: VersionedCall }
   | { readonly of: 'dict'; readonly call: DictCall }
-  /** Something that no model here knows: shown, and not judged. */
+  /** An operation that none of our models supports. It is displayed as `words`, but not checked. */
   | { readonly of: 'unread'; readonly words: string };
 
+/** The position of an invocation or a response in a client history. */
 export interface Instant extends LineRef {
-  /** How many requests and answers stand before it in the same line. */
+  /** The number of invocations and responses that precede this one on the same line. */
   readonly nth?: number;
   readonly time: LogMs | null;
 }
 
+/** One client operation from an imported history, with its invocation and its response. */
 export interface ForeignOperation {
-  /** Jepsen's process: one client that does one thing at a time. */
+  /** The client that made the call (a "process" in Jepsen). A client has at most one operation in progress. */
   readonly client: string;
-  /** What it is about; empty where there is only one thing. */
+  /** The key that the operation acts on. Empty if the history has a single register. */
   readonly key: string;
   readonly what: ClientCall;
+  /** The position of the invocation. */
   readonly asked: Instant;
-  /** null: no line tells of an answer. */
+  /** The position of the response. Null if none was logged. */
   readonly answered: Instant | null;
-  /** `refused`: it took no effect; `unknown`: it may have, at any time from `asked` on. */
+  /** `refused` means that the operation had no effect. `unknown` means that it may have taken effect at any time after `asked`. */
   readonly outcome: 'ok' | 'refused' | 'unknown';
-  /** Of `ok`: what it was told. */
+  /** The value that the client received, if `outcome` is `ok`. */
   readonly answer: CallAnswer;
 }

@@ -1,8 +1,9 @@
-/** Reading JSON that somebody else wrote: what isn't as expected is undefined, and nothing throws. */
+/** Reads values from untrusted JSON. No helper here throws: a value of an unexpected type gives undefined, null or an empty list. */
 
+/** A parsed JSON object whose values haven't been validated. */
 export type JsonFields = Readonly<Record<string, unknown>>;
 
-/** The object that `text` is; null: it is none. */
+/** Parses `text` as a JSON object. Returns null if it is invalid JSON or not an object. */
 export function parseFields(text: string): JsonFields | null {
   try {
     return fieldsOf(JSON.parse(text)) ?? null;
@@ -11,30 +12,33 @@ export function parseFields(text: string): JsonFields | null {
   }
 }
 
+/** Returns `value` if it is an object and not an array, else undefined. */
 export function fieldsOf(value: unknown): JsonFields | undefined {
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as JsonFields) : undefined;
 }
 
+/** Returns `value` if it is an array, else an empty array. */
 export function listOf(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }
 
-/** Names are text, or numbers that stand for themselves. */
+/** Returns a non-empty string as it is, and a number as a string. Returns undefined for anything else. */
 export function nameOf(value: unknown): string | undefined {
   if (typeof value === 'string') return value === '' ? undefined : value;
   return typeof value === 'number' ? String(value) : undefined;
 }
 
-/** Terms and indexes: whole numbers from 0 on. */
+/** Returns `value` if it is a safe integer of 0 or more, as terms and log indexes are, else undefined. */
 export function countOf(value: unknown): number | undefined {
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0 ? value : undefined;
 }
 
+/** Returns `value` if it is a finite number, else undefined. */
 export function numberOf(value: unknown): number | undefined {
   return typeof value === 'number' && Number.isFinite(value) ? value : undefined;
 }
 
-/** The members of `value` that are there. */
+/** Returns a copy of `value` without the properties that are undefined. */
 export function known<T extends object>(value: { readonly [K in keyof T]: T[K] | undefined }): Partial<T> {
   return Object.fromEntries(Object.entries(value).filter(([, each]) => each !== undefined)) as Partial<T>;
 }

@@ -1,16 +1,16 @@
-// What lines have said of a node up to one of them.
+// Accumulates the partial state that each log line reports into everything that is known about a node at a given line.
 
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
 import type { ForeignTrace, LogSaid, ReportedState } from './foreignTrace.ts';
 import { runsOf, type TermRun } from './termRuns.ts';
 
-/** null: unknown. */
+/** Everything that the logs have revealed about a node's state up to some line. A null field is unknown, except for `vote`. */
 export interface Known {
   readonly role: Role | null;
   readonly term: Term | null;
-  /** In `term`; undefined: unknown. */
+  /** The node's vote in `term`. Null if it hasn't voted, and undefined if that is unknown. */
   readonly vote: NodeId | null | undefined;
-  /** The last that was said: it may be higher by now. */
+  /** The last commit index that was logged. The real one may have risen since. */
   readonly commit: LogIndex | null;
   readonly leader: NodeId | null;
   readonly voters: readonly NodeId[] | null;
@@ -18,16 +18,17 @@ export interface Known {
   readonly log: KnownLog;
 }
 
+/** Everything that the logs have revealed about a node's Raft log up to some line. */
 export interface KnownLog {
-  /** The last index that was said; it may have grown since. */
+  /** The last index that was logged. The log may have grown since. */
   readonly last: LogIndex | null;
-  /** Terms that a line has named, by index, except where a later line can't be true beside them. */
+  /** The entry terms that were logged, by log index. An entry is removed when a later line contradicts it. */
   readonly terms: ReadonlyMap<LogIndex, Term>;
 }
 
 type LineContent = Pick<ForeignTrace['events'][number], 'kind' | 'says'>;
 
-/** What is known of one node, line after line. */
+/** Tracks the known state of one node. Pass the node's events to `add` in order. */
 export class KnownNode implements Known {
   role: Role | null = null;
   term: Term | null = null;
@@ -46,7 +47,7 @@ export class KnownNode implements Known {
       this.tally = null;
     }
     if (says.term !== undefined && says.term !== this.term) {
-      // Nobody leads a later term without being elected again; what it is now no line says yet.
+      // A leader can't keep its role into a new term without an election, so its role is unknown until a line reports it.
       if (this.role === 'leader' && this.term !== null) this.role = null;
       this.term = says.term;
       this.vote = undefined;
@@ -64,20 +65,20 @@ export class KnownNode implements Known {
 }
 
 function addToLog(log: KnownNode['log'], { last, from, terms }: LogSaid): void {
-  // Whatever ends sooner than before has lost its end.
+  // The log has become shorter, so forget the entries beyond its new end.
   if (log.last !== null && last < log.last) for (const index of log.terms.keys()) if (index > last) log.terms.delete(index);
   log.last = last;
   terms.forEach((term, i) => {
     if (term === null) log.terms.delete(from + i);
     else log.terms.set(from + i, term);
   });
-  // Terms never fall along a log, so an entry before these of a later term has been replaced.
+  // Terms never decrease along a log, so a preceding entry with a higher term must have been overwritten.
   const first = terms.find((term) => term !== null);
   if (first === undefined || first === null) return;
   for (let index = from - 1; (log.terms.get(index) ?? -1) > first; index -= 1) log.terms.delete(index);
 }
 
-/** What is known of every lane once the first `count` events have been read. */
+/** Returns the known state of each lane's node after the first `count` events. */
 export function knownAfter({ lanes, events }: Pick<ForeignTrace, 'lanes' | 'events'>, count: number): readonly Known[] {
   const nodes = lanes.map(() => new KnownNode());
   for (let i = 0; i < Math.min(count, events.length); i += 1) {
@@ -87,18 +88,18 @@ export function knownAfter({ lanes, events }: Pick<ForeignTrace, 'lanes' | 'even
   return nodes;
 }
 
-// Logs that are written whole, line after line: of each only what has changed is kept.
-
+/** A node's complete Raft log, as a line last printed it. */
 interface WrittenLog {
   readonly first: LogIndex;
   readonly terms: readonly (Term | null)[];
   readonly runs: readonly TermRun[];
 }
 
+/** Saves memory for formats that print a node's complete Raft log on every line, by reducing each log to the part that changed. */
 export class WholeLogs {
   readonly #written = new Map<NodeId, WrittenLog>();
 
-  /** What a line adds that has the log of `node` from index `first` to its end. */
+  /** Returns the part of `node`'s log that changed since the previous call. `terms` lists the log's terms from index `first` to its end. */
   changed(node: NodeId, terms: readonly (Term | null)[], first: LogIndex = 1): LogSaid {
     const before = this.#written.get(node);
     const last = first + terms.length - 1;

@@ -1,38 +1,45 @@
-/** Lines of a text that is given as bytes, in blocks, so that a long one can be put down in between. */
+/**
+ * Splits a file's bytes into lines and detects their text encoding. The bytes are processed in blocks of about 1 MB, so that
+ * reading a large file can be paused or cancelled between blocks.
+ */
 import type { Pieces } from '../base/pieces.ts';
 import type { Encoding, ForeignFile } from './foreignTrace.ts';
 
 /**
- * Bytes as text; what is none becomes U+FFFD, and a mark of the byte order stays away. Plain ECMAScript has no
- * decoder, but browsers and Node have: `(bytes, encoding) => new TextDecoder(encoding).decode(bytes)`.
+ * Decodes bytes to text, replacing invalid bytes with U+FFFD and dropping a byte order mark. The caller supplies this function,
+ * because plain ECMAScript has no decoder. In browsers and Node it can be
+ * `(bytes, encoding) => new TextDecoder(encoding).decode(bytes)`.
  */
 export type Decode = (bytes: Uint8Array, encoding: Encoding) => string;
 
 const BLOCK = 1 << 20;
-/** Longer lines are no log's. */
+/** Longer lines can't be log lines, and are skipped. */
 const LINE_MAX = 1 << 23;
-/** More lines aren't read. */
+/** The maximum number of lines to read. The rest of the input is skipped with a warning. */
 export const LINES_MAX = 5_000_000;
 
 const LF = 10;
 const CR = 13;
 
+/** Receives the lines of a file from `scanLines`. Line numbers start at 1. */
 export interface LineEater {
-  /** `text` has neither LF nor CR LF at its end. */
+  /** Called for each line. `text` doesn't include the line break (LF or CR LF). */
   line(text: string, number: number): void;
-  /** What was wrong with a line. `tooMuch`: it and everything after it are left out. */
+  /** Called when a line has a problem. `tooMuch` means that this line and all later ones are skipped. */
   complain(kind: 'notText' | 'longLine' | 'tooMuch', number: number): void;
 }
 
+/** The result of `scanLines`. `starts` has the byte offset of each line, plus one offset for the end. */
 export interface ReadLines {
   readonly starts: Uint32Array;
-  /** The last line has no line break: it may be half. */
+  /** True if the last line has no line break, and so may be truncated. */
   readonly isOpen: boolean;
 }
 
 /**
- * UTF-16 is told by the mark of the byte order, or by its zeros in every second place. What else isn't UTF-8 is Windows-1252.
- * @param within how many bytes are looked at
+ * Detects the text encoding of `bytes`. UTF-16 is recognised by its byte order mark, or by a zero in every second byte. Anything
+ * else is UTF-8 if it is mostly valid as such, and otherwise Windows-1252.
+ * @param sampleSize the number of bytes to examine for UTF-8
  */
 export function encodingOf(bytes: Uint8Array, within = 1 << 16): Encoding {
   const [a, b] = bytes;
@@ -45,7 +52,7 @@ export function encodingOf(bytes: Uint8Array, within = 1 << 16): Encoding {
   return (zeros[1] ?? 0) >= enough ? 'utf-16le' : 'utf-16be';
 }
 
-/** By most of its characters beyond ASCII: a text may be damaged in one place, or cut inside its last character. */
+/** Returns whether at least half of the non-ASCII sequences are valid UTF-8. This tolerates local damage and a truncated last character. */
 function isUtf8(bytes: Uint8Array): boolean {
   let lead = 0;
   for (let at = 0; at < bytes.length; at += 1) {
@@ -59,7 +66,7 @@ function isUtf8(bytes: Uint8Array): boolean {
   return lead >= 0;
 }
 
-/** Feeds every line to `eater`; yields how many bytes are done. */
+/** Passes each line of `bytes` to `handler`, and returns the line offsets. Yields the number of bytes processed after each block. */
 export function* eatLines(bytes: Uint8Array, encoding: Encoding, decode: Decode, eater: LineEater): Pieces<number, ReadLines> {
   const starts = new Starts();
   let from = 0;
@@ -80,7 +87,7 @@ export function* eatLines(bytes: Uint8Array, encoding: Encoding, decode: Decode,
   return { starts: starts.closed(from), isOpen: from > 0 && last !== '\n' };
 }
 
-/** The text of a line, as it stands in the file; empty when there is no such line. */
+/** Returns the raw text of a line without its line break, or an empty string if there is no such line. */
 export function textOf(
   { lineStarts, firstLine, encoding }: Pick<ForeignFile, 'lineStarts' | 'firstLine' | 'encoding'>,
   bytes: Uint8Array,
@@ -93,12 +100,12 @@ export function textOf(
   return decode(bytes.subarray(from, Math.min(to, from + LINE_MAX)), encoding).replace(/\r?\n$/, '');
 }
 
-/** The number of the last line that was read; the one before the first: none was. */
+/** Returns the number of the last line that was read from the file, or `firstLine - 1` if none was. */
 export function lastLineOf({ lineStarts, firstLine }: Pick<ForeignFile, 'lineStarts' | 'firstLine'>): number {
   return firstLine + lineStarts.length - 2;
 }
 
-/** The end of the last whole line within a block, or of the first if it is longer than that. */
+/** Returns the end of the last complete line in the block at `from`, or the end of the first line if that is longer than a block. */
 function endOfBlock(bytes: Uint8Array, from: number, encoding: Encoding): number {
   if (from + BLOCK >= bytes.length) return bytes.length;
   const step = widthOf(encoding);
@@ -111,7 +118,7 @@ function endOfBlock(bytes: Uint8Array, from: number, encoding: Encoding): number
   return lineEnd(bytes, from + BLOCK - (BLOCK % step), encoding);
 }
 
-/** Where the line ends in which `from` lies, its line break included. `from` is the beginning of a character. */
+/** Returns the offset just after the line that contains `from`, including its line break. `from` must be on a character boundary. */
 function lineEnd(bytes: Uint8Array, from: number, encoding: Encoding): number {
   if (widthOf(encoding) === 1) {
     const lf = bytes.indexOf(LF, from);
@@ -125,14 +132,14 @@ function lineEnd(bytes: Uint8Array, from: number, encoding: Encoding): number {
   return bytes.length;
 }
 
-/** The bytes of a line break. */
+/** Returns the size of one code unit in bytes, which is also the size of a line feed. */
 export function widthOf(encoding: Encoding): 1 | 2 {
   return encoding === 'utf-16le' || encoding === 'utf-16be' ? 2 : 1;
 }
 
 function eatBlock(block: Uint8Array, offset: number, encoding: Encoding, decode: Decode, eater: LineEater, starts: Starts): void {
   const text = decode(block, encoding);
-  // Where every byte is a character, a line begins at the same place in both.
+  // If every character is one byte, offsets in the text equal offsets in the block.
   const isPlain = text.length === block.length;
   const isClean = !text.includes('\uFFFD') && !text.includes('\0');
   let byte = 0;
@@ -143,13 +150,13 @@ function eatBlock(block: Uint8Array, offset: number, encoding: Encoding, decode:
     const line = text.slice(from, end > from && text.charCodeAt(end - 1) === CR ? end - 1 : end);
     if (!isClean && (line.includes('\uFFFD') || line.includes('\0'))) eater.complain('notText', starts.count);
     eater.line(line, starts.count);
-    // Most lines are plain in any block, and their end needs no search.
+    // Fast path: most lines are pure ASCII even in such a block, so their end needs no search.
     if (!isPlain) byte = encoding === 'utf-8' && block[byte + end - from] === LF ? byte + end - from + 1 : lineEnd(block, byte, encoding);
     from = end + 1;
   }
 }
 
-/** A list of places that grows without being copied for each. */
+/** A growable list of byte offsets, backed by a typed array that doubles when it is full. */
 class Starts {
   count = 0;
   #places = new Uint32Array(1024);

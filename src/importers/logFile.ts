@@ -1,4 +1,7 @@
-/** One file while it is read: its lines go to their format's reader unwrapped, whole, and the oldest first. */
+/**
+ * Reads one log file. It detects the file's format, strips wrappers such as journald prefixes, rejoins hard-wrapped lines, and
+ * passes the lines to the format's reader from oldest to newest.
+ */
 import type { Pieces } from '../base/pieces.ts';
 import { archiveKind } from './archiveKind.ts';
 import type { LineFormat, LineReader, Recorder } from './recorder.ts';
@@ -12,32 +15,34 @@ import type { Troubles } from './trouble.ts';
 import type { Unwrapped } from './wrappers/envelopes.ts';
 import { LogLayout } from './wrappers/unwrap.ts';
 
+/** One input file for `importLogs`, with options for reading it. */
 export interface ForeignSource {
   readonly name: string;
   readonly bytes: Uint8Array;
-  /** What somebody has said that it is; absent: what it is taken for. */
+  /** The format that the user chose. If absent, the format is detected. */
   readonly format?: FormatId | undefined;
-  /** Instead of a format. */
+  /** The user's regular expression, which is used instead of a format. */
   readonly expression?: LineExpression | undefined;
-  /** Where `bytes` are a part of the file: the number of its first line. */
+  /** If `bytes` are only a part of the file: the number of the part's first line. */
   readonly firstLine?: number | undefined;
-  /** Where `bytes` are a part of the file: the first lines of the whole. */
+  /** If `bytes` are only a part of the file: the first lines of the whole file. */
   readonly head?: readonly string[] | undefined;
 }
 
-/** Lines that are looked at in search of a time, or of the beginning of a process. */
+/** The number of lines per writer to search for a timestamp or a startup message. */
 const LOOKED_AT = 100;
-/** Lines between two pieces, where they aren't read in blocks. */
+/** The number of lines between two yields, for files that can't be read block by block. */
 const PIECE = 10_000;
-/** Bytes at each end of a file that are searched for a time zone. */
+/** The number of bytes at each end of a file that are searched for a time zone. */
 const OUTER_BYTES = 8192;
 
-/** What `tail` and `head` print above the lines of each file. */
+/** Matches the heading that `tail` and `head` print above each file's lines. */
 const FILE_HEADING = /^==> (?:.*[/\\])?([^/\\]+) <==$/;
 
+/** Reads one file into a `LogRecorder`. Call `read` on every file first, and then `end` on each. */
 export class LogFile {
   readonly record: Recorder;
-  /** undefined: no format fits. */
+  /** Undefined if the file can't be read in any format. */
   readonly format: LineFormat | undefined;
   readonly #source: ForeignSource;
   readonly #troubles: Troubles;
@@ -45,9 +50,9 @@ export class LogFile {
   readonly #layout: LogLayout | undefined;
   readonly #reader: LineReader | undefined;
   #lines: Pick<ForeignFile, 'lineStarts' | 'firstLine' | 'encoding' | 'isOpen'>;
-  /** The newest line of each name that stands before lines. */
+  /** The number of the newest line of each writer (host, pod or container). */
   readonly #lastOf = new Map<string, number>();
-  /** The headings of files whose lines stand below each other here, by rising line. */
+  /** The `tail` headings in this file, in ascending line order. */
   readonly #headings: { readonly line: number; readonly writer: string }[] = [];
   #seeksOtherFormat = false;
 
@@ -64,12 +69,12 @@ export class LogFile {
     this.#reader = this.format.reader(record);
   }
 
-  /** From one line to the one that was written next. */
+  /** The step in line numbers from a line to the one logged after it: -1 if the file has the newest line first, else 1. */
   get step(): 1 | -1 {
     return this.#layout?.isNewestFirst === true ? -1 : 1;
   }
 
-  /** For `shareZones`, before it's read. undefined: it's no server's log. */
+  /** The file's input to `shareTimeZones`, which must run before `read`. Undefined unless the file is a server log. */
   get zoned(): ZonedFile | undefined {
     const [layout, format, { bytes }] = [this.#layout, this.format, this.#source];
     if (layout === undefined || format?.isServerLog !== true) return undefined;
@@ -78,13 +83,14 @@ export class LogFile {
     const parts = tailFrom > 0 ? [bytes.subarray(0, OUTER_BYTES), bytes.subarray(tailFrom)] : [bytes];
     const outerStamps = (): Stamp[] => {
       const lines = parts.flatMap((part) => this.#decode(part, this.#lines.encoding).split('\n'));
-      // The layout has already set a wrapper's times by the program's clock, so such a file keeps that clock.
+      // Skip lines with a wrapper's timestamp. The layout has already aligned those with the program's clock, so such a file
+      // keeps that clock.
       return lines.map((line) => layout.unwrap(line)).flatMap(({ text, time }) => (time === '' ? (format.stampOf(text) ?? []) : []));
     };
     return { zone: layout.zone, outerStamps };
   }
 
-  /** Yields how many bytes are done. */
+  /** Passes all lines to the format's reader. Yields the number of bytes processed. */
   *read(): Pieces<number, void> {
     const { record } = this;
     const [layout, reader] = [this.#layout, this.#reader];
@@ -92,7 +98,7 @@ export class LogFile {
     const { bytes } = this.#source;
     const { firstLine, encoding } = this.#lines;
     const isServerLog = this.format?.isServerLog === true;
-    // The other formats find the time while they parse the line.
+    // The readers of the other formats extract the timestamp themselves.
     const needsStamp = isServerLog || this.format?.id === 'jepsen';
     const take = (text: string, line: number): void => {
       const heading = isServerLog && !layout.isNewestFirst && text.startsWith('==> ') ? FILE_HEADING.exec(text.trimEnd())?.[1] : undefined;
@@ -121,13 +127,13 @@ export class LogFile {
     this.#lastOf.set(record.writer, record.line);
   }
 
-  /** A line that names no writer itself is of the file whose heading stands above it. */
+  /** Attributes a line that names no writer to the file in the nearest `tail` heading above it. */
   #withHeading(found: Unwrapped, line: number): Unwrapped {
     if (found.writer !== '' || this.#headings.length === 0) return found;
     return { ...found, writer: this.#headings.findLast((heading) => heading.line < line)?.writer ?? '' };
   }
 
-  /** Formats are told by the beginning of a file, but another may follow further down. */
+  /** Warns once if a line belongs to another format. Detection looks only at the start of a file, so it can miss such lines. */
   #noteOtherFormat(text: string): void {
     const format = tellingFormat(text);
     if (format === undefined || format === this.format?.id) return;
@@ -135,7 +141,7 @@ export class LogFile {
     this.#seeksOtherFormat = false;
   }
 
-  /** Once all files are read. */
+  /** Finishes the file and returns its description. Call this only after all files have been read. */
   end(): ForeignFile {
     this.#reader?.end?.();
     if (this.format?.isServerLog === true && this.step > 0) this.record.dropCutTerm((line) => this.textAt(line));
@@ -158,20 +164,21 @@ export class LogFile {
     };
   }
 
+  /** Returns whether both files have exactly the same bytes. */
   isCopy(other: LogFile | undefined): boolean {
     const [own, theirs] = [this.#source.bytes, other === undefined ? undefined : other.#source.bytes];
     return own.length === theirs?.length && own.every((byte, i) => byte === theirs[i]);
   }
 
-  /** As the program wrote it. */
+  /** Returns a line as the program logged it, without any wrapper. */
   textAt(line: number): string {
     return this.#layout?.unwrap(this.#whole(line)).text ?? '';
   }
 
   /**
-   * The last line of a process with its time, also when another part of the program wrote it.
-   * @param last its last event
-   * @param start the line at which the next process begins; null: none does
+   * Returns the position and time of the last line that a process logged, even if that line has nothing to do with Raft.
+   * @param last the last event of the process
+   * @param start the line at which the next process starts, or null if none does
    */
   endOfLife(last: ForeignEvent, start: number | null): Life['until'] {
     const { step, format } = this;
@@ -181,7 +188,7 @@ export class LogFile {
     if (layout === undefined || format === undefined) return lastEvent;
     const own = this.#withHeading(layout.unwrap(this.#whole(last.line)), last.line);
     const unwrapped = (line: number): Unwrapped => this.#withHeading(layout.unwrap(this.#raw(line)), line);
-    // Among lines with the program's own time, one without is systemd's or the shell's.
+    // If the program writes timestamps, a line without one comes from systemd or the shell.
     const hasOwnTimes = format.stampOf(own.text) !== null;
     const reach = LOOKED_AT * Math.min(10, this.#lastOf.size);
     const linesUpTo = (line: number): number => Math.min(reach, (line - last.line) * step);
@@ -205,7 +212,7 @@ export class LogFile {
     return textOf(this.#lines, this.#source.bytes, line, this.#decode);
   }
 
-  /** With what a terminal or a mail program has moved to the lines below. */
+  /** Returns a line joined with the continuation lines that a terminal or mail program wrapped it into. */
   #whole(line: number): string {
     let whole = this.#raw(line);
     if (this.#layout?.hasBrokenLines !== true) return whole;
@@ -234,7 +241,11 @@ export class LogFile {
   }
 }
 
-/** `logs/n1` of `logs/n1.log`, `logs/n1.log.2` and `logs/n1-2024-05-02T09-00-00.000.log`; `age` is the 2. */
+/**
+ * Splits the name of a rotated log file into its base path and its rotation number, `age`. For example, `logs/n1.log`,
+ * `logs/n1.log.2` and `logs/n1-2024-05-02T09-00-00.000.log` all have the path `logs/n1`. The second has age 2, and the others
+ * have age 0.
+ */
 export function rotationOf(name: string): { readonly path: string; readonly age: number } {
   const plain = name.replace(/\.gz$| \(records\)$/, '');
   const [, current = plain, age = '0'] = /^(.*[a-z])(?:\.(\d{1,3})|[.-]\d{4}-?\d\d-?\d\d[\d:.T-]*)$/i.exec(plain) ?? [];

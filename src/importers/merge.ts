@@ -1,18 +1,40 @@
-// One order for all events: each node's own, a receive after its send, and else by time.
+// Merges the events of all log files into a single order, and builds each node's lane from the result.
+//
+// Sorting by timestamp isn't enough, because clocks differ between machines, step backwards, or have only whole seconds. The
+// merged order therefore follows three rules, strongest first:
+//
+// 1. The events of one stream keep their order. A stream is usually one node's events: `buildNodeStream` joins its rotated files
+//    and drops duplicate lines. A file that one process wrote for several nodes, such as a test's output, is a single stream.
+// 2. A receive comes after its send. `pairMessageEndpoints` decides which two lines belong to the same message.
+// 3. All other events are ordered by timestamp.
+//
+// `mergeStreams` visits the events in timestamp order. When it reaches a receive whose send hasn't been emitted yet, it first
+// emits the sender's stream up to that send, which may in turn pull other sends forward. In this example, n2's clock is 50 ms
+// behind:
+//
+//   n1:  100 becomes candidate   110 sends RequestVote   130 receives the vote
+//   n2:   70 receives RequestVote   72 sends its vote
+//
+//   by timestamp:   70   72  100  110  130    n2 answers a request that hasn't been sent
+//   merged:        100  110   70   72  130
+//
+// Only the order changes: timestamps are never corrected. If streams wait for each other in a cycle, some line must be wrong, and
+// the receive that closes the cycle is emitted before its send.
 
 import type { ForeignEvent, Lane, LaneSpan, Life } from './foreignTrace.ts';
 import { KnownNode } from './known.ts';
 import type { ForeignEventDraft, KeptLetter } from './recorder.ts';
 
-/** Events whose order is trusted. */
+/** A sequence of events whose order is known to be correct, and which merging never reorders. */
 export type Strand = readonly ForeignEventDraft[];
 
 /**
- * The events of one node in its own order, though they stand in rotated files, in copies, or twice in one file.
- * @param events file by file, as they were read
- * @param textOf an event's line without its wrapper
- * @param ageOf a file's number in a rotation: the higher, the older
- * @param repeated hears of each event that is left out
+ * Combines one node's events into a single stream in the order in which the node logged them. The events may be spread over
+ * rotated files, and may appear twice, either in overlapping files or within one file.
+ * @param events the node's events file by file, in the order in which they were read
+ * @param textOf returns an event's line without its wrapper
+ * @param ageOf returns a file's rotation number; higher is older
+ * @param onDuplicate is called for each event that is dropped as a duplicate
  */
 export function strandOf(
   events: Strand,
@@ -42,6 +64,7 @@ export function strandOf(
   ).map(({ event }) => event);
 }
 
+/** Splits `events` into runs, starting a new run wherever `isCut` is true for two neighbours. */
 function cutWhere(events: Strand, isCut: (above: ForeignEventDraft, event: ForeignEventDraft) => boolean): Strand[] {
   const runs: ForeignEventDraft[][] = [];
   events.forEach((event, i) => {
@@ -52,9 +75,12 @@ function cutWhere(events: Strand, isCut: (above: ForeignEventDraft, event: Forei
   return runs;
 }
 
-/** A node may write the same line twice within a second, so a line counts as often as one run has it. The longest run stays whole. */
+/**
+ * Returns the events that duplicate a line of another run, that is, have the same time and text. A node can really log the same
+ * line twice within a second, so a line is kept as many times as any single run has it. The longest run loses no events.
+ */
 function copiesIn(runs: readonly Strand[], textOf: (event: ForeignEventDraft) => string): ReadonlySet<ForeignEventDraft> {
-  // Only lines whose time is in several runs are read again.
+  // Compare the text only of lines whose time occurs in several runs, because fetching the text means decoding the line again.
   const onlyRun = new Map<number | null, Strand | null>();
   for (const run of runs) for (const { time } of run) onlyRun.set(time, onlyRun.has(time) && onlyRun.get(time) !== run ? null : run);
   const copies = new Set<ForeignEventDraft>();
@@ -80,7 +106,10 @@ interface PlacedEvent {
   readonly time: number;
 }
 
-/** A clock that steps back doesn't bring a line before those that stand above it. */
+/**
+ * Sorts the events of all streams by time. Each event counts with the highest time so far in its stream, so a clock that steps
+ * backwards can't move a line in front of earlier lines.
+ */
 function byTime(strands: readonly Strand[], tie: (a: ForeignEventDraft, b: ForeignEventDraft) => number): PlacedEvent[] {
   const placed: PlacedEvent[] = [];
   strands.forEach((events, strand) => {
@@ -94,8 +123,9 @@ function byTime(strands: readonly Strand[], tie: (a: ForeignEventDraft, b: Forei
 }
 
 /**
- * @param messageOf for each letter the one that stands for its message
- * @param tie the order of events with equal times
+ * Merges the streams into one list by the rules in the file header.
+ * @param messageOf the result of `pairMessageEndpoints`
+ * @param tie orders events that have equal times
  */
 export function mergeEvents(
   strands: readonly Strand[],
@@ -122,7 +152,7 @@ export function mergeEvents(
         continue;
       }
       const sending = event.receives === null ? undefined : sendings.get(messageOf[event.receives] ?? -1);
-      // Strands that wait for each other in a circle have a line that is wrong: then time decides.
+      // Emit the send first, unless its stream is already waiting. That would be a cycle, which only a wrong line can cause.
       if (sending !== undefined && !isDone(sending) && isWaiting[sending.strand] === 0) wanted.push(sending);
       else {
         merged.push(event);
@@ -133,7 +163,10 @@ export function mergeEvents(
   return merged;
 }
 
-/** Which arrival is of which sending. For each letter the one that stands for its message: its sending, else itself. */
+/**
+ * Matches each receive with its send. Endpoints with equal keys are paired in order, the oldest first. Returns an array that maps
+ * each endpoint's index to the endpoint that represents its message: the matching send if there is one, else the endpoint itself.
+ */
 export function pairLetters(strands: readonly Strand[], letters: readonly KeptLetter[]): Int32Array {
   const messageOf = new Int32Array(letters.length).map((_, i) => i);
   const strandAt = new Int32Array(letters.length);
@@ -156,9 +189,9 @@ export function pairLetters(strands: readonly Strand[], letters: readonly KeptLe
     let next = 0;
     for (const arrival of arrived) {
       const first = sent[next];
-      // What is written later in one strand wasn't sent before.
+      // A send that is logged later in the same stream can't have caused this receive.
       if (first !== undefined && (strandAt[first] !== strandAt[arrival] || first < arrival)) next += 1;
-      // More arrivals than sendings: a network may deliver twice.
+      // Surplus receives share the last send, since a network may deliver a message twice.
       const sending = sent[next - 1];
       if (sending !== undefined) messageOf[arrival] = sending;
     }
@@ -166,8 +199,7 @@ export function pairLetters(strands: readonly Strand[], letters: readonly KeptLe
   return messageOf;
 }
 
-// What a node was over time, from the events of all: lives, and in them stretches of one role and term.
-
+/** The working state of a lane while `buildLanes` divides it into process lifetimes, and those into spans of one role and term. */
 interface OpenLane {
   readonly node: KnownNode;
   readonly spans: LaneSpan[];
@@ -178,9 +210,10 @@ interface OpenLane {
 }
 
 /**
- * @param named lanes without what is worked out here
- * @param endOf the last line that a process wrote after its event `last` and before the next one began at `start`
- *   (null: none did)
+ * Builds each node's lane from the merged events, by working out its process lifetimes and its spans of one role and term.
+ * @param named the lanes without `spans` and `lives`
+ * @param endOf returns the last line that a process logged after its event `last`, and before the next process started at line
+ * `start` (null if none did)
  */
 export function makeLanes(
   named: readonly Omit<Lane, 'spans' | 'lives'>[],

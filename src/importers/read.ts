@@ -1,4 +1,5 @@
-// Texts of other systems into one foreign trace.
+// The entry point of the importers. `importLogs` parses a set of log files, merges their events, assigns the nodes to clusters
+// and returns one `ImportedTrace`. This file also works out which node led which term.
 
 import type { Pieces } from '../base/pieces.ts';
 import type { NodeId, Term } from '../raft/types.ts';
@@ -13,21 +14,27 @@ import { shareZones } from './timeZones.ts';
 import { Troubles } from './trouble.ts';
 import { explainLeaders } from './why/explainLeaders.ts';
 
-/** Bytes of one file that are read, and of how many; the lists are put together after the last. */
+/**
+ * The progress of an import: `bytes` of the `of` bytes in file number `file` have been read. After the last file, while the
+ * results are being merged, `file` equals the number of files.
+ */
 export interface ReadProgress {
   readonly file: number;
   readonly bytes: number;
   readonly of: number;
-  /** The last line that is read. */
+  /** The number of the last line that was read. */
   readonly line: number;
 }
 
-/** Reads all files; what can't be read is left out, and `troubles` says so. Never throws. */
+/**
+ * Parses log files into one trace, and yields its progress on the way. Never throws: input that can't be read is skipped, with a
+ * warning in the trace's `troubles`.
+ */
 export function* readForeign(sources: readonly ForeignSource[], decode: Decode): Pieces<ReadProgress, ForeignTrace> {
   const troubles = new Troubles();
   const gathered = new Gathered();
   const logs = sources.map((source, file) => {
-    // Files of the same name come from different folders.
+    // Files with the same name come from different folders, so they get distinct paths.
     const namesakes = sources.slice(0, file).filter(({ name }) => name === source.name).length;
     const path = rotationOf(source.name).path + (namesakes > 0 ? ` (${namesakes + 1})` : '');
     return new LogFile(source, new Recorder(file, path, gathered, troubles), troubles, decode);
@@ -69,7 +76,10 @@ export function* readForeign(sources: readonly ForeignSource[], decode: Decode):
   return { ...trace, why: explainLeaders(trace, records) };
 }
 
-/** A file of one process, as a test's is, keeps its order. Lines of several processes were mixed by whatever collected them. */
+/**
+ * Divides the events into streams for merging. A file that a single process wrote, such as a test's output, is one stream. Lines
+ * from several processes are split by node, because the tool that collected them may have interleaved them in any order.
+ */
 function strandsOf(logs: readonly LogFile[], files: readonly ForeignFile[], troubles: Troubles): Strand[] {
   const strands: Strand[] = [];
   const ofNodes = new Map<number, ForeignEventDraft[]>();
@@ -88,7 +98,7 @@ function strandsOf(logs: readonly LogFile[], files: readonly ForeignFile[], trou
   return strands;
 }
 
-/** Gives messages their numbers, in the order in which they are first told of, and events those numbers. */
+/** Builds the list of messages in the order of their first mention, and replaces the endpoint indexes in `events` with message indexes. */
 function numberMessages(events: ForeignEventDraft[], letters: readonly KeptLetter[], messageOf: Int32Array): ForeignMessage[] {
   const messages: { -readonly [K in keyof ForeignMessage]: ForeignMessage[K] }[] = [];
   const numbers = new Int32Array(letters.length).fill(-1);
@@ -110,7 +120,7 @@ function numberMessages(events: ForeignEventDraft[], letters: readonly KeptLette
   return messages;
 }
 
-/** A message that came before it left, by more than whole seconds explain. */
+/** Warns if a message was received before it was sent, by more than the precision of the timestamps can explain. */
 function compareClocks(
   messages: readonly ForeignMessage[],
   events: readonly ForeignEvent[],
@@ -126,7 +136,10 @@ function compareClocks(
   }
 }
 
-/** A node is called by what stands before its lines, else by its file or that file's folder, if no other node is called so. */
+/**
+ * Chooses each lane's label: the writer in front of its lines, else the name of its file, else that of an enclosing folder. A
+ * name is used only if no other node has it.
+ */
 function labelled(gathered: Gathered, events: readonly ForeignEventDraft[], logs: readonly LogFile[]): Omit<Lane, 'spans' | 'lives'>[] {
   const { lanes } = gathered;
   const filesOf = lanes.map(() => new Set<number>());
@@ -162,7 +175,7 @@ function labelled(gathered: Gathered, events: readonly ForeignEventDraft[], logs
       labels[lane] = name;
       taken.add(name);
     });
-    // A folder names a node only beside the folders of others.
+    // A path is useful as a label only when there are other nodes to distinguish.
     if (lanes.length === 1 && namesOf !== writersOf) break;
   }
   return lanes.map(({ cluster, node }, i) => ({
@@ -173,24 +186,26 @@ function labelled(gathered: Gathered, events: readonly ForeignEventDraft[], logs
   }));
 }
 
-// Tells apart clusters whose logs were brought together, such as Kubernetes' two etcds, or Consul and Nomad on the same hosts.
+// Separating clusters whose logs were imported together, such as the two etcd clusters of Kubernetes, or Consul and Nomad on the
+// same hosts.
 
-/** Nodes that name each other. */
+/** A group of nodes that are connected because their lines mention each other. */
 interface Circle {
-  /** The first event of each. */
+  /** The first event of each node in the group. */
   readonly firsts: ForeignEventDraft[];
   product: string | undefined;
   clusterId: string | undefined;
-  /** Some line lists its members. */
+  /** True if some line lists the group's members. */
   isListed: boolean;
 }
 
 /**
- * Nodes are of one cluster unless lines say otherwise: by their product, port or cluster's id, or by lists of members that
- * have no node in common. Following two leaders isn't such a sign, since that is how a broken cluster looks.
+ * Splits the untitled default cluster if the logs prove that its nodes belong to several clusters. Proof is a different product,
+ * port or cluster id, or member lists that have no node in common. Following different leaders is no proof, since a broken
+ * cluster looks the same.
  *
- * @param events of servers' logs
- * @returns how many clusters there are now in place of the one without a title
+ * @param events the events from server logs
+ * @returns the number of clusters that the default cluster has become
  */
 function splitClusters(gathered: Gathered, events: readonly ForeignEventDraft[]): number {
   const only = gathered.clusters.findIndex(({ title }) => title === null);
@@ -199,7 +214,7 @@ function splitClusters(gathered: Gathered, events: readonly ForeignEventDraft[])
     events.filter(({ lane }) => gathered.lanes[lane]?.cluster === only),
   );
   const sole = circles.find(({ product }) => product !== undefined && product !== 'etcd')?.product;
-  // Nodes on one machine have a port each, so only a port that several nodes share stands for a cluster.
+  // Nodes on one machine each have their own port, so a port identifies a cluster only if several nodes share it.
   const portOf = (first: ForeignEventDraft | undefined): string => /:\d+$/.exec(gathered.lanes[first?.lane ?? -1]?.node ?? '')?.[0] ?? '';
   const ports = [
     ...groupBy(
@@ -211,7 +226,8 @@ function splitClusters(gathered: Gathered, events: readonly ForeignEventDraft[])
   const products = groupBy(circles, ({ product, firsts }) => (product ?? sole ?? 'hashicorp/raft') + (isByPort ? portOf(firsts[0]) : ''));
   const clusters = [...products].flatMap(([product, all]) => {
     const known = all.filter(({ isListed, clusterId }) => isListed || clusterId !== undefined);
-    // etcd's members have one name everywhere, so a node that isn't listed is a stranger. Others may go by two names.
+    // An etcd member has the same id in every line, so an unlisted node belongs to another cluster. In other products, a node may
+    // have two names.
     const isSplit = known.length > 1 || (product === 'etcd' && known[0]?.isListed === true);
     const parts = isSplit ? [...groupBy(all, (circle) => (known.includes(circle) ? circle : null)).values()] : [all];
     return parts.map((part) => {
@@ -229,6 +245,7 @@ function splitClusters(gathered: Gathered, events: readonly ForeignEventDraft[])
   return clusters.length;
 }
 
+/** Groups the nodes that mention each other or share a cluster id, using union-find. */
 function circlesOf(gathered: Gathered, events: readonly ForeignEventDraft[]): Circle[] {
   const above = new Map<string, string>();
   const top = (name: string): string => {
@@ -250,7 +267,7 @@ function circlesOf(gathered: Gathered, events: readonly ForeignEventDraft[]): Ci
     if (!firsts.has(node)) firsts.set(node, event);
     join(node, says.leader);
     if (receives !== null) join(node, gathered.letters[receives]?.from);
-    // The same configuration comes again and again.
+    // Skip a member list that was already handled for this node, since logs repeat it often.
     const voters = says.voters === undefined || lists.get(says.voters) === node ? [] : says.voters;
     if (voters.length > 0) lists.set(voters, node);
     for (const voter of voters) {
@@ -261,7 +278,7 @@ function circlesOf(gathered: Gathered, events: readonly ForeignEventDraft[]): Ci
       const { to = node, type } = gathered.letters[letter] ?? {};
       join(node, to);
       if (type !== 'RequestVote' && type !== 'PreVote') continue;
-      // A candidate asks every voter.
+      // A candidate sends its request to every voter, so requests to several nodes count as a member list.
       if ((asked.get(node) ?? to) !== to) listed.add(node);
       asked.set(node, to);
     }
@@ -278,6 +295,7 @@ function circlesOf(gathered: Gathered, events: readonly ForeignEventDraft[]): Ci
   });
 }
 
+/** Groups `items` by key, like `Map.groupBy`. */
 export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Map<K, T[]> {
   const groups = new Map<K, T[]>();
   for (const item of items) {
@@ -287,11 +305,12 @@ export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Map<K,
   return groups;
 }
 
-// Who led which term, by the leaders' own lines and by those of the nodes that heard them.
+// Working out which node led which term, from the leaders' own lines and from the lines of their followers.
 
 /**
- * The leader that an event proves; null: none. A follower names a leader only once it has heard it, and only a leader sends entries.
- * @param term of the event's node after it
+ * Returns the leader and term that an event proves, or null if it proves none. Besides a leader's own line, two kinds of line in
+ * a server log are proof: a follower names a leader only after hearing from it, and only a leader sends AppendEntries.
+ * @param term the term of the event's node after the event
  */
 export function leaderProved(
   trace: ForeignTrace,
@@ -306,17 +325,19 @@ export function leaderProved(
   return message?.type === 'AppendEntries' && message.term !== null ? { leader: message.from, term: message.term } : null;
 }
 
+/** One term of one leader, with the times at which the logs show it starting and ending. */
 export interface LoggedLeadership {
   readonly cluster: number;
-  /** null: no line says it. */
+  /** Null if the term isn't logged. */
   readonly term: Term | null;
   readonly leader: NodeId;
-  /** The first line that shows it. */
+  /** The time of the first line that shows this leadership. */
   readonly from: LogMs | null;
-  /** When it stepped down, its process ended, or a later term had a leader; null: no line shows an end. */
+  /** The time at which the leader stepped down, its process ended, or a later term got a leader. Null if the logs show no end. */
   until: LogMs | null;
 }
 
+/** Lists each leader and term that the trace proves, in the order of their first evidence. */
 export function ledTerms(trace: ForeignTrace): readonly LoggedLeadership[] {
   const nodes = trace.lanes.map(() => ({ known: new KnownNode(), lives: 0, led: undefined as LoggedLeadership | undefined }));
   const terms = new Map<string, LoggedLeadership>();
@@ -334,7 +355,7 @@ export function ledTerms(trace: ForeignTrace): readonly LoggedLeadership[] {
     const own = leading.get(lane.node);
     if (event.kind === 'start') {
       end(own, event.time);
-      // Only now is it known that its process ended with its last line.
+      // Only the restart reveals that the previous process ended at its last line.
       const died = lane.lives[node.lives - 2]?.until.time ?? null;
       if (wasLeader && node.led !== undefined && died !== null) node.led.until = Math.min(node.led.until ?? died, died);
     } else if (

@@ -1,4 +1,5 @@
-// Takes down what the lines of one file tell, in the file's order.
+// Defines the interface between the importer and the log formats. A format implements `LineFormat`, and reports the events,
+// client operations and problems that it finds in a file to that file's `LogRecorder`.
 
 import type { NodeId, Term } from '../raft/types.ts';
 import type { StateFindings } from './checks/traceStates.ts';
@@ -7,22 +8,25 @@ import type { FormatId, LogMs, Stamp } from './stamps.ts';
 import type { Troubles } from './trouble.ts';
 import { Witness } from './why/witness.ts';
 
-/** One end of a message, as one line tells it. */
+/** The send or the receipt of a message, as one log line reports it. `pairMessageEndpoints` later joins the two into a message. */
 export interface Letter {
   readonly type: ForeignMessageType;
   readonly from: NodeId;
   readonly to: NodeId;
   readonly term: Term | null;
   readonly granted?: boolean | null;
-  /** Two ends with equal keys are of one message, the oldest first; by default type, ends, term and answer. */
+  /**
+   * A send and a receive with equal keys are paired, the oldest first. The default key is made of `type`, `from`, `to`, `term`
+   * and `granted`.
+   */
   readonly key?: string;
-  /** Equal keys may be of several messages and nobody can tell which: ends belong together only where there is one of each. */
+  /** True if different messages may share this key. Such endpoints are paired only if the key has exactly one send and one receive. */
   readonly isVague?: boolean;
-  /** Of an arrival: the format writes when such a message is sent, so that a missing send is one. */
+  /** For a receive: true if the format always logs the sending of such a message, so that a missing send is significant. */
   readonly hasSend?: boolean;
 }
 
-/** An event on its way into a trace: messages are places in `letters`. */
+/** An event before merging. Unlike in an `ImportedEvent`, `sends` and `receives` are indexes into `SharedImportState.endpoints`. */
 export interface ForeignEventDraft {
   readonly file: number;
   readonly line: number;
@@ -34,21 +38,23 @@ export interface ForeignEventDraft {
   receives: number | null;
 }
 
+/** A message endpoint whose pairing key has been filled in. */
 export interface KeptLetter extends Letter {
   readonly key: string;
 }
 
-/** What lines say of a node once and for all. */
+/** Facts about a node that don't change from line to line. */
 interface NodeOrigin {
-  /** etcd, Consul, … */
+  /** The name of the program, such as etcd or Consul. */
   product?: string | undefined;
   clusterId?: string;
+  /** True if only the name of its file identifies the node. */
   isOnlyFile?: boolean;
-  /** How many files of `@raft` lines it has written. */
+  /** The number of files that have `@raft` lines from this node. */
   files?: number;
 }
 
-/** What all files have in common while they are read. */
+/** The state that the recorders of all files share during one import: clusters, lanes, message endpoints and client operations. */
 export class Gathered {
   readonly clusters: ForeignCluster[] = [];
   readonly lanes: { readonly cluster: number; readonly node: NodeId }[] = [];
@@ -60,7 +66,10 @@ export class Gathered {
   readonly #clusterOf = new Map<string, number>();
   readonly #names = new Map<string, string>();
 
-  /** One copy of each name. A name that is cut out of a line keeps the whole block of text in memory, and is slow to compare. */
+  /**
+   * Returns the single shared copy of a name. A substring of a line would keep the whole decoded block in memory, and is slow to
+   * compare.
+   */
   shared(name: string): string {
     const known = this.#names.get(name);
     if (known !== undefined) return known;
@@ -69,12 +78,14 @@ export class Gathered {
     return copy;
   }
 
+  /** Returns the mutable facts about a node, creating them on first use. */
   about(node: NodeId): NodeOrigin {
     const known = this.#origins.get(node) ?? {};
     this.#origins.set(node, known);
     return known;
   }
 
+  /** Returns the index of a node's lane, creating the lane on first use. */
   lane(cluster: number, node: NodeId): number {
     const lanes = (this.#laneOf[cluster] ??= new Map<NodeId, number>());
     const known = lanes.get(node);
@@ -83,7 +94,10 @@ export class Gathered {
     return this.lanes.push({ cluster, node }) - 1;
   }
 
-  /** Files that name the same group tell of the same cluster. */
+  /**
+   * Returns the index of the cluster with this title, creating it on first use. Files that use the same title describe the same
+   * cluster.
+   */
   cluster(title: string | null, place: { readonly file: number; readonly line: number }): number {
     const known = this.#clusterOf.get(title ?? '');
     if (known !== undefined) return known;
@@ -92,27 +106,28 @@ export class Gathered {
   }
 }
 
-/** How far a node's next term is taken to be from its last. */
+/** A node's next term is assumed to be less than this far above its previous one. */
 const TERMS_AHEAD = 10;
 
 const NONE: readonly number[] = [];
 const NOTHING: ReportedState = {};
 
+/** Collects the events, client operations and warnings that a format's reader finds in one file, in the order of reading. */
 export class Recorder {
   readonly events: ForeignEventDraft[] = [];
   readonly gathered: Gathered;
   readonly file: number;
-  /** Of the file, without its ending and its number in a rotation. */
+  /** The file's path without its extension and its rotation number. */
   readonly path: string;
-  /** The lanes that were told of under each `writer`. */
+  /** The lanes that have events under each `writer`. */
   readonly lanesOf = new Map<string, Set<number>>();
-  /** Is shown every line of a server's log, unwrapped and with its writer, Raft's or not. */
+  /** Collects evidence about lost leaders. It receives every line of a server log, including those that aren't about Raft. */
   readonly witness: Witness;
-  /** The line that is being read. */
+  /** The number of the current line. */
   line = 0;
-  /** The host, pod or container that stands before it; empty: none. */
+  /** The host, pod or container that the current line's wrapper names. Empty if there is none. */
   writer = '';
-  /** Its time: the program's own, else its wrapper's. */
+  /** The current line's timestamp: the program's own if it has one, else the wrapper's. */
   stamp: Stamp | null = null;
   beginning: ForeignFile['beginning'] = 'there';
   latest: LogMs | null = null;
@@ -133,7 +148,10 @@ export class Recorder {
     this.#troubles = troubles;
   }
 
-  /** The time of this line and of those after it that have none. @param whose a file may have the clocks of several */
+  /**
+   * Sets the time of the current line, and of later lines that have no timestamp. Warns if the clock has stepped backwards.
+   * @param clockOwner identifies the clock, since one file can mix lines from several machines
+   */
   at(stamp: Stamp | null, whose = this.writer): void {
     if (stamp === null) return;
     const before = this.#clocks.get(whose) ?? stamp.ms;
@@ -145,23 +163,24 @@ export class Recorder {
     if (stamp.resolution < this.resolution) this.resolution = stamp.resolution;
   }
 
-  /** The clock of the log begins anew, so that the next time may be earlier. */
+  /** Declares that the log's clock starts again, so that an earlier timestamp causes no warning. */
   restartClock(): void {
     this.time = null;
     this.#clocks.clear();
   }
 
-  /** What follows is of this cluster; null: of the only one. */
+  /** Assigns the following events to the cluster with this title, or to the default cluster if `title` is null. */
   group(title: string | null): void {
     this.#cluster = this.gathered.cluster(title, this);
   }
 
-  /** The test that was under way has ended. */
+  /** Records the result of the test that the current cluster represents. */
   passed(passed: boolean): void {
     const cluster = this.#cluster === null ? undefined : this.gathered.clusters[this.#cluster];
     if (this.#cluster !== null && cluster !== undefined) this.gathered.clusters[this.#cluster] = { ...cluster, passed };
   }
 
+  /** Records an event at `node` for the current line, with the state that the line reports and the messages that it sends or receives. */
   tell(
     node: NodeId,
     kind: ForeignEventKind,
@@ -185,7 +204,7 @@ export class Recorder {
     return draft;
   }
 
-  /** Counts this line among those that tell something. */
+  /** Counts the current line as parsed. A line is counted once, however many events it has. */
   tellsSomething(): void {
     if (this.line !== this.#toldLine) this.told += 1;
     this.#toldLine = this.line;
@@ -196,8 +215,8 @@ export class Recorder {
   }
 
   /**
-   * A paste is cut anywhere, and an editor then ends it with a line break. Takes back the last event if its term
-   * looks like the first digits of one that could follow its node's.
+   * Drops the file's last event if its term looks truncated, such as "term 1" after "term 12". A pasted log can be cut anywhere,
+   * and an editor then adds a line break, which hides the cut.
    */
   dropCutTerm(textAt: (line: number) => string): void {
     const last = this.events.reduce<ForeignEventDraft | undefined>(
@@ -216,12 +235,12 @@ export class Recorder {
     this.#troubles.add('halfLine', last);
   }
 
-  /** This line isn't what the format has there. */
+  /** Warns that a line is truncated or malformed. */
   half(line = this.line): void {
     this.#troubles.add('halfLine', { file: this.file, line });
   }
 
-  /** Something of this line, or before it, is missing from what was read. */
+  /** Warns that information in or before the current line is missing or unusable. */
   lacks(kind: 'badField' | 'eventsMissing' | 'onlyMessages' | 'writerUnknown', field?: string): void {
     this.#troubles.add(kind, this, field === undefined ? {} : { field });
   }
@@ -229,34 +248,39 @@ export class Recorder {
   #keep(letter: Letter, cluster: number): number {
     const [from, to] = [this.gathered.shared(letter.from), this.gathered.shared(letter.to)];
     const { type, term, granted = null, isVague = false, hasSend = false } = letter;
-    // A joined text is one piece in memory, a template's is a tree of its parts.
+    // `join` creates one flat string, whereas a template literal creates a rope that keeps all its parts in memory.
     const key = [cluster, letter.key ?? `${type} ${from} ${to} ${term} ${granted}`].join(' ');
     return this.gathered.letters.push({ type, from, to, term, granted, isVague, hasSend, key }) - 1;
   }
 }
 
-// What a format has to know: its own lines, and what each tells.
+// The interfaces that a log format implements.
 
+/** A log format: creates a reader for each file, and extracts the timestamp of a line. */
 export interface LineFormat {
   readonly id: FormatId;
   readonly reader: (record: Recorder) => LineReader;
-  /** The time of any of its lines, also of those that tell nothing. */
+  /** Returns the timestamp of any line in this format, including lines that yield no event. */
   readonly stampOf: (line: string) => Stamp | null;
-  /** What a new process writes before Raft's first line, where that is known: its life before ended above. */
+  /** Matches the lines that a new process logs before its first Raft line. The previous lifetime ends before the first match. */
   readonly boots?: RegExp;
-  /** Its lines go through journals, stores and pastes, which keep the order neither between nodes nor between equal times. */
+  /**
+   * True for the logs of production servers. These pass through journals, log stores and pastes, which preserve neither the order
+   * between nodes nor the order of lines with equal times.
+   */
   readonly isServerLog?: boolean;
 }
 
-/** One that is told by what stands in a text. */
+/** A log format that can be detected from a file's contents. */
 export interface LogFormat extends LineFormat {
-  /** Whether a line gives the format away: a pattern that no other format's lines have. */
+  /** Matches lines that identify this format, and that no other format has. */
   readonly sign: RegExp;
 }
 
+/** Parses the lines of one file, and reports what it finds to a `LogRecorder`. */
 export interface LineReader {
-  /** Without its wrapper. */
+  /** Parses one line, whose wrapper has already been removed. */
   line(text: string): void;
-  /** Once all files are read. */
+  /** Called once, after the lines of all files have been read. */
   end?(): void;
 }

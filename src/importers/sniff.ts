@@ -1,4 +1,4 @@
-// What a file is, told by what stands in it and never by its name.
+// Detects the format of a log file from its contents, never from its name, and lists all supported formats.
 
 import { archiveKind } from './archiveKind.ts';
 import { etcd } from './formats/etcd.ts';
@@ -13,38 +13,43 @@ import type { LogFormat } from './recorder.ts';
 import type { FormatId } from './stamps.ts';
 import { columnsOf, unwrap } from './wrappers/unwrap.ts';
 
+/** The result of format detection: the format, and the line that identified it. */
 export interface Recognised {
   readonly format: FormatId;
-  /** The line that gave it away, without its wrapper, and which of its characters did. */
+  /** The number of the first line that matched. `text` is that line without its wrapper, and `from` and `to` delimit the match in it. */
   readonly line: number;
   readonly text: string;
   readonly from: number;
   readonly to: number;
-  /** Another format that some of the lines looked at are of. */
+  /** A second format that some of the examined lines matched. Null if there is none. */
   readonly also: { readonly format: FormatId; readonly line: number } | null;
 }
 
-/** How much of a text is looked at closely: its beginning, and what follows the first sign of a format. */
+/** The number of bytes that format detection examines closely, both at the start of a file and after the first matching line. */
 export const SNIFFED_BYTES = 1 << 16;
 
-/** Signs stand near the beginning of a line, and a pattern may be slow on a megabyte. */
+/** Only this many characters of a line are searched. Signatures occur near the start, and a pattern can be slow on a huge line. */
 const SIGN_WITHIN = 2000;
-/** Further down, only lines with one of these are unwrapped. */
+/** A cheap filter for lines beyond the first `SNIFFED_BYTES`. Only lines that match it are unwrapped and tested. */
 const WORTH_A_LOOK = /raft|etcd| term |:invoke|\d [A-Z]{3}[A-Z\d] |"nid/i;
 
-/** Words of the lines that matter most in each format. */
+/** Matches the lines of each format that matter most to the checks. */
 const TELLING = /@raft|:invoke|became leader|entering leader|"nid":/;
 
-/** The format of a line that would matter to a verdict; undefined: it's no such line. Quick enough for every line of a file. */
+/**
+ * Returns the format of a line that could affect a verdict, such as "became leader", and undefined for any other line. It is fast
+ * enough to call on every line of a file.
+ */
 export function tellingFormat(text: string): FormatId | undefined {
   return TELLING.test(text) ? formats.find(({ sign }) => sign.test(text.slice(0, SIGN_WITHIN)))?.id : undefined;
 }
 
+/** Returns the lines in the first `SNIFFED_BYTES` of a file. */
 export function headOf(bytes: Uint8Array, decode: Decode): string[] {
   return decode(bytes.subarray(0, SNIFFED_BYTES), encodingOf(bytes)).split(/\r?\n/);
 }
 
-/** null: no format has any of its lines. */
+/** Returns the format that matches most of the examined lines. Returns null if no line matches any format, or if the file is an archive. */
 export function recognise(bytes: Uint8Array, decode: Decode): Recognised | null {
   if (archiveKind(bytes) !== null) return null;
   const columns = columnsOf(headOf(bytes, decode));
@@ -73,6 +78,5 @@ export function recognise(bytes: Uint8Array, decode: Decode): Recognised | null 
   return { format: id, line, text, from, to, also: second === undefined ? null : { format: second[0].id, line: second[1].line } };
 }
 
-// Every format that can be read, the most particular first: a line belongs to the first whose sign it has.
-
+/** All supported formats, the most specific first. A line belongs to the first format whose signature it matches. */
 export const formats: readonly LogFormat[] = [raftLine, playground, etcdTla, jepsen, hashicorp, lab, etcd];

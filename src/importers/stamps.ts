@@ -1,20 +1,30 @@
-// Where something stands in the logs and when: places of lines, and times as logs write them.
+// Parses the timestamps that logs and their wrappers use, and defines the basic types for times, line references and format ids.
 
+/** A parsed timestamp, with its precision and its time zone. */
 export interface Stamp {
   readonly ms: LogMs;
-  /** What two such stamps have to be apart to tell which was earlier, in ms. */
+  /** The precision in ms. Timestamps that are closer than this can't be ordered. */
   readonly resolution: number;
-  /** Minutes east of UTC. null: the line names no zone, and `ms` reads it as UTC. Absent: the time is a count, such as seconds since 1970. */
+  /**
+   * The time zone in minutes east of UTC. Null if the timestamp names no zone, in which case `ms` treats it as UTC. Absent if the
+   * time is a plain number, such as seconds since 1970.
+   */
   readonly zone?: number | null;
 }
 
-/** What times count from: 1970, the beginning of a year or a day that no line names, or the beginning of a run. */
+/**
+ * The kind of time that a log has: a full date (`date`), a date without a year (`year`), only a time of day (`day`), or the time
+ * since the start of a run (`run`).
+ */
 export type Clock = 'date' | 'year' | 'day' | 'run';
 
 const STAMP = /\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d:\d\d(?:[.,]\d+)?/y;
 const ZONE = / ?[+-]\d\d:?\d\d/y;
 
-/** The date and time that begins at `at`, such as `2026-11-27 17:44:19.074589` or `2026/11/27T17:44:19+08:00`; null: there is none. */
+/**
+ * Parses the date and time that start at offset `at`, such as `2026-11-27 17:44:19.074589` or `2026/11/27T17:44:19+08:00`.
+ * Returns null if there are none.
+ */
 export function stampAt(text: string, at = 0): Stamp | null {
   STAMP.lastIndex = at;
   if (!STAMP.test(text)) return null;
@@ -30,43 +40,47 @@ export function stampAt(text: string, at = 0): Stamp | null {
 
 const TENS = [1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9];
 
-/** Every line has a time, so no text is cut out for it. */
+/** Parses `count` digits without allocating a substring, because this runs for every line. */
 function digitsAt(text: string, at: number, count: number): number {
   let value = 0;
   for (let i = at; i < at + count; i += 1) value = 10 * value + text.charCodeAt(i) - 0x30;
   return value;
 }
 
-/** No log is of this day: it stands for the one that a time without a date is of. */
+/** The placeholder date for times that have no date. No real log is from this day. */
 const SOME_DAY = '2000-01-01';
-/** Nor of this year, which stands for the one that syslog leaves out. It has a leap day. */
+/** The placeholder year for dates that have no year, as in syslog. It is a leap year, and no real log is from it. */
 const SOME_YEAR = 1996;
 const DAY_MS = 86_400_000;
 
+/** Returns the kind of clock that a time comes from, by testing for the placeholder date and year. */
 export function clockOf(ms: LogMs): Clock {
-  // Runs begin at 0, and no log is from 1970.
+  // A run starts at 0, and no real log is from the early 1970s.
   if (ms < 1e11) return 'run';
   if (ms < daysSince1970(SOME_YEAR + 1, 1, 1) * DAY_MS) return 'year';
   const begin = daysSince1970(2000, 1, 1) * DAY_MS;
   return ms >= begin && ms < begin + DAY_MS ? 'day' : 'date';
 }
 
-/** The day and time of a stamp without a year, in the year that brings it nearest to `near`. */
+/** Moves `ms`, a date in the placeholder year, to the year that brings it closest to `near`. */
 export function inYearOf(near: LogMs, ms: LogMs): LogMs {
-  // Counting from 1 March keeps the days after a leap day in place.
+  // Counting from 1 March keeps the dates after a leap day correct.
   const month = ms < daysSince1970(SOME_YEAR, 3, 1) * DAY_MS ? 1 : 3;
   const inYear = (year: number): LogMs => ms + (daysSince1970(year, month, 1) - daysSince1970(SOME_YEAR, month, 1)) * DAY_MS;
   return inYear(SOME_YEAR + Math.round((near - ms) / (365.2425 * DAY_MS)));
 }
 
-/** What somebody has marked as a time: with a date, without one (`17:44:19.074`), or milliseconds. null: it is none. */
+/**
+ * Parses a time in any supported form: a date and time, a time of day (`17:44:19.074`), or a number of milliseconds. Returns null
+ * if `text` is none of these.
+ */
 export function timeIn(text: string): Stamp | null {
   const trimmed = text.trim();
   if (/^\d+(?:\.\d+)?$/.test(trimmed)) return { ms: Number(trimmed), resolution: 1 };
   return stampAt(trimmed) ?? namedMonth(trimmed) ?? stampAt(`${SOME_DAY} ${trimmed.replace(/^\d:/, '0$&')}`);
 }
 
-/** The time that a journal or a store has put beside a line; null: it is none. */
+/** Parses the timestamp that journald or a log store has added to a line. Returns null if `text` isn't one. */
 export function wrapperStamp(text: string): Stamp | null {
   if (text === '') return null;
   const sinceBoot = /^\[ *(\d+\.\d+)/.exec(text)?.[1];
@@ -74,7 +88,7 @@ export function wrapperStamp(text: string): Stamp | null {
   return /^[\d.]+$/.test(text) ? epochStamp(text) : timeIn(text);
 }
 
-/** Seconds since 1970, or their thousandths, millionths or billionths: the number's size says which. */
+/** Parses a Unix time. Its magnitude decides whether the unit is seconds, milliseconds, microseconds or nanoseconds. */
 export function epochStamp(digits: string): Stamp | null {
   const count = Number(digits);
   if (!(count < 1e20)) return null;
@@ -82,16 +96,17 @@ export function epochStamp(digits: string): Stamp | null {
   return { ms, resolution: count < 1e11 && !digits.includes('.') ? 1000 : 1 };
 }
 
+/** Builds a timestamp from a month (1 to 12), a day and a time of day. Without `year`, it uses the placeholder year. */
 export function monthStamp(month: number, day: number, clock: string, year = SOME_YEAR): Stamp | null {
   return stampAt(`${year}-${String(month).padStart(2, '0')}-${String(day).padStart(2, '0')} ${clock}`);
 }
 
-/** The journal names them in the machine's language. */
+/** Patterns for the month names in several languages, since journald prints them in the machine's locale. */
 const MONTHS = 'jan|ene|gen f[eé][bv] m[aä]r a[pbv]r ma[yig] jun|juin|giu jul|juil|lug aug|ago se[pt] o[cktu]t nov d[eéi][cz]'
   .split(' ')
   .map((names) => new RegExp(`^(?:${names})`, 'i'));
 
-/** `May 12 10:17:50` of syslog, `Nov 27, 2026 @ 17:44:46.328` of Kibana. */
+/** Parses a date with a month name, as syslog (`May 12 10:17:50`) and Kibana (`Nov 27, 2026 @ 17:44:46.328`) write it. */
 function namedMonth(text: string): Stamp | null {
   const [, day, year = SOME_YEAR, clock] = /^\S{3,6} +(\d\d?)(?:, (\d{4}) @)? (\S+)$/.exec(text) ?? [];
   const month = MONTHS.findIndex((name) => name.test(text)) + 1;
@@ -107,23 +122,25 @@ function zoneMinutes(text: string, at: number): number | null {
   return text[sign] === '-' ? -minutes : minutes;
 }
 
-/** Of the Gregorian calendar; a year is counted from March, so that the leap day is its last. */
+/** Converts a Gregorian date to days since 1970. Years are counted from March, so that a leap day is the last day of its year. */
 function daysSince1970(year: number, month: number, day: number): number {
   const y = month <= 2 ? year - 1 : year;
   const dayOfYear = Math.floor((153 * (month > 2 ? month - 3 : month + 9) + 2) / 5) + day - 1;
   return y * 365 + Math.floor(y / 4) - Math.floor(y / 100) + Math.floor(y / 400) + dayOfYear - 719_468;
 }
 
-// Where something stands in the logs: in which text, on which line, when.
-
+/** Identifies a log format. `expression` stands for the user's own regular expression. */
 export type FormatId = 'playground' | 'raftLine' | 'etcd' | 'etcdTla' | 'hashicorp' | 'lab' | 'jepsen' | 'expression';
 
-/** Milliseconds: since 1970 where lines carry dates (timeZones.ts says which zone a line without one gets), else since the clock of the log began. */
+/**
+ * A time in an imported log, in milliseconds. It counts from 1970 if the log has dates, and otherwise from the start of the log's
+ * clock. See timeZones.ts for dates without a time zone.
+ */
 export type LogMs = number;
 
-/** A line of a text. */
+/** Refers to one line of one imported file. `file` is an index into the list of files. */
 export interface LineRef {
   readonly file: number;
-  /** From 1. */
+  /** The line number, starting at 1. */
   readonly line: number;
 }

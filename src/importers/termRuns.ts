@@ -1,21 +1,27 @@
-// A Raft log as runs of equal terms. A log of a million entries has only as many runs as it has had leaders, so every
-// line can carry its node's whole log, and two logs are compared in time that doesn't depend on their length.
+// Stores the terms of a Raft log in run-length encoding. For example, the terms 1 1 1 4 4 become two runs: term 1 from index 1,
+// and term 4 from index 4.
+//
+// Even a log with a million entries has only one run for each leader that wrote to it. So every event can carry its node's whole
+// log, and the time to compare two logs doesn't depend on their length.
 
 import type { LogIndex, Term } from '../raft/types.ts';
 
-/** Entries of one term, from index `from` up to the next run or the end of the log. null: their term is unknown. */
+/** Consecutive entries with the same term, from index `from` up to the next run or the end of the log. `term` is null if it is unknown. */
 export interface TermRun {
   readonly from: LogIndex;
   readonly term: Term | null;
 }
 
-/** Entries before the first run have unknown terms. Appending to the last run leaves `runs` the same array. */
+/**
+ * A Raft log whose terms are run-length encoded. Entries before the first run have unknown terms. Appending to the last run only
+ * raises `last`, so `runs` stays the same array.
+ */
 export interface RunLog {
   readonly runs: readonly TermRun[];
   readonly last: LogIndex;
 }
 
-/** The runs of `terms`, which begin at index `first`; `before` itself if they are equal to it. */
+/** Run-length encodes `terms`, whose first element is at log index `first`. Returns `before` itself if the result equals it. */
 export function runsOf(terms: readonly (Term | null)[], first: LogIndex, before: readonly TermRun[] = []): readonly TermRun[] {
   const runs: TermRun[] = [];
   terms.forEach((term, i) => {
@@ -25,7 +31,7 @@ export function runsOf(terms: readonly (Term | null)[], first: LogIndex, before:
   return isSame ? before : runs;
 }
 
-/** The position of the run that has `index`; -1: it's before the first. */
+/** Returns the position of the run that contains `index`, or -1 if `index` is before the first run. */
 function runAt(runs: readonly TermRun[], index: LogIndex): number {
   let [low, high] = [0, runs.length];
   while (low < high) {
@@ -36,19 +42,19 @@ function runAt(runs: readonly TermRun[], index: LogIndex): number {
   return low - 1;
 }
 
-/** null: unknown, or there is no such entry. */
+/** Returns the term of the entry at `index`, or null if the term is unknown or the log has no such entry. */
 export function termOfEntry({ runs, last }: RunLog, index: LogIndex): Term | null {
   return index > last ? null : (runs[runAt(runs, index)]?.term ?? null);
 }
 
-/** Entries `from` to `to`, both included, all of one known term. */
+/** The log entries from `from` to `to` inclusive, which all have the same known term. */
 export interface TermSpan {
   readonly from: LogIndex;
   readonly to: LogIndex;
   readonly term: Term;
 }
 
-/** The entries between `from` and `to` whose terms are known, in ascending order. */
+/** Returns the spans of entries from `from` to `to` whose terms are known, in ascending order. */
 export function knownSpans({ runs, last }: RunLog, from: LogIndex, to: LogIndex): TermSpan[] {
   const spans: TermSpan[] = [];
   const end = Math.min(to, last);
@@ -61,16 +67,16 @@ export function knownSpans({ runs, last }: RunLog, from: LogIndex, to: LogIndex)
   return spans;
 }
 
-/** The highest index up to `index` whose term is known; 0: there is none. */
+/** Returns the highest index up to `index` whose term is known, or 0 if there is none. */
 export function lastKnown({ runs, last }: RunLog, index: LogIndex): LogIndex {
   const end = Math.min(index, last);
   const run = runs[runAt(runs, end)];
   if (run === undefined) return 0;
-  // Neighbouring runs differ, so the one before an unknown run is known.
+  // Neighbouring runs have different terms, so the run before an unknown one is known.
   return run.term === null ? (run === runs[0] ? 0 : run.from - 1) : end;
 }
 
-/** The lowest index up to `to` at which both logs have an entry and `differ` is true of their terms; null: there is none. */
+/** Returns the lowest index up to `to` at which both logs have an entry and `differ` is true of the two terms, or null if there is none. */
 function firstWhere(a: RunLog, b: RunLog, to: LogIndex, differ: (a: Term | null, b: Term | null) => boolean): LogIndex | null {
   if (a.runs === b.runs) return null;
   const end = Math.min(to, a.last, b.last);
@@ -84,22 +90,22 @@ function firstWhere(a: RunLog, b: RunLog, to: LogIndex, differ: (a: Term | null,
   }
 }
 
-/** The lowest index up to `to` at which the logs have different terms, both known; null: there is none. */
+/** Returns the lowest index up to `to` at which both logs have a known term and the terms differ, or null if there is none. */
 export function firstConflict(a: RunLog, b: RunLog, to: LogIndex = Infinity): LogIndex | null {
   return firstWhere(a, b, to, (one, other) => one !== null && other !== null && one !== other);
 }
 
-/** The lowest index from which `log` may have a known term that `before` didn't have. */
+/** Returns the lowest index from which `log` may have a known term that `before` didn't have. */
 export function firstNew(before: RunLog, log: RunLog): LogIndex {
   return firstWhere(before, log, Infinity, (was, is) => is !== null && was !== is) ?? Math.min(before.last, log.last) + 1;
 }
 
-/** The lowest index at which the logs aren't the same, unknown terms included. */
+/** Returns the lowest index at which the two logs differ. Here an unknown term differs from a known one. */
 export function firstChange(before: RunLog, log: RunLog): LogIndex {
   return firstWhere(before, log, Infinity, (was, is) => was !== is) ?? Math.min(before.last, log.last) + 1;
 }
 
-/** `log` with its entries from `from` to `to` set to `term`. It ends at `to` or later. */
+/** Returns `log` with the entries from `from` to `to` set to `term`. The log is extended if it ends before `to`. */
 export function withTerms(log: RunLog, from: LogIndex, to: LogIndex, term: Term | null): RunLog {
   if (to < from) return log;
   const last = Math.max(log.last, to);
@@ -115,17 +121,18 @@ export function withTerms(log: RunLog, from: LogIndex, to: LogIndex, term: Term 
   return { runs: runs.filter((run, i) => run.term !== (runs[i - 1]?.term ?? null)), last };
 }
 
-/** `log` without its entries after `last`. */
+/** Returns `log` without the entries after index `last`. */
 export function upTo(log: RunLog, last: LogIndex): RunLog {
   if (last >= log.last) return log;
   return { runs: (log.runs.at(-1)?.from ?? 0) > last ? log.runs.filter(({ from }) => from <= last) : log.runs, last };
 }
 
-/** A node's whole log, as event `at` gives it. */
+/** A node's whole Raft log, as reported by the event with index `at`. */
 export interface ImportedLog extends RunLog {
   readonly lane: number;
   readonly at: number;
-  /** The node's own term then; null: unknown. */
+  /** The node's current term at that event. Null if it is unknown. */
   readonly nodeTerm: Term | null;
+  /** True if the node was the leader at that event. */
   readonly leads: boolean;
 }

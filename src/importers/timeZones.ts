@@ -1,26 +1,29 @@
-// Time stamps that name no zone, or no year, take those of their neighbours. A library and the program around it often log differently.
+// Infers the time zone and year of timestamps that lack them, from nearby lines or from the other files. This is needed because a
+// Raft library and the program that embeds it often use different timestamp formats.
 
 import { clockOf, inYearOf, type LogMs, type Stamp } from './stamps.ts';
 
 const MINUTE_MS = 60_000;
 
 /**
- * Completes the stamps of one file from the last one that had a zone. Some programs write UTC without saying so, beside a library
- * that writes local time. That shows when a stamp, read as UTC, is within a minute of its neighbour, and it's remembered.
+ * Fills in the missing time zone and year of one file's timestamps, from the last timestamp that had a zone.
+ *
+ * Some programs write UTC without saying so, next to a library that writes local time. This is detected when a timestamp, read as
+ * UTC, is within a minute of its neighbour, and it is remembered for the following lines.
  */
 export class NeighbourZone {
   #neighbour: Stamp | undefined;
   #writesUtc = false;
-  /** The zone of other files, for one that names none. */
+  /** The zone to use, in minutes east of UTC, while no timestamp in this file has named one. */
   #adopted = 0;
 
-  /** @param head the first stamps of the file, so that lines above the first zone get it too */
+  /** @param head the file's first timestamps, so that lines before the first one with a zone get that zone too */
   constructor(head: readonly Stamp[]) {
     this.#neighbour = head.find(hasZone);
     for (const stamp of head) this.completed(stamp);
   }
 
-  /** Minutes east of UTC; undefined: no stamp has named a zone. */
+  /** The file's time zone in minutes east of UTC. Undefined if no timestamp has named one. */
   get minutes(): number | undefined {
     return this.#neighbour?.zone ?? undefined;
   }
@@ -29,6 +32,7 @@ export class NeighbourZone {
     this.#adopted = minutes;
   }
 
+  /** Returns `stamp` with its zone and year filled in. Call it on the file's timestamps in order. */
   completed(stamp: Stamp | null): Stamp | null {
     if (stamp === null) return null;
     if (hasZone(stamp)) return (this.#neighbour = stamp);
@@ -46,15 +50,17 @@ export class NeighbourZone {
 
 const hasZone = ({ zone, ms }: Stamp): boolean => typeof zone === 'number' && clockOf(ms) === 'date';
 
+/** The information about one file that `shareTimeZones` needs. */
 export interface ZonedFile {
   readonly zone: NeighbourZone;
-  /** Stamps from its first and last lines, as they are written. */
+  /** Returns the timestamps of the file's first and last lines, without any inferred zone. */
   readonly outerStamps: () => readonly Stamp[];
 }
 
 /**
- * A file whose first lines name no zone takes that of its last lines, else that of the other files, if they agree on one. It stays in
- * UTC if it lies nearer to the others that way: containers write UTC on hosts that don't.
+ * Chooses a time zone for each file whose first lines name none: the zone of its last lines, or else that of the other files if
+ * they all agree. The file stays in UTC if that puts it closer in time to the others, because containers often log UTC on hosts
+ * that don't.
  */
 export function shareZones(files: readonly ZonedFile[]): void {
   if (files.every(({ zone }) => zone.minutes !== undefined)) return;

@@ -1,63 +1,65 @@
-/** What was wrong with the texts: each kind once a file, with the first line that had it and how many did. */
+/** Defines the warnings about problems in imported files. Each kind is reported once per file, with its first line and a count. */
 import type { ArchiveKind } from './archiveKind.ts';
 import type { FormatId, LineRef } from './stamps.ts';
 
+/** The kinds of problem that an imported file can have. */
 export type TroubleKind =
-  /** No line is of a format that is known: left out. */
+  /** No line matches a known format, so the file was skipped. */
   | 'unknownFormat'
-  /** Packed in a way that isn't opened, or damaged: left out. */
+  /** The file is a damaged or unsupported archive, and was skipped. */
   | 'archive'
-  /** Read from its last line to its first. */
+  /** The file has its newest line first, and was read backwards. */
   | 'newestFirst'
-  /** Lines that were read already, here or in another file. */
+  /** Duplicates of lines that were already read, in this file or in another. */
   | 'repeated'
-  /** The first line of a cluster that has nothing to do with the first one. */
+  /** The logs contain a further, unrelated cluster. The warning points to its first line. */
   | 'otherCluster'
-  /** A history that begins in the middle. */
+  /** A client history starts in the middle. */
   | 'noBeginning'
   | 'empty'
-  /** Nothing of it is in the range that was asked for. */
+  /** No line of the file is in the selected range. */
   | 'outside'
-  /** Recognised, but no line tells anything of a cluster. */
+  /** The format was detected, but no line reports anything about a cluster. */
   | 'nothingTold'
-  /** A line breaks off, or isn't what its format has there. */
+  /** A line is truncated or malformed. */
   | 'halfLine'
-  /** A field of a line has a value that its format doesn't allow: the field is left out. */
+  /** A field has a value that the format doesn't allow, and was ignored. */
   | 'badField'
-  /** One of our own traces skips event numbers. */
+  /** A trace file of the playground skips event numbers. */
   | 'eventsMissing'
-  /** One of our own traces has neither the nodes' states nor what its run found. */
+  /** A trace file of the playground has neither node states nor the results of its run's checks. */
   | 'onlyMessages'
-  /** Several nodes write under one name, and these lines don't say which of them did: they prove nothing. */
+  /** Several nodes log under one name, and these lines don't identify their node, so the checks ignore them. */
   | 'writerUnknown'
-  /** Bytes that are no text of the file's encoding. */
+  /** A line has bytes that aren't valid text in the file's encoding. */
   | 'notText'
-  /** Longer than a line may be: skipped. */
+  /** A line exceeds the maximum length, and was skipped. */
   | 'longLine'
-  /** Lines of another format, which weren't read. */
+  /** The file also has lines in another format, which weren't read. */
   | 'mixed'
-  /** A time that is earlier than that of the line before. */
+  /** A timestamp is earlier than that of the previous line. */
   | 'clockBack'
-  /** A message came before it was sent by more than the clocks tell apart: they differ, or a line is wrong. */
+  /** A message was received before it was sent, by more than the timestamps' precision. Either the clocks differ or a line is wrong. */
   | 'clocksDiffer'
-  /** Files whose times can't be compared: dates in one, milliseconds of a run or times of some day in the other. */
+  /** The files' times can't be compared, for example dates in one file and milliseconds since the start of a run in another. */
   | 'clocksUnlike'
-  /** More than may be read: the rest is left out. */
+  /** The file has too many lines, and the rest was skipped. */
   | 'tooMuch';
 
+/** One kind of problem in one imported file. `line` is its first occurrence, and `count` is the number of occurrences. */
 export interface Trouble extends LineRef {
   readonly kind: TroubleKind;
   readonly count: number;
   readonly archive?: ArchiveKind;
-  /** Of `badField`: the first such field. */
+  /** For `badField`: the name of the first invalid field. */
   readonly field?: string;
-  /** Of `mixed`: the format of those lines. */
+  /** For `mixed`: the format of the other lines. */
   readonly format?: FormatId;
-  /** Of `clockBack` and `clocksDiffer`: by how much at most, in ms. */
+  /** For `clockBack` and `clocksDiffer`: the largest difference, in ms. */
   readonly ms?: number;
 }
 
-/** Gathers troubles, so that a million bad lines are one of them. */
+/** Collects import warnings and merges those of the same kind and file, so that a million bad lines produce one warning. */
 export class Troubles {
   readonly #kept = new Map<string, { -readonly [K in keyof Trouble]: Trouble[K] }>();
 

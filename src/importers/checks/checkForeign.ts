@@ -1,4 +1,9 @@
-// Asks a foreign trace everything that its lines can tell.
+// Runs all Raft safety checks on an imported trace. The checks on leaders, votes, terms, commit indexes and messages are in this
+// file. Those on Raft logs are in logRules.ts, and linearizability is in histories.ts.
+//
+// Imported logs are incomplete, so a check reports a violation only if no correct cluster could have written the lines. For
+// example, a node that logs term 7, crashes and restarts in term 6 may simply not have synced its disk. It violates a rule only
+// if another line proves that term 7 was durable.
 
 import type { Pieces } from '../../base/pieces.ts';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
@@ -13,20 +18,20 @@ import { type LogFindings, logFindings, LogRules } from './logRules.ts';
 import { NodeLogs } from './nodeLogs.ts';
 import type { StateFindings } from './traceStates.ts';
 
-// Who voted for whom, as voters and candidates tell it.
-
+/** A vote, as logged either by the voter or by the candidate that received it. */
 export interface ReportedVote {
   readonly candidate: NodeId;
-  /** The voter's life in which it said so; null: the candidate has heard it. */
+  /** The number of the voter's process lifetime in which it logged the vote. Null if the candidate logged receiving it. */
   readonly life: number | null;
-  /** The event. */
+  /** The index of the event. */
   readonly at: number;
 }
 
 /**
- * A vote is written to disk before it leaves, but logs tell of it when it is
- * decided. So a crash in between may take it back, and only what a candidate
- * has heard is sure to outlast the life in which it was given.
+ * Detects two votes by one node in one term.
+ *
+ * A vote is written to disk before it is sent, but it is logged as soon as it is decided, so a crash in between can undo it. Two
+ * votes therefore conflict only if the voter logged both in the same process lifetime, or if candidates received both.
  */
 class ReportedVotes {
   readonly #votes = new Map<string, ReportedVote[]>();
@@ -35,7 +40,7 @@ class ReportedVotes {
     return !this.#votes.has(key);
   }
 
-  /** `key`: cluster, term and voter. An earlier vote that can't stand beside this one; null: there is none. */
+  /** Records a vote, and returns an earlier vote that conflicts with it, or null. `key` identifies the cluster, the term and the voter. */
   add(key: string, vote: ReportedVote): ReportedVote | null {
     const known = this.#votes.get(key) ?? [];
     this.#votes.set(key, known);
@@ -45,12 +50,12 @@ class ReportedVotes {
   }
 }
 
-/** Events between two pieces. */
+/** The number of events between two yields. */
 const PIECE = 20_000;
-/** What the clocks of two servers may differ by before etcd complains. */
+/** The clock difference between two servers that is tolerated. etcd warns about anything larger. */
 const CLOCKS_MS = 1000;
 
-/** All verdicts; yields the share that is done. */
+/** Runs all checks on the trace and returns their verdicts. Yields the fraction of the work that is done. */
 export function* judgeForeign(trace: ForeignTrace): Pieces<number, readonly CheckVerdict[]> {
   const judge = new Judge(trace);
   for (let i = 0; i < trace.events.length; i += 1) {
@@ -63,7 +68,10 @@ export function* judgeForeign(trace: ForeignTrace): Pieces<number, readonly Chec
   return withCoverage(trace, trace.stateFindings.reduce(withStateFindings, verdicts));
 }
 
-/** Adds what was found in one of our own traces while it was read. A rule that the lines already break keeps those violations. */
+/**
+ * Merges in a result that was found while one of the playground's own traces was parsed. A check that is already violated keeps
+ * its violations.
+ */
 function withStateFindings(verdicts: readonly CheckVerdict[], { check, asked, count, found }: StateFindings): readonly CheckVerdict[] {
   const known = verdicts.find((verdict) => verdict.check === check);
   if (known?.result === 'violated' || (count === 0 && (asked === 0 || known?.result === 'undecided'))) return verdicts;
@@ -75,38 +83,42 @@ function withStateFindings(verdicts: readonly CheckVerdict[], { check, asked, co
 
 interface CheckedLane {
   readonly node: KnownNode;
-  /** The highest that was said since the process began, and where. */
+  /**
+   * The term that the node last logged in this process lifetime, and the event that first logged it. `commit` is the same for the
+   * commit index.
+   */
   term: { readonly is: Term; readonly at: number } | null;
   commit: { readonly is: LogIndex; readonly at: number } | null;
-  /** The highest term that was on its disk: another node has heard it, or it has won or loaded it. */
+  /** The highest term that is known to have been on the node's disk: another node received it, or the node won it or loaded it. */
   promised: { readonly is: Term; readonly at: number } | null;
-  /** The event with which its process began. */
+  /** The event that started the current process. */
   start: number | null;
-  /** Its process has begun, and hasn't said its term yet. */
+  /** True if the process has started but hasn't logged its term yet. */
   isBack: boolean;
-  /** Counts lives. */
+  /** The number of process starts so far. */
   life: number;
 }
 
+/** Runs the checks that look at one event at a time. Pass all events to `add` in order. */
 class Judge {
   readonly #trace: ForeignTrace;
   readonly #lanes: readonly CheckedLane[];
   readonly #laneOf: ReadonlyMap<string, number>;
   readonly #leaders = new Map<string, { readonly leader: NodeId; readonly lane: number; readonly at: number }>();
-  /** How often a cluster has begun again from nothing, as tests do. Its terms are then other terms. */
+  /** By cluster: how often it has restarted with empty disks, as test clusters do. Terms from different generations are unrelated. */
   readonly #ages: number[] = [];
-  /** For each lane the last event with its highest term. */
+  /** By lane: the last event with the node's highest term. */
   readonly #lastTerms = new Map<number, ForeignEvent>();
-  /** By lane and term: whether a message brought it there, and not its own timer. */
+  /** By lane and term: true if the node learned of the term from a message, and false if it was a candidate in it. */
   readonly #learned = new Map<string, boolean>();
   readonly #votes = new ReportedVotes();
-  /** Clusters in which a line has named a leader. */
+  /** The clusters in which some line has named a leader. */
   readonly #led = new Set<number>();
-  /** By cluster: how many nodes say which role they have. */
+  /** By cluster: the number of nodes that log their role. */
   readonly #nodesWithRole: number[] = [];
-  /** By cluster and voter: the event of its first vote. */
+  /** By cluster and voter: the event of the voter's first vote. */
   readonly #firstVotes = new Map<string, number>();
-  /** Links over which something came whose sending is written. */
+  /** The links (cluster, sender and receiver) that have delivered a message whose send is logged. */
   readonly #links = new Set<string>();
   readonly #electionSafety: CheckFindings;
   readonly #oneVote: CheckFindings;
@@ -117,7 +129,7 @@ class Judge {
   readonly #hasUnreadLines: boolean;
   readonly #nodeLogs: NodeLogs;
   readonly #logFindings: LogFindings;
-  /** By cluster. One that begins again from nothing gets new ones. */
+  /** By cluster. A cluster that restarts with empty disks gets a new checker. */
   readonly #logRules: (LogRules | undefined)[] = [];
 
   constructor(trace: ForeignTrace) {
@@ -159,7 +171,7 @@ class Judge {
     );
   }
 
-  /** To be called once, after the last event. */
+  /** Returns the verdicts on Raft logs. Call it once, after the last event. */
   logVerdicts(): CheckVerdict[] {
     for (const rules of this.#logRules) rules?.end();
     return Object.values(this.#logFindings).map(({ verdict }) => verdict);
@@ -172,7 +184,7 @@ class Judge {
     const [termBefore, isFirst] = [lane.node.term, this.#trace.lanes[event.lane]?.lives[0]?.from === at];
     lane.node.add(event);
     if (event.kind === 'start') {
-      // A crash takes what wasn't on disk yet, a term or a vote too: nobody had been told of it.
+      // A crash may lose a term or vote that wasn't on disk yet. That is safe, because no other node had received it.
       lane.term = null;
       lane.commit = null;
       lane.start = at;
@@ -189,7 +201,10 @@ class Judge {
     this.#nodeLogs.add(event, at, (this.#logRules[cluster] ??= new LogRules(this.#trace, this.#logFindings)));
   }
 
-  /** A term outlasts a crash. Only a node without data, or with a backup's, begins again. Figure 2 */
+  /**
+   * Checks that the term survives a restart (Figure 2). Only a node that has lost its data or was restored from a backup may
+   * start again.
+   */
   #comesBack({ says, lane, file, kind }: ForeignEvent, known: CheckedLane, cluster: number, at: number, termBefore: Term | null): void {
     const { term } = says;
     const { promised } = known;
@@ -207,8 +222,9 @@ class Judge {
     }
   }
 
+  /** Records the terms that this event proves to have been on a node's disk. */
   #promises(event: ForeignEvent, own: CheckedLane, cluster: number, at: number): void {
-    // Only with a line of its own in that term: by another node's clock, a message of its next life may seem to be earlier.
+    // Require a line from the node itself in that term. By another node's clock, a message from after its restart may appear to be earlier.
     const promise = (lane: CheckedLane | undefined, term: Term | null | undefined): void => {
       if (typeof term === 'number' && lane?.term?.is === term && term > (lane.promised?.is ?? 0)) lane.promised = lane.term;
     };
@@ -221,7 +237,7 @@ class Judge {
       promise(this.#lanes[this.#laneOf.get(`${cluster} ${message.from}`) ?? -1], message.term);
   }
 
-  /** Whether one event of a node has certainly come after another. */
+  /** Returns whether event `at` certainly happened after event `before` of the same node. */
   #isLater(at: number, before: number): boolean {
     const { events, files, lanes } = this.#trace;
     const [now, then] = [events[at], events[before]];
@@ -230,17 +246,17 @@ class Judge {
     if (now.time === null || then.time === null) return file === other;
     if (file !== other)
       return file?.clock === other?.clock && now.time - then.time >= Math.max(file?.resolution ?? 0, other?.resolution ?? 0);
-    // Where times fall, a file's lines aren't in the order in which things happened.
+    // If the time decreases, the file's lines aren't in the order in which they happened.
     return file?.isServerLog === true ? now.time > then.time : now.time >= then.time;
   }
 
-  /** At most one leader a term. P5.2 */
+  /** Checks Election Safety: a term has at most one leader (paper §5.2). */
   #leads(event: ForeignEvent, { node }: CheckedLane, cluster: number, at: number): void {
     const { leader, term = null } = leaderProved(this.#trace, event, node.term) ?? {};
     if (leader === undefined || term === null) return;
     const key = `${cluster} ${this.#ages[cluster]} ${term}`;
     const known = this.#leaders.get(key);
-    // One line that names a leader is compared with the next such line, or with another node's account of its own role.
+    // The check is meaningful only with a second line that names a leader, or with a second node that logs its role.
     this.#electionSafety.hasPair ||= this.#led.has(cluster) || (this.#nodesWithRole[cluster] ?? 0) > 1;
     this.#led.add(cluster);
     if (known === undefined) {
@@ -256,7 +272,7 @@ class Judge {
       });
   }
 
-  /** A node votes once a term, by its own words and by those of who got its vote. P5.2 */
+  /** Checks that a node votes once per term, using its own lines and those of the candidates that received its vote (paper §5.2). */
   #votesIn({ says, lane, receives }: ForeignEvent, { node, life }: CheckedLane, cluster: number, at: number): void {
     const voter = this.#trace.lanes[lane]?.node ?? '';
     if (typeof says.vote === 'string' && node.term !== null) this.#vote(cluster, voter, node.term, { candidate: says.vote, life, at });
@@ -282,7 +298,10 @@ class Judge {
     });
   }
 
-  /** Within the life of a process neither term nor commit index falls, and nothing is ever committed beyond the log. P5.1, Figure 2 */
+  /**
+   * Checks that the term and the commit index never decrease within a process lifetime, and that the commit index never exceeds
+   * the log (paper §5.1, Figure 2).
+   */
   #rises({ says: { term, commit, log }, lane }: ForeignEvent, known: CheckedLane, at: number): void {
     if (typeof term === 'number') {
       this.#monotoneTerm.asked += 1;
@@ -299,13 +318,13 @@ class Judge {
     if (before !== null && commit < before.is && this.#isLater(at, before.at))
       this.#monotoneCommit.add(String(at), { kind: 'commitFell', lane, from: before.is, to: commit, events: [before.at, at] });
     if (before === null || commit !== before.is) known.commit = { is: commit, at };
-    // Only where one line has both: a log may have grown since a line named its end.
+    // Compare the two only if one line reports both, since the log may have grown after an earlier line.
     if (log === undefined) return;
     this.#commitWithinLog.asked += 1;
     if (commit > log.last) this.#commitWithinLog.add(String(at), { kind: 'commitBeyondLog', lane, commit, last: log.last, events: [at] });
   }
 
-  /** What arrives was sent. Only asked where the lines of the sender reach far enough back and on. */
+  /** Checks that each received message was sent. A missing send counts only if the sender's log covers the time before and after it. */
   #arrives({ receives, file, time }: ForeignEvent, cluster: number, at: number): void {
     const message = receives === null ? undefined : this.#trace.messages[receives];
     if (receives === null || message === undefined || message.received !== at) return;
@@ -321,7 +340,7 @@ class Judge {
     const last = this.#trace.lanes[sender]?.lives.at(-1)?.until;
     const isServerLog = this.#trace.files[file]?.isServerLog === true;
     const reachesOn = (last?.file === file && !isServerLog) || (last?.time ?? -Infinity) > (time ?? Infinity);
-    // The sending may be in a line that wasn't read.
+    // The send may be in a line that wasn't read.
     if (!isServerLog && this.#hasUnreadLines) return;
     if (!reachesBack || !reachesOn || (isServerLog && !this.#contradicts(sender, message, cluster))) return;
     this.#receiveHasSend.asked += 1;
@@ -329,8 +348,9 @@ class Judge {
   }
 
   /**
-   * Servers' logs are filtered, sampled and cut, so a missing line proves little. But a node that goes on writing in an
-   * earlier term can't have sent a message of a later one, and a node that learned of a term from another hasn't stood in it.
+   * Returns whether the sender's own log proves that it can't have sent this message. Server logs are filtered, sampled and
+   * truncated, so a missing line alone proves little. There are two proofs: the sender still logs an earlier term after the
+   * message arrived, or the message is a RequestVote for a term that the sender learned of from another node.
    */
   #contradicts(sender: number, { type, term, received }: ForeignMessage, cluster: number): boolean {
     const last = this.#lastTerms.get(sender);

@@ -1,7 +1,8 @@
-/** What can be asked of a foreign trace, and what came of it. Facts only: `i18n/en/importerWords.ts` makes the sentences. */
+/** Defines the checks on imported logs and their possible results, as plain data. `i18n/en/importerWords.ts` turns them into sentences. */
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { LineRef } from '../stamps.ts';
 
+/** Identifies one of the safety checks on imported logs. */
 export type CheckId =
   | 'electionSafety'
   | 'oneVote'
@@ -16,26 +17,27 @@ export type CheckId =
   | 'truncationSafety'
   | 'leaderAppendOnly'
   | 'commitRule'
-  // Only our own traces have these three.
+  // These three can be checked only in the playground's own traces.
   | 'matchIndex'
   | 'configurations'
   | 'runInvariants';
 
-/** Violations of one rule that are kept; further ones are only counted. */
+/** The maximum number of violations that are stored for one check. Further ones are only counted. */
 export const KEPT_VIOLATIONS = 20;
 
+/** The result of one check on imported logs. `unasked` means that the logs don't have the information to run it. */
 export type CheckVerdict =
-  /** `asked`: how many leaders, votes, terms, … it rests on. */
+  /** `asked` is the number of items (leaders, votes, terms, …) that the check compared. */
   | {
       readonly check: CheckId;
       readonly result: 'holds';
       readonly asked: number;
-      /** Some input was left out, which may have nothing to do with these logs. */
+      /** Set if some input was skipped, but that input may be unrelated to these logs. */
       readonly isPartial?: true;
-      /** Values that registers must have had before the history, which no operation wrote. */
+      /** The values that registers must have held before the history started, since no operation wrote them. */
       readonly initial?: readonly InitialValue[];
     }
-  /** `found`: the first of them; `count`: how many there are. */
+  /** `found` has the first violations, and `count` is their total number. */
   | {
       readonly check: CheckId;
       readonly result: 'violated';
@@ -46,44 +48,50 @@ export type CheckVerdict =
   | { readonly check: CheckId; readonly result: 'undecided'; readonly asked: number; readonly why: WhyUndecided }
   | { readonly check: CheckId; readonly result: 'unasked'; readonly why: WhyUnchecked };
 
+/** The value that a register held before a client history started. */
 export interface InitialValue {
   readonly key: string;
   readonly value: string;
 }
 
+/** The reason why a check ran but couldn't reach a result. */
 export type WhyUndecided =
-  /** The search for an order of the operations reached its limit. */
+  /** The search for a linearization reached its limit. */
   | 'searchLimit'
-  /** A part of the logs wasn't read. */
+  /** A part of the logs couldn't be read. */
   | 'inputUnread'
-  /** The last line of a file would break the rule, but it may be cut off. */
+  /** The last line of a file would violate the rule, but that line may be truncated. */
   | 'lastLineOpen';
 
+/** The reason why the logs don't allow a check to run. */
 export type WhyUnchecked =
-  /** No line says anything of the kind. */
+  /** No line has the kind of information that the check needs. */
   | 'notSaid'
-  /** The rule compares two values, such as two commit indexes of one process, and the lines have only single ones. */
+  /** The check compares two values, such as two commit indexes of one process, and the logs have only single values. */
   | 'noPair'
   /** No line gives the term of a log entry. */
   | 'needsEntries'
-  /** Lines give terms of entries, but no two that this rule compares. */
+  /** The logs give terms of entries, but no pair that this check compares. */
   | 'nothingToCompare'
-  /** Operations of a kind that no model here knows, or answers that don't fit their requests. */
+  /** The history has operations that none of our models supports, or responses that don't match their requests. */
   | 'unreadOperations'
-  /** No operation has an answer that says it took effect. */
+  /** No operation is known to have succeeded. */
   | 'noAnswers'
-  /** Every operation that was answered is a plain write, and any order explains those. */
+  /** All successful operations are plain writes, which are linearizable in any order. */
   | 'onlyWrites'
-  /** What was written before the part that was read may explain any answer. */
+  /** The start of the history is missing, and unseen earlier writes could explain any response. */
   | 'needsBeginning';
 
-/** `events` are places in the trace: the line that breaks the rule last, what it breaks it with before. */
+/**
+ * A violation of a Raft rule in imported logs. `events` are indexes into the trace's events. The last one breaks the rule, and
+ * the others are the events that it conflicts with.
+ */
 export type LogViolation =
   | {
       readonly kind: 'twoLeaders';
       readonly term: Term;
       readonly leaders: readonly [NodeId, NodeId];
-      /** Who says so: the leader itself, or a node that has heard it. */
+      /** The lanes that report the two leaders. Each belongs to the leader itself or to a node that heard from it. */
       readonly lanes: readonly [number, number];
       readonly events: readonly [number, number];
     }
@@ -94,7 +102,7 @@ export type LogViolation =
       readonly candidates: readonly [NodeId, NodeId];
       readonly events: readonly [number, number];
     }
-  /** `termForgotten`: it comes back in an earlier term than one that was on its disk. */
+  /** `termForgotten` means that the node restarted in a lower term than one that was already on its disk. */
   | {
       readonly kind: 'termFell' | 'termForgotten';
       readonly lane: number;
@@ -117,7 +125,7 @@ export type LogViolation =
       readonly events: readonly [number];
     }
   | { readonly kind: 'noSend'; readonly message: number; readonly events: readonly [number] }
-  /** Both logs have entry `index` of `term`, but different `terms` at the index `earlier`. */
+  /** Both logs have an entry with this `index` and `term`, but they have different `terms` at the index `earlier`. */
   | {
       readonly kind: 'logsDiffer';
       readonly index: LogIndex;
@@ -134,7 +142,10 @@ export type LogViolation =
       readonly lanes: readonly [number, number];
       readonly events: readonly [number, number];
     }
-  /** `lanes`: who committed the entry, and the leader of `term`. `events`: the commit, the leader's log, its election. */
+  /**
+   * `lanes` are the node that committed the entry and the leader of `term`. `events` report the commit, the leader's log and its
+   * election.
+   */
   | {
       readonly kind: 'leaderLacks';
       readonly term: Term;
@@ -142,7 +153,7 @@ export type LogViolation =
       readonly lanes: readonly [number, number];
       readonly events: readonly number[];
     }
-  /** `events`: another node's commit if it takes one, then the log before and after. */
+  /** `events` are another node's commit, if the proof needs one, and then the log before and after the truncation. */
   | {
       readonly kind: 'removesCommitted';
       readonly lane: number;
@@ -168,15 +179,17 @@ export type LogViolation =
   | StateViolation
   | { readonly kind: 'notLinearizable'; readonly history: FalseHistory };
 
-/** Found in one of our own traces while it was read. */
+/** A violation that was found in the node states of one of the playground's own traces, while the trace was parsed. */
 export interface StateViolation {
   readonly kind: 'state';
+  /** The details of the violation. */
   readonly breach: StateBreach;
   readonly lines: readonly LineRef[];
 }
 
+/** Describes a `StateViolation`: the rule that was broken and the nodes involved. */
 export type StateBreach = { readonly nodes: readonly NodeId[] } &
-  /** The run that wrote the trace found this invariant violated. */
+  /** `recorded` means that the run that wrote the trace had itself reported a violation of this invariant. */
   (
     | { readonly is: 'recorded'; readonly property: string }
     | { readonly is: 'commandsDiffer'; readonly index: LogIndex; readonly term: Term }
@@ -185,13 +198,13 @@ export type StateBreach = { readonly nodes: readonly NodeId[] } &
     | { readonly is: 'dictsDiffer' | 'configsDiffer' | 'commitsWithoutQuorum' | 'matchFell' | 'matchNotOnDisk'; readonly index: LogIndex }
   );
 
-/** What `linesOf` needs of a trace. */
+/** The part of a trace that `linesOfViolation` needs. */
 interface TraceLineRefs {
   readonly events: readonly LineRef[];
   readonly operations: readonly { readonly asked: LineRef; readonly answered: LineRef | null }[];
 }
 
-/** The lines that a violation rests on, in the order of what happened. */
+/** Returns the log lines that prove a violation, in the order in which they happened. */
 export function linesOf({ events, operations }: TraceLineRefs, found: LogViolation): LineRef[] {
   if (found.kind === 'state') return [...found.lines];
   if (found.kind !== 'notLinearizable') return found.events.flatMap((event) => events[event] ?? []);
@@ -200,19 +213,19 @@ export function linesOf({ events, operations }: TraceLineRefs, found: LogViolati
     .flatMap(({ asked, answered }) => (answered === null ? [asked] : [asked, answered]));
 }
 
-/** Operations are places in the trace's `operations`. */
+/** The evidence that the history of one key isn't linearizable. Operations are given as indexes into the trace's `operations`. */
 export interface FalseHistory {
   readonly key: string;
-  /** Whose answer no order of the operations explains; all answers before it can be explained. */
+  /** The first operation whose response no linearization can explain. */
   readonly operation: number;
-  /** The line of that answer. */
+  /** The line number of that operation's response. */
   readonly line: number;
-  /** How many operations on the key had begun by then. */
+  /** The number of operations on the key that had been invoked by then. */
   readonly of: number;
-  /** The fewest that show it, `operation` among them, in the order of asking. */
+  /** A minimal set of operations that shows the violation, in the order of invocation. It includes `operation`. */
   readonly part: readonly number[];
-  /** Whether nothing more can be left out; false: looking for it took too long. */
+  /** True if no more operations can be removed from `part`. False if minimising stopped at its work limit. */
   readonly isSmallest: boolean;
-  /** What the register could hold from a line on, up to the answer; empty for anything but a register. */
+  /** The values that the register could have held from each line on, up to the response. Empty if the object isn't a register. */
   readonly held: readonly { readonly line: number; readonly values: readonly (string | null)[] }[];
 }

@@ -1,28 +1,29 @@
-// State Machine Safety from terms alone: entries of different terms are different entries, so one index can't be
-// committed with two terms. P5.4.3
+// Checks State Machine Safety (paper §5.4.3) using only the terms of entries. Entries with different terms are different entries,
+// so one index must never be committed with two terms.
 
 import type { LogIndex, Term } from '../../raft/types.ts';
 import type { TermSpan } from '../termRuns.ts';
 import type { CheckFindings } from './findings.ts';
 
-/** Committed entries of one term, with the node and the event that first said so. */
+/** Committed entries of one term, with the lane and the event that first reported the commit. */
 interface CommittedSpan extends TermSpan {
   readonly lane: number;
   readonly at: number;
-  /** Its entries up to this index have been compared with another node's. */
+  /** The entries up to this index have already been compared with another node's. */
   comparedTo: LogIndex;
 }
 
+/** Remembers the term with which each log index was first committed, and reports a commit of the same index with another term. */
 export class CommittedEntries {
   readonly #findings: CheckFindings;
-  /** Ascending and disjoint. New ones nearly always go to the end. */
+  /** Sorted and disjoint. New spans are nearly always appended, so inserting is cheap. */
   readonly #spans: CommittedSpan[] = [];
 
   constructor(findings: CheckFindings) {
     this.#findings = findings;
   }
 
-  /** The term with which `index` was first committed; null: unknown. */
+  /** Returns the term with which `index` was first committed, or null if that is unknown. */
   termOf(index: LogIndex): Term | null {
     const span = this.#spans[this.#firstReaching(index)];
     return span !== undefined && span.from <= index ? span.term : null;
@@ -54,6 +55,7 @@ export class CommittedEntries {
     }
   }
 
+  /** Returns the position of the first span that ends at or after `index`. */
   #firstReaching(index: LogIndex): number {
     let [low, high] = [0, this.#spans.length];
     while (low < high) {

@@ -1,4 +1,4 @@
-// What was left out of the input, and what that means for the verdicts.
+// Decides how skipped or unreadable input weakens the verdicts, and combines all verdicts into one overall outcome.
 
 import type { ForeignTrace } from '../foreignTrace.ts';
 import { lastLineOf } from '../lines.ts';
@@ -6,8 +6,10 @@ import type { Trouble, TroubleKind } from '../trouble.ts';
 import type { CheckVerdict, LogViolation } from './checkVerdict.ts';
 
 /**
- * `gap`: something of the logs themselves wasn't read, so no rule can be said to hold. `aside`: what wasn't read may have
- * nothing to do with them, so a rule holds in the rest. null: everything was read.
+ * The effect of each kind of warning on the verdicts:
+ * - `gap`: a part of the logs themselves wasn't read, so no check can be said to hold.
+ * - `aside`: the skipped input may be unrelated to the logs, so a check can still hold for the rest.
+ * - null: nothing was skipped.
  */
 const LOSSES: Readonly<Record<TroubleKind, 'gap' | 'aside' | null>> = {
   halfLine: 'gap',
@@ -35,12 +37,12 @@ const LOSSES: Readonly<Record<TroubleKind, 'gap' | 'aside' | null>> = {
 
 function lossOf({ files }: Pick<ForeignTrace, 'files'>, { kind, file, line, count }: Trouble): 'gap' | 'aside' | null {
   const read = files[file];
-  // A log that is still being written breaks off in its last line. What stands before that is a whole log.
+  // A log that is still being written ends in a partial line. Everything before that line is a complete log.
   const isTail = kind === 'halfLine' && count === 1 && read !== undefined && line === lastLineOf(read) && read.format !== 'jepsen';
   return isTail ? 'aside' : LOSSES[kind];
 }
 
-/** For each file the first line at which something of it is lost; Infinity: nothing is. */
+/** Returns for each file the first line at which information was lost, or Infinity if none was. */
 export function firstUnreadLines(trace: ForeignTrace): number[] {
   const lines = trace.files.map(() => Infinity);
   for (const trouble of trace.troubles)
@@ -48,12 +50,15 @@ export function firstUnreadLines(trace: ForeignTrace): number[] {
   return lines;
 }
 
-/** The troubles that left input unread, the gaps first. */
+/** Returns the warnings about input that wasn't read. Gaps in the logs themselves come first. */
 export function unreadOf(trace: ForeignTrace): Trouble[] {
   return (['gap', 'aside'] as const).flatMap((loss) => trace.troubles.filter((trouble) => lossOf(trace, trouble) === loss));
 }
 
-/** No rule plainly holds in input that was only partly read. */
+/**
+ * Weakens each `holds` verdict if some input wasn't read. The verdict becomes `undecided` if the logs have a gap, and is
+ * otherwise marked as partial.
+ */
 export function withCoverage(trace: ForeignTrace, verdicts: readonly CheckVerdict[]): readonly CheckVerdict[] {
   const [worst] = unreadOf(trace);
   if (worst === undefined) return verdicts;
@@ -65,18 +70,19 @@ export function withCoverage(trace: ForeignTrace, verdicts: readonly CheckVerdic
   });
 }
 
-/** What all verdicts come to. The exit code, the terminal's summary and the page's badge are made from it. */
+/** The overall result of checking imported logs. It determines the exit code, the summary in the terminal and the badge on the page. */
 export type LogOutcome =
   | 'violated'
   /** A check couldn't be finished, or a part of the logs wasn't read. */
   | 'undecided'
-  /** The lines say too little for any check. */
+  /** The logs have too little information for any check. */
   | 'unchecked'
-  /** Every check that the lines allow holds, but a file, foreign lines or a last half line were left out. */
+  /** Every check that the logs allow holds, but a file, lines in another format or a truncated last line were skipped. */
   | 'partial'
-  /** Every check that the lines allow holds. */
+  /** Every check that the logs allow holds. */
   | 'holds';
 
+/** Combines the verdicts of all checks and the trace's warnings into one outcome. */
 export function outcomeOfLogs(trace: ForeignTrace, verdicts: readonly CheckVerdict[]): LogOutcome {
   if (verdicts.some(({ result }) => result === 'violated')) return 'violated';
   const isOpen = (verdict: CheckVerdict): boolean =>
@@ -87,7 +93,7 @@ export function outcomeOfLogs(trace: ForeignTrace, verdicts: readonly CheckVerdi
   return unreadOf(trace).length > 0 ? 'partial' : 'holds';
 }
 
-/** The violation that is shown first: of the first broken rule in the order of the verdicts. */
+/** Returns the first violation of the first violated check, which is the one to show first. Returns null if nothing is violated. */
 export function mainViolation(
   verdicts: readonly CheckVerdict[],
 ): { readonly check: CheckVerdict['check']; readonly found: LogViolation } | null {

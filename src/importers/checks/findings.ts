@@ -1,14 +1,16 @@
-// Counts how much one check has compared, and keeps the first violations that it found.
+// Accumulates the result of one check on imported logs: it counts the comparisons, stores the first violations and derives the verdict.
 
 import type { ForeignTrace } from '../foreignTrace.ts';
 import { lastLineOf } from '../lines.ts';
 import { type CheckId, type CheckVerdict, KEPT_VIOLATIONS, type LogViolation, type WhyUnchecked } from './checkVerdict.ts';
 
+/** The running result of one check. A checker adds to `asked` and calls `add`, and reads `verdict` at the end. */
 export class CheckFindings {
+  /** The number of items that the check has compared. */
   asked = 0;
-  /** Why there is no verdict while `asked` is 0. */
+  /** The reason that the verdict gives if `asked` is still 0. */
   whyUnasked: WhyUnchecked = 'notSaid';
-  /** false: the rule compares two values, and the lines have given no such pair yet. */
+  /** False while a check that compares two values hasn't yet seen such a pair. */
   hasPair: boolean;
   #count = 0;
   #isDoubtful = false;
@@ -24,8 +26,8 @@ export class CheckFindings {
   }
 
   /**
-   * Counts a violation, once for each `about`: two leaders say on every line that they lead. A violation that rests on a
-   * line that may be cut off leaves the check undecided, since a number that is cut off is another number.
+   * Records a violation once per `key`, since a problem such as two leaders shows up on many lines. A violation that depends on a
+   * possibly truncated line only makes the check undecided, because a truncated number reads as a different number.
    */
   add(about: string, violation: Extract<LogViolation, { readonly events: unknown }>): void {
     if (this.#about.has(about)) return;

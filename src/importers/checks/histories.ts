@@ -1,4 +1,9 @@
-// Is what clients heard linearizable? If not, the fewest operations that show it.
+// Checks whether imported client histories are linearizable, and shrinks a history that isn't to a minimal set of operations.
+//
+// Each key of each file is checked separately, against the model of a register or a dictionary. Invocations and responses are fed
+// to the linearizability checker in file order, until a response fits no order of the operations. For example, if `write 1`
+// completes, then `write 2` completes, and then a read returns 1, the read is that response. The shrinker then removes the
+// operations that the violation doesn't need.
 
 import type { Pieces } from '../../base/pieces.ts';
 import { createLinearizability, type Linearizability } from '../../checking/linearizability/linearizability.ts';
@@ -8,11 +13,10 @@ import type { CheckVerdict, FalseHistory, InitialValue, LogViolation, WhyUndecid
 import { firstUnreadLines } from './coverage.ts';
 import { historyRegister } from './historyRegister.ts';
 
-// Are the answers that clients had those of one register, or one dict, that does one thing after another?
-
-/** Operations between two pieces. */
+/** The number of invocations and responses between two yields. */
 const PIECE = 200;
 
+/** Checks the client operations of a trace for linearizability and returns the verdict. Yields its progress. */
 export function* judgeHistories(trace: ForeignTrace): Pieces<number, CheckVerdict> {
   const { operations, files } = trace;
   const check = 'linearizability';
@@ -51,7 +55,7 @@ export function* judgeHistories(trace: ForeignTrace): Pieces<number, CheckVerdic
     const result = register.length > 0 ? yield* judgeHistory(model, register, held) : yield* judgeHistory(dictModel, dict, () => []);
     if (result === null) continue;
     if (result === 'undecided') why ??= 'searchLimit';
-    // An operation in a line that wasn't read may explain any answer after it.
+    // An operation on an unread line could explain any later response.
     else if (result.line > (firstUnread[asked?.file ?? -1] ?? Infinity)) why = 'inputUnread';
     else found.push({ kind: 'notLinearizable', history: result });
   }
@@ -59,7 +63,7 @@ export function* judgeHistories(trace: ForeignTrace): Pieces<number, CheckVerdic
   if (found.length > 0) return { check, result: 'violated', asked, count: found.length, found };
   if (why !== null) return { check, result: 'undecided', asked, why };
   if (!operations.some(({ outcome }) => outcome === 'ok')) return { check, result: 'unasked', why: 'noAnswers' };
-  // A line that wasn't read may be a read, and then the verdict is left to `withCoverage`.
+  // An unread line may be a read. In that case, leave the verdict to `downgradeForUnreadInput`.
   const hasOnlyWrites = operations.every(({ outcome, what }) => outcome !== 'ok' || isPlainWrite(what));
   if (hasOnlyWrites && firstUnread.every((line) => line === Infinity)) return { check, result: 'unasked', why: 'onlyWrites' };
   return { check, result: 'holds', asked, ...(initial.length > 0 && { initial }) };
@@ -69,10 +73,13 @@ const isPlainWrite = (what: ForeignOperation['what']): boolean =>
   what.of === 'register' && what.call.op === 'write' && what.call.version === undefined;
 
 /**
- * What the register held before the first line: the value that explains most. It has to be seen before anything else is
- * certain. Unless the beginning is missing, no operation may have tried to write it by then. If the beginning is
- * certainly there, none may write it later either, or a read of a future value would pass. 0 is exempt from that, since
- * tests start registers at 0 and write small numbers.
+ * Infers the value that the register held before the history started: of all candidates, the one that explains the most
+ * responses.
+ *
+ * A candidate must be observed by an operation that was invoked before the first successful operation completed. Unless the start
+ * of the history is missing, no operation may have tried to write the value by then. If the start is certainly present, no
+ * operation may write it later either, or else a read of a future value would pass. The value 0 is exempt from that last rule,
+ * because tests start registers at 0 and write small numbers.
  */
 function* firstValue(
   history: readonly Numbered<VersionedCall>[],
@@ -82,7 +89,7 @@ function* firstValue(
   const steps = stepsOf(history);
   const written = new Set<string>();
   const values = new Set<string | null>([null]);
-  // What is asked after this place can't be the first to see it.
+  // Operations that are invoked after this position can't be the first to observe the initial value.
   let settled = Infinity;
   for (const { place, isAnswer, of } of steps) {
     const { call, operation } = of;
@@ -105,7 +112,7 @@ function* firstValue(
   return best.start;
 }
 
-/** null: an order explains all answers. */
+/** Checks the history of one key. Returns null if it is linearizable. */
 function* judgeHistory<Call>(
   model: Model<Call>,
   numbered: readonly Numbered<Call>[],
@@ -132,11 +139,11 @@ function* judgeHistory<Call>(
   return check.verdict() === 'unknown' ? 'undecided' : null;
 }
 
-/** Lines and values that are worked out at most. */
+/** Limits on the number of lines and values that `possibleValuesByLine` works out. */
 const HELD_LINES = 64;
 const HELD_VALUES = 24;
 
-/** After each line from `from` on: what a read could have been told that began and ended there. */
+/** Returns, for each line from `from` on, the values that an instantaneous read could have returned just after that line. */
 function heldBefore(
   model: Model<VersionedCall>,
   start: string | null,
@@ -164,16 +171,16 @@ function couldRead(check: Linearizability<VersionedCall>, answer: string | null)
   return probe.return(-1, { status: 'ok', answer }) === null;
 }
 
-// A history as the linearizability checker takes it: line after line.
+// Converting a history to the sequence of invocations and responses that the linearizability checker takes.
 
-/** An operation with its place in the trace. */
+/** A client operation together with `id`, its index in the trace's `operations`. */
 export interface Numbered<Call> {
   readonly id: number;
   readonly call: Call;
   readonly operation: ForeignOperation;
 }
 
-/** One line of a history: an operation begins, or ends. */
+/** One step of a client history: the invocation of an operation, or its response. */
 export interface HistoryStep<Call> {
   readonly line: number;
   readonly place: number;
@@ -181,24 +188,24 @@ export interface HistoryStep<Call> {
   readonly isAnswer: boolean;
 }
 
-/** A number that orders requests and answers, also those of one line. */
+/** Returns a sort key for an invocation or a response. It also orders those that share a line. */
 function placeOf({ line, nth = 0 }: Instant): number {
   return line + nth / 2 ** 24;
 }
 
-/** In the order of the text. */
+/** Returns the invocations and responses of the operations in file order. */
 function stepsOf<Call>(numbered: readonly Numbered<Call>[]): HistoryStep<Call>[] {
   const steps = numbered.flatMap((of): HistoryStep<Call>[] => {
     const { asked, answered } = of.operation;
     const begins = { line: asked.line, place: placeOf(asked), of, isAnswer: false };
     return answered === null ? [begins] : [begins, { line: answered.line, place: placeOf(answered), of, isAnswer: true }];
   });
-  // One event of our own runs may open and answer an operation.
+  // In the playground's own traces, one event can both invoke and answer an operation. The invocation comes first.
   const isAtOnce = ({ isAnswer, of, place }: HistoryStep<Call>): number => Number(isAnswer && placeOf(of.operation.asked) === place);
   return steps.toSorted((a, b) => a.place - b.place || isAtOnce(a) - isAtOnce(b));
 }
 
-/** Whether the answer fits no order. */
+/** Feeds one step to the checker. Returns true if the step is a response that no linearization explains. */
 function take<Call>(check: Linearizability<Call>, { of: { id, call, operation }, isAnswer }: HistoryStep<Call>): boolean {
   if (!isAnswer) {
     check.invoke(id, 'it', call);
@@ -208,20 +215,23 @@ function take<Call>(check: Linearizability<Call>, { of: { id, call, operation },
   return check.return(id, outcome === 'ok' ? { status: outcome, answer } : { status: outcome }) !== null;
 }
 
-// The fewest operations of a false history that still show it to be false.
+// Shrinking a non-linearizable history.
 
-/** Operations that may be looked at in all before it stops. */
+/** Shrinking stops after it has examined this many operations in total. */
 const LOOKED_AT = 400_000;
 
+/** A shrunk history that still isn't linearizable. `isSmallest` is false if shrinking stopped at its work limit. */
 export interface HistoryPart<Call> {
   readonly part: readonly Numbered<Call>[];
   readonly isSmallest: boolean;
 }
 
 /**
- * Leaves out as much of `history` as it can while everything but `misfit` can
- * be explained and `misfit` can't. What could explain `misfit` stays: a read of
- * 3 without any write of 3 would be false, and mean nothing.
+ * Removes as many operations from `history` as possible, while `failing` remains the first operation that can't be explained. It
+ * tries to remove chunks of half the history, then of a quarter, and so on down to single operations.
+ *
+ * Operations that could explain `failing` are always kept. Without them the result would be trivial: a read of 3 with no write of
+ * 3 is a violation too, but doesn't show what went wrong.
  */
 function* smallestPart<Call>(
   model: Model<Call>,
@@ -233,7 +243,7 @@ function* smallestPart<Call>(
   let looked = 0;
   for (let size = Math.ceil(history.length / 2); ; size = Math.ceil(size / 2)) {
     let isShorter = false;
-    // From the oldest on: what happened long before matters least.
+    // Start with the oldest operations, which are the least likely to matter.
     for (let from = 0; from < part.length;) {
       const without = part.filter((each, i) => i < from || i >= from + size || kept.has(each));
       looked += without.length;
@@ -254,7 +264,7 @@ function isFalse<Call>(model: Model<Call>, part: readonly Numbered<Call>[], misf
   return wrong?.of === misfit;
 }
 
-/** Operations after which `misfit` would have had its answer, without those that one of them has certainly overwritten. */
+/** Returns the operations whose effect would give `failing` its response, except those that another of them has certainly overwritten. */
 function explainers<Call>(model: Model<Call>, history: readonly Numbered<Call>[], misfit: Numbered<Call>): Numbered<Call>[] {
   const { answer, outcome, asked } = misfit.operation;
   if (outcome !== 'ok') return [];
@@ -273,7 +283,7 @@ function explainers<Call>(model: Model<Call>, history: readonly Numbered<Call>[]
   );
 }
 
-/** A state in which the call does what it is there for: of a register's compare-and-set the one that it expects. */
+/** Returns a state in which the call succeeds. For a compare-and-set, that is a register with the expected value. */
 function stateBefore<Call>(model: Model<Call>, call: Call): string | null {
   if (typeof call !== 'object' || call === null || !('op' in call)) return model.start;
   return historyRegister('expected' in call ? String(call.expected) : null, null).start;

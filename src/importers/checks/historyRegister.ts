@@ -1,24 +1,24 @@
-// The register of a Jepsen history. Unlike the plain one, it can be set to nil and compared with nil, and it may count
-// its versions as etcd does: each write and each swap adds one.
+// Defines the register model for Jepsen histories. Unlike the plain register, it can be set to nil and compared with nil. It can
+// also count versions as etcd does, where each write and each successful compare-and-set adds one.
 
 import { type Model, registerModel } from '../../checking/linearizability/objectModel.ts';
 import type { VersionedCall } from '../foreignTrace.ts';
 
 const NIL = 'nil';
-/** No client is ever told this, so a call with the wrong version fits nowhere. */
+/** A response that no client ever receives, so that a call with the wrong version fits no linearization. */
 const WRONG_VERSION = -1;
 
 /**
- * A state is the version, a space and the value. The version is `?` while it's unknown, and the first answer that has
- * one sets it.
- * @param version before the first operation; null: unknown, or the history has no versions
+ * Creates the model of a Jepsen register that starts with `value`. A state is a string of the version, a space and the value. The
+ * version is `?` until the first response that includes one.
+ * @param version the version before the first operation, or null if it is unknown or the history has no versions
  */
 export function historyRegister(value: string | null, version: number | null): Model<VersionedCall> {
   return {
     ...registerModel,
     start: `${version ?? '?'} ${value ?? NIL}`,
     keyOf: (call) => `${call.version} ${registerModel.keyOf(call)}`,
-    // A read may set the version.
+    // A read with a version can change the state, by making the version known.
     changesNothing: (call, answer) => call.version === undefined && registerModel.changesNothing(call, answer),
     apply(state, call) {
       const space = state?.indexOf(' ') ?? 0;

@@ -1,8 +1,12 @@
-// Log Matching from terms alone: two logs with an entry of the same index and term have the same terms before it. P5.3
+// Checks Log Matching (paper §5.3) using only terms: if two logs have an entry with the same index and term, they must have the
+// same terms at all earlier indexes.
 //
-// For each term, the logs that reach furthest into it are remembered, one for each index at which the term begins (a
-// correct cluster has one such index). A new run of a term is compared with those at the nearest earlier index whose
-// term both know. The rest follows by induction, because that earlier run is compared in the same way.
+// Comparing every pair of logs in full would be too slow. Instead, the checker remembers for each term the log that reaches
+// furthest into it, one for each index at which the term starts. (A correct cluster has only one such index.) A new run of that
+// term is compared with the remembered logs at a single index: the nearest earlier one whose term both logs know. The rest
+// follows by induction, because the run at that index was compared in the same way.
+//
+// For example, the logs 1 1 3 and 1 2 3 both have term 3 at index 3. They are compared at index 2, where they differ.
 
 import type { LogIndex, Term } from '../../raft/types.ts';
 import { type ImportedLog, knownSpans, lastKnown, type RunLog, termOfEntry } from '../termRuns.ts';
@@ -12,13 +16,14 @@ interface SeenRun {
   readonly log: ImportedLog;
   readonly from: LogIndex;
   readonly to: LogIndex;
-  /** No earlier term is known, as after a snapshot, so the term may begin before `from`. */
+  /** True if no earlier term is known, as after a snapshot, so that the term may really start before `from`. */
   readonly isOpen: boolean;
 }
 
-/** More beginnings of one term come only from logs with many unknown terms, or many violations. */
+/** A term has more start indexes than this only in logs with many unknown terms or many violations. */
 const RUNS_KEPT = 16;
 
+/** Checks the Log Matching property across all Raft logs that are passed to `add`. */
 export class LogMatching {
   readonly #findings: CheckFindings;
   readonly #terms = new Map<Term, { readonly seen: SeenRun[]; comparedTo: LogIndex }>();
@@ -27,7 +32,7 @@ export class LogMatching {
     this.#findings = findings;
   }
 
-  /** Compares the runs of `log` that have an entry from index `changed` on. */
+  /** Compares those runs of `log` that have an entry at or after index `changed` with the logs seen so far. */
   add(log: ImportedLog, changed: LogIndex): void {
     const first = log.runs.findLast(({ from }) => from <= changed)?.from ?? changed;
     for (const { from, to, term } of changed > log.last ? [] : knownSpans(log, first, log.last)) {
@@ -39,7 +44,7 @@ export class LogMatching {
         if (low > high) continue;
         const earlier = lastKnownInBoth(log, other.log, low - 1);
         if (earlier > 0) this.#compare(other.log, log, low, term, earlier);
-        // One shared entry with nothing known before it says nothing.
+        // Don't count a node's own earlier log, or a single shared entry with no known term before it. Neither tests anything.
         if (other.log.lane === log.lane || (low === high && low > 1 && earlier === 0)) continue;
         this.#findings.asked += Math.max(0, high - Math.max(known.comparedTo, low - 1));
         known.comparedTo = Math.max(known.comparedTo, high);

@@ -1,4 +1,4 @@
-// The rules about Raft logs: lines that break each, and similar lines that a correct cluster may write.
+// Tests each check on Raft logs with lines that violate it, and with similar lines that a correct cluster could write.
 import { describe, expect, it } from 'vitest';
 import { judged, readTexts, verdictOf } from '../read.testkit.ts';
 

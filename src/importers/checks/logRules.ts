@@ -1,8 +1,10 @@
-// The rules about Raft logs, for one cluster, from the terms of entries alone.
+// Checks Raft's rules about logs for one cluster, using only the terms of entries: Log Matching, Leader Completeness, State
+// Machine Safety, Truncation Safety, Leader Append-Only and the commit rule.
 //
-// No rule depends on the order of two nodes' lines, since their clocks may differ. Terms give the order instead: if a
-// node in term T says that an index is committed, it was committed in T or earlier, so every leader after T has that
-// entry. The rules that need this are decided in `end`, when all commits are known. Unknown terms prove nothing.
+// No check depends on the order of two nodes' lines, because their clocks may differ. Terms provide the order instead. For
+// example, if a node in term 4 reports that index 9 is committed, then it was committed in term 4 or earlier, so every leader
+// from term 5 on must have that entry. Checks that reason like this run in `end`, when all commits are known. An unknown term
+// never proves a violation.
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { ForeignTrace } from '../foreignTrace.ts';
@@ -11,7 +13,7 @@ import { CommittedEntries } from './committedEntries.ts';
 import { CheckFindings } from './findings.ts';
 import { LogMatching } from './logMatching.ts';
 
-/** A node in `term` says that its log is committed up to `index`. */
+/** A report by a node in `term` that its log is committed up to `index`. */
 interface SeenCommit {
   readonly lane: number;
   readonly index: LogIndex;
@@ -24,9 +26,9 @@ interface SeenCommit {
 interface LogChange {
   readonly was: ImportedLog;
   readonly log: ImportedLog;
-  /** The first entry that is gone or replaced; null: none is. */
+  /** The index of the first entry that was removed or overwritten. Null if none was. */
   readonly cut: LogIndex | null;
-  /** The earliest term in which the node can have made the change. */
+  /** The earliest term in which the node could have made the change. */
   readonly term: Term | null;
   readonly ownCommit: LogIndex;
 }
@@ -35,11 +37,11 @@ interface SeenLeader {
   readonly term: Term;
   readonly log: ImportedLog;
   readonly at: number;
-  /** Of a server: the nodes that are certainly in its cluster. null: all are. */
+  /** For a server log: the nodes that are certainly in the leader's cluster. Null if all nodes are. */
   readonly members: ReadonlySet<NodeId> | null;
 }
 
-/** The highest commit index up to some term, and the commit with the highest entry whose term is known. */
+/** The best commit reports up to `term`: the one with the highest index, and the one with the highest entry whose term is known. */
 interface HighestCommits {
   readonly term: Term;
   readonly highest: SeenCommit;
@@ -55,7 +57,7 @@ const LOG_CHECKS = [
   'commitRule',
 ] as const;
 
-/** All clusters of a trace share them. */
+/** The running results of the checks on Raft logs, by check. All clusters of a trace share them. */
 export type LogFindings = Readonly<Record<(typeof LOG_CHECKS)[number], CheckFindings>>;
 
 export function logFindings(trace: ForeignTrace): LogFindings {
@@ -68,17 +70,21 @@ export function logFindings(trace: ForeignTrace): LogFindings {
   return Object.fromEntries(entries) as LogFindings;
 }
 
+/** Checks the rules about Raft logs for one cluster. Report what the lines show through the `on…` methods, then call `end`. */
 export class LogRules {
   readonly #trace: ForeignTrace;
   readonly #findings: LogFindings;
   readonly #matching: LogMatching;
   readonly #committed: CommittedEntries;
-  /** For each lane its last log, and up to which index that log's commits have been compared. */
+  /** By lane: the node's latest log, and the index up to which its committed entries have been compared. */
   readonly #lanes = new Map<number, { log: ImportedLog; commitsTo: LogIndex }>();
   readonly #commitsByTerm = new Map<Term, HighestCommits>();
   readonly #leaders = new Map<string, SeenLeader[]>();
   readonly #cuts: LogChange[] = [];
-  /** For each change of a log the first known entry that it kept or lost: whether that is committed says whether it was a test. */
+  /**
+   * For each change of a log, the first known entry that it kept or lost. The change counts as a test of Truncation Safety only
+   * if that entry turns out to be committed.
+   */
   readonly #changesAt: LogIndex[] = [];
   readonly #oldTermCommits: SeenCommit[] = [];
 
@@ -89,7 +95,7 @@ export class LogRules {
     this.#committed = new CommittedEntries(findings.stateMachineSafety);
   }
 
-  /** A node has this log. */
+  /** Records that a node has this log. */
   holds(log: ImportedLog): void {
     const before = this.#lanes.get(log.lane);
     const changed = before === undefined ? 1 : firstNew(before.log, log);
@@ -97,10 +103,11 @@ export class LogRules {
     this.#matching.add(log, changed);
   }
 
+  /** Records a node's commit index. */
   commits(commit: SeenCommit): void {
     const { lane, index, log, at } = commit;
     const own = this.#lanes.get(lane);
-    // A commit index beyond the log is reported by itself, and says nothing certain of entries.
+    // A commit index beyond the log is reported by another check, and proves nothing about the entries.
     if (index === 0 || (log !== null && index > log.last)) return;
     if (log !== null && own !== undefined && index > own.commitsTo) {
       for (const span of knownSpans(log, own.commitsTo + 1, index)) this.#committed.add(span, lane, at);
@@ -112,7 +119,7 @@ export class LogRules {
     this.#commitsByTerm.set(term, higher(this.#commitsByTerm.get(term), { term, highest: commit, known: commit }));
   }
 
-  /** The node of `log` leads `term` with it, as event `at` says. */
+  /** Records that the owner of `log` leads `term` with that log, as event `at` reports. */
   leads(term: Term, log: ImportedLog, at: number, members: SeenLeader['members']): void {
     const key = `${term} ${log.lane}`;
     const logs = this.#leaders.get(key) ?? [];
@@ -120,7 +127,7 @@ export class LogRules {
     if (logs.at(-1)?.log.runs !== log.runs) logs.push({ term, log, at, members });
   }
 
-  /** Leader Append-Only now, Truncation Safety in `end`. P5.3 */
+  /** Records a change of a node's log. Checks Leader Append-Only at once (paper §5.3), and leaves Truncation Safety to `end`. */
   changes(change: LogChange): void {
     const { was, log, cut } = change;
     const first = was.runs[0]?.from;
@@ -134,16 +141,17 @@ export class LogRules {
     leaderAppendOnly.add(String(log.at), violation);
   }
 
-  /** A leader has raised its commit index. Only an entry of its own term may be the new last one. P5.4.2 */
+  /** Records that a leader raised its commit index. The entry at the new index must be from the leader's own term (paper §5.4.2). */
   advances(commit: SeenCommit): void {
     const { log, index, term } = commit;
     const entryTerm = log === null ? null : termOfEntry(log, index);
-    // A log that begins with term 0 has a placeholder there, so its indexes may be off by one.
+    // A log that starts with term 0 has a placeholder entry there, so its indexes may be off by one.
     if (entryTerm === null || log?.runs[0]?.term === 0) return;
     this.#findings.commitRule.asked += 1;
     if (entryTerm < (term ?? 0)) this.#oldTermCommits.push(commit);
   }
 
+  /** Runs the checks that need to know all commits. */
   end(): void {
     const upTo: HighestCommits[] = [];
     for (const commits of [...this.#commitsByTerm.values()].toSorted((a, b) => a.term - b.term)) upTo.push(higher(upTo.at(-1), commits));
@@ -152,14 +160,14 @@ export class LogRules {
     for (const change of this.#cuts) this.#checkCut(change, committedBy);
     this.#findings.truncationSafety.asked += this.#changesAt.filter((index) => this.#committed.termOf(index) !== null).length;
     for (const { lane, index, term, log, at } of this.#oldTermCommits) {
-      // What an earlier leader has committed is no decision of this one.
+      // An entry that was already committed in an earlier term wasn't committed by this leader.
       if (log === null || term === null || index <= (committedBy(term - 1)?.highest.index ?? 0)) continue;
       const entryTerm = termOfEntry(log, index) ?? 0;
       this.#findings.commitRule.add(String(at), { kind: 'commitsOldTerm', lane, term, index, entryTerm, events: distinct(log.at, at) });
     }
   }
 
-  /** Leader Completeness, for the logs that one leader had in its term. P5.4.3 */
+  /** Checks Leader Completeness for the logs that one leader had during its term (paper §5.4.3). */
   #checkLeader(logs: readonly SeenLeader[], committed: HighestCommits | undefined): void {
     if (committed === undefined) return;
     const findings = this.#findings.leaderCompleteness;
@@ -178,8 +186,8 @@ export class LogRules {
   }
 
   /**
-   * Truncation Safety. A node may give up an entry for a leader that lacks it, even if the entry is committed later
-   * (Figure 8). That leader's term is above the entry's, so the cut is wrong only if the entry was committed by then.
+   * Checks Truncation Safety. A node may drop an entry for a leader that lacks it, even if the entry is committed later (Figure
+   * 8). That leader's term is higher than the entry's, so the truncation is a violation only if the entry was committed by then.
    */
   #checkCut({ was, log, cut, term, ownCommit }: LogChange, committedBy: (term: Term) => HighestCommits | undefined): void {
     if (cut === null) return;
@@ -195,12 +203,12 @@ export class LogRules {
   }
 }
 
-/** The highest committed index whose term the commit gives; 0: none. */
+/** Returns the highest committed index whose term the report includes, or 0 if there is none. */
 function knownIndex({ log, index }: SeenCommit): LogIndex {
   return log === null ? 0 : lastKnown(log, index);
 }
 
-/** Of equal commits the earlier stays. */
+/** Combines the best commit reports of `before` and `next`. On a tie, the earlier report wins. */
 function higher(before: HighestCommits | undefined, next: HighestCommits): HighestCommits {
   if (before === undefined) return next;
   return {
@@ -220,18 +228,18 @@ function lastUpTo(ascending: readonly HighestCommits[], term: Term): HighestComm
   return ascending[low - 1];
 }
 
-/** A committed entry that `log` certainly lacks; null: none. */
+/** Returns the index of a committed entry that `log` certainly lacks, or null if there is none. */
 function firstMissing(log: RunLog, commit: SeenCommit): LogIndex | null {
   const conflict = commit.log === null ? null : firstConflict(commit.log, log, commit.index);
   if (conflict !== null) return conflict;
   if (log.last < commit.index) return log.last + 1;
-  // Terms never fall along a log, so one that ends in an earlier term can't have the entry.
+  // Terms never decrease along a log, so a log that ends in an earlier term can't have the entry.
   const index = knownIndex(commit);
   const [committedTerm, lastTerm] = [commit.log === null ? null : termOfEntry(commit.log, index), termOfEntry(log, log.last)];
   return committedTerm !== null && lastTerm !== null && lastTerm < committedTerm && termOfEntry(log, index) === null ? index : null;
 }
 
-/** Whether `log` has the last known committed entry, or a later entry of the same leader. */
+/** Returns whether `log` has the last committed entry whose term is known, or a later entry from the same leader. */
 function provesPresence(log: RunLog, commit: SeenCommit): boolean {
   const index = knownIndex(commit);
   const term = commit.log === null ? null : termOfEntry(commit.log, index);

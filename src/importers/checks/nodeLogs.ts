@@ -1,12 +1,13 @@
-// Follows each node's log, term, role and commit index through the lines, and hands what is certain to `LogRules`.
+// Tracks each node's Raft log, term, role and commit index through an imported trace, and passes only the facts that are certain
+// to `LogRuleChecker`.
 //
-// A line that leaves a field out says that the field is unchanged, but only some sources keep that promise:
+// A field that a line omits is normally unchanged, but that can't always be trusted:
 //
-// - Servers' logs are filtered and sampled, and a file with an unreadable line may have lost any change. There each line
-//   stands alone.
-// - A program that commits beyond the last log that it printed evidently doesn't print every change of its log. Its log
-//   counts only in the lines that have it.
-// - Nothing is carried over a restart, which may lose entries that weren't synced, nor from one file to the next.
+// - Server logs are filtered and sampled, and a file with an unreadable line may have lost any change. In these, each line is
+//   taken on its own.
+// - A program that commits beyond the last log that it printed evidently doesn't print every change. Its log counts only on the
+//   lines that include it.
+// - Nothing is carried across a restart, which may lose unsynced entries, or from one file to the next.
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { ForeignEvent, ForeignTrace, LogSaid } from '../foreignTrace.ts';
@@ -14,7 +15,7 @@ import { firstConflict, type ImportedLog, type RunLog, runsOf } from '../termRun
 import { firstUnreadLines } from './coverage.ts';
 import type { LogRules } from './logRules.ts';
 
-/** What is certain of a node after a line; null: unknown. */
+/** The state that a node certainly has after a line. A null field is unknown. */
 interface NodeKnowledge {
   readonly file: number;
   readonly term: Term | null;
@@ -23,12 +24,13 @@ interface NodeKnowledge {
   readonly log: ImportedLog | null;
 }
 
-/** The log with which a server last asked for votes. It can't change until the election is over. */
+/** The log with which a server last requested votes, and the nodes involved. The log can't change until the election is over. */
 interface Candidacy {
   readonly log: ImportedLog;
   readonly asked: Set<NodeId>;
 }
 
+/** Derives each node's certain state from its events, and reports it to a `LogRuleChecker`. Pass all events to `add` in order. */
 export class NodeLogs {
   readonly #trace: ForeignTrace;
   readonly #firstUnread: readonly number[];
@@ -68,7 +70,7 @@ export class NodeLogs {
       rules.advances({ lane, index: commit.index, term, log: current, at });
   }
 
-  /** What was known before the line and is still true in it; undefined: nothing. */
+  /** Returns the state from the node's previous line if it can still be trusted at this event, else undefined. */
   #carriedTo({ lane, file, line, kind }: ForeignEvent): NodeKnowledge | undefined {
     const before = this.#nodes.get(lane);
     const isFresh = kind === 'start' || kind === 'stop' || before?.file !== file || line > (this.#firstUnread[file] ?? Infinity);
@@ -78,7 +80,8 @@ export class NodeLogs {
   #compare({ log: was, commit, file }: NodeKnowledge, log: ImportedLog, rules: LogRules): void {
     if (was === null || (was.runs === log.runs && was.last === log.last)) return;
     const cut = firstConflict(was, log) ?? (log.last < was.last ? log.last + 1 : null);
-    // Our own traces have every step. Elsewhere the cut may have come in any term since the log was last printed.
+    // The playground's own traces have every step. In other logs, the truncation may have happened in any term since the log was
+    // last printed.
     const term = this.#trace.files[file]?.format === 'playground' ? log.nodeTerm : was.nodeTerm;
     rules.changes({ was, log, cut, term, ownCommit: commit?.index ?? 0 });
   }
@@ -91,7 +94,7 @@ export class NodeLogs {
     if (says.log === undefined) return;
     const log = { ...runLogOf(says.log), lane, at, nodeTerm: term, leads: false };
     rules.holds(log);
-    // A snapshot has only committed entries.
+    // A snapshot contains only committed entries.
     const commit = kind === 'snapshot' ? log.last : says.commit;
     if (commit !== undefined) rules.commits({ lane, index: commit, term, log, at });
     for (const id of sends) {

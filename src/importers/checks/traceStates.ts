@@ -1,12 +1,15 @@
-// The rules that only our own full traces can answer, since only they have commands, dictionaries, disks and a leader's
-// view of the others. The reader shows each line to `TraceStates` while it's parsed, so the states needn't be kept.
+// Checks the rules that need the playground's own full traces, because only those include commands, state machines, disks and the
+// leader's `matchIndex`. Each line is checked while it is parsed, so that the node states needn't be stored.
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import { countOf, fieldsOf, type JsonFields, listOf, nameOf } from '../jsonFields.ts';
 import type { LineRef } from '../stamps.ts';
 import { type CheckId, KEPT_VIOLATIONS, type StateBreach, type StateViolation } from './checkVerdict.ts';
 
-/** What one check has compared and found in one file. */
+/**
+ * The result of one check in one trace file: the number of comparisons (`asked`), the number of violations (`count`) and the
+ * first violations (`found`).
+ */
 export interface StateFindings {
   readonly check: CheckId;
   asked: number;
@@ -14,14 +17,14 @@ export interface StateFindings {
   readonly found: StateViolation[];
 }
 
-/** A value as JSON, and who first had it where. */
+/** A value as JSON, with the node and the line at which it was first seen. */
 interface FirstSeen {
   readonly text: string;
   readonly node: NodeId;
   readonly place: LineRef;
 }
 
-/** The invariants of a run that have a check here under the same name. Others are reported under `runInvariants`. */
+/** Maps a run's invariants to the checks of the same name. Other invariants are reported under `runInvariants`. */
 const CHECK_OF: ReadonlyMap<string, CheckId> = new Map([
   ['Election Safety', 'electionSafety'],
   ['One Vote', 'oneVote'],
@@ -36,6 +39,7 @@ const CHECK_OF: ReadonlyMap<string, CheckId> = new Map([
   ['Linearizability', 'linearizability'],
 ]);
 
+/** Checks the node states in one of the playground's trace files. Pass each parsed line to `add`, then read `findings`. */
 export class TraceStates {
   readonly #findings = new Map<CheckId, StateFindings>();
   readonly #reported = new Set<string>();
@@ -48,11 +52,11 @@ export class TraceStates {
   #hasRecordedViolation = false;
 
   get findings(): readonly StateFindings[] {
-    // The run's checks didn't hold if one of them is reported under its own name.
+    // Don't report that the run's invariants held if one of them is reported as violated under its own check.
     return [...this.#findings.values()].filter(({ check, count }) => check !== 'runInvariants' || count > 0 || !this.#hasRecordedViolation);
   }
 
-  /** Whether the run that wrote the trace has added what its own checkers found. */
+  /** True if the trace includes the results of the run's own checkers. */
   get isRecorded(): boolean {
     return this.#isRecorded;
   }
@@ -61,7 +65,7 @@ export class TraceStates {
     this.#addRecorded(line, place);
     const nodes = fieldsOf(line['nodes']) ?? {};
     const acting = nameOf(line['node']);
-    // Only the node of an event changes in it.
+    // An event changes only the node at which it happens.
     for (const node of this.#before.size === 0 || acting === undefined ? Object.keys(nodes) : [acting]) {
       const state = fieldsOf(nodes[node]);
       if (state === undefined) continue;
@@ -71,7 +75,7 @@ export class TraceStates {
       this.#checkDict(node, state, before?.state, place);
       this.#checkConfig(node, state, before?.state, place);
       if (before === undefined) continue;
-      // A leader that removes itself commits that and steps down in one event.
+      // Use the role before the event, since a leader that removes itself commits the change and steps down in one event.
       const hasLed = before.state['role'] === 'leader' && before.state['term'] === state['term'];
       if (hasLed) this.#checkLeader(node, state, before, fieldsOf(line['processes']) ?? {}, place);
       else if (state['role'] === 'leader') this.#checkElected(node, state, before.state, place);
@@ -80,7 +84,10 @@ export class TraceStates {
     this.#checkRetries(line, place);
   }
 
-  /** Linearizability: a command of a session takes effect once, so each try that succeeds has the same result. T6.3 */
+  /**
+   * Checks that all successful retries of a session's command have the same result, since the command takes effect only once
+   * (linearizability, thesis §6.3).
+   */
   #checkRetries(line: JsonFields, place: LineRef): void {
     for (const request of listOf(line['requests'])) {
       const { status, command, result, to } = fieldsOf(request) ?? {};
@@ -104,7 +111,7 @@ export class TraceStates {
     }
   }
 
-  /** Log Matching: one index and term has one command. */
+  /** Checks Log Matching: entries with the same index and term have the same command. */
   #checkCommands(node: NodeId, line: JsonFields, place: LineRef): void {
     for (const entry of listOf(line['persist']).flatMap((write) => listOf(fieldsOf(write)?.['append']))) {
       const { index, term, command } = fieldsOf(entry) ?? {};
@@ -115,7 +122,7 @@ export class TraceStates {
     }
   }
 
-  /** State Machine Safety: the same applied entries give the same dictionary. */
+  /** Checks State Machine Safety: nodes that have applied the same entries have the same dictionary. */
   #checkDict(node: NodeId, state: JsonFields, before: JsonFields | undefined, place: LineRef): void {
     const index = countOf(state['lastApplied']);
     if (index === undefined || index === before?.['lastApplied']) return;
@@ -124,12 +131,12 @@ export class TraceStates {
     if (other !== null) this.#report('stateMachineSafety', { is: 'dictsDiffer', nodes: [other.node, node], index }, [other.place, place]);
   }
 
-  /** A node goes by the latest configuration in its log, so logs with the same last entry give the same one. P6 */
+  /** Checks that logs with the same last entry give the same configuration, since a node uses the latest one in its log (paper §6). */
   #checkConfig(node: NodeId, state: JsonFields, before: JsonFields | undefined, place: LineRef): void {
     const index = lastIndexOf(state);
     const text = JSON.stringify(state['config']);
     const isSame = before !== undefined && lastIndexOf(before) === index && termAt(before, index) === termAt(state, index);
-    // An added node has no configuration until an entry or a snapshot brings one.
+    // A newly added node has no configuration until an entry or a snapshot brings one.
     if (votersOf(state).length === 0 || (isSame && text === JSON.stringify(before['config']))) return;
     const key = `${index} ${termAt(state, index)}`;
     if (this.#configs.has(key)) this.#of('configurations').asked += 1;
@@ -137,7 +144,7 @@ export class TraceStates {
     if (other !== null) this.#report('configurations', { is: 'configsDiffer', nodes: [other.node, node], index }, [other.place, place]);
   }
 
-  /** Election Safety: a majority has voted for the leader in its term. */
+  /** Checks Election Safety: a majority has voted for the new leader in its term. */
   #checkElected(node: NodeId, state: JsonFields, before: JsonFields, place: LineRef): void {
     const voters = listOf(state['votesGranted']).flatMap((voter) => nameOf(voter) ?? []);
     if (voters.length > 0 && !isQuorum(before, voters) && !isQuorum(state, voters))
@@ -160,7 +167,7 @@ export class TraceStates {
     const commit = countOf(state['commitIndex']) ?? 0;
     if (commit > (countOf(before.state['commitIndex']) ?? 0)) {
       const holders = Object.keys(processes).filter((id) => hasOnDisk(id, commit));
-      // The step that commits may also begin the next configuration, so the one before it has decided.
+      // The step that commits may also start the next configuration, so the previous configuration is the one that decided.
       if (!isQuorum(before.state, holders))
         this.#report('commitRule', { is: 'commitsWithoutQuorum', nodes: [node], index: commit }, [place]);
     }
@@ -168,7 +175,7 @@ export class TraceStates {
       const [index, was] = [countOf(value) ?? 0, countOf(fieldsOf(before.state['matchIndex'])?.[peer]) ?? 0];
       if (index === was || peer === node) continue;
       this.#of('matchIndex').asked += 1;
-      // A node that has moved on to a later term may have dropped what it confirmed.
+      // A node that has moved to a later term may have dropped entries that it acknowledged.
       const isBound = (countOf(diskOf(peer)['term']) ?? Infinity) <= (countOf(state['term']) ?? 0);
       if (index < was) this.#report('matchIndex', { is: 'matchFell', nodes: [node, peer], index }, [before.place, place]);
       else if (isBound && !hasOnDisk(peer, index))
@@ -182,7 +189,7 @@ export class TraceStates {
     return findings;
   }
 
-  /** Once for each kind of breach and its nodes. */
+  /** Records a violation, once for each combination of kind and nodes. */
   #report(check: CheckId, breach: StateBreach, lines: readonly LineRef[]): void {
     const about = JSON.stringify([check, breach.is, breach.is === 'recorded' ? breach.property : '', breach.nodes]);
     if (this.#reported.has(about)) return;
@@ -193,19 +200,19 @@ export class TraceStates {
   }
 }
 
-/** Remembers the first value under `key`, and gives it back if `seen` is another. */
+/** Remembers the first value seen under `key`. Returns that value if `seen` differs from it, else null. */
 function differing<Key>(firsts: Map<Key, FirstSeen>, key: Key, seen: FirstSeen): FirstSeen | null {
   const first = firsts.get(key);
   if (first === undefined) firsts.set(key, seen);
   return first === undefined || first.text === seen.text ? null : first;
 }
 
-/** Of a node or its disk. */
+/** Returns the last log index in the state of a node or of its disk. */
 function lastIndexOf(state: JsonFields): LogIndex {
   return (countOf(state['snapshotIndex']) ?? 0) + listOf(state['logTerms']).length;
 }
 
-/** null: the entry is compacted, or beyond the end. */
+/** Returns the term at `index`, or null if the entry is compacted or beyond the end of the log. */
 function termAt(state: JsonFields, index: LogIndex): Term | null {
   const after = index - (countOf(state['snapshotIndex']) ?? 0);
   return countOf(after === 0 ? state['snapshotTerm'] : listOf(state['logTerms'])[after - 1]) ?? null;
@@ -215,7 +222,7 @@ function votersOf(state: JsonFields, half: 'voters' | 'votersOutgoing' = 'voters
   return listOf(fieldsOf(state['config'])?.[half]);
 }
 
-/** A joint configuration needs a majority of both halves. */
+/** Returns whether `nodes` are a quorum. A joint configuration needs a majority of both the old and the new voters. */
 function isQuorum(state: JsonFields, nodes: readonly NodeId[]): boolean {
   return [votersOf(state), votersOf(state, 'votersOutgoing')].every(
     (voters) => voters.length === 0 || 2 * nodes.filter((node) => voters.includes(node)).length > voters.length,

@@ -1,9 +1,10 @@
-// The part of EDN that Jepsen's histories have: maps, vectors, lists, sets, tags, keywords, strings, numbers and nil.
-// A colon after a string is skipped, so JSON is read too.
+// Parses the subset of EDN (Clojure's data notation) that Jepsen histories use: maps, vectors, lists, sets, tags, keywords,
+// strings, numbers and nil. A colon after a string is skipped, so the parser also accepts JSON.
 
+/** A parsed EDN value. Keywords are strings that start with a colon, and vectors, lists and sets are arrays. */
 export type Edn = null | boolean | number | string | readonly Edn[] | EdnMap;
 
-/** A key that is a string is held as the keyword of that name. */
+/** A parsed EDN map. String keys are stored as keywords, so `"type"` and `:type` both become `:type`. */
 export interface EdnMap {
   readonly fields: ReadonlyMap<string, Edn>;
 }
@@ -16,11 +17,11 @@ export function isMap(value: Edn | undefined): value is EdnMap {
   return typeof value === 'object' && value !== null && 'fields' in value;
 }
 
-/** Groups: a string's content and its closing quote, a bracket, a word. A tag or a comment has none. */
+/** Matches one token. The groups are a string's content, its closing quote, a bracket and a word. A tag or a comment sets no group. */
 const TOKEN = /[\s,]*(?:"([^"\\]*(?:\\.?[^"\\]*)*)(")?(?:\s*:(?![a-z]))?|(#\{|[{}[\]()])|#[\w:][\w./$-]*|;.*|(\\.[a-z]*|[^\s,{}[\]()"]+))/y;
-/** After a key of JSON the colon may touch `null`, `true` or `false`, which would make a keyword of them. */
+/** Matches a JSON colon that is directly followed by `null`, `true` or `false`, which would otherwise be read as a keyword. */
 const JSON_WORD = /:(?:null|true|false)\b/y;
-/** Deeper ones are no history's. */
+/** No real history is nested more deeply than this. */
 const DEPTH_MAX = 60;
 
 interface OpenForm {
@@ -28,15 +29,15 @@ interface OpenForm {
   readonly items: Edn[];
 }
 
-/** Reads one value, which may go on over several lines. */
+/** An incremental parser for one EDN value, which may span several lines. */
 export class EdnReader {
   readonly #open: OpenForm[] = [];
-  /** Of a string that goes on in the next line. */
+  /** The text so far of a string that continues on the next line. */
   #string: string | null = null;
-  /** Where `read` has stopped in its text. */
+  /** The offset in the text at which the last `read` stopped. */
   position = 0;
 
-  /** What the outermost open form has so far; undefined: no value has begun. */
+  /** The items so far of the outermost unclosed collection. Undefined if none is open. */
   get outermost(): readonly Edn[] | undefined {
     return this.#open[0]?.items;
   }
@@ -51,8 +52,10 @@ export class EdnReader {
   }
 
   /**
-   * Goes on at `from`. `more`: the text has ended inside the value. `broken`: it's no EDN.
-   * @param leaves whether to give up the value at a vector that begins here, so that its items can be read one by one
+   * Continues parsing at offset `from`. Returns the value once it is complete, `more` if the text ends inside it, and `broken` if
+   * the text isn't EDN.
+   * @param shouldLeave is called at each `[`. If it returns true, the enclosing value is abandoned and `read` returns `left`, so
+   * that the caller can read the vector's items one by one.
    */
   read(text: string, from: number, leaves: () => boolean = () => false): { readonly value: Edn } | 'more' | 'broken' | 'left' {
     const resumed = this.#string === null ? 0 : 1;
@@ -71,7 +74,7 @@ export class EdnReader {
     }
   }
 
-  /** The value that the token completes, if any. */
+  /** Consumes a token, and returns the value that it completes, if any. */
   #take([, string, quote, bracket, word]: RegExpExecArray): { readonly value: Edn } | 'broken' | undefined {
     if (string !== undefined) {
       const whole = (this.#string ?? '') + string.replaceAll(/\\(.)/g, '$1');
@@ -93,11 +96,11 @@ function atom(word: string): Edn {
   if (word === 'true' || word === 'false') return word === 'true';
   if (!/^[-+]?\d+(?:\.\d+)?N?$/.test(word)) return word;
   const digits = word.replace('N', '');
-  // Two long integers may be the same as floating-point numbers.
+  // Keep long integers as strings, since two different ones could round to the same floating-point number.
   return digits.length > 15 && !digits.includes('.') ? digits : Number(digits);
 }
 
-/** `:type` of `:type` and of `"type"`. */
+/** Converts a value to a keyword, so that both `:type` and `"type"` give `:type`. */
 export function keywordOf(value: Edn | undefined): string {
   return typeof value !== 'string' ? ednText(value ?? null) : value.startsWith(':') ? value : `:${value}`;
 }
@@ -108,7 +111,7 @@ function mapOf(items: readonly Edn[]): EdnMap {
   return { fields };
 }
 
-/** A value as a history's models compare it. */
+/** Formats a value as canonical text, which the linearizability models use to compare values. */
 export function ednText(value: Edn): string {
   if (value === null) return 'nil';
   if (typeof value !== 'object') return String(value);

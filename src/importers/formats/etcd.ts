@@ -1,7 +1,6 @@
 /**
- * The log of etcd's Raft library, as etcd, TiKV, CockroachDB and raftexample
- * print it. Heartbeats, AppendEntries and commits aren't written, so of the log
- * only its end is known, at elections and starts.
+ * Parses the log output of etcd's Raft library, as etcd, TiKV, CockroachDB and raftexample print it. The library doesn't log
+ * heartbeats, AppendEntries or commits, so only the last entry of a node's Raft log is known, and only at elections and starts.
  */
 import type { LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
 import type { ForeignEventDraft, Letter, LineReader, LogFormat, Recorder } from '../recorder.ts';
@@ -51,7 +50,7 @@ const types: Readonly<Record<string, ForeignMessageType>> = {
   MsgTimeoutNow: 'TimeoutNow',
 };
 
-/** `x [a: 1, b: 2] rest` */
+/** Matches the usual form of a message: `nodeId [key: 1, key: 2] rest`. */
 const SHAPE = /^([0-9a-f]{1,20}) (?:\[([^\]]*)\] )?(.*)$/;
 const NEW = /^newRaft ([0-9a-f]{1,20}) \[(.*)\]$/;
 const BELIEF =
@@ -72,15 +71,15 @@ const HANDS_OVER = /^(?:starts to transfer leadership|sen(?:ds|t) MsgTimeoutNow)
 const TOLD_TO_STAND = /^received MsgTimeoutNow from ([0-9a-f]+) /;
 const MENDED = /^restored snapshot \[index: (\d+), term: (\d+)\]/;
 
-/** The lines of a start stand this near to each other, also among those of other nodes. */
+/** The lines of one process start lie within this time and this number of events, even if other nodes' lines are interleaved. */
 const START_MS = 2000;
 const START_EVENTS = 50;
 
 class EtcdReader implements LineReader {
   readonly #record: Recorder;
-  /** The request that a node is deciding on: several lines tell of one arrival. */
+  /** By node: the request that it is handling. Several lines can report the same arrival. */
   readonly #deciding = new Map<NodeId, Letter>();
-  /** Who last wrote under each name that stands before lines; null: several nodes do. */
+  /** By writer: the node that logs under that name. Null if several nodes do. */
   readonly #nodeOf = new Map<string, NodeId | null>();
   readonly #termOf = new Map<NodeId, Term>();
   readonly #configurations = new Map<string, ReportedState>();
@@ -96,7 +95,7 @@ class EtcdReader implements LineReader {
     if (found === null) return this.#namesCluster(text);
     const { message, group } = found;
     const shape = SHAPE.exec(message);
-    // The one message that doesn't name its node.
+    // This is the only message that doesn't name its node.
     const isConflict = message.startsWith('found conflict at index');
     const before = this.#nodeOf.get(record.writer);
     const named = shape?.[1] ?? (isConflict ? before : /^(?:newRaft|raft\.node:) (\w+)/.exec(message)?.[1]);
@@ -120,6 +119,7 @@ class EtcdReader implements LineReader {
     if (node !== undefined && id !== undefined && id !== '0') this.#record.gathered.about(node).clusterId = id;
   }
 
+  /** Parses the messages that don't start with a node id: `raft.node: …` and `newRaft …`. */
   #whole(message: string): void {
     const belief = BELIEF.exec(message);
     if (belief !== null) {
@@ -140,7 +140,10 @@ class EtcdReader implements LineReader {
     });
   }
 
-  /** A process says what it becomes, and even its configuration, just before it says that it is new. */
+  /**
+   * Marks the start of a process. A new process logs its configuration and role just before `newRaft`, so the first of those
+   * events becomes the start.
+   */
   #beginsAt(node: NodeId, term: Term | undefined): void {
     const { events, gathered, time } = this.#record;
     const isJustBefore = (event: ForeignEventDraft): boolean =>
@@ -162,7 +165,7 @@ class EtcdReader implements LineReader {
     if (term !== undefined) this.#termOf.set(node, term);
     let found: RegExpExecArray | null;
     if ((found = BECAME.exec(rest)) !== null) {
-      // Only a new process is in term 0, also where `newRaft` was filtered out.
+      // Only a new process is in term 0. This detects a start even if `newRaft` was filtered out.
       const isNew = found[2] === '0' && (this.#termOf.get(node) ?? 0) > 0;
       this.#termOf.set(node, Number(found[2]));
       record.tell(node, isNew ? 'start' : 'role', { role: roles[found[1] ?? ''] ?? 'follower', term: Number(found[2]) });
@@ -187,7 +190,7 @@ class EtcdReader implements LineReader {
     const term = Number(at);
     const granted = refused === undefined;
     const isVote = types[type] === 'RequestVoteReply' || type === 'vote';
-    // A candidate hears itself first.
+    // A candidate logs its own vote as a received reply.
     if (from === node) this.#record.tell(node, 'vote', isVote && granted ? { term, vote: node } : { term });
     else this.#record.tell(node, 'receive', { term }, { receives: letterOf(isVote ? 'MsgVoteResp' : type, from, node, term, {}, granted) });
   }
@@ -195,11 +198,11 @@ class EtcdReader implements LineReader {
   #decided(node: NodeId, says: ReportedState, [, how, type = 'vote', from = '', logterm, index, at]: RegExpExecArray): void {
     const term = Number(at);
     const candidate = { logterm: Number(logterm), index: Number(index) };
-    // A node that ignores a request stays in its own term, and writes that one.
+    // A node that ignores a request logs its own term, so the request's term is unknown.
     const asked = letterOf(type, from, node, how === 'ignored' ? null : term, candidate);
     const isVote = asked.type === 'RequestVote';
     const granted = how === 'cast' || how === 'voted';
-    // The line before may have told of the same arrival.
+    // The previous line may already have reported this arrival.
     const came = this.#deciding.get(node);
     const isKnown = isVote && came?.type === asked.type && came.from === from && came.term === asked.term;
     const sends = how === 'ignored' ? [] : [letterOf(isVote ? 'MsgVoteResp' : 'MsgPreVoteResp', node, from, term, {}, granted)];
@@ -228,14 +231,14 @@ class EtcdReader implements LineReader {
       record.tell(node, 'snapshot', { log: endOfLog(Number(found[1]), Number(found[2])) });
     } else if (rest.startsWith('stepped down to follower')) record.tell(node, 'role', { ...says, role: 'follower' });
     else if (/snapshot/.test(rest)) record.tell(node, 'snapshot');
-    // What stands before this one is the entry that was asked for, not the end of the log.
+    // The term and index in front of this message belong to the requested entry, not to the end of the log.
     else if (/^rejected MsgApp/i.test(rest)) record.tell(node, 'refusal');
     else if (/^ignored a |^received Msg|^decreased progress/.test(rest)) record.tell(node, 'refusal', says);
-    // The first word of other lines may look like a name.
+    // The first word of an unrelated line can look like a short hexadecimal node id.
     else if (node.length > 8 || this.#termOf.has(node)) record.tell(node, 'note');
   }
 
-  /** Configurations name nodes in decimal. While members change, both the old and the new ones vote. */
+  /** Parses the voters of a configuration, whose ids are logged in decimal. A joint configuration gives both the old and the new voters. */
   #configuration(text: string): ReportedState {
     const known = this.#configurations.get(text) ?? {
       voters: Array.from(new Set(text.match(/\d{1,20}/g)), (id) => BigInt(id).toString(16)),
@@ -263,7 +266,7 @@ interface EtcdNumbers {
 
 const NUMBER = /\b(term|logterm|index|commit|lastindex|lastterm):? (\d+)(?=,|$)/g;
 
-/** `term: 2, commit: 8` or `term 3` */
+/** Parses the numbers in a text such as `term: 2, commit: 8` or `term 3`. */
 function numbersOf(text: string | undefined): EtcdNumbers {
   if (text === undefined) return {};
   const numbers: Record<string, number> = {};
@@ -276,13 +279,14 @@ function endOfLog(last: LogIndex, term: Term | undefined): LogSaid {
 }
 
 /**
- * A candidate asks each node once a term, so term and ends name a request. A pre-vote is asked again and again in one
- * term, and its receiver writes its own term: only the candidate's log tells such requests apart, if it does.
+ * Builds a message endpoint. A candidate sends each node one RequestVote per term, so the term and the two nodes identify it. A
+ * PreVote is repeated within a term, and its receiver logs its own term, so only the candidate's last log entry can help to
+ * distinguish PreVotes.
  */
 function letterOf(name: string, from: NodeId, to: NodeId, term: Term | null, log: EtcdNumbers, granted: boolean | null = null): Letter {
   const type = types[name] ?? 'other';
   if (type === 'PreVote' || type === 'PreVoteReply')
     return { type, from, to, term: null, granted, key: `${type} ${from} ${to} ${log.logterm} ${log.index} ${granted}`, isVague: true };
-  // An answer that is only known by its later term needn't come from a decision that its sender wrote down.
+  // A reply that is logged only because of its higher term may have no matching line in the sender's log.
   return { type, from, to, term, granted, hasSend: term !== null && (type === 'RequestVote' || granted !== null) };
 }

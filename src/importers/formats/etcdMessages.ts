@@ -1,29 +1,33 @@
-/** The message in a line of etcd's Raft or of raft-rs: each program that has one of them logs in its own way. */
+/**
+ * Extracts the Raft library's message and the timestamp from a log line. Each program that embeds etcd's Raft or its Rust port
+ * raft-rs uses a different logger, so this file normalises them all to etcd's wording.
+ */
 import { nameOf, parseFields } from '../jsonFields.ts';
 import { epochStamp, monthStamp, type Stamp, stampAt } from '../stamps.ts';
 
+/** The text that etcd's Raft library or raft-rs logged in one line, without the logger's additions. */
 export interface EtcdMessage {
-  /** In the words of etcd's Raft. */
+  /** The message, in the wording of etcd's Raft. */
   readonly message: string;
-  /** Which of many Raft groups it is of, where the line says; null: there is one. */
+  /** The Raft group (a TiKV region or a CockroachDB range) that the line names. Null if it names none. */
   readonly group: string | null;
 }
 
-/** `2018-12-18 18:38:55.202325 I | `, before the name of the package that writes. */
+/** Matches the prefix `2018-12-18 18:38:55.202325 I | `, which is followed by the name of the logging package. */
 const CAPNSLOG = /^\d{4}-\d\d-\d\d [\d:.]+ [A-Z] \| /;
-/** `raft2023/06/01 10:40:13 INFO: `, `2015/01/25 04:56:35 raft: ` */
+/** Matches prefixes such as `raft2023/06/01 10:40:13 INFO: ` and `2015/01/25 04:56:35 raft: `. */
 const GO_LOG = /^(?:raft ?[\d/]{10} [\d:.]+ [A-Z]+|[\d/]{10} [\d:.]+ raft): /;
-/** How Raft's messages begin, behind any other logger. */
+/** Matches the start of a Raft message after the prefix of any other logger. */
 const WITHIN =
   /(?<=^|[\s"])(?:(?:newRaft|raft\.node:) [0-9a-f]{1,16} |found conflict at index |[0-9a-f]{1,16} (?:\[(?:term|log_?term|commit|firstindex|q|quorum)\b|became |is starting a|received (?:Msg|vote)|has received |switched to conf|stepped down |no leader at |sen(?:ds|t) Msg))/;
-/** Messages are short, and so is what loggers write before them. */
+/** Only this many characters of a line are examined, since both the messages and their prefixes are short. */
 const LOOKED_AT = 2000;
 
-/** null: another part of the program wrote the line. */
+/** Returns the Raft library's message in a log line, or null if another part of the program wrote the line. */
 export function messageIn(whole: string): EtcdMessage | null {
   const line = whole.length > LOOKED_AT ? whole.slice(0, LOOKED_AT) : whole;
   if (line.startsWith('{')) return ofJson(line);
-  // Most lines of a log aren't Raft's, and this is the quickest way to know.
+  // Most lines aren't from the Raft library, and this is the fastest way to reject them.
   if (CAPNSLOG.test(line)) {
     const at = line.indexOf('|') + 2;
     return line.startsWith('raft: ', at) ? { message: line.slice(at + 6), group: null } : null;
@@ -33,12 +37,15 @@ export function messageIn(whole: string): EtcdMessage | null {
   if (line.includes('raft_id')) return line.startsWith('[') ? ofTikv(line) : ofSlog(line);
   const at = line.search(WITHIN);
   if (at < 0) return null;
-  // `[region 7]` of older TiKV, `[n1,s1,r7/1:/Table]` of CockroachDB
+  // Older TiKV logs `[region 7]`, and CockroachDB logs `[n1,s1,r7/1:/Table]`.
   const [, region, range] = /\[(region \d+)\]|[[,](r\d+)\//.exec(line.slice(0, at)) ?? [];
   return { message: line.slice(at).replace(/(?:["\t]| +\{| +\w+=[^(]).*/, ''), group: region ?? range ?? null };
 }
 
-/** Taken out by hand: parsing a million objects of which few are Raft's would take most of the time. */
+/**
+ * Extracts the message from a JSON line. Uses a regular expression where possible, because fully parsing a million mostly
+ * irrelevant lines would dominate the import time.
+ */
 function ofJson(line: string): EtcdMessage | null {
   const message = /"msg": ?"((?:newRaft|raft\.node:|found conflict|[0-9a-f]{1,16}) [^"]*)"/.exec(line)?.[1];
   if (message !== undefined) return { message, group: null };
@@ -48,18 +55,18 @@ function ofJson(line: string): EtcdMessage | null {
   return ofRaftRs(value('message') || value('msg'), value);
 }
 
-/** `[2021/06/01 10:40:13.123 +08:00] [INFO] [raft.rs:923] ["…"] [key=value] ["two words"="…"]` */
+/** Parses a TiKV line: `[2021/06/01 10:40:13.123 +08:00] [INFO] [raft.rs:923] ["…"] [key=value] ["two words"="…"]`. */
 function ofTikv(line: string): EtcdMessage | null {
-  // Editors take `raft.rs:923` for a host, and paste it as a Markdown link.
+  // Some editors mistake `raft.rs:923` for a host and paste it as a Markdown link.
   const found = /\.(?:rs|go):\d+(?:\/?\))?\] \[(?:"([^"]*)"|(\w+))\]/.exec(line);
   if (found === null) return null;
   const pairs = line.slice(found.index + found[0].length).matchAll(/\["?([\w ]+)"?=(?:"([^"]*)"|([^\]]*))\]/g);
   const values = new Map(Array.from(pairs, ([, key, quoted, plain]) => [key, quoted ?? plain]));
-  // A line that is cut before its region belongs to no known group.
+  // Skip a truncated line, since it may have lost the region that it belongs to.
   return line.endsWith(']') ? ofRaftRs(found[1] ?? found[2] ?? '', (key) => values.get(key) ?? '') : null;
 }
 
-/** `INFO became leader at term 2, term: 2, raft_id: 1` of slog, or `INFO raft::raft: … term=2 raft_id=1` of tracing. */
+/** Parses a line from slog (`INFO became leader at term 2, term: 2, raft_id: 1`) or tracing (`INFO raft::raft: … term=2 raft_id=1`). */
 function ofSlog(line: string): EtcdMessage | null {
   const [, message, rest = ''] =
     /(?:INFO|WARN|DEBU?G) +(?:raft::\w+[:\]] )?((?:\[[^\]]*\]|[^,[])*?)((?:, [\w ]+: | (?:msg |last )?\w+=).*)$/.exec(line) ?? [];
@@ -69,7 +76,7 @@ function ofSlog(line: string): EtcdMessage | null {
   return ofRaftRs(message.trim(), (key) => values.get(key) ?? '');
 }
 
-/** raft-rs is a port of etcd's Raft that has moved parts of each message into keys. They're put back. */
+/** Rebuilds etcd's message from a raft-rs line. raft-rs has moved parts of each message into key-value pairs, which `value` looks up. */
 function ofRaftRs(said: string, value: (key: string) => string): EtcdMessage | null {
   const [id, region] = [value('raft_id'), value('region_id')];
   if (id === '') return null;
@@ -97,14 +104,14 @@ function inEtcdWords(said: string, value: (key: string) => string): string {
   const later = /^received a message with higher term from (\d+)$/.exec(said)?.[1];
   if (later !== undefined)
     return `[term: ${term}] received a ${type} message with higher term from ${later} [term: ${value('message_term')}]`;
-  // It says "vote" of a pre-vote too. Without the type, the line proves neither.
+  // raft-rs also says "vote" for a pre-vote, so insert the message type. Without a type, the line counts as neither.
   return said
     .replace(/\] (cast|rejected|ignored) vote /, (_, how: string) => `] ${how} ${type} `)
     .replace(']: lease', () => `] at term ${term}: lease`)
     .replace(/sent request to (\d+)$/, (_, to: string) => `sent ${type} request to ${to} at term ${term}`);
 }
 
-/** The time of any line of such a log, whoever wrote it. */
+/** Returns the timestamp of any line in an etcd or raft-rs log, whichever part of the program wrote it. Null if the line has none. */
 export function stampOf(line: string): Stamp | null {
   const first = line.charCodeAt(0);
   if (first >= 0x30 && first <= 0x39) return stampAt(line);
@@ -117,7 +124,7 @@ export function stampOf(line: string): Stamp | null {
   return year === undefined ? monthStamp(Number(month), Number(day), clock) : stampAt(`20${year}-${month}-${day} ${clock}`);
 }
 
-/** zap writes text or seconds, as it is told to. */
+/** Depending on its configuration, the zap logger writes the time as text or as a Unix time. */
 function stampOfJson(line: string): Stamp | null {
   const found = /"(?:ts|time|@?timestamp)": ?(?:"|([\d.]+))/.exec(line);
   if (found === null) return null;

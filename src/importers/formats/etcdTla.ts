@@ -1,4 +1,7 @@
-/** The trace that etcd's Raft writes for its TLA+ specification: one JSON object a line, in the order of the events. */
+/**
+ * Parses the trace that etcd's Raft library writes for validation against its TLA+ specification. It has one JSON object per
+ * line, in event order.
+ */
 import type { NodeId, Role } from '../../raft/types.ts';
 import type { Letter, LineReader, LogFormat, Recorder } from '../recorder.ts';
 import { countOf, fieldsOf, type JsonFields, known, listOf, nameOf, parseFields } from '../jsonFields.ts';
@@ -58,7 +61,7 @@ class TlaReader implements LineReader {
     const name = nameOf(event?.['name']);
     const state = fieldsOf(event?.['state']);
     if (event === undefined || node === undefined || name === undefined || state === undefined) {
-      // Other parts of the program may write to the same log.
+      // Ignore other valid JSON, since other parts of the program may write to the same log.
       if (event !== undefined || parseFields(text) === null) this.#record.half();
       return;
     }
@@ -81,7 +84,7 @@ class TlaReader implements LineReader {
 
   #tell(name: string, node: NodeId, says: ReportedState, message: JsonFields | undefined): void {
     const letter = message === undefined ? null : letterOf(message);
-    // A node answers itself: that is no message, but what it has done.
+    // A node's reply to itself is a local step, not a network message.
     const isMail = letter !== null && letter.from !== letter.to;
     if (name.startsWith('Receive')) this.#record.tell(node, 'receive', says, isMail ? { receives: letter } : {});
     else if (name.startsWith('Send')) this.#record.tell(node, 'send', says, isMail ? { sends: [letter] } : {});
@@ -93,7 +96,7 @@ function letterOf(message: JsonFields): Letter | null {
   const [type = '', from, to] = [message['type'], message['from'], message['to']].map(nameOf);
   if (from === undefined || to === undefined) return null;
   const isAnswer = type.endsWith('Resp');
-  // Everything that the trace says of a message tells it from others.
+  // Put every logged field into the key, to distinguish messages as well as possible.
   const rest = ['term', 'entries', 'logTerm', 'index', 'commit', 'vote', 'reject', 'rejectHint'].map((field) => String(message[field]));
   return {
     type: types[type] ?? 'other',

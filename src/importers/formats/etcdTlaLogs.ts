@@ -1,6 +1,11 @@
-// The terms of log entries in etcd's trace for TLA+. Its lines give only where a log ends, so terms come from three facts:
-// a leader appends entries of its own term, a request names the term of one entry, and a follower that accepts entries
-// has what their leader had. When a log changes in any other way, the terms of its uncommitted entries are forgotten.
+// Reconstructs the terms of log entries from etcd's TLA+ trace, whose lines give only the last index of a log. The terms follow
+// from three facts:
+//
+// - A leader appends only entries of its own term.
+// - A request names the term of one entry.
+// - A follower that accepts entries gets the same terms that its leader has.
+//
+// If a log changes in any other way, the terms of its uncommitted entries become unknown.
 
 import type { LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
 import type { LogSaid } from '../foreignTrace.ts';
@@ -21,20 +26,24 @@ interface TlaNode {
   readonly log: RunLog;
   readonly term: Term | undefined;
   readonly commit: LogIndex;
-  /** The last MsgApp, until the node has answered it. */
+  /** The last MsgApp that the node received, until it has replied. */
   readonly offer: JsonFields | undefined;
 }
 
 const EMPTY: RunLog = { runs: [], last: 0 };
 
+/** Tracks the entry terms in each node's Raft log while etcd's TLA+ trace is read. */
 export class TlaLogs {
   readonly #nodes = new Map<NodeId, TlaNode>();
-  /** The log of each leader, by its name and term, as it last was in that term. */
+  /** By leader and term: the leader's latest log in that term. */
   readonly #leaders = new Map<string, RunLog>();
-  /** A line names any number of entries. This many are listed one by one for the page; the checks use the runs. */
+  /**
+   * The number of entry terms that may still be listed individually for the page, since one line can claim any number of entries.
+   * The checks use the runs, and aren't affected.
+   */
   #left = 1_000_000;
 
-  /** The log of the line's node. */
+  /** Applies one line of the trace, and returns the resulting log of the line's node. */
   after(line: TlaLine): LogSaid {
     const { name, node, role, term, commit = 0, last, message } = line;
     const before = this.#nodes.get(node);
@@ -56,10 +65,10 @@ export class TlaLogs {
     if (role === 'leader' && term === termBefore) return withTerms(upTo(log, last), log.last + 1, last, term ?? null);
     const after = countOf(offer?.['index']) ?? 0;
     const end = after + (countOf(offer?.['entries']) ?? 0);
-    // An offer below the commit index is answered with that index, and changes nothing.
+    // A MsgApp below the commit index is answered with the commit index, and changes nothing.
     const isAccepted = isAnswer && offer !== undefined && message?.['reject'] !== true && message?.['index'] === end && after >= commit;
     if (isAccepted && end <= last && last <= Math.max(end, log.last)) return this.#withOffer(upTo(log, last), offer, after, end);
-    // A snapshot or a restart may replace entries and leave the end where it was.
+    // A snapshot or a restart can replace entries without changing the last index.
     const isSame = last === log.last && name !== 'InitState' && !(isAnswer && offer === undefined && message?.['reject'] !== true);
     if (isSame) return log;
     const kept = upTo(log, Math.min(commit, last));
@@ -69,7 +78,7 @@ export class TlaLogs {
   #withOffer(before: RunLog, offer: JsonFields, after: LogIndex, end: LogIndex): RunLog {
     const term = countOf(offer['term']) ?? null;
     const log = withNamedEntry(before, offer);
-    // After an entry of the leader's own term come only more of them.
+    // All entries after one from the leader's own term have that term too.
     if (offer['logTerm'] === term) return withTerms(log, after + 1, end, term);
     const theirs = this.#leaders.get(`${String(offer['from'])} ${term}`) ?? EMPTY;
     return knownSpans(theirs, after + 1, end).reduce(
@@ -79,7 +88,7 @@ export class TlaLogs {
   }
 }
 
-/** A request says which term the entry at its `index` has. */
+/** Returns `log` with the term that a request states for the entry at its `index`. */
 function withNamedEntry(log: RunLog, request: JsonFields | undefined): RunLog {
   const [index = 0, term = 0] = [countOf(request?.['index']), countOf(request?.['logTerm'])];
   return index === 0 || term === 0 || index > log.last || termOfEntry(log, index) === term ? log : withTerms(log, index, index, term);

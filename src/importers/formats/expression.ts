@@ -1,8 +1,7 @@
 /**
- * Lines that no format knows, read with a regular expression of the user's own.
- * Its named groups say what is what. It is looked for again and again along a
- * line, so that `(?<node>S\d)|term (?<term>\d+)` finds both, in any order; of
- * each group the first find counts. docs/foreign-traces.md
+ * Parses logs in an unsupported format with a regular expression that the user supplies. The expression's named groups capture
+ * the node, term, role and so on. It is applied repeatedly along each line, so `(?<node>S\d)|term (?<term>\d+)` finds both values
+ * in either order. The first match of each group counts. See docs/foreign-traces.md.
  */
 import { nearest } from '../../base/nearest.ts';
 import type { Letter, LineFormat, LineReader, Recorder } from '../recorder.ts';
@@ -11,17 +10,19 @@ import { timeIn } from '../stamps.ts';
 import type { ReportedState } from '../foreignTrace.ts';
 import { kindOf, roleOf, typeOf } from './raftLine.ts';
 
+/** The group names that a user's regular expression may use. */
 export const expressionGroups = ['time', 'node', 'role', 'term', 'vote', 'commit', 'to', 'from', 'message'] as const;
 export type ExpressionGroup = (typeof expressionGroups)[number];
 
+/** The reason why a user's regular expression can't be used. */
 export type ExpressionFault =
-  /** `why`: the engine's own words. */
+  /** The expression has a syntax error. `why` is the JavaScript engine's message. */
   | { readonly fault: 'invalid'; readonly why: string }
   | { readonly fault: 'unknownGroup'; readonly group: string; readonly meant: string | null }
-  /** None of its groups tells anything of a node. */
+  /** The expression has no group other than `time` and `node`, so it can't capture any state. */
   | { readonly fault: 'noGroup' };
 
-/** A stretch of a line that a group has found. */
+/** The range of characters in a line that one named group matched. */
 export interface ExpressionFind {
   readonly group: ExpressionGroup;
   readonly from: number;
@@ -30,11 +31,11 @@ export interface ExpressionFind {
 
 type MatchedGroups = { [K in ExpressionGroup]?: string };
 
-/** What is wrong with an expression; null: it can be used. */
+/** Returns the problem with a user's regular expression, or null if it can be used. */
 export function faultIn(source: string): ExpressionFault | null {
   let groups: string[];
   try {
-    // An empty alternative always matches, and then names all groups.
+    // With an empty alternative added, the expression always matches, and the match lists all group names.
     groups = Object.keys(new RegExp(`${inThisDialect(source)}|`).exec('')?.groups ?? {});
   } catch (error) {
     return { fault: 'invalid', why: error instanceof Error ? error.message.replace(/^.*: /s, '') : '' };
@@ -44,21 +45,25 @@ export function faultIn(source: string): ExpressionFault | null {
   return groups.some((group) => group !== 'time' && group !== 'node') ? null : { fault: 'noGroup' };
 }
 
+/** A user's regular expression, compiled for extracting events from log lines. */
 export class LineExpression {
-  /** Lines that it has begun to read: whoever has to end it knows by this where it was. */
+  /** The number of lines that matching has started on. If the expression hangs, this identifies the line. */
   begun = 0;
   readonly #pattern: RegExp;
   readonly #groups: number;
   readonly #namesNodes: boolean;
 
-  /** @throws SyntaxError where `faultIn` finds one */
+  /** @throws SyntaxError if `source` isn't a valid regular expression; call `validateExpression` first */
   constructor(source: string) {
     this.#pattern = new RegExp(inThisDialect(source), 'dg');
     this.#groups = expressionGroups.filter((group) => source.includes(`<${group}>`)).length;
     this.#namesNodes = source.includes('<node>');
   }
 
-  /** The first find of each group; empty: the line tells nothing of a node. */
+  /**
+   * Returns the first match of each group. Returns an empty list if the line lacks the expected node, or has nothing but a node
+   * and a time.
+   */
   finds(line: string): readonly ExpressionFind[] {
     const finds = new Map<string, ExpressionFind>();
     this.#pattern.lastIndex = 0;
@@ -66,11 +71,11 @@ export class LineExpression {
       const match = this.#pattern.exec(line);
       if (match === null) break;
       for (const [group, place] of Object.entries(match.indices?.groups ?? {})) {
-        // Of a group that took no part there is no place, whatever its type says.
+        // The indices of a group that didn't take part in the match are undefined, despite their type.
         const [from, to] = (place as [number, number] | undefined) ?? [0, 0];
         if (to > from && !finds.has(group) && isGroup(group)) finds.set(group, { group, from, to });
       }
-      // What matches nothing matches it again at the same place.
+      // Advance past an empty match, which would otherwise repeat forever.
       if (match[0] === '') this.#pattern.lastIndex += 1;
     }
     const hasNode = !this.#namesNodes || finds.has('node');
@@ -78,7 +83,10 @@ export class LineExpression {
     return hasNode && tells ? [...finds.values()] : [];
   }
 
-  /** @param file a file whose lines name no node is of one node, which is called like the file */
+  /**
+   * Returns a log format that parses lines with this expression.
+   * @param file the file's name, which is used as the node's name if the expression has no `node` group
+   */
   format(file: string): LineFormat {
     const wordsOf = (line: string): MatchedGroups =>
       Object.fromEntries(this.finds(line).map(({ group, from, to }) => [group, line.slice(from, to)]));
@@ -107,7 +115,7 @@ function tell(record: Recorder, found: MatchedGroups, file: string): void {
     to: receiver,
     term: term ?? null,
     key: `${sender} ${receiver} ${message} ${term}`,
-    // Heartbeats of one term are all alike.
+    // All heartbeats of one term have the same key.
     isVague: true,
   });
   const sends = to === undefined || to === node ? [] : [letter(node, to)];
@@ -123,7 +131,7 @@ function isGroup(name: string): name is ExpressionGroup {
   return expressionGroups.includes(name as ExpressionGroup);
 }
 
-/** Python, Go and Rust write a named group as `(?P<name>`. */
+/** Converts named groups from the syntax of Python, Go and Rust, `(?P<name>`, to that of JavaScript. */
 function inThisDialect(source: string): string {
   return source.replaceAll('(?P<', '(?<');
 }

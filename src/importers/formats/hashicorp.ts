@@ -1,5 +1,8 @@
-// The log of hashicorp/raft, as Consul, Nomad and Vault print it. Who wrote a line, and whether a candidate only asks for
-// pre-votes, often stands further down or in another file. So lines are kept, and told once all files are read.
+// Parses the log output of hashicorp/raft, as Consul, Nomad and Vault print it, in text or JSON.
+//
+// A line often can't be interpreted on its own. A node logs its address only when its role changes, and votes name servers by id
+// rather than by address. Also, `entering candidate state` may start either an election or only a pre-vote, which only later
+// lines reveal. So the reader stores the lines first, and turns them into events after all files have been read.
 
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { ForeignEventKind } from '../foreignTrace.ts';
@@ -7,38 +10,38 @@ import { type JsonFields, nameOf, parseFields } from '../jsonFields.ts';
 import type { Gathered, LineReader, LogFormat, Recorder } from '../recorder.ts';
 import { type LogMs, type Stamp, stampAt } from '../stamps.ts';
 
-// The lines of hashicorp/raft, as text or JSON, and which node wrote each. A node says its address only where it changes its role.
-
+/** The text that hashicorp/raft logged in one line, split into the message and its key-value pairs. */
 export interface HashicorpMessage {
   readonly message: string;
-  /** For `valueIn`. */
+  /** The line's text or JSON object, in which `valueOfKey` looks up values. */
   readonly keys: string | JsonFields;
 }
 
+/** A stored line of hashicorp/raft, with its position and its source. */
 export interface HashicorpLine extends HashicorpMessage {
   readonly line: number;
   readonly time: LogMs | null;
   readonly origin: LineOrigin;
-  /** Its own, where the line says one that tells it from others. */
+  /** The logging node's own address, if the line has one that can identify it. */
   readonly address: string | undefined;
 }
 
-/** What one logger wrote under one name in one file. */
+/** The lines that one logger wrote under one writer name in one file. */
 export interface LineOrigin {
-  /** The file, without the number that rotation gave it. */
+  /** The file's path without its rotation number. */
   readonly path: string;
   readonly writer: string;
   readonly logger: string;
   readonly lines: HashicorpLine[];
 }
 
-/** `[INFO]  raft/raft.go:152: agent.server.raft: ` */
+/** Matches a prefix such as `[INFO] raft/raft.go:152: agent.server.raft: `. */
 const TEXT_SIGN = /\[(?:TRACE|DEBUG|INFO|WARN|ERROR|ERR)\] +(?:\S{1,200}\.go:\d+: )?((?:[\w-]+\.){0,8}raft): /;
 const JSON_SIGN = /"@module": ?"(?:[\w-]+\.){0,8}raft"/;
-/** The rest of a longer line is a list or an error that says nothing more. */
+/** Only this many characters of a line are examined. The rest would be a list or an error text that adds nothing. */
 const LOOKED_AT = 4000;
 
-/** null: another part of the program wrote the line. */
+/** Returns the Raft library's message in a log line, `half` if the line is malformed, or null if another part of the program wrote it. */
 function messageIn(text: string): (HashicorpMessage & { readonly logger: string }) | 'half' | null {
   if (text.startsWith('{')) {
     if (!JSON_SIGN.test(text)) return null;
@@ -49,7 +52,7 @@ function messageIn(text: string): (HashicorpMessage & { readonly logger: string 
   }
   const found = TEXT_SIGN.exec(text);
   if (found === null) return null;
-  // `message: key=value key="quoted"`; older versions have no keys.
+  // The form is `message: key=value key="quoted"`. Older versions log no keys.
   const all = text.slice(found.index + found[0].length, found.index + LOOKED_AT);
   const keys = all.search(/: [\w-]+=/);
   return { logger: found[1] ?? '', message: keys < 0 ? all : all.slice(0, keys), keys: all };
@@ -62,7 +65,7 @@ function valueIn({ keys: text }: HashicorpMessage, key: string): string | undefi
   return quoted ?? plain;
 }
 
-/** Every node may listen at these. */
+/** Matches wildcard addresses, which any node may listen on. */
 const ANY_ADDRESS = /^(?:\[::\]|0\.0\.0\.0|):\d+$/;
 const LOOPBACK = /^(?:127\.0\.0\.1|localhost|\[::1\]):/;
 
@@ -73,9 +76,12 @@ function ownAddress(text: string): string | undefined {
 
 const NAMES_SERVERS = /^(?:initial|updating|asking|entering f|pipelining|(?:pre-)?voting)/i;
 
-/** Who is who, by the lines of all files. Votes carry server IDs, and nodes are named by their addresses. */
+/**
+ * Works out which node wrote which lines, using the lines of all files. Nodes are named by their addresses, so it also maps the
+ * server ids in votes to addresses.
+ */
 class HashicorpNames {
-  /** One name for all origins that are one process's. */
+  /** The name of each source. Sources that belong to the same process share a name. */
   readonly #names = new Map<LineOrigin, string>();
   readonly #addresses = new Map<string, Set<string>>();
   readonly #nodeOfId = new Map<string, NodeId>();
@@ -108,23 +114,27 @@ class HashicorpNames {
     }
   }
 
-  /** null: it has the lines of several nodes. */
+  /** Returns the node that wrote a source's lines, or null if several nodes did. */
   nodeOf(origin: LineOrigin): NodeId | null {
     const name = this.#names.get(origin) ?? '';
     const [address = name, other] = this.#addresses.get(name) ?? [];
     return other === undefined ? address : null;
   }
 
-  /** Whether nothing but its file names it. */
+  /** Returns whether only the name of its file identifies a source. */
   isOnlyFile(origin: LineOrigin): boolean {
     return origin.writer === '' && !this.#addresses.has(this.#names.get(origin) ?? '');
   }
 
+  /** Returns the node that has this server id, or the id itself if that is unknown. */
   server(id: string): NodeId {
     return this.#nodeOfId.get(id) ?? id;
   }
 
-  /** The shortest name that no other origin has. Two that become leader at the very same time are copies of one log. */
+  /**
+   * Gives each source the shortest name that is unique. Two sources that become leader at exactly the same time are copies of one
+   * log, and share a name.
+   */
   #name(origins: readonly LineOrigin[]): void {
     const ways = ({ path, writer, logger }: LineOrigin): string[] => {
       const short = writer || path.replace(/^.*[\\/]/, '');
@@ -145,7 +155,7 @@ class HashicorpNames {
   }
 }
 
-/** The servers that a line names with both ID and address. */
+/** Returns the servers that a line names with both id and address. */
 function serversIn(line: HashicorpMessage): { readonly id: string; readonly address: string; readonly votes: boolean }[] {
   const { message } = line;
   if (/^(?:initial|updating) configuration/i.test(message)) {
@@ -180,7 +190,7 @@ function stampOf(line: string): Stamp | null {
   return stampAt(line, key === null ? 0 : key.index + key[0].length);
 }
 
-/** What the readers of files that were brought together have in common. */
+/** The state that the readers of all files in one import share. */
 interface AllOrigins {
   readonly origins: LineOrigin[];
   names?: HashicorpNames;
@@ -188,7 +198,7 @@ interface AllOrigins {
 const originsOf = new WeakMap<Gathered, AllOrigins>();
 
 const ENTERING = /entering (follower|candidate|leader) state/i;
-/** By default the next election can begin after this long, so the line of a later win's term may be missing. */
+/** With default settings, another election can start after this time. A later win may then belong to a term whose line is missing. */
 const ELECTION_MS = 5000;
 
 class HashicorpReader implements LineReader {
@@ -196,7 +206,7 @@ class HashicorpReader implements LineReader {
   readonly #all: AllOrigins;
   readonly #origins = new Map<string, LineOrigin>();
   #last: LineOrigin | undefined;
-  /** The election that a node is in. */
+  /** By node: the election in which it is a candidate. */
   readonly #standing = new Map<NodeId, { readonly term: Term; readonly time: number; readonly isPreVote: boolean }>();
 
   constructor(record: Recorder) {
@@ -260,7 +270,10 @@ class HashicorpReader implements LineReader {
     }
   }
 
-  /** A candidate says the term that it wants, a leader has the same one without saying it; a follower may be in a later one. */
+  /**
+   * Records a role change. A candidate logs its new term. A leader logs none, but has the term of its candidacy. A follower may
+   * be in any later term.
+   */
   #becomes(self: NodeId, role: string, line: HashicorpLine, isPreVote: boolean): void {
     const stood = this.#standing.get(self);
     const [term = null, time] = [termIn(line), line.time ?? 0];
@@ -290,7 +303,7 @@ class HashicorpReader implements LineReader {
       });
     } else if (kind === 'vote' || kind === 'send' || kind === 'tally' || message === 'pre-vote denied') this.#campaigns(self, kind, line);
     else {
-      // The term in any other line may be a request's or a snapshot's.
+      // The term in any other line may belong to a request or a snapshot.
       const term = /newer term(?: discovered|, falling back)|^duplicate requestvote for same term/i.test(message)
         ? termIn(line)
         : undefined;
@@ -304,7 +317,7 @@ class HashicorpReader implements LineReader {
     const hasBegun = message.startsWith('pre-vote successful');
     const isPreVote = !hasBegun && message.includes('pre-vot');
     const term = termIn(line);
-    // The term in a pre-vote's line is the one that the node would stand in.
+    // A pre-vote line has the term that the node would use for its election, not its current term.
     const isOwn = term !== undefined && !isPreVote;
     if (isOwn) this.#standing.set(self, { term, time: line.time ?? 0, isPreVote });
     const says = !isOwn ? {} : hasBegun || stood?.isPreVote === true ? { term, role: 'candidate' as const } : { term };
@@ -328,7 +341,7 @@ class HashicorpReader implements LineReader {
   }
 }
 
-/** The first that fits. */
+/** Patterns for the kinds of event. The first match wins. */
 const kinds: readonly (readonly [RegExp, ForeignEventKind])[] = [
   [/^failed to (?:contact|heartbeat|append|make|pipeline)/i, 'note'],
   [/^initial configuration/i, 'start'],
@@ -352,7 +365,10 @@ function termIn(line: HashicorpLine): Term | undefined {
   return text === undefined || !/^\d{1,15}$/.test(text) ? undefined : Number(text);
 }
 
-/** The lines `entering candidate state` after which a node only asks for pre-votes: it says so, or it wants the same term again. */
+/**
+ * Returns the `entering candidate state` lines that start only a pre-vote. A pre-vote is recognised from lines that mention it,
+ * or from the node proposing the same term again.
+ */
 function preVoteRounds(lines: readonly HashicorpLine[]): ReadonlySet<HashicorpLine> {
   const asking = new Set<HashicorpLine>();
   let round: HashicorpLine | undefined;
@@ -373,18 +389,21 @@ function preVoteRounds(lines: readonly HashicorpLine[]): ReadonlySet<HashicorpLi
   return asking;
 }
 
-/** The lines `election won` that aren't followed by `entering leader state`, because the log was cut or filtered. */
+/** Returns the `election won` lines that aren't followed by `entering leader state`, because the log was truncated or filtered. */
 function unconfirmedWins(lines: readonly HashicorpLine[]): ReadonlySet<HashicorpLine> {
   const isWin = ({ message }: HashicorpLine): boolean => /^election won/i.test(message);
   const roles = lines.filter((line) => isWin(line) || ENTERING.test(line.message));
-  // A log store may swap two lines with the same time.
+  // A log store may swap two lines that have the same timestamp.
   const confirms = (line: HashicorpLine | undefined): boolean => /entering leader/i.test(line?.message ?? '');
   return new Set(
     roles.filter((line, i) => isWin(line) && !confirms(roles[i + 1]) && !(roles[i - 1]?.time === line.time && confirms(roles[i - 1]))),
   );
 }
 
-/** Lines of several nodes with nothing before them. One without an address is shown with its neighbour, and proves nothing. */
+/**
+ * Divides the lines of several nodes that have no writer prefix. A line without an address is assigned to the node of a
+ * neighbouring line, but only for display: the checks ignore it.
+ */
 function byNearestAddress(lines: readonly HashicorpLine[]): ReadonlyMap<NodeId, readonly HashicorpLine[]> {
   const nodes = new Map<NodeId, HashicorpLine[]>();
   let above = lines.find(({ address }) => address !== undefined)?.address;
@@ -397,7 +416,7 @@ function byNearestAddress(lines: readonly HashicorpLine[]): ReadonlyMap<NodeId, 
   return nodes;
 }
 
-/** By the name of the logger, else by the port that each has by default. */
+/** Guesses the product from the name of the logger, or else from the product's default port. */
 function productOf(logger: string, address: string): string | undefined {
   const products = [
     ['Consul', /(?:server|consul)\.raft$/, ':8300'],
@@ -405,6 +424,6 @@ function productOf(logger: string, address: string): string | undefined {
     ['Vault', /(?:storage|ha)\.raft$/, ':8201'],
   ] as const;
   const known = (products.find(([, sign]) => sign.test(logger)) ?? products.find(([, , port]) => address.endsWith(port)))?.[0];
-  // A number in a logger's name counts nodes, as in tests.
+  // A logger name with a digit identifies a node, as in tests, and not a product.
   return known ?? (/^\D+\.raft$/.test(logger) ? logger : undefined);
 }

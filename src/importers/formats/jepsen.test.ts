@@ -1,4 +1,4 @@
-// Jepsen histories: every layout gives the same operations and verdicts, and nothing is skipped silently.
+// Tests that every layout of a Jepsen history gives the same operations and verdicts, and that nothing is skipped without a warning.
 import { describe, expect, it } from 'vitest';
 import type { CheckVerdict } from '../checks/checkVerdict.ts';
 import { readTexts, verdictOf } from '../read.testkit.ts';

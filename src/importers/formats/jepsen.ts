@@ -1,4 +1,5 @@
-// Histories of Jepsen and Maelstrom: invocations and completions, as lines of text or as maps in any layout.
+// Parses the client histories of Jepsen and Maelstrom, and pairs each invocation with its completion. A history can consist of
+// text lines, or of EDN or JSON maps in any layout.
 
 import type { Instant } from '../foreignTrace.ts';
 import type { LineReader, LogFormat, Recorder } from '../recorder.ts';
@@ -21,14 +22,14 @@ export const jepsen: LogFormat = {
   stampOf,
 };
 
-/** `4 :invoke :cas [1 2]`. A map without commas has such words too. */
+/** Matches a text line such as `4 :invoke :cas [1 2]`. The lookahead excludes maps without commas, which have similar words. */
 const TEXT = /(?<!\S)(\d+|:(?!(?:type|value|f|error)\s)[\w-]+)\s+:(invoke|ok|fail|info)\s+:([\w-]+)\s*/;
-/** Whatever has this outside of a map was an operation once. */
+/** Matches the fragments of a damaged operation in the text outside a map. */
 const REMAINS = /:(?:invoke|ok|fail|info),?\s+:[a-z]|:type\s+:(?:invoke|ok|fail|info)\b|:process \d|^\d+\s+:(?:i|o|f)/;
 const BEGINS_MAP = /^[[(]?(?:#[\w.]+ ?)?\{/;
 const NEXT_MAP = /\{ {0,8}(?:[:"]|$)/g;
 const HAS_TYPE = /:type\s+:(?:invoke|ok|fail|info)\b|"type": ?"(?:invoke|ok|fail|info)"/;
-/** A test's log ends with its analysis, which quotes operations. */
+/** Matches the start of the analysis at the end of a test's log, which quotes operations. */
 const ANALYSIS = /:valid\?|Analy[sz]/;
 const TYPES: ReadonlySet<string> = new Set([':invoke', ':ok', ':fail', ':info']);
 const OPERATION_KEYS: ReadonlySet<string> = new Set([':process', ':type', ':f', ':index', ':time', ':value']);
@@ -39,13 +40,13 @@ function stampOf(line: string): Stamp | null {
   return stampAt(line, line.startsWith('INFO [') ? 6 : 0);
 }
 
-/** Whether a file that begins so has several operations in its first line. */
+/** Returns whether `head`, the start of a file, is a Jepsen history with several operations on its first line. */
 export function isHistoryOnOneLine(head: string): boolean {
   const [first = ''] = head.trimStart().split('\n', 1);
   return BEGINS_MAP.test(first) && first.includes('invoke') && first.split(HAS_TYPE).length > 2;
 }
 
-/** The same text with each map on a line of its own, since the page draws operations over their lines. */
+/** Splits a history so that each operation is on its own line, because the page positions operations by line number. */
 export function historyLines(text: string): string[] {
   const stringOrGap = /"[^"\\]*(?:\\.[^"\\]*)*"?|\}[ ,]*(?=(?:#[\w.]+ ?)?\{)/g;
   return text
@@ -60,9 +61,9 @@ class JepsenReader implements LineReader {
   readonly #open = new Map<string, JepsenPair>();
   readonly #seen = new Set<string>();
   readonly #maps = new EdnReader();
-  /** The line in which the open map began. */
+  /** The line on which the unclosed map started. */
   #mapLine = 0;
-  /** The open map has a line that looks like an operation's. */
+  /** True if a line of the unclosed map looks like part of an operation. */
   #mapHasType = false;
   #first: Instant | null = null;
   #last: Instant | null = null;
@@ -78,7 +79,7 @@ class JepsenReader implements LineReader {
     if (plain !== null && text.lastIndexOf('{:', plain.index) < 0) return this.#textLine(text, plain);
     if (!this.#isText) return this.#mapsIn(text);
     this.#isAnalysis ||= ANALYSIS.test(text);
-    // Warnings quote operations too, but not at the beginning of a line.
+    // Warnings also quote operations, but not at the start of a line.
     const isOperation = text.includes('{:') ? BEGINS_MAP.test(text) && HAS_TYPE.test(text) : REMAINS.test(text);
     if (isOperation && !this.#isAnalysis) this.#record.half();
   }
@@ -100,10 +101,10 @@ class JepsenReader implements LineReader {
     this.#add({ process, type, f, value, hasError: rest !== '' }, this.#record.line, this.#record.stamp, undefined);
   }
 
-  /** What stands between maps is skipped, so a history may be a vector, a list, or one map after another. */
+  /** Parses the maps in a line. Text between maps is skipped, so a history may be a vector, a list or a plain sequence of maps. */
   #mapsIn(text: string): void {
     const maps = this.#maps;
-    // A new operation inside an operation means that the one before was cut off.
+    // If an operation starts inside another, the earlier one was truncated.
     if (this.#isInOperation && BEGINS_MAP.test(text) && HAS_TYPE.test(text) && text.includes('process')) this.#dropOpenMap();
     const isHistory = (): boolean => maps.depth === 1 && keywordOf(maps.outermost?.at(-1)) === ':history';
     const hasType = HAS_TYPE.test(text);
@@ -160,7 +161,7 @@ class JepsenReader implements LineReader {
     const isNew = !this.#seen.has(process);
     this.#seen.add(process);
     const asked = this.#open.get(process);
-    // The nemesis, and others that only report and aren't clients.
+    // Skip the nemesis (Jepsen's fault injector), and other processes that only report and aren't clients.
     if (process === ':nemesis' || (process.startsWith(':') && type === 'info' && asked === undefined)) return;
     record.at(stamp, process);
     record.tellsSomething();
@@ -169,12 +170,12 @@ class JepsenReader implements LineReader {
     this.#first ??= { ...now, nth: -1 };
     this.#open.delete(process);
     if (type === 'invoke') {
-      // A process does one thing at a time: what was open got no answer.
+      // A process runs one operation at a time, so any operation that it still had open stays unanswered.
       const pair = { client: process, request: entry, asked: now, completion: null };
       this.#open.set(process, pair);
       this.#pairs.push(pair);
     } else if (isNew && record.beginning !== 'there') {
-      // It was asked before the first line.
+      // The operation was invoked before the file's first line.
       record.beginning = 'missing';
       this.#pairs.push({ client: process, request: null, asked: this.#first, completion: { entry, at: now } });
     } else if (asked?.request?.f === f) asked.completion = { entry, at: now };

@@ -1,22 +1,25 @@
-// What the values of a Jepsen history mean. A test of one register writes `value`, or `[old new]` for a compare-and-set.
-// Tests of many keys put `[key …]` around that, and Jepsen's etcd test puts `[version …]` in between, with nil for the
-// version in requests. Which of these a history has is told from all its requests.
+// Converts the invocations and completions of a Jepsen history to register operations, by interpreting their values.
+//
+// A test of a single register logs `value`, or `[old new]` for a compare-and-set. A test of many keys wraps that in `[key …]`.
+// Jepsen's etcd test adds `[version …]` in between, with nil as the version in requests. The layout of a history is inferred from
+// all its requests together.
 
 import type { ClientCall, ForeignOperation, Instant } from '../foreignTrace.ts';
 import { type Edn, ednText, isList } from './edn.ts';
 
-/** An invocation or a completion. */
+/** One entry of a Jepsen history: an invocation or a completion. `f` is Jepsen's name for the operation, such as `read` or `cas`. */
 export interface JepsenEntry {
   readonly type: string;
   readonly f: string;
   readonly value: Edn;
-  /** It says why it failed, and so nothing of what was held. */
+  /** True if the entry gives an error. A compare-and-set that failed with an error reveals nothing about the register's value. */
   readonly hasError: boolean;
 }
 
+/** An invocation from a Jepsen history, paired with its completion. */
 export interface JepsenPair {
   readonly client: string;
-  /** null: it was made before the first line. */
+  /** Null if the operation was invoked before the file's first line. */
   readonly request: JepsenEntry | null;
   readonly asked: Instant;
   completion: { readonly entry: JepsenEntry; readonly at: Instant } | null;
@@ -27,13 +30,14 @@ interface ValueLayout {
   readonly hasVersions: boolean;
 }
 
-/** A value without its layout. `key` is empty where it has none. */
+/** A value split into its key, version and payload. `key` is empty if the value has none. */
 interface ValueParts {
   readonly key: string;
   readonly version: number | undefined;
   readonly value: Edn;
 }
 
+/** Converts all paired entries of one Jepsen history to client operations. */
 export function operationsOf(pairs: readonly JepsenPair[]): ForeignOperation[] {
   const layout = layoutOf(pairs.flatMap(({ request }) => request ?? []));
   return pairs.flatMap((pair) => operationOf(pair, layout) ?? []);
@@ -46,7 +50,7 @@ function isPair(value: Edn | undefined): value is readonly [Edn, Edn] {
 function layoutOf(requests: readonly JepsenEntry[]): ValueLayout {
   const lacksVersion = (f: string, value: Edn): boolean => isPair(value) && value[0] === null && (f !== 'cas' || isPair(value[1]));
   if (requests.some(({ f, value }) => lacksVersion(f, value))) return { hasKeys: false, hasVersions: true };
-  // A read has to name its key. Where reads name none, pairs are the register's own values.
+  // In a test of many keys, a read must name its key. If no read does, pairs are just values of the register.
   const namesKey = ({ f, value }: JepsenEntry): boolean =>
     isPair(value) && (f === 'read' || (f === 'cas' && !isList(value[0]) && isPair(value[1])));
   const hasKeys = requests.some(namesKey) || !requests.some(({ f }) => f === 'read');
@@ -60,12 +64,12 @@ function partsOf({ f, value: whole }: JepsenEntry, { hasKeys, hasVersions }: Val
   return { key, version: typeof version === 'number' ? version : undefined, value };
 }
 
-/** `:timed-out` in the place of a value says why an operation failed. */
+/** Returns whether the entry has a failure reason, such as `:timed-out`, in place of a value. */
 function isReason({ type, value }: JepsenEntry): boolean {
   return type !== 'ok' && typeof value === 'string' && value.startsWith(':');
 }
 
-/** null: nothing says what it was. */
+/** Converts one pair. Returns null if neither entry reveals what the operation was. */
 function operationOf({ client, request, asked, completion }: JepsenPair, layout: ValueLayout): ForeignOperation | null {
   const entry = request ?? completion?.entry;
   if (entry === undefined || (request === null && isReason(entry))) return null;

@@ -1,8 +1,7 @@
 /**
- * What students of MIT's 6.5840 print, by the convention of a much-read article:
- * `008258 VOTE S1 <- S0 Got vote`: time in tenths of a millisecond, topic, who
- * acts, and then whatever somebody wrote. Only plain phrases are understood; all
- * else is a note. Each test of the lab is a cluster of its own.
+ * Parses the debug output that students of MIT's course 6.5840 commonly print, following a popular article. A line such as
+ * `008258 VOTE S1 <- S0 Got vote` has the time in tenths of a millisecond, a topic, the acting node and free text. Only common
+ * phrases in the text are interpreted, and other lines become notes. Each test of the lab becomes a separate cluster.
  */
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { Letter, LineReader, LogFormat, Recorder } from '../recorder.ts';
@@ -40,7 +39,7 @@ class LabReader implements LineReader {
       this.#tell(topic, node, rest);
     } else if (/^Test(?: \(\w+\))?:/.test(text)) {
       this.#tests += 1;
-      // The same test may be run many times over.
+      // Each test restarts the clock. The title is numbered because the same test may run many times.
       this.#record.restartClock();
       this.#record.group(`${this.#tests}. ${TEST.exec(text)?.[1] ?? text}`);
     } else if (/^\s*\.\.\. Passed/.test(text)) this.#record.passed(true);
@@ -62,14 +61,17 @@ class LabReader implements LineReader {
   }
 }
 
-/** `at T3`, `T:3`, `term 3`, `term: 3`; undefined when a line names several, as nobody knows which is the node’s own. */
+/**
+ * Extracts a term written as `at T3`, `T:3`, `term 3` or `term: 3`. Returns undefined if the line names several terms, since it
+ * is unclear which is the node's own.
+ */
 function termIn(text: string): Term | undefined {
   const terms = new Set(Array.from(text.matchAll(/\b(?:T:? ?|term[:= ]+)(\d{1,9})\b/gi), ([, term]) => Number(term)));
   const [term] = terms;
   return terms.size === 1 ? term : undefined;
 }
 
-/** Only what it becomes, not what it is said to be by others. */
+/** Extracts the role that the node says it is changing to. Other mentions of a role are ignored. */
 function roleIn(text: string): 'follower' | 'candidate' | 'leader' | undefined {
   const word =
     /\b(?:convert(?:ing|ed)? to|becom(?:es|ing)|became|become|turn(?:ed|ing)? into|now|to) (?:an? |the )?(follower|candidate|leader)\b/i
@@ -85,7 +87,7 @@ function voteOf(
   term: Term | undefined,
 ): [ForeignEventKind, ReportedState, { sends?: Letter[]; receives?: Letter }] {
   const reply = { type: 'RequestVoteReply', term: term ?? null, granted: true } as const;
-  // Other lines may name the receiver's term or none, so that an arrival can't be matched by it.
+  // Either line may have the receiver's term or no term, so the key doesn't reliably identify a message.
   const key = (from: NodeId, to: NodeId): { key: string; isVague: true } => ({ key: `vote ${from} ${to} ${term}`, isVague: true });
   if (/\bgrant(?:s|ed|ing)?\b/i.test(text) && !/\b(?:not|den(?:y|ies|ied))\b/i.test(text) && !text.startsWith('<-')) {
     return [

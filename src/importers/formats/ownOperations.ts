@@ -1,4 +1,4 @@
-// What clients of our own runs asked and heard, from the requests of a full trace.
+// Extracts the client operations from one of the playground's own full traces, so that they can be checked for linearizability.
 
 import { type CallAnswer, type DictCall, dictModel, stateOfValue } from '../../checking/linearizability/objectModel.ts';
 import type { ForeignOperation, Instant } from '../foreignTrace.ts';
@@ -7,13 +7,16 @@ import type { Recorder } from '../recorder.ts';
 
 type OpenDictCall = Pick<ForeignOperation, 'client' | 'key' | 'asked'> & { readonly call: DictCall };
 
-/** Reads the lines of a trace in order. */
+/**
+ * Collects the client operations of a playground trace. Call `begin` with the first line, `add` with every line in order, and
+ * then `end`.
+ */
 export class OwnOperations {
   readonly #record: Recorder;
   readonly #open = new Map<string, OpenDictCall>();
   readonly #done = new Set<string>();
   readonly #closed: ForeignOperation[] = [];
-  /** The keys that clients have asked about. What the run began with matters only for these. */
+  /** The keys that clients have accessed. The run's initial entries matter only for these keys. */
   readonly #keys = new Set<string>();
 
   constructor(record: Recorder) {
@@ -21,8 +24,8 @@ export class OwnOperations {
   }
 
   /**
-   * Entries that the run begins with were asked for earlier, and nobody hears their answers. The committed ones have
-   * taken effect in their order, and the others may do so later.
+   * Turns the log entries that the run starts with into earlier operations, whose responses no client sees. The committed ones
+   * have taken effect in log order, and the others may take effect later.
    */
   begin(first: JsonFields): void {
     if (first['kind'] !== 'start') {
@@ -70,7 +73,7 @@ export class OwnOperations {
   #add(request: JsonFields, { call, key }: { readonly call: DictCall; readonly key: string }): void {
     const command = fieldsOf(request['command']);
     const client = nameOf(command?.['client']);
-    // The same command of a session is one operation, however often it is sent: it ends with the first `ok`.
+    // All retries of a session's command are one operation, which ends with the first `ok`.
     const id = sessionOf(command) ?? `#${countOf(request['id'])}`;
     if (this.#done.has(id)) return;
     this.#keys.add(key);
@@ -78,7 +81,7 @@ export class OwnOperations {
     this.#open.set(id, open);
     const { status } = request;
     if (status === 'ok') this.#close(id, open, this.#now, 'ok', answerOf(call, request['result']));
-    // An earlier or later try of the same command may still take effect.
+    // A failure ends the operation only without a session. With one, an earlier or later retry may still take effect.
     else if (status === 'refused' && client === undefined) this.#close(id, open, this.#now, 'refused', null);
     else if (status === 'unknown' && client === undefined) this.#close(id, open, this.#now, 'unknown', null);
   }
@@ -101,13 +104,13 @@ export class OwnOperations {
   }
 }
 
-/** undefined: the command belongs to no session. */
+/** Returns an id made of the command's client and sequence number, or undefined if the command has no session. */
 function sessionOf(command: JsonFields | undefined): string | undefined {
   const client = nameOf(command?.['client']);
   return client === undefined ? undefined : `${client} ${countOf(command?.['seq'])}`;
 }
 
-/** null: nothing that has to be linearizable, or nothing that is known. */
+/** Converts a request to a dictionary call. Returns null if the request is unknown or needn't be linearizable, like a local read. */
 function callOf(request: JsonFields): { readonly call: DictCall; readonly key: string } | null {
   const read = nameOf(request['key']);
   if (request['op'] === 'read') return read === undefined || request['mode'] === 'local' ? null : { call: { read }, key: read };

@@ -1,4 +1,5 @@
-// Our own trace, one event a line, as `--trace` writes it; with `--full` it has all that a node is. docs/trace-format.md
+// Parses the playground's own trace files, which `--trace` writes with one JSON event per line. With `--full`, each line also has
+// the complete node states. See docs/trace-format.md.
 
 import type { NodeId, Role } from '../../raft/types.ts';
 import { TraceStates } from '../checks/traceStates.ts';
@@ -34,10 +35,10 @@ const roles: ReadonlySet<string> = new Set<Role>(['follower', 'preCandidate', 'c
 class PlaygroundReader implements LineReader {
   readonly #record: Recorder;
   readonly #logs = new WholeLogs();
-  /** What each node was when a line last said so, as text, so that only changes are told. */
+  /** By node: its last state as a string, so that only changes produce an event. */
   readonly #last = new Map<NodeId, string>();
   readonly #isUp = new Map<NodeId, boolean>();
-  /** Of each copy the message that was sent. */
+  /** Maps the id of a duplicated message to the id of the original. */
   readonly #originals = new Map<number, number>();
   readonly #operations: OwnOperations;
   readonly #states = new TraceStates();
@@ -63,7 +64,7 @@ class PlaygroundReader implements LineReader {
     this.#lastId = id;
     this.#operations.add(line);
     const acting = nameOf(line['node']) ?? nameOf(fieldsOf(line['command'])?.['node']);
-    // What a command does to the network is no node's: but copies are remembered.
+    // A command that acts on the network belongs to no node, but the duplicates that it creates must be remembered.
     if (acting === undefined) for (const envelope of listOf(line['sent'])) this.#letterOf(envelope);
     const nodes = Object.entries(fieldsOf(line['nodes']) ?? {});
     if (acting !== undefined && !nodes.some(([id]) => id === acting)) this.#tell(acting, line, {});
@@ -78,7 +79,7 @@ class PlaygroundReader implements LineReader {
     this.#record.gathered.stateFindings.push(...this.#states.findings);
   }
 
-  /** `line`: this node acted in it. Others are told of only when they changed. */
+  /** Records a node's state. `line` is set if this node acted in the event. Any other node gets an event only if its state changed. */
   #node(id: NodeId, state: JsonFields, line: JsonFields | null): void {
     const role = nameOf(state['role']);
     const isUp = state['up'] !== false;
@@ -95,7 +96,7 @@ class PlaygroundReader implements LineReader {
     };
     const snapshot = countOf(state['snapshotIndex']) ?? 0;
     const terms = listOf(state['logTerms']).map((term) => countOf(term) ?? null);
-    // Of what is compacted the last term is known.
+    // Of the compacted entries, only the last one's term is known.
     const log =
       snapshot === 0 ? this.#logs.changed(id, terms) : this.#logs.changed(id, [countOf(state['snapshotTerm']) ?? null, ...terms], snapshot);
     const text = JSON.stringify([says, isUp, log.last]);
@@ -110,7 +111,7 @@ class PlaygroundReader implements LineReader {
 
   #tell(id: NodeId, line: JsonFields | null, says: ReportedState): void {
     const sends = listOf(line?.['sent']).flatMap((envelope) => this.#letterOf(envelope) ?? []);
-    // A trace without --full doesn't say whether a message was handled, but only a delivery handles one.
+    // A trace without `--full` doesn't say whether a message was handled, but only a `deliver` event can handle one.
     const arrived = line?.['kind'] === 'deliver' ? this.#letterOf(line['message']) : null;
     this.#record.tell(id, kindOf(line, says), says, { sends, ...(arrived === null ? {} : { receives: arrived }) });
   }
@@ -121,7 +122,7 @@ class PlaygroundReader implements LineReader {
     const id = countOf(outer?.['id']);
     const [type, from, to] = [message?.['type'], message?.['from'], message?.['to']].map(nameOf);
     if (id === undefined || from === undefined || to === undefined) return null;
-    // The network may double a message: its copies were sent when it was.
+    // The network can duplicate a message. All copies share the original's send.
     const copied = countOf(outer?.['copyOf']);
     const original = copied === undefined ? id : (this.#originals.get(copied) ?? copied);
     if (copied !== undefined) this.#originals.set(id, original);

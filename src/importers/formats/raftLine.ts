@@ -1,4 +1,7 @@
-/** Our own line for anybody's program: `@raft {…}` with whatever stands before it. docs/foreign-traces.md */
+/**
+ * Parses `@raft {…}` lines, the JSON log format that the playground defines for use by any Raft implementation. Text before
+ * `@raft` is ignored. See docs/foreign-traces.md.
+ */
 import type { NodeId, Role } from '../../raft/types.ts';
 import type { ForeignEventDraft, Letter, LineReader, LogFormat, Recorder } from '../recorder.ts';
 import { countOf, fieldsOf, type JsonFields, known, listOf, nameOf, numberOf, parseFields } from '../jsonFields.ts';
@@ -7,6 +10,7 @@ import { WholeLogs } from '../known.ts';
 
 const SIGN = /@raft\s*(?=\{)/;
 
+/** The playground's own `@raft {…}` line format, for use by any Raft implementation. */
 export const raftLine: LogFormat = {
   id: 'raftLine',
   sign: /@raft\s*\{/,
@@ -17,7 +21,7 @@ export const raftLine: LogFormat = {
   },
 };
 
-/** undefined: it's no `@raft` line; null: it is one, and can't be read. */
+/** Parses the JSON of an `@raft` line. Returns undefined if the line isn't one, and null if it is malformed. */
 function fieldsIn(text: string): JsonFields | null | undefined {
   const sign = SIGN.exec(text);
   if (sign === null) return /@raft\s*$/.test(text.slice(-10)) ? null : undefined;
@@ -28,7 +32,7 @@ class RaftLineReader implements LineReader {
   readonly #record: Recorder;
   readonly #logs = new WholeLogs();
   readonly #seen = new Set<NodeId>();
-  /** The lines with `start` that are their node's first in this file. */
+  /** By node: its first event in this file, if that line has `start`. */
   readonly #firstStarts = new Map<NodeId, ForeignEventDraft>();
 
   constructor(record: Recorder) {
@@ -69,21 +73,21 @@ class RaftLineReader implements LineReader {
     if (isStart) this.#firstStarts.set(node, event);
   }
 
-  /** Where each process writes a file of its own, a first line is a restart. */
+  /** Marks a node's first `start` line as a process start if the node has several files, since each process then wrote its own file. */
   end(): void {
     for (const [node, event] of this.#firstStarts) if ((this.#record.gathered.about(node).files ?? 0) > 1) event.kind = 'start';
   }
 }
 
 const STATE_FIELDS = ['role', 'term', 'vote', 'commit', 'log'] as const;
-/** How programs say that they haven't voted. */
+/** The values that programs use for "not voted". */
 const NO_VOTE: ReadonlySet<unknown> = new Set([null, -1, '']);
 
 function isGiven(value: unknown): boolean {
   return value !== undefined && value !== null;
 }
 
-/** What a line is shown as that tells several things. */
+/** Chooses a single event kind for a line that reports several things. A receive takes priority, then a send, then state changes. */
 export function kindOf(says: ReportedState, sends: readonly Letter[], arrived: Letter | null): ForeignEventKind {
   if (arrived !== null) return 'receive';
   if (sends.length > 0) return 'send';
@@ -93,7 +97,7 @@ export function kindOf(says: ReportedState, sends: readonly Letter[], arrived: L
   return says.log === undefined ? 'note' : 'log';
 }
 
-/** Whatever case a program writes its roles in. */
+/** Parses the name of a role, ignoring case and punctuation. Returns undefined if it isn't a role. */
 export function roleOf(value: unknown): Role | undefined {
   const word = nameOf(value)
     ?.toLowerCase()
@@ -102,7 +106,7 @@ export function roleOf(value: unknown): Role | undefined {
   return word === 'follower' || word === 'candidate' || word === 'leader' || word === 'learner' ? word : undefined;
 }
 
-/** Whatever case a program writes them in. */
+/** Parses the name of a message type, ignoring case. Returns `other` for an unknown name. */
 export function typeOf(name: string): ForeignMessageType {
   return types[name.toLowerCase()] ?? 'other';
 }
@@ -119,7 +123,10 @@ const types: Readonly<Record<string, ForeignMessageType>> = {
   timeoutnow: 'TimeoutNow',
 };
 
-/** `{"type": …, "to" | "from": …}` and whatever else tells it from others: with `id` only that does. */
+/**
+ * Builds a message endpoint from `{"type": …, "to" | "from": …}`. The message is identified by its `id` if it has one, and
+ * otherwise by all its other fields.
+ */
 function letterOf(value: unknown, node: NodeId, isSent: boolean): Letter | null {
   const message: JsonFields | undefined = fieldsOf(value);
   const other = nameOf(message?.[isSent ? 'to' : 'from']);

@@ -1,18 +1,22 @@
-/** The signs of one cluster in the order of time, and when each member wrote anything at all. */
+/**
+ * Indexes one cluster's evidence about lost leaders by kind, member and time, so that the cause rules can ask questions such as
+ * "did n2 log a slow sync in these ten seconds?". It also knows when each member logged any line at all, because silence can be
+ * evidence too.
+ */
 import type { LogMs } from '../stamps.ts';
 import type { EvidenceLine, LeaderReport, LoggedProgram, LogStatement, ReportedMember, StatementKind } from './leaderReport.ts';
 import type { LineSign, SignKind } from './signs.ts';
 
-/** A line by a member. `at` is the earliest that it can have been written, `latest` the latest. */
+/** A log line that the member `by` wrote. Timestamps can be coarse, so the real time is somewhere from `at` to `latest`. */
 export interface MemberLine extends EvidenceLine {
   readonly by: string;
   readonly latest: LogMs;
 }
 
-/** `peer` is a member's name here. */
+/** A piece of evidence with its line, time and author. Here `peer` has been resolved to a member's name. */
 export interface MemberSign extends LineSign, MemberLine {}
 
-/** One writer's lines that have a stamp, by rising time. */
+/** The timestamped lines of one writer in one file, as parallel arrays sorted by time. `slacks` has each time's uncertainty in ms. */
 export interface WrittenLines {
   readonly file: number;
   readonly lines: readonly number[];
@@ -20,22 +24,23 @@ export interface WrittenLines {
   readonly slacks: readonly number[];
 }
 
+/** The data from which an `EvidenceIndex` is built: one cluster's members, its evidence, and facts about its logs. */
 export interface ChronicleParts {
   readonly program: LoggedProgram;
   readonly isHashicorp: boolean;
   readonly isTimed: boolean;
   readonly isUtc: boolean;
-  /** How many voters the lines list last; 0: they list none. */
+  /** The number of voters in the last logged configuration, or 0 if none was logged. */
   readonly listedVoters: number;
-  /** Members whose log doesn't look filtered. Only their silence is evidence. */
+  /** The members whose logs don't look filtered. Only for these is the absence of a line evidence. */
   readonly unfiltered: ReadonlySet<string>;
   readonly members: readonly ReportedMember[];
-  /** By rising time. */
+  /** All evidence, sorted by time. */
   readonly signs: readonly MemberSign[];
   readonly written: ReadonlyMap<string, readonly WrittenLines[]>;
 }
 
-/** Signs of one kind. A search through `times` alone is several times quicker than one through the signs. */
+/** The evidence of one kind. `times` is a lazy copy of its times, which is several times faster to search than the objects. */
 interface TimedSigns {
   readonly signs: MemberSign[];
   times: readonly LogMs[] | undefined;
@@ -48,20 +53,21 @@ interface TermLines {
   last: MemberSign;
 }
 
-/** A flood of one kind of line says no more than its two ends. */
+/** The maximum number of matches of one kind that a query returns. In a flood of similar lines, only the first and last ones matter. */
 export const FLOOD = 400;
 const LINES_SHOWN = 3;
 
+/** Answers time-range queries about one cluster's evidence, and knows or estimates the cluster's election timeout. */
 export class Chronicle {
   readonly parts: ChronicleParts;
   readonly electionTimeout: LeaderReport['electionTimeout'];
   readonly from: LogMs;
   readonly until: LogMs;
-  /** By writer, and under undefined those of all. */
+  /** The evidence by member and kind. The key `undefined` holds that of all members. */
   readonly #lists = new Map<string | undefined, Map<SignKind, TimedSigns>>();
-  /** By the member that they name. Few answers need these, so each list is made when it's first asked for. */
+  /** The evidence by kind and by the member that it mentions. Few queries need this, so it is built lazily for each kind. */
   readonly #byPeer = new Map<SignKind, Map<string | undefined, MemberSign[]>>();
-  /** By rising term. */
+  /** Sorted by term, and built lazily. */
   #terms: readonly TermLines[] | undefined;
 
   constructor(parts: ChronicleParts) {
@@ -83,7 +89,10 @@ export class Chronicle {
     if (lists.get(sign.kind)?.signs.push(sign) === undefined) lists.set(sign.kind, { signs: [sign], times: undefined });
   }
 
-  /** hashicorp's leader complains when its lease is over, and that is half the timeout. */
+  /**
+   * Estimates the election timeout if no line states it. A hashicorp/raft leader logs "failed to contact" when its lease expires,
+   * which takes half the timeout. Otherwise the product's default is used.
+   */
   #usualTimeout(): number {
     const { program, isHashicorp } = this.parts;
     if (!isHashicorp) return program === 'tikv' ? 10_000 : 1000;
@@ -92,11 +101,15 @@ export class Chronicle {
     return lease <= 2600 ? Math.max(100, Math.floor(lease / 50) * 100) : usual;
   }
 
+  /** Returns all evidence of one kind in time order, from the member `by` or else from all members. */
   all(kind: SignKind, by?: string): readonly MemberSign[] {
     return this.#lists.get(by)?.get(kind)?.signs ?? [];
   }
 
-  /** Signs that may have been written between two times, by one member or by any. */
+  /**
+   * Returns the evidence of these kinds that may have been logged between two times, by the member `by` or else by any member. Of
+   * a flood of one kind, only the two ends are returned.
+   */
   find(kinds: SignKind | readonly SignKind[], from: LogMs, to: LogMs, by?: string): MemberSign[] {
     const found: MemberSign[] = [];
     for (const kind of typeof kinds === 'string' ? [kinds] : kinds) {
@@ -115,7 +128,7 @@ export class Chronicle {
     return typeof kinds === 'string' || found.length < 2 ? found : found.sort((a, b) => a.at - b.at);
   }
 
-  /** The newest signs up to a time in which another member names this one. */
+  /** Returns the newest evidence of one kind, up to time `to`, in which another member mentions `peer`. */
   naming(peer: string, kind: SignKind, to: LogMs): MemberSign[] {
     let lists = this.#byPeer.get(kind);
     if (lists === undefined) {
@@ -128,7 +141,7 @@ export class Chronicle {
     return list.slice(Math.max(0, high - FLOOD), high);
   }
 
-  /** A member's last sign of one of these kinds up to a time. */
+  /** Returns a member's last evidence of any of these kinds up to time `to`. */
   lastUpTo(kinds: readonly SignKind[], to: LogMs, by: string): MemberSign | undefined {
     const lasts = kinds.flatMap((kind) => {
       const list = this.all(kind, by);
@@ -137,14 +150,14 @@ export class Chronicle {
     return lasts.toSorted((a, b) => a.at - b.at).at(-1);
   }
 
-  /** The first sign that may have been written at that time or later. */
+  /** Returns the first evidence of one kind that may have been logged at time `from` or later. */
   firstFrom(kind: SignKind, from: LogMs, by?: string): MemberSign | undefined {
     const list = this.#lists.get(by)?.get(kind);
     if (list === undefined) return undefined;
     return this.find(kind, from, from, by)[0] ?? list.signs[countBefore(timesOf(list), from)];
   }
 
-  /** The terms from one to another, both included, that some line mentions. */
+  /** Returns the terms from `low` to `high` inclusive that some line mentions. */
   termsBetween(low: number, high: number): TermLines[] {
     const terms = (this.#terms ??= termLines(this.parts.signs));
     return terms.slice(
@@ -153,12 +166,12 @@ export class Chronicle {
     );
   }
 
-  /** A member's last line of any kind before a time. */
+  /** Returns a member's last line of any kind before `time`. */
   lineBefore(by: string, time: LogMs): MemberLine | undefined {
     return this.#lines(by, time, -1).at(-1);
   }
 
-  /** Its first line at that time or later. */
+  /** Returns a member's first line of any kind at or after `time`. */
   lineFrom(by: string, time: LogMs): MemberLine | undefined {
     return this.#lines(by, time, 0)[0];
   }
@@ -189,7 +202,7 @@ const timesOf = (list: TimedSigns): readonly LogMs[] => (list.times ??= list.sig
 
 const countBefore = (times: readonly LogMs[], time: LogMs): number => countWhile(times, (at) => at < time);
 
-/** How many at the beginning of a sorted list pass. */
+/** Returns the number of leading elements that satisfy `passes`, by binary search. All such elements must come before all others. */
 export function countWhile<T>(list: readonly T[], passes: (each: T) => boolean): number {
   let low = 0;
   let high = list.length;
@@ -201,12 +214,17 @@ export function countWhile<T>(list: readonly T[], passes: (each: T) => boolean):
   return low;
 }
 
-/** A line with a duration tells of the past. */
+/** Returns the time at which a logged activity started. A line that reports a duration is written at the activity's end. */
 export const beginOf = ({ at, ms = 0 }: Pick<MemberSign, 'at' | 'ms'>): LogMs => at - ms;
 
+/** Returns the distinct members that wrote these lines. */
 export const writersOf = (lines: readonly MemberLine[]): string[] => [...new Set(lines.map(({ by }) => by))];
 
-/** A statement that rests on these lines, or none if there are none. It shows each writer's first line, and the one that took longest. */
+/**
+ * Builds a statement for the report from the lines that support it. Returns a list with that one statement, or an empty list if
+ * there are no lines, so that callers can spread the result. The statement cites up to three lines: the one with the longest
+ * duration, and the first line of each member.
+ */
 export function stated(
   kind: StatementKind,
   given: readonly ((MemberLine & Partial<LineSign>) | undefined)[],
@@ -231,7 +249,7 @@ export function stated(
   if (who.length === 1) all.slice(0, LINES_SHOWN).forEach(show);
   if (shown.length > 1) shown.sort((a, b) => all.indexOf(a) - all.indexOf(b));
   const lines = shown.map(({ file, line, at }) => ({ file, line, at }));
-  // A list that has grown keeps spare room, and its copy doesn't.
+  // Copy the lists, because an array that was grown by `push` keeps spare capacity.
   return [
     {
       kind,

@@ -1,4 +1,18 @@
-/** Why did we lose our leader? Every change of leader with its cause, its length and its lines. */
+/**
+ * Answers "Why did we lose our leader?" for imported logs. It reports each leader change with its likely cause, the time without
+ * a leader, and the log lines that support this.
+ *
+ * For each cluster:
+ *
+ * 1. `buildEvidenceIndexes` indexes the relevant lines, such as slow syncs, signals and connection errors.
+ * 2. `findTenures` works out who led when, and `findLeaderLosses` where each tenure ended.
+ * 3. Each loss is tested against the cause rules, in the order of `rules`.
+ * 4. `estimateLeaderGap` bounds the time without a leader.
+ *
+ * For example, suppose the leader logs a 3 s disk sync that spans the time in which its followers timed out. `leaderDiskSlow`
+ * then reports the cause `disk`. It is certain only if the leader logged other lines during the sync, because a frozen process
+ * would also report a slow sync. See docs/lost-leader.md.
+ */
 import { type Chronicle, stated } from './chronicle.ts';
 import { downAt } from './downMembers.ts';
 import { gatherSigns, type ReadTrace, type WitnessedFile } from './gatherSigns.ts';
@@ -29,7 +43,7 @@ import * as plain from './plainCauses.ts';
 import { type SkippedTerms, skippedTerms } from './skippedTerms.ts';
 import * as timing from './timingCauses.ts';
 
-/** The first rule that is certain decides. If none is, the first that fits does. */
+/** The cause rules by priority. The first rule that is certain decides. If none is certain, the first that matches does. */
 const rules: readonly plain.CauseRule[] = [
   plain.leaderStopped,
   plain.leaderMoved,
@@ -54,12 +68,12 @@ const rules: readonly plain.CauseRule[] = [
 ];
 
 const UNKNOWN: LossDiagnosis = { cause: 'unknown', certain: false, who: [], went: [] };
-/** A connection that hangs is reported this much later: hashicorp waits 10 s, etcd 5 s, and its prober comes every 5 s. */
+/** A hanging connection may be reported this much later. hashicorp/raft waits 10 s. etcd waits 5 s, and probes every 5 s. */
 const REPORTED_MS = 12_000;
-/** Clocks that differ by less change no answer. */
+/** A smaller difference between clocks doesn't affect any result. */
 const SKEW_MS = 100;
 
-/** A report for each cluster of which lines tell anything. */
+/** Returns a report on the leader changes of each cluster for which the logs have any evidence. */
 export function explainLeaders(trace: ReadTrace, records: readonly WitnessedFile[]): LeaderReport[] {
   const skew = trace.troubles.reduce((most, { kind, ms }) => (kind === 'clocksDiffer' ? Math.max(most, ms ?? 0) : most), 0);
   return gatherSigns(trace, records).flatMap((chronicle, cluster) =>
@@ -103,14 +117,17 @@ function reportOf(chronicle: Chronicle, cluster: number, skew: number): LeaderRe
   };
 }
 
-/** A leader's whole log would say that it stepped down. A filtered one vouches only for the moment of its line. */
+/**
+ * Returns the time up to which a leader certainly led, or null if that is unknown. An unfiltered log would show it stepping down,
+ * so it led until its last line. A filtered log proves only the moment of the line that shows it leading.
+ */
 function ledUntil(chronicle: Chronicle, { leader, proof }: LoggedTenure): number | null {
   const last = chronicle.lineBefore(leader, Infinity);
   if (last === undefined || proof.by !== leader) return null;
   return chronicle.parts.unfiltered.has(leader) || last.at <= proof.latest + FINE_STAMP_MS ? Math.max(last.at, proof.at) : null;
 }
 
-/** Stamps that are coarser than this say nothing about a round trip. */
+/** Timestamps that are coarser than this can't measure a round trip. */
 const FINE_STAMP_MS = 10;
 
 function timingOf(chronicle: Chronicle): LeaderReport['timing'] {
@@ -125,6 +142,7 @@ function timingOf(chronicle: Chronicle): LeaderReport['timing'] {
   };
 }
 
+/** Gathers the facts about one loss that all cause rules need. */
 function inquiryOf(chronicle: Chronicle, loss: LeaderLoss, following: LeaderLoss | undefined): plain.LossInquiry {
   const { old, next, noticed, from, until } = loss;
   const timeout = chronicle.electionTimeout.ms;
@@ -132,13 +150,14 @@ function inquiryOf(chronicle: Chronicle, loss: LeaderLoss, following: LeaderLoss
     old === undefined && next === undefined ? until : Math.min(noticed.latest + REPORTED_MS + timeout, following?.noticed.at ?? Infinity);
   const mended = chronicle.find('linkUp', from, noticed.at - timeout);
   const signals = chronicle.find('signal', noticed.latest + 1, to);
-  // Left out: what was mended before the loss, and what a later shutdown broke.
+  // Ignore errors on connections that recovered before the loss, and errors that a later shutdown caused.
   const links = chronicle
     .find('link', from, to)
     .filter((link) => !mended.some(({ by, peer, at }) => by === link.by && peer === link.peer && at >= link.at))
     .filter((link) => !signals.some(({ by, at }) => (by === link.by || by === link.peer) && at <= link.at));
   const isPrompt = old?.end?.kind === 'quorumLost' && old.end.at <= noticed.latest + (chronicle.parts.isHashicorp ? 0.5 : 2) * timeout;
-  // What ended within the last few timeouts is a cause of this loss, and the rules find it in `links`.
+  // Include only members that were down before the search window. One that went down within it may be the cause of this loss, and
+  // the rules find it through `links`.
   const down = plain
     .membersAt({ chronicle, noticed })
     .flatMap((name) => (name === old?.leader || old === undefined ? [] : (downAt(chronicle, name, noticed.at) ?? [])))
@@ -149,7 +168,7 @@ function inquiryOf(chronicle: Chronicle, loss: LeaderLoss, following: LeaderLoss
 
 function diagnose(inquiry: plain.LossInquiry): LossDiagnosis {
   const { written, isTimed, program, isHashicorp } = inquiry.chronicle.parts;
-  // The rules know how etcd's Raft and hashicorp's behave, and they compare times.
+  // The rules compare times, and know only how etcd's Raft and hashicorp/raft behave.
   if (!isTimed || (written.size === 0 && program === 'other' && !isHashicorp)) return UNKNOWN;
   if (isUnseen(inquiry) || (inquiry.old === undefined && inquiry.noticed === inquiry.next?.proof)) return UNKNOWN;
   if (isNoticedAfterSkip(inquiry) && inquiry.noticed === inquiry.old?.end && !showsStepDown(inquiry)) return UNKNOWN;
@@ -167,7 +186,7 @@ function changeOf(given: plain.LossInquiry): LeaderChange {
   const { old, next, until, leader } = given;
   const diagnosis = diagnose(given);
   const { cause, certain, rivals, isTie, who } = diagnosis;
-  // A member that disturbs has counted the terms up alone, while the old leader led.
+  // A disruptive member raised its term on its own while the old leader still led, so the skipped terms had no leader.
   const inquiry = cause === 'disturbed' && isTie !== true ? { ...given, skipped: [] } : given;
   const gap = gapOf(inquiry, diagnosis);
   const isAskedFor =
@@ -196,14 +215,17 @@ function changeOf(given: plain.LossInquiry): LeaderChange {
   };
 }
 
-/** A stop or a hand-over excuses an election or two. A cluster that is shut down as a whole has no member left that waits for a leader. */
+/**
+ * Returns whether an intended leader change caused an outage. A stop or a transfer justifies an election or two. Shutting down
+ * the whole cluster isn't an outage, since no member is left waiting for a leader.
+ */
 function lastsTooLong({ chronicle, next, noticed, until, timeout }: plain.LossInquiry, { withoutLeaderMs }: LeaderGap): boolean {
   const limit = plain.EXCUSED_TIMEOUTS * timeout;
   if (next !== undefined && (withoutLeaderMs?.[0] ?? 0) > limit) return true;
   return leaderlessSigns(chronicle, noticed.latest + limit, until).some(({ by, at }) => downAt(chronicle, by, at)?.signs[0].by !== by);
 }
 
-/** Members that had been down since before the loss. They matter if the leader lost its majority, or the election was held up. */
+/** Reports the members that were already down before the loss. They matter if the leader lost its majority or the election was slow. */
 function alreadyDown(
   { chronicle, down, quorumLost, next, noticed, until, timeout }: plain.LossInquiry,
   { who }: LossDiagnosis,
@@ -219,9 +241,9 @@ function alreadyDown(
     );
 }
 
-/** The longest run of skipped terms stands for all. */
+/** Reports the longest range of terms that no line mentions, on behalf of all such ranges. */
 function skips({ skipped }: plain.LossInquiry, { withoutLeaderMs }: LeaderGap): LogStatement[] {
-  // A member that jumps over terms in one line has missed only lost elections, if the lines show that no leader had a majority then.
+  // A member that jumps several terms in one line has missed only failed elections, if the logs show that no leader had a majority then.
   const isCovered = ({ before, after }: SkippedTerms): boolean =>
     before.file === after.file && before.line === after.line && (withoutLeaderMs?.[0] ?? 0) > 0;
   const [skip] = skipped.filter((each) => !isCovered(each)).toSorted((a, b) => b.last - b.first - (a.last - a.first));
@@ -242,13 +264,13 @@ function led(leadership: LoggedTenure | undefined): LogStatement[] {
   return stated('led', [proof], { who: [leader], term, at: proof.at });
 }
 
-/** What Raft did, whatever the cause. */
+/** Describes what Raft did during the change, whatever the cause: timeouts, candidacies, votes and the result. */
 function election(inquiry: plain.LossInquiry, { went, cause }: LossDiagnosis): LogStatement[] {
   const { chronicle, old, next, noticed, until, missed, leader, from } = inquiry;
   const end = old?.end;
   const since = cause === 'disturbed' ? (end?.at ?? 0) : noticed.at;
   const rounds = voteRounds(chronicle.find('stands', since, until));
-  // A log at level warn has no line for a candidate, only for its timer or its failed requests.
+  // A log at level warn has no line for becoming a candidate, only lines for the timeout or for failed requests.
   const stands =
     rounds.length > 0
       ? rounds
@@ -283,6 +305,7 @@ function election(inquiry: plain.LossInquiry, { went, cause }: LossDiagnosis): L
   ];
 }
 
+/** Returns statements about the causes that the logs rule out. */
 function excluded(inquiry: plain.LossInquiry, { cause, who, rivals = [], wasnt = [] }: LossDiagnosis): LogStatement[] {
   const { chronicle, old, from, until } = inquiry;
   const end = old?.end;
@@ -290,7 +313,7 @@ function excluded(inquiry: plain.LossInquiry, { cause, who, rivals = [], wasnt =
     end !== undefined &&
     end.kind !== 'start' &&
     end.kind !== 'crash' &&
-    // A new process also says that it's a follower, and a filter may have removed its start. Only a leader steps down.
+    // A new process also logs that it is a follower, and a filter may have removed its start. But only a leader steps down.
     (chronicle.parts.unfiltered.has(end.by) || end.kind === 'quorumLost' || end.kind === 'deposed') &&
     cause !== 'ended' &&
     !(rivals.includes('ended') && who.includes(end.by)) &&

@@ -1,4 +1,5 @@
-// Puts Raft's events and what the witnesses kept together, into a chronicle for each cluster.
+// Builds each cluster's `EvidenceIndex` from two sources: the trace's Raft events, and the other relevant lines that each file's
+// `EvidenceCollector` kept. It also gives each member a single name, whether lines refer to it by id, address or host.
 
 import type { ForeignEvent, ForeignTrace } from '../foreignTrace.ts';
 import { Chronicle, type MemberSign, type WrittenLines } from './chronicle.ts';
@@ -6,9 +7,10 @@ import type { LoggedProgram, ReportedMember } from './leaderReport.ts';
 import type { LineSign, SignKind } from './signs.ts';
 import type { Witness, WriterLog } from './witness.ts';
 
+/** An imported trace before its leader changes have been explained. */
 export type ReadTrace = Omit<ForeignTrace, 'why'>;
 
-/** One file: its witness, and its events, also those that another file has too. */
+/** The evidence from one file: its collector and its Raft events, including those that duplicate events of another file. */
 export interface WitnessedFile {
   readonly witness: Witness;
   readonly events: readonly ForeignEvent[];
@@ -16,26 +18,27 @@ export interface WitnessedFile {
 
 interface ClusterSigns {
   readonly roster: Roster;
-  /** Peers still have the names that their lines give them. */
+  /** The evidence so far. Each `peer` is still named as in its line. */
   readonly signs: { -readonly [K in keyof MemberSign]: MemberSign[K] }[];
   readonly written: Map<string, WrittenLines[]>;
-  /** Members that lines only name. */
+  /** The members that lines merely mention. */
   readonly mentioned: Set<string>;
-  /** Members with a log that has ordinary lines, and so doesn't look filtered. */
+  /** The members whose logs have routine lines, and so don't look filtered. */
   readonly unfiltered: Set<string>;
   program: LoggedProgram;
 }
 
-/** A member of a cluster, as the author of lines. */
+/** The cluster member that wrote some lines. */
 interface SignAuthor {
   readonly cluster: ClusterSigns;
   readonly name: string;
 }
 
-/** A process with more Raft groups than this shares only its starts and ends with each of them. */
+/** If a process hosts more Raft groups than this, only its starts, signals and crashes are copied to each group. */
 const GROUPS_MAX = 16;
 const OF_PROCESS: ReadonlySet<SignKind> = new Set(['start', 'signal', 'crash']);
 
+/** Returns one `EvidenceIndex` for each cluster of the trace, in the order of the clusters. */
 export function gatherSigns(trace: ReadTrace, records: readonly WitnessedFile[]): Chronicle[] {
   const { files, lanes, events } = trace;
   const addresses = new Map(records.flatMap(({ witness }) => [...witness.addresses]));
@@ -55,7 +58,7 @@ export function gatherSigns(trace: ReadTrace, records: readonly WitnessedFile[])
   const called = new Map<number, string>();
   for (const [log, own] of eventsOf) {
     const [name, lane] = [nameOf(log, trace), own[0]?.lane ?? -1];
-    // `etcd.log` names no member, `etcd-2.log` does.
+    // A name like `etcd-2.log` identifies a member, but `etcd.log` doesn't.
     if (/^\D.{0,30}$/.test(name) && /\d/.test(name) && own.every((event) => event.lane === lane)) called.set(lane, name);
   }
   const authors = lanes.map(({ cluster: at, node, label }, lane): SignAuthor => {
@@ -86,7 +89,10 @@ export function gatherSigns(trace: ReadTrace, records: readonly WitnessedFile[])
   });
 }
 
-/** For each cluster, how many voters its last list has. A candidate asks every voter, so one that asks the same peer twice in a row has one. */
+/**
+ * Returns, for each cluster, the number of voters in its last logged configuration. Without a configuration, a candidate that
+ * asks the same peer twice in a row shows that there are two, because a candidate asks every voter.
+ */
 function listedVoters({ events, lanes, messages }: ReadTrace): number[] {
   const counts: number[] = [];
   const lastAsked = new Map<number, string>();
@@ -123,7 +129,7 @@ function nameOf({ writer, file }: WriterLog, { files }: ReadTrace): string {
   return writer ?? (files[file]?.name ?? '').replace(/^.*[\\/]/, '').replace(/\.(?:log|txt|json|out)\b.*$/, '');
 }
 
-/** A log at level *warn* has no line of Raft's, and still tells much. */
+/** Finds the author of a log that has no Raft events. A log at level warn has none, but can still have plenty of evidence. */
 function authorWithoutEvents(log: WriterLog, trace: ReadTrace, clusters: readonly ClusterSigns[]): SignAuthor[] {
   const name = nameOf(log, trace);
   const id = log.self ?? name;
@@ -133,7 +139,11 @@ function authorWithoutEvents(log: WriterLog, trace: ReadTrace, clusters: readonl
     : [{ cluster, name: cluster.roster.writer(id, name, name) }];
 }
 
-/** @param all the members that wrote this log @param authors by lane */
+/**
+ * Adds the evidence from one writer's log to its clusters.
+ * @param all the members that wrote this log
+ * @param authors the member of each lane
+ */
 function takeLog(
   log: WriterLog,
   events: readonly ForeignEvent[],
@@ -143,7 +153,7 @@ function takeLog(
 ): void {
   const { file, lines, times, slacks } = log;
   narrowSeconds(log);
-  // Logs of several members, pasted one after the other: a line belongs to the member that Raft named last.
+  // If several members' logs were pasted one after another, each line belongs to the member that the last Raft line named.
   const isMixed = new Set(all.map(({ cluster }) => cluster)).size < all.length;
   const written = writtenLines(log);
   for (const { cluster, name } of all) {
@@ -187,14 +197,20 @@ function keep(
   else cluster.signs.push({ kind, peer, term, ms, error, detail, file, line, at, latest: at + slack, by: name });
 }
 
-/** A banner without a stamp belongs to the lines below it, a panic to those above. */
+/**
+ * Returns the time of line `i`. Without a timestamp, a startup banner takes the time of the lines below it, and anything else,
+ * such as a panic, takes that of the lines above.
+ */
 function timeAt({ times, slacks }: WriterLog, i: number, isBanner: boolean): number | undefined {
   if (!isBanner && !Number.isNaN(times[i])) return times[i];
   for (let below = i; below < i + 60; below += 1) if (!Number.isNaN(slacks[below])) return times[below];
   return undefined;
 }
 
-/** etcd 3.4 stamps Raft's lines with whole seconds, and the lines around them finely. Those narrow the second down. */
+/**
+ * Narrows whole-second timestamps using the precise ones around them. etcd 3.4 logs Raft's lines in whole seconds, but other
+ * lines more precisely.
+ */
 function narrowSeconds({ times, slacks }: WriterLog): void {
   for (let i = 1; i < times.length; i += 1) {
     if (slacks[i] === 0) continue;
@@ -219,7 +235,7 @@ function writtenLines(log: WriterLog): WrittenLines {
   return { file, lines: sorted(lines), times: sorted(times), slacks: sorted(slacks) };
 }
 
-/** In the shape of a witness's signs. */
+/** Creates evidence with the same object shape as that from an `EvidenceCollector`. */
 function eventSign(kind: SignKind, peer?: string, term?: number): LineSign {
   return { kind, peer, term, ms: undefined, error: undefined, detail: undefined };
 }
@@ -244,7 +260,7 @@ function signsOfEvent({ kind, says, sends, receives }: ForeignEvent, { messages 
   return signs;
 }
 
-/** The same lines may be in two files. */
+/** Removes evidence that is duplicated because the same lines appear in two files. */
 function eachOnce(signs: readonly MemberSign[]): MemberSign[] {
   const firstOf = new Map<string, MemberSign>();
   return signs.filter((sign) => {
@@ -255,7 +271,7 @@ function eachOnce(signs: readonly MemberSign[]): MemberSign[] {
   });
 }
 
-/** Gossip and TLS also name clients, so their lines count only if Raft names that member too. */
+/** Resolves each `peer` to a member's name. Gossip and TLS lines can also name clients, so they don't add members. */
 function withMembers(signs: ClusterSigns['signs'], roster: Roster): MemberSign[] {
   const isHearsay = ({ kind, detail }: LineSign): boolean => kind === 'announced' || detail === 'anyPeer';
   for (const sign of signs) if (sign.peer !== undefined && !isHearsay(sign)) sign.peer = roster.peer(sign.peer);
@@ -266,8 +282,7 @@ function withMembers(signs: ClusterSigns['signs'], roster: Roster): MemberSign[]
   return signs.filter(({ kind, peer, error }) => kind !== 'link' || peer !== undefined || error === 'certificate');
 }
 
-// One name for each member of a cluster, whether a line calls it by id, address or host.
-
+/** A member in the `Roster`, with all the ids, addresses and hosts by which lines refer to it. */
 interface ListedMember extends ReportedMember {
   readonly ids: string[];
   hasLog: boolean;
@@ -276,36 +291,40 @@ interface ListedMember extends ReportedMember {
 const IS_ID = /^[0-9a-f-]{12,}$|:\d+$/;
 const hostOf = (address: string): string => address.replace(/:\d+$/, '');
 
+/** Gives each member of a cluster one name, whether a line refers to it by id, address or host. */
 class Roster {
   readonly members: ListedMember[] = [];
   readonly #byId = new Map<string, ListedMember>();
   readonly #taken = new Set<string>();
   readonly #addresses: ReadonlyMap<string, string>;
 
-  /** @param addresses by ids and names; some are hosts without a port */
+  /** @param addresses the address of each id or name; some are hosts without a port */
   constructor(addresses: ReadonlyMap<string, string>) {
     this.#addresses = addresses;
   }
 
-  /** A member whose log is here. @param called the name of its writer or its file */
+  /**
+   * Registers a member whose own log is present, and returns its name.
+   * @param called the name of its writer or its file
+   */
   writer(id: string, label: string, called: string | undefined): string {
     const member = this.#byId.get(id) ?? this.#add(id, label, IS_ID.test(label) ? (called ?? this.#nameOf(id)) : label);
     member.hasLog = true;
     return member.name;
   }
 
-  /** A writer calls itself `id`. */
+  /** Records that the member `name` uses `id` for itself. */
   calledItself(name: string, id: string): void {
     const member = this.#byId.get(name);
     const address = this.#addresses.get(id) ?? '';
     if (member !== undefined) for (const each of address.includes(':') ? [id, address] : [id]) this.#call(member, each);
   }
 
-  /** The member that a line of Raft names, a new one if need be. */
+  /** Returns the name of the member that a Raft line refers to as `id`, adding the member if it is new. */
   peer(id: string): string {
     const known = this.#byId.get(id);
     if (known !== undefined) return known.name;
-    // Several members may share a host, so only an address with its port tells who is meant.
+    // Several members may share a host, so only an address with a port identifies one.
     const address = this.#addresses.get(id) ?? '';
     const main = address.includes(':') ? address : id;
     const member = this.#at(main) ?? this.#add(main, main, this.#nameOf(main));
@@ -313,7 +332,7 @@ class Roster {
     return member.name;
   }
 
-  /** undefined: no member is called so, or several are. */
+  /** Returns the name of the known member that `id` refers to. Returns undefined if it fits no member, or several. */
   known(id: string): string | undefined {
     const member = this.#byId.get(id) ?? this.#at(this.#addresses.get(id) ?? id);
     if (member !== undefined) this.#call(member, id);
@@ -328,7 +347,7 @@ class Roster {
     return there.length === 1 ? there[0] : undefined;
   }
 
-  /** A name that people gave it, else its address, else the beginning of its id. */
+  /** Chooses a display name: a name that an operator gave the member, else its address, else the start of its id. */
   #nameOf(id: string): string {
     if (!id.includes(':')) return IS_ID.test(id) ? `${id.slice(0, 4)}…` : id;
     const names = [...this.#addresses].filter(([name, address]) => !IS_ID.test(name) && (address === id || address === hostOf(id)));

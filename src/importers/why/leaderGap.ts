@@ -1,4 +1,12 @@
-/** For how long no member led, as a range that the lines vouch for. */
+/**
+ * Estimates how long a cluster had no leader during one leader change. Logs rarely show the moment of the loss, so the result is
+ * a range.
+ *
+ * The upper bound runs from the earliest time at which the old leader can have been lost to the line that shows the new one. The
+ * lower bound counts only the time that is certain. For example, if an etcd follower with a 1 s election timeout notices the loss
+ * at 10.0 s, the leader may have fallen silent as early as 8.0 s. If it wins at 10.1 s, the upper bound is 2.1 s. Missing logs
+ * and skipped terms reduce the lower bound, because an unseen leader may have led in between.
+ */
 import type { LogMs } from '../stamps.ts';
 import { type Chronicle, type MemberSign, writersOf } from './chronicle.ts';
 import { downAt, type DownMember } from './downMembers.ts';
@@ -8,27 +16,29 @@ import { isElected, type LeaderLoss, leaderlessSigns, type LoggedTenure } from '
 import { isNoticedAfterSkip, isNoticedPromptly, lastShownLeading } from './lossEvidence.ts';
 import { type LossInquiry, membersAt } from './plainCauses.ts';
 
+/** The fields of a `LeaderChange` that describe the time without a leader. */
 export type LeaderGap = Pick<LeaderChange, 'at' | 'withoutLeaderMs' | 'isDated' | 'leaderlessUntil' | 'leaderless'>;
 
-/** No line shows the change. Another member just turns out to lead. */
+/** Returns whether no line shows the leader change itself, and another member merely turns out to be leading. */
 export const isUnseen = ({ next, noticed }: LeaderLoss): boolean => next?.proof === noticed && !isElected(next);
 
+/** Works out when the leader was lost, and the shortest and longest possible time without a leader. */
 export function gapOf(inquiry: LossInquiry, diagnosis: LossDiagnosis): LeaderGap {
   const { chronicle, old, next, noticed, until, missed, skipped } = inquiry;
   const dated = isUnseen(inquiry) ? undefined : lostBetween(inquiry, diagnosis);
   const [earliest, latest] = dated ?? [lastShownLeading(inquiry, longestWait(inquiry)), latestLoss(inquiry, diagnosis)];
   const blocked = next === undefined || mayHideLeader(inquiry) ? blockedUntil(inquiry) : Infinity;
-  // One member that asks again and again may be the only one without a leader.
+  // A single member that keeps timing out may be the only one without a leader.
   const isAlone =
     next !== undefined &&
     old?.end === undefined &&
     !diagnosis.certain &&
     missed.length === 1 &&
     chronicle.find('timerFired', noticed.at - 10, until).length > 2;
-  // Any term that the lines skip may have had a leader.
+  // Any term that the logs skip may have had a leader.
   const coveredUntil = skipped[0]?.before.at ?? Infinity;
   const least = isAlone ? 0 : Math.max(0, Math.min(blocked, coveredUntil, notYetElectedUntil(inquiry)) - latest);
-  // Without a next leader the range has no upper end anyway, and only counts to the end of the logs.
+  // Without a next leader, the range has no real upper bound anyway, and only counts up to the end of the logs.
   const since = next === undefined && earliest === -Infinity ? noticed.at - longestWait(inquiry) : earliest;
   const exact = (ms: number): number => Math.round(ms * 10) / 10;
   const isKnown = chronicle.parts.isTimed && since > -Infinity && !(old === undefined && noticed === next?.proof);
@@ -41,15 +51,19 @@ export function gapOf(inquiry: LossInquiry, diagnosis: LossDiagnosis): LeaderGap
   };
 }
 
-/** Whether the members without a log may have had a leader of their own, in a term that these logs skip, while the others were cut off. */
+/**
+ * Returns whether the members without a log may have elected their own leader, in a term that the logs skip, while the others
+ * were partitioned from them.
+ */
 function mayHideLeader({ chronicle, old, next, noticed, until, links }: LossInquiry): boolean {
   if (!logCoverage(chronicle).lacksMajority || next?.term === (old?.term ?? NaN) + 1) return false;
   return old === undefined || links.length > 0 || chronicle.find('timerFired', noticed.at, until).length > 1;
 }
 
 /**
- * Until when too many members were down, or had no leader, for any leader to have a majority; -Infinity: the lines never show that.
- * A member counts up to its last line that shows it so: a log may be cut or filtered, and a refused connection says nothing of later.
+ * Returns the time until which too many members were down or leaderless for any leader to have a majority, or -Infinity if the
+ * logs never show that. A member counts only up to its last line that shows it in that state, because a log may be truncated or
+ * filtered, and a refused connection proves nothing about later times.
  */
 function blockedUntil(inquiry: LossInquiry): LogMs {
   const { chronicle, noticed, until, missed, old } = inquiry;
@@ -60,7 +74,7 @@ function blockedUntil(inquiry: LossInquiry): LogMs {
       ...leaderlessSigns(chronicle, noticed.at, until, name).slice(-1),
       ...missed.filter(({ by }) => by === name),
       ...(old?.end?.by === name && old.end.at <= until ? [old.end] : []),
-      // One refused connection says nothing of the time before it.
+      // A single refused connection proves nothing about the time before it.
       ...(down !== undefined && down.signs.length > 1 ? down.signs.slice(-1) : []),
     ];
     return Math.max(...lines.map(({ at }) => at));
@@ -68,12 +82,15 @@ function blockedUntil(inquiry: LossInquiry): LogMs {
   return outUntil.toSorted((a, b) => (a < b ? 1 : a > b ? -1 : 0))[blockingCount(chronicle) - 1] ?? -Infinity;
 }
 
-/** Its own log is here, and would show its next start: it's whole, or at least has the lines about who leads. */
+/**
+ * Returns whether a restart of this member would be visible. That needs its own log, either unfiltered or at least with the lines
+ * about leaders.
+ */
 function staysDown({ chronicle, until }: LossInquiry, { name, signs }: DownMember): boolean {
   return signs[0].by === name || chronicle.parts.unfiltered.has(name) || chronicle.lastUpTo(['won', 'follows'], until, name) !== undefined;
 }
 
-/** The member that was longest without a leader, by its own lines. */
+/** Returns the member that was without a leader for the longest time, according to its own lines. */
 function longestLeaderless({ chronicle, noticed, until, old }: LossInquiry): LeaderChange['leaderless'] {
   const signs = leaderlessSigns(chronicle, noticed.at, until);
   const spans = writersOf(signs).map((who) => {
@@ -84,7 +101,10 @@ function longestLeaderless({ chronicle, noticed, until, old }: LossInquiry): Lea
   return spans.toSorted((a, b) => b.ms - a.ms)[0] ?? null;
 }
 
-/** When the cluster stopped having a leader that works. That is before any member notices. undefined: no line shows how long before. */
+/**
+ * Returns the earliest and the latest time at which the cluster can have lost its working leader. The loss happens before any
+ * member notices it. Returns undefined if no line shows how long before.
+ */
 function lostBetween(inquiry: LossInquiry, diagnosis: LossDiagnosis): [number, number] | undefined {
   const { chronicle, noticed, old, leader, timeout, missed, until } = inquiry;
   const { cause, went, who } = diagnosis;
@@ -93,7 +113,7 @@ function lostBetween(inquiry: LossInquiry, diagnosis: LossDiagnosis): [number, n
   if (cause === 'disturbed' && old?.end !== undefined) return [old.end.at, old.end.latest];
   const handOver = said('handedOver', 'handOverBegun', 'stoodUnprompted');
   if (noticed.kind === 'signal' && cause === 'stopped') {
-    // A leader that is told to stop goes on leading while it tries to hand over, and its log may be cut before its last line.
+    // A leader that is told to stop keeps leading while it tries to transfer leadership, and its log may end early.
     const lastOwn = chronicle.lineBefore(noticed.by, Math.min(until, old?.end?.at ?? Infinity) + 1)?.at ?? noticed.at;
     const firstMissed = missed[0]?.at;
     const latest = firstMissed === undefined ? lastOwn : handOver === undefined ? Math.min(lastOwn, firstMissed) : firstMissed;
@@ -102,7 +122,7 @@ function lostBetween(inquiry: LossInquiry, diagnosis: LossDiagnosis): [number, n
   if (handOver !== undefined) return [Math.min(noticed.at, handOver.lines.at(-1)?.at ?? Infinity), noticed.latest];
   const isOfLeader = leader !== undefined && who.includes(leader);
   const gone = isOfLeader && cause === 'ended' ? said('crashed', 'outOfMemory', 'outOfSpace', 'closed') : undefined;
-  // No election is over this soon after a crash, so the member saw the closed connection late.
+  // No election finishes this soon after a crash, so the member must have noticed the closed connection late.
   const isSeenLate = gone?.kind === 'closed' && inquiry.next !== undefined && until - gone.at < timeout / 2;
   if (gone !== undefined && !isSeenLate) return [gone.at, gone.at + (gone.at % 1000 === 0 ? slack : 0)];
   if (isOfLeader && (cause === 'stopped' || cause === 'members') && noticed.kind !== 'quorumLost') return [noticed.at, noticed.latest];
@@ -113,7 +133,7 @@ function lostBetween(inquiry: LossInquiry, diagnosis: LossDiagnosis): [number, n
   if (held !== undefined) return [held.at, Math.min(noticed.latest, held.at + 100 + slack)];
   const lastLine = said('logStops', 'silent');
   const alive = Math.max(old?.proof.kind === 'won' ? old.proof.at : -Infinity, isOfLeader ? (lastLine?.at ?? -Infinity) : -Infinity);
-  // A leader that was away doesn't know for how long.
+  // A leader that was down or frozen doesn't know for how long.
   if (noticed.kind === 'start' || (cause === 'stalled' && isOfLeader && missed.length === 0 && lastLine !== undefined))
     return lastLine && [Math.min(lastLine.at, noticed.at), noticed.latest];
   const { isHashicorp, program } = chronicle.parts;
@@ -123,15 +143,18 @@ function lostBetween(inquiry: LossInquiry, diagnosis: LossDiagnosis): [number, n
   return [earliest, Math.max(earliest, latestLoss(inquiry, diagnosis))];
 }
 
-/** A leader looks back one timeout (hashicorp: half of one). A follower waits for one or two (hashicorp: up to three). */
+/**
+ * Returns the longest time that a member takes to notice a loss. A leader checks the last election timeout (half of one in
+ * hashicorp/raft). A follower waits for one or two timeouts (up to three in hashicorp/raft).
+ */
 function longestWait({ chronicle, noticed, timeout }: LossInquiry): number {
   const { isHashicorp } = chronicle.parts;
   return timeout * (noticed.kind === 'quorumLost' ? (isHashicorp ? 0.5 : 1) : isHashicorp ? 3 : 2);
 }
 
-/** By when the leader was certainly lost, going by the members' reactions alone. */
+/** Returns the time by which the leader was certainly lost, judging only by the members' reactions. */
 function latestLoss({ chronicle, noticed, old, timeout, missed }: LossInquiry, { cause, certain }: LossDiagnosis): LogMs {
-  // The first to miss the leader may have been the only one out of touch.
+  // The first member to lose the leader may have been the only one that was disconnected.
   if (noticed.kind === 'missed' && (cause === 'unknown' || (chronicle.parts.isHashicorp && !certain))) {
     const enough = missed[blockingCount(chronicle) - 1] ?? missed.at(-1) ?? noticed;
     return Math.min(enough.latest, Math.max(old?.end?.latest ?? Infinity, noticed.latest));
@@ -143,13 +166,14 @@ function latestLoss({ chronicle, noticed, old, timeout, missed }: LossInquiry, {
   return noticed.latest - (isByTimer ? 0.8 * timeout : 0);
 }
 
-/** Up to when it is sure that the next leader didn't lead yet. */
+/** Returns the time up to which the next leader certainly didn't lead yet. */
 function notYetElectedUntil({ chronicle, next, noticed, until }: LossInquiry): number {
   if (next === undefined) return until;
   if (next.proof.kind === 'won') return next.proof.at;
   return votesFor(chronicle, next, noticed.at)[0]?.at ?? -Infinity;
 }
 
+/** Returns the votes that other members gave a leader for its term, from time `from` up to the line that shows it leading. */
 export function votesFor(chronicle: Chronicle, { leader, term, proof }: LoggedTenure, from: number): MemberSign[] {
   return chronicle.find('votes', from, proof.latest).filter((vote) => vote.peer === leader && vote.by !== leader && vote.term === term);
 }

@@ -1,6 +1,10 @@
-/** The answer to "Why did we lose our leader?" as plain data. Members are called by `ReportedMember.name`. docs/lost-leader.md */
+/**
+ * Defines the report that answers "Why did we lose our leader?" as plain data, and ranks leader changes by severity. Members are
+ * identified by `ReportedMember.name`. See docs/lost-leader.md.
+ */
 import type { LineRef, LogMs } from '../stamps.ts';
 
+/** The cause of a lost leader. docs/lost-leader.md explains each value. */
 export type LossCause =
   | 'disk'
   | 'cpu'
@@ -18,8 +22,9 @@ export type LossCause =
   | 'blocked'
   | 'unknown';
 
+/** The kinds of sentence that a report on a lost leader can contain. */
 export type StatementKind =
-  // What Raft did.
+  // Actions of Raft itself.
   | 'led'
   | 'missed'
   | 'stood'
@@ -41,7 +46,7 @@ export type StatementKind =
   | 'added'
   | 'removed'
   | 'twoVoters'
-  // What happened around it.
+  // Events in the process, the machine or the network.
   | 'signal'
   | 'crashed'
   | 'outOfMemory'
@@ -66,7 +71,7 @@ export type StatementKind =
   | 'chore'
   | 'clockJump'
   | 'full'
-  // What it wasn't, or what was looked for.
+  // Causes that were ruled out, or that were looked for and not found.
   | 'notNetwork'
   | 'notEnded'
   | 'notStalled'
@@ -75,159 +80,174 @@ export type StatementKind =
   | 'notRaft'
   | 'noSlowSync';
 
+/** A log line that is cited as evidence, with its time. */
 export interface EvidenceLine extends LineRef {
   readonly at: LogMs;
 }
 
-/** One sentence, and the lines that it rests on. */
+/** One sentence of the report, as data, with the log lines that support it. */
 export interface LogStatement {
   readonly kind: StatementKind;
-  /** The writers of its lines, unless it is about another member. */
+  /** The members that the statement is about. These are normally the authors of its lines. */
   readonly who: readonly string[];
-  /** The members that its lines name. */
+  /** The other members that its lines mention. */
   readonly whom: readonly string[];
-  /** When it began. */
+  /** The time at which the reported activity started. */
   readonly at: LogMs;
-  /** The longest that its lines name. */
+  /** The longest duration that its lines report. */
   readonly ms: number | null;
   readonly term: number | null;
-  /** If it is about several terms: the last of them. */
+  /** For a statement about a range of terms: the last of them. */
   readonly lastTerm?: number;
-  /** A few of `count`. A flood of lines is counted only to some hundreds. */
+  /** A sample of the `count` supporting lines. In a flood of similar lines, `count` stops at a few hundred. */
   readonly lines: readonly EvidenceLine[];
   readonly count: number;
 }
 
+/** The cause that a rule assigns to a lost leader, with its certainty and its evidence. */
 export interface LossDiagnosis {
   readonly cause: LossCause;
-  /** The lines exclude the other causes. */
+  /** True if the logs rule out all other causes. */
   readonly certain: boolean;
-  /** Other causes that fit the lines. */
+  /** Other causes that fit the logs. */
   readonly rivals?: readonly LossCause[] | undefined;
-  /** The lines don't favour `cause` over its rivals, so the answer names them all. */
+  /** True if the logs don't favour `cause` over its `rivals`, so that the report names them all. */
   readonly isTie?: boolean | undefined;
-  /** The members that it happened to. */
+  /** The members that the cause affected. */
   readonly who: readonly string[];
+  /** The statements that describe what happened. */
   readonly went: readonly LogStatement[];
+  /** The statements that rule out other causes. */
   readonly wasnt?: readonly LogStatement[];
 }
 
+/** One change of leader in imported logs, with its diagnosis and the time without a leader. */
 export interface LeaderChange extends LossDiagnosis {
-  /** The first line that shows the loss. */
+  /** The time of the loss if the logs pin it down, else that of the first line that shows it. */
   readonly at: LogMs;
-  /** null: no line names a leader before. */
+  /** The previous leader. Null if no line names one. */
   readonly from: string | null;
-  /** null: no line shows a leader after it. */
+  /** The next leader. Null if no line shows one. */
   readonly to: string | null;
-  /** The term of `to`. */
+  /** The term of the next leader. */
   readonly term: number | null;
-  /** When `to` is first known to lead, or the logs end. */
+  /** The time at which the next leader is first known to lead, or else the end of the logs. */
   readonly until: LogMs;
-  /** null: the lines have no times that can be compared, or give no upper bound. */
+  /** The range of the time without a leader. Null if the logs have no comparable times, or give no upper bound. */
   readonly withoutLeaderMs: readonly [least: number, most: number] | null;
-  /** false: no line shows when the leader was lost, so the upper bound is only the time since it was last known to lead. */
+  /** False if no line shows when the leader was lost. The upper bound is then just the time since it was last known to lead. */
   readonly isDated: boolean;
-  /** Somebody asked for it, and no outage came of it. */
+  /** True if the change was intended (a stop, a transfer or a removal) and caused no outage. */
   readonly wanted: boolean;
-  /** Somebody asked for it, but members were without a leader for longer than two elections take. */
+  /** True if the change was intended, but members were without a leader for longer than two elections take. */
   readonly isOverlong: boolean;
   /**
-   * How the lines show that `from` stopped leading. `reported`: only a minority says that it lost the leader, which may still lead the
-   * others. `inferred`: no line says so, but it sent no heartbeat for longer than any follower waits.
+   * How the logs show that `from` stopped leading:
+   * - `shown`: the lines show it directly.
+   * - `reported`: only a minority reports losing the leader, which may still lead the others.
+   * - `inferred`: no line reports it, but the leader sent no heartbeat for longer than any follower waits.
    */
   readonly loss: 'shown' | 'reported' | 'inferred';
-  /** If `to` is null: until when too many members were down or leaderless for there to be a leader. null: the lines never show that. */
+  /**
+   * If `to` is null: the time until which too many members were down or leaderless for any leader to exist. Null if the logs
+   * never show that.
+   */
   readonly leaderlessUntil: LogMs | null;
-  /** The member that says for the longest time that it had no leader; null: none says so. */
+  /** The member that reports the longest time without a leader, and that time. Null if no member reports any. */
   readonly leaderless: { readonly who: string; readonly ms: number } | null;
   readonly wasnt: readonly LogStatement[];
 }
 
+/** A cluster member as it appears in a report on lost leaders. */
 export interface ReportedMember {
-  /** The best name that the lines give it. */
+  /** The most readable name that the logs have for the member. */
   readonly name: string;
-  /** Its lane's label, or its id or address if it has no lane. */
+  /** The label of the member's lane, or its id or address if it has no lane. */
   readonly label: string;
-  /** What lines call it. */
+  /** All ids and addresses by which lines refer to the member. */
   readonly ids: readonly string[];
   readonly hasLog: boolean;
 }
 
-/** Whose lines the answer rests on. */
+/** Describes which members' logs a report is based on, and which are missing or filtered. */
 export interface LogCoverage {
-  /** Members that lines name, and whose own log isn't here. */
+  /** The members that lines mention, but whose own logs weren't imported. */
   readonly missing: readonly string[];
-  /** Lines name fewer than three members, and none shows that the cluster is that small. */
+  /** True if the logs name fewer than three members, and nothing shows that the cluster is really that small. */
   readonly hasUnnamed: boolean;
-  /** The members without a log are enough to elect a leader among themselves. */
+  /** True if the members without a log could elect a leader among themselves. */
   readonly lacksMajority: boolean;
-  /** Members whose log has no ordinary lines, as after `grep leader` or at level warn. */
+  /** The members whose logs have no routine lines, as after `grep leader` or at level warn. */
   readonly filtered: readonly string[];
 }
 
+/** The product that wrote a server log. */
 export type LoggedProgram = 'etcd' | 'consul' | 'vault' | 'nomad' | 'tikv' | 'other';
 
-/** Of one cluster. */
+/** The report on one cluster's leader changes, their causes, and other problems in its logs. */
 export interface LeaderReport {
   readonly cluster: number;
   readonly program: LoggedProgram;
   readonly members: readonly ReportedMember[];
-  /** false: `at` only counts lines. */
+  /** False if the logs have no comparable times. All times in the report are then just event numbers. */
   readonly isTimed: boolean;
-  /** Stamps name a zone, and times are UTC. */
+  /** True if the timestamps name a time zone, so that the report's times are in UTC. */
   readonly isUtc: boolean;
   readonly coverage: LogCoverage;
   readonly from: LogMs;
   readonly until: LogMs;
-  /** The shortest wait before a follower asks for votes. */
+  /** The shortest time that a follower waits before it starts an election. It is an estimate unless `isLogged` is true. */
   readonly electionTimeout: { readonly ms: number; readonly isLogged: boolean };
-  /** The first leader; null: no line names one, or the logs have no roles. */
+  /** The first leader. Null if no line names one, or if the logs have no lines about roles. */
   readonly firstLeader: LogStatement | null;
-  /** If the logs show no end of `firstLeader`: the last line of its own log; null: that log is missing, or filtered before its end. */
+  /** If the logs show no end of `firstLeader`: the time of the last line in its own log. Null if that log is missing or filtered. */
   readonly ledUntil: LogMs | null;
-  /** The only leader was elected with no vote but its own, and no line names another member. */
+  /** True if the only leader was elected by its own vote alone, and no line mentions another member. */
   readonly isSingleServer: boolean;
-  /** Terms with two leaders. That breaks Raft's rules, and is no change of leader. */
+  /** The terms that had two leaders. Each is a safety violation, and isn't counted as a leader change. */
   readonly twoLeaders: readonly LogStatement[];
   readonly changes: readonly LeaderChange[];
-  /** The place in `changes` of the one that matters most. */
+  /** The index in `changes` of the most severe change. */
   readonly main: number;
-  /** Where no line shows a loss: the leader's longest silences, and what else the lines show, the worst first. */
+  /** If no leader was lost: the leader's longest heartbeat delays. `remarks` then lists other problems in the logs, the worst first. */
   readonly closeCalls: readonly LogStatement[];
   readonly remarks: readonly LogStatement[];
-  /** The largest difference between two members' clocks that a line names, or a message shows by arriving before it left. */
+  /** The largest difference between two members' clocks, as a line reports it or as a message shows by arriving before it was sent. */
   readonly clocksApartMs: number | null;
-  /** What the lines have measured; null: no line has. */
+  /** Durations measured from the logs. Each is null if no line allows the measurement. */
   readonly timing: {
-    /** The longest slow write, late heartbeat or pause. */
+    /** The longest slow disk write, late heartbeat or process pause. */
     readonly longestStallMs: number | null;
-    /** The quickest election, by the winner's own clock. A round trip takes no longer than that. */
+    /** The duration of the fastest election, by the winner's own clock. This is an upper bound on the round-trip time. */
     readonly quickestVoteMs: number | null;
   };
 }
 
-/** The report to show first: the cluster that was longest without a leader against anybody's wish. */
+/** Returns the report to show first: that of the cluster with the most unintended time without a leader. */
 export function mainReport(reports: readonly LeaderReport[]): LeaderReport | undefined {
   const weights = reports.map(({ changes }) => weightOfAll(changes));
   return reports[weights.indexOf(weights.reduce((a, b) => Math.max(a, b), 0))];
 }
 
-/** The logs begin with an election, and show neither who led before nor any trouble. */
+/** Returns whether a change is just an election at the start of the logs, with no known previous leader and no sign of a fault. */
 export const isOpeningElection = ({ from, to, cause }: LeaderChange): boolean => from === null && to !== null && cause === 'unknown';
 
-/** A loss counts by its length. A wanted change counts less than any loss, and a shutdown at the end of the logs least. */
+/**
+ * Returns a change's weight for ranking. A loss counts by its duration. An intended change counts less than any loss, and a
+ * shutdown at the end of the logs counts least.
+ */
 function weightOf(change: LeaderChange): number {
   const { wanted, to, withoutLeaderMs } = change;
   if (isOpeningElection(change)) return 1e-7 + (withoutLeaderMs?.[0] ?? 0) / 2;
   if (wanted) return to === null ? 1e-9 : 1e-6;
-  // A wide range only says that little is known.
+  // Cap the upper bound, since a wide range only means that little is known.
   const [least, most] = withoutLeaderMs ?? [0, 0];
   return 1 + Math.min(most, Math.max(least, to === null ? (change.leaderless?.ms ?? 0) : 0) + 1000);
 }
 
 const weightOfAll = (changes: readonly LeaderChange[]): number => changes.reduce((sum, change) => sum + weightOf(change), 0);
 
-/** The weightiest group comes first, and in each group its weightiest change. */
+/** Groups leader changes by cause. The most severe group comes first, and so does the most severe change within each group. */
 export function changesByCause(changes: readonly LeaderChange[]): LeaderChange[][] {
   const sorted = changes.toSorted((a, b) => weightOf(b) - weightOf(a));
   const groups = Array.from(new Set(sorted.map(({ cause }) => cause)), (cause) => sorted.filter((change) => change.cause === cause));

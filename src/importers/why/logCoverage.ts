@@ -1,26 +1,30 @@
-/** How much of a cluster the logs show: which members' logs are missing or filtered, and how many members it takes to block an election. */
+/**
+ * Works out how much of a cluster the imported logs cover: whose logs are missing or filtered, and how many members it takes to
+ * block a majority.
+ */
 import type { Chronicle } from './chronicle.ts';
 import type { LogCoverage } from './leaderReport.ts';
 
-/** The number of voters. Where lines name fewer than three, it's three unless a line shows that there are no more. */
+/** Returns the number of voters. If the logs name fewer than three, three are assumed unless a line shows that the cluster is smaller. */
 export function clusterSize(chronicle: Chronicle): number {
   const { members, listedVoters, isHashicorp } = chronicle.parts;
   if (members.length >= 3 || listedVoters >= members.length) return Math.max(members.length, listedVoters);
-  // hashicorp's leader names every voter that it misses before it steps down. One is too many only in a cluster of two.
+  // Before it steps down, a hashicorp/raft leader names every voter that it can't reach. One is enough only in a cluster of two.
   const isPair =
     isHashicorp && chronicle.all('quorumLost').some(({ at, latest, by }) => chronicle.find('noContact', at - 10, latest, by).length === 1);
   return isPair ? 2 : 3;
 }
 
-/** If this many members are down or have no leader, no leader has a majority. */
+/** Returns the number of members that must be down or leaderless for no leader to have a majority. */
 export const blockingCount = (chronicle: Chronicle): number => Math.ceil(clusterSize(chronicle) / 2);
 
 /**
- * Whether the member's log would show it stepping down, so that the lack of such a line means that it didn't. A log can have ordinary
- * lines and still lack these, as after `grep -v follower`, so it has to have one of them.
+ * Returns whether a member's log has any line about becoming a follower. Only then does the absence of such a line show that it
+ * didn't step down. A log can look unfiltered and still lack these lines, as after `grep -v follower`.
  */
 export const showsStepDowns = (chronicle: Chronicle, member: string): boolean => chronicle.all('follower', member).length > 0;
 
+/** Returns which members' logs are missing or filtered, and whether the missing members could form a majority. */
 export function logCoverage(chronicle: Chronicle): LogCoverage {
   const { members, unfiltered } = chronicle.parts;
   const logged = members.filter(({ hasLog }) => hasLog).map(({ name }) => name);

@@ -1,20 +1,23 @@
-/** How much of a loss the lines cover: whether they show the leader stepping down, and when the loss began. */
+/**
+ * Determines how well the logs cover one loss of a leader: whether they show the leader stepping down, and how long before that
+ * the loss can have started.
+ */
 import type { LogMs } from '../stamps.ts';
 import type { MemberSign } from './chronicle.ts';
 import { blockingCount } from './logCoverage.ts';
 import { isElected } from './losses.ts';
 import type { LossInquiry } from './plainCauses.ts';
 
-/** One event's lines are written within this time. */
+/** The lines about one event are all logged within this time. */
 const SAME_EVENT_MS = 100;
 
-/** The loss shows only in lines from after skipped terms, so what surrounds them belongs to a later election. */
+/** Returns whether the loss first shows after terms that the logs skip. The surrounding lines then belong to a later election. */
 export const isNoticedAfterSkip = ({ skipped: [skip], noticed }: LossInquiry): boolean =>
   skip !== undefined && noticed.latest >= skip.after.at;
 
 /**
- * Whether the old leader's `end` is the moment at which it stopped leading. A candidate that loses and a new process also write
- * "became follower", so that line counts only if its log shows that it led until then.
+ * Returns whether the old leader's `end` line marks the moment at which it stopped leading. A defeated candidate and a new
+ * process also log "became follower", so that line counts only if the log shows that the member led until then.
  */
 export function showsStepDown({ chronicle, old, noticed, timeout, skipped }: LossInquiry): boolean {
   const end = old?.end;
@@ -30,9 +33,11 @@ export function showsStepDown({ chronicle, old, noticed, timeout, skipped }: Los
 }
 
 /**
- * Whether the line that shows the loss came within a few timeouts of it. That is so if a timer caused it. A member that only hears of
- * a later term may have stood still for any time before. So may a member whose timer fires, and if the others that were down left the
- * majority depending on it, the cluster had no leader meanwhile.
+ * Returns whether the loss was noticed within a few election timeouts, which is the case if a timer triggered the line.
+ *
+ * A member that only hears of a later term may have been frozen for any length of time. So may a member whose timer fires. That
+ * matters only if so many others were down that the majority depended on this member, because the cluster then had no leader
+ * while it was frozen.
  */
 export function isNoticedPromptly(inquiry: LossInquiry): boolean {
   const { chronicle, old, noticed, missed, down } = inquiry;
@@ -42,21 +47,21 @@ export function isNoticedPromptly(inquiry: LossInquiry): boolean {
   if (missed.length >= needed) return true;
   const isByTimer = ({ kind, term, at, latest, by }: MemberSign): boolean =>
     kind === 'timerFired' ||
-    // With pre-vote, a member whose timer fires loses its leader and stays in its term.
+    // With pre-vote, a member whose timer fires loses its leader but stays in the same term.
     (term !== undefined && term === old.term) ||
     chronicle.find(['timerFired', 'stands'], at - SAME_EVENT_MS, latest + SAME_EVENT_MS, by).length > 0;
   return missed.some(isByTimer) && down.length + 1 < needed;
 }
 
 /**
- * The latest time at which the lines show the old leader still leading; -Infinity: none does. Besides its election, that is any line of
- * a whole log that went on for longer than a timer runs without reporting the loss.
- * @param waitedMs the longest that a running member takes to notice a loss
+ * Returns the latest time at which the logs show the old leader still leading, or -Infinity if they never do. The evidence is
+ * either its election, or an unfiltered log that continued for longer than an election timer runs without reporting the loss.
+ * @param waitedMs the longest time that a running member takes to notice a loss
  */
 export function lastShownLeading(inquiry: LossInquiry, waitedMs: number): LogMs {
   const { chronicle, old, noticed, timeout } = inquiry;
   if (old === undefined) return -Infinity;
-  // Other proofs, such as the line that it was lost, can be written long after it stopped leading.
+  // Any other proof, such as a line saying that the leader was lost, can be logged long after it stopped leading.
   const proved = isElected(old) ? old.proof.at : -Infinity;
   const wouldReport = noticed.kind === 'missed' || (noticed === old.end && showsStepDown(inquiry));
   const line =

@@ -1,54 +1,64 @@
-/** Who led when, by the leader's own lines or by what the others say of it, and where one leadership ended. */
+/**
+ * Reconstructs the sequence of leaders from one cluster's evidence, and finds where each of them was lost.
+ *
+ * Often only some members' logs are present, so a tenure can be proved by the leader's own line ("became leader"), by a
+ * follower's line ("elected leader n2"), by a gossip announcement, or by a line that only a leader writes. Evidence for the same
+ * leader and term is merged into one tenure. A loss is then dated by the first line that shows it: the leader stepping down or
+ * being told to stop, or a follower reporting that it lost the leader.
+ */
 import type { LogMs } from '../stamps.ts';
 import { beginOf, type Chronicle, FLOOD, type MemberLine, type MemberSign, writersOf } from './chronicle.ts';
 import type { SignKind } from './signs.ts';
 
-/** One member's time as leader. */
+/** One member's period as leader, as far as the logs show it. */
 export interface LoggedTenure {
   readonly leader: string;
   term: number | undefined;
-  /** Its own line that it won, else the first line that shows it leading. */
+  /** The leader's own line about winning the election, or else the first line that shows it leading. */
   proof: MemberSign;
-  /** Its own first line that shows it no longer leading. */
+  /** The leader's first own line that shows it no longer leading. */
   end?: MemberSign;
-  /** The line with which each member lost it. A member that found it again isn't here. */
+  /** By member: the line in which it reported losing this leader. A member that found the leader again is removed. */
   readonly missedBy: Map<string, MemberSign>;
 }
 
+/** The period between one leader's tenure and the next. `old` or `next` is undefined if the logs show no such leader. */
 export interface LeaderLoss {
   readonly old: LoggedTenure | undefined;
   readonly next: LoggedTenure | undefined;
   /** The first line that shows the loss. */
   readonly noticed: MemberLine & { readonly kind?: SignKind };
-  /** The others' lines that they have lost the leader. */
+  /** The lines in which other members report losing the leader. */
   readonly missed: readonly MemberSign[];
-  /** From when lines may explain it, and when the next leader is known or the logs end. */
+  /** The start of the window in which lines may explain the loss. `until` is when the next leader is known, or the end of the logs. */
   readonly from: LogMs;
   readonly until: LogMs;
-  /** No line shows the loss. The leader's late heartbeat, which is `noticed`, makes it likely. */
+  /** True if no line shows the loss, but a very late heartbeat (`noticed`) makes it likely. */
   readonly isInferred?: boolean;
 }
 
 const ENDS: ReadonlySet<SignKind> = new Set(['quorumLost', 'follower', 'stands', 'start', 'crash', 'deposed']);
-/** Gossip tells of an election within this time. */
+/** Gossip announces an election within this time. */
 const GOSSIP_MS = 10_000;
 
-/** Whether a line tells of its election, not only of its work or its end. */
+/** Returns whether a line shows this leader's election, and not just its later work or its end. */
 export const isElected = ({ proof }: LoggedTenure): boolean => ['won', 'follows', 'announced', 'laterRequest'].includes(proof.kind);
 
+/** Returns the tenures of all leaders that the evidence shows, in order. */
 export function leadershipsOf(chronicle: Chronicle): LoggedTenure[] {
   const succession = new Succession(chronicle);
   for (const sign of chronicle.parts.signs) succession.add(sign);
   return succession.all;
 }
 
+/** Builds the list of tenures from evidence that is added in time order. */
 class Succession {
   readonly all: LoggedTenure[] = [];
   readonly #chronicle: Chronicle;
   readonly #lastOf = new Map<string, LoggedTenure>();
-  /** Members that have said which role they have. */
+  /** The members that have logged their role. */
   readonly #hasRole = new Set<string>();
-  /** The term in which each last asked for votes: hashicorp's winner doesn't say it again. */
+  /** By member: the term of its last candidacy. hashicorp/raft doesn't repeat the term when it wins. */
   readonly #stoodIn = new Map<string, number | undefined>();
 
   constructor(chronicle: Chronicle) {
@@ -68,7 +78,10 @@ class Succession {
     if (ENDS.has(kind) || (kind === 'removed' && (peer ?? by) === by) || this.#endsWithoutRoles(sign)) this.#ends(sign);
   }
 
-  /** At level warn no line tells of a role. A leader has stepped down all the same if it meets a later term, or its timer fires. */
+  /**
+   * Detects the end of a tenure in a log at level warn, which has no lines about roles. The leader must have stepped down if it
+   * saw a later term, or if its election timer fired.
+   */
   #endsWithoutRoles({ kind, by, at, latest, detail }: MemberSign): boolean {
     if (kind === 'timerFired') return at > (this.#lastOf.get(by)?.proof.latest ?? Infinity);
     return (
@@ -76,7 +89,10 @@ class Succession {
     );
   }
 
-  /** raft-rs never says that the member won to which it has handed over. That member's request is the last word of it. */
+  /**
+   * Returns whether this request comes from the target of a leadership transfer. raft-rs never logs that the target won, so its
+   * request is the last evidence.
+   */
   #isHeir({ by, peer, at }: MemberSign): boolean {
     const { parts, electionTimeout } = this.#chronicle;
     return (
@@ -84,7 +100,10 @@ class Succession {
     );
   }
 
-  /** Only a leader writes these. Most may come late, after it has stepped down, so they count only where its role is unknown. */
+  /**
+   * Returns whether a line that only leaders write proves a new tenure. Most such lines can appear after the leader has stepped
+   * down, so they count only if the member's role is unknown.
+   */
   #showsNewLeader(sign: MemberSign): boolean {
     const { kind, by, detail, at } = sign;
     const last = this.#lastOf.get(by);
@@ -95,7 +114,10 @@ class Succession {
     return isOfLeader && !this.#hasRole.has(by) && !this.#mayBeKnownLeader(sign);
   }
 
-  /** A log without a line about its role may not say whose it is. It can be that of a leader whom the others name by id or address. */
+  /**
+   * Returns whether this line's author may be a leader that others already know by id or address. A log without any line about
+   * roles may not identify its own member.
+   */
   #mayBeKnownLeader({ by, at }: MemberSign): boolean {
     const { members } = this.#chronicle.parts;
     if (members.find(({ name }) => name === by)?.ids.length !== 1) return false;
@@ -119,7 +141,7 @@ class Succession {
     if (term !== undefined && last.term !== undefined) return term === last.term || (term < last.term && sign.kind !== 'won');
     if (sign.kind === 'won')
       return last.proof.by === sign.by ? last.end === undefined : last.missedBy.size === 0 && sign.at - last.proof.at < GOSSIP_MS;
-    // A member that voted for it since has seen a new election.
+    // A member that has voted for this leader since then has seen a new election.
     if (this.#chronicle.find('votes', last.proof.at, sign.at, sign.by).some((vote) => vote.term === term && vote.peer === last.leader))
       return false;
     return this.#logCovers(last.leader, sign.at) || (last === this.all.at(-1) && last.end === undefined);
@@ -131,23 +153,23 @@ class Succession {
 
   #announced(leader: string, sign: MemberSign): void {
     const last = this.all.at(-1);
-    // Its own log tells of these elections, and by its own clock.
+    // Ignore gossip if the leader's own log reports these elections, since that uses the leader's own clock.
     const told = this.#chronicle.find('announced', -Infinity, Infinity, sign.by).filter(({ peer }) => peer === leader);
     if (this.#chronicle.all('won', leader).length >= Math.max(1, told.length)) return;
     const isOver = last !== undefined && (last.end !== undefined || last.missedBy.has(sign.by));
     const wins = this.#chronicle.find('won', isOver ? last.proof.latest + 1 : sign.at - GOSSIP_MS, sign.latest + 1000);
     if (wins.length > 0 || (last?.leader === leader && !isOver)) return;
-    // Gossip calls a leader by its node name, and no line may say which id or address that is.
+    // Gossip uses the leader's node name, which the logs may never link to its id or address.
     const isJustElected = last?.proof.kind === 'follows' && !isOver && sign.at - last.proof.at < GOSSIP_MS;
     if (isJustElected && !this.#chronicle.parts.members.some(({ name }) => name === leader)) return;
-    // Gossip also tells a member that joins, or wakes, of elections long ago.
+    // Gossip also announces old elections to a member that joins or wakes up.
     if (last !== undefined && last.end === undefined && this.#logCovers(last.leader, sign.at + GOSSIP_MS)) return;
     this.#begin(leader, undefined, sign);
   }
 
   #missed(leader: string, sign: MemberSign): void {
     let last = this.#lastOf.get(leader);
-    // hashicorp's follower names a leader only when it loses it.
+    // A hashicorp/raft follower names a leader only when it loses it, so a second such line means a new tenure.
     const before = last?.missedBy.get(sign.by);
     const isAgain = this.#chronicle.parts.isHashicorp && before?.kind === 'missed' && !this.#logCovers(leader, before.at);
     if (last === undefined || isAgain) last = this.#begin(leader, undefined, sign);
@@ -155,11 +177,11 @@ class Succession {
     else if (!last.missedBy.has(sign.by) || this.#chronicle.parts.isHashicorp) last.missedBy.set(sign.by, sign);
   }
 
-  /** raft-rs and most other formats don't say whom a member has lost. */
+  /** Treats a timeout as the loss of the current leader. raft-rs and most other formats don't log which leader a member lost. */
   #timerFired(sign: MemberSign): void {
     const last = this.all.at(-1);
     if (last?.end !== undefined || this.#chronicle.all('missed').length > 0) return;
-    // The leader before may still be cut off, and never have heard of this one.
+    // The previous leader may still be partitioned, and may never have heard of this one.
     const before = this.all.at(-2);
     if (before?.leader === sign.by && before.end?.kind === 'quorumLost') return;
     if (last === undefined || last.leader === sign.by || last.missedBy.has(sign.by) || sign.at <= last.proof.latest) return;
@@ -171,13 +193,16 @@ class Succession {
     const own = this.#lastOf.get(sign.by);
     if (own === undefined) return;
     if (own.end?.kind === 'quorumLost' && sign.kind === 'follower' && sign.at - own.end.latest < 100) own.term ??= sign.term;
-    // Word of its election can come before its own lines of it, and `deposed` can come after it has won again.
+    // Others can report its election before its own lines do, and `deposed` can be logged after it has won again.
     const isStale =
       sign.kind === 'deposed' ? own.proof.kind === 'won' : sign.kind === 'stands' && (sign.term ?? Infinity) <= (own.term ?? 0);
     if (!isStale) own.end ??= sign;
   }
 
-  /** Terms put leaders in order where clocks don't. A leader that only shows by its end led before one that still leads. */
+  /**
+   * Adds a new tenure. Terms decide the order where the clocks disagree with them. A leader that is known only from its end is
+   * placed before one that still leads.
+   */
   #begin(leader: string, term: number | undefined, proof: MemberSign): LoggedTenure {
     const begun: LoggedTenure = { leader, term, proof, missedBy: new Map() };
     const last = this.all.at(-1);
@@ -190,7 +215,10 @@ class Succession {
   }
 }
 
-/** Two members led one term. A cluster that was set up again in between counts its terms from the beginning. */
+/**
+ * Returns whether two different members led the same term. It doesn't count if the cluster was recreated in between, since its
+ * terms then start again.
+ */
 export function shareTerm(chronicle: Chronicle, one: LoggedTenure, other: LoggedTenure | undefined): other is LoggedTenure {
   if (other === undefined || one.proof.term === undefined || one.proof.term !== other.proof.term || one.leader === other.leader)
     return false;
@@ -204,6 +232,7 @@ export function shareTerm(chronicle: Chronicle, one: LoggedTenure, other: Logged
   );
 }
 
+/** Returns every loss of a leader in order, including a period without a leader at the start of the logs. */
 export function lossesOf(chronicle: Chronicle, leaderships: readonly LoggedTenure[]): LeaderLoss[] {
   const later = leaderships.flatMap((old, i) =>
     shareTerm(chronicle, old, leaderships[i + 1]) ? [] : (lossOf(chronicle, old, leaderships[i + 1]) ?? []),
@@ -212,14 +241,14 @@ export function lossesOf(chronicle: Chronicle, leaderships: readonly LoggedTenur
   return first === undefined ? later : [first, ...later];
 }
 
-/** The lines with which members show that they have no leader. At level warn, a failed request for a vote may be the only one. */
+/** Returns the lines that show members without a leader. At level warn, a failed vote request may be the only such line. */
 export function leaderlessSigns(chronicle: Chronicle, from: LogMs, to: LogMs, by?: string): MemberSign[] {
   const signs = chronicle.find(['stands', 'timerFired', 'leaderless'], from, to, by);
-  // Such a request may fail long after its election was won, so it counts only where nothing else does.
+  // A vote request can fail long after its election was won, so it counts only if there is no other evidence.
   return signs.length > 0 ? signs : chronicle.find('link', from, to, by).filter(({ detail }) => detail === 'asCandidate');
 }
 
-/** A pre-vote and the vote that follows it are one attempt. */
+/** Returns one candidacy per election attempt, counting a pre-vote and the real vote that follows it as one. */
 export function voteRounds(stands: readonly MemberSign[]): MemberSign[] {
   const lastOf = new Map<string, MemberSign>();
   return stands.filter((sign) => {
@@ -229,7 +258,7 @@ export function voteRounds(stands: readonly MemberSign[]): MemberSign[] {
   });
 }
 
-/** One server elects itself at each start, at once. */
+/** Returns whether the cluster is a single server, which elects itself immediately at each start. */
 export function isSingleServer(chronicle: Chronicle, leaderships: readonly LoggedTenure[]): boolean {
   const [{ proof, leader } = { proof: undefined, leader: '' }] = leaderships;
   if (proof?.kind !== 'won' || chronicle.parts.members.length > 1) return false;
@@ -238,22 +267,23 @@ export function isSingleServer(chronicle: Chronicle, leaderships: readonly Logge
 }
 
 /**
- * Where the last unbroken run of these signs begins. A member without a leader asks again within two timeouts, so a longer pause may be
- * the time of a leader whose lines were filtered out.
+ * Returns the first item of the last unbroken sequence in this evidence. A leaderless member retries within two election
+ * timeouts, so a longer pause may hide a leader whose lines were filtered out.
  */
 function lastRun({ electionTimeout, parts }: Chronicle, signs: readonly MemberSign[]): MemberSign | undefined {
   const pause = 2.2 * electionTimeout.ms;
   const isBreak = (sign: MemberSign, i: number): boolean => sign.at - (signs[i - 1]?.latest ?? -Infinity) > pause;
-  // Of a flood, only both ends are looked at, and the gap between them is no pause.
+  // Of a flood, only the two ends are returned, and the gap between them isn't a real pause.
   return parts.isTimed && signs.length < FLOOD ? signs.findLast(isBreak) : signs[0];
 }
 
-/** Members that start one after the other may need this many election timeouts for their first leader. */
+/** Members that start one after another may need this many election timeouts to elect their first leader. */
 const STARTING_TIMEOUTS = 30;
 
 /**
- * Logs may begin without a leader, or with the winner of an election. The first election of members that have just started is no change.
- * @param isOnly no other change is shown, so the bare line of a win is the finding
+ * Returns the period without a leader at the start of the logs, if there is one. The first election of newly started members
+ * doesn't count.
+ * @param isOnly true if the logs show no other change, in which case even a lone line about a win is reported
  */
 function lossBefore(chronicle: Chronicle, next: LoggedTenure | undefined, isOnly: boolean): LeaderLoss | undefined {
   if (next !== undefined && (!isElected(next) || isSingleServer(chronicle, [next]))) return undefined;
@@ -263,12 +293,15 @@ function lossBefore(chronicle: Chronicle, next: LoggedTenure | undefined, isOnly
   if (noticed === undefined) return undefined;
   const isFirst = (next?.term ?? Infinity) <= 2 || chronicle.find('start', -Infinity, noticed.latest).length > 0;
   if (next !== undefined && isFirst && until - noticed.at < STARTING_TIMEOUTS * chronicle.electionTimeout.ms) return undefined;
-  // Earlier trouble belongs to this time without a leader, unless members answered each other in between.
+  // Earlier problems belong to this period without a leader, unless members answered each other in between.
   const first = chronicle.find('heard', -Infinity, noticed.at - 1).length > 0 ? noticed : (signs[0] ?? noticed);
   return { old: undefined, next, noticed, missed: [], from: first.at - lookBack(chronicle), until };
 }
 
-/** Every follower's timer fires within two timeouts. A longer silence has cost the lead, unless a whole log goes on without a word of it. */
+/**
+ * Infers a loss from a very late heartbeat. Every follower's timer fires within two election timeouts, so a longer silence must
+ * have cost the leadership, unless an unfiltered log continues without mentioning it.
+ */
 function inferredLoss(chronicle: Chronicle, old: LoggedTenure): LeaderLoss | undefined {
   const timeout = chronicle.electionTimeout.ms;
   const late = chronicle.all('lateHeartbeat', old.leader).find(({ ms = 0, at }) => ms >= 2 * timeout && at >= old.proof.at);
@@ -292,7 +325,7 @@ function lossOf(chronicle: Chronicle, old: LoggedTenure, next: LoggedTenure | un
   const all = [...old.missedBy.values()].filter(({ at }) => at <= until).toSorted((a, b) => a.at - b.at);
   if (next === undefined && end === undefined && signal === undefined && !isDeserted(chronicle, old, all))
     return inferredLoss(chronicle, old);
-  // A member that lost touch long before, while the others kept their leader, doesn't date the loss.
+  // A member that lost contact long before, while the others kept their leader, doesn't determine the time of the loss.
   const anchor = gaveUp ?? all.at(-1);
   const missed = all.filter(({ at }) => at >= (anchor?.at ?? 0) - 3 * timeout);
   const shown = [gaveUp, missed[0], gaveUp === undefined ? signal : undefined].filter((sign) => sign !== undefined);
@@ -310,7 +343,10 @@ function lossOf(chronicle: Chronicle, old: LoggedTenure, next: LoggedTenure | un
   };
 }
 
-/** Whether the last leader is lost although it never says so. Not if it goes on writing, or a member still hears it. */
+/**
+ * Returns whether the last leader was lost although it never says so. Unless a majority reports the loss, it wasn't lost if it
+ * keeps logging or a member still hears it.
+ */
 function isDeserted(chronicle: Chronicle, old: LoggedTenure, missed: readonly MemberSign[]): boolean {
   const last = missed.at(-1);
   if (last === undefined) return false;

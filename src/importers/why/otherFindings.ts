@@ -1,13 +1,13 @@
-/** What the lines show where they show no lost leader: the leader's longest silences, and other trouble. */
+/** Finds what is worth reporting in logs that show no lost leader: the longest heartbeat delays, and other problems. */
 import { beginOf, type Chronicle, type MemberSign, stated } from './chronicle.ts';
 import type { LogStatement } from './leaderReport.ts';
 import { type LoggedTenure, voteRounds } from './losses.ts';
 
 const CLOSE_CALLS_MAX = 5;
-/** A member that starts repeats every change of members that its log has. */
+/** For this long after a start, a member may be replaying the membership changes in its log. */
 const REPLAY_MS = 10_000;
 
-/** etcd writes one late heartbeat once for each follower. */
+/** Returns the leader's five longest heartbeat delays in time order. etcd logs each delay once per follower, so those lines are merged. */
 export function closeCalls(chronicle: Chronicle): LogStatement[] {
   const calls: MemberSign[][] = [];
   for (const sign of chronicle.all('lateHeartbeat')) {
@@ -22,7 +22,10 @@ export function closeCalls(chronicle: Chronicle): LogStatement[] {
     .toSorted((a, b) => a.at - b.at);
 }
 
-/** The worst comes first: the answer repeats it. */
+/**
+ * Returns statements about other problems in the logs, such as a full disk or a crash. The worst comes first, because the summary
+ * repeats it.
+ */
 export function remarks(chronicle: Chronicle, leadership: LoggedTenure | undefined): LogStatement[] {
   const { program, members, unfiltered } = chronicle.parts;
   const since = leadership?.proof.kind === 'won' || leadership?.proof.kind === 'follows' ? leadership.proof.latest : -Infinity;
@@ -36,7 +39,7 @@ export function remarks(chronicle: Chronicle, leadership: LoggedTenure | undefin
     ({ term = 0 }) => term > (leadership === undefined ? 0 : (leadership.term ?? Infinity)),
   );
   const syncs = chronicle.all('slowSync');
-  // In a filtered log, the lack of a line says nothing.
+  // In a filtered log, the absence of a line proves nothing.
   const hasNoSlowSync = syncs.length === 0 && program === 'etcd' && members.every(({ name, hasLog }) => !hasLog || unfiltered.has(name));
   return [
     ...stated('full', chronicle.all('full')),

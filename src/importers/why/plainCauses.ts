@@ -1,4 +1,7 @@
-/** Causes that lines name outright: a signal, a hand-over, a process that is gone, a wrong address or certificate, a change of members. */
+/**
+ * Defines the rules for causes of a lost leader that log lines state explicitly: a stop signal, a leadership transfer, a dead
+ * process, a wrong address or certificate, and a membership change.
+ */
 import type { LogMs } from '../stamps.ts';
 import { type Chronicle, type MemberSign, stated } from './chronicle.ts';
 import type { DownMember } from './downMembers.ts';
@@ -8,25 +11,25 @@ import type { LeaderLoss } from './losses.ts';
 import type { LinkError, SignKind } from './signs.ts';
 import type { SkippedTerms } from './skippedTerms.ts';
 
-/** A loss, with what every rule asks of it. */
+/** One loss of a leader, together with the facts about it that all cause rules need. */
 export interface LossInquiry extends LeaderLoss {
   readonly chronicle: Chronicle;
   readonly leader: string | undefined;
-  /** The election timeout. */
+  /** The election timeout in ms. */
   readonly timeout: number;
-  /** The leader's line that it hears no majority, if it wrote that about when the loss showed. */
+  /** The leader's line about losing its quorum, if that was logged at about the time of the loss. */
   readonly quorumLost: MemberSign | undefined;
-  /** Trouble with connections that can have begun before the loss. */
+  /** The connection errors that may have started before the loss. */
   readonly links: readonly MemberSign[];
-  /** Other members that had been down since before `from`. */
+  /** The other members that were already down before `from`. */
   readonly down: readonly DownMember[];
   readonly skipped: readonly SkippedTerms[];
 }
 
-/** undefined: the lines don't look like this cause. */
+/** A rule that tests a lost leader for one cause. It returns undefined if the logs don't fit that cause. */
 export type CauseRule = (inquiry: LossInquiry) => LossDiagnosis | undefined;
 
-/** A member that writes one of these runs. Any other line may be its supervisor's. */
+/** The kinds of line that prove that their author's process is running. Any other line may come from its supervisor. */
 export const OF_RUNNING: readonly SignKind[] = [
   'stands',
   'follower',
@@ -37,15 +40,16 @@ export const OF_RUNNING: readonly SignKind[] = [
   'slowSync',
   'noContact',
 ];
-/** The longest that a shutdown, or a new voter's silence, takes to cost the leader. */
+/** The longest time that a shutdown, or a new voter that doesn't answer, can take to cause the loss of the leader. */
 const AFTERMATH_MS = 60_000;
-/** Two elections take up to this many election timeouts. */
+/** The time without a leader that an intended change may cause, in election timeouts. It is enough for two elections. */
 export const EXCUSED_TIMEOUTS = 5;
 
+/** Returns the connection errors of these kinds that others logged about `member` around the loss. */
 export const linksTo = ({ links }: LossInquiry, member: string | undefined, ...errors: readonly LinkError[]): MemberSign[] =>
   links.filter(({ peer, error }) => peer === member && errors.some((each) => each === error));
 
-/** The signal that a member got in its present life, up to a time. */
+/** Returns the stop signal that a member received between two times, ignoring any from before its last start. */
 function signalOf(chronicle: Chronicle, member: string, from: LogMs, to: LogMs): MemberSign | undefined {
   const started = chronicle.find('start', from, to - 1, member).at(-1);
   return chronicle.find('signal', started?.at ?? from, to, member)[0];
@@ -59,7 +63,7 @@ function handOverOf({ chronicle, leader, next, noticed, from, timeout }: LossInq
   return [...given.filter(({ peer }) => taken.length > 0 || peer === undefined || next === undefined || peer === next.leader), ...taken];
 }
 
-/** A hand-over succeeded only if a new leader followed at once, and no line says that it failed. */
+/** Describes a leadership transfer. It counts as successful only if its target became leader at once, and no line reports a failure. */
 function handOverTold(inquiry: LossInquiry, lines: readonly MemberSign[]): LogStatement[] {
   const { chronicle, leader, old, next, noticed, until, timeout } = inquiry;
   const who = leader === undefined ? [] : [leader];
@@ -72,11 +76,12 @@ function handOverTold(inquiry: LossInquiry, lines: readonly MemberSign[]): LogSt
   return [...stated('handOverBegun', lines, { who, whom }), ...stated('handOverFailed', failed, { who })];
 }
 
+/** Cause rule: the leader was told to stop, for example by a signal. */
 export const leaderStopped: CauseRule = (inquiry) => {
   const { chronicle, leader, noticed, next, old, until, timeout } = inquiry;
   const signal = leader === undefined ? undefined : signalOf(chronicle, leader, noticed.at - AFTERMATH_MS, noticed.latest);
   if (signal === undefined) return undefined;
-  // The others' stops belong to the answer if they kept the cluster from electing a leader.
+  // Other members' stops are part of the explanation if they delayed the election.
   const isHeldUp = next === undefined || until - noticed.at > EXCUSED_TIMEOUTS * timeout;
   const others = (isHeldUp ? chronicle.find('signal', noticed.at - AFTERMATH_MS, Math.min(until, noticed.at + AFTERMATH_MS)) : []).filter(
     ({ by, at }) => by !== leader && chronicle.find('start', at, noticed.at, by).length === 0,
@@ -95,15 +100,16 @@ export const leaderStopped: CauseRule = (inquiry) => {
   };
 };
 
+/** Cause rule: the leader transferred its leadership to another member. */
 export const leaderMoved: CauseRule = (inquiry) => {
   const { leader, next } = inquiry;
   const lines = handOverOf(inquiry);
   const who = leader === undefined ? [] : [leader];
   const went = handOverTold(inquiry, lines);
-  // A leader that is told to stop hands over too. Without its log, only its closing connections show that.
+  // A leader that is told to stop also transfers leadership. Without its log, only its closing connections reveal the stop.
   const closed = linksTo(inquiry, leader, 'closed', 'refused').filter(({ at }) => at >= inquiry.noticed.at && at < inquiry.until + 3000);
   const { chronicle, noticed, timeout } = inquiry;
-  // A log that is filtered, or ends before the loss, wouldn't have the signal's line either.
+  // A log that is filtered, or that ends before the loss, wouldn't have the line about the signal either.
   const isAbsent =
     leader !== undefined && (!chronicle.parts.unfiltered.has(leader) || chronicle.lineFrom(leader, noticed.at - timeout) === undefined);
   const isSudden =
@@ -114,17 +120,18 @@ export const leaderMoved: CauseRule = (inquiry) => {
   if (closed.length > 0 && isAbsent && (lines.length > 0 || isSudden))
     return { cause: 'stopped', certain: false, rivals: ['moved'], who, went: [...went, ...stated('closed', closed)] };
   if (lines.length === 0) return undefined;
-  // A log that looks whole can lack the signal's line too, as after `grep -v signal`. One that has such a line would have had this one.
+  // Even a log that looks unfiltered can lack that line, as after `grep -v signal`. Only a log with another such line would have shown it.
   if (closed.length > 0 && leader !== undefined && chronicle.all('signal', leader).length === 0)
     return { cause: 'moved', certain: false, rivals: ['stopped'], who, went: [...went, ...stated('closed', closed)] };
   return { cause: 'moved', certain: true, who, went, wasnt: stated('notFailure', lines.slice(0, 1)) };
 };
 
+/** Cause rule: the leader was removed from the cluster, or it lost its majority because a new voter never answered. */
 export const membersChanged: CauseRule = ({ chronicle, leader, noticed, quorumLost, old, until }) => {
   const near = (kind: SignKind, to: LogMs): MemberSign[] =>
     chronicle
       .find(kind, noticed.at - AFTERMATH_MS, to)
-      // A member that starts repeats every change that its log has.
+      // Ignore the membership changes that a member replays from its log at startup.
       .filter(
         ({ by, at }) =>
           chronicle.find('start', Math.max(at - 10_000, old !== undefined && old.proof.latest < at ? old.proof.latest + 1 : 0), at, by)
@@ -143,14 +150,14 @@ export const membersChanged: CauseRule = ({ chronicle, leader, noticed, quorumLo
   );
   const went = stated('added', unheard);
   const isPrompt = noticed.at - (unheard.at(-1)?.at ?? 0) < 5 * chronicle.electionTimeout.ms;
-  // That no line reports a connection to the new voter counts only if lines report other connections, or the failure of this one.
+  // The lack of a logged connection to the new voter counts only if other connections are logged, or this one is logged as failing.
   const isShown =
     chronicle.all('linkUp').length > 0 ||
     chronicle.find(['link', 'noContact'], unheard[0]?.at ?? until, until).some(({ peer }) => unheard.some((added) => added.peer === peer));
   return went[0] && { cause: 'members', certain: quorumLost !== undefined && isPrompt && isShown, who: went[0].whom, went };
 };
 
-/** A member that was removed loses its leader, though the others keep theirs. */
+/** Cause rule: the member that reports the loss was itself removed from the cluster, so the others may still have their leader. */
 export const writerRemoved: CauseRule = ({ chronicle, noticed, next, links, from, until }) => {
   const rejected = links.filter(({ by, error }) => by === noticed.by && error === 'removed');
   const removed = chronicle.find('removed', from, until, noticed.by).filter(({ peer }) => peer === undefined);
@@ -159,7 +166,10 @@ export const writerRemoved: CauseRule = ({ chronicle, noticed, next, links, from
   return { cause: 'members', certain: true, who: [noticed.by], went };
 };
 
-/** Clocks that differ can put a leader's signal after the others' lines. Its own log has the order right. */
+/**
+ * Changes a diagnosis of `ended` or `moved` to `stopped` if the leader's own log has a stop signal before its end. Clock skew can
+ * make the signal appear later than the other members' lines. Returns undefined if the diagnosis should stay.
+ */
 export function stoppedInstead({ chronicle, old }: LossInquiry, found: LossDiagnosis): LossDiagnosis | undefined {
   if (old === undefined || (found.cause !== 'ended' && found.cause !== 'moved') || !found.who.includes(old.leader)) return undefined;
   const [signal] = chronicle.find('signal', old.proof.at, old.end?.at ?? Infinity, old.leader);
@@ -174,36 +184,36 @@ export function stoppedInstead({ chronicle, old }: LossInquiry, found: LossDiagn
   );
 }
 
-/** etcd's two probers report one failure twice, well within this time. */
+/** etcd's two probers report the same failure twice, well within this time. */
 const REPEAT_MS = 100;
 
-/** Whether a member's process had ended when the loss showed. */
+/** Returns a diagnosis if a member's process had ended by the time the loss was noticed, else undefined. */
 function ended(inquiry: LossInquiry, member: string): LossDiagnosis | undefined {
   const { chronicle, noticed, from, timeout } = inquiry;
   const crash = chronicle.find('crash', from, noticed.latest, member)[0];
   const start = chronicle.firstFrom('start', crash?.at ?? Math.max(from + 1000, noticed.at - 2 * timeout), member);
   const running = chronicle.find(OF_RUNNING, noticed.at, start?.at ?? Infinity, member).filter(({ at }) => at < (start?.at ?? Infinity));
   if (running.some(({ at }) => at > (crash?.at ?? noticed.at - timeout / 2))) return undefined;
-  // Something runs at an address from which a connection came later, even if its certificate was refused.
+  // A later connection from that address shows that a process runs there, even if its certificate was rejected.
   const reached = inquiry.old === undefined ? (linksTo(inquiry, member, 'certificate').at(-1)?.at ?? -Infinity) : -Infinity;
   const refused = linksTo(inquiry, member, 'refused').filter(({ at }) => at > reached);
   const allClosed = linksTo(inquiry, member, 'closed');
   const closed = allClosed.filter(({ at }) => at <= noticed.latest && at >= noticed.at - 4 * timeout);
   const last = chronicle.lineBefore(member, start?.at ?? Infinity);
-  // One start has several lines, so a line before it doesn't yet show an earlier process.
+  // One start logs several lines, so an earlier line alone doesn't prove an earlier process.
   const hadRun =
     member === inquiry.leader || chronicle.lastUpTo(['won', 'follows', 'votes', 'stands'], (start?.at ?? 0) - 1, member) !== undefined;
   const isRestarted = start !== undefined && last !== undefined && last.at <= noticed.latest && hadRun;
-  // Connections that closed only after the loss were open during it: the process was still there.
+  // Connections that closed only after the loss were open during it, so the process was still running.
   const isLater = closed.length === 0 && allClosed.some(({ at }) => at > noticed.latest) && !refused.some(({ at }) => at <= noticed.latest);
   if (crash === undefined && (isLater || (!isRestarted && refused.length + closed.length === 0))) return undefined;
   const isRefusedAtOnce = refused.some(({ at }) => closed.length > 0 || at <= noticed.latest + timeout);
-  // A refused connection shows only that nothing listened then. The member may not have started yet, a firewall may refuse for it, and
-  // a sealed Vault runs without listening. So it takes a second sign: connections that closed, a whole log that stops, or more refusals
-  // of a member that a leader had been hearing.
+  // A refused connection only shows that nothing was listening. The member may not have started yet, a firewall may have refused
+  // it, and a sealed Vault runs without listening. So further evidence is needed: closed connections, an unfiltered log that
+  // ends, or repeated refusals by a member that the leader had been reaching.
   const hasLogStopped = last !== undefined && last.at <= noticed.latest && chronicle.parts.unfiltered.has(member);
   const isRepeated = inquiry.old !== undefined && (refused.at(-1)?.at ?? 0) - (refused[0]?.at ?? 0) > REPEAT_MS;
-  // A member that ran on would have written that it lost its leader, or the lead.
+  // A member that kept running would have logged that it lost its leader, or that it stepped down.
   const isSilenceProof = showsStepDowns(chronicle, member);
   const isConfirmed = (hasLogStopped && isSilenceProof) || (chronicle.parts.program !== 'vault' && (closed.length > 0 || isRepeated));
   const hung = linksTo(inquiry, member, 'timeout', 'noRoute').filter(({ at }) => at < (refused[0]?.at ?? Infinity));
@@ -224,12 +234,13 @@ function ended(inquiry: LossInquiry, member: string): LossDiagnosis | undefined 
   };
 }
 
+/** Returns a diagnosis if connections to a member failed because of a wrong certificate or address, else undefined. */
 function misconfigured(inquiry: LossInquiry, member: string | undefined): LossDiagnosis | undefined {
   const { noticed, timeout, old } = inquiry;
   for (const cause of ['certificate', 'address'] as const) {
     const lines = linksTo(inquiry, member, cause);
     if (lines[0] === undefined) continue;
-    // A client on a member's machine has its address too, and a leader's name can go away because the leader did.
+    // A client on a member's machine has the same address, and a leader's DNS name can disappear because the leader did.
     const isOfMember = member !== undefined && (old === undefined || lines.some(({ detail }) => detail !== 'anyPeer'));
     const isNamed =
       lines.some(({ detail }) => detail !== 'anyPeer') || (lines.length > 1 && linksTo(inquiry, member, 'refused').length === 0);
@@ -245,21 +256,23 @@ function misconfigured(inquiry: LossInquiry, member: string | undefined): LossDi
   return undefined;
 }
 
+/** Cause rule: the leader's process ended, or it couldn't be reached because of a wrong address or certificate. */
 export const leaderGone: CauseRule = (inquiry) => {
   const { leader } = inquiry;
   return leader === undefined ? undefined : (ended(inquiry, leader) ?? misconfigured(inquiry, leader));
 };
 
-/** More than any cluster has. */
+/** No real cluster has more members than this. */
 const MEMBERS_MAX = 50;
 
+/** Returns the names of the members that hadn't been removed from the cluster when the loss was noticed. */
 export function membersAt({ chronicle, noticed }: Pick<LossInquiry, 'chronicle' | 'noticed'>): string[] {
   const changes = chronicle.find(['added', 'removed'], -Infinity, noticed.at);
   const names = chronicle.parts.members.slice(0, MEMBERS_MAX).map(({ name }) => name);
   return names.filter((name) => changes.findLast(({ by, peer = by }) => peer === name)?.kind !== 'removed');
 }
 
-/** Why each of the other members was of no use to a leader, or to a candidate. The newest trouble comes first: it tipped the balance. */
+/** Diagnoses why each other member was unavailable to the leader or candidate. The newest fault comes first, since it cost the majority. */
 function absences(inquiry: LossInquiry): LossDiagnosis[] {
   const { chronicle, leader, noticed } = inquiry;
   const others = membersAt(inquiry).filter((name) => name !== (leader ?? noticed.by) && !inquiry.down.some((down) => down.name === name));
@@ -272,16 +285,19 @@ function absences(inquiry: LossInquiry): LossDiagnosis[] {
   return found.toSorted((a, b) => (b.went[0]?.at ?? 0) - (a.went[0]?.at ?? 0));
 }
 
-/** One member of three that is gone costs no leader. So this is the cause only if enough of them are. */
+/**
+ * Cause rule: so many other members were stopped, dead or misconfigured that no majority was left. Losing one member of three
+ * doesn't cost the leader, so fewer don't count.
+ */
 export const majorityGone: CauseRule = (inquiry) => {
   const { chronicle, quorumLost, old, next } = inquiry;
   if (quorumLost === undefined && old !== undefined) return undefined;
   const found = absences(inquiry);
   const [newest] = found;
   if (newest === undefined) return next === undefined ? misconfigured(inquiry, undefined) : undefined;
-  // If connections to several members merely close, one network is likelier than several crashes.
+  // If connections to several members merely closed, one network fault is more likely than several crashes.
   if (found.length > 1 && found.every(({ went }) => went.every(({ kind }) => kind === 'closed'))) return undefined;
-  // hashicorp's leader names the voters that it misses.
+  // A hashicorp/raft leader names the voters that it can't reach.
   const missing = new Set(
     quorumLost && chronicle.find('noContact', quorumLost.at - 10, quorumLost.latest, quorumLost.by).map(({ peer }) => peer),
   );
@@ -302,7 +318,7 @@ export const majorityGone: CauseRule = (inquiry) => {
   };
 };
 
-/** The same where the lines account for only some of the missing members. */
+/** Cause rule: a weaker form of `majorityMissing`, for when the logs explain only some of the missing members. It is never certain. */
 export const someGone: CauseRule = (inquiry) => {
   const [newest] = inquiry.quorumLost === undefined ? [] : absences(inquiry);
   return newest && { ...newest, certain: false, wasnt: [] };

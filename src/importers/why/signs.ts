@@ -1,11 +1,9 @@
-// Kinds of lines that bear on a lost leader, found by a phrase in them. A line's own guess ("likely from slow disk") isn't read.
+// Recognises the server log lines that are evidence about a lost leader, such as slow syncs, stop signals and connection errors.
+// Each kind is found by a fixed phrase in the line. A line's own guess at the cause ("likely from slow disk") is ignored.
 
 import { stampAt } from '../stamps.ts';
 
-/**
- * Finds the first of many phrases in a text, as Wu and Manber do: the last three characters of a window say how far it can move on.
- * Every line of a log is searched, and a regular expression of a hundred alternatives stops at each of its characters.
- */
+/** The number of characters that the phrase search hashes at a time. */
 const GRAM = 3;
 
 const gramAt = (text: string, last: number): number =>
@@ -13,10 +11,19 @@ const gramAt = (text: string, last: number): number =>
 
 type PhraseSearch = (text: string) => string | undefined;
 
-/** The window is as wide as the shortest phrase. So the few that are shorter than this narrow it only for texts that have one. */
+/**
+ * The window can only be as wide as the shortest phrase. The few phrases shorter than this are therefore searched for only in
+ * texts that contain one, so that most texts get a wide window.
+ */
 const WIDE = 13;
 
-/** @param phrases of three characters or more */
+/**
+ * Returns a function that finds the first of `phrases` in a text. Each phrase must have at least three characters.
+ *
+ * The search uses the Wu-Manber algorithm: a window slides along the text, and its last three characters determine how far it can
+ * skip. If they occur in no phrase, it skips nearly its whole width. This matters because every log line is searched, and a
+ * regular expression with a hundred alternatives would have to stop at each character.
+ */
 function phraseFinder(phrases: readonly string[]): PhraseSearch {
   const short = phrases.filter(({ length }) => length < WIDE);
   const hasShort = new RegExp(short.map((phrase) => phrase.replaceAll(/[^\w ]/g, String.raw`\$&`)).join('|'));
@@ -53,8 +60,9 @@ function windowSearch(phrases: readonly string[]): PhraseSearch {
   };
 }
 
+/** The kinds of log line that are evidence about a lost leader. */
 export type SignKind =
-  // Of Raft's events, whatever the format.
+  // Raft events, which come from any format. `stands` means that the member became a candidate.
   | 'won'
   | 'follows'
   | 'stands'
@@ -64,18 +72,18 @@ export type SignKind =
   | 'refuses'
   | 'heard'
   | 'follower'
-  /** It no longer has `peer` for its leader. */
+  /** The member lost its leader, `peer`. */
   | 'missed'
-  /** Gossip tells that `peer` was elected. */
+  /** Gossip announced that `peer` was elected. */
   | 'announced'
-  /** It turns `peer` down, as it still has a leader. */
+  /** The member rejected `peer`'s vote request because it still has a leader. */
   | 'content'
   | 'quorumLost'
-  /** It says that it has no leader. */
+  /** The member reports that it has no leader. */
   | 'leaderless'
-  /** The program above Raft says that it no longer leads. */
+  /** The application on top of Raft reports that it is no longer the leader. */
   | 'deposed'
-  /** A later term came with an answer, or with a request. */
+  /** A higher term arrived in a reply. For `laterRequest`, it arrived in a request. */
   | 'laterAnswer'
   | 'laterRequest'
   | 'handsOver'
@@ -84,7 +92,7 @@ export type SignKind =
   | 'start'
   | 'signal'
   | 'crash'
-  // These have `ms`, and began that long before their line.
+  // Activities that take time. With `ms`, they started that long before their line. A chore is a snapshot, compaction or defragmentation.
   | 'lateHeartbeat'
   | 'slowSync'
   | 'slowRequest'
@@ -92,7 +100,7 @@ export type SignKind =
   | 'pause'
   | 'choreEnds'
   | 'choreBegins'
-  /** Trouble with the connection to `peer`. */
+  /** An error on the connection to `peer`. */
   | 'link'
   | 'linkUp'
   | 'added'
@@ -100,22 +108,29 @@ export type SignKind =
   | 'clockApart'
   | 'clockJump'
   | 'full'
-  /** A Kubernetes controller lost its lock, which is no Raft leader. */
+  /** A Kubernetes controller lost its leader lock, which has nothing to do with Raft's leader. */
   | 'lock'
   | 'electionTimeout'
-  /** The line only says what members are called. */
+  /** The line only reveals the names of members. */
   | 'naming';
 
+/** The way in which a connection between two members failed, according to the logged error text. */
 export type LinkError = 'refused' | 'closed' | 'timeout' | 'noRoute' | 'address' | 'certificate' | 'removed' | 'other';
 
-/** What one line says, with members as the line calls them. */
+/** The facts about a lost leader that one log line provides. `peer` is named as in the line, and `ms` is a duration that it reports. */
 export interface LineSign {
   readonly kind: SignKind;
   readonly peer?: string | undefined;
   readonly term?: number | undefined;
   readonly ms?: number | undefined;
   readonly error?: LinkError | undefined;
-  /** `asLeader`, `asCandidate`: only a leader, or a candidate, writes this. `anyPeer`: `peer` may be a client. `empty`: a start without data. */
+  /**
+   * A qualifier for `kind`:
+   * - `asLeader`, `asCandidate`: only a leader, or only a candidate, logs this line.
+   * - `anyPeer`: `peer` may be a client rather than a member.
+   * - `empty`: the process started without data.
+   * - `memory`, `space`: the process crashed for lack of memory or disk space.
+   */
   readonly detail?: 'anyPeer' | 'nonVoter' | 'preVote' | 'asLeader' | 'asCandidate' | 'empty' | 'memory' | 'space' | undefined;
 }
 
@@ -123,14 +138,17 @@ type SignReader = (text: string) => LineSign | null;
 
 const first = (pattern: RegExp, text: string): string | undefined => pattern.exec(text)?.find((group, i) => i > 0 && group !== undefined);
 
-/** The value of one of these keys, in JSON, logfmt or TiKV's brackets. */
+/** Returns a pattern that captures the value of any of these keys, in JSON, logfmt or TiKV's brackets. */
 const field = (keys: string): string => String.raw`[ "[](?:${keys})(?:": ?"?|="?)((?:\[[\da-f:]+\])?[^\s",\]{}[]+)`;
 const either = (...patterns: readonly string[]): RegExp => new RegExp(patterns.join('|'));
 
 const COUNTED_UNIT = /(\d+(?:\.\d+)?)(ms|µs|us|ns|h|m|s)/g;
 const UNIT_MS: Readonly<Record<string, number>> = { h: 3_600_000, m: 60_000, s: 1000, ms: 1, µs: 1e-3, us: 1e-3, ns: 1e-6 };
 
-/** Go's `1m2.5s`, or the nanoseconds that hclog's JSON has. Half a number, at the end of a paste, has no unit and is nothing. */
+/**
+ * Extracts a duration in ms, written as in Go (`1m2.5s`) or as nanoseconds in hclog's JSON. A number that is truncated at the end
+ * of a paste has no unit, and gives undefined.
+ */
 function duration(pattern: RegExp, text: string): number | undefined {
   const written = first(pattern, text)?.slice(0, 40) ?? '';
   if (/^\d+$/.test(written)) return text.includes('"@message"') && text.endsWith('}') ? Number(written) / 1e6 : undefined;
@@ -163,11 +181,11 @@ const ANNOUNCED = either(field('payload'), String.raw`elected: ([\w.-]+)\s*$`);
 const ELECTION = either(field('election-timeout'), String.raw`election = (\w+)`);
 const LATER_TERM = either(field('message_term'), String.raw`from \w+ \[term: (\d+)\]`);
 
-/** The first that fits. null: the writer closed the connection itself. */
+/** Patterns for the kinds of connection error. The first match wins. Null means that the writer closed the connection itself. */
 const linkErrors: readonly (readonly [RegExp, LinkError | null])[] = [
   [/context canceled|use of closed network|transport shutdown|pipeline closed|: <nil>|\(stopped\)/, null],
   [/permanently removed/, 'removed'],
-  // A name server that refuses says nothing of the member.
+  // These come before `refused`, because a name server that refuses a connection says nothing about the member.
   [/no such host|cluster ID mismatch/, 'address'],
   [/lookup \S+ on /, 'other'],
   [/x509:|tls: (?!first record)|bad certificate/, 'certificate'],
@@ -186,7 +204,7 @@ function link(text: string): LineSign | null {
   return { kind: 'link', peer, error, detail: /to (?:heartbeat|appendEntries) to/i.test(text) ? 'asLeader' : undefined };
 }
 
-/** For lines that are also written when all is well, or about clients. */
+/** Accepts a line only with one of these errors. This is for phrases that are also logged in normal operation, or about clients. */
 const linkWith =
   (...errors: readonly LinkError[]): SignReader =>
   (text) => {
@@ -223,7 +241,7 @@ const withPeer =
     return sign && { kind: sign.kind, ms: sign.ms, peer: first(PEER, text) };
   };
 
-/** How long the leader was silent: what was expected, two intervals, and what came on top. */
+/** Reads how long the leader was silent: the expected time, which is two heartbeat intervals, plus the excess. */
 function lateHeartbeat(text: string): LineSign {
   const expected = duration(EXPECTED, text) ?? 2 * (duration(/exceeded the (\w+) timeout/, text) ?? 100);
   return { kind: 'lateHeartbeat', ms: expected + (duration(EXCEEDED, text) ?? 0), detail: 'asLeader' };
@@ -231,7 +249,7 @@ function lateHeartbeat(text: string): LineSign {
 
 function laterTerm(text: string): LineSign {
   const term = first(LATER_TERM, text);
-  // raft-rs says in no other line whom a member follows.
+  // This is the only line in which raft-rs reveals which leader a member follows.
   const isOfLeader = /=Msg(?:Append|Heartbeat|Snapshot)\]/.test(text);
   return {
     kind: isOfLeader ? 'follows' : /Msg(?:App|Append|Heartbeat)Resp/.test(text) ? 'laterAnswer' : 'laterRequest',
@@ -244,13 +262,16 @@ function crash(text: string): LineSign {
   return { kind: 'crash', detail: /memory|oom-kill/i.test(text) ? 'memory' : text.includes('no space left') ? 'space' : undefined };
 }
 
-/** A journal has the lines of other programs too. */
+/** Accepts a line only if it names a known server, since a journal also has the lines of other programs. */
 const ofServer =
   (read: SignReader): SignReader =>
   (text) =>
     /\b(?:etcd|consul|vault|nomad|tikv|k3s|rke2)[\w-]*(?:\.service|\))/.test(text) && !text.includes('status=0/') ? read(text) : null;
 
-/** PD writes two readings of both clocks. If they moved alike, nothing jumped: the process stood still. */
+/**
+ * Reads a clock warning from TiKV's Placement Driver, which logs two readings of both the wall clock and the monotonic clock. If
+ * both advanced equally, the clock didn't jump, and the process was paused.
+ */
 function clockOffset(text: string): LineSign | null {
   const [before, now] = Array.from(text.matchAll(/\d{4}-\d\d-\d\d [^m]{8,40}m=\+([\d.]+)/g), (found) => ({
     wall: stampAt(text, found.index)?.ms ?? 0,
@@ -266,7 +287,10 @@ function configuration(text: string): LineSign | null {
   return about(text.includes('RemoveServer') ? 'removed' : /AddVoter|AddStaging/.test(text) ? 'added' : 'naming')(text);
 }
 
-/** Phrases, apart by `|`. One that versions write with a capital or without lacks its first letter. The first in a line counts. */
+/**
+ * Maps phrases, separated by `|`, to the parser for their lines. The first phrase in a line wins. A phrase omits its first letter
+ * if versions differ in capitalising it.
+ */
 const phrases: Readonly<Record<string, SignReader>> = {
   ' lost leader |changed leader from': naming('missed', /(?:lost leader|leader from) ([0-9a-f]+) /),
   'eartbeat timeout ': naming('missed', LAST_LEADER),
@@ -337,9 +361,10 @@ const phrases: Readonly<Record<string, SignReader>> = {
 
 const readers = new Map(Object.entries(phrases).flatMap(([all, read]) => all.split('|').map((phrase) => [phrase, read] as const)));
 const phraseIn = phraseFinder([...readers.keys()]);
-/** No line that matters is longer. */
+/** Only this many characters of a line are parsed for evidence. No relevant line is longer. */
 export const SIGN_LENGTH_MAX = 4000;
 
+/** Returns the evidence about a lost leader in one log line, or null if it has none. */
 export function signIn(text: string): LineSign | null {
   const phrase = phraseIn(text);
   return phrase === undefined ? null : (readers.get(phrase)?.(text.slice(0, SIGN_LENGTH_MAX)) ?? null);

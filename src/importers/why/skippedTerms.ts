@@ -1,17 +1,17 @@
-/** Terms between two leaders that no line mentions, as in excerpts that are hours apart. */
+/** Finds the terms between two leaders that no log line mentions, as happens with excerpts that are hours apart. */
 import type { Chronicle, MemberSign } from './chronicle.ts';
 import type { LeaderLoss } from './losses.ts';
 
-/** Terms that no line mentions. Each may have had a leader. */
+/** A range of terms that no log line mentions. Each of them may have had a leader. */
 export interface SkippedTerms {
   readonly first: number;
   readonly last: number;
-  /** The last line of the term before them, and the first line of the term after them. */
+  /** The last line of the term before the range. `after` is the first line of the term after it. */
   readonly before: MemberSign;
   readonly after: MemberSign;
 }
 
-/** Each run of terms between the old leader's and the next one's, or the end of the logs, that no line mentions. */
+/** Returns each range of terms that no line mentions, between the old leader's term and the next leader's term or the end of the logs. */
 export function skippedTerms(chronicle: Chronicle, { old, next }: LeaderLoss): SkippedTerms[] {
   if (old?.term === undefined || (next !== undefined && next.term === undefined)) return [];
   const terms = chronicle.termsBetween(old.term, next?.term ?? Infinity);

@@ -1,34 +1,46 @@
-/** Sees every line of a file, Raft's or not, and keeps what may explain a lost leader: who wrote when, and the signs. */
+/**
+ * Scans every line of a server log, not only Raft's, and keeps what may explain a lost leader: when each writer logged, the
+ * evidence in its lines, the addresses of members, and whether the log looks filtered.
+ */
 import type { LogMs, Stamp } from '../stamps.ts';
 import type { LoggedProgram } from './leaderReport.ts';
 import { type LineSign, SIGN_LENGTH_MAX, signIn } from './signs.ts';
 
-/** The lines of one writer in one file, in the order of reading. The four lists run side by side. */
+/**
+ * The lines of one writer (a host, pod or container) in one file, in reading order. `lines`, `times`, `slacks` and `evidence` are
+ * parallel arrays.
+ */
 export interface WriterLog {
   readonly file: number;
-  /** What stands before its lines; null: nothing does. */
+  /** The name in front of the lines. Null if they have none. */
   readonly writer: string | null;
   readonly lines: number[];
-  /** A line without a time has that of the line before it; NaN: there is none. */
+  /** A line without a timestamp gets the time of the previous line, or NaN if there is none. */
   readonly times: LogMs[];
-  /** How much later the line may have been written: up to a second where stamps are whole seconds. NaN: it has no stamp. */
+  /** How much later than its timestamp each line may have been logged, in ms: up to 1,000 for whole seconds. NaN if it has no timestamp. */
   readonly slacks: number[];
   readonly signs: (LineSign | undefined)[];
-  /** What the writer calls itself. */
+  /** The id or name that the writer uses for itself. */
   self: string | undefined;
   program: LoggedProgram | undefined;
-  /** The filters that all of its lines would pass. If one is left, lines may be missing, and silence means nothing. */
+  /**
+   * The common filters that every line so far would pass. If any is left at the end, the log may have been filtered, and the
+   * absence of a line proves nothing.
+   */
   filters: readonly LineFilter[];
-  /** Its stamps name a zone, so their times are UTC. */
+  /** True if the timestamps name a time zone, so that the times are in UTC. */
   hasZone: boolean;
 }
 
 type LineFilter = (text: string, sign: LineSign | null) => boolean;
 
-/** etcd's first line has `"election-timeout"` among its settings, and is as ordinary as a line can be. */
+/**
+ * Matches lines about elections. The lookahead excludes etcd's routine startup line, which lists `"election-timeout"` among its
+ * settings.
+ */
 const OF_ELECTIONS = /lead|elect(?!ion-t|ion = )|vot|term\b|candidate|follower|quorum/i;
 
-/** What people do before they paste: `grep leader`, `grep -i elect`, `grep raft`, or a level of warn. */
+/** The filters that people commonly apply before pasting a log: `grep leader`, `grep -i elect`, `grep raft`, and a log level of warn. */
 const FILTERS: readonly LineFilter[] = [
   (text, sign) => OF_ELECTIONS.test(text) || (sign !== null && sign.kind !== 'start' && sign.kind !== 'electionTimeout'),
   (text) => /elect/i.test(text),
@@ -36,7 +48,7 @@ const FILTERS: readonly LineFilter[] = [
   (text) => /warn|err|fatal|panic| [WEC] \| |^[WEF]\d{4}/i.test(text),
 ];
 
-/** Each finds a name or an id, and the address that belongs to it. */
+/** Patterns that each capture a member's name or id together with its address. */
 const ALIASES = [
   /\{(?:Voter|Nonvoter|Staging) (?<name>\S+) (?<address>[^\s}]+)\}/g,
   /\bID"?:"?(?<name>[^\s"]+)(?: |",")Address"?:"?(?<address>[^\s"}]+)/g,
@@ -49,7 +61,7 @@ const HAS_ALIAS = /oter |Addr|addr|EventMember/;
 const PEER_HOST = /https?:\/\/([\w.-]+):\d/;
 const DIALED_HOST = /dial tcp ([\d.]+):\d+: /;
 
-/** The first that fits, in a writer's first lines. */
+/** Patterns that identify the product from a writer's first lines. The first match wins. */
 const PROGRAMS: readonly (readonly [RegExp, LoggedProgram])[] = [
   [/\.rs:\d/, 'tikv'],
   [/\bnomad[.:"]/, 'nomad'],
@@ -59,28 +71,29 @@ const PROGRAMS: readonly (readonly [RegExp, LoggedProgram])[] = [
 ];
 const FIRST_LINES = 200;
 
+/** Collects the evidence about lost leaders from one server log file, separately for each writer. */
 export class Witness {
   readonly logs = new Map<string | null, WriterLog>();
-  /** Addresses, with a port where one is known, by the ids and names that lines use beside them. */
+  /** Maps the ids and names of members to their addresses, which include a port if one is known. */
   readonly addresses = new Map<string, string>();
   readonly #file: number;
   readonly #started = new Set<WriterLog>();
   readonly #shared: (name: string) => string;
 
-  /** @param shared gives the one copy of a name that is kept */
+  /** @param intern returns the single shared copy of a name */
   constructor(file: number, shared: (name: string) => string) {
     this.#shared = shared;
     this.#file = file;
   }
 
-  /** @param text the line without what stood around it. Lines come oldest first, and each once. */
+  /** Examines one line, whose wrapper has been removed. Each line must be passed exactly once, the oldest first. */
   line(text: string, line: number, writer: string | null, stamp: Stamp | null): void {
     const sign = signIn(text);
     const log = this.logs.get(writer) ?? this.#begin(writer);
     if (sign !== null) this.#readNames(text.slice(0, SIGN_LENGTH_MAX), sign, log);
     log.signs.push(sign === null || sign.kind === 'naming' ? undefined : this.#kept(sign));
     if (log.lines.length < FIRST_LINES) log.program ??= PROGRAMS.find(([pattern]) => pattern.test(text))?.[1];
-    // A line without a stamp is a prompt, a remark or a separator of grep's.
+    // Ignore lines without a timestamp, which are shell prompts, comments or grep's separators.
     if (log.filters.length > 0 && stamp !== null) log.filters = log.filters.filter((passes) => passes(text, sign));
     log.hasZone ||= stamp !== null && stamp.zone !== null;
     log.lines.push(line);
@@ -92,7 +105,7 @@ export class Witness {
     return [...this.logs.values()].some(({ signs }) => signs.some((sign) => sign !== undefined));
   }
 
-  /** All in one shape, which is quicker to read. */
+  /** Copies the evidence into a uniform object shape, which is faster to access. */
   #kept({ kind, peer, term, ms, error, detail }: LineSign): LineSign {
     return { kind, peer: peer === undefined ? peer : this.#shared(peer), term, ms, error, detail };
   }
@@ -121,7 +134,7 @@ export class Witness {
     if (this.#started.has(log)) log.self ??= /EventMemberJoin: (\S+)/.exec(text)?.[1];
     const host = kind === 'added' ? PEER_HOST.exec(text)?.[1] : undefined;
     if (host !== undefined && peer !== undefined) this.addresses.set(peer, host);
-    // TLS errors name only a host, and etcd's failed dials say whose it is.
+    // TLS errors name only a host, and etcd's failed dials reveal which member has that host.
     const dialed =
       kind === 'link' && /^[0-9a-f]+$/.test(peer ?? '') && !this.addresses.has(peer ?? '') ? DIALED_HOST.exec(text)?.[1] : undefined;
     if (dialed !== undefined && peer !== undefined) this.addresses.set(peer, dialed);

@@ -1,31 +1,39 @@
-// Lines that Docker, the journal or a log store has put into records, and exports of such records.
+// Extracts a program's original log line from the structured records of Docker, journald and log stores such as Loki, Elastic and
+// CloudWatch. It handles JSON lines, CSV and other tables, and exports in which a record spans several lines.
 
 import { fieldsOf, type JsonFields, listOf, nameOf, parseFields } from '../jsonFields.ts';
 
+/**
+ * A log line without its wrapper (a prefix or a record added by journald, Docker or a log store), and the information from that
+ * wrapper.
+ */
 export interface Unwrapped {
-  /** As the program wrote it. */
+  /** The line as the program logged it. */
   text: string;
-  /** The host, pod or container that the wrapper names; empty: none. */
+  /** The host, pod or container that the wrapper names. Empty if it names none. */
   writer: string;
-  /** The wrapper's time as it stands there; empty: none. */
+  /** The wrapper's timestamp, unparsed. Empty if it has none. */
   time: string;
-  /** Where `writer` is a container: the host that it runs on. */
+  /** If `writer` is a container: the host that it runs on. */
   host?: string;
   process?: { readonly program: string; readonly id: string };
 }
 
-/** What the fields are called, the best first. */
+/** The names that log stores use for each field, in order of preference. */
 const TEXTS = ['log', 'MESSAGE', 'message', 'line', 'Line', '@message', 'textPayload', '_raw', 'body', 'content'];
 const TIMES = ['@timestamp', 'timestamp', 'time', 'Time', '__REALTIME_TIMESTAMP', '_time', 'ts', 'date', 'tsNs'];
 const PODS = ['kubernetes.pod.name', 'kubernetes.pod_name', 'kubernetes_pod_name', 'k8s.pod.name', 'k8s_pod_name', 'pod', 'pod_name'];
 const HOSTS = ['_HOSTNAME', 'host.name', 'host_name', 'hostname', 'host', 'instance'];
 const CONTAINERS = ['container.name', 'container_name', 'container'];
 const WRITERS = [...PODS, 'CONTAINER_NAME', 'logStreamName', '@logStream', ...HOSTS, ...CONTAINERS];
-/** Where stores keep the fields of a record, beside its top. */
+/** The nested objects in which log stores may keep a record's fields. */
 const NESTS = ['_source', 'fields', 'labels', 'stream', 'resource.labels'];
 const HAS_TEXT = new RegExp(`"(?:${TEXTS.join('|')})" ?: ?["[{]`);
 
-/** null: it's no such record, and may be the program's own JSON. */
+/**
+ * Unwraps a line that is a JSON record from Docker, journald or a log store. Returns null for any other line, such as the
+ * program's own JSON.
+ */
 export function fromJson(line: string): Unwrapped | null {
   const record = HAS_TEXT.test(line) ? parseFields(line.endsWith(',') ? line.slice(0, -1) : line) : null;
   return record === null ? null : fromRecord(record);
@@ -46,14 +54,14 @@ function fromRecord(record: JsonFields): Unwrapped | null {
   const text = first(TEXTS);
   if (text === '') return null;
   const found: Unwrapped = { text, writer: first(WRITERS), time: first(TIMES) };
-  // Of the journal.
+  // These fields are journald's.
   const [container, host, id] = ['CONTAINER_NAME', '_HOSTNAME', '_PID'].map((key) => nameOf(record[key]));
   if (container === found.writer && host !== undefined) found.host = host;
   else if (id !== undefined) found.process = { program: nameOf(record['SYSLOG_IDENTIFIER']) ?? '', id };
   return found;
 }
 
-/** Of Loki's `{job="vault", pod="vault-0"}`. */
+/** Returns the pod, host or container in Loki labels such as `{job="vault", pod="vault-0"}`, or an empty string if there is none. */
 export function writerInLabels(labels: string): string {
   const values = new Map(Array.from(labels.matchAll(/(\w+)="([^"]*)"/g), ([, key, value]) => [key, value]));
   return WRITERS.map((key) => values.get(key)).find((value) => value !== undefined) ?? '';
@@ -61,25 +69,25 @@ export function writerInLabels(labels: string): string {
 
 const PATHS = new Map([...WRITERS, ...NESTS].filter((key) => key.includes('.')).map((key) => [key, key.split('.')]));
 
-/** `host.name` is one key or two. */
+/** Looks up a key such as `host.name`, which may be a single key or a path through nested objects. */
 function valueAt(record: JsonFields, key: string): unknown {
   return record[key] ?? PATHS.get(key)?.reduce<unknown>((value, step) => fieldsOf(value)?.[step], record);
 }
 
 function textIn(value: unknown): string | undefined {
-  // The journal writes a text with colours as its bytes, Elastic every field as a list.
+  // journald writes a text with colour codes as an array of bytes, and Elastic wraps every field in an array.
   if (Array.isArray(value))
     return value.length > 1 && value.every((byte) => typeof byte === 'number')
       ? value.map((byte) => String.fromCharCode(byte)).join('')
       : nameOf(value[0]);
-  // CloudWatch parses a line that is JSON.
+  // CloudWatch parses a JSON line into an object, so convert it back.
   const parsed = fieldsOf(value);
   if (parsed === undefined) return nameOf(value);
   if (!('msg' in parsed || '@module' in parsed || 'log' in parsed)) return undefined;
   return JSON.stringify(Object.fromEntries(Object.entries(parsed).filter(([, each]) => typeof each !== 'object')));
 }
 
-/** Which column of a table has what; -1: none. */
+/** The layout of a table that a log store exported: its separator, and the index of each relevant column (-1 if absent). */
 export interface ExportColumns {
   readonly separator: string;
   readonly text: number;
@@ -87,9 +95,9 @@ export interface ExportColumns {
   readonly time: number;
 }
 
-/** Of a table whose heads stand in one of these lines; null: none has heads. */
+/** Looks for a table's header row in these lines and returns the table's layout. Returns null if there is no header. */
 export function columnsIn(lines: readonly string[]): ExportColumns | null {
-  // `aws logs filter-log-events --output text` has no heads.
+  // `aws logs filter-log-events --output text` prints no header.
   if (lines.some((line) => /^EVENTS\t\d+\t\d{13}\t/.test(line))) return { separator: '\t', text: 4, writer: 3, time: 5 };
   for (const line of lines) {
     if (line.length > 10_000 || /\d\d:\d\d|\{|":/.test(line)) continue;
@@ -103,15 +111,16 @@ export function columnsIn(lines: readonly string[]): ExportColumns | null {
   return null;
 }
 
+/** Unwraps one row of an exported table. Returns null if the row has no cell with the log line. */
 export function fromRow(line: string, columns: ExportColumns): Unwrapped | null {
   const cells = cellsOf(line, columns.separator);
-  // aws doesn't quote a message that has tabs.
+  // The aws command doesn't quote a message that contains tabs.
   if (cells[0] === 'EVENTS' && cells.length > 6) cells.splice(4, cells.length - 5, cells.slice(4, -1).join('\t'));
   const text = cells[columns.text];
   return text === undefined ? null : { text, writer: cells[columns.writer]?.trim() ?? '', time: cells[columns.time]?.trim() ?? '' };
 }
 
-/** A cell whose quotes stay open ends with the line: stores keep a line's break inside its cell. */
+/** Splits a row into cells. An unclosed quote ends at the end of the line, because log stores keep the line break inside the cell. */
 function cellsOf(line: string, separator: string): string[] {
   const cells: string[] = [];
   const next = (mark: string, from: number): number => (line.indexOf(mark, from) + 1 || line.length + 1) - 1;
@@ -127,7 +136,7 @@ function cellsOf(line: string, separator: string): string[] {
   return cells;
 }
 
-// Exports in which a record isn't one line: whole JSON documents of log stores, and the journal's long forms.
+// Exports in which a record isn't a single line: the JSON documents of log stores, and journald's verbose formats.
 
 const JOURNAL = /^(?:__CURSOR=|\w{3} \d{4}-[^[\n]{10,60} \[s=)/m;
 const DOCUMENT = /^\s*(?:\[\s*[[{]\s*[{"]|\{[ \t]*\r?\n|\{ ?"(?:events|hits|took|status|data|results|streams)")/;
@@ -135,15 +144,18 @@ const HAS_RECORDS = /"(?:@?message|MESSAGE|line|values|textPayload|_source|msg)"
 const IS_SCENARIO = /"(?:steps|nodes)"\s*:\s*\[/;
 const DEPTH_MAX = 6;
 
-/** Whether a file that begins so is worth `recordLines`. */
+/** Returns whether `head`, the start of a file, looks like an export that `exportToJsonLines` can convert. */
 export function mayHoldRecords(head: string): boolean {
   return JOURNAL.test(head.slice(0, 500)) || (DOCUMENT.test(head) && HAS_RECORDS.test(head) && !IS_SCENARIO.test(head));
 }
 
-/** One line of JSON for each record, in the order of the export; empty: it has none. */
+/**
+ * Converts a log store's JSON document or a verbose journald export to one JSON line per record, in the same order. Returns an
+ * empty list if it has no records.
+ */
 export function recordLines(text: string): string[] {
   if (JOURNAL.test(text.slice(0, 500))) return text.split(/^(?=__CURSOR=|\w{3} \d{4}-)/m).flatMap((entry) => lineOf(journalFields(entry)));
-  // `journalctl -o json-pretty` and jq print one document after another.
+  // `journalctl -o json-pretty` and jq print several documents in a row, so wrap them in an array.
   return linesIn(parseFields(`{"all":[${text.replaceAll(/^\}\r?\n(?=\{)/gm, '},')}]}`)?.['all'], 0);
 }
 
@@ -157,14 +169,14 @@ function linesIn(value: unknown, depth: number): string[] {
   const record = fieldsOf(value);
   if (record === undefined) {
     const list = listOf(value);
-    // CloudWatch Insights has a record as a list of its fields.
+    // CloudWatch Insights represents a record as a list of its fields.
     const fields = list.flatMap((each) => {
       const { field, value: held } = fieldsOf(each) ?? {};
       return typeof field === 'string' ? [[field, held] as const] : [];
     });
     return fields.length > 0 ? lineOf(Object.fromEntries(fields)) : list.flatMap((each) => linesIn(each, depth + 1));
   }
-  // Loki names a stream once, above its lines.
+  // Loki names a stream once, followed by all its lines.
   const { stream, values } = record;
   if (stream !== undefined && values !== undefined)
     return listOf(values).flatMap((each) => lineOf({ stream, time: listOf(each)[0], line: listOf(each)[1] }));
@@ -179,7 +191,7 @@ function lineOf(record: JsonFields): string[] {
     const names = host === undefined ? { host: writer } : { CONTAINER_NAME: writer, _HOSTNAME: host };
     return [JSON.stringify({ time, ...names, SYSLOG_IDENTIFIER: process?.program, _PID: process?.id, message })];
   }
-  // The program's own JSON, spread over several lines.
+  // The record is the program's own JSON, pretty-printed over several lines.
   const own = 'msg' in record || '@module' in record ? fromRecord({ message: record }) : null;
   return own === null ? [] : [own.text];
 }

@@ -1,4 +1,10 @@
-// Finds a program's own line inside whatever has carried it: a journal, a container, a terminal, a log store. One for all formats.
+// Strips the wrappers that journald, container runtimes, terminals and log stores add around a program's log line, so that no
+// format has to handle them. Wrappers can be nested, and are removed one layer at a time. For example, this line has two:
+//
+//   cp-0  | 2026-11-27T17:44:46.335Z raft2026/11/27 17:44:46 INFO: 8f5e became leader at term 2
+//
+// It gives the writer `cp-0`, the wrapper's time, and the text from `raft2026` on. `LogFileLayout` detects the properties of a
+// whole file, such as table columns or reversed order.
 
 import type { LineFormat } from '../recorder.ts';
 import { type Stamp, wrapperStamp } from '../stamps.ts';
@@ -11,7 +17,7 @@ const DATED = String.raw`\d{4}[-/]\d\d[-/]\d\d[T ]${CLOCK}(?:Z| ?[+-]\d\d:?\d\d)
 const BY_MONTH = String.raw`[A-Za-zäé]{3,5}\.? {1,2}\d\d?(?:, \d{4} @)? ${CLOCK}`;
 const LEVEL = '(?:TRACE|DEBUG|INFO|WARN|ERROR|ERR)';
 
-/** How lines begin that the programs write themselves. No wrapper looks like these, so they can be searched for. */
+/** Patterns for the start of the programs' own lines. No wrapper looks like these, so they can also be searched for within a line. */
 const OWN = [
   String.raw`${DATED}(?: [A-Z] \| | +\[${LEVEL}\]|\s+(?:debug|info|warn|error|${LEVEL})\s| (?:raft|etcdserver|rafthttp): |\{\w+\})`,
   String.raw`raft ?\d{4}/`,
@@ -23,13 +29,13 @@ const OWN = [
 const OWN_FIRST = new RegExp(String.raw`^(?:${OWN}|\d{5,9} [A-Z][A-Z\d]{3} |\{:|INFO |\d+\s+:[a-z])`);
 const OWN_WITHIN = new RegExp(OWN);
 
-/** What may stand before a line, in any order and number. The first that fits is taken off. */
+/** The prefixes that can precede a line, in any order and number. In each round, the first one that matches is removed. */
 const PREFIXES = [
   // docker compose, goreman and foreman
   String.raw`(?:(?<time>${CLOCK}) +)?(?<writer>[\w.@-]+) +\|`,
   // journalctl -o short…, with-unit; syslog and rsyslog
   String.raw`(?:<\d+>)?(?:[A-Z][a-z]{2} (?=\d{4}))?(?<time>${BY_MONTH}|${DATED}|\d{10}\.\d+|\[ *\d+\.\d+(?: <[ \d.*]+>)? *\])(?: [A-Z]{3,5}| [+-]\d\d)? (?<writer>\w[\w.-]*) (?!raft:|${LEVEL}:)(?<program>[A-Za-z\d][\w./@-]*)(?:\[(?<pid>\d+)\])?:(?= |$)`,
-  // kubectl --timestamps, CRI, GitHub Actions; Grafana's text has the time twice
+  // kubectl --timestamps, CRI, GitHub Actions, and Grafana's text export, which has the time twice
   String.raw`(?:\d{13}\t)?(?<time>${DATED}|${BY_MONTH}|${CLOCK})(?: std(?:out|err) [FP])?(?=\s)`,
   // kubectl --prefix
   String.raw`\[pod/(?<writer>[^/\]]+)/[^\]]*\]`,
@@ -39,19 +45,22 @@ const PREFIXES = [
   String.raw`(?:data: |\x1E)(?=\{)`,
   // RFC 5424
   String.raw`(?:\d+ )?<\d+>1 (?<time>\S+) (?<writer>\S+) \S+ \S+ \S+ (?:-|(?:\[[^\]]*\])+)`,
-  // grep -n, cat -n, a quotation
+  // grep -n, cat -n, and quoting with >
   String.raw`\d+[:\t]|\d+-(?=${DATED}|\D)|>+`,
-  // grep in several files
+  // grep over several files
   String.raw`(?<writer>[\w./@-]+?)\.(?:log|txt|out|json)(?:[.-]\d+(?=[:.]))?(?:\.gz)?[:-]`,
 ].map((source) => new RegExp(`^(?:${source})`));
 
-/** Also as rsyslog spells them out. */
+/** Matches ANSI colour codes, including rsyslog's escaped form of them. */
 const COLOURS = /(?:\u001B|#033)\[[\d;]{0,30}[mK]/g;
-/** No prefix is longer, and a pattern may be slow on a megabyte. */
+/** No prefix is longer than this, and a pattern can be slow on a huge line. */
 const PREFIX_MAX = 500;
 const LAYERS_MAX = 8;
 
-/** @param columns of a table that a log store has exported */
+/**
+ * Removes all wrappers from a log line, and returns its text together with the writer and the time that the wrappers give.
+ * @param columns the table layout, if the file is a table that a log store exported
+ */
 export function unwrap(line: string, columns: ExportColumns | null = null): Unwrapped {
   const found: Unwrapped = (columns === null ? null : fromRow(line, columns)) ?? { text: line, writer: '', time: '' };
   for (let layer = 0; layer < LAYERS_MAX; layer += 1) {
@@ -61,7 +70,7 @@ export function unwrap(line: string, columns: ExportColumns | null = null): Unwr
     if (OWN_FIRST.test(found.text)) break;
     const inner = peel(found.text, found.writer !== '');
     if (inner === null) break;
-    // What stands nearest to the line knows best: a container's name says more than its host's.
+    // The innermost wrapper wins, since a container's name is more specific than its host's.
     found.text = inner.text;
     if (inner.writer !== '') {
       const host = inner.host ?? found.writer;
@@ -74,7 +83,7 @@ export function unwrap(line: string, columns: ExportColumns | null = null): Unwr
   return found;
 }
 
-/** Whether a line begins here. Else it may be the rest of the line above. */
+/** Returns whether this text is the start of a log line. If not, it may be the continuation of a hard-wrapped line. */
 function beginsLine(line: string): boolean {
   const { text, writer, time } = unwrap(line);
   return writer !== '' || time !== '' || OWN_FIRST.test(text) || text.startsWith('{"log"');
@@ -83,7 +92,7 @@ function beginsLine(line: string): boolean {
 const hasKnownPrefix = (line: string): boolean =>
   /^\s*\{/.test(line) || PREFIXES.some((prefix) => prefix.test(line.slice(0, PREFIX_MAX).trim()));
 
-/** Takes one layer off; null: there is none. */
+/** Removes the outermost wrapper. Returns null if there is none. */
 function peel(text: string, isNamed: boolean): Unwrapped | null {
   if (/^\{\s*"/.test(text)) return fromJson(text);
   const head = text.slice(0, PREFIX_MAX);
@@ -102,12 +111,12 @@ function peel(text: string, isNamed: boolean): Unwrapped | null {
 
 function unquoted(text: string): string {
   const [, quote, inner] = /^(["'`])(.*)\1,?$/.exec(text) ?? [];
-  // `"type": "invoke",` is a member of JSON that goes over several lines.
+  // A line like `"type": "invoke",` isn't quoted text, but a part of a multi-line JSON object.
   if (inner === undefined || /^"[\w-]+" ?: ?"/.test(text)) return text;
   return quote === '"' ? inner.replaceAll(inner.includes('\\"') ? '\\"' : '""', '"') : inner;
 }
 
-/** Of a prefix that is none of the known: stern's `[namespace] pod container`, a test's `node-2`, a script's `[n1]`. */
+/** Guesses the writer from an unrecognised prefix, such as stern's `[namespace] pod container`, a test's `node-2` or a script's `[n1]`. */
 function nameIn(prefix: string): string {
   const words = prefix
     .split(/[\s[\]|,"]+/)
@@ -116,17 +125,22 @@ function nameIn(prefix: string): string {
   return words.length > 3 ? '' : (words.at(-2) ?? words[0] ?? '');
 }
 
-// How a whole file was saved, told by its beginning: as a table, with long lines broken, with the newest line first.
+// Detecting from a file's first lines how it was saved: as a table, with long lines hard-wrapped, or with the newest line first.
 
-/** The heads of a table may stand below a title. */
+/** A table's header must be within this many lines. It may be preceded by a title. */
 const HEADS_WITHIN = 6;
-/** Time zones differ by a multiple of this. */
+/** Time zones differ by multiples of 15 minutes. */
 const ZONE_MS = 900_000;
 
+/** Returns the table layout of a file that starts with these lines, or null if the file isn't an exported table. */
 export function columnsOf(head: readonly string[]): ExportColumns | null {
   return columnsIn(head.slice(0, HEADS_WITHIN));
 }
 
+/**
+ * Describes how one log file was saved (wrappers, table columns, line order, hard wrapping and time zone), as detected from its
+ * first lines. It unwraps the file's lines and reads their timestamps accordingly.
+ */
 export class LogLayout {
   readonly isNewestFirst: boolean;
   readonly zone: NeighbourZone;
@@ -134,11 +148,11 @@ export class LogLayout {
   readonly #columns: ExportColumns | null;
   readonly #writers: WriterNames;
   readonly #breaks: LineBreaks | null;
-  /** A paste may begin in the middle of a line. What stands before the first whole line then names no writer. */
+  /** The first line, if the paste seems to start in the middle of a line. Its leading text then isn't the name of a writer. */
   readonly #brokenFirst: string | undefined;
-  /** What brings a wrapper's time to the clock of the program's own, whose zone or year may be another. */
+  /** The offset in ms from a wrapper's time to the program's own clock, which may use another time zone or year. */
   readonly #shift: number = 0;
-  /** Lines have a wrapper's time beside their own. */
+  /** True if lines have both a wrapper's timestamp and their own. */
   readonly #isWrapped: boolean;
 
   /** @param head the first lines of the file */
@@ -150,9 +164,9 @@ export class LogLayout {
     const [first = '', ...rest] = head.filter((line) => line.trim() !== '');
     const isUnnamed = (line: string): boolean => unwrap(line, this.#columns).writer === '';
     this.#brokenFirst = !isUnnamed(first) && rest.length > 0 && rest.every(isUnnamed) && !hasKnownPrefix(first) ? first.trim() : undefined;
-    // Somebody's own expression is made for the lines as they stand.
+    // A user's regular expression is written for the raw lines, so don't unwrap them.
     const lines = format.id === 'expression' ? [] : head.map((line) => this.unwrap(line));
-    // A time that stands alone before a line is the program's own, in a form that its format doesn't know.
+    // If a line's only timestamp is in its prefix, that is really the program's own, in a form that the format doesn't know.
     this.#isWrapped = lines.some(({ text, time }) => time !== '' && format.stampOf(text) !== null);
     this.zone = new NeighbourZone(
       lines.flatMap(({ text, time }) => format.stampOf(text) ?? (this.#isWrapped ? null : wrapperStamp(time)) ?? []),
@@ -175,12 +189,12 @@ export class LogLayout {
     return this.#brokenFirst !== undefined && line.trim() === this.#brokenFirst ? { ...found, writer: '' } : found;
   }
 
-  /** The time that the program wrote. */
+  /** Returns the timestamp that the program itself wrote, with its time zone resolved. */
   ownStampOf(text: string): Stamp | null {
     return this.zone.completed(this.#format.stampOf(text));
   }
 
-  /** The program's own time, else the wrapper's. */
+  /** Returns the program's own timestamp if the line has one, else the wrapper's. */
   stampOf({ text, time }: Unwrapped): Stamp | null {
     const own = this.ownStampOf(text);
     const outer = own === null ? wrapperStamp(time) : null;
@@ -192,12 +206,15 @@ export class LogLayout {
     return this.#breaks !== null;
   }
 
-  /** What has to stand between two lines that were one; null: they weren't. */
+  /** Returns the text with which to rejoin two parts of a hard-wrapped line, or null if they are separate lines. */
   joint(above: string, line: string): string | null {
     return this.#breaks === null ? null : jointOf(this.#breaks, above, line);
   }
 
-  /** One step back may be where the lines of a second node were pasted, so then the terms have to fall too. */
+  /**
+   * Returns whether the lines run from newest to oldest. A single step back in time may just be where a second node's log was
+   * pasted, so in that case the terms must decrease too.
+   */
   #fall(lines: readonly Unwrapped[]): boolean {
     const times = stepsOf(lines.flatMap((line) => this.stampOf(line)?.ms ?? []));
     if (times.down <= 2 * times.up) return false;
@@ -213,21 +230,21 @@ function stepsOf(values: readonly number[]): { readonly up: number; readonly dow
 
 interface LineBreaks {
   readonly width: number;
-  /** As a mail program does it. A terminal breaks inside a word. */
+  /** True if lines were wrapped between words, as a mail program does. A terminal wraps in the middle of a word. */
   readonly isBetweenWords: boolean;
 }
 
 const MAIL_MIN = 60;
 const TERMINAL_MAX = 250;
 const MAIL_MAX = 80;
-/** What follows such an end is no sign that lines were broken. */
+/** Matches the typical ends of a complete log line. A line that follows one isn't evidence of hard wrapping. */
 const LOOKS_WHOLE = /(?:term[ =]\d+|"\}|\]"?)\s?$/;
 
 function breaksIn(head: readonly string[]): LineBreaks | null {
-  // A mail program leaves a longer word whole.
+  // Ignore a long line without spaces, since a mail program doesn't split a long word.
   const lengths = head.filter((line) => line.length <= MAIL_MAX || line.includes(' ')).map(({ length }) => length);
   const [longest = 0, next = 0] = lengths.toSorted((a, b) => b - a);
-  // The longest may be a prompt or a remark that was added later.
+  // The longest line may be a prompt or a comment that was added later, so try the second longest too.
   return breaksAt(Math.max(MAIL_MIN, longest), head) ?? (next === MAIL_MAX ? breaksAt(next, head) : null);
 }
 
@@ -245,7 +262,7 @@ function breaksAt(width: number, head: readonly string[]): LineBreaks | null {
 
 function jointOf({ width, isBetweenWords }: LineBreaks, above: string, line: string): string | null {
   const word = isBetweenWords ? line.indexOf(' ') + 1 || line.length : 0;
-  // A space at the break may have been dropped.
+  // Allow for one space that may have been dropped at the break.
   if (
     /^[\s.…`-]*$/.test(line) ||
     above === '' ||

@@ -1,4 +1,4 @@
-/** One short story of etcd, and the ways in which people save a log. */
+/** Test data for unwrapping: a short etcd log, and the many forms in which people save or export logs. */
 import { stampAt } from '../stamps.ts';
 
 const story = [
@@ -9,10 +9,12 @@ const story = [
   ['17:44:55.900', 'became follower at term 3'],
 ] as const;
 
+/** Returns the lines of the sample etcd log, each formatted by `line`. */
 export function storyAs(line: (clock: string, message: string, i: number) => string): string[] {
   return story.map(([clock, message], i) => line(clock, `8f5e2b70c91d4a36 ${message}`, i));
 }
 
+/** The lines of the sample log in etcd's plain text format. */
 export const storyAsText = storyAs((clock, message) => `2026-11-27 ${clock}000 I | raft: ${message}`);
 
 type SavedLog = (lines: readonly string[]) => string;
@@ -24,7 +26,10 @@ function each(wrap: (line: string, iso: string, clock: string, i: number) => str
 const msOf = (iso: string): number => stampAt(iso)?.ms ?? 0;
 const cell = (line: string): string => `"${line.replaceAll('"', '""')}"`;
 
-/** Where a wrapper names the node, it's `cp-0`. */
+/**
+ * By the name of a tool or export format: a function that wraps the sample log's lines as that tool does. A wrapper that names
+ * the node calls it `cp-0`.
+ */
 export const savedAs: Readonly<Record<string, SavedLog>> = {
   'as written': each((line) => line),
   coloured: each((line) => `\u001B[32m${line}\u001B[0m`),

@@ -1,4 +1,4 @@
-// Three nodes of hashicorp/raft in one export: their votes are checked only if their lines can be told apart.
+// Tests that the lines of three hashicorp/raft nodes in one export are told apart, without which their votes can't be checked.
 import { expect, it } from 'vitest';
 import { judged, readTexts } from '../read.testkit.ts';
 import { mayHoldRecords, recordLines } from './envelopes.ts';

@@ -1,14 +1,15 @@
-// Tells apart writers that have one name in an export: a container of the same name on several hosts, or several
-// processes of one program on one host.
+// Distinguishes log writers that share a name in an export: containers with the same name on several hosts, or several processes
+// of one program on one host.
 
 import type { Unwrapped } from './envelopes.ts';
 
+/** Makes the writer names in one file unique, by adding the host or the process id where needed. */
 export class WriterNames {
   /** The host on which each name was first seen. */
   readonly #firstHosts = new Map<string, string>();
-  /** Names that the beginning of the file has on several hosts. */
+  /** The names that appear on several hosts in the file's first lines. */
   readonly #onManyHosts = new Set<string>();
-  /** Names under which processes of one program write in turns. One process after another is only a restart. */
+  /** The names under which several processes of one program log alternately. One process following another is just a restart. */
   readonly #concurrent = new Set<string>();
 
   /** @param head the first lines of the file */
@@ -26,7 +27,7 @@ export class WriterNames {
     }
   }
 
-  /** `line` with a name that only its writer has. */
+  /** Returns `line` with a unique writer name, such as `host/etcd` or `host[967]`. */
   distinct(line: Unwrapped): Unwrapped {
     const { writer, host, process } = line;
     if (process !== undefined && this.#concurrent.has(`${host} ${writer} ${process.program}`))
