@@ -1,14 +1,13 @@
-// What must hold, and what was thrown where it didn't.
+// Assertions for conditions that only a bug in this project can violate, and a formatter for thrown values.
 
-/** Thrown when something that must hold does not. It is a bug of ours, never of the user. */
+/** Thrown when an internal assertion fails. Always indicates a bug in this project, never a mistake by the user. */
 export class AssertionError extends Error {
   override readonly name = 'AssertionError';
 }
 
 /**
- * States what must hold here. Stays on in production: a node that breaks an
- * assertion becomes a crashed node whose message the user can read.
- *
+ * Throws unless `condition` holds. Assertions stay enabled in production: a Raft node that fails one is treated as crashed, and
+ * the user sees the message.
  * @throws AssertionError with `message`
  */
 export function assert(condition: boolean, message: string): asserts condition {
@@ -16,29 +15,38 @@ export function assert(condition: boolean, message: string): asserts condition {
 }
 
 /**
- * Throws as `assert` does. For where steps go by the thousand and the message names what it met: written out for
- * `assert`, it would be made each time and thrown away.
+ * Throws an `AssertionError` unconditionally. Use `if (…) assertFail(…)` in hot paths, where `assert` would build an interpolated
+ * message on every call.
  */
 export function broken(message: string): never {
   throw new AssertionError(message);
 }
 
-/** Throws as `present` does: `value ?? missing(…)`, for the same reason. */
+/**
+ * Throws an `AssertionError` saying that `what` is missing. Use `value ?? throwMissing(…)` in hot paths, where `assertDefined`
+ * would build an interpolated message on every call.
+ */
 export function missing(what: string): never {
   return broken(`missing: ${what}`);
 }
 
-/** The value, which must be there. @throws AssertionError with `what` */
+/**
+ * Returns `value`, asserting that it is neither null nor undefined.
+ * @throws AssertionError that names `what`
+ */
 export function present<T>(value: T | null | undefined, what: string): T {
   return value ?? missing(what);
 }
 
-/** Closes an exhaustive switch: the compiler shows a case that was forgotten. */
+/** Marks the default branch of an exhaustive switch, so that a forgotten case fails to compile. */
 export function unreachable(value: never): never {
   throw new AssertionError(`unexpected value: ${JSON.stringify(value)}`);
 }
 
-/** What was thrown, as text: what it says, and from the next line on where it came from. In Chromium alone a stack begins with the message. */
+/**
+ * Formats a thrown value as its message, followed by its stack frames on the next lines. Only Chromium includes the message in
+ * `stack`, so the two are joined here.
+ */
 export function reportOf(thrown: unknown): string {
   const said = String(thrown);
   if (!(thrown instanceof Error) || thrown.stack === undefined) return said;

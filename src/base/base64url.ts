@@ -1,4 +1,4 @@
-/** Bytes as text that an address can hold as it is: RFC 4648, section 5, without padding. */
+/** Encodes and decodes URL-safe Base64 without padding (RFC 4648, section 5). */
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 
 export function toBase64Url(bytes: Uint8Array): string {
@@ -11,7 +11,7 @@ export function toBase64Url(bytes: Uint8Array): string {
   return text.slice(0, Math.ceil((bytes.length * 4) / 3));
 }
 
-/** Null: it has another character, or a length that no whole number of bytes gives. */
+/** Decodes unpadded URL-safe Base64. Returns null if `text` has a character outside the alphabet or an impossible length. */
 export function fromBase64Url(text: string): Uint8Array | null {
   if (text.length % 4 === 1) return null;
   const bytes = new Uint8Array(Math.floor((text.length * 3) / 4));

@@ -1,18 +1,17 @@
-/**
- * A running 64-bit hash of text: two 32-bit murmur-style lanes with different
- * multipliers. For comparing traces, not for secrets.
- */
+/** An incremental, non-cryptographic 64-bit hash of strings, used to compare traces. */
+
+/** The state of an incremental 64-bit hash: two 32-bit Murmur-style lanes with different multipliers. Not cryptographically secure. */
 export interface RunningHash {
   high: number;
   low: number;
 }
 
-/** An empty hash. */
+/** Returns the state of a hash that has consumed no input. */
 export function createHash(): RunningHash {
   return { high: 0x9e3779b9 | 0, low: 0x85ebca6b | 0 };
 }
 
-/** Takes `text` into `hash`, UTF-16 unit by unit; the length is mixed in, so ["ab","c"] differs from ["a","bc"]. */
+/** Mixes the UTF-16 code units of `text` into `hash`. The length is mixed in too, so ["ab", "c"] and ["a", "bc"] hash differently. */
 export function hashText(hash: RunningHash, text: string): void {
   let { high, low } = hash;
   for (let i = 0; i < text.length; i += 1) {
@@ -25,7 +24,7 @@ export function hashText(hash: RunningHash, text: string): void {
   hash.low = Math.imul(low ^ (low >>> 13) ^ text.length, 0xc2b2ae3d);
 }
 
-/** Sixteen hexadecimal digits; leaves `hash` as it is. */
+/** Returns the hash as 16 hexadecimal digits, without modifying `hash`. */
 export function hashDigest(hash: RunningHash): string {
   const mix = (a: number, b: number): number => {
     let h = Math.imul(a ^ (a >>> 16), 0x85ebca6b);

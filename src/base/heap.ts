@@ -1,4 +1,6 @@
-/** What the heap orders by: earlier time first, and of two at one time the one that was queued first. */
+/** A binary min-heap of timed items, stored in a plain array so that it can be copied into a checkpoint. */
+
+/** The sort key of a heap item: earlier `time` first, with ties broken by insertion order (`seq`). */
 export interface Timed {
   readonly time: number;
   readonly seq: number;
@@ -8,18 +10,18 @@ function before(a: Timed, b: Timed): boolean {
   return a.time < b.time || (a.time === b.time && a.seq < b.seq);
 }
 
-/** Adds `item` to the binary heap kept in `heap`. O(log n). */
+/** Adds `item` to the heap. O(log n). */
 export function heapPush<T extends Timed>(heap: T[], item: T): void {
   heap.push(item);
   rise(heap, heap.length - 1, item);
 }
 
-/** Removes and returns the item at `place` of `heap`, which has to be there. O(log n). */
+/** Removes and returns the item at array position `index`, which must exist. O(log n). */
 export function heapTake<T extends Timed>(heap: T[], place: number): T {
   const item = heap[place] as T;
   const last = heap.pop() as T;
   if (place === heap.length) return item;
-  // What fills the gap comes from another branch, so it may belong above it or below.
+  // The last item may come from another subtree, so it may have to move either up or down.
   if (before(last, item)) rise(heap, place, last);
   else sink(heap, place, last);
   return item;
@@ -45,7 +47,7 @@ export function heapPop<T extends Timed>(heap: T[]): T | undefined {
   return top;
 }
 
-/** Removes every item that `drop` names. O(n). */
+/** Removes every item for which `drop` returns true, and returns those items, earliest first. Rebuilds the heap if any matched. */
 export function heapRemove<T extends Timed>(heap: T[], drop: (item: T) => boolean): T[] {
   const dropped: T[] = [];
   const kept: T[] = [];

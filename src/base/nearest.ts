@@ -1,15 +1,18 @@
-/** Finding the word that somebody meant. */
+/** Suggests the intended word for a misspelt one, using edit distance. */
 import { quote } from './quote.ts';
 
-/** Longer words are nobody's typing mistake. */
+/** Words longer than this are not treated as typos. */
 const LENGTH_MAX = 40;
 
-/** The nearest of `words` to `word`, whatever the case; null: none is near enough to be meant. The first of equals. */
+/**
+ * Returns the entry of `words` that is closest to `word` by case-insensitive edit distance, or null if none is close enough to be
+ * a likely typo. Ties go to the earlier entry.
+ */
 export function nearest(word: string, words: readonly string[]): string | null {
   if (word.length === 0 || word.length > LENGTH_MAX) return null;
   const meant = word.toLowerCase();
   let found: string | null = null;
-  // A third of the letters may be wrong: of a name such as S9 none, as it is no more like S1 than like any other.
+  // Up to a third of the letters may be wrong. A short name such as S9 therefore gets no suggestion: S1 is no closer than S2.
   let least = Math.floor(word.length / 3) + 1;
   for (const candidate of words) {
     const away = distance(meant, candidate.toLowerCase());
@@ -20,13 +23,13 @@ export function nearest(word: string, words: readonly string[]): string | null {
   return found;
 }
 
-/** ` (did you mean "deliver"?)`, or nothing. */
+/** Returns a suffix for an error message, such as ` (did you mean "deliver"?)`, or an empty string if no word is close. */
 export function didYouMean(word: string, words: readonly string[]): string {
   const meant = nearest(word, words);
   return meant === null ? '' : ` (did you mean ${quote(meant)}?)`;
 }
 
-/** How many letters have to be put in, left out, changed or swapped with their neighbour. */
+/** Returns the number of insertions, deletions, substitutions and adjacent swaps needed to turn `a` into `b`. */
 function distance(a: string, b: string): number {
   if (Math.abs(a.length - b.length) > LENGTH_MAX) return Infinity;
   let before: number[] = [];

@@ -1,18 +1,16 @@
-// Numbers as the page prints them.
+// Formats and rounds numbers for display, independently of the locale.
 
-/** 10240 as `10,240`, the same in every locale. */
+/** Formats an integer with commas as thousands separators in every locale: 10240 becomes `10,240`. */
 export function grouped(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 }
 
-// Numbers as the page prints them.
-
-/** Seconds of so many ms, with `decimals` digits after the point: `12.480`. */
+/** Formats milliseconds as seconds with a fixed number of decimals and no unit: 12480 becomes `12.480`. */
 export function seconds(ms: number, decimals = 3): string {
   return (ms / 1000).toFixed(decimals);
 }
 
-/** The nearest number of two significant digits, or of three from 100 on. */
+/** Rounds to two significant digits, or to three for values of 100 and above. */
 export function twoDigits(value: number): number {
   return Number(value.toPrecision(value >= 100 ? 3 : 2));
 }

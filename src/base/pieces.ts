@@ -1,11 +1,12 @@
+/** Represents long-running work as a generator, so that the caller can report progress, yield to the event loop or cancel it. */
+
 /**
- * Long work that can be put down between two pieces: it yields how far it is,
- * and ends with its result. Who runs it decides whether to go on, and what else
- * to do in between; the work knows of no clock.
+ * Long-running work that can be suspended: a generator that yields progress values `P` and returns the result `T`. The caller
+ * decides whether to continue and what to do between yields, so the work itself never reads a clock.
  */
 export type Pieces<P, T> = Generator<P, T, undefined>;
 
-/** All of it, without a pause. */
+/** Runs resumable work to its end synchronously, ignoring its progress, and returns the result. */
 export function finish<T>(pieces: Pieces<unknown, T>): T {
   for (;;) {
     const next = pieces.next();

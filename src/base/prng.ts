@@ -1,6 +1,8 @@
+/** A seeded pseudo-random number generator. Every `next…` function advances the generator that it is given. */
+
 /**
- * sfc32 ("small fast counter", Chris Doty-Humphrey, PractRand): 128 bits of
- * plain state, so it can be saved with a checkpoint and handed to a worker.
+ * The state of an sfc32 generator ("small fast counter", Chris Doty-Humphrey, PractRand). Its 128 bits are plain data, so they
+ * can be saved in a checkpoint or posted to a worker.
  */
 export interface Prng {
   a: number;
@@ -9,7 +11,7 @@ export interface Prng {
   counter: number;
 }
 
-/** A generator for `seed` (any safe integer) and a `stream` that keeps two users of one seed apart. */
+/** Creates a generator from `seed` (any safe integer). Different `stream` numbers give independent sequences for the same seed. */
 export function createPrng(seed: number, stream = 0): Prng {
   const prng: Prng = {
     a: seed | 0,
@@ -21,7 +23,7 @@ export function createPrng(seed: number, stream = 0): Prng {
   return prng;
 }
 
-/** The next 32 random bits; advances `prng`. */
+/** Returns the next 32 random bits as an unsigned integer. */
 export function nextUint32(prng: Prng): number {
   const t = (((prng.a + prng.b) | 0) + prng.counter) | 0;
   prng.counter = (prng.counter + 1) | 0;
@@ -32,23 +34,26 @@ export function nextUint32(prng: Prng): number {
   return t >>> 0;
 }
 
-/** A number in [0, 1); advances `prng`. */
+/** Returns a random number in [0, 1). */
 export function nextUnit(prng: Prng): number {
   return nextUint32(prng) / 0x1_0000_0000;
 }
 
-/** A number in [low, high] in milliseconds, to the microsecond; advances `prng` unless the range is a point. */
+/**
+ * Returns a random duration in [low, high] milliseconds, rounded to the microsecond. Doesn't advance `prng` if the range is a
+ * single point.
+ */
 export function nextMs(prng: Prng, low: number, high: number): number {
   if (high <= low) return low;
   return Math.round((low + (high - low) * nextUnit(prng)) * 1000) / 1000;
 }
 
-/** A whole number in [0, bound); advances `prng`. */
+/** Returns a random integer in [0, bound). */
 export function nextBelow(prng: Prng, bound: number): number {
   return Math.floor(nextUnit(prng) * bound);
 }
 
-/** A copy that goes on by itself. */
+/** Returns an independent copy that will produce the same sequence. */
 export function clonePrng(prng: Prng): Prng {
   return { a: prng.a, b: prng.b, c: prng.c, counter: prng.counter };
 }

@@ -1,27 +1,36 @@
-/** Text of others as our sentences show it: short, on one line, and without anything that a screen or a terminal would obey. */
+/**
+ * Makes untrusted text safe to include in a message: truncated, on one line, and with control and invisible characters escaped so
+ * that neither a browser nor a terminal interprets them.
+ */
 
-/** Most characters of a quotation, escapes counted. */
+/** The maximum length of one quotation, counted after escaping. */
 const QUOTED_MAX = 60;
-/** Most characters of a list of quotations. */
+/** The maximum length of a list of quotations. */
 const LIST_MAX = 110;
 
-/** Controls, format characters (text direction, byte order marks), halves of pairs, what has no character yet, line separators. */
+/**
+ * Matches control and format characters (text direction, byte order marks), lone surrogates, unassigned code points and line
+ * separators.
+ */
 const UNSEEN = /[\p{C}\p{Zl}\p{Zp}]/u;
 const SHORT: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
 
-/** `text` in double quotes, as JSON would have it and with everything unseen spelled out; what is too long is cut and its length told. */
+/**
+ * Returns `text` as a JSON-style string literal with invisible characters escaped. Text longer than `maxLength` is truncated and
+ * followed by its full length.
+ */
 export function quote(text: string, most = QUOTED_MAX): string {
   const { shown, whole } = spelled(text, most, (character) => (character === '"' || character === '\\' ? `\\${character}` : character));
   return whole ? `"${shown}"` : `"${shown}"… (${text.length} characters)`;
 }
 
-/** `text` without quotes, everything unseen spelled out, of at most `most` characters and an ellipsis. */
+/** Escapes invisible characters in `text` without adding quotes. Text longer than `maxLength` is truncated and gets an ellipsis. */
 export function printable(text: string, most: number): string {
   const { shown, whole } = spelled(text, most, (character) => character);
   return whole ? shown : `${shown}…`;
 }
 
-/** `"a", "b" and "c"`; of a long list the beginning, and how many more there are. */
+/** Formats words as `"a", "b" and "c"`. A long list is cut short and ends with the number of omitted words; an empty one gives `none`. */
 export function quoteList(words: readonly string[], last = 'and'): string {
   const [first] = words;
   if (first === undefined) return 'none';
@@ -40,7 +49,7 @@ export function quoteList(words: readonly string[], last = 'and'): string {
 
 function spelled(text: string, most: number, escape: (character: string) => string): { shown: string; whole: boolean } {
   let shown = '';
-  // Only the beginning is looked at: the text may have megabytes. By code points, so that no pair is cut in two.
+  // Look only at the start, since the text may be megabytes long. Iterate by code point so that no surrogate pair is split.
   for (const character of text.slice(0, most + 2)) {
     const next = UNSEEN.test(character) ? spelledOut(character) : escape(character);
     if (shown.length + next.length > most) return { shown, whole: false };

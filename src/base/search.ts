@@ -1,43 +1,50 @@
-/** Finding things by the words that people type. */
+/**
+ * A small ranked text search with synonyms and spelling correction.
+ *
+ * Each item has a list of texts in order of importance, and each match gets a rank, where lower is better. A match in an earlier
+ * text beats one in a later text. Within a text, whole words beat prefixes, which beat matches in the middle of a word. For the
+ * query `log`, an item named "Logs" comes first, then "Compact the log", then an item that only has "log" as a keyword. If
+ * nothing matches, the search corrects the spelling of the query and returns the few most similar items.
+ */
 import { nearest } from './nearest.ts';
 
 export interface Searchable {
-  /** Its name, then its keywords, then a summary, then everything else that it says. */
+  /** The item's texts in order of importance: name, keywords, summary, then everything else. */
   readonly texts: readonly string[];
 }
 
-/** People who type one of `typed` are looking for what has one of `means` in its name or keywords, the best first. */
+/** A synonym rule: a query that contains one of `typed` also finds items with one of `means` in their name or keywords, in that order. */
 export interface Synonyms {
   readonly typed: readonly string[];
   readonly means: readonly string[];
 }
 
 export interface SearchVocabulary {
-  /** Words that don't have to be found, such as articles. */
+  /** Stop words, such as articles, which an item doesn't have to contain. */
   readonly fillers: readonly string[];
   readonly synonyms: readonly Synonyms[];
 }
 
 export interface SearchHits<T> {
   readonly items: readonly T[];
-  /** Nothing matches, and `items` are the nearest. */
+  /** True if nothing matched, in which case `items` holds the most similar items. */
   readonly guessed: boolean;
 }
 
 const GUESSES = 3;
-/** More words than these are a pasted text. */
+/** Words beyond this number are ignored, since such a query is probably pasted text. */
 const WORDS_MAX = 16;
-/** Lower ranks come first. Each text further down costs this much, more than any flaw of a match in the one before. */
+/** The rank penalty for each position in `texts`. Larger than any penalty for an imperfect match within one text. */
 const PER_TEXT = 10;
-/** After names that have the words side by side, and before all else. */
+/** The rank of a synonym match: after names that contain the query as a phrase, and before everything else. */
 const BY_SYNONYM = 4;
-/** `log` is the beginning of “Logs” rather than a word of “Compact the log”. */
+/** The bonus for a name that starts with the query, so that `log` finds “Logs” before “Compact the log”. */
 const BEGINS_NAME = 2;
 const APART = 5;
-/** A long text has nearly every word somewhere, so words may stand apart only in this many texts. */
+/** Query words may match separately only in the first few texts, because a long text contains almost every word somewhere. */
 const SHORT_TEXTS = 3;
 
-/** `§ 5.3` is `5.3`, `split-brain` is two words, and `can’t` is `cant`. */
+/** Splits text into lower-case words: `§ 5.3` gives `5.3`, `split-brain` gives two words, and `can’t` gives `cant`. */
 function wordsOf(text: string): string[] {
   return (
     text
@@ -47,7 +54,7 @@ function wordsOf(text: string): string[] {
   );
 }
 
-/** Reads the items once, and gives the search through them. Equally good items keep their order. */
+/** Indexes `items` once and returns a function that searches them. Items of equal rank keep their original order. */
 export function searchIn<T extends Searchable>(
   items: readonly T[],
   { fillers, synonyms }: SearchVocabulary,
@@ -87,7 +94,7 @@ export function searchIn<T extends Searchable>(
   };
 }
 
-/** Whole words are best, then the beginning of a word, then its middle. */
+/** Ranks the first text that contains `phrase`: whole words are best, then a prefix, then a substring. Infinity if none does. */
 function together(texts: readonly string[], phrase: string): number {
   const forms = [` ${phrase} `, ` ${phrase}`, phrase];
   const at = texts.findIndex((text, i) => text.includes(i < 2 ? phrase : ` ${phrase}`));
@@ -98,7 +105,7 @@ function apart(texts: readonly string[], words: readonly string[]): number {
   return APART + Math.max(...words.map((word) => together(texts.slice(0, SHORT_TEXTS), word)));
 }
 
-/** A typed word may have an ending: `vanished` is `vanish`. */
+/** Returns the phrases that the synonym rules add to a query. Query words match by prefix, so `vanished` triggers `vanish`. */
 function meantBy(words: readonly string[], synonyms: readonly Synonyms[]): string[] {
   const isTyped = (phrase: string): boolean => wordsOf(phrase).every((stem) => words.some((word) => word.startsWith(stem)));
   return synonyms.flatMap(({ typed, means }) => (typed.some(isTyped) ? means.map((phrase) => ` ${wordsOf(phrase).join(' ')} `) : []));
@@ -109,7 +116,10 @@ function bySynonym([name = '', keywords = '']: readonly string[], meant: readonl
   return at < 0 ? Infinity : BY_SYNONYM + at / meant.length;
 }
 
-/** Each word that is there counts, the more the higher up. Letters in common with the name decide the rest. */
+/**
+ * Scores an item for the fallback results: each query word found counts, more so in earlier texts. Trigrams shared with the name
+ * break ties.
+ */
 function likeness(texts: readonly string[], words: readonly string[]): number {
   const shared = (word: string): number =>
     Array.from({ length: word.length - 2 }, (_, i) => word.slice(i, i + 3)).filter((letters) => texts[0]?.includes(letters)).length;

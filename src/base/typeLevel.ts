@@ -1,22 +1,23 @@
-// What only the compiler reads: flavoured numbers, objects in the making, lists that are held to a union.
+// Type-level helpers: flavoured (weakly branded) primitives, mutable views of read-only types, and exhaustive lists of union members.
 
 /**
- * A number or string that carries the name of what it measures.
+ * A number or string that is tagged with what it represents.
  *
- * Plain literals fit (so `term + 1` stays readable), but two different flavors
- * don't mix: passing a LogIndex where a Term is asked for is a type error.
+ * The tag exists only in TypeScript. Plain values are accepted (so `term + 1` needs no cast), but different tags don't mix:
+ * passing a LogIndex where a Term is expected is a type error.
  */
 export type Flavor<Base, Name extends string> = Base & { readonly __flavor?: Name };
 
-/** An object while it is being made: its fields can still be written. */
+/** Removes `readonly` from the fields of `T`, for an object that is still being built. */
 export type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
-// Lists that the compiler holds to a union of types: what is added to the union doesn't compile until it is added to them.
-
-/** The keys that any member of a union has. */
+/** The keys that occur in any member of a union. Plain `keyof` gives only the keys common to all members. */
 export type KeyOf<Union> = Union extends unknown ? keyof Union : never;
 
-/** All words of a union, in the order of `table`. */
+/**
+ * Lists all members of a string union, in the order of `table`. A new member of the union fails to compile until it is added to
+ * the table.
+ */
 export function allOf<Word extends string>(table: Readonly<Record<Word, true>>): readonly Word[] {
   return Object.keys(table) as Word[];
 }

@@ -1,7 +1,9 @@
-/** What XML can't hold: control characters and halves of surrogate pairs, which texts from users may have. */
+/** Makes user-supplied text safe to store in XML, such as an SVG file or the metadata of an image. */
+
+/** Matches control characters, lone surrogates and the non-characters U+FFFE and U+FFFF. */
 const NOT_XML = /[\p{Cc}\p{Cs}\uFFFE\uFFFF]/gu;
 
-/** `text` as an SVG file or a picture's metadata can hold it: each such character becomes U+FFFD. */
+/** Replaces control characters and other characters that XML can't hold with U+FFFD. Doesn't escape `<` or `&`. */
 export function xmlText(text: string): string {
   return text.replace(NOT_XML, '\uFFFD');
 }
