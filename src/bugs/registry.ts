@@ -1,6 +1,6 @@
 /**
- * What each bug of the zoo does to the rules: it replaces one of them. Every node's worker loads this at the start, so what
- * people read about a bug stands apart, in zoo.ts.
+ * Implements each known bug as an override of one rule in raft/rules.ts. Every node worker loads this file at start-up, so the
+ * descriptions of the bugs are kept separately, in zoo.ts.
  */
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { DurableState } from '../raft/state.ts';
@@ -12,10 +12,13 @@ const EMPTY_DISK: DurableState = {
   snapshot: null,
 };
 
-/** Longer than any leader lasts without a majority. Infinity wouldn't survive the way from a worker, which is JSON. */
+/** A lease longer than any leader lasts without a majority. Infinity can't be used, because workers send values as JSON. */
 const HOUR_MS = 3_600_000;
 
-/** By the names that scenario files and links use. A bug's number is its place here, so new ones come last. */
+/**
+ * The rule override of each bug, keyed by the name used in scenario files and links. A bug's number is its position here, so add
+ * new bugs at the end.
+ */
 export const wrongRules = {
   'commits-old-term': { mayCommit: () => true },
   'forgets-its-vote': { hardStateWrites: (state) => [{ ...state, votedFor: null }] },
@@ -56,10 +59,13 @@ export const wrongRules = {
   'new-voters-count-at-once': { isCaughtUp: () => true },
 } satisfies Record<string, Partial<Rules>>;
 
-/** The names of all bugs. */
+/** The names of all known bugs, in the order of their numbers. */
 export const bugNames: readonly string[] = Object.keys(wrongRules);
 
-/** The rules of the paper with these bugs switched on, each by name or number. @throws RangeError for one that isn't in the zoo */
+/**
+ * Returns the paper's rules with the given bugs enabled. Each bug is identified by its name or its number.
+ * @throws RangeError for an unknown bug
+ */
 export function rulesWith(bugs: readonly string[]): Rules {
   if (bugs.length === 0) return paperRules;
   return bugs.reduce<Rules>((rules, name) => {

@@ -1,24 +1,26 @@
 /**
- * The bug zoo: mistakes that real implementations of Raft have made, each an
- * override of one rule of the core. Switched on by name in a cluster's `bugs`.
- * A schedule that shows each is in scenarios/zoo; src/testing/bugZoo.test.ts
- * holds that it breaks what it is said to, and that the paper's rule doesn't.
+ * The catalogue of known bugs (the "bug zoo"): mistakes that real Raft implementations have made, each with a description and the
+ * invariant that it violates. A cluster enables bugs by listing their names in `bugs`.
+ *
+ * scenarios/zoo has a run that demonstrates each bug. src/testing/bugZoo.test.ts checks that the run violates the stated
+ * invariant with the bug, and doesn't without it.
  */
 import type { Rules } from '../raft/rules.ts';
 import { wrongRules } from './registry.ts';
 
-/** Names that scenario files and links use. */
+/** The identifier of a bug in scenario files and links, such as `commits-old-term`. */
 export type BugName = string;
 
+/** A known implementation mistake: its description, and the rule override that reproduces it. */
 export interface Bug {
-  /** Its place in the list that teachers know, from 1. */
+  /** The bug's number in the published list (docs/raft.md), starting at 1. */
   readonly number: number;
   readonly name: BugName;
-  /** What an implementation with it does, as a clause after "a node that …". */
+  /** The faulty behaviour, phrased to complete the sentence "a node that …". */
   readonly does: string;
-  /** The invariant that sees it; `Liveness`: the cluster stalls though a majority could go on. */
+  /** The name of the invariant that detects the bug, or `Liveness` if the cluster stalls although a majority could make progress. */
   readonly breaks: string;
-  /** Implementations that had it, with the issue. */
+  /** The implementations that had this bug, with their issue numbers. */
   readonly seenIn: string;
   readonly rule: keyof Rules;
   readonly override: Partial<Rules>;
@@ -147,6 +149,7 @@ const told: Record<keyof typeof wrongRules, Pick<Bug, 'does' | 'breaks' | 'seenI
   'new-voters-count-at-once': { does: 'makes a new node a voter before it has caught up', breaks: 'Liveness', seenIn: 'tikv/pd #11236' },
 };
 
+/** All known bugs, in the order of their numbers. */
 export const bugZoo: readonly Bug[] = Object.entries(wrongRules).map(([name, override], i) => ({
   number: i + 1,
   name,
@@ -155,7 +158,7 @@ export const bugZoo: readonly Bug[] = Object.entries(wrongRules).map(([name, ove
   override,
 }));
 
-/** The bug of that name, or of that number as text; null: there is none. */
+/** Looks up a bug by its name or by its number as a string. Returns null if there is none. */
 export function findBug(name: string): Bug | null {
   return bugZoo.find((bug) => bug.name === name || String(bug.number) === name) ?? null;
 }
