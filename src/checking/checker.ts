@@ -1,9 +1,8 @@
-// Checks the invariants of docs/raft.md after every event: all 16 (the list is in
-// invariants.ts). It looks at nodes only from outside and remembers by
-// itself what it needs: the ghost (history) and a shadow of each node (its last
-// state). A step is judged by what changed, so the cost of an event doesn't
-// grow with the run; most events change nothing that matters and cost a few
-// comparisons.
+// Checks Raft's 16 invariants (listed in invariants.ts, explained in docs/raft.md) after every event of a simulated run.
+//
+// The checker observes nodes from outside and keeps its own records: a history of the whole run (`GhostState`) and each node's
+// state after its previous event (`PreviousNodeState`). Only what an event changed is checked, so the cost per event doesn't grow
+// with the length of the run. Most events change nothing relevant and cost a few comparisons.
 
 import type { DiskWrite } from '../raft/contract.ts';
 import type { Message } from '../raft/messages.ts';
@@ -36,30 +35,32 @@ import { entryAt, sameEntry, type SeenNode } from './logView.ts';
 import { noteCrash, noteDisk, noteMemory, noteStart, sameDisk, sameMemory, type Scene, Shadow } from './shadow.ts';
 
 export interface CheckerOptions {
-  /** Compare whole logs after every event, and the dicts too. For tests. */
+  /** Compares whole logs and dictionaries after every event, instead of only what changed. Slow, so meant for tests. */
   readonly thorough?: boolean;
 }
 
-/** Watches one run. `observed` is always in cluster order and shows the state after the event. */
+/** Checks the invariants of one run, event by event. */
 export interface Checker {
   /**
-   * Judges one event, in which only `event.node` may have changed. What is violated by it and wasn't told before.
-   * `requests`: all requests of the run after it; without them nobody looks at what clients are told.
+   * Checks one event, in which only `event.node` may have changed, and returns the violations that haven't been reported before.
+   *
+   * `observed` is the state of all nodes after the event, in cluster order. `requests` lists all client requests of the run so
+   * far; without it, replies to clients aren't checked.
    */
   afterEvent(event: TraceEvent, observed: readonly ObservedNode[], requests?: readonly RequestRecord[]): readonly Violation[];
-  /** Whether what clients were told is linearizable; `unknown` when finding out would cost too much. */
+  /** Whether the replies that clients have got so far are linearizable; `unknown` if the search reached a cost limit. */
   readonly linearizable: LinearizabilityVerdict;
-  /** Local reads that were answered with something older than what was committed: allowed, and counted. T6.4 */
+  /** Local reads that returned something other than the committed value. They are allowed, so they are only counted (dissertation §6.4). */
   readonly staleReads: StaleReads;
-  /** All of it, oldest first; at most 10 of each property are kept. A start that is wrong already shows as event 0. */
+  /** The violations so far, oldest first, at most 10 per property. A violation in the run's initial state has event number 0. */
   readonly violations: readonly Violation[];
-  /** The highest entry any node has ever held committed; null: none yet. It outlives the nodes that knew. */
+  /** The highest entry that any node has ever considered committed, even if that node has crashed since. Null if there is none yet. */
   readonly committed: { readonly index: LogIndex; readonly term: Term } | null;
-  /** A checker that goes on from here by itself, for a checkpoint. Costs some pointers per 256 log entries. */
+  /** Returns an independent copy, for a checkpoint. Costs a few pointers per 256 log entries. */
   clone(): Checker;
 }
 
-/** A checker for a run that begins with `cluster`, whose nodes stand as `observed` shows. */
+/** Creates the invariant checker for a run that starts with `cluster`, and checks the nodes' initial state, given in `observed`. */
 export function createChecker(cluster: ClusterSetup, observed: readonly ObservedNode[], options: CheckerOptions = {}): Checker {
   const ids = cluster.nodes.map(({ id }) => id);
   const watch = new RunChecker(ids, ghostOf(cluster), ClientHistory.of(cluster), options.thorough ?? false);
@@ -71,7 +72,7 @@ function ghostOf({ nodes, voters, learners, options }: ClusterSetup): Ghost {
   return new Ghost(nodes.length, { voters, votersOutgoing: [], learners }, options.maxSessions);
 }
 
-/** What a node hears when it asks for votes is kept before it is judged by it. */
+/** Records a received vote or pre-vote. Must run before the checks of the same event, which count these votes. */
 function noteAnswer(s: Shadow, message: Message | undefined): void {
   if (message?.type === 'RequestVoteReply') noteVote(s, message);
   else if (message?.type === 'PreVoteReply') notePreVote(s, message);
@@ -79,7 +80,7 @@ function noteAnswer(s: Shadow, message: Message | undefined): void {
 
 function isTold(known: readonly Violation[], detail: Breach): boolean {
   if (known.length === 0) return false;
-  // That something is past by now is no news.
+  // A violation that differs only in its `past` flag is the same violation.
   const textOf = (breach: Breach): string => JSON.stringify({ ...breach, past: undefined });
   const text = textOf(detail);
   return known.some((violation) => textOf(violation.detail) === text);
@@ -173,7 +174,7 @@ class RunChecker implements Checker, Scene {
   report(property: Property, detail: Breach, nodes: readonly NodeId[], index: LogIndex | null): void {
     const { violations } = this;
     const known = violations.filter((v) => v.property === property);
-    // What goes on being wrong is told once.
+    // A violation that persists over several events is reported once.
     if (known.length >= MOST_OF_EACH || isTold(known, detail)) return;
     const event = this.#event;
     const violation: Violation = {
@@ -188,7 +189,7 @@ class RunChecker implements Checker, Scene {
     this.#found = [...(this.#found ?? []), violation];
   }
 
-  /** Nodes have joined: they stand after the others, with nothing behind them. */
+  /** Starts tracking nodes that have joined the cluster. They come last in `observed` and have no history. */
   #grow(observed: readonly ObservedNode[]): void {
     const joined = observed.slice(this.ids.length).map(({ id }) => id);
     this.ids = [...this.ids, ...joined];
@@ -211,15 +212,18 @@ class RunChecker implements Checker, Scene {
   }
 }
 
-// What thorough mode compares besides whole logs: too slow to run with a simulation, so it proves the quick way in tests.
+// The extra checks of thorough mode. They are too slow for normal runs; tests use them to validate the incremental checks.
 
-/** A dict as it was at some lastApplied, and whose it was. */
+/** A node's dictionary as JSON, recorded at one `lastApplied` index to compare with other nodes that reach the same index. */
 export interface SeenDict {
   readonly node: NodeId;
   readonly text: string;
 }
 
-/** Every leader against every commit, every leader's match, all that `n` committed, and its dict against the others' at the same index. */
+/**
+ * Checks every leader against every committed entry, every leader's `matchIndex` values, all entries that `node` has committed,
+ * and its dictionary against the one recorded at the same `lastApplied`.
+ */
 function checkThoroughly(scene: Scene, n: SeenNode | null, dicts: Map<LogIndex, SeenDict>): void {
   checkEveryLeader(scene);
   for (let peer = 0; peer < scene.ids.length; peer += 1) checkLeadersOf(scene, peer);
@@ -258,15 +262,15 @@ function checkDict(scene: Scene, n: SeenNode, dicts: Map<LogIndex, SeenDict>): v
   }
 }
 
-// The order in which one step of one node is judged: the log first, as the rest builds on it.
+// The order of the checks for one step of one node. The log is checked first, because the other checks rely on it.
 
-/** A process has started: it is judged as a step from what its disk held. */
+/** Checks a process that has just started, as if it had taken one step from the state on its disk. */
 function stepStart(scene: Scene, at: number, s: Shadow, n: SeenNode, event: TraceEvent | null): void {
   noteStart(s);
   stepMemory(scene, at, s, n, event);
 }
 
-/** Something in memory may have changed from `s`, which is brought up to date. */
+/** Checks how a node's memory differs from `previous`, then updates `previous`. */
 function stepMemory(scene: Scene, at: number, s: Shadow, n: SeenNode, event: TraceEvent | null): void {
   const compacted = n.log.snapshotIndex !== s.snapshotIndex;
   const restored = (compacted && installs(event)) || isStart(s);
@@ -294,25 +298,25 @@ function stepMemory(scene: Scene, at: number, s: Shadow, n: SeenNode, event: Tra
   noteMemory(s, n, scene.ghost.kept(n.log));
 }
 
-/** Before its first step a process goes by no configuration. */
+/** Returns true until the first step of a process has been checked; only then does `previous` have a configuration. */
 function isStart(s: Shadow): boolean {
   return s.config === null;
 }
 
-/** Does the node take a snapshot over, rather than take one of its own state? */
+/** Returns true if the event delivers a leader's snapshot, as opposed to the node compacting its own log. */
 function installs(event: TraceEvent | null): boolean {
   return event?.kind === 'deliver' && event.message?.message.type === 'InstallSnapshot';
 }
 
 const NO_WRITES: readonly DiskWrite[] = [];
 
-/** True when a configuration may have come into the log, or gone from it. */
+/** Checks the changes to a node's in-memory log. Returns true if a configuration entry may have been added or removed. */
 function checkLog(scene: Scene, s: Shadow, n: SeenNode, persist: readonly DiskWrite[]): boolean {
   const { ghost, thorough } = scene;
   const { log, id } = n;
   const appended = lowestAppended(persist);
   const replaced = firstReplaced(ghost, log, s, thorough ? 0 : appended);
-  // A cut that was filled up again with the same entries shows only in what went to the disk.
+  // A truncation followed by appending the same entries is visible only in the disk writes.
   const cut = Math.min(replaced, lowestCut(persist));
   if (cut <= s.lastIndex) {
     checkAppendOnly(scene, s, n, cut);
@@ -335,7 +339,7 @@ function lowestAppended(persist: readonly DiskWrite[]): LogIndex {
   return lowest;
 }
 
-/** Something on disk may have changed from `s`, which is brought up to date. */
+/** Checks how a node's disk differs from `previous`, then updates `previous`. */
 function stepDisk(scene: Scene, at: number, s: Shadow, o: ObservedNode): void {
   const { ghost, thorough } = scene;
   const { disk, id } = o;
@@ -354,12 +358,12 @@ function stepDisk(scene: Scene, at: number, s: Shadow, o: ObservedNode): void {
   if (lost) checkLeadersOf(scene, at);
 }
 
-// The ghosts of a prepared start: what such a cluster must have gone through before the run began.
+// Runs that start with prepared logs: reconstructs the history that such a cluster must have had.
 
 /**
- * Takes in the prepared logs and what they have committed. The term in which
- * an entry was committed isn't known; it was at least the entry's own, so that
- * one counts. Logs may conflict (Figures 7 and 8) where nothing is committed.
+ * Records the prepared logs and their committed entries in the ghost state. The term in which an entry was committed is unknown,
+ * so the earliest possible one, the entry's own, is used. Logs may conflict in their uncommitted parts (Figures 7 and 8 of the
+ * paper).
  */
 function prepareGhost(scene: Scene, cluster: ClusterSetup): void {
   const { committed } = scene.ghost;

@@ -1,24 +1,24 @@
 /**
- * Copy-on-write containers for the checkers' history. A checkpoint clones them
- * by copying a few pointers; what both sides keep, they share.
+ * Copy-on-write arrays and maps for the history that the invariant checker keeps. Cloning one for a checkpoint copies only a few
+ * pointers; the original and the clone share their data until one of them writes.
  */
 
 const CHUNK_BITS = 8;
 const CHUNK_SIZE = 1 << CHUNK_BITS;
 
 interface Chunk<T> {
-  /** Who may write into `items`; everybody else copies the chunk first. */
+  /** Identifies the one container that may write to `items`. Any other must copy the chunk first. */
   readonly owner: object;
   readonly items: (T | undefined)[];
 }
 
-/** A growing array in chunks of 256. `get` and `set` are O(1), `clone` copies one pointer a chunk. */
+/** A growable copy-on-write array, stored in chunks of 256 items. `get` and `set` are O(1); `clone` copies one pointer per chunk. */
 export class CowArray<T> {
   #owner: object = {};
   #chunks: Chunk<T>[] = [];
   #length = 0;
 
-  /** One more than the highest place that was ever set. */
+  /** One more than the highest index ever set. */
   get length(): number {
     return this.#length;
   }
@@ -27,7 +27,7 @@ export class CowArray<T> {
     return this.#chunks[at >> CHUNK_BITS]?.items[at & (CHUNK_SIZE - 1)];
   }
 
-  /** Puts `value` at `at` (a whole number from 0 on), which may lie beyond the end. */
+  /** Sets the item at index `at`, a non-negative integer that may lie beyond the end. */
   set(at: number, value: T): void {
     const place = at >> CHUNK_BITS;
     while (this.#chunks.length <= place) this.#chunks.push({ owner: this.#owner, items: [] });
@@ -40,20 +40,20 @@ export class CowArray<T> {
     if (at >= this.#length) this.#length = at + 1;
   }
 
-  /** A copy that goes on by itself. */
+  /** Returns an independent copy. */
   clone(): CowArray<T> {
     const copy = new CowArray<T>();
     copy.#chunks = this.#chunks.slice();
     copy.#length = this.#length;
-    // Neither side owns the chunks any more.
+    // Give up ownership, so that both the original and the copy must copy a chunk before writing to it.
     this.#owner = {};
     return copy;
   }
 }
 
 /**
- * A map from whole numbers that mostly grow, such as terms, in chunks of 256: what is added after a clone copies the chunk that
- * it comes into, and the many from before are shared for ever.
+ * A copy-on-write map for integer keys that mostly increase, such as terms. Keys are grouped in chunks of 256. A write after a
+ * clone copies only the chunk that it touches, so older chunks stay shared.
  */
 export class CowSeries<V> {
   #owner: object = {};
@@ -77,11 +77,11 @@ export class CowSeries<V> {
     }
   }
 
-  /** A copy that goes on by itself. */
+  /** Returns an independent copy. */
   clone(): CowSeries<V> {
     const copy = new CowSeries<V>();
     copy.#chunks = new Map(this.#chunks);
-    // Neither side owns the chunks any more.
+    // Give up ownership, so that both the original and the copy must copy a chunk before writing to it.
     this.#owner = {};
     return copy;
   }
@@ -95,12 +95,12 @@ export class CowSeries<V> {
   }
 }
 
-/** Numbers beyond 32 bits have theirs, too. */
+/** Divides instead of shifting, so that keys beyond 32 bits work too. */
 function chunkOf(at: number): number {
   return Math.floor(at / CHUNK_SIZE);
 }
 
-/** A map whose clone is O(1); the first change of each side after it copies the map once. */
+/** A copy-on-write map. Cloning is O(1); afterwards the original and the clone each copy the whole map on their first write. */
 export class CowMap<K, V> {
   #map = new Map<K, V>();
   #shared = false;
@@ -122,14 +122,14 @@ export class CowMap<K, V> {
     this.#map.set(key, value);
   }
 
-  /** Whether the key was there. */
+  /** Removes `key`, and returns whether it was present. */
   delete(key: K): boolean {
     if (!this.#map.has(key)) return false;
     this.#own();
     return this.#map.delete(key);
   }
 
-  /** A copy that goes on by itself. */
+  /** Returns an independent copy. */
   clone(): CowMap<K, V> {
     const copy = new CowMap<K, V>();
     copy.#map = this.#map;

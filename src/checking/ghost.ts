@@ -1,48 +1,46 @@
 /**
- * Ghost state: what the checkers remember of the whole run and no node knows.
- * Who led each term, whom each node voted for, every entry that ever stood in
- * a log, and what was committed.
+ * The invariant checker's record of the whole run, which no node has ("ghost state" in formal verification): the leader of each
+ * term, each node's votes, every entry that was ever in a log, and the committed entries.
  */
 import type { LogIndex, NodeId, Term } from '../raft/types.ts';
 import { CowArray, CowMap, CowSeries } from './cow.ts';
 import { type SeenConfig, type SeenEntry, type SeenLog, termAt } from './logView.ts';
 import { type Effect, Replica } from './replica.ts';
 
-/** A log as it was: by Log Matching its last entry fixes all of it. */
+/** Identifies an earlier state of a log by its last index and term. By the Log Matching property, these determine all its entries. */
 export interface PastLog {
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
-  /** All of it, where Log Matching was broken before; else null. */
+  /** A full copy of the log, needed only once Log Matching has been violated. Null otherwise. */
   readonly log: SeenLog | null;
 }
 
-/** A leader, and its log when it was elected (its first own entry included). */
+/** The leader of a term, and its log at the moment it was elected (including the first entry that it appended itself). */
 export interface LedTerm extends PastLog {
   readonly node: NodeId;
 }
 
 /**
- * An entry that stood in some log. Index, term and prevTerm fix the whole log
- * up to it, by induction: that is Log Matching, and what makes a log's last
- * (index, term) enough to remember all of it.
+ * A log entry that has appeared on some node, with the term of the entry before it. Following `prevTerm` backwards reconstructs
+ * the whole log up to this entry, so the checker needs to store only the last (index, term) of each log.
  */
 export interface KnownEntry {
   readonly entry: SeenEntry;
   readonly prevTerm: Term;
-  /** The log in which it was seen first. */
+  /** The node in whose log the entry was first seen. */
   readonly node: NodeId;
-  /** Another entry with the same index and a different term. */
+  /** The next recorded entry with the same index and a different term (a linked list). */
   readonly sibling: KnownEntry | null;
 }
 
-/** What was committed at one index, and the lowest term in which a node held it committed. */
+/** The entry committed at one index, with the lowest term in which any node considered it committed, and that node. */
 export interface CommittedEntry {
   readonly entry: SeenEntry;
   readonly commitTerm: Term;
   readonly node: NodeId;
 }
 
-/** The text of a snapshot through one index, as whoever had it first had it. */
+/** The hash and configuration of the first snapshot seen at some index. Later snapshots at that index must have the same hash. */
 export interface KnownSnapshot {
   readonly hash: string;
   readonly node: NodeId;
@@ -50,29 +48,30 @@ export interface KnownSnapshot {
   readonly configIndex: LogIndex;
 }
 
+/** The history of one run that the invariant checks compare nodes against: leaders, votes, log entries, commits and snapshots. */
 export class Ghost {
-  /** Who led each term, by its number. */
+  /** The leader of each term. */
   leaders = new CowSeries<LedTerm>();
   highestLedTerm: Term = 0;
-  /** Per node, by its position: its binding vote of each term. */
+  /** For each node, in cluster order: its vote in each term, once that vote is durable or has been sent. */
   votes: CowSeries<NodeId>[];
-  /** By index. */
+  /** The committed entries, by log index. */
   committed = new CowArray<CommittedEntry>();
-  /** By index: what each committed entry did. */
+  /** The effect of each committed entry on the dictionary, by log index. */
   effects = new CowArray<Effect>();
-  /** By lastIncludedIndex. */
+  /** The first snapshot seen at each `lastIncludedIndex`. */
   snapshots = new CowSeries<KnownSnapshot>();
-  /** Configuration entries that have been judged, by `index.term`. */
+  /** The configuration entries already checked, keyed by `index.term`, with the node on which each was first seen. */
   configurations = new CowMap<string, NodeId>();
-  /** The state that everything committed makes. */
+  /** The state machine that results from applying all committed entries. */
   replica: Replica;
-  /** Two logs, or one log at two times, have broken Log Matching: from then on the end of a log doesn't say what it holds. */
+  /** True once Log Matching has been violated. From then on, a log's last index and term don't determine its contents. */
   isMatchingBroken = false;
-  /** Two entries were committed at one index: what some nodes committed from there on isn't remembered. */
+  /** True once two different entries were committed at one index. From there on, `committed` lacks what some nodes committed. */
   isCommitTorn = false;
-  /** By node and key: a value in a node's dictionary that was told to be wrong, as text. It is told once. */
+  /** The wrong dictionary values already reported, as JSON, by node and key. Prevents reporting the same value twice. */
   toldWrong = new CowMap<string, string>();
-  /** What is in force before any configuration entry. */
+  /** The configuration that applies before the first configuration entry. */
   readonly bootConfig: SeenConfig;
   readonly maxSessions: number | null;
   #known = new CowArray<KnownEntry>();
@@ -84,12 +83,12 @@ export class Ghost {
     this.replica = new Replica(bootConfig, maxSessions);
   }
 
-  /** A node joins. */
+  /** Starts tracking the votes of a node that has joined. */
   grow(): void {
     this.votes = [...this.votes, new CowSeries<NodeId>()];
   }
 
-  /** Applies what has been committed since. */
+  /** Applies the newly committed entries to `referenceState` and records their effects. */
   advanceReplica(): void {
     const { committed, effects, replica } = this;
     for (;;) {
@@ -100,25 +99,28 @@ export class Ghost {
     }
   }
 
-  /** The entry with this index and term, if it ever stood in a log. */
+  /** Returns the entry with this index and term, or null if no log has ever held one. */
   known(index: LogIndex, term: Term): KnownEntry | null {
     let known = this.#known.get(index) ?? null;
     while (known !== null && known.entry.term !== term) known = known.sibling;
     return known;
   }
 
-  /** Remembers an entry of which `known` says null. */
+  /** Records an entry seen for the first time, that is, one for which `findEntry` returns null. */
   remember(entry: SeenEntry, index: LogIndex, prevTerm: Term, node: NodeId): void {
     const sibling = this.#known.get(index) ?? null;
     this.#known.set(index, { entry, prevTerm, node, sibling });
   }
 
-  /** `log` as it is now, to be asked later. O(log) once Log Matching is broken. */
+  /** Returns a copy of `log` once Log Matching has been violated, and null before that, when its last entry identifies it. */
   kept(log: SeenLog): SeenLog | null {
     return this.isMatchingBroken ? { ...log, entries: log.entries.slice() } : null;
   }
 
-  /** The term at `index` of a past log; null beyond its end or where nothing is known. O(lastIndex − index) */
+  /**
+   * Returns the term at `index` in an earlier state of a log. Null if the index is beyond its end or the entry is unknown.
+   * O(lastIndex − index).
+   */
   termInLog({ lastIndex, lastTerm, log }: PastLog, index: LogIndex): Term | null {
     if (log !== null) return termAt(log, index);
     let term = lastTerm;
@@ -130,7 +132,10 @@ export class Ghost {
     return index > lastIndex ? null : term;
   }
 
-  /** The entries from `from` to `last` of any log that holds (last, term), in order; fewer where not all are known. O(last − from) */
+  /**
+   * Returns the entries `from` to `last` of any log that has an entry of `term` at `last`. Empty if any of them is unknown.
+   * O(last − from).
+   */
   entriesOf(last: LogIndex, term: Term, from: LogIndex): SeenEntry[] {
     const entries: SeenEntry[] = [];
     let at = term;
@@ -143,7 +148,7 @@ export class Ghost {
     return entries.reverse();
   }
 
-  /** A copy that goes on by itself; history is shared until one side adds to it. */
+  /** Returns an independent copy. The history is shared until either side writes to it. */
   clone(): Ghost {
     const copy = new Ghost(0, this.bootConfig, this.maxSessions);
     copy.replica = this.replica.clone();

@@ -1,7 +1,10 @@
-/** The list of invariants that are checked after every event, for the checker and the screen alike. */
+/**
+ * Lists the invariants that are checked after every event, each with its number, its section in the paper and a one-sentence
+ * description. The checker and the UI both use this list.
+ */
 import type { Invariant } from '../trace/verdict.ts';
 
-/** The names, as they stand in a `Violation`. */
+/** The name of a Raft invariant, as it appears in the `property` field of a `Violation`. */
 export type Property =
   | 'Election Safety'
   | 'One Vote'
@@ -122,7 +125,7 @@ const byProperty: Readonly<Record<Property, Omit<Invariant, 'property'>>> = {
   },
 };
 
-/** Every invariant that `createChecker` checks, by number. */
+/** All invariants that `createChecker` checks, sorted by number. */
 export const invariants: readonly Invariant[] = (Object.keys(byProperty) as Property[])
   .map((property) => ({ property, ...byProperty[property] }))
   .sort((a, b) => a.number - b.number);

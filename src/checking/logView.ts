@@ -1,10 +1,10 @@
-// Logs and majorities, read a second time from outside, so that a mistake in the protocol's own lookups can't hide itself.
+// Log lookups and quorum arithmetic for the invariant checks. They deliberately duplicate the Raft core's own helpers, so that a
+// bug in those can't hide itself from the checks.
 
 import type { LogIndex, NodeId, Term } from '../raft/types.ts';
 import type { ObservedNode } from '../trace/event.ts';
 
-// Reading a log from outside. The protocol's own lookups are not used on purpose: a mistake in them must not hide itself.
-
+/** The in-memory state of a running node, as the invariant checks see it. */
 export type SeenNode = NonNullable<ObservedNode['node']>;
 export type SeenDisk = ObservedNode['disk'];
 export type SeenLog = SeenDisk['log'];
@@ -13,29 +13,29 @@ export type SeenConfig = SeenNode['config'];
 export type SeenSnapshot = NonNullable<SeenNode['snapshot']>;
 export type SeenCommand = SeenEntry['command'];
 
-/** Index of the last entry, or of the snapshot, or 0. */
+/** Returns the index of the last entry, or the snapshot's index if the log has no entries (0 without a snapshot). */
 export function lastIndexOf(log: SeenLog): LogIndex {
   return log.snapshotIndex + log.entries.length;
 }
 
-/** The last entry that is not compacted away. */
+/** Returns the last entry of the log; undefined if the log is empty or fully compacted. */
 export function lastEntryOf({ entries }: SeenLog): SeenEntry | undefined {
-  // Asked once for place −1, an engine reads the list slowly ever after.
+  // Avoid reading index −1: after one such read, JavaScript engines use a slow path for this array access.
   return entries.length === 0 ? undefined : entries[entries.length - 1];
 }
 
-/** The entry at `index`, unless it is compacted away or beyond the end. */
+/** Returns the entry at `index`; undefined if it has been compacted or is beyond the end of the log. */
 export function entryAt(log: SeenLog, index: LogIndex): SeenEntry | undefined {
   return log.entries[index - log.snapshotIndex - 1];
 }
 
-/** The term at `index`: 0 for index 0, null where the log knows none. */
+/** Returns the term of the entry at `index`: 0 for index 0, and null if the index is before the snapshot's or beyond the end. */
 export function termAt(log: SeenLog, index: LogIndex): Term | null {
   if (index === log.snapshotIndex) return log.snapshotTerm;
   return entryAt(log, index)?.term ?? null;
 }
 
-/** Do two entries say the same? A worker's mirror holds copies, so identity is only the quick answer. */
+/** Returns true if two entries have the same index, term and command. Entries from a worker are copies, so `===` isn't enough. */
 export function sameEntry(a: SeenEntry, b: SeenEntry): boolean {
   return a === b || (a.term === b.term && a.index === b.index && sameCommand(a.command, b.command));
 }
@@ -46,9 +46,9 @@ function sameCommand(a: SeenCommand, b: SeenCommand): boolean {
   return JSON.stringify(a) === JSON.stringify(b);
 }
 
-// Majorities, counted for the checkers and not by the rules under test. P5.2, P6
+// Quorums, counted independently of the rules under test (paper §5.2, §6).
 
-/** Do those for whom `has` says yes make a majority, of both halves when joint? */
+/** Returns true if the voters that satisfy `has` form a majority. A joint configuration needs a majority of both old and new voters. */
 export function hasQuorum(config: SeenConfig, has: (id: NodeId) => boolean): boolean {
   return hasMajority(config.voters, has) && (config.votersOutgoing.length === 0 || hasMajority(config.votersOutgoing, has));
 }
@@ -59,14 +59,17 @@ function hasMajority(voters: readonly NodeId[], has: (id: NodeId) => boolean): b
   return 2 * held > voters.length;
 }
 
-/** Voters that are in the same halves of both configurations: only how many of them stand on which side matters. */
+/** Voters that belong to the same voter sets of both configurations. They are interchangeable, so only their number matters. */
 interface VoterGroup {
   readonly inA: readonly boolean[];
   readonly inB: readonly boolean[];
   count: number;
 }
 
-/** Does every quorum of `a` meet every quorum of `b`? By looking at every way to split the voters in two, kind by kind. */
+/**
+ * Returns true if every quorum of configuration `a` shares a node with every quorum of `b`. Searches for a counterexample: a
+ * split of the voters in which one side is a quorum of `a` and the other a quorum of `b`.
+ */
 export function overlap(a: SeenConfig, b: SeenConfig): boolean {
   const [halvesA, halvesB] = [halves(a), halves(b)];
   const needs = (of: readonly (readonly NodeId[])[]): number[] => of.map(({ length }) => Math.floor(length / 2) + 1);
@@ -90,11 +93,11 @@ function kinds(halvesA: readonly (readonly NodeId[])[], halvesB: readonly (reado
   return found;
 }
 
-/** Can the voters be split so that one side has what each half of A needs, and the other what each half of B does? */
+/** Returns true if the groups can be split so that one side has the votes needed in each voter set of A, and the other in each of B. */
 function splits([kind, ...rest]: readonly VoterGroup[], needsA: readonly number[], needsB: readonly number[]): boolean {
   if (kind === undefined) return [...needsA, ...needsB].every((need) => need <= 0);
   const { inA, inB, count } = kind;
-  // Whoever is of no use to one side goes to the other.
+  // Voters that count for only one configuration all go to that side.
   const least = inB.includes(true) ? 0 : count;
   const most = inA.includes(true) ? count : 0;
   for (let toA = least; toA <= most; toA += 1) {

@@ -1,29 +1,30 @@
 /**
- * The replicated state as the committed entries make it, worked out here a
- * second time and not by the nodes' own code, in which there may be a mistake.
- * P5.3, T6.3
+ * A second implementation of the replicated state machine (dictionary, client sessions and configuration). The invariant checks
+ * apply the committed entries to it and compare nodes with the result, because the nodes' own implementation may have bugs (paper
+ * §5.3, dissertation §6.3).
  */
 import type { ClientId, Configuration, DictCommand, DictValue, LogIndex } from '../raft/types.ts';
 import type { ValueMark } from '../trace/verdict.ts';
 import { CowMap } from './cow.ts';
 import type { SeenCommand, SeenConfig, SeenEntry } from './logView.ts';
 
-/** What an entry returned, as a client is told. */
+/** The result of applying a log entry, as it is returned to the client. */
 export type EntryResult = DictValue | number | boolean | null;
 
-/** What an entry has done. */
+/** The effect that applying one committed entry had on the dictionary. */
 export interface Effect {
-  /** The key that it is about; null: none. */
+  /** The key that the entry writes; null if it writes none. */
   readonly key: string | null;
-  /** What the key holds after it; of a list its length and last item. */
+  /** The key's value after the entry (for a list, its length and last item); null if the key is absent. */
   readonly value: ValueMark | null;
   /**
-   * The session had this command before (T6.3), or has expired: the entry changes nothing. What the key would hold if it
-   * did; null: it isn't one of those.
+   * Set if the entry was skipped because its session has already applied the command or has expired (dissertation §6.3). Holds
+   * the value that the key would have if the entry were applied anyway. Null for all other entries.
    */
   readonly again: { readonly value: ValueMark | null } | null;
 }
 
+/** One client's session: its latest sequence number, that command's result, and the log index at which it was last used. */
 export interface ReplicaSession {
   readonly seq: number;
   readonly result: EntryResult;
@@ -31,13 +32,14 @@ export interface ReplicaSession {
   readonly expired: boolean;
 }
 
-/** A command of a client, without a reading or a configuration. */
+/** A client command that writes to the dictionary, as opposed to a no-op, a read or a configuration. */
 type Writing = Exclude<SeenCommand, null | { readonly read: string } | { readonly config: Configuration }>;
 
 const NO_EFFECT: Effect = { key: null, value: null, again: null };
 
+/** The state that a correct node has after applying the committed entries up to `index`. */
 export class Replica {
-  /** The last entry that was applied. */
+  /** The index of the last applied entry. */
   index: LogIndex = 0;
   dict = new CowMap<string, DictValue>();
   sessions = new CowMap<ClientId, ReplicaSession>();
@@ -50,7 +52,7 @@ export class Replica {
     this.#maxSessions = maxSessions;
   }
 
-  /** Applies the entry after the last one. */
+  /** Applies the next entry and returns its effect. Entries must be applied in index order. */
   apply({ command, index }: Pick<SeenEntry, 'command' | 'index'>): Effect {
     this.index = index;
     if (command === null || 'read' in command) return NO_EFFECT;
@@ -69,7 +71,7 @@ export class Replica {
     return { key, value: markOf(next), again: null };
   }
 
-  /** The text of a snapshot of this state, as snapshotState.ts writes it. */
+  /** Returns this state as snapshot data, in the same JSON format that the nodes write. */
   text(): string {
     return JSON.stringify({
       config: this.config,
@@ -79,7 +81,7 @@ export class Replica {
     });
   }
 
-  /** A copy that goes on by itself. */
+  /** Returns an independent copy. */
   clone(): Replica {
     const copy = new Replica(this.config, this.#maxSessions);
     copy.index = this.index;
@@ -114,7 +116,7 @@ export class Replica {
   }
 }
 
-/** What a command makes of its key, which held `value`, and what it returns. */
+/** Returns the key's new value and the client's result when `command` is applied to a key that holds `value`. */
 function changed(command: Writing, value: DictValue | undefined): [next: DictValue | undefined, result: EntryResult] {
   if ('set' in command) return [command.set[1], null];
   if ('delete' in command) return [undefined, value !== undefined];
@@ -127,19 +129,20 @@ function changed(command: Writing, value: DictValue | undefined): [next: DictVal
   return typeof before === 'string' ? [value, null] : [[...before, command.append[1]], before.length + 1];
 }
 
-/** The key that a command writes. */
+/** Returns the dictionary key that a command writes. */
 export function keyOfWriting(command: DictCommand | Writing): string {
   if ('set' in command) return command.set[0];
   if ('delete' in command) return command.delete;
   return 'cas' in command ? command.cas[0] : command.append[0];
 }
 
+/** Returns a constant-size summary of a dictionary value: a string itself, a list's length and last item, or null for an absent key. */
 export function markOf(value: DictValue | undefined): ValueMark | null {
   if (value === undefined) return null;
   return typeof value === 'string' ? value : { length: value.length, last: value[value.length - 1] };
 }
 
-/** Does `value` look as `mark` says? O(1) */
+/** Returns true if `value` matches a summary made by `summarizeValue`. O(1). */
 export function fits(value: DictValue | undefined, mark: ValueMark | null): boolean {
   if (mark === null || typeof mark === 'string') return (value ?? null) === mark;
   if (value === undefined || typeof value === 'string') return false;

@@ -1,4 +1,5 @@
-// What every checker gets to see: a node after its step, and how it looked before.
+// Defines the inputs of the invariant checks: `PreviousNodeState`, which records a node as it was before the current event, and
+// `CheckContext`, which gives access to the whole cluster and its history.
 
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
 import type { ObservedNode } from '../trace/event.ts';
@@ -7,18 +8,21 @@ import type { Ghost } from './ghost.ts';
 import type { Property } from './invariants.ts';
 import { lastEntryOf, lastIndexOf, type SeenConfig, type SeenDisk, type SeenEntry, type SeenLog, type SeenNode } from './logView.ts';
 
-// What a node looked like after its last event: the other half of every check of a step.
-
 const NOBODY: readonly NodeId[] = [];
 
-/** Of a log its end is enough, as long as logs match: `Ghost.termInLog` knows the rest. */
+/**
+ * One node's memory and disk as they were after its previous event. The checks compare the node with this record to find what
+ * changed.
+ *
+ * Only the last index and term of each log are stored. While Log Matching holds, `GhostState.termInLog` can reconstruct the rest.
+ */
 export class Shadow {
   up = false;
-  /** The node runs somebody's own code, and not the core. This outlasts a crash. */
+  /** True if the node runs user code instead of the built-in Raft. Not reset by a crash. */
   isOwn = false;
   currentTerm: Term = 0;
   votedFor: NodeId | null = null;
-  /** The vote of currentTerm that was seen in memory, even if it has been cleared since. */
+  /** The vote seen in memory during `currentTerm`, even if the node has cleared it since. */
   keptVote: NodeId | null = null;
   role: Role = 'follower';
   commitIndex: LogIndex = 0;
@@ -27,18 +31,18 @@ export class Shadow {
   lastIndex: LogIndex = 0;
   lastTerm: Term = 0;
   lastEntry: SeenEntry | undefined = undefined;
-  /** All of the log, once logs don't match; else null. */
+  /** A full copy of the log once Log Matching has been violated; null before that. */
   log: SeenLog | null = null;
   config: SeenConfig | null = null;
   configIndex: LogIndex = 0;
-  /** Who else would vote for this pre-candidate in the next term, by what it heard since it asked last. */
+  /** The other nodes whose pre-votes this pre-candidate has received in its current round. */
   preVotes: readonly NodeId[] = NOBODY;
   preVoteRound = 0;
-  /** Who else has voted for this candidate in its term, by what it heard. */
+  /** The other nodes whose votes this candidate has received in its current term. */
   votesHeard: readonly NodeId[] = NOBODY;
-  /** Writes that the process has handed out and not been told of. */
+  /** The number of disk writes that the process has issued and whose completion it hasn't handled yet. */
   writesUnheard = 0;
-  /** matchIndex for every node by position; zeros unless this node leads. */
+  /** The node's `matchIndex` for every node, in cluster order. All zeros unless the node is leader. */
   match: LogIndex[];
 
   diskTerm: Term = 0;
@@ -53,12 +57,12 @@ export class Shadow {
     this.match = new Array<LogIndex>(nodes).fill(0);
   }
 
-  /** A node joins the cluster. */
+  /** Makes room in `match` for a node that has joined the cluster. */
   grow(): void {
     this.match.push(0);
   }
 
-  /** A copy that goes on by itself. O(nodes) */
+  /** Returns an independent copy. O(nodes). */
   clone(): Shadow {
     const copy = new Shadow(0);
     Object.assign(copy, this);
@@ -67,7 +71,7 @@ export class Shadow {
   }
 }
 
-/** Whether nothing changed in memory that `noteMemory` would note. */
+/** Returns true if the node's term, vote, role, indexes, configuration and last entry are all unchanged since `recordMemory`. */
 export function sameMemory(s: Shadow, n: SeenNode): boolean {
   const { log } = n;
   return (
@@ -83,7 +87,7 @@ export function sameMemory(s: Shadow, n: SeenNode): boolean {
   );
 }
 
-/** Whether nothing changed on disk that `noteDisk` would note. */
+/** Returns true if the term, vote, snapshot index and last entry on the disk are all unchanged since `recordDisk`. */
 export function sameDisk(s: Shadow, disk: SeenDisk): boolean {
   const { log } = disk;
   return (
@@ -95,7 +99,7 @@ export function sameDisk(s: Shadow, disk: SeenDisk): boolean {
   );
 }
 
-/** Takes over what is in memory now; `kept`: its log, if that has to be kept. */
+/** Copies the node's current in-memory state into `previous`. `logCopy` is the result of `GhostState.copyLogIfNeeded`. */
 export function noteMemory(s: Shadow, n: SeenNode, kept: SeenLog | null): void {
   const { log } = n;
   if (n.role !== 'candidate' || n.currentTerm !== s.currentTerm) s.votesHeard = NOBODY;
@@ -115,7 +119,7 @@ export function noteMemory(s: Shadow, n: SeenNode, kept: SeenLog | null): void {
   if (n.role !== 'preCandidate') s.preVotes = NOBODY;
 }
 
-/** Takes over what is on disk now; `kept` as for memory. */
+/** Copies the node's current on-disk state into `previous`. `logCopy` is the result of `GhostState.copyLogIfNeeded`. */
 export function noteDisk(s: Shadow, disk: SeenDisk, kept: SeenLog | null): void {
   const { log } = disk;
   s.diskTerm = disk.currentTerm;
@@ -127,7 +131,7 @@ export function noteDisk(s: Shadow, disk: SeenDisk, kept: SeenLog | null): void 
   s.diskLastTerm = s.diskLastEntry === undefined ? log.snapshotTerm : s.diskLastEntry.term;
 }
 
-/** The process is gone: memory is lost, and with it a vote that nobody had heard of. */
+/** Records that the node has crashed and lost its volatile state, including a vote that existed only in memory. */
 export function noteCrash(s: Shadow): void {
   s.up = false;
   s.role = 'follower';
@@ -141,7 +145,7 @@ export function noteCrash(s: Shadow): void {
   s.match.fill(0);
 }
 
-/** A process starts: what it may build on is the disk, so the step is checked from there. */
+/** Records that a process has started. Resets the in-memory fields to what is on disk, so that its first step is checked against that. */
 export function noteStart(s: Shadow): void {
   s.up = true;
   s.currentTerm = s.diskTerm;
@@ -157,16 +161,17 @@ export function noteStart(s: Shadow): void {
   s.log = s.diskLog;
 }
 
-// What every checker gets to see.
-
-/** `observed` is the state after the event, `shadows` what the event's node was before. Positions are places in the cluster. */
+/**
+ * Gives an invariant check access to the cluster, its history, and a way to report violations. `observed` is the state after the
+ * current event, and `previousStates` the state before it. All arrays are in cluster order.
+ */
 export interface Scene {
   readonly ids: readonly NodeId[];
   readonly ghost: Ghost;
   readonly shadows: readonly Shadow[];
   readonly observed: readonly ObservedNode[];
-  /** Compare whole logs instead of what changed: for tests of the incremental way. */
+  /** Compares whole logs instead of only what changed. Tests use it to validate the incremental checks. */
   readonly thorough: boolean;
-  /** Says that `property` does not hold. */
+  /** Reports a violation of `property`, with the nodes involved and the log index concerned, if any. */
   report(property: Property, detail: Breach, nodes: readonly NodeId[], index: LogIndex | null): void;
 }

@@ -1,4 +1,7 @@
-/** A cluster made by hand, and a quick and a thorough checker that watch it. For tests. */
+/**
+ * Test helpers for the invariant checks: a cluster whose node states a test changes directly, without a simulation, and functions
+ * that make common changes such as campaigning or committing.
+ */
 import { createPrng } from '../base/prng.ts';
 import { applyEntry } from '../raft/replicatedState.ts';
 import { configAt } from '../raft/configAt.ts';
@@ -14,7 +17,7 @@ import { envelopeOf, traceEvent } from '../trace/event.testkit.ts';
 import type { Violation } from '../trace/verdict.ts';
 import { type Checker, createChecker } from './checker.ts';
 
-/** What a test may change of one node. */
+/** One node of a `CheckedCluster`, with its status, memory and disk open for a test to change. */
 export interface TestSlot {
   readonly id: NodeId;
   status: ObservedNode['status'];
@@ -24,24 +27,24 @@ export interface TestSlot {
   clockRate: number;
 }
 
-/** An entry that sets x to `value`, or a no-op. */
+/** Returns a log entry that sets the key `x` to `value`, or a no-op entry if no value is given. */
 export function entry(index: number, term: Term, value?: string): Entry {
   return { index, term, command: value === undefined ? null : { set: ['x', value] } };
 }
 
-/** No-ops with these terms from index 1 on. */
+/** Returns a log of no-op entries with the given terms, starting at index 1. */
 export function logOf(...terms: Term[]): Entry[] {
   return terms.map((term, i) => entry(i + 1, term));
 }
 
-/** A process that has just come up from `disk`. */
+/** Creates the memory of a process that has just started from `disk`. */
 function processOf(id: NodeId, cluster: ClusterSetup, disk: Disk): RaftNode {
   const { voters, learners, options } = cluster;
   const start = { id, options, disk, commitIndex: 0, restarted: false, prng: createPrng(1, 1), now: 0 };
   return createNode({ ...start, config: { voters, votersOutgoing: [], learners } }, paperRules);
 }
 
-/** As it stands at the start; whatever it says it has committed. */
+/** Creates a prepared node's initial memory. Its `commitIndex` is taken as given, even if it is invalid. */
 function memoryOf({ id, commitIndex }: PreparedNode, cluster: ClusterSetup, disk: Disk): RaftNode {
   const node = processOf(id, cluster, disk);
   if (commitIndex > 0) commit(node, commitIndex);
@@ -50,7 +53,7 @@ function memoryOf({ id, commitIndex }: PreparedNode, cluster: ClusterSetup, disk
 
 const copyOf = (log: Log): Log => ({ ...log, entries: log.entries.slice() });
 
-/** What a leader knows of a node that holds everything up to `matchIndex`. */
+/** Returns a leader's replication progress for a follower that holds every entry up to `matchIndex`. */
 export function progress(matchIndex: number, nextIndex = matchIndex + 1): Progress {
   return {
     matchIndex,
@@ -67,6 +70,7 @@ export function progress(matchIndex: number, nextIndex = matchIndex + 1): Progre
   };
 }
 
+/** A cluster that tests change directly. Every event goes to two checkers: the normal incremental one (`quick`) and a `thorough` one. */
 export class TestWatch {
   readonly slots: TestSlot[];
   readonly quick: Checker;
@@ -92,7 +96,7 @@ export class TestWatch {
     this.thorough = createChecker(cluster, this.slots, { thorough: true });
   }
 
-  /** A node with an empty disk joins. */
+  /** Adds a node with an empty disk, and returns the violations found. */
   join(id: NodeId): readonly Violation[] {
     const disk = emptyDisk();
     const node = processOf(id, this.#cluster, disk);
@@ -100,21 +104,21 @@ export class TestWatch {
     return this.emit(id, { kind: 'command' });
   }
 
-  /** The place of a node. */
+  /** Returns the node with this id. Throws if there is none. */
   slot(id: NodeId): TestSlot {
     const slot = this.slots.find((s) => s.id === id);
     if (slot === undefined) throw new RangeError(`no node ${id}`);
     return slot;
   }
 
-  /** The memory of a node that is up. */
+  /** Returns the memory of a node. Throws if the node is down. */
   node(id: NodeId): RaftNode {
     const { node } = this.slot(id);
     if (node === null) throw new RangeError(`${id} is down`);
     return node;
   }
 
-  /** One event of `id`: `change` is what it did. Gives what the quick checker found. */
+  /** Applies `change` to a node as one event, and returns the violations that the incremental checker finds. */
   event(
     id: NodeId,
     change: (node: RaftNode, disk: Disk) => void,
@@ -125,7 +129,7 @@ export class TestWatch {
     return this.emit(id, is);
   }
 
-  /** `candidate` is in its term for good, and these have voted for it. */
+  /** Makes the candidate's term and vote durable, and has each of `voters` durably vote for it. */
   votes(candidate: NodeId, ...voters: NodeId[]): void {
     const term = this.node(candidate).currentTerm;
     this.event(candidate, (node, disk) => Object.assign(disk, { currentTerm: term, votedFor: node.votedFor }));
@@ -137,7 +141,7 @@ export class TestWatch {
     }
   }
 
-  /** Memory is lost. */
+  /** Crashes a node, discarding its memory. */
   crash(id: NodeId): readonly Violation[] {
     const slot = this.slot(id);
     slot.status = 'down';
@@ -145,7 +149,7 @@ export class TestWatch {
     return this.emit(id, { kind: 'command' });
   }
 
-  /** The process starts from its disk; `change` is what it makes of it wrongly. */
+  /** Restarts a node from its disk. `change` can corrupt the recovered memory, to simulate a bug. */
   restart(id: NodeId, change: (node: RaftNode) => void = () => undefined): readonly Violation[] {
     const slot = this.slot(id);
     slot.status = 'up';
@@ -154,7 +158,7 @@ export class TestWatch {
     return this.emit(id, { kind: 'command' });
   }
 
-  /** What is in memory becomes durable, in an event of its own. */
+  /** Copies a node's memory to its disk, as a separate event. */
   fsync(id: NodeId): readonly Violation[] {
     return this.event(id, (node, disk) => sync(node, disk), { kind: 'disk' });
   }
@@ -173,12 +177,12 @@ export class TestWatch {
   }
 }
 
-/** What an event in which `message` is handled has besides its effects. */
+/** Returns the fields that mark a trace event as the delivery of `message`. */
 export function arrival(message: Message): Pick<TraceEvent, 'kind' | 'message'> {
   return { kind: 'deliver', message: envelopeOf(message) };
 }
 
-/** Makes durable what is in memory. */
+/** Copies the node's term, vote, log and snapshot to `disk`. */
 export function sync(node: RaftNode, disk: Disk): void {
   disk.currentTerm = node.currentTerm;
   disk.votedFor = node.votedFor;
@@ -186,35 +190,35 @@ export function sync(node: RaftNode, disk: Disk): void {
   disk.snapshot = node.snapshot;
 }
 
-/** A disk with nothing on it. */
+/** Returns the disk of a new node: term 0, no vote, no entries and no snapshot. */
 export function emptyDisk(): Disk {
   return { currentTerm: 0, votedFor: null, log: { entries: [], snapshotIndex: 0, snapshotTerm: 0 }, snapshot: null };
 }
 
-/** The write that puts `entries` on disk after cutting at `truncateFrom`. */
+/** Returns the `persist` field of an event that truncates the log from `truncateFrom`, if given, and then appends `entries`. */
 export function write(entries: readonly Entry[], truncateFrom: number | null = null): TraceEvent['persist'] {
   return [{ id: 1, hardState: null, truncateFrom, snapshot: null, append: entries }];
 }
 
-/** Puts `entries` at the end of the log. */
+/** Appends `entries` to the node's in-memory log. */
 export function append(node: RaftNode, ...entries: Entry[]): void {
   node.log.entries.push(...entries);
 }
 
-/** Becomes candidate of the next term. */
+/** Makes the node a candidate in the next term, voting for itself. */
 export function campaign(node: RaftNode): void {
   node.currentTerm += 1;
   node.votedFor = node.id;
   node.role = 'candidate';
 }
 
-/** Becomes leader of its term, knowing nothing of the others. */
+/** Makes the node leader of its current term, with a `matchIndex` of 0 for each of `peers`. */
 export function lead(node: RaftNode, ...peers: NodeId[]): void {
   node.role = 'leader';
   node.progress = Object.fromEntries(peers.map((peer) => [peer, progress(0, node.log.entries.length + 1)]));
 }
 
-/** Follows in `term` with a vote. */
+/** Makes the node a follower in `term` that has voted for `votedFor`. */
 export function follow(node: RaftNode, term: Term, votedFor: NodeId | null): void {
   node.currentTerm = term;
   node.votedFor = votedFor;
@@ -222,7 +226,7 @@ export function follow(node: RaftNode, term: Term, votedFor: NodeId | null): voi
   node.progress = {};
 }
 
-/** Commits up to `index` and applies what the log holds of it. */
+/** Sets the node's `commitIndex` to `index` and applies the entries of its log up to there. */
 export function commit(node: RaftNode, index: number): void {
   for (const each of node.log.entries) {
     if (each.index > node.lastApplied && each.index <= index) applyEntry({ node, rules: paperRules, notes: null }, each);
@@ -231,7 +235,7 @@ export function commit(node: RaftNode, index: number): void {
   node.lastApplied = index;
 }
 
-/** Puts a snapshot of the node's present state in the place of the entries up to `index`, which has `term`. */
+/** Replaces the node's entries up to `index`, whose term is `term`, with a snapshot of its current state. */
 export function compact(node: RaftNode, index: number, term: Term): void {
   const { config, index: configIndex } = configAt(node.log, node.snapshot, node.bootConfig, Math.min(index, node.lastApplied));
   const { dict, sessions } = node;
@@ -243,14 +247,14 @@ export function compact(node: RaftNode, index: number, term: Term): void {
   );
 }
 
-/** Begins the log with `snapshot` and goes on with `entries`. Nothing else changes. */
+/** Replaces the node's log with `snapshot` followed by `entries`. Leaves its dictionary and indexes unchanged. */
 export function restore(node: RaftNode, snapshot: Snapshot, entries: readonly Entry[] = []): void {
   const { lastIncludedIndex: snapshotIndex, lastIncludedTerm: snapshotTerm } = snapshot;
   node.snapshot = snapshot;
   node.log = { entries: entries.slice(), snapshotIndex, snapshotTerm };
 }
 
-/** Appends the configuration with these voters and goes by it. */
+/** Appends a configuration entry with these voters, makes it the node's active configuration, and returns the entry. */
 export function configure(node: RaftNode, voters: readonly NodeId[], votersOutgoing: readonly NodeId[] = []): Entry {
   const config: Configuration = { voters, votersOutgoing, learners: [] };
   const index = node.log.snapshotIndex + node.log.entries.length + 1;
@@ -262,8 +266,8 @@ export function configure(node: RaftNode, voters: readonly NodeId[], votersOutgo
 }
 
 /**
- * Three nodes with two no-ops of term 1. S1 leads term 2 by S2's vote and has
- * appended its no-op, which is on its disk and on nobody else's.
+ * Returns a cluster of three nodes that each hold two no-op entries of term 1. S1 leads term 2 with S2's vote and has appended a
+ * no-op at index 3, which only its own disk holds.
  */
 export function elected(): TestWatch {
   const start = { term: 1, log: logOf(1, 1) };
@@ -288,7 +292,7 @@ export function elected(): TestWatch {
   return watch;
 }
 
-/** As `elected`, and S2 holds entry 3, so that S1 has committed it. */
+/** Returns the cluster of `clusterWithLeader` after S2 has stored entry 3 and S1 has committed it. */
 export function committed(): TestWatch {
   const watch = elected();
   watch.event(
@@ -306,7 +310,7 @@ export function committed(): TestWatch {
   return watch;
 }
 
-/** The properties among `violations`, each once, in order. */
+/** Returns the names of the violated properties without duplicates, in order of first occurrence. */
 export function properties(violations: readonly Violation[]): string[] {
   return [...new Set(violations.map(({ property }) => property))];
 }

@@ -1,16 +1,16 @@
-// The invariants about what is committed: 5 and 9.
+// Checks the two invariants about committed entries: Leader Completeness (5) and the Commit Rule (9).
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { CommittedEntry, Ghost, LedTerm } from '../ghost.ts';
 import { hasQuorum, type SeenLog, type SeenNode, termAt } from '../logView.ts';
 import type { Scene, Shadow } from '../shadow.ts';
 
-// Invariant 5: Leader Completeness. P5.4.3, Figure 3
+// Invariant 5: Leader Completeness (paper §5.4.3, Figure 3).
 //
-// By Log Matching a log that holds a committed entry holds all before it, so
-// of several only the last is looked for (all of them in thorough mode).
+// By Log Matching, a log that holds a committed entry also holds all earlier ones. So only the last committed entry is looked up,
+// except in thorough mode.
 
-/** `n` has just been elected: does it hold what was committed in the terms below its own? */
+/** Checks that a newly elected leader holds the entries committed in earlier terms. */
 export function checkElected(scene: Scene, n: SeenNode): void {
   const { committed } = scene.ghost;
   for (let index = committed.length - 1; index > 0; index -= 1) {
@@ -25,7 +25,10 @@ export function checkElected(scene: Scene, n: SeenNode): void {
   }
 }
 
-/** Indexes up to `index` are newly known to be committed in `commitTerm` or before: did later leaders hold them when they were elected? */
+/**
+ * Checks that the leaders of all terms after `commitTerm` held the entry at `index` when they were elected. Needed because a node
+ * in an old term can commit an entry after a later leader has already been elected.
+ */
 export function checkLaterLeaders(scene: Scene, index: LogIndex, commitTerm: Term): void {
   const { ghost } = scene;
   if (commitTerm >= ghost.highestLedTerm) return;
@@ -38,7 +41,7 @@ export function checkLaterLeaders(scene: Scene, index: LogIndex, commitTerm: Ter
   }
 }
 
-/** Every leader of the run against every committed entry, for thorough mode. */
+/** Checks every leader of the run so far against every committed entry. Used only in thorough mode. */
 export function checkEveryLeader(scene: Scene): void {
   const { ghost } = scene;
   for (const [term, leader] of ghost.leaders.entries()) {
@@ -84,17 +87,20 @@ function reportMissing(scene: Scene, leader: NodeId, term: Term, missing: Commit
   );
 }
 
-// Invariant 9: the commit rule. P5.4.2
+// Invariant 9: the Commit Rule (paper §5.4.2).
 //
-// Majorities are counted from what the disks hold, and not by the rules under
-// test. A leader that is not in its configuration isn't among its voters. What a prepared start or a follower commits is another matter.
+// Majorities are counted from the contents of the disks, independently of the rules under test. A leader that is not in its own
+// configuration doesn't count. The rule doesn't apply to followers or to a prepared initial state.
 
-/** `n` led when it advanced its commitIndex from `s.commitIndex`. */
+/**
+ * Checks that a leader that has advanced its `commitIndex` did so to an entry of its own term that a quorum has on disk. Does
+ * nothing for other nodes.
+ */
 export function checkCommitRule(scene: Scene, s: Shadow, n: SeenNode): void {
   const leads = n.role === 'leader' || (s.role === 'leader' && s.currentTerm === n.currentTerm);
   if (!leads) return;
   const index = n.commitIndex;
-  // Compacted in the same step, it is the snapshot's last.
+  // If the entry was compacted in the same step, this is the snapshot's term.
   const term = termAt(n.log, index);
   if (term === null) return;
   const holders = holdersOf(scene, index, term);
@@ -106,7 +112,7 @@ export function checkCommitRule(scene: Scene, s: Shadow, n: SeenNode): void {
       index,
     );
   }
-  // A step that commits may also put the next configuration in force: the one before it has decided.
+  // The step that commits may also switch to the next configuration, but the quorum is that of the configuration before the step.
   const config = s.config ?? n.config;
   const { voters, votersOutgoing } = config;
   if (hasQuorum(config, (id) => holders.includes(id))) return;
@@ -114,8 +120,8 @@ export function checkCommitRule(scene: Scene, s: Shadow, n: SeenNode): void {
 }
 
 /**
- * The paper names one case in which a leader may commit an entry from an earlier term: every server has it (P5.4.2). The
- * other is an entry that is committed already, which a follower may have told it. The core uses neither.
+ * Returns true if committing an entry of an earlier term is safe: either every voter has it (paper §5.4.2), or it is already
+ * committed, which the leader may have learned from a follower. The built-in Raft uses neither case, but user code may.
  */
 function isSafeAnyway({ ghost }: Scene, n: SeenNode, term: Term, holders: readonly NodeId[]): boolean {
   const committed = ghost.committed.get(n.commitIndex);

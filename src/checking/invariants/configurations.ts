@@ -1,9 +1,8 @@
 /**
- * Invariant 13: Configurations. P6, T4.1
+ * Checks invariant 13, Configurations, which keeps membership changes safe (paper §6, dissertation §4.1).
  *
- * A configuration entry is judged where it first stands in a log, which is its
- * leader's; by Log Matching every other log has the same before it. Quorums are
- * counted here and not by the rules under test.
+ * A configuration entry is checked once, in the first log in which it appears, which is its leader's. By Log Matching, every
+ * other log has the same entries before it. Quorums are counted independently of the rules under test.
  */
 import type { LogIndex, NodeId } from '../../raft/types.ts';
 import { lastEntryOf, lastIndexOf, overlap, type SeenConfig, type SeenEntry, type SeenNode, termAt } from '../logView.ts';
@@ -11,23 +10,29 @@ import type { Scene, Shadow } from '../shadow.ts';
 
 interface InForce {
   readonly config: SeenConfig;
-  /** The entry it came with; 0: it was there from the start. */
+  /** The index of the entry that introduced the configuration; 0 for the initial configuration. */
   readonly index: LogIndex;
 }
 
-/** The configuration that an entry brings; null: none. */
+/** Returns the cluster configuration in a log entry, or null if it isn't a configuration entry. */
 export function configOf({ command }: SeenEntry): SeenConfig | null {
   return command !== null && 'config' in command ? command.config : null;
 }
 
-/** Prepared logs are taken as they are: nobody knows what was committed when. */
+/**
+ * Marks the configuration entries of a prepared initial log as checked. They can't be checked, since it is unknown what was
+ * committed when they were appended.
+ */
 export function noteConfigurations(scene: Scene, id: NodeId, entries: readonly SeenEntry[]): void {
   for (const entry of entries) {
     if (configOf(entry) !== null) scene.ghost.configurations.set(nameOf(entry), id);
   }
 }
 
-/** Log, snapshot or configuration of `n` have changed: judges what is new, and whether `n` goes by the latest. O(log) */
+/**
+ * Checks the new configuration entries in a node's log, and that the node uses the latest one. Call it when the node's log,
+ * snapshot or configuration has changed. Linear in the length of the log.
+ */
 export function checkConfigurations(scene: Scene, s: Shadow, n: SeenNode): void {
   let before = atSnapshot(scene, n);
   for (const entry of n.log.entries) {
@@ -48,14 +53,14 @@ function nameOf({ index, term }: SeenEntry): string {
   return `${index}.${term}`;
 }
 
-/** What is in force where the log says nothing. */
+/** Returns the configuration that applies before the node's first log entry: its snapshot's, or else the initial one. */
 function atSnapshot(scene: Scene, n: SeenNode): InForce {
   const known = n.log.snapshotIndex > 0 ? scene.ghost.snapshots.get(n.log.snapshotIndex) : undefined;
   if (known === undefined) return { config: n.bootConfig, index: 0 };
   return { config: known.config, index: known.configIndex };
 }
 
-/** One change at a time: the configuration before must be committed when the next is appended. */
+/** Checks that the previous configuration was committed before the next one was appended. */
 function checkAlone(scene: Scene, n: SeenNode, before: InForce, config: SeenConfig, entry: SeenEntry): void {
   if (before.index <= n.log.snapshotIndex) return;
   const committed = scene.ghost.committed.get(before.index);
@@ -69,7 +74,10 @@ function checkAlone(scene: Scene, n: SeenNode, before: InForce, config: SeenConf
   );
 }
 
-/** The mistake of 2015: a leader that has committed nothing of its own doesn't know which configuration is in force. Ongaro on raft-dev, 2015 */
+/**
+ * Checks that a leader commits an entry of its own term before it changes the membership. Until then it can't know which
+ * configuration is committed (the bug that Ongaro described on raft-dev in 2015).
+ */
 function checkOwnTermCommit(scene: Scene, s: Shadow, n: SeenNode, config: SeenConfig, entry: SeenEntry): void {
   const led = n.role === 'leader' || s.role === 'leader';
   if (!led || entry.term !== n.currentTerm) return;
@@ -99,7 +107,7 @@ function checkOverlap(scene: Scene, n: SeenNode, before: InForce, config: SeenCo
   }
 }
 
-/** A configuration is in force as soon as it is in the log, committed or not. */
+/** Checks that the node uses the latest configuration in its log, whether that is committed or not. */
 function checkInForce(scene: Scene, n: SeenNode, latest: InForce): void {
   if (n.configIndex === latest.index && sameConfig(n.config, latest.config)) return;
   const lastIndex = lastEntryOf(n.log)?.index ?? lastIndexOf(n.log);

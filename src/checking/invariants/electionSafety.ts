@@ -1,4 +1,4 @@
-// The invariants about votes and who leads by them: 1, 2, 12 and 16.
+// Checks the invariants about votes and elections: Election Safety (1), One Vote (2), Votes For Oneself (12) and Won Elections (16).
 
 import type { PreVoteReply, RequestVoteReply } from '../../raft/messages.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
@@ -7,9 +7,12 @@ import type { VoteShown } from '../../trace/verdict.ts';
 import { hasQuorum, lastEntryOf, lastIndexOf, type SeenNode } from '../logView.ts';
 import type { Scene, Shadow } from '../shadow.ts';
 
-// Invariants 1 and 12: Election Safety and Votes For Oneself. P5.2
+// Invariants 1 and 12: Election Safety and Votes For Oneself (paper §5.2).
 
-/** Looks at a node whose role, term or vote has changed. True when it has just been elected. */
+/**
+ * Checks that a leader has voted for itself, and that a new leader has a quorum of votes and is the only one in its term. Call it
+ * when a node's role, term or vote has changed. Returns true if the node has just been elected.
+ */
 export function checkLeadership(scene: Scene, s: Shadow, n: SeenNode): boolean {
   if (n.role !== 'leader') return false;
   if (n.votedFor !== n.id) {
@@ -21,7 +24,10 @@ export function checkLeadership(scene: Scene, s: Shadow, n: SeenNode): boolean {
   return true;
 }
 
-/** Who leads has the votes of a quorum of the configuration by which it campaigned; those of others given for good, as their disks or messages show. */
+/**
+ * Checks that a new leader has the votes of a quorum of the configuration in which it campaigned. Another node's vote counts only
+ * if it is on that node's disk or was sent in a message.
+ */
 function checkVotes(scene: Scene, s: Shadow, n: SeenNode): void {
   const config = s.config ?? n.config;
   const { ids, ghost, observed } = scene;
@@ -55,30 +61,34 @@ function noteLeader(scene: Scene, n: SeenNode): void {
   ghost.highestLedTerm = Math.max(ghost.highestLedTerm, term);
 }
 
-// Invariant 2: One Vote. P5.2
+// Invariant 2: One Vote (paper §5.2).
 //
-// A vote is kept for the rest of its term, in memory as well: a node that has taken it back may give it to another.
-// A vote binds once it is durable or has left the node (as a granted reply, or
-// as the request of a candidate that voted for itself). One that was only in
-// memory may be another after a crash, as nobody had heard of it.
+// A node must keep its vote for the rest of the term, in memory too, because after clearing it the node could vote again. A vote
+// becomes binding once it is durable or has been sent, either as a granted reply or as a candidate's own RequestVote. A vote that
+// existed only in memory may change after a crash, since no other node knew of it.
 //
-// Two changes of a vote can't make a second leader, and some Rafts make them.
-// They are allowed in somebody's own code. The core makes neither, so there they
-// are still reported.
+// Two ways of changing a vote can't produce a second leader, and some Raft implementations use them (`isVoteForElectedLeader` and
+// `isSelfVoteWithdrawn`). They are allowed in user code. The built-in Raft uses neither, so there they are reported.
 
-/** A vote for the node that has won the term already elects nobody. The voter's earlier vote stays the one that binds. */
+/**
+ * Returns true if user code votes for the node that has already won the term. Such a vote elects nobody; the earlier vote stays
+ * binding.
+ */
 function isForElected({ ghost, shadows }: Scene, at: number, term: Term, vote: NodeId | null): boolean {
   return shadows[at]?.isOwn === true && vote !== null && ghost.leaders.get(term)?.node === vote;
 }
 
-/** Only a candidate itself counts its own vote, so one that has given up without winning is free to vote again. */
+/**
+ * Returns true if `vote` is the self-vote of a candidate that runs user code and has given up without winning. Only the candidate
+ * itself counts that vote, so it can safely vote again in the same term.
+ */
 export function isWithdrawn({ ghost, ids, observed, shadows }: Scene, at: number, term: Term, vote: NodeId): boolean {
   if (shadows[at]?.isOwn !== true || vote !== ids[at] || ghost.leaders.get(term)?.node === vote) return false;
   const node = observed[at]?.node;
   return node?.currentTerm !== term || (node.role !== 'candidate' && node.role !== 'leader');
 }
 
-/** Looks at the vote in memory. Call it whenever term or vote has changed. */
+/** Checks that a node hasn't cleared or changed its in-memory vote within a term. Call it whenever the term or the vote has changed. */
 export function checkVoteInMemory(scene: Scene, at: number, s: Shadow, n: SeenNode, event: TraceEvent | null): void {
   const { currentTerm: term, votedFor: vote } = n;
   const votes = scene.ghost.votes[at];
@@ -91,7 +101,7 @@ export function checkVoteInMemory(scene: Scene, at: number, s: Shadow, n: SeenNo
     s.keptVote = kept;
     return;
   }
-  // No Raft gives up because it was granted a vote. Code that does so clears its vote at every message of its term.
+  // No Raft withdraws because it was granted a vote. Code that seems to do so is clearing its vote on every message of its term.
   const heard = event?.kind === 'deliver' ? event.message?.message : undefined;
   const wasGranted = heard?.type === 'RequestVoteReply' && heard.voteGranted;
   if (!wasGranted && isWithdrawn(scene, at, term, before)) return;
@@ -100,11 +110,14 @@ export function checkVoteInMemory(scene: Scene, at: number, s: Shadow, n: SeenNo
     return;
   }
   reportSecondVote(scene, n.id, term, before, vote, 'memory');
-  // The later vote counts from here on, so that one double vote is told once.
+  // Record the later vote, so that one double vote is reported only once.
   if (bound !== undefined) votes?.set(term, vote);
 }
 
-/** The node at `at` has voted for `candidate` in `term`, so that others may build on it. */
+/**
+ * Records that the node at position `at` has durably saved or sent its vote for `candidate` in `term`, and reports a violation if
+ * it has already voted for another node. `shown` says where the vote was observed.
+ */
 export function bindVote(scene: Scene, at: number, term: Term, candidate: NodeId, shown: Exclude<VoteShown, 'memory'>): void {
   const votes = scene.ghost.votes[at];
   if (votes === undefined) return;
@@ -122,23 +135,26 @@ function reportSecondVote(scene: Scene, voter: NodeId, term: Term, first: NodeId
   scene.report('One Vote', { kind: 'secondVote', node: voter, term, first, second, shown }, nodes, null);
 }
 
-// The second half of invariant 12: asking for and giving pre-votes changes neither term nor vote, and with PreVote on nobody campaigns who
-// could not win. T9.6
+// The second half of invariant 12 (dissertation §9.6): asking for or granting a pre-vote changes neither term nor vote, and with
+// PreVote enabled a node starts an election only after a quorum of pre-votes.
 
-/** `s`'s node asks anew: what was said before counts no more. */
+/** Records that a node has sent a PreVote of `round`. A new round discards the pre-votes received so far. */
 export function notePreVoteRound(s: Shadow | undefined, round: number): void {
   if (s === undefined || round === s.preVoteRound) return;
   s.preVoteRound = round;
   s.preVotes = [];
 }
 
-/** `s`'s node handles an answer to its pre-vote: keeps who would vote for it. */
+/** Records a granted pre-vote that a pre-candidate has received, if it belongs to the current term and round. */
 export function notePreVote(s: Shadow, { from, forTerm, round, voteGranted }: PreVoteReply): void {
   if (s.role !== 'preCandidate' || !voteGranted || forTerm !== s.currentTerm + 1 || round !== s.preVoteRound) return;
   if (!s.preVotes.includes(from)) s.preVotes = [...s.preVotes, from];
 }
 
-/** Term or vote of `n` have changed by `event`. */
+/**
+ * Checks that handling a pre-vote message didn't wrongly change the node's term or vote, and that with PreVote enabled a new
+ * candidate had a quorum of pre-votes. Call it when `event` has changed the term or the vote.
+ */
 export function checkPreVote(scene: Scene, s: Shadow, n: SeenNode, event: TraceEvent): void {
   const message = event.kind === 'deliver' ? (event.message?.message ?? null) : null;
   const type = message?.type ?? null;
@@ -148,12 +164,12 @@ export function checkPreVote(scene: Scene, s: Shadow, n: SeenNode, event: TraceE
   }
   const campaigns = n.currentTerm > s.currentTerm && n.votedFor === n.id;
   if (message?.type === 'PreVoteReply' && !campaigns) {
-    // What it may learn is a later term.
+    // The only change allowed is adopting the later term of the reply.
     const learned = n.currentTerm === message.term && n.currentTerm > s.currentTerm && n.votedFor === null;
     if (!learned) reportChanged(scene, s, n, 'hears');
     return;
   }
-  // A leader that hands over has no need to ask (T3.10).
+  // The target of a leadership transfer skips the pre-vote (dissertation §3.10).
   if (campaigns && n.options.preVote && type !== 'TimeoutNow') checkCampaign(scene, s, n);
 }
 
@@ -171,26 +187,31 @@ function reportChanged(scene: Scene, s: Shadow, n: SeenNode, did: 'answers' | 'h
   scene.report('Votes For Oneself', { kind: 'preVoteBinds', node: n.id, did, before, after }, [n.id], null);
 }
 
-// Invariant 16: Won Elections. P5.2
+// Invariant 16: Won Elections (paper §5.2).
 //
-// Who has been given the votes of a majority leads. What was given is counted
-// here by what was delivered, and the candidate's own vote by its disk, once
-// the process can know: nothing that it handed to the disk is unheard. One that
-// keeps its own back, as a leader may still read by its promise, says so.
+// A candidate that has received the votes of a majority must become leader. Other nodes' votes are counted from the replies
+// delivered to it. Its own vote counts once it is on disk and the process has handled the completion of all its writes. The
+// exception is a candidate that delays its own vote because the old leader may still hold a read lease; it sets `ownVoteAt`.
 
-/** `s`'s node handles an answer to its request: keeps who has voted for it. */
+/** Records a granted vote that a candidate has received, if it belongs to the current term. */
 export function noteVote(s: Shadow, { from, forTerm, voteGranted }: RequestVoteReply): void {
   if (s.role !== 'candidate' || !voteGranted || forTerm !== s.currentTerm) return;
   if (!s.votesHeard.includes(from)) s.votesHeard = [...s.votesHeard, from];
 }
 
-/** Keeps how many writes the process has handed out and not heard of: one that is paused hears later. */
+/**
+ * Updates the count of disk writes that a node has issued and not yet seen complete. A frozen node sees completions only after it
+ * resumes.
+ */
 export function noteWrites(s: Shadow, { status }: ObservedNode, { kind, persist }: TraceEvent): void {
   if (kind === 'disk' && status === 'up' && s.writesUnheard > 0) s.writesUnheard -= 1;
   s.writesUnheard += persist.length;
 }
 
-/** Looks at a candidate after any event of its own; `s` is up to date. */
+/**
+ * Reports a violation if a node is still a candidate although it has a quorum of votes. Call it after each of the candidate's
+ * events, once `previous` has been updated.
+ */
 export function checkWon(scene: Scene, s: Shadow, n: SeenNode, { disk }: ObservedNode): void {
   const { id, config, currentTerm: term } = n;
   const ownVote = s.writesUnheard === 0 && disk.currentTerm === term && disk.votedFor === id && n.ownVoteAt === null;

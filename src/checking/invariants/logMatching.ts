@@ -1,21 +1,19 @@
-// The invariants about what logs hold and may lose: 3, 4 and 14.
+// Checks the invariants about log contents and truncation: Leader Append-Only (3), Log Matching (4) and Truncation Safety (14).
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { Ghost, KnownEntry, PastLog } from '../ghost.ts';
 import { entryAt, lastIndexOf, sameEntry, type SeenEntry, type SeenLog, type SeenNode, termAt } from '../logView.ts';
 import type { Scene, Shadow } from '../shadow.ts';
 
-// Invariant 4: Log Matching, over all time. P5.3, Figure 3
+// Invariant 4: Log Matching (paper §5.3, Figure 3), checked across all logs and all times.
 //
-// Every (index, term) that ever stood in a log has one command and one term
-// before it. If that holds for all entries, two logs that agree in one entry
-// agree in every entry before it, by induction on the index. So only entries
-// that are new in a log have to be compared, each with one remembered entry.
+// Every (index, term) that has ever been in a log must always have the same command and the same preceding term. By induction on
+// the index, two logs that share one entry then share all earlier ones. So it is enough to compare each entry that is new in a
+// log with the one entry recorded for its index and term.
 
 /**
- * The first index at which `log` no longer holds what `old` held; the one after
- * its last when all of that is still there. Walks back from the end to the first
- * entry that is the same, and at least to `downTo`.
+ * Returns the first index at which `log` has lost or replaced an entry of its earlier state `old`, or `old.lastIndex + 1` if it
+ * still has them all. Walks backwards from the end, and stops at the first unchanged entry at or below `downTo`.
  */
 export function firstReplaced(ghost: Ghost, log: SeenLog, old: PastLog, downTo: LogIndex): LogIndex {
   if (old.log !== null) return firstDifference(old.log, log);
@@ -32,7 +30,7 @@ export function firstReplaced(ghost: Ghost, log: SeenLog, old: PastLog, downTo: 
   return first;
 }
 
-/** The same of two whole logs. What only one of them has compacted can't be compared. */
+/** Does the job of `firstReplacedIndex` by comparing two complete logs. Skips entries that either log has compacted. */
 function firstDifference(old: SeenLog, log: SeenLog): LogIndex {
   const [oldLast, last] = [lastIndexOf(old), lastIndexOf(log)];
   for (let index = Math.max(old.snapshotIndex, log.snapshotIndex) + 1; index <= Math.min(oldLast, last); index += 1) {
@@ -43,8 +41,8 @@ function firstDifference(old: SeenLog, log: SeenLog): LogIndex {
 }
 
 /**
- * Compares the entries of `log` from `from` on with all that was ever seen at their index and term. True when one of
- * them brings a configuration.
+ * Compares each entry of `log`, starting at index `from`, with the entry recorded for the same index and term, and records new
+ * entries. Returns true if any of them is a configuration entry.
  */
 export function checkLogMatching(scene: Scene, id: NodeId, log: SeenLog, from: LogIndex): boolean {
   const { ghost } = scene;
@@ -83,7 +81,7 @@ function compare(scene: Scene, id: NodeId, known: KnownEntry, entry: SeenEntry, 
   }
 }
 
-/** The part of State Order (invariant 8) that is about single entries. */
+/** Checks the per-entry part of State Order (invariant 8): an entry's index matches its position, and terms never decrease. */
 function checkPlace(scene: Scene, id: NodeId, entry: SeenEntry, index: LogIndex, prevTerm: Term): void {
   if (entry.index !== index) {
     scene.report('State Order', { kind: 'entryMisplaced', node: id, index, itsIndex: entry.index }, [id], index);
@@ -93,15 +91,15 @@ function checkPlace(scene: Scene, id: NodeId, entry: SeenEntry, index: LogIndex,
   }
 }
 
-// Invariants 3 and 14: Leader Append-Only, and Truncation Safety. P5.3, Figure 3
+// Invariants 3 and 14: Leader Append-Only and Truncation Safety (paper §5.3, Figure 3).
 
-/** A log before the step, and what its node took for committed. */
+/** A node's log before the current event, with the snapshot index and commit index that the node had then. */
 export interface OldLog extends PastLog {
   readonly snapshotIndex: LogIndex;
   readonly commitIndex: LogIndex;
 }
 
-/** Entries from `cut` on were removed or overwritten in the log of `s`'s node while it led this term. */
+/** Reports a violation if a node was leader of the same term before and after removing or overwriting its entries from index `cut` on. */
 export function checkAppendOnly(scene: Scene, s: Shadow, n: SeenNode, cut: LogIndex): void {
   if (s.role !== 'leader' || n.role !== 'leader' || s.currentTerm !== n.currentTerm) return;
   scene.report(
@@ -113,14 +111,13 @@ export function checkAppendOnly(scene: Scene, s: Shadow, n: SeenNode, cut: LogIn
 }
 
 /**
- * Entries from `cut` on were removed or overwritten in a log of node `id`. An
- * entry that conflicts with the committed one may go, so the terms decide.
- * It is enough to look at `cut` itself: by Log Matching, a log that holds a
- * later committed entry holds the committed one at `cut` too.
+ * Checks that node `id` didn't lose a committed entry when it removed or overwrote its entries from index `cut` on.
  *
- * `term` is the one in which the cut was made. What is committed in a later
- * term only is no promise to a leader before it: a node that was not in the
- * quorum may still hear that old leader and give its copy away (P5.4.2).
+ * An entry that conflicts with the committed one may be removed, so the terms are compared. Checking `cut` alone is enough: by
+ * Log Matching, a log that holds a later committed entry also holds the committed entry at `cut`.
+ *
+ * `term` is the term in which the truncation happened. Entries committed only in a later term don't count: a node outside that
+ * quorum may still follow the older leader and legitimately drop its copy (paper §5.4.2).
  */
 export function checkTruncation(scene: Scene, id: NodeId, old: OldLog, cut: LogIndex, term: Term, where: 'log' | 'disk'): void {
   const made = { node: id, where, index: cut, lastIndex: old.lastIndex };

@@ -1,13 +1,16 @@
-// The invariants about a node's indexes: its own (7 and 8), and those that a leader keeps of others (10).
+// Checks the invariants about a node's term and indexes: Monotone State (7), State Order (8) and a leader's Match Index (10).
 
 import type { LogIndex, NodeId } from '../../raft/types.ts';
 import type { Rising } from '../../trace/verdict.ts';
 import { lastEntryOf, lastIndexOf, type SeenDisk, type SeenNode, termAt } from '../logView.ts';
 import type { Scene, Shadow } from '../shadow.ts';
 
-// Invariants 7 and 8: Monotone State and State Order. P5.1, P Figure 2
+// Invariants 7 and 8: Monotone State and State Order (paper §5.1, Figure 2).
 
-/** Memory against memory before the step; after a start `s` is what the disk allows. */
+/**
+ * Checks that a node's term, `commitIndex`, `lastApplied` and snapshot index haven't decreased. After a restart they are compared
+ * with the disk.
+ */
 export function checkMonotone(scene: Scene, s: Shadow, n: SeenNode): void {
   const { id, log } = n;
   if (n.currentTerm < s.currentTerm) fell(scene, id, 'currentTerm', s.currentTerm, n.currentTerm, null);
@@ -22,7 +25,7 @@ export function checkMonotone(scene: Scene, s: Shadow, n: SeenNode): void {
   }
 }
 
-/** The disk against the disk before the step, and memory against the disk. */
+/** Checks that the term and snapshot index on disk haven't decreased, and that the term in memory isn't behind the one on disk. */
 export function checkDiskMonotone(scene: Scene, s: Shadow, id: NodeId, disk: SeenDisk): void {
   if (disk.currentTerm < s.diskTerm) {
     fell(scene, id, 'durable currentTerm', s.diskTerm, disk.currentTerm, null);
@@ -36,7 +39,7 @@ export function checkDiskMonotone(scene: Scene, s: Shadow, id: NodeId, disk: See
   }
 }
 
-/** matchIndex of a leader for one node fell within its term. */
+/** Reports that a leader's `matchIndex` for `peer` has decreased within one term. */
 function reportMatchFell(scene: Scene, n: SeenNode, peer: NodeId, from: LogIndex, to: LogIndex): void {
   scene.report('Monotone State', { kind: 'matchFell', node: n.id, peer, from, to, term: n.currentTerm }, [n.id, peer], to);
 }
@@ -45,7 +48,10 @@ function fell(scene: Scene, id: NodeId, what: Rising, from: number, to: number, 
   scene.report('Monotone State', { kind: 'fell', node: id, what, from, to }, [id], index);
 }
 
-/** The order of a node's indexes, and of its last entry's term; that terms never fall is seen entry by entry. */
+/**
+ * Checks that snapshotIndex ≤ lastApplied ≤ commitIndex ≤ last index, and that the last entry's term doesn't exceed
+ * `currentTerm`. The order of terms within the log is checked in logMatching.ts.
+ */
 export function checkOrder(scene: Scene, n: SeenNode): void {
   const { id, log, lastApplied, commitIndex } = n;
   const last = lastIndexOf(log);
@@ -63,9 +69,12 @@ export function checkOrder(scene: Scene, n: SeenNode): void {
   }
 }
 
-// Invariant 10: what a leader believes of the others' disks. P Figure 2
+// Invariant 10: Match Index. A leader must not overestimate what its followers have on disk (paper, Figure 2).
 
-/** Looks at what leader `n` believes, against what it believed before; runs for every event of a leader, so it compares numbers first. */
+/**
+ * Checks a leader's `nextIndex` and `matchIndex` for each follower. Runs after every event of a leader, so it looks at a
+ * follower's disk only if that `matchIndex` has changed.
+ */
 export function checkProgress(scene: Scene, at: number, s: Shadow, n: SeenNode): void {
   const { ids, thorough } = scene;
   const { match } = s;
@@ -77,7 +86,7 @@ export function checkProgress(scene: Scene, at: number, s: Shadow, n: SeenNode):
       continue;
     }
     const { matchIndex, nextIndex } = progress;
-    // Somebody's own code may go back too far after a refusal that came twice: it only sends some entries again.
+    // User code may lower nextIndex too far after a duplicated rejection. That is harmless: it only resends some entries.
     if (nextIndex <= matchIndex && n.own === undefined) {
       scene.report(
         'Match Index',
@@ -94,7 +103,7 @@ export function checkProgress(scene: Scene, at: number, s: Shadow, n: SeenNode):
   }
 }
 
-/** The disk of the node at `peer` has lost entries: does any leader still count on them? */
+/** Checks every leader's `matchIndex` for the node at position `peer` against that node's disk. Call it when the disk has lost entries. */
 export function checkLeadersOf(scene: Scene, peer: number): void {
   const id = scene.ids[peer] as string;
   for (const { node } of scene.observed) {
@@ -104,7 +113,10 @@ export function checkLeadersOf(scene: Scene, peer: number): void {
   }
 }
 
-/** A node that has moved on to a later term may drop what an old leader counted. */
+/**
+ * Checks that the follower's disk holds the leader's entry at `matchIndex`. A follower in a later term is exempt, because a newer
+ * leader may have overwritten it.
+ */
 function checkHeld(scene: Scene, n: SeenNode, peer: number, matchIndex: LogIndex): void {
   const other = scene.observed[peer];
   if (other === undefined || matchIndex === 0 || other.disk.currentTerm > n.currentTerm) return;

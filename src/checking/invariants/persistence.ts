@@ -1,4 +1,7 @@
-/** Invariant 11: a promise leaves only when the disk keeps it. P5.1, P Figure 2 */
+/**
+ * Checks invariant 11, Persist Before Send: a node may send a vote or acknowledge entries only after they are on its disk (paper
+ * §5.1, Figure 2).
+ */
 import type { AppendEntriesReply, InstallSnapshotReply, RequestVote } from '../../raft/messages.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { DiskLack } from '../../trace/verdict.ts';
@@ -7,12 +10,12 @@ import { entryAt, lastIndexOf, termAt } from '../logView.ts';
 import { bindVote, isWithdrawn, notePreVoteRound } from './electionSafety.ts';
 import type { Scene } from '../shadow.ts';
 
-/** Looks at every message the event put on the network; runs for every event that sends. */
+/** Checks each message that a node sent in `event` against the node's disk, and records the votes that the messages reveal. */
 export function checkSent(scene: Scene, at: number, o: ObservedNode, event: TraceEvent): void {
   const { sent } = event;
   for (let i = 0; i < sent.length; i += 1) {
     const envelope = sent[i];
-    // A duplicate made by the network promises nothing new.
+    // A duplicate made by the network was already checked when the original was sent.
     if (envelope === undefined || envelope.copyOf !== null) continue;
     const { message } = envelope;
     if (message.from !== o.id) continue;
@@ -29,9 +32,9 @@ export function checkSent(scene: Scene, at: number, o: ObservedNode, event: Trac
         checkVoteDurable(scene, o, message.term, message.to, 'grants', message.to);
         break;
       case 'RequestVote': {
-        // The request has waited for the disk, and the candidate has given up meanwhile.
+        // The request was waiting for a disk write, and the candidate has withdrawn in the meantime.
         if (o.disk.currentTerm >= message.term && isWithdrawn(scene, at, message.term, message.from)) break;
-        // A vote that is still being saved binds when the write is done. A crash before that undoes it.
+        // A vote that is still being saved becomes binding only when the write completes. A crash before that undoes it.
         const isSaving = scene.shadows[at]?.isOwn === true && savesVoteNext(o, event, message);
         if (!isSaving) bindVote(scene, at, message.term, message.from, 'request');
         checkVoteDurable(scene, o, message.term, message.from, 'asks', message.to, isSaving);
@@ -46,7 +49,10 @@ export function checkSent(scene: Scene, at: number, o: ObservedNode, event: Trac
   }
 }
 
-/** Whether the step that sends the request also writes the candidate's vote, and the disk has the log that the request describes. */
+/**
+ * Returns true if the step that sends the RequestVote also writes the candidate's vote, and the disk holds the log that the
+ * request describes.
+ */
 function savesVoteNext({ id, disk }: ObservedNode, { persist }: TraceEvent, { term, lastLogIndex, lastLogTerm }: RequestVote): boolean {
   const writesVote = persist.some(({ hardState }) => hardState?.currentTerm === term && hardState.votedFor === id);
   return writesVote && termAt(disk.log, lastLogIndex) === lastLogTerm;
@@ -71,7 +77,10 @@ function checkVoteDurable(
   );
 }
 
-/** `installed` says that everything up to the snapshot's end is there, from this snapshot or from before. */
+/**
+ * Checks a reply with `installed` set: the disk must cover the log up to the snapshot's last index, through this snapshot or
+ * earlier data.
+ */
 function checkInstalled(scene: Scene, o: ObservedNode, message: InstallSnapshotReply): void {
   const { disk } = o;
   const { lastIncludedIndex: index, term } = message;
@@ -89,7 +98,10 @@ function checkInstalled(scene: Scene, o: ObservedNode, message: InstallSnapshotR
   scene.report('Persist Before Send', { kind: 'installedNotDurable', node: o.id, term, index, disk: lack }, [o.id, message.to], index);
 }
 
-/** Once the disk has reached a later term, what an earlier one acknowledged may have been overwritten there. */
+/**
+ * Checks that the entries acknowledged by a successful AppendEntries reply are on disk. Skipped if the disk is in a later term,
+ * since a newer leader may have overwritten them.
+ */
 function checkAcknowledged(scene: Scene, o: ObservedNode, message: AppendEntriesReply): void {
   const { disk, node } = o;
   const { matchIndex, term } = message;

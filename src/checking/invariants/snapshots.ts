@@ -1,7 +1,6 @@
 /**
- * Snapshots stand for entries that are gone, so they are held to what those
- * entries made: the same committed prefix must give the same text on every
- * node, and the term at its end must be the committed one. P7, T5
+ * Checks snapshots against the entries that they replace. The same committed prefix must give identical snapshot data on every
+ * node, and a snapshot's last term must be that of the entry committed at its index (paper §7, dissertation chapter 5).
  */
 import { createHash, hashDigest, hashText } from '../../base/hash.ts';
 import { decodeState } from '../../raft/snapshotState.ts';
@@ -11,7 +10,7 @@ import { entryAt, type SeenEntry, type SeenLog, type SeenNode, type SeenSnapshot
 import { Replica } from '../replica.ts';
 import type { Scene } from '../shadow.ts';
 
-/** The log of node `id` begins elsewhere than before: looks at where, and at what stands for the entries before. */
+/** Checks a node's snapshot after the start of its log has moved: its last term, its data, and the entry that follows it. */
 export function checkSnapshot(scene: Scene, id: NodeId, log: SeenLog, snapshot: SeenSnapshot | null): void {
   if (log.snapshotIndex === 0) return;
   checkEnd(scene, id, log);
@@ -28,7 +27,7 @@ export function checkSnapshot(scene: Scene, id: NodeId, log: SeenLog, snapshot: 
   if (snapshot !== null) checkText(scene, id, snapshot);
 }
 
-/** The last term of a snapshot has to be the committed one. */
+/** Checks that the snapshot's last term is that of the entry committed at its index. */
 function checkEnd(scene: Scene, id: NodeId, { snapshotIndex, snapshotTerm }: SeenLog): void {
   const committed = scene.ghost.committed.get(snapshotIndex);
   if (committed?.entry.term === snapshotTerm || (committed === undefined && scene.ghost.isCommitTorn)) return;
@@ -41,7 +40,10 @@ function checkEnd(scene: Scene, id: NodeId, { snapshotIndex, snapshotTerm }: See
   );
 }
 
-/** The entry after the snapshot follows the snapshot's last, as it does in every log: else a conflicting tail was kept. */
+/**
+ * Checks that the first entry after the snapshot follows the snapshot's last term in other logs too. Otherwise the node has kept
+ * a conflicting log suffix.
+ */
 function checkBoundary(scene: Scene, id: NodeId, log: SeenLog): void {
   const index = log.snapshotIndex + 1;
   const first = entryAt(log, index);
@@ -86,13 +88,13 @@ function hashOf(text: string): string {
   return hashDigest(hash);
 }
 
-/** What is in force after the snapshot is kept apart, so that nobody has to read the text again. */
+/** Extracts the configuration from the snapshot, so that later checks needn't parse its data again. */
 function knownSnapshot(snapshot: SeenSnapshot, hash: string, node: NodeId): KnownSnapshot {
   const { config, configIndex } = decodeState(snapshot);
   return { hash, node, config, configIndex };
 }
 
-/** The text again from the committed entries, for thorough mode. */
+/** Rebuilds the snapshot's data from the committed entries and compares the two. Used only in thorough mode. */
 function checkMadAgain(scene: Scene, id: NodeId, { lastIncludedIndex, data }: SeenSnapshot): void {
   const { ghost } = scene;
   const replica = new Replica(ghost.bootConfig, ghost.maxSessions);
@@ -106,7 +108,7 @@ function checkMadAgain(scene: Scene, id: NodeId, { lastIncludedIndex, data }: Se
   scene.report('Log Matching', { kind: 'snapshotHoldsOther', node: id, index: lastIncludedIndex, data, wanted }, [id], lastIncludedIndex);
 }
 
-/** `n` has just taken its state from its snapshot: is it what the snapshot says? O(snapshot) */
+/** Checks that a node that has just restored its snapshot has exactly the snapshot's dictionary. Linear in the size of the snapshot. */
 export function checkRestored(scene: Scene, n: SeenNode): void {
   const { snapshot } = n;
   if (snapshot === null || n.lastApplied !== snapshot.lastIncludedIndex) return;
@@ -128,7 +130,10 @@ function firstDifference(a: ReadonlyMap<string, DictValue>, b: ReadonlyMap<strin
   return null;
 }
 
-/** The entries from `from` on that `log` has compacted away, as every log that holds the snapshot's last entry had them, or as `old` did. */
+/**
+ * Returns the entries from index `from` on that `log` has compacted, reconstructed from the recorded history. If `old`, the same
+ * log before compaction, is given, its version of an entry is preferred.
+ */
 export function compactedEntries(scene: Scene, log: SeenLog, from: LogIndex, old: SeenLog | null): SeenEntry[] {
   const entries = scene.ghost.entriesOf(log.snapshotIndex, log.snapshotTerm, from);
   if (old === null) return entries;

@@ -1,7 +1,7 @@
-// Invariant 6: State Machine Safety. P5.4.3, Figure 3
+// Checks invariant 6, State Machine Safety (paper §5.4.3, Figure 3).
 //
-// What is committed at an index is written once, and a node applies exactly
-// that, in order. With both, no two nodes apply different commands.
+// The first entry committed at each index is recorded. Every node must then commit and apply exactly that entry, in index order.
+// It follows that no two nodes apply different commands at the same index.
 
 import type { DictValue, LogIndex } from '../../raft/types.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -12,16 +12,15 @@ import { checkLaterLeaders } from './completeness.ts';
 import { compactedEntries } from './snapshots.ts';
 
 /**
- * `n` has advanced its commitIndex beyond that of `s`: writes down what is committed
- * now, or compares. `installed`: entries up to its snapshot came with it from
- * somebody who had committed them.
+ * Records the entries that a node has newly committed, or compares them with those already recorded at their indexes. `installed`
+ * means that the node has just restored a snapshot; the entries that it covers were committed earlier and are skipped.
  */
 export function checkCommitted(scene: Scene, s: Shadow, n: SeenNode, installed: boolean): void {
   const { log } = n;
   const old = s.commitIndex;
   let isNews = false;
   if (old < log.snapshotIndex && !installed) {
-    // Compacted in the step in which they were committed: other logs, or this one before, have shown them.
+    // These entries were committed and compacted in the same step, so they have to be taken from the recorded history.
     for (const entry of compactedEntries(scene, log, old + 1, s.log)) {
       const heard = hearOf(scene, n, entry.index, entry);
       if (heard === 'conflict') return;
@@ -41,7 +40,10 @@ export function checkCommitted(scene: Scene, s: Shadow, n: SeenNode, installed: 
   checkLaterLeaders(scene, to, n.currentTerm);
 }
 
-/** `n` holds `entry` committed: that is news when it wasn't known, or of a later term only. */
+/**
+ * Records that `node` considers `entry` committed. Returns `news` if no commit was known at this index or only one in a later
+ * term, `conflict` if a different entry was committed there, and `known` otherwise.
+ */
 function hearOf(scene: Scene, n: SeenNode, index: LogIndex, entry: SeenEntry): 'news' | 'known' | 'conflict' {
   const { committed } = scene.ghost;
   const term = n.currentTerm;
@@ -66,8 +68,8 @@ function hearOf(scene: Scene, n: SeenNode, index: LogIndex, entry: SeenEntry): '
 }
 
 /**
- * `n` has applied beyond what `s` says. What it also committed in this step has
- * just been compared, so only what it took for committed before is looked at.
+ * Checks that the entries a node has newly applied are the committed ones, and that it applied them in order. Skips entries that
+ * it committed in the same step, since `checkCommitted` has just compared those.
  */
 export function checkApplied(scene: Scene, s: Shadow, n: SeenNode, event: TraceEvent | null): void {
   const first = Math.max(s.lastApplied, n.log.snapshotIndex) + 1;
@@ -88,7 +90,7 @@ export function checkApplied(scene: Scene, s: Shadow, n: SeenNode, event: TraceE
   if (event !== null && n.lastApplied > s.lastApplied) checkInOrder(scene, s, n, event);
 }
 
-/** The node's own account of what it applied has to begin right after what it had; a snapshot that it restored counts as applied. */
+/** Checks from the event's notes that each applied range starts right after the previous one. An installed snapshot counts as applied. */
 function checkInOrder(scene: Scene, s: Shadow, n: SeenNode, event: TraceEvent): void {
   let applied = s.lastApplied;
   for (const { what, values } of event.notes) {
@@ -106,10 +108,13 @@ function checkInOrder(scene: Scene, s: Shadow, n: SeenNode, event: TraceEvent): 
   }
 }
 
-// The second half of invariants 6 and 15: what an entry did to a node's dict is what it does after the same entries everywhere, and a
-// client's command that comes again does nothing. P5.3, T6.3
+// The second half of invariants 6 and 15: after the same entries, every node's dictionary must hold the same values, and a
+// repeated client command must have no effect (paper §5.3, dissertation §6.3).
 
-/** `n` has applied the entries after `from` in this step. Of several on one key only the last can be seen. */
+/**
+ * Compares a node's dictionary with the expected effects of the entries after index `from`, which it has just applied. If several
+ * of them write the same key, only the last one's value can be checked.
+ */
 export function checkEffects(scene: Scene, n: SeenNode, from: LogIndex): void {
   const to = n.lastApplied;
   const { effects } = scene.ghost;
@@ -140,7 +145,7 @@ function checkEffect(scene: Scene, n: SeenNode, index: LogIndex, effect: Effect,
     return;
   }
   const has = have ?? null;
-  // An entry that left the wrong value as it was isn't to blame for it.
+  // Don't blame an entry that merely left an already reported wrong value unchanged.
   const text = JSON.stringify(has);
   if (toldWrong.get(place) === text) return;
   toldWrong.set(place, text);
@@ -151,7 +156,10 @@ function checkEffect(scene: Scene, n: SeenNode, index: LogIndex, effect: Effect,
   scene.report('State Machine Safety', { kind: 'otherEffect', node: n.id, index, key, has, wanted: effect.value }, [n.id], index);
 }
 
-/** A repeated command shows in its own effect, or in a list that has more items than it should, whatever else came since. */
+/**
+ * Returns true if a repeated command seems to have been applied again: the key holds the value that this would give, or a list
+ * that is too long.
+ */
 function tookEffect(have: DictValue | undefined, { value, again }: Effect): boolean {
   const isLonger = Array.isArray(have) && typeof value === 'object' && have.length > (value?.length ?? 0);
   return isLonger || (again !== null && fits(have, again.value));

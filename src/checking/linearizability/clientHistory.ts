@@ -1,7 +1,6 @@
-// The history of a run's clients, read from its trace: requests are
-// invocations, replies are returns. The same command of a client's session is
-// one operation however often it is sent: it begins with the first request and
-// ends with the first `ok`. P8, T6.3
+// Feeds a run's client requests and replies to the linearizability checker: a request is an invocation, and a reply is a return.
+// All retries of one command in a client session count as a single operation, from the first request to the first `ok` (paper §8,
+// dissertation §6.3). Also counts stale local reads.
 
 import { present, unreachable } from '../../base/assert.ts';
 import type { ClientReply } from '../../raft/contract.ts';
@@ -21,21 +20,23 @@ import {
 } from './linearizability.ts';
 import { type CallAnswer, type DictCall, dictModel, keyOfCall, keyState, stateOfValue } from './objectModel.ts';
 
-/** What a client was told that no order explains. */
+/** A reply to a client that violates linearizability. */
 export interface ClientFinding {
+  /** The details of the violation. */
   readonly breach: Breach;
-  /** Who told it; empty for an entry that was there from the start. */
+  /** The node that sent the reply. */
   readonly nodes: readonly NodeId[];
 }
 
 const NOTHING: readonly ClientFinding[] = [];
 
+/** Tracks the client operations of one run and checks them for linearizability as the replies arrive. */
 export class ClientHistory {
   readonly #check: Linearizability<DictCall>;
   readonly #sessions: SessionHistory;
-  /** Prepared entries that may or may not commit: their operations are numbered from -1 down. */
+  /** The uncommitted entries of the prepared initial logs, which may commit later. Their operations have the ids −1, −2, … */
   readonly #entries: readonly Entry[];
-  /** How many requests have been taken in; they are numbered from 1. */
+  /** The number of requests processed so far. Requests have the ids 1, 2, … */
   #seen: number;
 
   private constructor(check: Linearizability<DictCall>, sessions: SessionHistory, entries: readonly Entry[], seen: number) {
@@ -45,7 +46,7 @@ export class ClientHistory {
     this.#seen = seen;
   }
 
-  /** The empty history of clients of `cluster`. */
+  /** Creates the history at the start of a run, taking the entries in the cluster's prepared logs into account. */
   static of(cluster: ClusterSetup): ClientHistory {
     const committed = committedEntries(cluster);
     const { voters, learners, options } = cluster;
@@ -62,7 +63,7 @@ export class ClientHistory {
     entries.forEach(({ command }, i) => {
       const call = callOfEntry(command);
       if (call === null || command === null || 'config' in command || 'read' in command) return;
-      // Somebody asked for it before the run began, and nobody will hear whether it commits.
+      // The entry was proposed before the run began, so no client will learn whether it commits.
       if (command.client === undefined) {
         check.invoke(-1 - i, keyOfCall(call), call);
         check.return(-1 - i, { status: 'unknown' });
@@ -74,12 +75,15 @@ export class ClientHistory {
     return new ClientHistory(check, sessions, entries, 0);
   }
 
-  /** Whether the history so far is linearizable; `unknown` when that would cost too much. */
+  /** Whether the history so far is linearizable; `unknown` if the search reached a cost limit. */
   get verdict(): LinearizabilityVerdict {
     return this.#sessions.contradicted ? 'not' : this.#check.verdict();
   }
 
-  /** Takes in what `event` did to `requests`, which are all requests of the run. What it shows that wasn't shown before. */
+  /**
+   * Processes the new requests and the replies of `event`, and returns any new violations. `requests` lists all requests of the
+   * run so far.
+   */
   afterEvent(event: TraceEvent, requests: readonly RequestRecord[]): readonly ClientFinding[] {
     if (requests.length === this.#seen && event.replies.length === 0) return NOTHING;
     for (; this.#seen < requests.length; this.#seen += 1) this.#begin(present(requests[this.#seen], 'a request'));
@@ -94,7 +98,7 @@ export class ClientHistory {
     return found;
   }
 
-  /** A history that goes on from here by itself. */
+  /** Returns an independent copy. */
   clone(): ClientHistory {
     return new ClientHistory(this.#check.clone(), this.#sessions.clone(), this.#entries, this.#seen);
   }
@@ -108,7 +112,7 @@ export class ClientHistory {
     else this.#sessions.begin(this.#check, { id, client: stamp.client, seq: stamp.seq ?? 0, call });
   }
 
-  /** What the reply shows to be wrong. */
+  /** Records a reply, and returns the violation that it reveals, or null. */
   #returned(record: RequestRecord, { request, status, result }: ClientReply): Wrong | null {
     const call = callOf(record);
     if (call === null) return null;
@@ -137,13 +141,13 @@ export class ClientHistory {
   }
 }
 
-/** The longest log of a node that a prepared start counts as committed. */
+/** Returns the longest log prefix that any node considers committed in the prepared initial state. */
 function committedEntries({ nodes }: ClusterSetup): readonly Entry[] {
   const furthest = nodes.reduce((a, b) => (b.commitIndex > a.commitIndex ? b : a), present(nodes[0], 'a node'));
   return furthest.log.slice(0, furthest.commitIndex);
 }
 
-/** Prepared entries that may or may not commit, each once however many logs hold it. */
+/** Returns the uncommitted entries of the prepared logs, without duplicates. */
 function openEntries({ nodes }: ClusterSetup, committed: LogIndex): Entry[] {
   const entries = new Map<string, Entry>();
   for (const { log } of nodes) {
@@ -154,20 +158,20 @@ function openEntries({ nodes }: ClusterSetup, committed: LogIndex): Entry[] {
   return [...entries.values()];
 }
 
-// What requests, entries and answers of a run say in the words of the dict's model. P8
+// Conversion of a run's requests, entries and replies to the calls and answers of `dictModel` (paper §8).
 
-/** What a request asks of the dict; null: nothing, or (a local read) nothing that has to be linearizable. */
+/** Returns the dictionary call that a request makes. Null if it makes none, or is a local read, which needn't be linearizable. */
 function callOf(record: RequestRecord): DictCall | null {
   if (record.op === 'propose') return record.command === null ? null : bareCall(record.command);
   return record.op === 'read' && record.mode !== 'local' ? { read: record.key } : null;
 }
 
-/** What a log entry does to the dict; null: nothing. */
+/** Returns the dictionary write in a log entry's command, or null if there is none. */
 function callOfEntry(command: Command): DictCall | null {
   return command === null || 'config' in command || 'read' in command ? null : bareCall(command);
 }
 
-/** A command without its session stamp: whoever asks for it, it does the same. */
+/** Returns the command without its client id and sequence number, which don't affect what it does. */
 function bareCall(command: DictCommand): DictCall {
   if ('set' in command) return { set: command.set };
   if ('delete' in command) return { delete: command.delete };
@@ -176,19 +180,20 @@ function bareCall(command: DictCommand): DictCall {
   return unreachable(command);
 }
 
-/** A reply's result as the model has it: a read answers a state, everything else what it returned. */
+/** Converts a reply's result to the model's form: the encoded state for a read, and the returned value for any other call. */
 function answerOf(call: DictCall, result: ClientReply['result']): CallAnswer {
   if ('read' in call) return typeof result === 'number' || typeof result === 'boolean' ? String(result) : stateOfValue(result);
   return typeof result === 'object' && result !== null ? JSON.stringify(result) : result;
 }
 
-// Commands of client sessions as operations: all tries of one (client, sequence) are one operation, which takes effect at most once, at
-// any time between the first try and the first `ok`. A refused try took no effect; an earlier one may have. T6.3
+// Client sessions (dissertation §6.3). All attempts with the same client and sequence number are one operation. It takes effect
+// at most once, at any time between the first attempt and the first `ok`. A refused attempt had no effect, but an earlier attempt
+// may have had one.
 
-/** What an answer can show: that no order explains it, or that it is the second of one command. */
+/** A violation revealed by a reply: either no order of the operations explains it, or the same command got a different answer before. */
 export type Wrong = UnexplainedAnswer<DictCall> | Extract<Breach, { kind: 'answeredTwoWays' }>;
 
-/** One request that carries a command of a session. */
+/** A client request that is one attempt at a command in a session. */
 export interface SessionRequest {
   readonly id: RequestId;
   readonly client: ClientId;
@@ -196,41 +201,41 @@ export interface SessionRequest {
   readonly call: DictCall;
 }
 
-/** One command of one client; replaced, never changed, so that copies may share it. */
+/** One command of one client, covering all its attempts. Immutable, so that clones of the history can share it. */
 interface SessionOperation {
-  /** The request with which it began: its id in the history. */
+  /** The id of the first attempt, which is also the operation's id in the linearizability checker. */
   readonly id: RequestId;
   readonly client: ClientId;
   readonly seq: number;
   readonly call: DictCall | null;
-  /** Tries that haven't been answered. */
+  /** The number of attempts that haven't been answered. */
   readonly pending: number;
-  /** A try may have taken effect, or may yet, though nobody said so. */
+  /** True if an attempt ended with an unknown outcome, so the command may have taken effect or may still do so. */
   readonly mayHave: boolean;
   /**
-   * `open`: the history waits for its answer. `done`: answered. `lost`: it may take effect at any time, and its answers
-   * aren't looked at any more, as the client went on or sent something else under the same number.
+   * `open`: waiting for an answer. `done`: answered. `lost`: the client has moved on, or has reused the sequence number for
+   * another command; the operation may take effect at any time, and its answers are ignored.
    */
   readonly state: 'open' | 'done' | 'lost';
   readonly answer: CallAnswer;
 }
 
 class SessionHistory {
-  /** A command was answered in two ways. */
+  /** True once a command has got two different answers. */
   contradicted = false;
-  /** By client and sequence; of a command of which every try was refused nothing is kept. */
+  /** The operations by client and sequence number. One whose attempts were all refused is removed. */
   #operations = new CowMap<string, SessionOperation>();
-  /** The latest sequence of each client. */
+  /** The highest sequence number that each client has used. */
   #latest = new CowMap<ClientId, number>();
-  /** The operation of each try that hasn't been answered. */
+  /** For each unanswered attempt, by request id: the key of its operation in `#operations`. */
   #tries = new CowSeries<string>();
 
-  /** Was this request a try that still waits for its answer? */
+  /** Returns true if the request is an unanswered attempt at a session command. */
   has(request: RequestId): boolean {
     return this.#tries.get(request) !== undefined;
   }
 
-  /** A prepared start has applied this command. */
+  /** Records a command that is already applied in the prepared initial state. */
   noteDone(client: ClientId, seq: number, answer: ClientReply['result']): void {
     this.#operations.set(nameOf(client, seq), {
       id: 0,
@@ -245,7 +250,7 @@ class SessionHistory {
     this.#latest.set(client, seq);
   }
 
-  /** A client sends a command, for the first time or again. */
+  /** Records an attempt at a command, whether the first or a retry. */
   begin(check: Linearizability<DictCall>, { id, client, seq, call }: SessionRequest): void {
     const place = nameOf(client, seq);
     this.#tries.set(id, place);
@@ -259,14 +264,14 @@ class SessionHistory {
     const again = { ...before, pending: before.pending + 1 };
     this.#operations.set(place, again);
     if (before.call === null || dictModel.keyOf(before.call) === dictModel.keyOf(call)) return;
-    // Two commands under one number: which of them takes effect, if any, nobody will be told.
+    // Two different commands share one sequence number, so the replies can't show which of them takes effect, if any.
     check.invoke(id, keyOfCall(call), call);
     check.return(id, { status: 'unknown' });
     if (before.state === 'open') this.#lose(check, place, again);
     else this.#operations.set(place, { ...again, state: 'lost' });
   }
 
-  /** A try was answered. What that shows to be wrong. */
+  /** Records the reply to an attempt, and returns the violation that it reveals, or null. */
   returned(check: Linearizability<DictCall>, request: RequestId, status: ClientReply['status'], answer: CallAnswer): Wrong | null {
     const place = this.#tries.get(request);
     const before = place === undefined ? undefined : this.#operations.get(place);
@@ -280,12 +285,12 @@ class SessionHistory {
       if ((this.#latest.get(now.client) ?? 0) > now.seq) this.#lose(check, place, now);
       return null;
     }
-    // Nothing of it will ever take effect; should the client try again, that is another operation.
+    // Every attempt was refused, so the command had no effect. A later retry counts as a new operation.
     this.#operations.delete(place);
     return check.return(now.id, { status: 'refused' });
   }
 
-  /** A copy that goes on by itself. */
+  /** Returns an independent copy. */
   clone(): SessionHistory {
     const copy = new SessionHistory();
     copy.contradicted = this.contradicted;
@@ -307,7 +312,10 @@ class SessionHistory {
     return { kind: 'answeredTwoWays', client, seq, first: operation.answer, then: answer };
   }
 
-  /** The client sends command `seq`: those before it won't be sent again, so nobody waits for their answers. */
+  /**
+   * Records that a client has moved on to sequence number `seq`. It won't retry its previous command, so if that is still open
+   * with no attempt pending, its outcome stays unknown.
+   */
   #goOn(check: Linearizability<DictCall>, client: ClientId, seq: number): void {
     const latest = this.#latest.get(client);
     if (latest !== undefined && latest >= seq) return;
@@ -328,21 +336,22 @@ function nameOf(client: ClientId, seq: number): string {
   return `${seq} ${client}`;
 }
 
-// Local reads needn't be linearizable, so they violate nothing: those that were stale are counted. T6.4
+// Local reads needn't be linearizable (dissertation §6.4), so stale ones are counted instead of reported as violations.
 
 type Result = ClientReply['result'];
 
-/** A local read that was answered with something older than what was committed by then. */
+/** A local read that returned something other than the value committed at the time of the reply. */
 export interface StaleRead {
   readonly request: RequestId;
   readonly event: EventId;
   readonly node: NodeId;
   readonly key: string;
   readonly answered: Result;
-  /** What the committed entries made of the key by then. */
+  /** The key's committed value at the time of the reply. */
   readonly committed: DictValue | null;
 }
 
+/** The number of stale local reads in a run so far, and the most recent one. */
 export interface StaleReads {
   readonly count: number;
   readonly latest: StaleRead | null;
@@ -350,7 +359,7 @@ export interface StaleReads {
 
 export const noStaleReads: StaleReads = { count: 0, latest: null };
 
-/** What `before` becomes with the replies of `event`; itself as a rule. */
+/** Returns `before` updated with the stale local reads that `event` answered. Returns the same object if there were none. */
 export function countStaleReads(before: StaleReads, event: TraceEvent, requests: readonly RequestRecord[], { dict }: Replica): StaleReads {
   let seen = before;
   for (const { request, status, result } of event.replies) {

@@ -1,44 +1,62 @@
 /**
- * The history of one key as it happens. One way in which it may have gone (the
- * trail) is kept and lengthened by every answer; only where an answer doesn't
- * fit is another way searched, from the newest part backwards. From time to
- * time all possible configurations at one moment (the frontier) take the place
- * of everything before it, so that the cost of an operation doesn't grow.
+ * Checks the operations on one key for linearizability, incrementally, as they are invoked and return.
+ *
+ * A history is linearizable if every operation can be given one instant between its invocation and its return, so that running
+ * them in that order gives the observed answers. For example:
+ *
+ *   A: set x = 1   |--------------|
+ *   B: set x = 2       |-----|
+ *   C: read x                        |---| returns 2
+ *
+ * The class keeps one order that explains all answers so far, the *path*: a list of search positions, one per return. Usually a
+ * returning operation can simply be appended. Here that gives B, A, which leaves x = 1. C's answer doesn't fit, so `#backtrack`
+ * searches for another order, revising the most recent choices first, and finds A, B, C. Had C returned 3, no order would fit,
+ * and that is a violation.
+ *
+ * To keep the cost per operation from growing, `#compact` periodically replaces the older operations with the *frontier*: every
+ * position that they can lead to. After A and B, the frontier is {x = 1, x = 2}. Backtracking never has to go further back than
+ * the frontier.
+ *
+ * An operation whose outcome is unknown may take effect at any later time, or never, so it is kept until every remaining position
+ * has used it. The search is exponential in the worst case and is bounded by `HistoryLimits`. Reaching a limit can make the
+ * verdict "unknown", but never causes a false violation.
  */
 import { present } from '../../base/assert.ts';
 import { answerOf, elementOf, type KeyOperation, type SearchConfiguration, Space, translate } from './searchSpace.ts';
 import type { CallAnswer, HistoryLimits, Model } from './objectModel.ts';
 import { activeAt, advance, WayOut } from './searchOrder.ts';
 
-/** What was found when no order fitted. */
+/** Describes the first operation on a key whose outcome no order of the operations can explain. */
 export interface Misfit<Call> {
   readonly operation: KeyOperation<Call>;
-  /** Null: it was refused. */
+  /** The operation's answer, or null if it was refused. */
   readonly answer: { readonly is: CallAnswer } | null;
-  /** Operations of the key that had been invoked by then. */
+  /** The number of operations invoked on the key up to that point. */
   readonly operations: number;
-  /** What the object could hold before the answer. */
+  /** The states that the key could have had before the answer. */
   readonly states: readonly (string | null)[];
-  /** Others that were under way or may have taken effect since what was kept of the past. */
+  /** The other operations that were in progress, or whose outcome is unknown and which may still take effect. */
   readonly concurrent: readonly KeyOperation<Call>[];
 }
 
-/** Why nobody can say whether a history is linearizable: it has more than `most` operations or configurations. */
+/** Says why the linearizability check gave up on a key: the limit named `limit`, whose value is `most`, was exceeded. */
 export interface Unjudged {
   readonly limit: keyof HistoryLimits;
   readonly most: number;
 }
 
-/** Returns between two attempts to forget. */
+/** The number of returns between two attempts to compact the history while operations are open. */
 const FORGET_EVERY = 32;
-/** So many returns make it worth while to forget even while an operation from before them is still open. */
+/** With this many stored returns, compact half of them even if an operation invoked before them is still open. */
 const FORGET_ANYWAY = 512;
-/** Configurations that a quick search may look at, besides as many as there are returns. */
+/** The budgets of the quick searches tried before the full one, in positions. Each search gets one more position per stored return. */
 const GLANCES = [100, 3_000];
+/** The size above which a `SearchSpace` is replaced with a fresh one, to free its caches. */
 const SPACE_MAX = 20_000;
 
+/** An incremental linearizability check for the possibly concurrent operations on one key. */
 export class KeyHistory<Call> {
-  /** Why the history is followed no further; null as long as it is followed. */
+  /** Why checking of this key has stopped: a violation or an exceeded limit. Null while it continues. */
   end: { readonly misfit: Misfit<Call> } | Unjudged | null = null;
   readonly #model: Model<Call>;
   readonly #limits: HistoryLimits;
@@ -47,16 +65,16 @@ export class KeyHistory<Call> {
   #open = new Map<number, KeyOperation<Call>>();
   #returns: KeyOperation<Call>[] = [];
   #frontier: readonly SearchConfiguration[];
-  /** One more than there are returns: where one possible way stood at the frontier and after each. */
+  /** One valid order, as its position at the frontier and after each stored return. One element longer than `#returns`. */
   #trail: SearchConfiguration[];
   #clock = 0;
   #invoked: number;
   #unknown = 0;
   #forgetAt = 1;
-  /** Which limit has made the past incomplete; null: none. */
+  /** The first limit that forced possible orders to be discarded, or null. Once set, a failed search doesn't prove a violation. */
   #lost: Unjudged | null = null;
 
-  /** `before`: how many operations have led to `state`. */
+  /** Starts from a key that holds `state` after `before` earlier operations. */
   constructor(model: Model<Call>, limits: HistoryLimits, state: string | null, before: number, space = new Space(model)) {
     this.#model = model;
     this.#limits = limits;
@@ -68,7 +86,7 @@ export class KeyHistory<Call> {
     this.#trail = [start];
   }
 
-  /** How many operations are remembered. */
+  /** The number of operations still stored. */
   get size(): number {
     return this.#operations.length;
   }
@@ -94,6 +112,7 @@ export class KeyHistory<Call> {
     this.#open.set(id, operation);
   }
 
+  /** Records that an operation has succeeded with `answer`. Sets `end` if no order explains the answer. */
   returned(id: number, answer: CallAnswer): void {
     const operation = this.#close(id);
     if (operation === null) return;
@@ -110,7 +129,7 @@ export class KeyHistory<Call> {
     if (this.end === null) this.#forget();
   }
 
-  /** Nobody will ever hear whether it took effect. */
+  /** Records that an operation's outcome will never be known. It may take effect at any later time, or never. */
   lost(id: number): void {
     const operation = this.#close(id);
     if (operation === null) return;
@@ -129,7 +148,7 @@ export class KeyHistory<Call> {
     this.#forget();
   }
 
-  /** It did not take effect and never will. */
+  /** Records that an operation did not take effect and never will. Backtracks if the path relied on it. */
   refused(id: number): void {
     const operation = this.#close(id);
     if (operation === null) return;
@@ -145,7 +164,7 @@ export class KeyHistory<Call> {
     if (this.end === null) this.#forget();
   }
 
-  /** A history that goes on from here by itself. */
+  /** Returns an independent copy. */
   clone(): KeyHistory<Call> {
     const copy = new KeyHistory(this.#model, this.#limits, null, this.#invoked, this.#space);
     const copies = new Map(this.#operations.map((operation) => [operation, { ...operation }]));
@@ -186,7 +205,7 @@ export class KeyHistory<Call> {
     return { state: each.state, done: sets.without(each.done, element), used: sets.with(each.used, number) };
   }
 
-  /** Where the trail stands after the answer, if it simply goes on. */
+  /** Returns the position reached by appending the returned operation to the path, or null if its answer doesn't fit there. */
   #lengthened({ number, call, answer }: KeyOperation<Call>): SearchConfiguration | null {
     const last = this.#trail.at(-1);
     if (last === undefined) return null;
@@ -199,6 +218,7 @@ export class KeyHistory<Call> {
     return there.answer === answer ? { ...last, state: there.next } : null;
   }
 
+  /** Searches for a new path that explains `operation`. If there is none, stops with a violation or an exceeded limit. */
   #findAnotherWay(operation: KeyOperation<Call>, answer: Misfit<Call>['answer']): void {
     const window = { space: this.#space, operations: this.#operations, returns: this.#returns };
     const take = (search: WayOut<Call>, level: number, start: SearchConfiguration): boolean => {
@@ -207,7 +227,7 @@ export class KeyHistory<Call> {
       return way !== null;
     };
     const { length } = this.#trail;
-    // The wrong turn may lie further back than it shows, so a little is tried from far before much is tried from near.
+    // The wrong choice may be far back. Try every backtracking distance with a small budget before raising the budget.
     for (const glance of GLANCES) {
       for (let back = 1; back <= length; back = back < length ? Math.min(2 * back, length) : length + 1) {
         const level = length - back;
@@ -229,7 +249,7 @@ export class KeyHistory<Call> {
     }
   }
 
-  /** Nothing more can be said about this key, so nothing more is kept. */
+  /** Stops checking this key and frees its history. */
   #stop(end: NonNullable<KeyHistory<Call>['end']>): void {
     this.end = end;
     this.#operations = [];
@@ -240,7 +260,7 @@ export class KeyHistory<Call> {
     this.#space = new Space(this.#model);
   }
 
-  /** No other operation is remembered, and there was one possible past: so the one that has just returned took effect in the only way there is. */
+  /** Compacts in the simplest case. With one stored operation and one frontier position, `next` is the only possible result. */
   #forgetAll(next: SearchConfiguration): void {
     this.#operations = [];
     this.#returns = [];
@@ -250,7 +270,7 @@ export class KeyHistory<Call> {
     if (this.#space.size > SPACE_MAX) this.#changeSpace();
   }
 
-  /** Puts all possible configurations in the place of what lies before them, where that is cheap. */
+  /** Moves the frontier forward and drops the returns before it, as far as that is possible within the limits. */
   #forget(): void {
     const held = this.#returns.length;
     if (held < this.#forgetAt || held === 0) return;
@@ -258,7 +278,7 @@ export class KeyHistory<Call> {
     let count = held;
     if (oldest !== undefined) {
       if (held < FORGET_EVERY) return;
-      // Up to there every answer is known, so nothing need be guessed.
+      // Stop where the oldest open operation was invoked. Up to there all answers are known, so nothing has to be guessed.
       count = this.#returns.findIndex(({ returnedAt }) => returnedAt > oldest.invokedAt);
       if (count === -1) count = held;
       if (count < held / 2 && held >= FORGET_ANYWAY) count = held >> 1;
@@ -286,7 +306,7 @@ export class KeyHistory<Call> {
     if (this.#space.size > SPACE_MAX) this.#changeSpace();
   }
 
-  /** What has taken effect in every possible past need not be remembered as something that may. */
+  /** Drops the operations of unknown outcome that have taken effect in every remaining position, since they can't take effect again. */
   #forgetUsed(): void {
     const all = [...this.#frontier, ...this.#trail];
     const [first, ...others] = all;
@@ -309,7 +329,7 @@ export class KeyHistory<Call> {
     const translated = (each: SearchConfiguration): SearchConfiguration => translate(from, to, each);
     this.#frontier = this.#frontier.map(translated);
     this.#trail = this.#trail.map(translated);
-    // Copies of this history may still use the old numbers: their operations are their own.
+    // Renumbering in place is safe: clones that still use the old space have their own copies of the operations.
     for (const operation of this.#operations) {
       operation.call = to.callNumber(operation.what);
       if (operation.status === 'ok') operation.answer = to.answerNumber(from.answer(operation.answer));

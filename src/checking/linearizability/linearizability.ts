@@ -1,36 +1,37 @@
-// Is a history linearizable: could every operation have taken effect at one
-// moment between its invocation and its return? Judged as it happens, key by
-// key, after Wing & Gong with Lowe's improvements ("Testing for
-// linearizability", 2017).
+// Checks whether a history of operations is linearizable: whether each operation could have taken effect at a single instant
+// between its invocation and its return. The check is incremental and treats each key separately. It follows Wing & Gong's
+// algorithm with Lowe's improvements ("Testing for linearizability", 2017).
 
 import { CowMap } from '../cow.ts';
 import { KeyHistory, type Unjudged } from './keyHistory.ts';
 import { type CallAnswer, defaultLimits, type HistoryLimits, type Model } from './objectModel.ts';
 
+/** The result of a linearizability check. `unknown` means that it reached a cost limit without finding a violation. */
 export type LinearizabilityVerdict = 'linearizable' | 'not' | 'unknown';
 
-/** What came of an operation. */
+/** How an operation in a history ended: with an answer, with a refusal, or with an unknown outcome. */
 export type CallOutcome =
   | { readonly status: 'ok'; readonly answer: CallAnswer }
-  /** It did not take effect and never will. */
+  /** The operation did not take effect and never will. */
   | { readonly status: 'refused' }
-  /** It may take effect at any later time, or never. */
+  /** The operation may take effect at any later time, or never. */
   | { readonly status: 'unknown' };
 
-/** The first answer of a key that no order explains: what came before it could be explained. */
+/** A linearizability violation: the first answer on a key that no order of the operations explains. */
 export interface UnexplainedAnswer<Call> {
   readonly key: string;
   readonly operation: CallRecord<Call>;
-  /** Null: it was refused, but has to have taken effect. */
+  /** The operation's answer. Null if it was refused although other answers show that it took effect. */
   readonly answer: { readonly is: CallAnswer } | null;
-  /** How many operations on the key had been invoked: the shortest prefix that no order explains. */
+  /** The number of operations invoked on the key so far, which is the shortest prefix of its history that isn't linearizable. */
   readonly prefix: number;
-  /** What the key could hold before the answer. */
+  /** The states that the key could have had before the answer. */
   readonly states: readonly (string | null)[];
-  /** The others that were under way or may have taken effect. */
+  /** The other operations that were in progress or may have taken effect. */
   readonly open: readonly CallRecord<Call>[];
 }
 
+/** An operation in a history: the id under which it was invoked, and its call. */
 export interface CallRecord<Call> {
   readonly id: number;
   readonly call: Call;
@@ -38,35 +39,36 @@ export interface CallRecord<Call> {
 
 export interface LinearizabilityOptions {
   readonly limits?: Partial<HistoryLimits>;
-  /** What a key holds before its first operation; the model's start by default. */
+  /** Returns a key's state before its first operation. Defaults to the model's `start`. */
   readonly startOf?: (key: string) => string | null;
 }
 
+/** An incremental linearizability checker. Report invocations and returns to it in the order in which they happen. */
 export interface Linearizability<Call> {
-  /** An operation begins. `id` must not be that of one under way. */
+  /** Records the start of an operation. `id` must differ from those of all operations in progress. */
   invoke(id: number, key: string, call: Call): void;
-  /** It ends. What it shows that wasn't shown before; null: nothing. An unknown `id` is let pass. */
+  /** Records the end of an operation, and returns the new violation that it reveals, or null. An unknown `id` is ignored. */
   return(id: number, outcome: CallOutcome): UnexplainedAnswer<Call> | null;
-  /** Of the history so far, over all keys: `unknown` when a limit was reached on one and no key is wrong. */
+  /** Returns the verdict on all keys so far. It is `unknown` if some key exceeded a limit and no key has a violation. */
   verdict(): LinearizabilityVerdict;
-  /** One a key that is wrong, oldest first. */
+  /** The violations found, oldest first, at most one per key. */
   readonly findings: readonly UnexplainedAnswer<Call>[];
-  /** The first key that could not be judged to its end, and why; null: none. */
+  /** The first key on which the check gave up, and the limit that it exceeded. Null if there is none. */
   readonly unjudged: (Unjudged & { readonly key: string }) | null;
-  /** How many operations are remembered, for tests of what is forgotten. */
+  /** The number of operations still stored. Tests use it to verify that old operations are dropped. */
   readonly size: number;
-  /** A check that goes on from here by itself. Histories of keys are copied only when one side goes on with them. */
+  /** Returns an independent copy. A key's history is copied only when either side next changes it. */
   clone(): Linearizability<Call>;
 }
 
-/** A check of the empty history. */
+/** Creates a linearizability checker with an empty history, for keys that each behave like `model`. */
 export function createLinearizability<Call>(model: Model<Call>, options: LinearizabilityOptions = {}): Linearizability<Call> {
   const limits = { ...defaultLimits, ...options.limits };
   return new Histories(model, limits, options.startOf ?? (() => model.start));
 }
 
 interface SharedHistory<Call> {
-  /** Who may write to `history`; everybody else copies it first. */
+  /** Identifies the one checker that may write to `history`. Any other must copy it first. */
   readonly owner: object;
   readonly history: QuietKey<Call>;
 }
@@ -79,7 +81,7 @@ class Histories<Call> implements Linearizability<Call> {
   readonly #startOf: (key: string) => string | null;
   #owner: object = {};
   #keys = new CowMap<string, SharedHistory<Call>>();
-  /** The key of each operation under way. */
+  /** The key of each operation in progress. */
   #keyOf = new Map<number, string>();
 
   constructor(model: Model<Call>, limits: HistoryLimits, startOf: (key: string) => string | null) {
@@ -122,7 +124,7 @@ class Histories<Call> implements Linearizability<Call> {
     copy.unjudged = this.unjudged;
     copy.#keys = this.#keys.clone();
     copy.#keyOf = new Map(this.#keyOf);
-    // Neither side owns the histories any more.
+    // Give up ownership, so that both the original and the copy must copy a history before changing it.
     this.#owner = {};
     return copy;
   }
@@ -148,16 +150,16 @@ class Histories<Call> implements Linearizability<Call> {
   }
 }
 
-// One key as long as its operations come one after the other: then what it holds says all, and an answer fits or doesn't. From the moment
-// when two overlap, or nobody knows what became of one, it has a history (keyHistory.ts).
+// The fast path for one key. While its operations don't overlap, the current state is enough to check each answer. The full
+// search (`KeyHistory`) takes over as soon as two operations overlap, a write's outcome is unknown, or an answer doesn't fit.
 
 class QuietKey<Call> {
   readonly #model: Model<Call>;
   readonly #limits: HistoryLimits;
   #state: string | null;
-  /** The operation under way. */
+  /** The only operation in progress, while on the fast path. */
   #alone: { readonly id: number; readonly call: Call } | null = null;
-  /** Operations before it. */
+  /** The number of operations finished on the fast path. */
   #before = 0;
   #history: KeyHistory<Call> | null = null;
 
@@ -167,12 +169,12 @@ class QuietKey<Call> {
     this.#state = state;
   }
 
-  /** Why it is followed no further; null as long as it is. */
+  /** Why checking of this key has stopped; null while it continues. */
   get end(): KeyHistory<Call>['end'] {
     return this.#history === null ? null : this.#history.end;
   }
 
-  /** How many operations are remembered. */
+  /** The number of operations still stored. */
   get size(): number {
     return this.#history?.size ?? (this.#alone === null ? 0 : 1);
   }
@@ -194,19 +196,19 @@ class QuietKey<Call> {
     this.#remembered().returned(id, answer);
   }
 
-  /** Nobody will ever hear whether it took effect. */
+  /** Records that an operation's outcome will never be known. */
   lost(id: number): void {
     if (this.#history === null && this.#alone?.id === id && this.#model.readsOnly(this.#alone.call)) this.#over();
     else this.#remembered().lost(id);
   }
 
-  /** It did not take effect and never will. */
+  /** Records that an operation did not take effect and never will. */
   refused(id: number): void {
     if (this.#history === null && this.#alone?.id === id) this.#over();
     else this.#remembered().refused(id);
   }
 
-  /** A key that goes on from here by itself. */
+  /** Returns an independent copy. */
   clone(): QuietKey<Call> {
     const copy = new QuietKey(this.#model, this.#limits, this.#state);
     copy.#alone = this.#alone;

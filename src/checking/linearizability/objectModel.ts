@@ -1,59 +1,64 @@
-// The objects whose histories are judged (one key of the dict, Jepsen's register), and how much that may cost.
+// Sequential specifications for the linearizability checker: one key of the replicated dictionary, and the register of Jepsen's
+// tests. Also defines the limits on the cost of a check.
 
 import { unreachable } from '../../base/assert.ts';
 import { createHash, hashDigest, hashText } from '../../base/hash.ts';
 import type { DictCommand, DictValue } from '../../raft/types.ts';
 import type { KeyState } from '../../trace/verdict.ts';
 
-/** How much one key's history may cost. Where a limit is reached, the verdict can only be "linearizable" or "unknown". */
+/**
+ * Limits on the cost of checking one key for linearizability. Exceeding a limit can make the verdict "unknown", but never causes
+ * a false violation.
+ */
 export interface HistoryLimits {
-  /** Configurations that one search for an order may look at. */
+  /** The maximum number of positions that one search for a valid order may visit. */
   readonly search: number;
-  /** Configurations between two returns when the history before is to be forgotten. */
+  /** The maximum number of positions to visit per return when moving the frontier forward. */
   readonly frontier: number;
-  /** Operations that have returned and can't be forgotten yet; beyond it only one possible past is kept. */
+  /** The maximum number of returned operations to store. Beyond it, only one possible order of the older half is kept. */
   readonly window: number;
-  /** Operations of unknown outcome that may still take effect. */
+  /** The maximum number of operations of unknown outcome to track. */
   readonly unknown: number;
 }
 
 export const defaultLimits: HistoryLimits = { search: 100_000, frontier: 2_000, window: 4_096, unknown: 64 };
 
-// What a linearizability check has to know of the object whose history it judges.
-
-/** An answer, as far as answers are compared: by `===`. */
+/** The value that an operation returns. Only primitives, because answers are compared with `===`. */
 export type CallAnswer = string | number | boolean | null;
 
 /**
- * The sequential specification of one object (of one key). A state is a text
- * that is equal exactly when the states are; null is the state of an object
- * that doesn't exist yet.
+ * The sequential specification of an object, such as one key, against which a concurrent history is checked. States are encoded
+ * as strings that are equal exactly when the states are; null means that the object doesn't exist.
  */
 export interface Model<Call> {
   readonly start: string | null;
-  /** What the call does to `state`, and what it answers. Deterministic. */
+  /** Returns the next state and the answer when `call` runs in `state`. Must be deterministic. */
   apply(state: string | null, call: Call): CallEffect;
-  /** Equal for calls that do the same. */
+  /** Returns a string that is the same for calls that behave identically. */
   keyOf(call: Call): string;
-  /** True if the call has changed nothing when it gave this answer, whatever the state was. */
+  /** Returns true if a call that gave this answer can't have changed the state, such as a failed compare-and-set. */
   changesNothing(call: Call, answer: CallAnswer): boolean;
-  /** True if the call never changes a state, so that it is nothing when its answer is unknown. */
+  /** Returns true if the call never changes the state, so it can be ignored if its outcome is unknown. */
   readsOnly(call: Call): boolean;
 }
 
+/** The result of running one call on a model: the next state and the call's answer. */
 export interface CallEffect {
   readonly next: string | null;
   readonly answer: CallAnswer;
 }
 
-// A single register with read, write and compare-and-set, as Jepsen's tests use it. It starts as nil.
+// A single register with read, write and compare-and-set, as used in Jepsen's tests. It starts as nil.
 
 export type RegisterCall =
   | { readonly op: 'read' }
   | { readonly op: 'write'; readonly value: string }
   | { readonly op: 'cas'; readonly expected: string; readonly next: string };
 
-/** A read answers the value (nil: null), a write null, a compare-and-set whether it swapped. */
+/**
+ * The sequential specification of a register. A read returns the value (null for nil), a write returns null, and a
+ * compare-and-set returns whether it swapped.
+ */
 export const registerModel: Model<RegisterCall> = {
   start: null,
   apply: applyToRegister,
@@ -78,13 +83,14 @@ function applyToRegister(state: string | null, call: RegisterCall): CallEffect {
   }
 }
 
-// One key of the replicated dict, with the answers of `raft/replicatedState.ts`. A key holds nothing, text, or a list; as a state that is null, `s`
-// and the text, or `l`, the length, and a hash of 64 bits over the items, so that an append costs the same however long the list is.
+// One key of the replicated dictionary, with the same answers as `raft/replicatedState.ts`. Its state is encoded as null if the
+// key is absent, as `s<text>` for a string, and as `l<length>:<hash>` for a list. The 64-bit hash of the items makes an append
+// cost the same however long the list is.
 
-/** What is asked of one key. A read isn't a log entry; everything else is a command of the dict. */
+/** An operation on one key of the dictionary: a write command or a read. */
 export type DictCall = DictCommand | { readonly read: string };
 
-/** The key that a call is about. Keys don't influence each other, so each has a history of its own (Lowe: P-compositionality). */
+/** Returns the key that a call reads or writes. Keys are independent, so each is checked separately (P-compositionality, see Lowe). */
 export function keyOfCall(call: DictCall): string {
   if ('set' in call) return call.set[0];
   if ('delete' in call) return call.delete;
@@ -94,7 +100,7 @@ export function keyOfCall(call: DictCall): string {
   return unreachable(call);
 }
 
-/** The state of a key that holds `value`; also the answer of a read that found it. */
+/** Encodes a dictionary value as a state of `dictModel`. This is also the answer of a read that finds the value. */
 export function stateOfValue(value: DictValue | null): string | null {
   if (value === null) return null;
   if (typeof value === 'string') return `s${value}`;
@@ -103,6 +109,7 @@ export function stateOfValue(value: DictValue | null): string | null {
 
 const emptyList = 'l0:';
 
+/** The sequential specification of one key of the replicated dictionary. */
 export const dictModel: Model<DictCall> = {
   start: null,
   apply: applyToKey,
@@ -139,7 +146,7 @@ function appended(list: string, item: string): string {
   return `l${lengthOf(list) + 1}:${hashDigest(hash)}`;
 }
 
-/** What a key in `state` holds. */
+/** Decodes a state of `dictModel` for a violation report: absent, a string, or the length of a list. */
 export function keyState(state: string | null): KeyState {
   if (state === null) return { absent: true };
   return state.startsWith('s') ? { text: state.slice(1) } : { items: lengthOf(state) };

@@ -1,11 +1,14 @@
-// The two searches over one key's history: forward with all configurations, so
-// that what lies behind may be forgotten, and for one way through to the end.
-// Both remember what they met (Wing & Gong, with Lowe's memory).
+// The two searches that keyHistory.ts runs over the operations on one key. `advanceFrontier` finds every reachable position, so
+// that older operations can be dropped. `PathSearch` finds a single order that explains all answers. Both skip positions that
+// they have already visited (Wing & Gong's search with Lowe's memoisation).
 
 import { present } from '../../base/assert.ts';
 import { answerOf, doneElement, elementOf, type KeyOperation, Met, type SearchConfiguration, type Space } from './searchSpace.ts';
 
-/** What both searches look at. `returns` are the operations that have returned since the frontier, in that order. */
+/**
+ * The part of a key's history that is still stored and can be searched. `operations` are in invocation order; `returns` are those
+ * that have returned since the frontier, in return order.
+ */
 export interface Window<Call> {
   readonly space: Space<Call>;
   readonly operations: readonly KeyOperation<Call>[];
@@ -13,9 +16,8 @@ export interface Window<Call> {
 }
 
 /**
- * Every configuration after the first `count` returns that can be reached from
- * `frontier`, or after fewer if one return needs more than `most`: then `passed`
- * is less than `count`.
+ * Returns every search position reachable from `frontier` after the window's first `count` returns. Stops early if one return
+ * needs more than `maxPositions`; `passed` is the number of returns actually processed.
  */
 export function advance<Call>(
   window: Window<Call>,
@@ -56,23 +58,26 @@ function passReturn<Call>(
   return after.all();
 }
 
-/** A configuration on the way, after `level` returns. */
+/** A position reached after `level` returns, linked to the step that led to it. */
 interface SearchLevel {
   readonly level: number;
   readonly at: SearchConfiguration;
   readonly before: SearchLevel | null;
 }
 
-/** One search for a way from somewhere to the end, which may begin in several places and goes nowhere twice. */
+/**
+ * A depth-first search for one order of the operations that explains every answer in a window. It can be started from several
+ * positions in turn, which share one budget and one set of visited positions.
+ */
 export class WayOut<Call> {
-  /** Configurations looked at. */
+  /** The budget used so far, roughly the number of positions visited. */
   spent = 0;
   readonly #window: Window<Call>;
   readonly #most: number;
   readonly #met: Met[] = [];
   readonly #active: KeyOperation<Call>[][] = [];
 
-  /** Gives up after about `most` configurations, and one a return. */
+  /** The search gives up after about `maxPositions` positions, plus one for each return in the window. */
   constructor(window: Window<Call>, most: number) {
     this.#window = window;
     this.#most = most;
@@ -82,14 +87,17 @@ export class WayOut<Call> {
     return this.spent > this.#most + this.#window.returns.length;
   }
 
-  /** The states that were reached before the return of number `level` from 0. */
+  /** Returns the object states that the search has reached before the return at index `level`. */
   statesBefore(level: number): (string | null)[] {
     const { space } = this.#window;
     const numbers = new Set((this.#met[level]?.all() ?? []).map(({ state }) => state));
     return [...numbers].map((number) => space.state(number));
   }
 
-  /** A way from `start`, where `level` returns are passed, to behind the last: where it stands after each return from `level` on. */
+  /**
+   * Searches from `start`, a position after `level` returns, to the end of the window. Returns the path's position at each level
+   * from `level` on, or null if there is no path or the budget has run out.
+   */
   from(level: number, start: SearchConfiguration): SearchConfiguration[] | null {
     const { space, returns } = this.#window;
     const stack: SearchLevel[] = [];
@@ -130,25 +138,25 @@ export class WayOut<Call> {
     if (known !== undefined) return known;
     const { operations, returns } = this.#window;
     const target = returns[level];
-    // Behind the last return nothing is needed any more.
+    // After the last return, no further operation has to take effect.
     const active = target === undefined ? [] : activeAt(operations, target.returnedAt);
     this.#active[level] = active;
     return active;
   }
 }
 
-/** The first stop of each level from `level` on, up to `last`. */
+/** Follows the links back from `last`, and returns the first position of each level from `level` on. */
 function wayTo(last: SearchLevel, level: number): SearchConfiguration[] {
   const way: SearchConfiguration[] = [];
   for (let stop: SearchLevel | null = last; stop !== null; stop = stop.before) way[stop.level - level] = stop.at;
   return way;
 }
 
-// The single steps of the search: which operation may take effect next. Between one return and the next, operations are made to take
-// effect only as far as that return needs it (just-in-time linearization, Lowe), but what is known to have changed nothing is done as soon
-// as its answer fits: nothing is lost by it.
+// Single steps of the search: which operation may take effect next. Between two returns, operations take effect only as far as
+// the next return requires (Lowe's just-in-time linearization). The exception is an operation known to have changed nothing, such
+// as a read: it is applied as soon as its answer fits, which can't rule out any order.
 
-/** The operations that may take effect before `moment`, at which one of them returns: invoked before it, not returned before it. */
+/** Returns the operations that are in progress at the logical time `moment`, and so may take effect just before it. */
 export function activeAt<Call>(operations: readonly KeyOperation<Call>[], moment: number): KeyOperation<Call>[] {
   const active: KeyOperation<Call>[] = [];
   for (const operation of operations) {
@@ -158,7 +166,7 @@ export function activeAt<Call>(operations: readonly KeyOperation<Call>[], moment
   return active;
 }
 
-/** `from`, with everything done that is known to change nothing and answers what it is known to answer. */
+/** Returns `from` after applying every active operation that is known to change nothing and whose answer fits the current state. */
 function settled<Call>(space: Space<Call>, from: SearchConfiguration, active: readonly KeyOperation<Call>[]): SearchConfiguration {
   let { done } = from;
   for (const operation of active) {
@@ -171,10 +179,11 @@ function settled<Call>(space: Space<Call>, from: SearchConfiguration, active: re
 }
 
 /**
- * Where `from` may go by one operation: guesses first, then those whose answer
- * fits, the one for `target` last, since the last is tried first. With
- * `guessing`, an open operation may also have seen the state without changing
- * it; that has to be written down only where the history before is forgotten.
+ * Returns the positions reachable from `from` by applying one operation. The caller pops them off a stack, so the most promising
+ * come last: first operations without a known answer, then those whose answer fits, then `target`.
+ *
+ * With `guessing`, an open operation may also take effect without changing the state. That needs recording only when the earlier
+ * history is about to be dropped.
  */
 function successors<Call>(
   space: Space<Call>,
@@ -191,7 +200,7 @@ function successors<Call>(
   for (const operation of active) {
     const { number, call, status } = operation;
     if (status === 'unknown') {
-      // Of several that do the same, the first goes first.
+      // Identical calls of unknown outcome are interchangeable, so try only the first unused one.
       if (used.elements.includes(number) || tried.includes(call)) continue;
       tried.push(call);
     } else if (elementOf(done, number) !== null) continue;

@@ -1,14 +1,17 @@
-// What one key's search calculates with: states, calls and answers by number, and where a linearization may stand.
+// Data structures for the linearizability search on one key. States, calls, answers and sets of operations are interned as
+// numbers, so that search positions are cheap to compare and each transition of the model is computed only once.
 
 import { present } from '../../base/assert.ts';
 import type { CallAnswer, Model } from './objectModel.ts';
 
-// Small sets of numbers, each kept once, so that equal sets are the same object and a step to another set is one look-up.
+// Small immutable sets of numbers. They are interned, so equal sets are the same object, and adding or removing an element is a
+// cached lookup.
 
+/** An interned, immutable set of numbers. `plus` and `minus` cache the sets that result from adding or removing one element. */
 export interface SmallSet {
-  /** Unique among the sets of one table. */
+  /** Unique among the sets of one `SetTable`. */
   readonly id: number;
-  /** Ascending. */
+  /** In ascending order. */
   readonly elements: readonly number[];
   readonly plus: Map<number, SmallSet>;
   readonly minus: Map<number, SmallSet>;
@@ -22,12 +25,12 @@ class SetTable {
     this.empty = this.of([]);
   }
 
-  /** How many sets there are. */
+  /** The number of distinct sets created so far. */
   get size(): number {
     return this.#byText.size;
   }
 
-  /** The set of `elements`, which ascend. */
+  /** Returns the interned set of `elements`, which must be in ascending order. */
   of(elements: readonly number[]): SmallSet {
     const text = elements.join();
     const known = this.#byText.get(text);
@@ -37,7 +40,7 @@ class SetTable {
     return made;
   }
 
-  /** `set` and `element`. */
+  /** Returns `set` with `element` added. */
   with(set: SmallSet, element: number): SmallSet {
     const known = set.plus.get(element);
     if (known !== undefined) return known;
@@ -47,7 +50,7 @@ class SetTable {
     return made;
   }
 
-  /** `set` but not `element`. */
+  /** Returns `set` with `element` removed. */
   without(set: SmallSet, element: number): SmallSet {
     const known = set.minus.get(element);
     if (known !== undefined) return known;
@@ -57,7 +60,7 @@ class SetTable {
   }
 }
 
-/** Is every element of `a` in `b`? */
+/** Returns true if every element of `a` is in `b`. Both must come from the same `SetTable`. */
 function isSubset(a: SmallSet, b: SmallSet): boolean {
   if (a === b || a.elements.length === 0) return true;
   if (a.elements.length >= b.elements.length) return false;
@@ -69,16 +72,15 @@ function isSubset(a: SmallSet, b: SmallSet): boolean {
   return true;
 }
 
-// The numbers that one key's search calculates with: states, calls and answers by number, and what each call does in each state, found out
-// once.
+// Interning of states, calls and answers, and the cache of the model's transitions.
 
-/** What a call does in a state; both are numbers of the space. */
+/** The result of one call in one state: the next state and the answer, both as their numbers in a `SearchSpace`. */
 export interface Transition {
   readonly next: number;
   readonly answer: number;
 }
 
-/** A two-way table between values and numbers from 0 on. */
+/** Assigns consecutive numbers, starting at 0, to distinct values. */
 class Numbering<T> {
   readonly values: T[] = [];
   readonly #numbers = new Map<unknown, number>();
@@ -93,6 +95,7 @@ class Numbering<T> {
 
 const CALLS_MAX = 2 ** 24;
 
+/** Numbers the states, calls and answers of one key's linearizability search, and caches the model's transitions between them. */
 export class Space<Call> {
   readonly sets = new SetTable();
   readonly #model: Model<Call>;
@@ -100,14 +103,17 @@ export class Space<Call> {
   readonly #answers = new Numbering<CallAnswer>();
   readonly #calls = new Numbering<Call>();
   readonly #transitions = new Map<number, Transition>();
-  /** Of all states together. */
+  /** The total length of all interned states. */
   #characters = 0;
 
   constructor(model: Model<Call>) {
     this.#model = model;
   }
 
-  /** How much room this takes, in things of about 100 bytes. Nothing is ever forgotten, so whoever uses a space changes to a new one in time. */
+  /**
+   * Estimated memory use, in units of about 100 bytes. Nothing is ever evicted, so the owner must switch to a new space when this
+   * gets large.
+   */
   get size(): number {
     return this.sets.size + this.#transitions.size + this.#characters / 50;
   }
@@ -146,31 +152,33 @@ export class Space<Call> {
   }
 }
 
-// Where a linearization may stand: the state of the object, and which operations have taken effect though they haven't returned.
+// Search positions: the object's state, and which operations have taken effect without having returned.
 
-/** One operation of one key. `answer` and `call` are numbers of the key's space. */
+/** One operation in the history of a key. `what` is the call itself; `call` and `answer` are numbers in the key's `SearchSpace`. */
 export interface KeyOperation<Call> {
-  /** Ascends in the order of invocation. */
+  /** The operation's sequence number, in order of invocation. */
   readonly number: number;
-  /** What its caller calls it. */
+  /** The id under which the caller invoked it. */
   readonly id: number;
   readonly what: Call;
   call: number;
-  /** `unknown`: it may take effect at any time or never, and will not return. */
+  /** `open`: in progress. `ok`: has returned an answer. `unknown`: will never return, and may take effect at any time or never. */
   status: 'open' | 'ok' | 'unknown';
   answer: number;
-  /** With its answer it has changed nothing. */
+  /** True if the operation's answer shows that it changed nothing. */
   harmless: boolean;
   readonly invokedAt: number;
-  /** Infinity as long as it hasn't. */
+  /** Infinity until the operation has returned. */
   returnedAt: number;
 }
 
 /**
- * `done`: operations that have taken effect and will return, each with the
- * answer it then got. `used`: operations of unknown outcome that have taken
- * effect. With the same state and `done`, the fewer are used the better: what
- * has not been used may still be.
+ * A position in the search for a linearization (a "configuration" in Lowe's paper): the object's state and the operations applied
+ * early.
+ *
+ * `done` holds the operations that have taken effect but not yet returned, each with the answer it got. `used` holds the
+ * operations of unknown outcome that have taken effect. With equal `state` and `done`, a position whose `used` is a subset of
+ * another's is at least as good, since it can still apply the rest.
  */
 export interface SearchConfiguration {
   readonly state: number;
@@ -180,26 +188,28 @@ export interface SearchConfiguration {
 
 const ANSWERS_MAX = 2 ** 21;
 
-/** How an operation and its answer stand in `done`. */
+/** Packs an operation's number and its answer's number into one element of `SearchPosition.done`. */
 export function doneElement(operation: number, answer: number): number {
   return operation * ANSWERS_MAX + answer;
 }
 
+/** Returns the operation's number from an element made by `packDoneElement`. */
 export function operationOf(element: number): number {
   return Math.floor(element / ANSWERS_MAX);
 }
 
+/** Returns the answer's number from an element made by `packDoneElement`. */
 export function answerOf(element: number): number {
   return element % ANSWERS_MAX;
 }
 
-/** The operation's element of `done`, or null while it hasn't taken effect. */
+/** Returns the element of the set `done` that belongs to `operation`, or null if the operation hasn't taken effect. */
 export function elementOf(done: SmallSet, operation: number): number | null {
   for (const element of done.elements) if (operationOf(element) === operation) return element;
   return null;
 }
 
-/** The same configuration in the numbers of another space. */
+/** Converts a search position from the numbering of one `SearchSpace` to that of another. */
 export function translate<Call>(from: Space<Call>, to: Space<Call>, { state, done, used }: SearchConfiguration): SearchConfiguration {
   const elements = done.elements.map((element) => doneElement(operationOf(element), to.answerNumber(from.answer(answerOf(element)))));
   return {
@@ -211,12 +221,15 @@ export function translate<Call>(from: Space<Call>, to: Space<Call>, { state, don
 
 const SETS_MAX = 2 ** 26;
 
-/** Configurations that were met, without those that a better one was met instead of. */
+/**
+ * The set of positions that a search has visited. A position is left out if another has the same `state` and `done` and a subset
+ * of its `used`, because that one can reach everything it can.
+ */
 export class Met {
   readonly #byPlace = new Map<number, SearchConfiguration[]>();
   size = 0;
 
-  /** Adds `met`; false when it, or one that can do all it can, is there already. */
+  /** Adds a position. Returns false if the set already has it, or one that is at least as good. */
   add(met: SearchConfiguration): boolean {
     const place = met.state * SETS_MAX + met.done.id;
     const there = this.#byPlace.get(place);
