@@ -1,6 +1,9 @@
 /**
- * The network worker: holds the simulation and a port to every node's worker. A second composition root beside main.tsx,
- * as it gives the engine the words of the scenario format, which stand above it.
+ * Entry point of the network worker, the thread that runs the simulation and holds a port to every node's worker. It creates the
+ * engine and answers the page's calls, pings and cancellations.
+ *
+ * Like main.tsx, this is a composition root: it supplies the engine with the messages of the scenario format, which live in a
+ * higher layer that the engine may not import.
  */
 import './session/page/channel/ownScripts.ts';
 import type { EngineAnswer, EngineCall, EngineCancel, EnginePing } from './session/contract/engineProtocol.ts';
@@ -23,20 +26,23 @@ const engine = new Engine(
 const wording = async (): Promise<Wording> => (await import('./i18n/en/steps.ts')).wording;
 const answer = createHandler(engine, say, wording);
 
-// What nobody caught is told to the page, promises included.
+// Turn unhandled rejections into worker errors, so that the page learns about them too.
 self.addEventListener('unhandledrejection', (event) => {
   event.preventDefault();
   reportError(event.reason);
 });
 
-/** After its first answer the page draws its first picture, and needs the processor for that. A call that needs later code fetches it itself. */
+/**
+ * Delay between the first reply and prefetching the lazily loaded modules. The page needs the CPU for its first paint in that
+ * time. A call that needs one of these modules sooner imports it itself.
+ */
 const FETCH_AFTER_MS = 250;
 let fetching = false;
 
 function fetchLater(): void {
   if (fetching) return;
   fetching = true;
-  // What can't be fetched now is asked for again after the next answer.
+  // If the download fails, try again after the next reply.
   setTimeout(() => void Promise.all([fetchLateCode(), wording()]).catch(() => (fetching = false)), FETCH_AFTER_MS);
 }
 

@@ -1,4 +1,7 @@
-/** Composition root: makes the page, fetches the words, draws it. */
+/**
+ * Entry point and composition root of the web page. It creates the `Page`, loads the translated texts and renders the app, or
+ * else the embedded view or the presenter's notes if the URL asks for one of them.
+ */
 import { createRoot } from 'react-dom/client';
 import type { PlaygroundDriver } from './session/driving/drivingContract.ts';
 import { isEmbedded, lastRun } from './session/page/storage/deviceStorage.ts';
@@ -16,20 +19,26 @@ import './ui/styles/base.css';
 
 const place = document.getElementById('root');
 if (place === null) throw new Error('index.html has no #root');
-// For the bench, and whoever asks in the console.
+// Used by the benchmarks, and handy in the browser console.
 Object.assign(window, { frameTimings: () => frameLoop.timings });
 document.documentElement.lang = pageLanguage().tag;
 nameMissingParts();
 void start(place);
 
-/** `await window.playground`: the page in the hands of tests and other programs. Nothing of it is fetched before somebody asks. */
+/**
+ * Defines `window.playground`, a promise of the API through which tests and other programs control the page. Its code is loaded
+ * on first access.
+ */
 function letProgramsDrive(page: Page): void {
   let driver: Promise<PlaygroundDriver> | null = null;
   const playground = { get: () => (driver ??= import('./ui/app/driving/driver.ts').then(({ driverOf }) => driverOf(page))) };
   Object.defineProperties(window, { playground });
 }
 
-/** A function, since a module that awaits at its top can't share a chunk with what it loads later. */
+/**
+ * Starts the app. This is a function because a module with top-level `await` can't share a chunk with the modules that it imports
+ * lazily.
+ */
 async function start(at: HTMLElement): Promise<void> {
   const root = createRoot(at);
   try {
@@ -37,13 +46,13 @@ async function start(at: HTMLElement): Promise<void> {
     if (isEmbedded) return await (await import('./ui/app/embed/Embed.tsx')).startEmbed(root);
     const notes = new URLSearchParams(location.search).get('notes');
     if (notes !== null) return await (await import('./ui/features/notes/NotesPage.tsx')).startNotes(root, notes);
-    // The workers start while the words are on their way.
+    // Create the page first, so that its workers start while the texts are loading.
     const page = createPage([newAddress, lastRun, address]);
     letProgramsDrive(page);
     const [words] = await Promise.all([loadWords('first'), preloadFirstLayout()]);
     root.render(<App page={page} words={words} />);
   } catch (error) {
-    // A browser without module workers, or one that forbids them.
+    // Reached, for example, in a browser that lacks or forbids module workers.
     const sentence = error instanceof Error ? error.message : String(error);
     root.render(<Failure what={failure.noStart} sentence={sentence} details={null} words={failure} />);
   }

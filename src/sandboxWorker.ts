@@ -1,7 +1,9 @@
 /**
- * Every worker of the sandbox: the engine of a run with code, each of its nodes, one that does jobs, or one side of a grading. The only
- * threads of the page on which people's code runs.
- * A composition root like engineWorker.ts, built into one classic script (tools/sandbox.mjs).
+ * Entry point of every worker in the sandbox. These workers are the only threads of the page that execute user code.
+ *
+ * The first message assigns the worker its role: the engine of a run with user code, one of that run's nodes, a job runner, one
+ * side of a grading, or a speed probe. Like engineWorker.ts this is a composition root. tools/sandbox.mjs builds it into a single
+ * classic script.
  */
 import { allowCode, type NodeProgram } from './hosts/nodeProgram.ts';
 import { createNodeProcess } from './hosts/worker/nodeProcess.ts';
@@ -19,7 +21,7 @@ import { probeWork, untilProbed } from './hosts/worker/probe.ts';
 import { wording } from './i18n/en/steps.ts';
 
 const ALIVE_MS = 200;
-/** Between one second and one and a half. */
+/** Number of 500 ms timer beats after which a node's step counts as stuck, which amounts to 1 to 1.5 seconds. */
 const STEP_BEATS = 3;
 
 const now = (): number => performance.now();
@@ -27,13 +29,14 @@ const now = (): number => performance.now();
 const NodeWorker = Worker;
 const script = self.location.href;
 
-// What the frame and its policy leave open. WebKit gives even a worker without an origin a cache, and further workers would have it again.
-// Messages to the frame would keep its thread busy, which in some browsers is the page's.
+// Remove the globals that the sandbox frame and its content policy leave accessible. WebKit gives `caches` even to a worker
+// without an origin, and a nested `Worker` would get it back. `postMessage` could flood the frame's thread, which in some
+// browsers is also the page's thread.
 for (let scope: object | null = self; scope !== null; scope = Reflect.getPrototypeOf(scope)) {
   for (const name of ['caches', 'Worker', 'postMessage']) Reflect.deleteProperty(scope, name);
 }
 
-// Browsers slow down the timers of frames that nobody sees, but not their messages.
+// Yield through a message channel: browsers throttle timers in invisible frames, but not messages.
 const turns = new MessageChannel();
 const breathe = (): Promise<void> =>
   new Promise((turned) => {
@@ -41,7 +44,11 @@ const breathe = (): Promise<void> =>
     turns.port2.postMessage(null);
   });
 
-/** Lets code run on this thread. Each step that comes back is a sign of life, so only a single step can count as stuck, and long work never. */
+/**
+ * Allows user code to run on this thread, and returns a function that sends a rate-limited liveness signal over `port`. Every
+ * node step also sends that signal, so only a single step that never returns counts as stuck, and long work made of many steps
+ * never does.
+ */
 function runsCode(port: MessagePort): () => void {
   let saidAt = -Infinity;
   const alive = (): void => {
@@ -67,7 +74,7 @@ function beEngine(port: MessagePort): void {
   const alive = runsCode(port);
   const say = (answer: EngineAnswer): void => port.postMessage(answer);
   const start = (name: string): Worker => new NodeWorker(script, { name });
-  // One host for all runs, so that the nodes' workers are warm when the code changes.
+  // Reuse one host for all runs, so that the node workers are already running when the code changes.
   const host = new WorkerHost([], () => say({ lost: true }), { start, stepBeats: STEP_BEATS, mayBeSlow: untilProbed(start) });
   const engine = new Engine((bugs) => host.reusedFor(bugs), now, breathe);
   const answer = createHandler(engine, say, () => Promise.resolve(wording), answerAboutCode(engine));
@@ -75,7 +82,7 @@ function beEngine(port: MessagePort): void {
     if ('ping' in data) say({ alive: true });
     else if ('cancel' in data) engine.work.cancel(data.cancel);
     else {
-      // It may have to wait for a node's worker.
+      // Keep signalling liveness, because the call may have to wait for a node's worker.
       const waiting = setInterval(alive, ALIVE_MS);
       void answer(data)
         .then(say)
@@ -102,7 +109,7 @@ function beNode(port: MessagePort): void {
   port.onmessage = ({ data }: MessageEvent<ToNode>) => port.postMessage(answer(data));
 }
 
-// A promise of somebody's code that is rejected, such as that of a refused fetch, harms nothing here.
+// Ignore promises that user code leaves rejected, such as that of a blocked `fetch`. They are harmless here.
 self.addEventListener('unhandledrejection', (event) => event.preventDefault());
 
 self.addEventListener(

@@ -1,13 +1,15 @@
 /**
- * The service worker: a third composition root, beside the page's and the network worker's. It keeps the whole site in the browser, and
- * never takes an open page over to another version by itself. On a machine's own addresses there is none, since it would hide the next
- * project that is served there: this one takes the place of what an earlier version has left, and goes.
+ * Entry point of the service worker, which caches the whole site for offline use. It never switches an open page to a new version
+ * unless the page asks for that.
+ *
+ * On local addresses such as localhost, a service worker would hide the next project that is served there. In that case this
+ * worker only replaces the one that an earlier version installed, and then unregisters itself.
  */
 import { isLocalName } from './base/localName.ts';
 import { type Site, SiteCopy, TAKE_OVER } from './session/offline/siteCopy.ts';
 
 declare const self: ServiceWorkerGlobalScope;
-/** The build writes it in. */
+/** The site's version and file list, injected by the build. */
 declare const SITE: Site;
 
 const copy = new SiteCopy(SITE, self.registration.scope, caches);
@@ -15,7 +17,8 @@ const copy = new SiteCopy(SITE, self.registration.scope, caches);
 const goes = isLocalName(self.location.hostname);
 
 self.addEventListener('install', (event) => event.waitUntil(goes ? self.skipWaiting() : copy.fill()));
-// The page of a first visit has its parts from here as well. One that goes still answers pages that are open.
+// Claim open pages, so that a first visit also loads its remaining files from the cache. A worker that unregisters still serves
+// the pages that are already open.
 self.addEventListener('activate', (event) => event.waitUntil(goes ? self.registration.unregister() : self.clients.claim()));
 self.addEventListener('message', (event) => {
   if (event.data === TAKE_OVER) event.waitUntil(self.skipWaiting());
@@ -28,7 +31,10 @@ self.addEventListener('fetch', (event) => {
   if (path === '') event.waitUntil(copy.forgetOthers(areNeeded));
 });
 
-/** An open page may be of an older version, and a newer one be on its way. */
+/**
+ * Returns whether the caches of other versions must stay: an open page may belong to an older version, or a newer version may be
+ * installing or waiting.
+ */
 async function areNeeded(): Promise<boolean> {
   const open = await self.clients.matchAll({ type: 'window', includeUncontrolled: true });
   return open.length > 0 || self.registration.installing !== null || self.registration.waiting !== null;
