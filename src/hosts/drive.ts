@@ -1,4 +1,11 @@
-/** Runs a simulation whose nodes answer later, such as those in workers. */
+/**
+ * Runs a simulation on a host whose nodes answer asynchronously, such as nodes in Web Workers.
+ *
+ * The simulation decides which event comes next, the host runs the node's step, and the outcome goes back to the simulation. To
+ * use several cores, `driveUntil` starts steps early if nothing can still change their input. For example, when a leader's
+ * heartbeats are about to reach S2 and S3, both workers can handle them at once. The outcomes are still consumed in the
+ * simulation's order, so the speed of the threads never affects the trace.
+ */
 import type { Outcome } from '../raft/contract.ts';
 import type { AheadSteps } from '../simulation/lookahead.ts';
 import { Simulation } from '../simulation/simulation.ts';
@@ -7,17 +14,17 @@ import type { RecordedCommand } from '../trace/command.ts';
 import type { EventId, MessageId, VirtualMs } from '../trace/names.ts';
 import { NodeFailure, ProcessLost, type NodeHost } from './host.ts';
 
-/** Where a run stands between two events. */
+/** A point between two events of a run: the virtual time, and the numbers of events and commands so far. */
 export interface RunPosition {
   readonly time: VirtualMs;
   readonly events: EventId;
-  /** Commands that have taken effect. */
+  /** The number of commands that have taken effect. */
   readonly commands: number;
 }
 
 /**
- * A process was lost in the middle of an event. That event is no part of the
- * run, and this simulation can't go on: it has to be made again as it stood.
+ * Thrown when a node's process dies in the middle of an event. That event doesn't become part of the run. The simulation can't
+ * continue, and must be rebuilt up to `position`, the point just before the event.
  */
 export class EventLost extends Error {
   override readonly name = 'EventLost';
@@ -31,7 +38,7 @@ export class EventLost extends Error {
   }
 }
 
-/** Starts the processes of a fresh simulation, all at once. */
+/** Starts the nodes of a new simulation on `host`, in parallel. */
 export async function boot(simulation: Simulation, host: NodeHost): Promise<void> {
   const starts = simulation.boot();
   const memories = await Promise.all(starts.map(async (start) => host.start(start)));
@@ -40,7 +47,11 @@ export async function boot(simulation: Simulation, host: NodeHost): Promise<void
   });
 }
 
-/** A simulation that goes on from `checkpoint`, its nodes handed to `host`; processes that aren't in it are killed. @throws ProcessLost */
+/**
+ * Restores a simulation from `checkpoint` and hands its nodes' memory to `host`. Stops the processes of nodes that are down in
+ * the checkpoint.
+ * @throws ProcessLost
+ */
 export async function restore(checkpoint: SimulationState, host: NodeHost, commands?: readonly RecordedCommand[]): Promise<Simulation> {
   const simulation = Simulation.restore(checkpoint, commands);
   const memories = await Promise.all(
@@ -54,15 +65,17 @@ export async function restore(checkpoint: SimulationState, host: NodeHost, comma
   return simulation;
 }
 
-/** Carries out one event that is due by `until`; false when there is none. @throws EventLost */
+/**
+ * Runs the next event if it is due by virtual time `until`. Resolves to false if none is due.
+ * @throws EventLost
+ */
 export function driveOne(simulation: Simulation, host: NodeHost, until: VirtualMs): Promise<boolean> {
   return driveNext(simulation, host, until, new Map());
 }
 
 /**
- * Carries out events up to and including virtual time `until`, or until
- * `enough` says so between two of them. Steps of different nodes run in
- * parallel where nothing can come between; the trace is the same as one by one.
+ * Runs events up to and including virtual time `until`, or until `shouldStop` returns true and the steps already started are
+ * finished. Independent steps of different nodes run in parallel; the trace is the same as if they ran one by one.
  *
  * @throws EventLost
  */
@@ -76,15 +89,18 @@ export async function drive(simulation: Simulation, host: NodeHost, until: Virtu
   }
 }
 
-/** Steps that began before their turn, by the message they handle; undefined when they came to nothing yet. */
+/**
+ * The outcomes of steps started ahead of their turn, by the id of the message that each handles. An outcome is undefined if the
+ * host ended the batch before that step.
+ */
 type EarlySteps = Map<MessageId, Promise<Outcome | undefined>>;
 
 function begin(host: NodeHost, { id, messages, inputs }: AheadSteps, begun: EarlySteps): void {
-  // What began earlier for this node has to be taken first.
+  // Wait until the steps already started for this node have been consumed.
   if (messages.some((message) => begun.has(message))) return;
-  // A host on this thread throws at once.
+  // The async wrapper turns an exception from a synchronous host into a rejection.
   const outcomes = (async () => host.steps(id, inputs))();
-  // A failure is handled when it is that step's turn.
+  // Avoid an unhandled rejection. The failure is handled when the step's turn comes.
   outcomes.catch(() => undefined);
   messages.forEach((message, i) => {
     const outcome = outcomes.then((done) => done[i]);

@@ -1,15 +1,21 @@
-/** Where nodes run: the contract that every host keeps, and that src/testing/hostContract.ts checks. */
+/**
+ * Defines `NodeHost`, the interface for running the nodes of a simulation on this thread or in workers, and the errors that a
+ * host throws. src/testing/hostContract.ts tests implementations against it.
+ */
 import type { NodeStart } from '../raft/node.ts';
 import type { NodeInput, Outcome } from '../raft/contract.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { CodeSlip } from '../trace/code.ts';
 
-/** A node threw: from then on it counts as crashed. The same run, made again, fails there in the same way. */
+/**
+ * Thrown by a host when a node's code throws. The node counts as crashed from then on. Replaying the run fails at the same point
+ * in the same way.
+ */
 export class NodeFailure extends Error {
   override readonly name: string = 'NodeFailure';
   readonly node: NodeId;
-  /** It was a slip in somebody's own code. */
+  /** The diagnostic, if the failure was an error in user code. */
   readonly slip: CodeSlip | undefined;
 
   constructor(node: NodeId, reason: string, slip?: CodeSlip) {
@@ -19,56 +25,56 @@ export class NodeFailure extends Error {
   }
 }
 
-/** What a program threw, as its node's failure. */
+/** Wraps whatever a node's program threw in a `NodeFailure`, keeping the diagnostic of an error in user code. */
 export function failureOf(node: NodeId, thrown: unknown): NodeFailure {
   if (!(thrown instanceof Error)) return new NodeFailure(node, String(thrown));
   return new NodeFailure(node, thrown.message, (thrown as { slip?: CodeSlip }).slip);
 }
 
 /**
- * A node's process is gone, or gave no answer in time, for a reason that no run
- * decides. What it was asked for hasn't happened. The message goes on where
- * "S1 stopped:" leaves off.
+ * Thrown when a node's process has died or timed out for a reason outside the run, such as the browser ending its worker. The
+ * requested step hasn't happened. The message is worded to follow "S1 stopped:".
  */
 export class ProcessLost extends NodeFailure {
   override readonly name = 'ProcessLost';
 }
 
 /**
- * Runs nodes. At most one call per node is under way at a time. Promises are
- * rejected (and synchronous calls throw) with NodeFailure only.
+ * Runs the node processes of a simulation. At most one call per node may be in progress at a time. Methods throw, or reject, only
+ * with `NodeFailure`.
  */
 export interface NodeHost {
-  /** Starts a process from its disk; gives its memory. */
+  /** Starts a process from its disk, and returns its memory. */
   start(start: NodeStart): RaftNode | Promise<RaftNode>;
-  /** Starts a process that goes on from a saved memory. */
+  /** Starts a process from saved memory, such as that in a checkpoint. */
   adopt(memory: RaftNode): RaftNode | Promise<RaftNode>;
   step(id: NodeId, input: NodeInput): Outcome | Promise<Outcome>;
   /**
-   * Several steps in one go: the first, and each further one as long as the node
-   * itself lets nothing come between (see `letsPass`). Gives one outcome for each
-   * that was done. If a step throws, the ones before it are given, and the next
-   * call fails.
+   * Runs a batch of steps on one node, and returns an outcome for each step done. The first always runs; the host may run further
+   * ones while `canBatchNextStep` allows it. If a later step throws, the earlier outcomes are returned and the next call fails.
    */
   steps(id: NodeId, inputs: readonly NodeInput[]): readonly Outcome[] | Promise<readonly Outcome[]>;
   /**
-   * The node's memory after one more of the steps whose outcomes were given: the
-   * node itself or an equal mirror, the same object for the whole life of a
-   * process. To be asked for once for every outcome, in order. A host whose
-   * memory is the node itself shows the newest.
+   * Returns the node's memory after the next step whose outcome was returned. Call it exactly once per outcome, in order.
+   *
+   * The result is the node itself or a mirror of it, and stays the same object for the life of the process. A host that returns
+   * the node itself always shows the latest state.
    */
   memory(id: NodeId): RaftNode;
-  /** A process that was lost while nothing was asked of it, oldest first; null: none. Stopping or adopting it clears that. */
+  /**
+   * Returns the first process that died while no call to it was in progress, or null. Calling `stop` or `adopt` for that node
+   * clears it.
+   */
   idleLoss(): ProcessLost | null;
-  /** Kills the process at once; its memory is gone. Unknown or dead nodes are no error. */
+  /** Kills a node's process at once and discards its memory. Does nothing if the node is unknown or already stopped. */
   stop(id: NodeId): void;
-  /** Kills every process and frees what the host holds. */
+  /** Kills all processes and releases the host's resources. */
   dispose(): void;
 }
 
 /**
- * May `next` follow a step with this outcome at once? Not when the step wrote to
- * the disk (that the write is done comes first) or wants to be woken before.
+ * Returns true if a node may handle the input `next` straight after a step with this outcome. It may not if the step wrote to
+ * disk or set a timer that is due by then, because the write's completion or the timer may have to come first.
  */
 export function letsPass(outcome: Outcome, next: NodeInput): boolean {
   const { persist, deadline } = outcome;

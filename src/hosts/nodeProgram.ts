@@ -1,4 +1,7 @@
-/** What a node's process runs. A host knows no more of Raft than this. */
+/**
+ * Defines `NodeProgram`, the code that a node's process runs, and chooses between the built-in Raft and user code. Hosts depend
+ * on Raft only through this interface.
+ */
 import { rulesWith } from '../bugs/registry.ts';
 import type { NodeInput, Outcome } from '../raft/contract.ts';
 import { createNode, step, type NodeStart } from '../raft/node.ts';
@@ -6,15 +9,15 @@ import type { Rules } from '../raft/rules.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { ClusterCode, ClusterSetup } from '../trace/run.ts';
 
-/** It keeps nothing outside the node, and gives the same outcome each time. */
+/** The Raft implementation that a node runs. It must be deterministic and keep all its state in the node's memory. */
 export interface NodeProgram {
-  /** The memory of a process that starts from its disk. */
+  /** Returns the initial memory of a process that starts from its disk. */
   create(start: NodeStart): RaftNode;
-  /** Changes the memory in place. */
+  /** Handles one input, changing `node` in place, and returns the messages, disk writes and other effects. */
   step(node: RaftNode, input: NodeInput): Outcome;
 }
 
-/** Our own core, deciding by these rules. */
+/** The built-in Raft as a `NodeProgram`. It decides by the given rules, which may include known bugs. */
 export class CoreProgram implements NodeProgram {
   readonly #rules: Rules;
 
@@ -31,18 +34,24 @@ export class CoreProgram implements NodeProgram {
   }
 }
 
-/** The part of a cluster that says what its nodes run. */
+/** The fields of a cluster's setup that determine which program its nodes run: known bugs and user code. */
 export type ProgramChoice = Pick<ClusterSetup, 'bugs' | 'code'>;
 
 type CodeRunner = (code: ClusterCode, rules: Rules) => NodeProgram;
 let codeRunner: CodeRunner | null = null;
 
-/** Lets this thread run people's code. The page's own threads never call it: only those of the sandbox, and the command line. */
+/**
+ * Enables user code on the current thread, by registering the function that loads it. Only the sandbox's threads and the command
+ * line call this; the page's own threads never do.
+ */
 export function allowCode(runner: CodeRunner): void {
   codeRunner = runner;
 }
 
-/** What this cluster's nodes run, on this thread and in workers alike. */
+/**
+ * Returns the program for a cluster's nodes: its user code if it has any, otherwise the built-in Raft with its bugs.
+ * @throws Error if the cluster has user code and this thread hasn't called `allowUserCode`
+ */
 export function programOf({ bugs, code }: ProgramChoice): NodeProgram {
   const rules = rulesWith(bugs);
   if (code === undefined) return new CoreProgram(rules);

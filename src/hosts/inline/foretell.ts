@@ -1,4 +1,4 @@
-/** What an event would do, found out by letting it happen on a copy. */
+/** Answers "what would happen if…?" by running a hypothetical event on a copy of the simulation. */
 import { present } from '../../base/assert.ts';
 import { rulesWith } from '../../bugs/registry.ts';
 import { foresee, type RuleCall } from '../../raft/foresee.ts';
@@ -13,21 +13,21 @@ import type { VirtualMs } from '../../trace/names.ts';
 import { failureOf } from '../host.ts';
 import { programOf } from '../nodeProgram.ts';
 
+/** The result of running a hypothetical event on a copy of the simulation. */
 export interface Foretold {
-  /** As the trace would have it if it happened now. */
+  /** The event as it would appear in the trace. */
   readonly event: TraceEvent;
-  /** The rules that the node would ask, in order. */
+  /** The rules that the node would evaluate, in order. Empty if the node runs user code. */
   readonly asked: readonly RuleCall[];
-  /** The cluster after it. */
+  /** The copy of the simulation, after the event. */
   readonly copy: Simulation;
 }
 
 /**
- * What `what` would do at `at`. `simulation` stays as it is. `rules`: those of
- * the cluster, bugs included, unless something else is asked. A node with code of its own
- * runs that, unless `byCore`.
+ * Runs the hypothetical event `input` at virtual time `at` on a copy of `simulation`, which itself stays unchanged. `rules`
+ * defaults to the cluster's rules, including its bugs. A node with user code runs that code, unless `useBuiltIn` is set.
  *
- * @throws RangeError with a sentence when it can't happen there
+ * @throws RangeError with a readable message if the event is impossible at that point
  */
 export function foretell(
   simulation: Simulation,
@@ -43,10 +43,10 @@ export function foretell(
   return { event: present(events[0], 'the event'), asked, copy };
 }
 
-/** Carries the work out, if it is for somebody's own code. */
+/** Runs the work and returns true if it is for a node with user code. Otherwise does nothing and returns false. */
 function runsCode(copy: Simulation, work: NodeWork): boolean {
   if (work.op !== 'start' && work.op !== 'step') return false;
-  // Nobody else holds the copy's nodes.
+  // Changing the node is safe, because nothing else refers to the copy's nodes.
   const node = copy.observed.find(({ id }) => id === work.id)?.node as RaftNode;
   if ((work.op === 'start' ? work.start.code : (work.input.code ?? node.code)) === undefined) return false;
   const program = programOf(copy.setup.cluster);
@@ -62,7 +62,7 @@ function runsCode(copy: Simulation, work: NodeWork): boolean {
 
 function carryOut(copy: Simulation, work: NodeWork, rules: Rules): readonly RuleCall[] {
   if (work.op === 'step') {
-    // Nobody else holds the copy's nodes, and `foresee` changes a clone only.
+    // Nothing else refers to the copy's nodes, and the dry run changes only a clone.
     const node = present(copy.observed.find(({ id }) => id === work.id)?.node, `process ${work.id}`) as Readonly<RaftNode>;
     const { outcome, error, asked, after } = foresee(node, work.input, rules);
     if (outcome === null) copy.fail(error ?? 'it throws');

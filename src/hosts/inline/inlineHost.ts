@@ -1,4 +1,5 @@
-// All nodes on this thread, and a simulation run on them: for headless runs, for seeking, for hunting.
+// Runs a simulation synchronously, with all nodes on the current thread. Used for runs without a page, for replaying to an
+// earlier moment, and for fuzzing.
 
 import { missing } from '../../base/assert.ts';
 import { cloneNode } from '../../raft/clone.ts';
@@ -15,9 +16,7 @@ import type { RunSetup } from '../../trace/run.ts';
 import { failureOf, NodeFailure, type NodeHost } from '../host.ts';
 import { CoreProgram, type NodeProgram, type ProgramChoice, programOf } from '../nodeProgram.ts';
 
-// All nodes on this thread: for headless runs, for seeking, for hunting.
-
-/** A host whose every call returns at once. The memory it gives is the node itself. */
+/** A `NodeHost` that runs all nodes synchronously on the current thread. `memory` returns the node itself, not a mirror. */
 export class InlineHost implements NodeHost {
   readonly #nodes = new Map<NodeId, RaftNode>();
   readonly #program: NodeProgram;
@@ -26,7 +25,7 @@ export class InlineHost implements NodeHost {
     this.#program = program;
   }
 
-  /** A host whose nodes run this cluster's program. */
+  /** Creates a host whose nodes run the cluster's program. */
   static of(cluster: ProgramChoice): InlineHost {
     return new InlineHost(programOf(cluster));
   }
@@ -55,7 +54,7 @@ export class InlineHost implements NodeHost {
     }
   }
 
-  /** One at a time is as fast here, and the memory is that after each. */
+  /** Runs only the first input. Batching gains nothing on one thread, and this way `memory` shows the state after each step. */
   steps(id: NodeId, inputs: readonly NodeInput[]): readonly Outcome[] {
     return inputs.slice(0, 1).map((input) => this.step(id, input));
   }
@@ -64,7 +63,7 @@ export class InlineHost implements NodeHost {
     return this.#nodes.get(id) ?? missing(`process ${id}`);
   }
 
-  /** This thread doesn't go without this host. */
+  /** Always null, because a node on this thread can't die separately from its host. */
   idleLoss(): null {
     return null;
   }
@@ -83,15 +82,18 @@ export class InlineHost implements NodeHost {
   }
 }
 
-// Runs a simulation on this thread.
+// Functions that advance a simulation on an `InlineHost`.
 
-/** A run on this thread: what drives it asks both. */
+/** A simulation together with the `InlineHost` that runs its nodes. */
 export interface InlineRun {
   readonly simulation: Simulation;
   readonly host: InlineHost;
 }
 
-/** A run from its beginning, its processes started; they go by the rules of its cluster unless told otherwise. */
+/**
+ * Creates a simulation and starts its nodes on the current thread. If `rules` is given, the nodes run the built-in Raft with
+ * those rules instead of the cluster's program.
+ */
 export function beginInline(setup: RunSetup, commands: readonly RecordedCommand[] = [], rules?: Rules): InlineRun {
   const simulation = Simulation.create(setup, commands);
   const host = rules === undefined ? InlineHost.of(setup.cluster) : new InlineHost(new CoreProgram(rules));
@@ -99,7 +101,7 @@ export function beginInline(setup: RunSetup, commands: readonly RecordedCommand[
   return { simulation, host };
 }
 
-/** A simulation that goes on from `checkpoint` with its nodes on `host`. */
+/** Restores a simulation from `checkpoint` and hands its running nodes to `host`. */
 export function restoreInline(checkpoint: SimulationState, host: InlineHost, commands?: readonly RecordedCommand[]): Simulation {
   const simulation = Simulation.restore(checkpoint, commands);
   for (const { id, node } of checkpoint.slots) {
@@ -108,7 +110,7 @@ export function restoreInline(checkpoint: SimulationState, host: InlineHost, com
   return simulation;
 }
 
-/** Carries out one event that is due by `until`; false when there is none. */
+/** Runs the next event if it is due by virtual time `until`. Returns false if none is due. */
 export function runOne(simulation: Simulation, host: InlineHost, until: VirtualMs): boolean {
   const work = simulation.next(until);
   if (work === null) return false;
@@ -135,19 +137,22 @@ export function runOne(simulation: Simulation, host: InlineHost, until: VirtualM
   return true;
 }
 
-/** Carries out every event up to and including virtual time `until`; gives their number. */
+/** Runs all events up to and including virtual time `until`, and returns how many there were. */
 export function runUntil(simulation: Simulation, host: InlineHost, until: VirtualMs): number {
   let events = 0;
   while (runOne(simulation, host, until)) events += 1;
   return events;
 }
 
-/** Carries out events until there have been `count`, or none is left. */
+/** Runs events until the simulation's total event count reaches `count`, or no event is left. */
 export function runEvents(simulation: Simulation, host: InlineHost, count: EventId): void {
   while (simulation.eventCount < count && runOne(simulation, host, Infinity));
 }
 
-/** Records `command` and carries it out. @throws RangeError with a sentence when it can't be */
+/**
+ * Records `command` in the run and executes it at the current virtual time.
+ * @throws RangeError with a readable message if the command is impossible in the current state
+ */
 export function commandNow(simulation: Simulation, host: InlineHost, command: RunCommand): void {
   simulation.command(command);
   runOne(simulation, host, simulation.now);

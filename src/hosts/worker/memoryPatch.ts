@@ -1,7 +1,13 @@
 /**
- * What changed in a node's memory by one step, small enough to post with every
- * outcome. Log and snapshot are not in it: they change only through the writes
- * that the outcome hands to the disk, so the mirror takes them from there.
+ * Computes and applies diffs of a node's memory, so that the thread running the simulation can keep a mirror of a node that lives
+ * in a worker.
+ *
+ * After each step the worker calls `computePatch`, which compares the node with a baseline from the previous step, and posts the
+ * patch with the step's outcome. The other thread calls `applyPatch` on its mirror. For example, a follower that only resets its
+ * election timer sends little more than the new `electionDeadline`.
+ *
+ * With the built-in Raft, patches omit the log and the snapshot. Those change only through the disk writes in the outcome, so the
+ * mirror replays the writes. User code gives no such guarantee, so its patches include log changes.
  */
 import { clonePrng, type Prng } from '../../base/prng.ts';
 import { compactLog, entryAt, putEntry, truncateFrom } from '../../raft/log.ts';
@@ -10,7 +16,7 @@ import type { IncomingSnapshot, Progress, RaftNode, Session } from '../../raft/s
 import type { Outcome } from '../../raft/contract.ts';
 import type { ClientId, DictCommand, DictValue, Entry, Log, NodeId, Snapshot } from '../../raft/types.ts';
 
-/** What never changes, or travels in a way of its own. */
+/** The fields of a node that never change, or that need special handling in a patch. */
 type Apart =
   | 'id'
   | 'bootConfig'
@@ -29,7 +35,10 @@ type Apart =
 
 type Scalars = Omit<RaftNode, Apart>;
 
-/** All of them: a new field of a node that stands neither here nor above doesn't compile. */
+/**
+ * The fields compared with `===` and sent whole. A new field of `RaftNode` fails to compile until it is listed here or in
+ * `NonScalarField`.
+ */
 const scalars: Readonly<Record<keyof Scalars, true>> = {
   currentTerm: true,
   votedFor: true,
@@ -60,38 +69,47 @@ const scalars: Readonly<Record<keyof Scalars, true>> = {
 };
 const SCALARS = Object.keys(scalars) as (keyof Scalars)[];
 
-/** Only what changed is there. */
+/** The changes that one step made to a node's memory. Unchanged fields are absent. */
 export interface MemoryPatch {
   scalars?: Partial<Scalars>;
   votes?: Record<NodeId, boolean>;
-  /** Members whose progress changed. */
+  /** The replication progress of each peer for which it changed. */
   progress?: Record<NodeId, Progress>;
-  /** Members that were heard, and nothing else: heardAt and ackedRound. */
+  /** The peers for which only `heardAt` and `ackedRound` changed, with the new values. */
   heard?: Record<NodeId, readonly [heardAt: number, ackedRound: number]>;
-  /** The progress of everybody else is gone. */
+  /** Clear all progress before applying `progress`. */
   progressReset?: true;
   proposals?: RaftNode['proposals'];
   reads?: RaftNode['reads'];
   roundsBegan?: RaftNode['roundsBegan'];
   writes?: RaftNode['writes'];
   prng?: Prng;
-  /** `data` is only what comes after the first `kept` characters. */
+  /** The snapshot being received. `now.data` holds only the text after the first `kept` characters, which the mirror already has. */
   incoming?: { readonly kept: number; readonly now: IncomingSnapshot | null };
-  /** Dict and sessions are those of the snapshot that this step wrote, before `dict` and `clients`. */
+  /** Reload the dictionary and sessions from the snapshot that this step wrote, before applying `dict` and `clients`. */
   restored?: true;
-  /** Keys that were written; null: the key is gone. */
+  /** The keys that were written, with their new values; null for a deleted key. */
   dict?: [key: string, value: DictValue | null][];
-  /** All keys in order, where one step applied several entries and a deletion among them: a key may have come back at the end. */
+  /**
+   * All keys in order. Sent if one step applied several entries including a delete, since a key that is deleted and set again
+   * moves to the end.
+   */
   order?: string[];
-  /** Sessions that were used, opened or have expired. */
+  /** The client sessions that were used, opened or expired. */
   clients?: [client: ClientId, session: Session][];
-  /** Somebody's own code may change its log without a write: these entries come after the first `kept` of the log before. */
+  /**
+   * Only for user code, which may change its log without a disk write. The new log is the first `kept` old entries followed by
+   * `entries`.
+   */
   log?: Log & { readonly kept: number; readonly snapshot?: Snapshot | null };
-  /** And it may apply anything: dict and sessions, whole. */
+  /** Only for user code, which may apply entries in any way: the complete dictionary and sessions. */
   machine?: [[string, DictValue][], [ClientId, Session][]];
 }
 
-/** What a node looked like after the last patch; the log and dict are left out. */
+/**
+ * A node's memory as of the last patch, against which the next patch is computed. Queues are stored only as fingerprints, and the
+ * dictionary isn't copied.
+ */
 export interface PatchedMemory {
   readonly scalars: Scalars;
   votes: Record<NodeId, boolean>;
@@ -102,14 +120,14 @@ export interface PatchedMemory {
   writes: string;
   prng: Prng;
   incoming: IncomingSnapshot | null;
-  /** The node's own maps, which an installed snapshot replaces. */
+  /** The node's own map, not a copy. Installing a snapshot replaces the map, which is detected by identity. */
   dict: RaftNode['dict'];
-  /** Only with somebody's own code. */
+  /** A copy of the log's entries for a node with user code; empty otherwise. */
   entries: Entry[];
   snapshot: Snapshot | null | undefined;
 }
 
-/** A shadow of `node` as it is. */
+/** Returns a baseline of the node's current memory, for `computePatch`. */
 export function shadowOf(node: RaftNode): PatchedMemory {
   const scalars = Object.fromEntries(SCALARS.map((field) => [field, node[field]]));
   return {
@@ -129,8 +147,8 @@ export function shadowOf(node: RaftNode): PatchedMemory {
 }
 
 /**
- * What changed in `node` since `shadow`, which is brought up to date. Nothing of
- * it is the node's own: further steps may be done before it is posted.
+ * Returns the changes to `node` since `baseline`, and updates `baseline`. The patch shares no mutable data with the node, so the
+ * node may take further steps before the patch is posted.
  */
 export function takePatch(node: RaftNode, shadow: PatchedMemory): MemoryPatch {
   const patch: MemoryPatch = {};
@@ -139,7 +157,7 @@ export function takePatch(node: RaftNode, shadow: PatchedMemory): MemoryPatch {
   takeScalars(node, shadow, patch);
   if (node.own !== undefined) takeOwn(node, shadow, patch, node.own.changes !== changes);
   else if (node.dict !== shadow.dict || node.log.snapshotIndex > appliedBefore) {
-    // Installed, or taken in the step that applied its last entries: those aren't in the log any more.
+    // A snapshot was installed, or was taken in the same step that applied its last entries, so those entries aren't in the log.
     shadow.dict = node.dict;
     patch.restored = true;
   }
@@ -177,7 +195,7 @@ export function takePatch(node: RaftNode, shadow: PatchedMemory): MemoryPatch {
   return patch;
 }
 
-/** Brings a mirror up to date with a step's outcome and patch. */
+/** Updates the mirror of a node's memory with the outcome and the patch of one step. */
 export function applyPatch(mirror: RaftNode, outcome: Outcome, patch: MemoryPatch): void {
   if (patch.scalars !== undefined) Object.assign(mirror, patch.scalars);
   if (patch.log !== undefined) {
@@ -220,7 +238,7 @@ export function applyPatch(mirror: RaftNode, outcome: Outcome, patch: MemoryPatc
   for (const [client, session] of patch.clients ?? []) mirror.sessions.set(client, session);
 }
 
-/** A dict's order is in its snapshots, so the mirror's has to be the node's. */
+/** Gives the mirror's dictionary the node's key order. The order matters because it is part of snapshot data. */
 function reorder(mirror: RaftNode, order: readonly string[]): void {
   const { dict } = mirror;
   mirror.dict = new Map();
@@ -230,7 +248,7 @@ function reorder(mirror: RaftNode, order: readonly string[]): void {
   }
 }
 
-/** A snapshot of some size comes in many chunks: only what is new of its text travels. */
+/** Adds the incoming snapshot to the patch. A large snapshot arrives in many chunks, so only the new text is sent. */
 function takeIncoming(node: RaftNode, shadow: PatchedMemory, patch: MemoryPatch): void {
   const { incoming } = node;
   if (incoming === shadow.incoming) return;
@@ -281,7 +299,7 @@ function takeApplied(node: RaftNode, appliedBefore: number, patch: MemoryPatch):
   }
   patch.dict = [...touched];
   if (deletes && node.lastApplied > appliedBefore + 1) patch.order = [...node.dict.keys()];
-  // Whoever comes may push out somebody else.
+  // With a session limit, a new session may expire another one, so send them all.
   if (clients.size > 0) patch.clients = node.options.maxSessions === null ? [...clients] : [...node.sessions];
 }
 
@@ -316,7 +334,7 @@ function takeProgress(node: RaftNode, shadow: PatchedMemory, patch: MemoryPatch)
   }
 }
 
-/** Apart from when it was heard. */
+/** Compares two progress records, ignoring `heardAt` and `ackedRound`. */
 function sameProgress(a: Progress, b: Progress): boolean {
   return (
     a.nextIndex === b.nextIndex &&
@@ -341,7 +359,10 @@ function cloneProgress(progress: Record<NodeId, Progress>): Record<NodeId, Progr
   return Object.fromEntries(Object.entries(progress).map(([peer, known]) => [peer, { ...known, inflight: known.inflight.slice() }]));
 }
 
-/** These lists change only at their ends (or are emptied), so length, first and last tell whether they did. */
+/**
+ * Returns a fingerprint of a queue. These lists change only at their ends or are emptied, so length, first and last item reveal
+ * any change.
+ */
 function edges<T>(list: readonly T[], key: (item: T) => number): string {
   const first = list[0];
   const last = list.at(-1);

@@ -1,4 +1,7 @@
-/** A node process without its thread: requests in, answers out. The worker around it is nodeWorker.ts. */
+/**
+ * Handles the requests sent to one node's worker: start, adopt saved memory, or run steps. Contains no threading code, so tests
+ * can call it directly; nodeWorker.ts connects it to a message port.
+ */
 import type { NodeInput } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import { KnownEntries } from '../../trace/knownEntries.ts';
@@ -14,7 +17,10 @@ interface Running {
   readonly shadow: PatchedMemory;
 }
 
-/** Answers requests one by one. Once something has thrown, every request is answered with that error. */
+/**
+ * Creates the request handler of one node process. Once the node's program has thrown, every step request gets that error as its
+ * response.
+ */
 export function createNodeProcess(): (request: ToNode) => FromNode {
   let running: Running | null = null;
   const known = new KnownEntries();
@@ -44,7 +50,10 @@ export function createNodeProcess(): (request: ToNode) => FromNode {
   };
 }
 
-/** Does the first step, and more as long as nothing comes between. */
+/**
+ * Runs the first input, and further ones while `canBatchNextStep` allows it. Passes an exception to `fail` and returns the steps
+ * done before it.
+ */
 function stepOn(running: Running, inputs: readonly NodeInput[], fail: (thrown: unknown) => void): Stepped[] {
   const { node, bugs, shadow } = running;
   const done: Stepped[] = [];

@@ -1,8 +1,11 @@
-/** The thread of one node: takes its port, then answers what comes over it. */
+/**
+ * Entry point of the Web Worker that runs one node. The first message hands over a `MessagePort`; the worker then answers each
+ * request that arrives on that port.
+ */
 import { createNodeProcess } from './nodeProcess.ts';
 import type { PortHandover, ToNode } from './protocol.ts';
 
-// What nobody caught is told to whoever started this worker, promises included.
+// Report unhandled rejections as errors, so that they reach the `onerror` handler of the thread that started this worker.
 self.addEventListener('unhandledrejection', (event) => {
   event.preventDefault();
   reportError(event.reason);

@@ -1,24 +1,30 @@
 /**
- * Tells stuck code from a slow machine. A clock can't: the watching thread needs almost no processor time, so its timer is punctual while
- * a healthy worker waits for a core, or runs ten times slower than usual. So a silent worker gets a probe beside it: a fresh worker that
- * loads the same script, does a fixed piece of work, and answers over a port. That takes more processor time than any healthy step, and
- * whatever slows the silent worker slows the probe too. Only a worker that is still silent after its probe counts as stuck.
+ * Distinguishes a worker that is stuck in an endless loop from one that is merely slow because the machine is busy.
+ *
+ * A timeout alone can't do that. The watching thread needs almost no CPU, so its timer stays punctual even while a healthy worker
+ * waits for a core or runs ten times slower than usual. An unresponsive worker therefore gets a probe: a fresh worker that loads
+ * the same script, does a fixed amount of work and replies over a port. The probe needs more CPU time than any healthy step, and
+ * whatever slows the worker slows the probe too. A worker counts as stuck only if it still hasn't answered when its probe has
+ * finished.
  */
 import type { PortHandover } from './protocol.ts';
 
-/** About a fifth of a second on a laptop. */
+/** The size of the probe's workload: about 200 ms on a laptop. */
 const ROUNDS = 100_000_000;
-/** A probe that takes longer has died, and counts as finished. */
+/** A probe that takes longer than this is assumed to have died, and counts as finished. */
 const PROBE_LIMIT_MS = 60_000;
 
-/** What a probe does. It sends the result, so no compiler can leave the loop out. */
+/** Runs the fixed CPU workload of a probe worker. Send the result back, so that the JIT compiler can't remove the loop. */
 export function probeWork(): number {
   let hash = 0;
   for (let round = 0; round < ROUNDS; round += 1) hash = Math.imul(hash ^ round, 0x01000193);
   return hash;
 }
 
-/** For the engine's watch over its nodes. The first question about a call starts a probe, and the answer is true until that has finished. */
+/**
+ * Returns a `mayBeSlow` callback for `WorkerHost`. The first time it is asked about an overdue call, it starts a probe worker. It
+ * returns true ("keep waiting") until that probe has finished.
+ */
 export function untilProbed(start: (name: string) => Worker): (call: object) => boolean {
   const isRunning = new WeakMap<object, boolean>();
   return (call) => {
@@ -33,7 +39,7 @@ export function untilProbed(start: (name: string) => Worker): (call: object) => 
 function runProbe(worker: Worker, finished: () => void): void {
   const { port1, port2: port } = new MessageChannel();
   const end = (event?: Event): void => {
-    // A probe's error must not go on to the engine's worker.
+    // Keep an error in the probe from propagating to the engine's worker.
     event?.preventDefault();
     clearTimeout(limit);
     port1.close();

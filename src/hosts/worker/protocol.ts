@@ -1,4 +1,4 @@
-/** What travels between the network worker and a node worker, over that node's own port. */
+/** Defines and encodes the messages between `WorkerHost` and a node's worker. Each node has its own `MessagePort`. */
 import type { NodeStart } from '../../raft/node.ts';
 import type { NodeInput, Outcome } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
@@ -6,30 +6,29 @@ import type { KnownEntries, ToldMessage, ToldWrite } from '../../trace/knownEntr
 import type { MemoryPatch } from './memoryPatch.ts';
 import type { CodeSlip } from '../../trace/code.ts';
 
-/** The first thing a node worker gets, by its global scope: the port for everything else. */
+/** The first message to a node's worker, posted to the worker itself. It hands over the port used for all later messages. */
 export interface PortHandover {
   readonly port: MessagePort;
 }
 
 /**
- * Starting and adopting go by structured cloning. Steps, of which there are
- * thousands a second, go as JSON text: it costs half as much for objects this
- * small, and they hold nothing that JSON can't say.
+ * A request from the host to a node's worker. `start` and `adopt` are sent by structured cloning. Steps, of which there are
+ * thousands per second, are sent as JSON text, which costs half as much for such small objects and can represent all their data.
  */
 export type ToNode =
   | { readonly op: 'start'; readonly start: NodeStart; readonly bugs: readonly string[] }
   | { readonly op: 'adopt'; readonly memory: RaftNode; readonly bugs: readonly string[] }
-  /** A list of NodeInputs as JSON. */
+  /** A batch of `NodeInput`s, encoded by `encodeInputs`. */
   | string;
 
-/** One answer for each ToNode, in order. After `failed` the node answers nothing any more. */
+/** A worker's response to a `NodeWorkerRequest`. There is one per request, in order. After `failed`, the node runs no more steps. */
 export type FromNode =
   | { readonly is: 'up'; readonly memory: RaftNode }
   | { readonly is: 'failed'; readonly error: string; readonly slip?: CodeSlip }
-  /** A list of Stepped as JSON, one for each input that was handled. */
+  /** One `NodeStepResult` per input that was handled, encoded by `encodeStepResults`. */
   | string;
 
-/** What a step gave. */
+/** The result of one step in a worker: its outcome, and the changes to the node's memory. */
 export interface Stepped {
   readonly outcome: Outcome;
   readonly patch: MemoryPatch;
@@ -38,7 +37,7 @@ export interface Stepped {
 type MessageInput = Extract<NodeInput, { kind: 'message' }>;
 type ToldInput = Exclude<NodeInput, MessageInput> | (Omit<MessageInput, 'message'> & { readonly message: ToldMessage });
 
-/** Its lists of entries as the port's other end knows them. */
+/** A `NodeStepResult` as it is sent: log entries that the receiver already has are replaced with index ranges. */
 interface ToldStepped {
   readonly outcome: Omit<Outcome, 'sendNow' | 'persist' | 'sendAfterPersist'> & {
     readonly sendNow: readonly ToldMessage[];
@@ -48,7 +47,10 @@ interface ToldStepped {
   readonly patch: MemoryPatch;
 }
 
-/** `known`: what went over this port before. */
+/**
+ * Encodes a batch of inputs as JSON for a node's worker. Log entries that have crossed this port before, as tracked by `known`,
+ * are sent as index ranges.
+ */
 export function encodeInputs(inputs: readonly NodeInput[], known: KnownEntries): string {
   const told = inputs.map((input): ToldInput =>
     input.kind === 'message' ? { ...input, message: known.tellMessage(input.message) } : input,
@@ -56,11 +58,13 @@ export function encodeInputs(inputs: readonly NodeInput[], known: KnownEntries):
   return JSON.stringify(told);
 }
 
+/** Reverses `encodeInputs`. Every batch must be decoded, in order, so that `known` stays the same at both ends of the port. */
 export function decodeInputs(text: string, known: KnownEntries): readonly NodeInput[] {
   const told = JSON.parse(text) as ToldInput[];
   return told.map((input) => (input.kind === 'message' ? { ...input, message: known.hearMessage(input.message) } : input));
 }
 
+/** Encodes the results of a batch of steps as JSON, abbreviating log entries as `encodeInputs` does. */
 export function encodeStepped(stepped: readonly Stepped[], known: KnownEntries): string {
   const told = stepped.map(({ outcome, patch }): ToldStepped => {
     const persist = outcome.persist.map((write) => known.tellWrite(write));
@@ -72,6 +76,7 @@ export function encodeStepped(stepped: readonly Stepped[], known: KnownEntries):
   return JSON.stringify(told);
 }
 
+/** Reverses `encodeStepResults`. Every batch must be decoded, in order, so that `known` stays the same at both ends of the port. */
 export function decodeStepped(text: string, known: KnownEntries): readonly Stepped[] {
   const told = JSON.parse(text) as ToldStepped[];
   return told.map(({ outcome, patch }): Stepped => {
@@ -83,7 +88,7 @@ export function decodeStepped(text: string, known: KnownEntries): readonly Stepp
   });
 }
 
-/** What a snapshot stands for is in nobody's message for long. */
+/** Drops the entries covered by a new snapshot from `known`, since messages will soon stop carrying them. */
 function forgetCompacted(writes: readonly Pick<ToldWrite, 'snapshot'>[], known: KnownEntries): void {
   for (const { snapshot } of writes) if (snapshot !== null) known.forget(snapshot.lastIncludedIndex);
 }

@@ -1,18 +1,22 @@
 /**
- * Telling a dead thread from a machine that had no time. Waiting is counted in
- * beats of the waiting thread's own timer, and a beat counts only when it came
- * in time: a laptop that slept for an hour, a frozen tab or a starved machine
- * gives late beats, and waiting begins anew.
+ * Helps a watchdog distinguish a dead worker from a machine that was suspended or overloaded.
+ *
+ * Timeouts are counted in beats (firings of the waiting thread's own interval timer) instead of in elapsed time. If a laptop
+ * sleeps, a tab is frozen or the CPU is starved, the next beat comes late, and the caller restarts its count instead of declaring
+ * the worker dead.
  */
+
+/** The interval between two beats of a watchdog, in real milliseconds. */
 export const BEAT_MS = 500;
 
-/** A beat that comes later than this after the one before says nothing of others. */
+/** A gap this long between two beats means that the waiting thread was stalled itself, so it proves nothing about the worker. */
 const LATE_MS = 2 * BEAT_MS;
 
+/** Detects whether the beats of a watchdog's timer arrive on time. */
 export class Pulse {
   #last: number | null = null;
 
-  /** One beat, at real time `now` in ms; gives whether it came in time. */
+  /** Records a beat at real time `now`, in ms. Returns true if it came on time; false for a late beat and for the first one. */
   beat(now: number): boolean {
     const before = this.#last;
     this.#last = now;

@@ -1,4 +1,4 @@
-/** Workers that die, without their threads; in threads of their own they die in e2e/workers.spec.ts. */
+/** Tests how `WorkerHost` handles workers that die or stop answering, using fake workers. e2e/workers.spec.ts covers real threads. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { createPrng } from '../../base/prng.ts';
 import { cloneNode } from '../../raft/clone.ts';

@@ -1,8 +1,8 @@
 /**
- * Every node in a Web Worker of its own. The thread that holds this host holds
- * one MessagePort per node; nothing else connects them, so all they know of
- * each other comes over those ports. Kill is `terminate()`. A worker may die
- * without a word, so those that owe an answer are watched (pulse.ts).
+ * Implements `NodeHost` with one Web Worker per node. The host holds one `MessagePort` per node, and workers have no other
+ * connection, so nodes can communicate only through the simulation. Crashing a node terminates its worker.
+ *
+ * A worker can die without notice, so a watchdog times every call that is waiting for a response (see watchdogTimer.ts).
  */
 import { assert, present } from '../../base/assert.ts';
 import type { NodeStart } from '../../raft/node.ts';
@@ -16,37 +16,37 @@ import { applyPatch } from './memoryPatch.ts';
 import { decodeStepped, encodeInputs, type FromNode, type PortHandover, type Stepped, type ToNode } from './protocol.ts';
 import { BEAT_MS, Pulse } from './pulse.ts';
 
-/** A step takes well under a millisecond, and a big snapshot some tens of them. */
+/** The timeout for a response, 4 seconds. A step takes well under a millisecond, and a large snapshot tens of milliseconds. */
 const ANSWER_BEATS = 8;
-/** A worker's code may have to be fetched first. */
+/** The timeout for a worker's first response, 30 seconds, because its script may have to be downloaded. */
 const LOAD_BEATS = 60;
 
 interface Process {
   readonly worker: Worker;
   readonly port: MessagePort;
-  /** What went over the port. */
+  /** The log entries that have already crossed the port. */
   readonly known: KnownEntries;
-  /** The call under way; null: none. */
+  /** The call that is waiting for a response, or null. */
   waiting: { resolve: (answer: FromNode) => void; reject: (failure: NodeFailure) => void } | null;
   mirror: RaftNode | null;
-  /** Steps whose changes the mirror doesn't show yet, oldest first. */
+  /** The steps whose patches haven't been applied to the mirror yet, oldest first. */
   pending: Stepped[];
-  /** It has answered once, so its code is loaded. */
+  /** True once the worker has responded, which shows that its script has loaded. */
   loaded: boolean;
-  /** How many beats it has for the call under way. */
+  /** The timeout of the current call, in watchdog beats. */
   most: number;
-  /** Beats since it was asked. */
+  /** The number of consecutive punctual beats since the current call was sent. */
   quiet: number;
-  /** Why it is gone; null: it isn't, as far as anybody knows. */
+  /** Why the worker is considered dead, or null if it isn't. */
   lost: string | null;
 }
 
-/** Where the nodes' workers come from. */
+/** Configures how a `WorkerHost` creates its workers and how long it waits for them. */
 export interface NodeThreads {
   readonly start: (name: string) => Worker;
-  /** How many beats a step may take. */
+  /** The timeout for a step, in watchdog beats. */
   readonly stepBeats: number;
-  /** Asked at each beat for which a call is overdue, with an object that stands for the call. True: the worker gets another beat. */
+  /** Called on every beat while a call is overdue, with an object that identifies the call. Return true to wait one more beat. */
   readonly mayBeSlow?: (call: object) => boolean;
 }
 
@@ -55,6 +55,7 @@ const usualThreads: NodeThreads = {
   stepBeats: ANSWER_BEATS,
 };
 
+/** A `NodeHost` that runs each node in its own Web Worker and keeps a mirror of each node's memory on this thread. */
 export class WorkerHost implements NodeHost {
   readonly #processes = new Map<NodeId, Process>();
   #bugs: readonly string[];
@@ -63,14 +64,14 @@ export class WorkerHost implements NodeHost {
   readonly #pulse = new Pulse();
   #watch: ReturnType<typeof setInterval> | null = null;
 
-  /** `onIdleLoss` hears when `idleLoss` has something to say. */
+  /** `onIdleLoss` is called when a worker dies with no call in progress; `lostWhileIdle` then returns the details. */
   constructor(bugs: readonly string[] = [], onIdleLoss: () => void = () => undefined, threads = usualThreads) {
     this.#bugs = bugs;
     this.#threads = threads;
     this.#onIdleLoss = onIdleLoss;
   }
 
-  /** This host for another run. Its workers stay, until each adopts a node of that run. */
+  /** Prepares this host for another run with the given bugs. Healthy workers are kept, so that they can adopt the nodes of that run. */
   reusedFor(bugs: readonly string[]): this {
     this.#bugs = bugs;
     for (const [id, { lost }] of this.#processes) if (lost !== null) this.stop(id);
@@ -82,7 +83,7 @@ export class WorkerHost implements NodeHost {
     return this.#up(start.id, { op: 'start', start, bugs: this.#bugs });
   }
 
-  /** A process that is there and idle takes the memory over: no need for a new thread. */
+  /** Reuses the node's worker if it is alive and idle, which avoids starting a new thread. */
   adopt(memory: RaftNode): Promise<RaftNode> {
     const process = this.#processes.get(memory.id);
     if (process !== undefined && (process.waiting !== null || process.lost !== null)) this.stop(memory.id);
@@ -156,7 +157,7 @@ export class WorkerHost implements NodeHost {
       lost: null,
     };
     worker.onerror = (event) => {
-      // It is this node's crash: without this it would go on to the network worker, and from there to the page.
+      // Treat the error as this node's crash. Otherwise it would propagate to the engine's worker, and from there to the page.
       event.preventDefault();
       const text = event.message.replace(/^Uncaught /, '').split('\n', 1)[0] ?? '';
       this.#lose(id, process, text === '' ? 'its worker could not be loaded' : `an error in its worker: ${text}`);
@@ -202,7 +203,7 @@ export class WorkerHost implements NodeHost {
     }
   };
 
-  /** The process is gone, or as good as gone. */
+  /** Marks a worker as dead and terminates it. Rejects the call in progress, or calls `onIdleLoss` if there is none. */
   #lose(id: NodeId, process: Process, reason: string): void {
     if (process.lost !== null || this.#processes.get(id) !== process) return;
     process.lost = reason.length > CRASH_REASON_MAX ? `${reason.slice(0, CRASH_REASON_MAX - 1)}…` : reason;
