@@ -1,14 +1,18 @@
-/** The languages that the page speaks. A new one is a folder that gives a `Language`, and a line here. */
+/**
+ * Lists the page's languages and picks one for the user. To add a language, create a folder that exports a `Language`, and add a
+ * line here.
+ */
 import type { Language } from './catalogue.ts';
 import { english } from './en/english.ts';
 
+/** A loader for each available language, by language tag. */
 export const languages: Readonly<Record<string, () => Promise<Language>>> = {
   en: () => Promise.resolve(english),
-  // Made from English: what it doesn't change stands outside of the room of words.
+  // A pseudo-locale generated from English. Any text that it leaves unchanged is missing from the catalogue.
   'en-XA': async () => (await import('./pseudo/pseudo.ts')).pseudo,
 };
 
-/** The first of the wished languages that there is, such as `fr` for `fr-CA`; else English. */
+/** Returns the first of the preferred languages that is available, or else English. A tag such as `fr-CA` falls back to `fr`. */
 export function languageFor(wishes: readonly string[]): { readonly tag: string; readonly load: () => Promise<Language> } {
   for (const tag of wishes.flatMap((wish) => [wish, wish.split('-')[0] ?? wish])) {
     const load = Object.hasOwn(languages, tag) ? languages[tag] : undefined;

@@ -1,16 +1,26 @@
-/** A sentence as parts: what a part names can be coloured, pointed at and clicked; all else is plain text. */
+/**
+ * Defines rich text, the type of a sentence in which node names, terms and entries can be coloured, hovered over and clicked.
+ *
+ * A sentence is a list of parts. Each part is either a plain string or a string with a reference to something in the run.
+ * Sentences are built with the `say` template tag, and can be nested. The page renders references as interactive elements, while
+ * terminals and tests call `plainText`:
+ *
+ *   say`${node('S1')} leads.`
+ *   // → [{ text: 'S1', names: { node: 'S1' } }, ' leads.']
+ */
 import type { LogIndex, NodeId, Term } from '../raft/types.ts';
 import type { EventId } from '../trace/names.ts';
 
-/** What a part of a sentence names. */
+/** The node, term, log entry, event or message that a part of a sentence refers to. */
 export type Named =
   | { readonly term: Term }
   | { readonly node: NodeId }
-  /** `of`: whose copy is meant; absent: the newest leader’s, or whoever has one. */
+  /** `of` is the node whose copy of the entry is meant. Without it, the newest leader's copy is meant, or else that of any node. */
   | { readonly entry: LogIndex; readonly of?: NodeId }
   | { readonly event: EventId }
   | { readonly message: number };
 
+/** A part of a sentence that refers to something in the run. `text` is displayed, and `names` is the reference. */
 export interface NamedPart {
   readonly text: string;
   readonly names: Named;
@@ -18,13 +28,13 @@ export interface NamedPart {
 
 export type TextPart = string | NamedPart;
 
-/** Parts that stand one after another, with nothing between them. */
+/** A sentence or phrase as a list of parts, which are displayed in order with no separator. */
 export type Text = readonly TextPart[];
 
-/** What may stand in a sentence's gaps. */
+/** A value that can be interpolated into a `say` template. */
 export type Piece = string | number | NamedPart | Text;
 
-/** A sentence from a template: say`${node('S1')} leads ${term(3)}.` */
+/** Template tag that builds rich text, flattening any nested texts: say`${node('S1')} leads ${term(3)}.` */
 export function say(strings: TemplateStringsArray, ...pieces: readonly Piece[]): Text {
   const parts: TextPart[] = [];
   strings.forEach((string, i) => {
@@ -35,7 +45,7 @@ export function say(strings: TemplateStringsArray, ...pieces: readonly Piece[]):
   return parts;
 }
 
-/** Texts one after another, with `between` between those that say something. */
+/** Joins texts with the separator `between`, skipping empty texts. */
 export function joined(texts: readonly Text[], between = ' '): Text {
   const parts: TextPart[] = [];
   for (const text of texts) {
@@ -46,23 +56,23 @@ export function joined(texts: readonly Text[], between = ' '): Text {
   return parts;
 }
 
-/** A sentence for each kind of a union: one that is missing doesn't compile. */
+/** A table with one sentence builder for each `kind` of a discriminated union. A missing kind is a compile error. */
 export type Sentences<Of extends { readonly kind: string }> = {
   readonly [K in Of['kind']]: (of: Extract<Of, { readonly kind: K }>) => Text;
 };
 
-/** The sentence that `sentences` has for `of`. */
+/** Builds the sentence for `of`, using the table's entry for its `kind`. */
 export function told<Of extends { readonly kind: string }>(sentences: Sentences<Of>, of: Of): Text {
   const sentence = sentences[of.kind as Of['kind']] as (of: Of) => Text;
   return sentence(of);
 }
 
-/** What a text reads as: for a screen reader, a title, a terminal, a test. */
+/** Converts rich text to a plain string, for screen readers, titles, terminals and tests. */
 export function plain(text: Text): string {
   return text.map((part) => (typeof part === 'string' ? part : part.text)).join('');
 }
 
-/** Neighbouring strings become one part, so that equal sentences are equal texts. */
+/** Appends a value to `parts`. Adjacent strings are merged, so that equal sentences are deeply equal. */
 function add(parts: TextPart[], piece: Piece): void {
   if (typeof piece === 'object' && 'names' in piece) parts.push(piece);
   else if (typeof piece === 'object') for (const part of piece) add(parts, part);

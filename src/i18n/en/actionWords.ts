@@ -1,10 +1,10 @@
-// The names of what can be done, in menus, the palette and the help.
+// Defines the names of the user's actions, as shown in menus, the command palette and the help.
 
 import type { NodeId } from '../../raft/types.ts';
 import type { MemberObstacle } from '../../session/contract/refused.ts';
 import type { MemberAction } from '../../session/facts/members/memberFacts.ts';
 
-// All that the page can be told to do: what the palette and the help call it, and why it isn't done.
+// The name of every action, and the messages shown when an action can't be performed.
 
 export const actions = {
   groups: {
@@ -13,7 +13,7 @@ export const actions = {
     network: 'Network and clients',
     page: 'Page',
   },
-  /** By action, without a full stop. The palette prints what follows a colon in grey. */
+  /** Action names by action id, without a full stop. The command palette shows the text after a colon in grey. */
   names: {
     toggle: 'Play or pause',
     stepForward: 'Step forward',
@@ -83,7 +83,7 @@ export const actions = {
     themeDark: 'Theme: dark',
   },
   sentence: (name: string) => `${name}.`,
-  /** What a node has to be selected for. */
+  /** Endings for the `selectFirst` message, which says why a node has to be selected. */
   purposes: {
     follow: 'follow its events',
     member: 'do that',
@@ -94,7 +94,7 @@ export const actions = {
   noSuchNode: (number: string) => `This cluster has no node ${number}.`,
 };
 
-// What can be done to a node's membership, leadership and snapshot, and why not now.
+// Labels of the actions on a node's membership, leadership and snapshot, and the reasons why one is unavailable.
 
 export const memberActions = {
   labels: {
@@ -109,7 +109,7 @@ export const memberActions = {
   handOver: 'Hand over',
   handOverTitle: 'Leadership transfer (T3.10)',
   handOverFrom: (id: NodeId) => `Hand over from ${id}`,
-  /** `behind`: how many entries it lacks. */
+  /** `behind` is the number of entries that the target node lacks. */
   handOverTo: (id: NodeId, behind: number) => `To ${id}${behind > 0 ? `, ${behind} behind` : ''}`,
   membership: 'Membership',
   membershipOf: (id: NodeId) => `Membership and snapshot of ${id}`,

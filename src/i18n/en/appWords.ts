@@ -1,4 +1,4 @@
-// What the page says of itself: its bars and parts, the engine, long work, forms and files.
+// Defines the messages of the application shell: top bar, menus, panel names, engine failures, progress, form validation and file handling.
 
 import { grouped } from '../../base/numberText.ts';
 import type { NodeId } from '../../raft/types.ts';
@@ -11,7 +11,7 @@ import { plain } from '../text.ts';
 import { agree, capital, inWords, nodes, placeText } from './nouns.ts';
 import { failed } from './refusals.ts';
 
-// The page around its features: bars, layouts, panels, and what floats above them.
+// Labels of the top bar, layouts, panels and overlays.
 
 const name = 'Raft Playground';
 
@@ -21,9 +21,9 @@ export const app = {
   starting: 'Starting the cluster: one worker per node.',
   drop: 'Drop a scenario, a picture of a run, or the logs of a real cluster.',
   why: 'Why',
-  /** The way from a run inside another page to the whole page. */
+  /** The link from an embedded run to the full page. */
   embedded: { open: 'Open in Raft Playground', openTitle: 'Open this moment in Raft Playground, in a new tab' },
-  /** What is on show in place of the run. */
+  /** Placeholder while a view that replaces the run is loading. The titles of those views are in `over`. */
   loading: 'Loading…',
   over: { library: 'Library', course: 'Course', foreign: 'Logs of a cluster', homework: 'Homework', numbers: 'Ask with numbers' },
   facts: {
@@ -31,13 +31,13 @@ export const app = {
     term: 'term',
     leader: 'leader',
     nobody: 'none',
-    /** After the leader’s name. */
+    /** Shown after the leader's name when the leader can't commit. */
     hindered: 'can’t commit',
-    /** `believer`: whose it is, where it isn’t the cluster’s. */
+    /** `believer` is the node whose commitIndex is shown, or null if the cluster's commit index is shown. */
     commitIndex: (believer: NodeId | null) => (believer === null ? 'commit index' : `${believer}’s commitIndex`),
     commitIndexShort: 'commit',
   },
-  /** The bar at the top, and a phone's menu. */
+  /** Labels of the top bar, and of the menu that replaces it on a phone. */
   bar: {
     label: 'Run and page',
     run: 'Run',
@@ -55,7 +55,7 @@ export const app = {
     help: 'Keys and help',
     more: 'More',
   },
-  /** What menus call an action, where that is shorter than its name. */
+  /** Shorter names of actions, for menus. */
   menu: {
     newRun: 'New run…',
     course: 'Course',
@@ -80,10 +80,10 @@ export const app = {
   theme: {
     label: 'Theme',
     choices: { system: 'As the system', light: 'Light', dark: 'Dark' },
-    /** Among other things. */
+    /** Labels that include the setting's name, for menus that mix several settings. */
     named: { system: 'Theme: as the system', light: 'Theme: light', dark: 'Theme: dark' },
   },
-  /** Regions of the page, for who can't see them. */
+  /** Accessible names of the page's regions, for screen readers. */
   regions: {
     left: 'At the left',
     leftTabs: 'What the left side shows',
@@ -97,27 +97,30 @@ export const app = {
   },
   whichCluster: 'Which cluster',
   downloadB: 'Download B',
-  /** Lines between panels, by what they size. */
+  /** Labels of the draggable dividers between panels, keyed by the size that they change. */
   split: {
     stageShare: { label: 'Width of the stage', title: 'Drag to resize, double-click to reset' },
     inspector: { label: 'Width of the inspector', title: 'Drag to resize, double-click to reset' },
     timeline: { label: 'Height of the timeline', title: 'Drag to resize, double-click to reset' },
   },
-  /** Panels that are put away, and brought back. */
+  /** Labels of the buttons that collapse and expand panels. */
   fold: {
     right: 'Fold logs, events and console',
     rightBack: 'Unfold logs, events and console',
     timeline: 'Fold the timeline',
     timelineBack: 'Unfold the timeline',
   },
-  /** How large the page’s type is. */
+  /** Labels of the font size setting. */
   textSize: {
     label: 'Text size',
     choices: { 100: '100 %', 125: '125 %', 150: '150 %' },
-    /** Among other things. */
+    /** Labels that include the setting's name, for menus that mix several settings. */
     named: { 100: 'Text size: 100 %', 125: 'Text size: 125 %', 150: 'Text size: 150 %' },
   },
-  /** A panel's tab or region, how the sentence begins that says that it failed, and what a phone calls it if not the same. */
+  /**
+   * Names of the panels. `label` names the tab or region, `part` is the subject of the message "… failed", and `phone` overrides
+   * the names on a phone.
+   */
   panels: {
     story: { label: 'Story', part: 'The story' },
     lesson: { label: 'Lesson', part: 'The lesson' },
@@ -133,7 +136,7 @@ export const app = {
     inspector: { label: 'Inspector', part: 'The inspector', phone: { label: 'Why', name: 'Why' } },
     figures: { label: 'Comparison', part: 'The comparison', phone: { label: 'Figures', name: 'Comparison' } },
   },
-  /** Other parts of the page that can fail by themselves. */
+  /** Subjects of the message "… failed" for the other parts of the page that can fail independently. */
   parts: {
     transport: 'The transport',
     comparison: 'The comparison',
@@ -148,7 +151,7 @@ export const app = {
   },
 };
 
-/** What is said first can be read in a narrow tab. */
+/** Formats the browser tab's title. The cluster's state comes first, so that it stays visible in a narrow tab. */
 function documentTitle(title: DocumentTitle): string {
   switch (title.is) {
     case 'starting':
@@ -164,16 +167,16 @@ function documentTitle(title: DocumentTitle): string {
   }
 }
 
-// Words that many places of the page share.
+// Labels shared by many parts of the page.
 
 export const ui = {
   copy: 'Copy',
   download: 'Download',
-  /** A place on the axis of time: `12.480 s`, `event 12`. */
+  /** Formats a position on the timeline: `12.480 s` or `event 12`. */
   place: placeText,
   cancel: 'Cancel',
   close: 'Close',
-  /** Of a choice in a menu. */
+  /** Marks the currently selected choice in a menu. */
   inForce: 'in force',
   forbiddenByTask: 'not allowed in this task',
   messages: {
@@ -185,7 +188,7 @@ export const ui = {
     },
   },
   markKey: 'Key of the timeline',
-  /** By the timeline's marks. */
+  /** Legend labels for the timeline's marks. */
   marks: {
     follower: 'follower',
     learner: 'learner',
@@ -207,7 +210,7 @@ export const ui = {
   },
 };
 
-// What is wrong with the engine, and what one can do.
+// Messages and recovery buttons shown when the simulation engine stops or doesn't respond.
 
 export const engine = {
   label: 'Engine',
@@ -221,7 +224,7 @@ export const engine = {
   newRun: 'New run',
 };
 
-// What takes long, how far it is, and calling it off.
+// Titles of long-running engine operations, shown with their progress.
 
 const titles: Readonly<Partial<Record<WorkUnderWay['op'], string>>> = {
   scenario: 'Opening the scenario',
@@ -233,27 +236,28 @@ const titles: Readonly<Partial<Record<WorkUnderWay['op'], string>>> = {
   follow: 'Bringing the second cluster to this moment',
 };
 
-/** `step 3 of 18, 120,000 events, 4,500 ms of virtual time` */
+/** Formats the progress of a long-running operation: `step 3 of 18, 120,000 events, 4,500 ms of virtual time`. */
 export function progressWords({ step, events, time }: WorkProgress): string {
   const at = step === null ? '' : `step ${grouped(step.number)} of ${grouped(step.of)}, `;
   return `${at}${grouped(events)} ${events === 1 ? 'event' : 'events'}, ${grouped(Math.round(time))} ms of virtual time`;
 }
 
+/** Labels of the progress indicator for long-running engine operations. */
 export const work = {
   label: 'Under way',
   title: (op: WorkUnderWay['op']) => titles[op] ?? 'Working',
   percent: (share: number) => `${Math.floor(share * 100)} %`,
   progress: progressWords,
-  /** Said aloud now and then. */
+  /** The progress announcement for screen readers, repeated from time to time. */
   spoken: (title: string, share: number | null) =>
     `${title}${share === null ? '' : `: ${Math.floor(share * 100)} percent`}. Escape cancels it.`,
   cancel: 'Cancel',
   cancelling: 'Cancelling…',
 };
 
-/** Moments at which a reader has to choose how to go on. */
+/** Labels for situations in which the user has to choose how to continue: slow playback, a new run, or a violation. */
 export const moments = {
-  /** The speed that was asked for can't be held. */
+  /** Shown when the machine can't keep up with the requested playback speed. */
   slower: {
     short: (reached: string) => `(${reached})`,
     long: (reached: string) => `It runs at ${reached}. This machine can’t go faster right now.`,
@@ -272,16 +276,16 @@ export const moments = {
   },
 };
 
-/** What is wrong with a field of a form: where, what was expected and what was found. `where` is the field's name. */
+/** Describes an invalid number field of a form: the allowed range and what the user typed. `where` is the field's label. */
 export interface ExpectedNumber {
   readonly where: string;
   readonly low: number;
-  /** Null: as high as a number goes. */
+  /** The upper limit, or null if there is none. */
   readonly high: number | null;
   readonly whole: boolean;
-  /** After the numbers, with a space before it. */
+  /** The unit to print after the numbers, including its leading space. */
   readonly unit: string;
-  /** As typed; null: nothing. */
+  /** The text that the user typed, or null if the field is empty. */
   readonly found: string | null;
 }
 
@@ -290,17 +294,17 @@ export const forms = {
     const upTo = high === null ? `of at least ${low}` : `from ${low} to ${high}`;
     return `${where}: expected ${whole ? 'a whole number' : 'a number'} ${upTo}${unit}, found ${found === null ? 'nothing' : `“${found}”`}.`;
   },
-  /** Of a range, in ms. */
+  /** The error for a range whose lower end is above its upper end. Both are in milliseconds. */
   lowAboveHigh: (where: string, low: number, high: number) =>
     `${where}: the lowest (${low} ms) is above the highest (${high} ms). Swap them, or raise the highest.`,
   orNothing: (meaning: string) => ` (or nothing for ${meaning})`,
-  /** The two fields or handles of a range, and what stands between the fields. */
+  /** Labels of a range's two fields or slider handles. `to` is shown between the fields. */
   lowest: (where: string) => `${where}, lowest`,
   highest: (where: string) => `${where}, highest`,
   to: 'to',
 };
 
-// Opening scenarios, and saving the run as one.
+// Messages about opening scenario files and exporting the run as one.
 
 export const files = {
   pasted: 'Pasted text',
@@ -316,21 +320,21 @@ export const files = {
   notCopied: 'Your browser blocked the clipboard. Download the scenario instead.',
 };
 
-// A run as a schedule: every delivery, loss, timer and write by hand.
+// Messages about exporting a run as a schedule: a scenario in which every delivery, loss, timer and disk write is an explicit step.
 
 export const schedule = {
   ledTo: 'Only what led to this',
   ledToTitle: 'Download a scenario with only the steps that lead to this event',
-  /** What the file is called, before it becomes a file's name. */
+  /** Returns the title from which the exported file's name is made. */
   fileTitle: (title: string | null, seed: number, event: EventId | null) =>
     `${title ?? `run seed ${seed}`} ${event === null ? 'by hand' : `event ${event}`}`,
   failed: (why: Failure) => `The schedule couldn’t be written: ${failed(why)}`,
 };
 
-// The calm page: a few words beside the stage, and the names of what isn't on show yet.
+// Labels of the calm layout, which shows only the stage and a short narration, with buttons that reveal the other panels.
 
 export const calm = {
-  /** The column of words, for a screen reader. */
+  /** The accessible name of the narration column. */
   now: 'Now',
   everything: { label: 'Show everything', on: 'Everything is shown. Show less (Shift E)', off: 'Show everything (Shift E)' },
   find: 'Find anything',
@@ -359,10 +363,10 @@ export const calm = {
   },
 };
 
-/** The line between stage and time: what has just happened; at the beginning, three ways in. */
+/** Labels of the status line between the stage and the timeline. It describes the latest event, or suggests three ways to start. */
 export const statusLine = {
   label: 'What just happened',
-  /** A lesson asks what comes next. */
+  /** Shown while a lesson is paused for the user's prediction. */
   asked: 'Paused for your answer. Or press play and just watch.',
   nothingYet: 'Nothing has happened yet.',
   causedBy: 'caused by:',

@@ -1,4 +1,10 @@
-/** Ask with numbers: advice, why a dot is where it is, fields, columns and tables. */
+/**
+ * Puts the results of experiments into words, for the page and the command line: the advice, the labels of settings and plot
+ * columns, and the summary and CSV tables.
+ *
+ * An experiment runs many trials for each column of its plot, and a column is one combination of settings. The parameter `place`
+ * is always the index of a column.
+ */
 import type { AskAdvice, AskAnswer, ColumnSummary } from '../../experiments/askAnswer.ts';
 import { type AskDot, type AskPlan, comparesWithDefault, type DotCause, type PlayedDot } from '../../experiments/askDots.ts';
 import type { AskField, AskMeasure, PrintedFigures } from '../../experiments/askQuestion.ts';
@@ -13,7 +19,7 @@ import { reasonText, time } from './dotReasons.ts';
 import { agree, capital, counted } from './nouns.ts';
 import { flagWarnings, minimumRule, modelLeavesOut, stallOutlasted, systemLimit, systemRules } from './systemWords.ts';
 
-/** An estimate: `5,300`, `23`, `0.4`. */
+/** Formats an estimate to two significant digits: `5,300`, `23`, `0.4`. */
 function about(value: number): string {
   return figure(Number(value.toPrecision(2)));
 }
@@ -23,7 +29,7 @@ function figure(value: number): string {
   return grouped(Number(whole)) + (fraction === undefined ? '' : `.${fraction}`);
 }
 
-/** A setting's value as a field shows it, and as it can be typed: `5–95 ms`, `on`. */
+/** Formats a setting's value the way its field shows and accepts it: `5–95 ms`, `on`. */
 function value(name: AskSettingName, is: AskValue): string {
   const [kind] = askSettings[name];
   if (typeof is === 'boolean') return is ? 'on' : 'off';
@@ -32,7 +38,7 @@ function value(name: AskSettingName, is: AskValue): string {
   return (typeof is === 'number' ? figure(is) : is.map(figure).join('–')) + unit;
 }
 
-/** What a field takes, for whoever has typed something else. */
+/** Describes the values that a field accepts, for its validation error. */
 function fieldTakes(field: AskField): string {
   if (field.kind === 'switch') return 'on or off';
   if (field.kind === 'choice') return field.choices.join(', ').replace(/, (?!.*, )/, ' or ');
@@ -78,7 +84,7 @@ const SETTINGS: Record<AskSettingName, string> = {
   clockPercent: 'clock rate',
 };
 
-/** A column under its dots: `300 ms`, `5 nodes, 20 ms`. */
+/** Returns a column's label on the plot's axis: `300 ms`, `5 nodes, 20 ms`. */
 function column({ columns, question: { varies } }: AskPlan, place: number): string {
   const { label, settings } = present(columns[place], 'the column');
   const one = (name: AskSettingName): string => {
@@ -89,7 +95,7 @@ function column({ columns, question: { varies } }: AskPlan, place: number): stri
   return label ?? varies.map(one).join(', ');
 }
 
-/** A column inside a sentence. */
+/** Names a column for use inside a sentence: `a timeout of 300 ms`. */
 function columnNamed(plan: AskPlan, place: number): string {
   const { varies } = plan.question;
   if (varies.length === 0) return `“${column(plan, place)}”`;
@@ -105,13 +111,13 @@ function columnNamed(plan: AskPlan, place: number): string {
 }
 
 interface MeasureWords {
-  /** One dot, and several. */
+  /** The noun for one trial. `dots` is its plural. */
   readonly dot: string;
   readonly dots: string;
   readonly axis: string;
-  /** Of dots that never ended. */
+  /** The label for trials that never ended. */
   readonly never: string;
-  /** What `ColumnSummary.figure` is. */
+  /** The unit of `ColumnSummary.figure`, or null if this measure has no such figure. */
   readonly figure: string | null;
 }
 
@@ -163,7 +169,7 @@ function printedKeys(printed: PrintedFigures): (keyof PrintedFigures)[] {
   return Object.keys(printed) as (keyof PrintedFigures)[];
 }
 
-/** One sentence of advice, and the figures behind it. */
+/** An experiment's advice: a short headline, and a detail paragraph with the supporting figures. */
 export interface AdviceText {
   readonly headline: string;
   readonly detail: string;
@@ -173,13 +179,19 @@ function usualLabel(plan: AskPlan): string {
   return comparesWithDefault(plan) ? `${plan.system}’s default` : (plan.question.usual?.label ?? '');
 }
 
-/** A remark where the runs' best timeout is the first or the last column, so that a better one may not have been tried. */
+/**
+ * Returns a caveat if the best timeout is in the first or last column, because a better one may lie outside the tested range.
+ * Empty otherwise.
+ */
 function edgeOfPlot({ columns, system }: AskPlan, best: number): string {
   if (best === 0) return system !== null && hasMultiplier(system) ? `, the shortest that ${system} has` : ', the shortest in the plot';
   return best === columns.length - 1 ? ', the longest in the plot' : '';
 }
 
-/** A caution where a question that compares timeouts, without advising one, favours one below the minimum. */
+/**
+ * Returns a warning if a column's timeout is below the recommended minimum, or else an empty string. Used by experiments that
+ * compare timeouts without advising one.
+ */
 function belowMinimum(plan: AskPlan, place: number): string {
   const { values, settings } = present(plan.columns[place], 'the column');
   const minimum = minimumTimeout(settings);
@@ -187,7 +199,7 @@ function belowMinimum(plan: AskPlan, place: number): string {
   return ` That’s too short for a real cluster: ${minimumRule(null, minimum)}.`;
 }
 
-/** What the sentences of advice are made of. */
+/** Builds the values and helpers that all advice sentences share. */
 function termsOf(plan: AskPlan, answer: AskAnswer) {
   const { measure } = plan.question;
   const { dots } = MEASURES[measure];
@@ -370,7 +382,11 @@ const ADVICE: {
   },
 };
 
-/** Why a shorter timeout gains so little, as the runs show it: at a third of the advised one, or as near to that as was tried. */
+/**
+ * Explains why a shorter timeout gains little, by comparing how often the first election fails. The advised timeout is compared
+ * with the longest one that is at most a third of it, or else with the shortest. Empty if the shorter one doesn't fail more
+ * often.
+ */
 function retries(plan: AskPlan, { columns }: AskAnswer, advised: number): string {
   const timeoutAt = (place: number): number => timingOf(present(plan.columns[place], 'the column').settings).timeout[0];
   const shorter = Math.max(
@@ -390,7 +406,7 @@ function advice(plan: AskPlan, answer: AskAnswer): AdviceText {
   return teller(answer.advice, termsOf(plan, answer));
 }
 
-/** Why the dots of a column never end. */
+/** Explains why the trials of a column never end. */
 function whyNever(plan: AskPlan, place: number, { causes, dots }: ColumnSummary): string {
   const { settings } = present(plan.columns[place], 'the column');
   const { roundTrip, write, timeout, heartbeatMs } = timingOf(settings);
@@ -407,12 +423,15 @@ function whyNever(plan: AskPlan, place: number, { causes, dots }: ColumnSummary)
   return 'Too many messages are lost or late for a leader to last.';
 }
 
-/** What the question and its model leave out, one sentence or two each. */
+/** Lists the limitations of the experiment and of its model, each in a sentence or two. */
 function leftOut(plan: AskPlan): string[] {
   return [...plan.question.leavesOut, ...modelLeavesOut(plan)];
 }
 
-/** What stands beside exported settings. `assumed`: fields whose values are neither the reader's nor presets. */
+/**
+ * Returns the warnings and notes that accompany an exported system configuration. `assumed` names the fields whose values were
+ * neither entered by the user nor presets.
+ */
 function flagNotes(plan: AskPlan, flags: SystemFlags, assumed: readonly string[] = []) {
   const inputs = plan.question.fields.map(({ name, label, value: preset }) => {
     const is = plan.values[name] ?? preset;
@@ -425,7 +444,7 @@ function flagNotes(plan: AskPlan, flags: SystemFlags, assumed: readonly string[]
   };
 }
 
-/** A row for each column, with a heading, for people. */
+/** Builds the human-readable summary table: a header row, then one row for each column of the plot. */
 function summaryTable(plan: AskPlan, { columns }: AskAnswer): string[][] {
   const words = MEASURES[plan.question.measure];
   const hasFigure = columns.some((each) => each.figure !== null);
@@ -448,12 +467,15 @@ function summaryTable(plan: AskPlan, { columns }: AskAnswer): string[][] {
   ];
 }
 
-/** What differs from column to column; empty if they go by their labels. */
+/** Names the settings that differ between columns. Empty if the columns are identified by their labels. */
 function varied({ question }: AskPlan): string {
   return question.varies.map((name) => SETTINGS[name]).join(' and ');
 }
 
-/** A row for each dot, with a heading, for a spreadsheet: plain numbers, and `ms` empty where it never ended. */
+/**
+ * Builds the table for a spreadsheet: a header row, then one row of plain numbers for each trial. `ms` is empty if the trial
+ * never ended.
+ */
 function dotTable(plan: AskPlan, dots: readonly AskDot[]): string[][] {
   const { varies } = plan.question;
   const keys = plan.columns.map(({ label, settings }) =>
@@ -479,9 +501,9 @@ export const askWords = {
   printed: PRINTED,
   advice,
   whyNever,
-  /** Why a dot is where it is. */
+  /** Explains why one trial took as long as it did. */
   why: ({ reason, dot }: Pick<PlayedDot, 'reason' | 'dot'>): Text => reasonText(reason, dot.ms),
-  /** `failure 841 of 1,000 at 300 ms`. */
+  /** Names one trial: `failure 841 of 1,000 at 300 ms`. */
   whichDot: (plan: AskPlan, dot: Pick<AskDot, 'column' | 'number'>): string =>
     `${MEASURES[plan.question.measure].dot} ${grouped(dot.number)} of ${grouped(plan.question.times)} ${plan.question.varies.join() === 'timeoutMs' ? `at ${column(plan, dot.column)}` : `with ${columnNamed(plan, dot.column)}`}`,
   usualLabel,

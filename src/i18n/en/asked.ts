@@ -1,6 +1,6 @@
 /**
- * What is said only when somebody asks: how the page is worked, what a word means, the page of rules, the forms of runs and comparisons,
- * clients that act by themselves, consoles, the list of events, links and pictures.
+ * Collects the messages that are loaded only when the user opens a dialog or panel that needs them: help, glossary, Figure 2, the
+ * forms for new runs and comparisons, automatic clients, consoles, the event list, and sharing.
  */
 import { clients } from './clientDialogWords.ts';
 import { compare } from './compareWords.ts';

@@ -1,4 +1,7 @@
-/** Clients that act by themselves: in their lanes, and the form that adds one. P8, T6.3 */
+/**
+ * Defines the messages about automatic clients: the panel that shows their operations as intervals, and the form that adds a
+ * client (paper §8, dissertation §6.3).
+ */
 import type { ClientId, NodeId } from '../../raft/types.ts';
 import type { RequestAttempt } from '../../session/facts/requestAttempts.ts';
 import type { ClientOperation, ClientSettings } from '../../trace/client.ts';
@@ -64,7 +67,7 @@ export const clients = {
   },
 };
 
-/** What became of a try: `S2 is not the leader; ask S5`. */
+/** Describes the outcome of one attempt of a request: `S2 is not the leader; ask S5`. */
 function tryClause({ outcome, endedAt, reason }: Pick<RequestAttempt, 'outcome' | 'endedAt' | 'reason'>): string {
   switch (outcome) {
     case 'waits':
@@ -89,7 +92,7 @@ function interval(of: ClientOperation): string {
   return `${client} #${number}: ${operation(of)}, ${outcomes[outcome]}, ${counted(attempts, 'try', 'tries')}`;
 }
 
-/** `nodes`: those that were asked. */
+/** Summarises an operation's timing, attempts and outcome. `nodes` are the nodes that the client contacted. */
 function story({ begunAt, endedAt, outcome, attempts, requests }: ClientOperation, nodes: readonly NodeId[]): string {
   const tries = attempts === 1 ? 'one try' : `${attempts} tries`;
   const arrived = `${requests.length === 1 ? 'one request' : `${requests.length} requests`} reached a node`;

@@ -1,4 +1,4 @@
-// Clients and their requests: what is asked for, and what became of it. P8
+// Formats client requests and their outcomes, and defines the labels of the form for sending a request manually (paper §8).
 
 import { unreachable } from '../../base/assert.ts';
 import type { ClientReply } from '../../raft/contract.ts';
@@ -12,7 +12,7 @@ import { formatCommand, formatMembers } from './commandWords.ts';
 import { clip, milliseconds, readModeWord } from './nouns.ts';
 import { refused, replyReason } from './refusals.ts';
 
-/** On one line: `set x=7`, `read x (lease)`, `members S1 S2 +S3`, `hand over to S3`. */
+/** Formats a request on one line: `set x=7`, `read x (lease)`, `members S1 S2 +S3`, `hand over to S3`. */
 export function asked(request: ClientRequest): string {
   switch (request.op) {
     case 'propose':
@@ -28,7 +28,10 @@ export function asked(request: ClientRequest): string {
   }
 }
 
-/** A clause: `done at index 19`, `S2 is not the leader; ask S5`. `index`: where the leader put it; null: not known. */
+/**
+ * Describes a request's outcome as a clause: `done at index 19`, `S2 is not the leader; ask S5`. `index` is the request's log
+ * index, or null if unknown.
+ */
 function outcome(request: RequestRecord, index: LogIndex | null): string {
   const at = index === null ? '' : ` at index ${index}`;
   switch (request.status) {
@@ -43,7 +46,7 @@ function outcome(request: RequestRecord, index: LogIndex | null): string {
   }
 }
 
-/** What a client that waits will hear in the end. */
+/** Describes the reply that a waiting client will eventually get. */
 function answerAhead(answer: ClientAnswer): string {
   if (answer.kind === 'doomed') {
     return `Entry ${answer.index} on ${answer.node} will never be committed. The client will hear “outcome unknown” once ${answer.node} stops leading.`;
@@ -56,13 +59,13 @@ function answerAhead(answer: ClientAnswer): string {
   return `The client will hear ${told}, in event ${answer.event}.`;
 }
 
-/** What a request waits for that has no place in the log, as far as it can be told from outside. */
+/** Says what a pending request without a log index is waiting for, as far as that is visible from outside the node. */
 function waiting(request: RequestRecord): string {
   if (request.op === 'change') return 'waiting until the new members are committed';
   return request.op === 'transfer' ? `waiting until ${request.target} leads` : `waiting for ${request.to}`;
 }
 
-/** What came of it: `swapped`, `list of 3`, `was not there`, `is 7`. */
+/** Describes the result of a successful request: `swapped`, `deleted`, `is 7`. */
 function result(request: RequestRecord): string {
   switch (request.op) {
     case 'propose':
@@ -91,13 +94,13 @@ function readResult(local: boolean, result: RequestRecord['result']): string {
   return `is ${clip(Array.isArray(result) ? `[${result.join(', ')}]` : String(result))}${stale}`;
 }
 
-// The client bar: what is asked of the cluster by hand. P8, T6.3, T6.4
+// Labels of the client bar, in which the user sends requests manually (paper §8, dissertation §6.3 and §6.4).
 
 export const client = {
   form: 'Client request',
   operation: 'Operation',
   operations: { set: 'set', delete: 'delete', cas: 'compare-and-set', append: 'append', read: 'read' },
-  /** The fields: their names, and what stands in them while they are empty. */
+  /** The names of the input fields, which are also their placeholders. */
   fields: { key: 'key', expected: 'expected', absent: 'absent', value: 'value', newValue: 'new value' },
   expectAbsent: 'Expect the key to be absent',
   read: 'Read',
@@ -111,7 +114,7 @@ export const client = {
   sendTitle: 'Send (Enter)',
   noLeader: 'There’s no leader right now. Wait for an election, or choose a node to send to.',
   noNode: (node: NodeId) => `There’s no node ${node} in this cluster. Choose another one.`,
-  /** Why a command can't be sent. */
+  /** Explains why a command can't be sent. */
   problem: (of: DictRefusal) => plain(refused(of)),
   addActing: 'Add an automatic client',
   session: {
@@ -151,15 +154,15 @@ export const client = {
     `Retry at ${node}${is === 'leader' ? ', the leader' : is === 'before' ? ', as before' : ''}`,
 };
 
-/** `34 ms`, in virtual time; `at once` for an answer in the same event. */
+/** Formats a request's duration in virtual time: `34 ms`, or `at once` if it took no time. Empty for null. */
 function took(ms: number | null): string {
   if (ms === null) return '';
   return ms === 0 ? 'at once' : milliseconds(ms);
 }
 
-// What clients that act by themselves ask for, and what came of it, as short as a mark has room for. P8, T6.3
+// Short labels for the operations of automatic clients, which have to fit on a timeline mark (paper §8, dissertation §6.3).
 
-/** `append list←c1.3`, `set x=c1.4`, `read x`. Whose command it is, its value says. */
+/** Formats a request without its session: `append list←c1.3`, `set x=c1.4`, `read x`. The written value already identifies the client. */
 export function asks(request: ClientRequest): string {
   if (request.op === 'propose' && request.command !== null) {
     const { client: _client, seq: _seq, ...command } = request.command;
@@ -168,7 +171,10 @@ export function asks(request: ClientRequest): string {
   return request.op === 'read' ? `read ${request.key}` : request.op;
 }
 
-/** `→ 4`: the list's length, what was read, whether there was something to delete. Empty for what says nothing. */
+/**
+ * Formats an operation's result, such as `→ 4`: the list's length, the value read, or whether a deleted key existed. Empty if the
+ * operation hasn't succeeded or has no result.
+ */
 export function resultMark({ outcome, asks: asked, result }: ClientOperation): string {
   if (outcome !== 'ok') return '';
   const words = resultWords(result);
@@ -176,22 +182,25 @@ export function resultMark({ outcome, asks: asked, result }: ClientOperation): s
   return words === '' ? '' : `→ ${words}`;
 }
 
-/** The interval's label: `append list←c1.3 → 4`. */
+/** Formats an operation together with its result: `append list←c1.3 → 4`. */
 export function operation(of: ClientOperation): string {
   return both(asks(of.asks), resultMark(of));
 }
 
-/** The interval's label in several lengths, the longest first: whole, without the verb, what it is about alone, its number. */
+/**
+ * Returns alternative labels for an operation, longest first, so that the caller can pick one that fits: the full text, the text
+ * without its verb, only the key or value, and the operation's number.
+ */
 export function labels(of: ClientOperation): readonly string[] {
   const { asks: asked, number, result: found } = of;
   const result = Array.isArray(found) && found.length > 1 ? `→ ${found.length} values` : resultMark(of);
   const about = aboutOf(asked);
-  // A list by its name alone says little.
+  // For a read of a list, the key alone would say little.
   const brief = asked.op === 'read' && Array.isArray(found) ? 'read' : about;
   return [both(asks(asked), result), both(about, result), brief, `#${number}`, String(number)];
 }
 
-/** The value that is written, or else the key. */
+/** Returns the value that a request writes, or else its key. */
 function aboutOf(asked: ClientRequest): string {
   if (asked.op === 'read') return asked.key;
   if (asked.op !== 'propose' || asked.command === null) return asked.op;

@@ -1,4 +1,7 @@
-/** Commands in words: what a client asks of the dict, and what a person does to the run. */
+/**
+ * Formats the two kinds of command: the state machine commands in log entries, and the run commands with which the user crashes
+ * nodes, cuts links and so on.
+ */
 import { unreachable } from '../../base/assert.ts';
 import type { Command, DictCommand, NodeId, SessionStamp } from '../../raft/types.ts';
 import type { DiskSettings, LinkEnd, LinkSettings, RunCommand } from '../../trace/command.ts';
@@ -6,8 +9,8 @@ import { joined, plain, say, type Text } from '../text.ts';
 import { clip, configLabel, grouped, milliseconds, node, readModeWord } from './nouns.ts';
 
 /**
- * One entry's command on one line: `set x=7`, `delete x`, `cas x: 7→8`, `append l←v`, `no-op`, `read x`,
- * `members S1 S2`. A command with a session says whose and which: `set x=7 (c1 #2)`.
+ * Formats a log entry's command on one line: `set x=7`, `delete x`, `cas x: 7→8`, `append l←v`, `no-op`, `read x`,
+ * `members S1 S2`. A command from a client session ends with the client and sequence number: `set x=7 (c1 #2)`.
  */
 export function formatCommand(command: Command): string {
   if (command === null) return 'no-op';
@@ -17,7 +20,7 @@ export function formatCommand(command: Command): string {
   return `${formatDictCommand(command)}${stamp === null ? '' : ` (${stamp})`}`;
 }
 
-/** Whose command it is and which: `c1 #2`; null without a session. */
+/** Formats a command's client and sequence number: `c1 #2`. Null if the command has no session. */
 export function stampLabel({ client, seq }: SessionStamp): string | null {
   if (client === undefined) return null;
   return seq === undefined ? client : `${client} #${seq}`;
@@ -34,10 +37,7 @@ function formatDictCommand(command: DictCommand): string {
   return unreachable(command);
 }
 
-/**
- * Links for a reader: `S1–S2` when both directions are named, `S1→S2` when
- * only one is. In the order in which they are first named.
- */
+/** Lists network links as rich text, in order of first appearance: `S1–S2` if both directions are in the list, `S1→S2` if only one is. */
 export function linksNamed(links: readonly LinkEnd[]): Text {
   const all = new Set(links.map((link) => `${link.from}→${link.to}`));
   const told = new Set<string>();
@@ -57,7 +57,7 @@ export function formatLinks(links: readonly LinkEnd[]): string {
   return plain(linksNamed(links));
 }
 
-/** Which settings change and to what: `latency 26–44 ms, loss 10 %`. */
+/** Lists the link settings that are present: `latency 26–44 ms, loss 10 %`. */
 export function formatLinkSettings(settings: LinkSettings): string {
   const words: string[] = [];
   const { latencyMs, loss, duplicate, reorder } = settings;
@@ -68,7 +68,7 @@ export function formatLinkSettings(settings: LinkSettings): string {
   return words.join(', ');
 }
 
-/** `26–44 ms`, `5 ms`. */
+/** Formats a range of milliseconds: `26–44 ms`, or `5 ms` if both ends are equal. */
 export function formatMsRange([low, high]: DiskSettings['fsyncMs']): string {
   return low === high ? `${low} ms` : `${low}–${high} ms`;
 }
@@ -77,12 +77,12 @@ function percent(share: number): string {
   return `${Math.round(share * 1000) / 10} %`;
 }
 
-/** Who is to vote and to listen: `S1 S2 S3`, `S1 S2 +S3` with a learner. */
+/** Formats a list of voters and learners: `S1 S2 S3`, or `S1 S2 +S3` if S3 is a learner. */
 export function formatMembers(voters: readonly NodeId[], learners: readonly NodeId[]): string {
   return configLabel({ voters, votersOutgoing: [], learners });
 }
 
-/** What somebody did, as short as on a timeline flag: `crash S1`, `set x=9 at S3`. */
+/** Describes a run command briefly enough for a timeline flag: `crash S1`, `set x=9 at S3`. */
 export function describeRunCommand(command: RunCommand): string {
   switch (command.type) {
     case 'campaign':

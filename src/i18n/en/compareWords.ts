@@ -1,4 +1,4 @@
-/** Two clusters side by side. */
+/** Defines the messages for comparing two clusters side by side: the setup dialog, the panel, and the table of metrics. */
 import { grouped, seconds } from '../../base/numberText.ts';
 import type { ComparedFigure, Differences, FigureId, FigureValue } from '../../session/facts/comparedFigures.ts';
 import type { Refused } from '../../session/contract/refused.ts';
@@ -38,7 +38,7 @@ export const compare = {
   side,
   figures: {
     caption: 'Figures of both clusters',
-    /** What a row counts, and what exactly. */
+    /** The label of each metric, and a tooltip with its exact definition. */
     rows: {
       term: { label: 'Highest term', title: 'The highest term that any node has seen' },
       leader: { label: 'Leader', title: 'Who leads now, and whether it can commit' },
@@ -64,13 +64,13 @@ export const compare = {
   playhead: 'Playhead of both clusters',
 };
 
-/** `PreVote`, or several. */
+/** Lists what differs between the two clusters, such as `PreVote` or `PreVote, Bugs`. */
 function subject({ options, bugs, code }: Differences): string {
   const all = [...options.map(({ key }) => optionWords.book[key].label), ...(bugs ? ['Bugs'] : []), ...(code ? ['Code'] : [])];
   return all.length === 0 ? 'nothing' : all.join(', ');
 }
 
-/** What one side is called: its values of what differs. `which`: 0 is the first. */
+/** Names one cluster by its values of the settings that differ. `which` is 0 for the first cluster and 1 for the second. */
 function side({ options, bugs, code }: Differences, { cluster }: RunSetup, which: 0 | 1): string {
   const values = options.map((entry) => `${optionWords.book[entry.key].label} ${optionWords.value(entry, cluster.options)}`);
   if (bugs) values.push(cluster.bugs.length === 0 ? 'no bug' : cluster.bugs.join(', '));
@@ -99,7 +99,7 @@ function figureText(value: FigureValue): string {
   }
 }
 
-/** The figures that differ, as one sentence for somebody who listens. */
+/** Lists the metrics that differ in one sentence, for screen readers. */
 function spoken(figures: readonly ComparedFigure[]): string {
   const told = figures
     .filter((figure) => figure.differs)

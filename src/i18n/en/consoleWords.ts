@@ -1,4 +1,4 @@
-// The consoles and the feed: a line for each thing that a node did.
+// Defines the text of each node's console, which prints a log line for everything that the node does, and the labels of the event list.
 
 import type { Note } from '../../raft/notes.ts';
 import type { NodeId } from '../../raft/types.ts';
@@ -24,11 +24,11 @@ import {
 } from './nouns.ts';
 import { replyReason } from './refusals.ts';
 
-// A node's console, line by line: the tone of a terminal, as the lab's own tails had it.
+// Labels and lines of a node's console and file views. The lines are terse, like the log output of the raftos lab.
 
 export const console = {
   line,
-  /** What parts memory from disk, on screen and in downloads. */
+  /** The separator between a file's durable lines and those only in memory, on screen and in downloads. */
   notOnDisk: '— not yet on disk —',
   inMemory: 'in memory',
   remark,
@@ -44,7 +44,7 @@ export const console = {
   all: 'All',
   nothingYet: 'Nothing yet.',
   consoleOf: (id: NodeId) => `Console of ${id}`,
-  /** What the views show, as their tooltips. */
+  /** Tooltips of the console's views. */
   views: {
     tail: 'What the node says while it runs',
     '.log': 'Its log, one entry per line',
@@ -53,7 +53,7 @@ export const console = {
   },
 };
 
-/** More of a command than this doesn't help on a line. */
+/** Commands on a console line are truncated to this many characters. */
 const COMMAND_LENGTH = 120;
 
 const process: Record<Extract<ConsoleFact, { kind: 'process' }>['did'], string> = {
@@ -89,14 +89,14 @@ function line(fact: ConsoleFact): Text {
   }
 }
 
-/** `Appended 16–18: set x=9, set z=1, …` */
+/** Formats the line for appended or applied entries: `Appended 16–18: set x=9, set z=1, …`. */
 function entries({ did, from, to, commands, more }: Extract<ConsoleFact, { kind: 'entries' }>): Text {
   const which = `${did === 'append' ? 'Appended' : 'Applied'} ${indexRange(from, to)}`;
   if (commands.length === 0) return [which];
   return say`${which}: ${commands.map((command) => clip(formatCommand(command), COMMAND_LENGTH)).join(', ')}${more ? ', …' : ''}`;
 }
 
-/** Why a file is empty, or what lies outside of it. */
+/** Explains why a node's file is empty, or which state is kept outside it. */
 function remark(fact: FileRemark): string {
   switch (fact.kind) {
     case 'snapshot':
@@ -117,7 +117,7 @@ function durability({ name, volatile }: NodeFile): string {
     : 'Everything below the line would be lost in a crash.';
 }
 
-/** Beside a console's name. */
+/** Formats the node's role and term, or its status if it isn't up, for the console's heading. */
 function status(node: Pick<NodeFrame, 'status' | 'role' | 'currentTerm'>, oldLeader: boolean): string {
   return node.status === 'up' ? `${oldLeader ? 'old leader' : roleWord(node.role)}, term ${node.currentTerm}` : node.status;
 }
@@ -126,9 +126,9 @@ function sources(snapshot: boolean): string {
   return snapshot ? 'the snapshot and the log' : 'the log';
 }
 
-// The console's line for each note that has one.
+// Console lines for notes, the records of a node's decisions.
 
-/** The line for a note that has one. */
+/** Returns the console line for a note. Empty if this kind of note has no line. */
 function noteLine(note: Note): Text {
   return voteLine(note) ?? logLine(note) ?? electionLine(note) ?? snapshotLine(note) ?? membersLine(note) ?? clientLine(note) ?? [];
 }
@@ -275,7 +275,7 @@ function clientLine(note: Note): Text | null {
   }
 }
 
-// The list of events: what stands around their sentences.
+// Labels and filters of the event list.
 
 export const feed = {
   label: 'Events',
@@ -290,7 +290,7 @@ export const feed = {
   nothingYet: 'Nothing has happened yet. Press play.',
   nothingFits: 'No event matches these filters.',
   toCursor: 'To the cursor',
-  /** Beats where a leader sent some; else the messages of a beat that began before. */
+  /** Labels a collapsed group of heartbeats. Counts heartbeat rounds, or messages if the group holds only the rest of an earlier round. */
   fold: ({ beats, events }: { beats: number; events: number }) =>
     beats > 0 ? counted(beats, 'heartbeat') : counted(events, 'heartbeat message'),
   lost: (count: number) => `, ${count} lost`,

@@ -1,7 +1,8 @@
-/** What each step of the course "Write Raft" asks for. A name between backticks is code. */
+/** Defines the task text and hints for each step of the course "Write Raft". In these texts, backticks mark code. */
 import type { CourseStepId } from '../../grader/course/courseSteps.ts';
 import type { JudgedStage } from '../../grader/testList.ts';
 
+/** The instructions for one step of the course. `section` cites the Raft paper. */
 export interface StepTask {
   readonly question: string;
   readonly section: string;
@@ -9,6 +10,7 @@ export interface StepTask {
   readonly hints: readonly string[];
 }
 
+/** A one-line summary of each part of the course. */
 export const stageTasks: Readonly<Record<JudgedStage, { readonly about: string }>> = {
   stand: { about: 'Ask for votes, and count them.' },
   vote: { about: 'Give one vote a term, to a log that is up to date.' },

@@ -1,18 +1,18 @@
-/** Ask with numbers: why one dot is where it is. */
+/** Explains why one trial of an experiment took as long as it did, for example because of a split vote or a slow disk. */
 import type { DotReason } from '../../experiments/measures.ts';
 import type { ElectionStory, LostElection } from '../../experiments/trialRun.ts';
 import { unreachable } from '../../base/assert.ts';
 import { joined, say, type Text } from '../text.ts';
 import { agree, listed, node, nodes, term } from './nouns.ts';
 
-/** A measured time, no more exactly than it is known: `4.2 ms`, `547 ms`, `1.65 s`. */
+/** Formats a measured time with two or three significant digits: `4.2 ms`, `547 ms`, `1.65 s`. Null is formatted as `never`. */
 export function time(ms: number | null): string {
   if (ms === null) return 'never';
   if (ms >= 999.5) return `${Number((ms / 1000).toPrecision(3))} s`;
   return `${ms >= 10 ? Math.round(ms) : Number(ms.toPrecision(2))} ms`;
 }
 
-/** `terms 2, 3 and 4`; of many, their number. */
+/** Lists the terms of failed elections, as in `terms 2, 3 and 4`. More than four are only counted. */
 function terms(lost: readonly LostElection[]): Text {
   return lost.length > 4
     ? say`${lost.length} terms`
@@ -26,7 +26,7 @@ function elections({ waitedMs, lost, won, slowestWrite }: ElectionStory, ms: num
     return some.length === 0 ? [] : sentence(nodes([...new Set(some.flatMap(({ candidates }) => candidates))].sort()), terms(some));
   };
   const last = won.at(-1);
-  // A write is worth a word where it made up much of an election.
+  // Mention the slowest disk write only if it made up a large share of an election.
   const perElection = ((ms ?? Infinity) - waitedMs) / (lost.length + 1);
   const isSlow =
     slowestWrite !== null &&
@@ -49,6 +49,7 @@ function elections({ waitedMs, lost, won, slowestWrite }: ElectionStory, ms: num
   ]);
 }
 
+/** Explains a trial's measured time `ms`, which is null if the trial never ended. */
 export function reasonText(reason: DotReason, ms: number | null): Text {
   switch (reason.kind) {
     case 'noMajority':

@@ -1,4 +1,7 @@
-/** "Write Raft": the editor and what stands around it. */
+/**
+ * Defines the messages of the code editor: its menus, version history and diagnostics, and the annotations on the lines that ran
+ * in an event.
+ */
 import { grouped, seconds } from '../../base/numberText.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { NodeId } from '../../raft/types.ts';
@@ -29,7 +32,7 @@ function did(what: Extract<CodeMark, { kind: 'did' }>['what'], value: string | n
   return value === null ? said : `${said} ${value}`;
 }
 
-/** Who did what. `short`: on a phone. */
+/** Says which node handled which input in a traced event. `short` selects the wording for phones. */
 function stepTitle({ node, handlers }: CodeTrace, message: Message | null, short: boolean): string {
   const handler = handlers.at(-1) ?? '';
   if (message === null) {
@@ -79,10 +82,10 @@ function markSaid(mark: CodeMark): string {
   }
 }
 
-/** Nobody listens to more. The line that decided is said wherever it comes. */
+/** The maximum number of trace points announced to a screen reader. The deciding line is announced even if it comes later. */
 const SPOKEN_MOST = 30;
 
-/** "Line 44: 1 < 2, yes, S2 refuses", for each thing that a line did, in the order in which they ran. */
+/** Describes a trace for screen readers, with one sentence for each trace point in execution order: "Line 44: 1 < 2, yes, S2 refuses." */
 function traceSaid({ node, marks, decided }: CodeTrace, outcome: keyof typeof outcomes | null): string {
   return marks
     .flatMap((mark, i) => {
@@ -98,7 +101,7 @@ function traceSaid({ node, marks, decided }: CodeTrace, outcome: keyof typeof ou
 export const editor = {
   file: 'my-raft.js',
   panel: { label: 'Code', part: 'The editor' },
-  /** What stands beside the stage, and has a tab on a phone. */
+  /** Names of the rails beside the stage, which are tabs on a phone. */
   rails: {
     task: { label: 'Task', part: 'The task' },
     tests: { label: 'Tests', part: 'The tests' },
@@ -121,7 +124,7 @@ export const editor = {
         ? `${capital(inWords(ids.length))} nodes have stopped.`
         : `${plain(nodes(ids))} ${agree(ids.length, 'has', 'have')} stopped.`,
   },
-  /** The line above the text. */
+  /** Labels of the bar above the source code, which shows the current event. */
   strip: {
     label: 'The step on show',
     step: stepTitle,
@@ -137,7 +140,7 @@ export const editor = {
       short ? `Try it: in line ${line}, change <= to <` : `This is a whole Raft. Try to break it: in line ${line}, change <= to <`,
     toLine: (line: number, short: boolean) => (short ? 'Go there' : `Go to line ${line}`),
   },
-  /** Beside the lines that ran. */
+  /** Annotations beside the lines that ran. */
   lane: {
     answer: (holds: boolean, outcome: string | null) => `${yesOrNo(holds)}${outcome === null ? '' : `: ${outcome}`}`,
     outcome: (node: NodeId, outcome: keyof typeof outcomes) => `${node} ${outcomes[outcome]}`,
@@ -149,7 +152,7 @@ export const editor = {
     all: (marks: readonly CodeMark[]) =>
       marks.map((mark) => ('result' in mark && 'text' in mark ? `${mark.text}: ` : '') + markSaid(mark)).join('\n'),
   },
-  /** At the editor's edges. */
+  /** Hints at the editor's top and bottom edges, which count the executed lines that are scrolled out of view. */
   beyond: {
     above: (lines: number) => `↑ ${lines} more ran`,
     below: (lines: number) => `↓ ${lines} more ran`,
@@ -158,7 +161,7 @@ export const editor = {
     trace: traceSaid,
     slip: (slip: CodeSlip) => `${slip.line === null ? '' : `Line ${slip.line}: `}${slipSentence(slip)}`,
   },
-  /** Under a line, or above the text. */
+  /** Diagnostics and their quick fixes, shown under a line or above the source code. */
   slips: {
     sentence: slipSentence,
     stuck:
@@ -222,7 +225,7 @@ export const editor = {
     opened: (name: string) => `${name} is in the editor now.`,
     undo: 'Undo',
   },
-  /** Code that waits for a click. */
+  /** The prompt for code that doesn't run until the user confirms it. */
   held: {
     foreign: {
       title: 'This run comes with code',
@@ -248,7 +251,7 @@ export const editor = {
     done: 'Done',
     keys: 'Signs and fields',
   },
-  /** CodeMirror's own texts, by their English. */
+  /** Translations of CodeMirror's built-in messages, keyed by their English text. */
   phrases: {
     Find: 'Find',
     Replace: 'Replace with',

@@ -1,4 +1,4 @@
-/** English whole: the first catalogue, and the shape of every other. */
+/** Merges the four general parts of the English catalogue into one object, for code that needs them without loading them asynchronously. */
 import { asked } from './asked.ts';
 import { first } from './first.ts';
 import { inLibrary } from './libraryWords.ts';

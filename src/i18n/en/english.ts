@@ -1,29 +1,31 @@
+/** Splits the English catalogue into parts that the page loads separately, each when it is first needed. */
 import type { Translation } from '../../scenarios/translation.ts';
 
-/** English, in the parts in which the page fetches it. */
+/** The English catalogue, as one loader for each part. Its type is the `Language` that every translation has to match. */
 export const english = {
-  /** From the first picture on. */
+  /** Messages needed for the first render. */
   first: async () => (await import('./first.ts')).first,
-  /** Once something has happened. */
+  /** Messages that describe and explain events, needed once the run has started. */
   later: async () => (await import('./later.ts')).later,
-  /** What the page tells of things that were done, or couldn't be. */
+  /** Notifications about actions that succeeded or failed. */
   notices: async () => (await import('./noticeWords.ts')).notices,
-  /** Only when somebody asks. */
+  /** Messages of dialogs and panels that are loaded only when the user opens one. */
   asked: async () => (await import('./asked.ts')).asked,
   library: async () => (await import('./libraryWords.ts')).inLibrary,
-  /** Around the lessons' own texts, in front of a class, and of homework. */
+  /** Controls for lessons, presentations and homework. A lesson's own text is in its file. */
   teaching: async () => (await import('./teachingWords.ts')).teaching,
-  /** The texts of lessons, stories, rules, invariants and bugs, which are written in English. */
+  /** Translates the texts of lessons, stories, rules, invariants and bugs. They are written in English, so this returns them unchanged. */
   documents: () => Promise.resolve<Translation>((text) => text),
-  /** Of other systems' logs. */
+  /** The views of logs imported from other systems. */
   foreign: async () => (await import('./foreignWords.ts')).foreign,
-  /** Around somebody's own code. */
+  /** The code editor. */
   editor: async () => (await import('./editorWords.ts')).editor,
-  /** The tests of that code. */
+  /** Titles and results of the tests that grade user code. */
   ownTests: async () => (await import('./ownTests.ts')).ownTests,
-  /** Ask with numbers. */
+  /** The experiments page. */
   numbers: async () => (await import('./numbersWords.ts')).numbers,
+  /** The fuzzer's panel and its counterexamples. */
   hunt: async () => (await import('./huntWords.ts')).hunting,
-  /** The course in which it is written. */
+  /** The course "Write Raft". */
   write: async () => (await import('./writeWords.ts')).write,
 };

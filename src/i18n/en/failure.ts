@@ -1,4 +1,7 @@
-/** What broke, and what helps. These words come with the page itself: it may be the others that can't be fetched. */
+/**
+ * Defines the error screens' messages. They are bundled with the page itself, because the failure may be that the other messages
+ * can't be fetched.
+ */
 export const failure = {
   noStart: 'The page didn’t start',
   engine: 'The engine stopped',

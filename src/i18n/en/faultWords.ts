@@ -1,4 +1,4 @@
-// What can go wrong in a run: faults, bugs, and whether the invariants hold.
+// Defines the messages about things that go wrong in a run: injected faults, known bugs, and the status of the invariants.
 
 import type { NodeId } from '../../raft/types.ts';
 import type { AutopilotPace } from '../../session/contract/pageState.ts';
@@ -6,17 +6,17 @@ import type { PillStatus } from '../../session/facts/invariantsPill.ts';
 import type { NoShape, PartitionShape } from '../../session/facts/partitionShapes.ts';
 import { agree } from './nouns.ts';
 
-// Crashing, partitions, and the dials of network and disks.
+// Labels of the controls for crashes, the autopilot, partitions, and network and disk settings.
 
 export const faults = {
-  /** While nobody leads. */
+  /** The crash button's label while there is no leader. */
   crash: 'Crash',
   crashLeader: (leader: NodeId | null) => `Crash ${leader ?? 'leader'}`,
   crashLeaderTitle: (leader: NodeId | null) => `Crash ${leader ?? 'the leader'}: it loses what isn’t on its disk (C)`,
   noLeaderToCrash: 'No node leads right now, so there is no leader to crash.',
   autopilot: {
     label: 'Autopilot',
-    /** Among other things. */
+    /** Labels that include the setting's name, for menus that mix several settings. */
     named: {
       off: 'Autopilot: off',
       calm: 'Autopilot: calm',
@@ -35,7 +35,7 @@ export const faults = {
     loss: 'loss',
     links: 'Every link, from now on',
     disks: 'Every disk, from now on',
-    /** The name of a dial and what it sets. */
+    /** The label and description of each setting. */
     dials: {
       latency: { label: 'Latency', sentence: 'How long a message takes.' },
       loss: { label: 'Loss', sentence: 'How many messages never arrive.' },
@@ -56,7 +56,7 @@ export const faults = {
       bridge: 'Bridge',
       deafLeader: 'Deaf leader',
     } satisfies Record<PartitionShape, string>,
-    /** What it does, whatever the size of the cluster. */
+    /** Describes each partition shape, in words that hold for any cluster size. */
     shapeDoes: {
       halves: 'Two sides that can’t reach each other, with the leader on the first',
       third: 'The same, with fewer nodes on the leader’s side',
@@ -89,19 +89,19 @@ export const faults = {
   },
 };
 
-// Mistakes of real implementations: what is said of each, and of a run that has them.
+// Messages about the known bugs of real Raft implementations, and about a run in which some are enabled.
 
 export const zoo = {
   node: (does: string) => `A node ${does}`,
   seenIn: (implementations: string) => `Seen in ${implementations}`,
   label: 'Bugs of this run',
-  /** Before their names, where there is room for them. */
+  /** The prefix for the names of the enabled bugs, where there is room to list them. */
   on: (count: number) => `${agree(count, 'bug', 'bugs')} on`,
   without: (count: number) => `Same run without ${agree(count, 'the bug', 'the bugs')}`,
   sideBySide: 'Side by side',
   hunt: 'Hunt for it',
   rule: (sentence: string) => `The rule: ${sentence}`,
-  /** Some break no invariant. */
+  /** Says which property a bug breaks. Some bugs break only liveness, which is not an invariant. */
   breaksSentence: (property: string) =>
     property === 'Liveness'
       ? 'Breaks liveness: no property is violated, but the cluster stalls, although a majority could go on.'
@@ -112,7 +112,7 @@ export const zoo = {
   putBack: (count: number) => agree(count, 'Put the bug back', 'Put the bugs back'),
 };
 
-// The invariants' pill and list.
+// Labels of the invariants' status badge and list.
 
 export const invariants = {
   label: 'Invariants',
@@ -133,7 +133,7 @@ export const invariants = {
   },
 };
 
-/** `5/5 properties hold`, `Log Matching +1` */
+/** Returns the text of the status badge: `5/5 properties hold`, or `Log Matching +1` if two are violated. */
 function pill({ state, first, more, holding, of }: PillStatus, short: boolean): string {
   if (state === 'checking') return 'checking';
   if (state === 'stuck') return short ? 'stuck' : 'no leader';

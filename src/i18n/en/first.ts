@@ -1,4 +1,4 @@
-/** What the page says from its first picture on. */
+/** Collects the messages that the page needs for its first render. They are preloaded and count towards the page's size budget. */
 import { actions, memberActions } from './actionWords.ts';
 import { app, calm, engine, files, forms, moments, schedule, statusLine, ui, work } from './appWords.ts';
 import { client } from './clientWords.ts';

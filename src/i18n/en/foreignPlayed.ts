@@ -1,10 +1,13 @@
-/** A run here that follows what another system's logs tell. What was guessed is said where it is. */
+/**
+ * Narrates a simulated run that replays the elections and crashes found in imported logs. Wherever the replay has to guess, the
+ * narration says so.
+ */
 import { printable } from '../../base/quote.ts';
 import type { Deviation, Followed } from '../../session/importedLogs/played/follow.ts';
 import type { Down, NodeNumber, ToldElection, ToldStory } from '../../session/importedLogs/played/electionsFromLogs.ts';
 import { agree, counted } from './nouns.ts';
 
-/** Of a chapter: characters of its name, and of a node in it; words of its text. */
+/** Limits for a chapter: the characters in its title, the characters of a node's name in the title, and the words in its text. */
 const [TITLE_MAX, NAME_MAX, WORDS_MAX] = [40, 20, 60];
 
 const list = new Intl.ListFormat('en-GB', { type: 'conjunction' });
@@ -13,7 +16,7 @@ function namesOf({ nodes }: Pick<ToldStory, 'nodes'>, some: readonly NodeNumber[
   return list.format(some.map((node) => printable(nodes[node] ?? '', 40)));
 }
 
-/** `Term 3: n3 wins` */
+/** Returns the chapter title for an election: `Term 3: n3 wins`. */
 function chapter(story: ToldStory, { term, candidates, hasWinner }: ToldElection): string {
   return `Term ${term}: ${hasWinner ? `${printable(story.nodes[candidates[0] ?? -1] ?? '', NAME_MAX)} wins` : 'no node wins'}`.slice(
     0,
@@ -21,7 +24,7 @@ function chapter(story: ToldStory, { term, candidates, hasWinner }: ToldElection
   );
 }
 
-/** What was so before the votes, and what was guessed of it. */
+/** Describes what happened before the election at index `at`, including the crashes and cuts that the replay assumes. */
 function before(story: ToldStory, at: number, resigned: readonly NodeNumber[]): string[] {
   const [election, last] = [story.elections[at], story.elections[at - 1]];
   if (election === undefined) return [];
@@ -91,7 +94,7 @@ const because: Readonly<Record<Deviation, (who: string) => string>> = {
 
 export const played = {
   chapter,
-  /** A chapter's text. */
+  /** Returns the chapter text for the election at index `at`. */
   text: (story: ToldStory, at: number, { writes, resigned }: Pick<Followed, 'writes' | 'resigned'>): string => {
     const told = story.elections[at];
     return told === undefined
@@ -106,7 +109,7 @@ export const played = {
   description:
     'Made from other systems’ logs: the same nodes campaign, win, fail and come back in the same order. Times, delays and the entries’ contents are made up.',
   ending: 'The run followed the logs up to here. From now on the nodes act on their own.',
-  /** From `where` on the run here isn't that of the logs. */
+  /** Explains why the replay stopped following the logs at the log position `where`. */
   stopped: (story: ToldStory, told: ToldElection, why: Deviation, where: string) =>
     `Not followed from ${where} on: ${because[why](namesOf(story, told.candidates.slice(0, 1)))}`,
   twoLeaders: (term: number, where: string) => `Not followed from ${where} on: two nodes lead term ${term}, which no correct Raft does.`,
@@ -121,7 +124,7 @@ export const played = {
   besideTitle: 'Shows the playground’s run beside the logs, each with its own time',
   alone: 'Only the logs',
   run: 'The playground’s run',
-  /** On a phone's tab. */
+  /** The tab's label on a phone. */
   tab: 'Run',
   own: 'Your run',
   story: 'What is followed',

@@ -1,4 +1,5 @@
-// Logs of another system on the page: their views, their events, their clients' history.
+// Defines the page's messages for logs imported from other systems: the labels of their views, a sentence for each event, and the
+// history of client operations.
 
 import { grouped } from '../../base/numberText.ts';
 import { printable } from '../../base/quote.ts';
@@ -13,7 +14,7 @@ import { importers, reading } from './importerWords.ts';
 import { lostLeader } from './lostLeader.ts';
 import { counted } from './nouns.ts';
 
-// Histories of clients, as other systems' tests write them.
+// Client histories, as written by tests such as Jepsen's. Values and names are truncated to this many characters.
 
 const SHOWN = 24;
 
@@ -21,12 +22,15 @@ function value(text: string | null): string {
   return text === null ? 'nil' : printable(text, SHOWN);
 }
 
-/** Jepsen’s processes are numbers. */
+/** Formats a client's name. Jepsen identifies clients by number, so a number gets the prefix `P`. */
 function client(name: string): string {
   return /^\d+$/.test(name) ? `P${name}` : printable(name, SHOWN);
 }
 
-/** `write 3`, `read 4`, `cas 1→2 ×` */
+/**
+ * Formats a client operation: `write 3`, `read 4`, `cas 1→2 ×`. The suffix `×` means that it failed, and `?` that its outcome is
+ * unknown.
+ */
 function operation({ what, answer, outcome }: ForeignOperation): string {
   const end = outcome === 'refused' || answer === false ? ' ×' : outcome === 'unknown' ? ' ?' : '';
   const heard = outcome === 'ok' ? ` ${value(answer === null ? null : String(answer))}` : '';
@@ -83,9 +87,9 @@ const history = {
     `${counted(operations, 'operation')} of ${counted(clients, 'client')} in ${counted(lines, 'line')}`,
 };
 
-// What a line of another system's log tells, as a sentence. Nodes are called as `label` has it.
+// Sentences for the events in imported logs.
 
-/** An event with what is needed to speak of it. */
+/** An imported event with the context needed to describe it. `label` maps a node's id to its display name. */
 export interface SpokenEvent {
   readonly event: ForeignEvent;
   readonly message: ForeignMessage | null;
@@ -145,7 +149,7 @@ function told({ event, message, node, known, label }: SpokenEvent): string {
   }
 }
 
-/** `hasCome`: the line is the receiver’s. */
+/** Describes a message from the receiver's point of view if `isReceived`, or else from the sender's. */
 function letter({ type, from, to, term, granted }: ForeignMessage, hasCome: boolean, label: (node: string) => string): string {
   const [a, b] = [label(from), label(to)];
   const inTerm = term === null ? '' : ` in term ${term}`;
@@ -174,7 +178,7 @@ function letter({ type, from, to, term, granted }: ForeignMessage, hasCome: bool
   }
 }
 
-// Other systems' logs on the page. What is said of the logs themselves is in importerWords.ts, which the command line has too.
+// Labels that only the page uses. Messages shared with the command line are in importerWords.ts.
 
 const roles: Readonly<Record<Role, string>> = {
   follower: 'follower',
@@ -197,7 +201,7 @@ const types: Readonly<Record<ForeignMessageType, string>> = {
   other: 'message',
 };
 
-/** `3 logs of etcd Raft`, or the one file’s name. */
+/** Returns a title for the imported files: `3 logs of etcd Raft`, or the file's name and format if there is only one. */
 function title(files: readonly ForeignFile[]): string {
   const read = files.filter(({ told, isServerLog }) => told > 0 || isServerLog);
   const [first] = read;
@@ -209,7 +213,7 @@ function title(files: readonly ForeignFile[]): string {
     : `${read.length} logs`;
 }
 
-/** What came of all that could be asked. */
+/** Summarises the verdicts of all checks for the status badge. */
 function pill(verdicts: readonly CheckVerdict[], outcome: LogOutcome, short: boolean): string {
   const asked = verdicts.filter(({ result }) => result !== 'unasked').length;
   const violated = verdicts.filter(({ result }) => result === 'violated');
@@ -244,7 +248,7 @@ export const foreign = {
   role: (role: Role | null) => (role === null ? 'role unknown' : roles[role]),
   term: (term: number | null) => (term === null ? 'term unknown' : `term ${term}`),
   unknownTerm: '?',
-  /** Of a node on the picture, for who can’t see it. */
+  /** Describes a node on the stage for screen readers. */
   node: (label: string, { role, term }: Pick<Known, 'role' | 'term'>) =>
     `${label}, ${role === null ? 'role unknown' : roles[role]}, ${term === null ? 'term unknown' : `term ${term}`}`,
   noEvent: 'Nothing has happened yet.',

@@ -1,19 +1,19 @@
-// Raft's words and the paper's page of rules, explained.
+// Defines the glossary of Raft terms, and the wording of the panel that shows the rules of the paper's Figure 2 as they fire.
 
 import type { NodeId } from '../../raft/types.ts';
 import type { Figure2Box, Figure2Rule } from '../../session/facts/bookFacts.ts';
 import { say, type Text } from '../text.ts';
 import { row } from './nouns.ts';
 
-// Words of the page and its lessons that explain themselves: each in one sentence that is true in every case, with where it is from and
-// where it is to be seen. `forms`: as texts have it, where that says nothing else.
+// One entry of the glossary. `sentence` is a short definition that has to be true in every case. `forms` lists the spellings to
+// recognise in texts, and includes only those that can't mean anything else.
 
 export interface Meaning {
   readonly name: string;
   readonly sentence: string;
-  /** In the rule book’s notation. */
+  /** The sources, in the notation that `sectionLabel` parses: `P5.1` is §5.1 of the paper, and `T9.6` is §9.6 of the dissertation. */
   readonly sections: readonly string[];
-  /** Where the page shows it. */
+  /** Describes where and how the page shows this concept. */
   readonly where?: string;
   readonly forms?: readonly string[];
 }
@@ -250,11 +250,11 @@ const terms = {
 export const glossary = {
   terms: terms as Readonly<Record<keyof typeof terms, Meaning>>,
   now: (value: string) => `Now: ${value}`,
-  /** The nodes that a word is said of now. */
+  /** Lists the nodes to which a term such as "leader" currently applies. */
   nodes: (ids: readonly NodeId[]): Text => (ids.length === 0 ? ['Now: none'] : say`Now: ${row(ids)}`),
 };
 
-// The paper's Figure 2 at work: a page of rules in our own words, short enough for a row each.
+// Labels of the Figure 2 panel, with each of the paper's rules paraphrased to fit on one row.
 
 export const figure2 = {
   title: 'Figure 2, at work',
@@ -263,7 +263,7 @@ export const figure2 = {
   times: 'times',
   now: 'now',
   never: 'never',
-  /** For who hears a row. */
+  /** Says how often a rule has fired, for screen readers. */
   fired: (times: number) => (times === 1 ? 'fired once' : `fired ${times} times`),
   boxes: {
     keeps: 'What a node keeps',
@@ -300,9 +300,9 @@ export const figure2 = {
   beyond: 'Beyond Figure 2',
   seen: (seen: number, all: number) => `${seen} of ${all} rules have fired`,
   begin: 'Choose a rule to see on the timeline when it fired.',
-  /** Of an event that the page holds no more. */
+  /** Shown if the rule fired in an event that the page no longer has loaded. */
   notAtHand: 'That was long ago. Use the arrow on the left to go there.',
-  /** Null: the run goes by hand, and all of it happens at 0. */
+  /** `seconds` is null in a manual run, in which every event happens at time 0. */
   at: (seconds: string | null, event: number) => (seconds === null ? `event ${event}` : `${seconds} s, event ${event}`),
   neverYet: 'This rule hasn’t fired yet in this run.',
   showRun: 'A run in which it fires',
@@ -311,14 +311,14 @@ export const figure2 = {
   noneBefore: 'It didn’t fire earlier in the loaded events',
   noneAfter: 'It hasn’t fired again so far',
   off: 'The same moment with this rule off',
-  /** Of a rule that hasn't fired here. */
+  /** Heads the known bugs of a rule that hasn't fired in this run. */
   wrong: 'Who got this rule wrong',
   offSame: 'No difference at this moment.',
   offAlready: 'This rule is already off in this run.',
   bug: (number: number, does: string) => `Bug ${number}: a node ${does}.`,
   openBug: 'Watch it break',
   sideBySide: 'Side by side',
-  /** Over all runs on this device. */
+  /** Labels for the rules that the user has seen fire, across all runs on this device. */
   coverage: {
     title: 'Rules you have seen at work',
     of: (seen: number, all: number) => `${seen} of ${all}`,

@@ -1,4 +1,4 @@
-/** The caption over the stage: the algorithm in one sentence, and why. */
+/** Builds the headline above the stage: a title that states what the cluster is doing, and a detail line that explains it. */
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { Absent, CandidateFacts, Challenge, Deposing, Vote } from '../../session/facts/headline/electionFacts.ts';
 import type { ElectionDetail, HeadlineFacts, LedOnce, QuietDetail } from '../../session/facts/headline/headlineFacts.ts';
@@ -23,10 +23,10 @@ import {
   term,
 } from './nouns.ts';
 
-/** A sentence of the title. */
+/** One sentence of the headline's title. */
 export interface TitleSentence {
   readonly text: Text;
-  /** The term whose colour it has; null: ink. */
+  /** The term in whose colour the sentence is shown, or null for the default text colour. */
   readonly term: Term | null;
   readonly tone: 'strong' | 'plain' | 'bad';
 }
@@ -36,10 +36,15 @@ export interface Headline {
   readonly detail: Text;
 }
 
-/** More candidates than these are counted, not named. */
+/** If there are more candidates than this, the headline counts them instead of naming them. */
 const MOST_NAMED = 3;
 
-/** `broken`: the property that was found broken last, before this moment. `waits`: nothing goes on until somebody presses play. `log`: said in place of indexes. */
+/**
+ * Builds the headline for the current moment.
+ * @param broken the latest violation before this moment, which is appended to the title
+ * @param waits whether playback is waiting for the user to press play
+ * @param log the status of the latest write; if given, the detail names that write instead of log indexes
+ */
 export function headline(facts: HeadlineFacts, broken: Violation | null = null, waits = false, log: PlainLog | null = null): Headline {
   const { title, detail } = ofMoment(facts, waits, log);
   if (broken === null) return { title, detail };
@@ -56,7 +61,7 @@ function ofMoment(facts: HeadlineFacts, waits: boolean, log: PlainLog | null): H
           facts.leaders.length === 0
             ? [sentence(say`No node leads.`)]
             : facts.leaders.map((led) => sentence(say`${node(led.node)} leads ${term(led.term)}.`, led.term)),
-        // While it plays, the clock says so.
+        // During playback the clock already shows the time.
         detail: joined([absence(facts.absent), waits ? say`Time stands still at ${placeText(facts.axis, facts.at)}.` : []]),
       };
     case 'stuck':
@@ -105,7 +110,7 @@ function ofMoment(facts: HeadlineFacts, waits: boolean, log: PlainLog | null): H
   }
 }
 
-/** What comes of the first timer, if nothing comes before. */
+/** Says what will happen when the first election timer fires, if nothing happens earlier. */
 function firstCampaign({ node: first, term: next, voters, preVote }: HeadlineOf<'beginning'>): Text {
   if (voters === 0) return say`Then ${node(first)} votes for itself and leads ${term(next)}.`;
   if (preVote) return say`Then ${node(first)} asks whether it could win ${term(next)}.`;
@@ -240,7 +245,7 @@ function leaderDetail(detail: LeaderDetail, leader: NodeId, log: PlainLog | null
   }
 }
 
-/** What a later term does to a leader that has its majority. */
+/** Explains that a node in a later term will depose a leader that still has its majority. */
 function deposed({ leader, by, behindCut }: Deposing): Text {
   const end = say`${node(by)}’s higher term will make ${node(leader)} step down.`;
   return behindCut === null ? end : say`${node(by)} reaches ${fewPeers(behindCut)}. When the cut heals, ${end}`;
@@ -260,7 +265,7 @@ function fewPeers(peers: readonly NodeId[]): Text {
   return peers.length === 0 ? ['no other node'] : say`only ${nodes(peers)}`;
 }
 
-/** That somebody has just been told is news; else the first is spoken of. */
+/** Describes one stale leader. Prefers one that can still commit, then one that has just learnt of the newer term, then the first. */
 function oldLeader(olds: readonly OldLeader[]): Text {
   const old = olds.find(({ because }) => because === 'commits') ?? olds.find(({ because }) => because === 'told') ?? olds[0];
   if (old === undefined) return [];
@@ -370,7 +375,7 @@ function quietDetail(detail: QuietDetail): Text {
   return joined([absence(detail.absent), timer]);
 }
 
-/** `S1 is down.`, `S1 is down, S2 is paused.` */
+/** Lists the unavailable nodes: `S1 is down.` or `S1 is down, S2 is paused.` */
 function absence({ down, paused }: Absent): Text {
   const clause = (ids: readonly NodeId[], word: string) =>
     ids.length === 0 ? [] : say`${nodes(ids)} ${agree(ids.length, 'is', 'are')} ${word}`;

@@ -1,4 +1,4 @@
-// Finding one's way: the help and the command palette.
+// Defines the text of the help dialog and of the command palette, and the synonyms that search understands.
 
 import type { SearchVocabulary } from '../../base/search.ts';
 import type { NodeId } from '../../raft/types.ts';
@@ -7,14 +7,14 @@ import type { EventId, VirtualMs } from '../../trace/names.ts';
 import { describeRunCommand } from './commandWords.ts';
 import { capital } from './nouns.ts';
 
-/** How the page is worked, and how its pictures are read; the keys are in `actionWords.ts`. */
+/** The text of the help dialog: how to use the page and read its pictures. The names of keyboard actions are in `actionWords.ts`. */
 export const help = {
   title: 'How this page works',
   detail: 'Every node runs all of Raft in its own worker. The same seed, cluster and actions always give the same run.',
   marksTitle: 'What the marks mean',
   allKeys: 'All keys',
   close: 'Close',
-  /** What a mark is, and what to know about it. */
+  /** A title and an explanation for each kind of mark in the picture. */
   marks: {
     computer: ['Each disc is a computer.', 'Raft calls it a node. Click one to ask what it’s doing.'],
     term: ['The number is the term.', 'It goes up with every election.'],
@@ -33,7 +33,7 @@ export const help = {
     time: ['This is the run so far.', 'Drag it to go back in time.'],
   },
   pointer: 'Pointer',
-  /** What the pointer does, and what comes of it. */
+  /** Each pointer gesture and its effect. */
   gestures: [
     { what: 'Click', sentence: 'Select a node, message, link, entry or event to have it explained.' },
     { what: 'Right-click', sentence: 'See what you can do with a node, a message or a link. A long press works too.' },
@@ -54,9 +54,9 @@ export const help = {
   ],
 };
 
-// Finding anything: the palette, and the words that it and the library's search know.
+// The command palette, and the vocabulary that it shares with the library's search.
 
-/** What students type, and the runs and lessons that they're looking for, mostly by the names of their files. */
+/** Maps the terms that students type to the runs and lessons that they are looking for, mostly by file name. */
 const vocabulary: SearchVocabulary = {
   fillers: ['a', 'an', 'the', 'what', 'how', 'is', 'are', 'does', 'do', 'i', 'my', 'to', 'of', 'if', 'when', 'happens', 'mean'],
   synonyms: [
@@ -144,7 +144,7 @@ export const find = {
   looking: 'Looking through lessons and stories…',
   nearest: 'Nothing matches. These come closest',
   groups: { show: 'Show', do: 'Do', open: 'Open', page: 'Page', more: 'Everything else' },
-  /** An action's name as its label, and what follows in grey. */
+  /** Splits an action's name at its first colon into a label and a detail, which is shown in grey. */
   split: (name: string) => {
     const [label = '', ...rest] = name.split(': ');
     return { label, detail: rest.join(': ') };

@@ -1,4 +1,7 @@
-/** Homework: the task and its goals, what is said of an answer, and the table of many. */
+/**
+ * Defines the messages for homework: the teacher's task form, the student's panel, the verdict on an answer, and the table of
+ * graded answers.
+ */
 import { grouped, seconds } from '../../base/numberText.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { Judged, NoVerdict } from '../../session/homework/batch.ts';
@@ -42,10 +45,10 @@ function goal(of: TaskGoal): Text {
 
 const missing = ({ goals: all }: Reached): GoalReached | undefined => all.find(({ holds }) => !holds);
 const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-/** Of a name in a sentence. */
+/** Truncates a student's name for use in a sentence. */
 const called = (name: string): string => clip(name, 40);
 
-/** What there is to look at, without a full stop; empty: nothing. */
+/** The explanation of each verdict, as a clause without a full stop. Empty if the answer passed. */
 const notes: Sentences<TaskVerdict | NoVerdict> = {
   passed: () => [],
   notYet: (reached) => {
@@ -85,22 +88,22 @@ const verdicts: Readonly<Record<(TaskVerdict | NoVerdict)['kind'], string>> = {
 
 const columns = { name: 'name', verdict: 'verdict', actions: 'actions', time: 'virtual s', note: 'to look at', row: 'row' };
 
-/** Of an answer whose name nobody knows. */
+/** Returns a placeholder for an answer that has no student name. */
 const nameless = (row: number): string => `row ${row}`;
 
-/** In the verdict's column of a duplicate, so that a spreadsheet that counts “passed” gets the same total. */
+/** The verdict shown for a duplicate answer, so that a spreadsheet that counts "passed" gets the same total as the page. */
 export const NOT_COUNTED = 'not counted';
 
 const rowVerdict = (row: Judged): string => (isCounted(row) ? verdicts[row.verdict.kind] : NOT_COUNTED);
 
-/** Why a row doesn't count; null: it does. */
+/** Explains that a row isn't counted because it duplicates another row. Null if it isn't a duplicate. */
 export function duplicateNote(duplicateOf: Duplicate | undefined): string | null {
   return duplicateOf === undefined
     ? null
     : `${NOT_COUNTED}: same ${duplicateOf.same === 'answer' ? 'link' : 'name'} as row ${duplicateOf.row}`;
 }
 
-/** What there is to look at in one answer; empty: nothing. */
+/** Lists everything that the teacher should check in one answer. Empty if there is nothing. */
 function note(judged: Judged): string {
   const { verdict, linkNames } = judged;
   return [
@@ -123,7 +126,7 @@ export const homework = {
   rowVerdict,
   note,
   columns,
-  /** For other programs, with the names of its columns first. */
+  /** Builds the table for export, with a header row first. */
   table: (rows: readonly Judged[]): (string | number | null)[][] => [
     Object.values(columns),
     ...rows.map((judged) => {
@@ -135,7 +138,7 @@ export const homework = {
   nameless,
   time: (ms: VirtualMs) => seconds(ms),
 
-  /** The task as a form. */
+  /** Labels of the form in which the teacher creates a task. */
   form: {
     title: 'Task',
     detail: 'The task starts from the open run. It’s all in the link, and nothing is uploaded.',
@@ -174,7 +177,7 @@ export const homework = {
     },
   },
 
-  /** Many answers. */
+  /** Labels of the view in which the teacher grades many answers. */
   answers: {
     title: 'Answers',
     detail:
@@ -200,7 +203,7 @@ export const homework = {
     fileName: 'homework.csv',
   },
 
-  /** Beside the run, for who does it. */
+  /** Labels of the student's task panel beside the run. */
   task: {
     label: 'Homework',
     reset: 'Begin the task again',
@@ -210,7 +213,7 @@ export const homework = {
     nameFirst: 'Write your name first.',
     goals: 'Goals',
     of: 'of',
-    /** Of a goal whose tick came off again. */
+    /** Shown for a goal that was reached but no longer holds. */
     was: 'This was done, but it has been undone since.',
     actions: (count: number, most: number | null) => (most === null ? `your actions ${count}` : `your actions ${count} of ${most}`),
     time: (ms: VirtualMs, most: VirtualMs | null) => (most === null ? `${seconds(ms)} s` : `${seconds(ms)} of ${seconds(most)} s`),
@@ -235,7 +238,7 @@ export const homework = {
     goTo: (text: string) => `Go to when this first held: ${text}`,
     all: 'All answers',
   },
-  /** One answer, as a sentence. */
+  /** Describes the verdict on one answer in full sentences. */
   said: (verdict: TaskVerdict) => {
     const about = plain(told(notes, verdict));
     if (verdict.kind === 'passed') return `Passed with ${counted(verdict.actions, 'action')}, ${seconds(verdict.ms)} s after the start.`;

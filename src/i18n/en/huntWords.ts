@@ -1,4 +1,7 @@
-/** What a hunt says: on the page and on the command line. */
+/**
+ * Defines the fuzzer's messages for the page and the command line: descriptions of failures and counterexamples, progress, and
+ * the labels of its panel.
+ */
 import { grouped } from '../../base/numberText.ts';
 import {
   type ClusterLag,
@@ -66,12 +69,12 @@ const harms: Sentences<Harm> = {
   wrongResult: (of) => say`The client of request ${of.request} was told ${of.told}, but the log gives ${of.right}.`,
 };
 
-/** What went wrong, in one sentence. */
+/** Describes a failure that the fuzzer found, in a full sentence. */
 export function harmText(harm: Harm): Text {
   return told(harms, harm);
 }
 
-// A find: what a node did, which line did it, and its moments.
+// Titles and key moments of a counterexample.
 
 function violationTitle({ detail: of, property, nodes: [first = ''] }: Violation): Text {
   const who = node('node' in of ? of.node : first);
@@ -149,9 +152,9 @@ const departures: Readonly<Record<StepAspect, (who: Piece, departure: Departure)
   timer: would('restarts its election timer', 'lets its election timer run'),
 };
 
-/** What happened, and under it why that matters. */
+/** Describes a key moment of a counterexample. The title says what happened, and the detail says why it matters. */
 function moment({ harm, event: last }: HuntFind, { event, departure }: FindMoment): { readonly title: Text; readonly detail: Text } {
-  // Of a step by hand, what the node does is of interest, and not that somebody made it.
+  // For a manually triggered step, describe what the node did instead of the command that triggered it.
   const note = event.kind === 'command' ? noteOnTop(event) : null;
   const title = say`${note === null ? briefly(event) : ofNote(event, note).brief}.`;
   if (departure !== null) return { title, detail: departures[departure.aspect](node(event.node ?? ''), departure) };
@@ -164,7 +167,7 @@ function blame({ blame: of }: HuntFind): string | null {
   return of.by === 'gap' ? `Something is missing after your line ${of.line}.` : `Begin to look at your line ${of.line}.`;
 }
 
-/** In two or three words: the property, or what is wrong where that has no name in the paper. */
+/** Returns a counterexample's short label: the violated property, or the kind of failure if no property is violated. */
 function label({ harm, property }: HuntFind): string {
   if (harm.kind === 'violated') return property;
   if (harm.kind === 'misled' || harm.kind === 'wrongResult') return 'Wrong answer';
@@ -174,6 +177,7 @@ function label({ harm, property }: HuntFind): string {
 const runs = (count: number): string => `${grouped(count)} ${agree(count, 'run', 'runs')}`;
 const steps = ({ scenario }: HuntFind): string => counted(scenario.steps?.length ?? 0, 'step');
 
+/** Summarises a fuzzing session that found no counterexample, and says whether that result is conclusive. */
 export function noFind(evidence: HuntEvidence): string {
   const { runs: all, incomplete, unreproduced } = evidence;
   if (unreproduced > 0) return `No verdict: ${runs(unreproduced)} went wrong, but not again as a scenario.`;
@@ -181,7 +185,7 @@ export function noFind(evidence: HuntEvidence): string {
   return `Nothing wrong: ${runs(all - incomplete)}.${incomplete === 0 ? '' : ` ${grouped(incomplete)} more couldn’t be checked to the end.`}`;
 }
 
-/** `isShrinking`: a run had failed, and was being made short. */
+/** Summarises a cancelled fuzzing session. `isShrinking` means that a run had failed and was still being shrunk. */
 function cancelled(evidence: HuntEvidence, isShrinking: boolean): string {
   const head = `Cancelled after ${runs(evidence.runs)}.`;
   if (isShrinking) return `${head} The last one broke, and wasn’t made short yet.`;
@@ -203,7 +207,7 @@ export const hunting = {
   find: {
     moments: 'How it comes about',
     line: (line: number) => `Line ${line}`,
-    /** Beside the numbers above the code. */
+    /** Labels for the role of each key moment, shown beside the moments' numbers above the code. */
     parts: { before: 'before', mistake: 'the mistake', effect: 'what it led to', harm: 'the harm' } satisfies Record<
       FindMoment['part'],
       string

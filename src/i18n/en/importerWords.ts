@@ -1,4 +1,4 @@
-// Reading and judging other systems' logs, on the page and on the command line.
+// Defines the messages about importing and checking other systems' logs that the page and the command line share.
 
 import { grouped } from '../../base/numberText.ts';
 import { printable, quote, quoteList } from '../../base/quote.ts';
@@ -20,7 +20,7 @@ import type { FormatId, LineRef } from '../../importers/stamps.ts';
 import type { Trouble } from '../../importers/trouble.ts';
 import { counted } from './nouns.ts';
 
-// What is said of other systems' logs: formats, what was wrong with a text, what was asked of it and what came of it.
+// Names of formats and checks, import warnings, and verdicts.
 
 const formats: Readonly<Record<FormatId, string>> = {
   playground: 'Raft Playground, trace',
@@ -81,7 +81,7 @@ const undecided: Readonly<Record<WhyUndecided, (compared: string) => string>> = 
     'Not decided: the last line of a file would violate it, but that line may be cut off. If it’s whole, add a line break after it.',
 };
 
-/** What a check rests on: `3 leaders`. */
+/** The unit, in singular and plural, of the evidence that each check examined, as in `3 votes`. */
 const restsOn: Readonly<Record<CheckId, readonly [one: string, many: string]>> = {
   electionSafety: ['term with a leader', 'terms with a leader'],
   oneVote: ['vote', 'votes'],
@@ -105,13 +105,13 @@ type Files = Pick<ForeignTrace, 'files'>;
 
 const PATH_SHOWN = 60;
 
-/** A long path is told from others by its end. */
+/** Shortens a long path to its end, which is the part that distinguishes it from other paths. */
 function fileName(path: string): string {
   const end = path.length > PATH_SHOWN ? `…${path.slice(-PATH_SHOWN).replace(/^[^\\/]*(?=[\\/])/, '')}` : path;
   return printable(end, 2 * PATH_SHOWN);
 }
 
-/** `n1.log:163` */
+/** Formats a position in a file: `n1.log:163`. */
 function place({ files }: Files, { file, line }: LineRef): string {
   return `${fileName(files[file]?.name ?? '')}:${line}`;
 }
@@ -175,7 +175,7 @@ function trouble(trace: Files, { kind, count, format, ms, archive, field, ...at 
   }
 }
 
-/** Up to. */
+/** Formats a duration with at most three decimals, in seconds from 1 s upwards. */
 function duration(ms = 0): string {
   return ms >= 1000 ? `${Number((ms / 1000).toFixed(3))} s` : `${Number(ms.toFixed(3))} ms`;
 }
@@ -219,7 +219,7 @@ function assumed(initial: readonly InitialValue[] = []): string {
   return ` This assumes that ${shown.join(', ')}${more}: no operation before writes that initial value.`;
 }
 
-/** What a verdict rests on, or why there is none, in a few words. */
+/** Says in a few words how much evidence a check examined, or why it couldn't run. */
 function basis(verdict: CheckVerdict): string {
   return verdict.result === 'unasked' ? briefly[verdict.why] : counted(verdict.asked, ...restsOn[verdict.check]);
 }
@@ -310,15 +310,15 @@ function listed(items: readonly string[], type: 'conjunction' | 'disjunction' = 
   return new Intl.ListFormat('en-GB', { type }).format(items);
 }
 
-/** `Election Safety is violated` */
+/** Returns the heading for a failed check: `Election Safety is violated`. */
 function broken(check: CheckId): string {
   return check === 'runInvariants' ? 'An invariant is violated' : `${checks[check]} is violated`;
 }
 
-/** The rules that a lost committed entry breaks. */
+/** The checks that fail when a committed entry is lost. */
 const OF_LOST_ENTRIES: ReadonlySet<CheckId> = new Set(['leaderCompleteness', 'stateMachineSafety', 'truncationSafety']);
 
-/** The answer to "Was anything lost?", in one sentence. */
+/** Answers the question "Was any data lost?" in one sentence. */
 function lostEntries(verdicts: readonly CheckVerdict[]): string {
   const rules = verdicts.filter(({ check }) => OF_LOST_ENTRIES.has(check));
   if (rules.some(({ result }) => result === 'violated')) return 'These lines show that a node lost, or led without, a committed entry.';
@@ -331,7 +331,7 @@ function lostEntries(verdicts: readonly CheckVerdict[]): string {
   return 'These lines can’t show whether any data was lost.';
 }
 
-/** What all verdicts come to, in lines for a terminal. The last is the answer: the first violation, if there is one. */
+/** Summarises all verdicts as lines for a terminal. The last line is the overall result, which is the first violation if there is one. */
 function summary(trace: ForeignTrace, verdicts: readonly CheckVerdict[]): string[] {
   const named = (result: CheckVerdict['result']): string[] =>
     verdicts.flatMap((each) => (each.result === result ? checks[each.check] : []));
@@ -379,7 +379,7 @@ function falseHistory({ operations }: ForeignTrace, { key, operation, line, held
   if (wrong === undefined) return '';
   const where = key === '' ? 'the register' : name(key);
   const values = held.at(-1)?.values.map((value) => name(value ?? 'nil')) ?? [];
-  // With versions, the value alone may be right.
+  // If the register is versioned, the value may be right and only the version wrong, so don't list the possible values.
   const version = wrong.what.of === 'register' ? wrong.what.call.version : undefined;
   const could =
     values.length === 0 || version !== undefined
@@ -389,7 +389,7 @@ function falseHistory({ operations }: ForeignTrace, { key, operation, line, held
   return `Line ${line}: ${client} is told ${name(answer(wrong))}${version === undefined ? '' : ` (version ${version})`} by ${call(wrong)}, but ${could}.`;
 }
 
-/** `write 3`, `compare-and-set 1 → 2` */
+/** Formats a client operation: `write 3`, `compare-and-set 1 → 2`. */
 function call({ what }: ForeignOperation): string {
   if (what.of === 'unread') return name(what.words);
   if (what.of === 'dict') return name(JSON.stringify(what.call));
@@ -405,7 +405,7 @@ function answer({ answer, what }: ForeignOperation): string {
   return answer === null ? 'nil' : String(answer);
 }
 
-/** What a log calls something may be of any length, and hold anything. */
+/** Truncates and sanitises a name from a log, which may have any length and contain any characters. */
 function name(text: string): string {
   return printable(text, 40);
 }
@@ -427,7 +427,7 @@ export const importers = {
   slowExpression,
 };
 
-// What is said while other systems' logs are read, and when it is asked how.
+// Labels of the import dialog: progress, the choice of format, custom regular expressions, and the range to read.
 
 const groups: Readonly<Record<ExpressionGroup, string>> = {
   time: 'when: with a date or without one, or in ms',
@@ -473,7 +473,7 @@ export const reading = {
     label: 'Regular expression',
     groups,
     trying: 'Looking at the first lines',
-    /** `isWhole`: these are all lines of the file. */
+    /** Says how many lines match the expression. `isWhole` means that the whole file was searched, not only its first lines. */
     found: (told: number, lines: number, isWhole: boolean) =>
       `${told === 0 ? 'None' : grouped(told)} of ${isWhole ? '' : 'the first '}${lines === 1 ? '1 line' : `${grouped(lines)} lines`} ${told === 1 ? 'tells' : 'tell'} something of a node.`,
     preview: 'The first lines, with what was found',

@@ -1,4 +1,5 @@
-// The panel about what is selected: its heads, its tables and what can be done. The answers to Why stand elsewhere.
+// Defines the headings, tables and buttons of the inspector, the panel that shows the selected node, message, link, entry or
+// event. Its answers to "Why?" are in `why/`.
 
 import type { Progress } from '../../raft/state.ts';
 import type { ClientId, LogIndex, NodeId, RequestId, Term } from '../../raft/types.ts';
@@ -11,28 +12,28 @@ import { formatCommand, formatMsRange } from './commandWords.ts';
 import { slownessText } from './happened/acts.ts';
 import { configLabel, counted, indexRange, inTime, readModeWord } from './nouns.ts';
 
-// Nodes and moments, as the inspector names them.
+// Formatting of nodes and times for the inspector.
 
-/** Virtual time in seconds, to the millisecond: `12.480`. */
+/** Formats virtual time as seconds with three decimals: `12.480`. */
 function seconds(time: number): string {
   return (time / 1000).toFixed(3);
 }
 
-/** How long until `at`, for a line that is written every frame: `in 42 ms`, `now`. */
+/** Formats the virtual time left until `at`, for a countdown that is redrawn every frame: `in 42 ms` or `now`. */
 export function until(at: number, now: number): string {
   const left = at - now;
   if (left <= 0) return 'now';
   return inTime(left);
 }
 
-/** `follower`, `old leader`, `crashed`, `paused leader`. */
+/** Names a node's role and status: `follower`, `old leader`, `crashed`, `paused leader`. */
 function roleWord(node: NodeFrame, frame: Frame): string {
   if (node.status === 'down') return node.error === null ? 'crashed' : 'stopped';
   const role = isOldLeader(node, frame) ? 'old leader' : node.role === 'preCandidate' ? 'pre-candidate' : node.role;
   return node.status === 'paused' ? `paused ${role}` : role;
 }
 
-/** `S5, leader of term 4`. */
+/** Returns the inspector's title for a node: `S5, leader of term 4`. */
 export function nodeTitle(node: NodeFrame, frame: Frame): string {
   const word = roleWord(node, frame);
   return node.role === 'leader' || node.role === 'candidate'
@@ -40,12 +41,12 @@ export function nodeTitle(node: NodeFrame, frame: Frame): string {
     : `${node.id}, ${word} in term ${node.currentTerm}`;
 }
 
-/** The part of the log that is on disk: `≤12, 13–18`, `none`. */
+/** Formats the indexes of a node's log that are on disk: `≤12, 13–18` with a snapshot up to 12, or `none`. */
 export function logOnDisk(node: NodeFrame): string {
   return ranges(node.snapshotIndex, node.snapshotIndex + 1, Math.min(node.durableIndex, lastLogIndex(node)));
 }
 
-/** The part of the log that is in memory only. */
+/** Formats the indexes of a node's log that are only in memory, or returns `none`. */
 export function logInMemory(node: NodeFrame): string {
   return ranges(0, Math.max(node.durableIndex, node.snapshotIndex) + 1, lastLogIndex(node));
 }
@@ -55,7 +56,10 @@ function ranges(snapshot: number, from: number, to: number): string {
   return words.length === 0 ? 'none' : words.join(', ');
 }
 
-/** How many voters have answered heartbeat round `round`, per half: `2 of 3`, `2 of 3 and 1 of 2`. T6.4 */
+/**
+ * Formats how many voters have acknowledged a heartbeat round, out of the majority needed: `2 of 3`, or `2 of 3 and 1 of 2` in a
+ * joint configuration (dissertation §6.4).
+ */
 export function confirmations(node: NodeFrame, round: number): string {
   const has = (id: string) => id === node.id || (node.progress[id]?.ackedRound ?? 0) >= round;
   return halvesOf(node.config)
@@ -63,7 +67,7 @@ export function confirmations(node: NodeFrame, round: number): string {
     .join(' and ');
 }
 
-/** 10240 as `10,240`, the same in every locale. */
+/** Formats an integer with thousands separators, independently of the locale: `10,240`. */
 export function grouped(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 }
@@ -76,7 +80,7 @@ export const inspector = {
   howItCame: 'How it came about',
   followed: 'What followed',
   sameMoment: 'At the same moment',
-  /** Spoken before a rule that was looked at. */
+  /** Screen reader prefixes for a checked rule, by the part that the rule played in the decision. */
   rules: { decides: 'This rule decides. ', passes: '', moot: 'Not reached. ', fact: '' },
   latest: {
     kicker: (time: number) => `Latest decision, at ${seconds(time)} s`,
@@ -112,7 +116,7 @@ export const inspector = {
     index: (index: LogIndex) => `Index ${index}`,
     there: 'there',
     term: 'term',
-    /** What a node has at the index. */
+    /** Labels for what a node holds at the selected index. */
     holds: { disk: 'on disk', memory: 'in memory', snapshot: 'snapshot', other: 'another', none: 'none' },
     client: 'Its client is waiting.',
     inFull: 'The command in full',
@@ -120,7 +124,7 @@ export const inspector = {
   },
   incoming: {
     title: (node: NodeId, count: number) => `On the way to ${node}: ${count}`,
-    /** `afterMs`: until it arrives; null: it waits until somebody delivers it. */
+    /** `afterMs` is the time until the message arrives, or null if it has to be delivered manually. */
     when: (from: NodeId, afterMs: number | null) =>
       `${from}, ${afterMs === null ? 'by hand' : `in ${Math.max(0, Math.round(afterMs))} ms`}`,
     more: (count: number) => `and ${count} more`,
@@ -201,7 +205,10 @@ export const inspector = {
     timeoutTitle: 'Its election timer fires now',
     noVote: (node: NodeId) => `${node} has no vote, so it can’t start an election.`,
   },
-  /** Tables under the headings of the paper’s Figure 2. Names of its variables are no words. */
+  /**
+   * Labels of the state tables, which follow the headings of the paper's Figure 2. The paper's variable names aren't translated,
+   * so they aren't here.
+   */
   state: {
     persistent: 'Persistent',
     onDisk: 'on disk',
@@ -232,7 +239,7 @@ export const inspector = {
     preCandidate: 'Pre-candidate',
     needs: (votes: number) => `needs ${votes}`,
     voteOf: (node: NodeId) => `vote of ${node}`,
-    /** `undefined`: no answer came. */
+    /** `granted` is undefined if no reply has arrived. */
     vote: (granted: boolean | undefined) => (granted === undefined ? 'no answer' : granted ? 'yes' : 'no'),
   },
   config: {
@@ -255,7 +262,7 @@ export const inspector = {
     majorityHint: 'The leader steps down if it hasn’t heard from a majority by then (T6.2)',
     transfer: 'transfer',
     transferHint: 'The leader takes no commands while it hands over, and gives up after a timeout (T3.10)',
-    /** `left`: until it is given up; null: it isn’t. */
+    /** `left` is the formatted time until the transfer is abandoned, or null if it has no deadline. */
     transferTo: (target: NodeId, told: boolean, left: string | null) =>
       `to ${target}, ${told ? 'told to ask for votes' : 'catches up'}${left === null ? '' : `, ends ${left}`}`,
     change: 'change',
@@ -316,13 +323,13 @@ export const inspector = {
   },
 };
 
-/** How a leader sends to a peer, as much of it as a column holds. */
+/** Abbreviates a peer's replication state to fit a table column. */
 function peerState(state: Progress['state'], short: boolean): string {
   if (short) return { probe: 'p', stream: 's', snapshot: 'sn' }[state];
   return state === 'snapshot' ? 'snapsh.' : state;
 }
 
-// Asking what would become of a node.
+// Labels of the "What if" controls, which predict the effect of a crash, restart, timeout or message on a node.
 
 export const whatIf = {
   region: (node: NodeId) => `What if something happened to ${node} now`,

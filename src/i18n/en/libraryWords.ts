@@ -1,4 +1,4 @@
-// The library: the runs that come with the page, and those that this browser keeps.
+// Defines the messages of the library, which lists the built-in runs and the runs saved in this browser.
 
 import { grouped } from '../../base/numberText.ts';
 import type { RunFacts } from '../../session/page/storage/keptRow.ts';
@@ -38,7 +38,7 @@ const library = {
   seen: 'seen',
   chapter: (chapter: number, of: number) => `chapter ${chapter} of ${of}`,
   breaks: (property: string) => `breaks ${property === 'Liveness' ? 'liveness' : property}`,
-  /** A schedule of the zoo is called `Zoo 3: writes term and vote apart`. */
+  /** Returns a known bug's title without the prefix that its scenario has, as in `Zoo 3: writes term and vote apart`. */
   bugName: (name: string) => capital(name.replace(/^Zoo \d+: /, '')),
   goOn: {
     title: 'Go on',
@@ -58,7 +58,7 @@ const library = {
   showAll: 'Show all',
 };
 
-// The library's first room: runs that this browser has kept by itself.
+// The library's "Recent" section, which lists the runs that were saved automatically in this browser.
 
 const shortAgo = new Intl.RelativeTimeFormat('en-GB', { numeric: 'auto', style: 'short' });
 const day = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short' });
@@ -66,7 +66,7 @@ const day = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short' })
 const recent = {
   title: 'Recent',
   detail: 'saved in this browser, on this device only',
-  /** `place`: where it stands. */
+  /** Summarises a saved run. `place` is the formatted position of its cursor. */
   facts: ({ nodes, branches, events, atEnd, compared }: RunFacts, place: string) =>
     [
       counted(nodes, 'node', 'nodes'),
@@ -77,7 +77,7 @@ const recent = {
     ].join(', '),
   open: 'open',
   pinned: 'pinned',
-  /** When it was used last; `days`: midnights since. */
+  /** Says when a run was last used. `days` is the number of midnights since then. */
   used: (minutes: number, days: number, at: number) => {
     if (minutes < 1) return 'just now';
     if (days === 0) return minutes < 60 ? shortAgo.format(-minutes, 'minute') : shortAgo.format(-Math.floor(minutes / 60), 'hour');
@@ -102,20 +102,20 @@ const recent = {
   earlier: 'An earlier version of this page made this run, so it may play differently now.',
   broken: (reason: string) => `This run can’t be opened. ${capital(reason)}`,
   gone: 'This run is no longer saved.',
-  /** A run of which not even the name can be read. */
+  /** The title of a saved run whose name can't be read. */
   unnamed: 'A run',
   newer: 'A newer version of this page saved it. Reload the page to open it.',
   unread: 'This version of the page can’t read it.',
   save: 'Save its file',
 };
 
-/** `3.1 kB`, `1.2 MB` */
+/** Formats a size, counting one byte for each character: `3.1 kB`, `1.2 MB`. */
 function size(characters: number): string {
   const kb = characters / 1000;
   if (kb >= 1000) return `${Number((kb / 1000).toFixed(1))} MB`;
   return `${kb >= 10 ? Math.round(kb) : Math.max(0.1, Number(kb.toFixed(1)))} kB`;
 }
 
-// What is said in the library alone, which comes in files of its own.
+// The part of the catalogue that is loaded together with the library.
 
 export const inLibrary = { library, recent };

@@ -1,4 +1,4 @@
-// What the logs say: their cells, heads, notes and key.
+// Defines the text of the log matrix, the grid that shows every node's log: its cells, headers, annotations and legend.
 
 import { unreachable } from '../../base/assert.ts';
 import type { Command, Configuration, Entry, LogIndex, NodeId, Term } from '../../raft/types.ts';
@@ -11,12 +11,15 @@ import { plain } from '../text.ts';
 import { formatCommand } from './commandWords.ts';
 import { agree, counted, nodes } from './nouns.ts';
 
-// What a cell of the log matrix says.
+// The text of one cell.
 
-// A cell shows some five characters; the rest of a long value need not be laid out.
+// A cell shows about five characters, so longer text is cut here to save layout work.
 const SHOWN = 24;
 
-/** The command in the few characters of a cell: `x←7`, `no-op`, `del x`, `x:7→8`, `l+v`, `?x`; `3v`, `3v+1` and `3▸4v` for members. */
+/**
+ * Abbreviates a command to fit a cell of the log matrix: `x←7`, `no-op`, `del x`, `x:7→8`, `l+v`, `?x`. A configuration is `3v`
+ * for three voters, `3v+1` with a learner, or `3▸4v` while joint.
+ */
 export function cellText(command: Command): string {
   return longText(command).slice(0, SHOWN);
 }
@@ -35,13 +38,16 @@ function longText(command: Command): string {
   return unreachable(command);
 }
 
-/** How many vote, from how many while joint; `+1` for a learner. Who they are is in the title. */
+/** Abbreviates a configuration to its numbers of voters (old and new, if joint) and learners. The cell's tooltip names the nodes. */
 function configText({ voters, votersOutgoing, learners }: Configuration): string {
   const learn = learners.length === 0 ? '' : `+${learners.length}`;
   return `${votersOutgoing.length === 0 ? '' : `${votersOutgoing.length}▸`}${voters.length}v${learn}`;
 }
 
-/** What stands in a cell's corner: the session stamp `#2`, `cfg` for members; null: nothing. */
+/**
+ * Returns the badge in a cell's corner: the session's sequence number such as `#2`, `cfg` for a configuration, or null if there
+ * is none.
+ */
 export function cellStamp(command: Command): string | null {
   if (command !== null && 'config' in command) return 'cfg';
   if (command === null || 'read' in command || command.seq === undefined) return null;
@@ -61,13 +67,13 @@ const fateWords: Record<CellFate, string> = {
   doomed: 'will be overwritten',
 };
 
-/** The whole entry for a pointer that rests on it, values unclipped. */
+/** Returns a cell's tooltip, which shows the whole entry without truncating its values. */
 export function cellTitle(node: NodeId, entry: Entry, fate: CellFate, down: boolean): string {
   const where = down ? `${node} (crashed)` : node;
   return `${where}, index ${entry.index}, term ${entry.term}: ${formatCommand(entry.command)}\n${fateWords[fate]}`;
 }
 
-// The log matrix: every node’s log, and what is known of it.
+// Labels, annotations and legend of the log matrix.
 
 export const logs = {
   title: 'Logs',
@@ -76,7 +82,7 @@ export const logs = {
   asLeaderSees: (leader: NodeId, short: boolean) => (short ? `as ${leader} sees them` : `as leader ${leader} sees them`),
   onDisks: (nobodyLeads: boolean, short: boolean) => `${nobodyLeads ? 'no leader: ' : ''}${short ? 'on each disk' : 'what’s on each disk'}`,
   majority,
-  /** Beside the majority: how many nodes may still fail; negative: too few are left already. */
+  /** Says how many more nodes may fail before the majority is lost. A negative count means that it is already lost. */
   spare: (count: number) => (count < 0 ? 'too few left' : count === 0 ? 'none can fail' : `${count} can fail`),
   spareTitle: (count: number) => {
     if (count < 0) return 'No majority is up and connected, so no node can be elected and nothing commits.';
@@ -86,10 +92,13 @@ export const logs = {
   follow: 'follow',
   followTitle: 'Follow the commit line again',
   noEntries: (led: boolean) => `Entries appear here once ${led ? 'a client writes something' : 'there’s a leader'}.`,
-  /** At the commit line; `believers` where it is no more than a belief. */
+  /** Labels the commit line. `believers` is null if the entries really are committed, or else the nodes that only believe so. */
   committed,
   index: 'index',
-  /** Over the pips: `knower` is the leader by whose matchIndexes they are, null: they are what the disks hold. */
+  /**
+   * Heads the row that counts each entry's copies. `knower` is the leader whose matchIndex values are counted, or null if copies
+   * on disk are counted.
+   */
   copies: (knower: NodeId | null) => (knower === null ? 'copies on disk' : `copies ${knower} knows`),
   copiesTitle,
   noEntry: (index: LogIndex) => `index ${index}: no entry yet`,
@@ -111,11 +120,11 @@ export const logs = {
   cellText,
   cellStamp,
   cellTitle,
-  /** Beside a log that somebody expects. */
+  /** Labels the log that the user drew as a prediction in a lesson. */
   drawing: 'your drawing',
   cellTerm: (term: Term) => `t${term}`,
   key: 'Key',
-  /** What the key explains. */
+  /** The legend's labels. */
   keys: {
     committed: 'committed',
     committedHere: 'committed, not yet on this disk',
@@ -131,13 +140,16 @@ export const logs = {
   },
 };
 
-/** `majority = 3 of 5`; of a joint configuration both, the old half first. P6 */
+/**
+ * Formats the quorum size: `majority = 3 of 5`. For a joint configuration, lists the old voters' majority and then the new
+ * voters' (paper §6).
+ */
 function majority(halves: readonly Half[]): string {
   const parts = halves.map(({ voters, majority }) => `${majority} of ${voters.length}`);
   return halves.length > 1 ? `joint: ${parts.join(' and ')}` : `majority = ${parts.join('')}`;
 }
 
-/** `S1, S2, S5 of 5 hold index 18; 3 are needed`, and how that is known. */
+/** Returns the tooltip that lists which nodes hold an index, how that is known, and how many make a majority. */
 function copiesTitle({
   index,
   knower,
@@ -149,7 +161,7 @@ function copiesTitle({
   knower: NodeId | null;
   holders: readonly NodeId[];
   voters: number;
-  /** Null: that is kept back. */
+  /** The size of a majority, or null if it should be hidden. */
   needed: number | null;
 }): string {
   const who = holders.length === 0 ? 'no node' : holders.join(', ');
@@ -164,7 +176,7 @@ function committed(believers: readonly NodeId[] | null): string {
   return believers.length === 1 ? `${first} believes committed` : `${believers.length} nodes believe committed`;
 }
 
-/** What stands right of the commit line. */
+/** Says what the next entry still needs to be committed. Shown to the right of the commit line. */
 function need(fact: CommitNeed): string {
   switch (fact.kind) {
     case 'none':
@@ -180,7 +192,7 @@ function need(fact: CommitNeed): string {
   }
 }
 
-/** Beside doomed entries: `never a majority`, and the cases in which that would not be true. */
+/** Says why a block of entries will be overwritten, which is usually `never a majority`. */
 function doom({ why, leader, believers }: Pick<DoomedRun, 'why' | 'leader' | 'believers'>): string {
   switch (why) {
     case 'never':
@@ -194,13 +206,13 @@ function doom({ why, leader, believers }: Pick<DoomedRun, 'why' | 'leader' | 'be
   }
 }
 
-/** What stands under a node's name. */
+/** Returns the role or status shown under a node's name. */
 function role(node: Pick<NodeFrame, 'status' | 'error' | 'role'>, oldLeader: boolean, membership: Membership): string {
   if (node.status === 'down') return node.error === null ? 'crashed' : 'stopped';
   if (node.status === 'paused') return 'paused';
   if (oldLeader) return 'old leader';
   if (node.role === 'preCandidate') return 'pre-candidate';
-  // Who isn't a plain voter is told apart, unless something livelier is to be said.
+  // Show a non-voter's membership status, unless its role (such as candidate or leader) matters more.
   return membership !== 'voter' && (node.role === 'follower' || node.role === 'learner') ? membership : node.role;
 }
 

@@ -1,4 +1,5 @@
-// Logs that show only a part of what happened (importers/samples/partial.txt). The expected answers are model-labelled.
+// Tests the diagnosis of leader changes on logs that show only part of what happened (importers/samples/partial.txt). The
+// expected answers are model-labelled.
 import { describe, expect, it } from 'vitest';
 import { present } from '../../base/assert.ts';
 import { decode, excerpts, type NamedText, readNamed, readSamples, readTexts, sample } from '../../importers/read.testkit.ts';

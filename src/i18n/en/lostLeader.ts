@@ -1,4 +1,10 @@
-/** "Why did we lose our leader?", on the page and on the command line. */
+/**
+ * Writes the report that answers "Why did we lose our leader?" for imported logs, on the page and on the command line.
+ *
+ * The report has a headline about the main leader change, a summary of all changes, an open question with a shell command that
+ * may settle it, and a note on missing logs. Logs are often incomplete, so the wording separates what the lines prove from what
+ * is only probable. The sentences for single statements and causes are in lostLeaderClauses.ts.
+ */
 import { grouped } from '../../base/numberText.ts';
 import { printable } from '../../base/quote.ts';
 import { clockOf } from '../../importers/stamps.ts';
@@ -12,7 +18,7 @@ import {
 import { causes, either, has, length, names, range, statement, times, why } from './lostLeaderClauses.ts';
 import { agree, capital, counted, inWords } from './nouns.ts';
 
-/** Of changes with one cause. */
+/** Summarises a group of leader changes that have the same cause: `twice: a slow disk`. */
 function group(changes: readonly LeaderChange[]): string {
   const clausesOfAll = new Set(changes.map(why));
   const cause = changes[0]?.cause ?? 'unknown';
@@ -22,7 +28,7 @@ function group(changes: readonly LeaderChange[]): string {
   return `${times(changes.length)}: ${clausesOfAll.size === 1 ? [...clausesOfAll].join('') : common}`;
 }
 
-/** A member's name keeps its small letter. */
+/** Turns a clause into a sentence. Only ordinary opening words are capitalised, so that a member's name keeps its case. */
 const sentence = (clause: string): string => `${/^(?:the|a|no|probably) /.test(clause) ? capital(clause) : clause}.`;
 
 const joined = (...parts: readonly string[]): string =>
@@ -31,13 +37,13 @@ const joined = (...parts: readonly string[]): string =>
     .join(' ')
     .replaceAll('….', '…');
 
-/** `10:00:00 UTC`; empty: the lines have no time of day. */
+/** Formats a time of day: `10:00:00 UTC`. Empty if the logs have no wall-clock times. */
 function clock({ isTimed, isUtc }: LeaderReport, ms: number): string {
   const time = isTimed && clockOf(ms) !== 'run' ? new Date(ms).toJSON() : null;
   return time === null ? '' : `${time.slice(11, 19)}${isUtc ? ' UTC' : ''}`;
 }
 
-/** Members whose log isn't here, as a subject. */
+/** Names the members whose logs are missing, as the subject of a sentence. */
 function unlogged({ coverage: { missing, hasUnnamed } }: LeaderReport): string {
   return missing.length === 0 || hasUnnamed ? 'Other members' : names(missing);
 }
@@ -63,7 +69,7 @@ function othersMayLead(report: LeaderReport, { loss }: LeaderChange): string {
   return `${unlogged(report)}, whose logs are missing, may have ${loss === 'reported' ? 'kept it or elected another' : 'elected a leader'}.`;
 }
 
-/** Who led, for as long as the lines vouch for it. */
+/** Returns the headline for logs without a leader change: who led, and for how long the logs prove it. */
 function quietHeadline(report: LeaderReport): string {
   const { firstLeader, ledUntil, isSingleServer } = report;
   if (firstLeader === null) return 'No line says which member was elected.';
@@ -76,7 +82,7 @@ function quietHeadline(report: LeaderReport): string {
   return `${led}${since === '' ? '' : ` from ${since}`} to the end of its log, ${length(ledUntil - at)} later.`;
 }
 
-/** The logs begin without a leader. */
+/** Returns the headline for logs that begin without a leader. */
 function openingHeadline(report: LeaderReport, change: LeaderChange): string {
   const { to, term, cause, withoutLeaderMs, leaderless } = change;
   const [least = 0] = withoutLeaderMs ?? [];
@@ -120,7 +126,7 @@ function headline(report: LeaderReport, change = report.changes[report.main]): s
   return joined(`${leader} ${how}.`, before, withoutLeader(report, change), sentence(why(change)));
 }
 
-/** Where no line shows a loss: how far that goes, and the worst thing that the lines show. */
+/** Returns the summary for logs that show no lost leader: the limits of that finding, and the worst problem that they do show. */
 function quietSummary(report: LeaderReport): string {
   const { firstLeader, remarks, closeCalls, coverage, ledUntil, isSingleServer, electionTimeout } = report;
   const [longest] = closeCalls.toSorted((a, b) => (b.ms ?? 0) - (a.ms ?? 0));
@@ -135,7 +141,7 @@ function quietSummary(report: LeaderReport): string {
   return joined('No line shows a later change of leader.', hasLimit ? limit : '', ...found);
 }
 
-/** Empty: no change was wanted. */
+/** Says how many of the leader changes were intentional. Empty if none was. */
 function wantedChanges(changes: readonly LeaderChange[], lost: number): string {
   const wanted = changes.filter((change) => change.wanted);
   if (wanted.length === 0) return '';
@@ -147,7 +153,7 @@ function wantedChanges(changes: readonly LeaderChange[], lost: number): string {
   return `${isRest ? `The other ${inWords(wanted.length)}` : capital(inWords(wanted.length))} changes were ${verdict}.`;
 }
 
-/** What stands below the headline. */
+/** Returns the summary shown below the headline. */
 function summary(report: LeaderReport): string {
   const { changes, remarks, twoLeaders } = report;
   if (twoLeaders.length > 0 && changes.length === 0) return '';
@@ -166,7 +172,7 @@ function summary(report: LeaderReport): string {
   );
 }
 
-/** What the lines leave open, and a command that may answer it. */
+/** A question that the logs don't answer, and a shell command that may answer it. */
 interface OpenQuestion {
   readonly text: string;
   readonly command?: string;
@@ -264,7 +270,7 @@ function open({ program, closeCalls: [call] }: LeaderReport, change: LeaderChang
   return { ...question, text: `Whether it was ${either(change.rivals)} instead, which fits these lines too. ${question.text}` };
 }
 
-/** Which logs are missing or filtered, and what that leaves open. Empty: every member's whole log is here. */
+/** Says which logs are missing or filtered, and what can't be concluded as a result. Empty if every member's log is complete. */
 function absent(report: LeaderReport, change = report.changes[report.main]): string {
   const { missing, hasUnnamed, lacksMajority, filtered } = report.coverage;
   const logsOf = (all: readonly string[]): string => `The ${agree(all.length, 'log', 'logs')} of ${names(all)}`;
@@ -291,7 +297,7 @@ function absent(report: LeaderReport, change = report.changes[report.main]): str
   );
 }
 
-/** For the table. The time without a leader has no upper end where the logs begin or end without one. */
+/** Formats the time without a leader for the table of changes. If the logs begin or end without a leader, there is no upper bound. */
 function gap({ from, to, withoutLeaderMs, leaderlessUntil, until }: LeaderChange): string {
   if (leaderlessUntil !== null && leaderlessUntil >= until) return 'until the end';
   if (withoutLeaderMs === null) return 'unknown';

@@ -1,4 +1,7 @@
-/** The parts of the answer to "Why did we lose our leader?": a sentence for each statement, and a clause for each cause. */
+/**
+ * Provides the building blocks of the report on lost leaders (lostLeader.ts): a sentence for each fact found in the logs, and a
+ * clause for each possible cause.
+ */
 import { grouped } from '../../base/numberText.ts';
 import { printable } from '../../base/quote.ts';
 import type { LeaderChange, LogStatement, LossCause, StatementKind } from '../../importers/why/leaderReport.ts';
@@ -7,6 +10,7 @@ import { agree, inWords, listed } from './nouns.ts';
 
 const NAMES_MAX = 5;
 
+/** Lists up to five member names in sorted order, and counts the rest. Returns `otherwise` for an empty list. */
 export function names(all: readonly string[], otherwise = 'a member'): string {
   const shown = all
     .toSorted()
@@ -22,30 +26,37 @@ const units = [
   [100, 1000, 's'],
 ] as const;
 
-/** `3 ms`, `0.41 s`, `1.1 s`, `38 s`, `21 minutes`. @param like takes the unit of this length */
+/**
+ * Formats a duration in a suitable unit: `3 ms`, `0.41 s`, `1.1 s`, `38 s`, `21 minutes`.
+ * @param like a duration in milliseconds whose unit is used instead, so that both ends of a range match
+ */
 export function length(ms: number, like = ms): string {
   const [, size, unit] = units.find(([from]) => like >= from) ?? [0, 1, 'ms'];
   const count = ms / size;
   return `${Number(count.toFixed(unit !== 's' || count >= 10 ? 0 : count >= 1 ? 1 : 2))} ${unit}`;
 }
 
-/** Both ends, never a middle. */
+/**
+ * Formats a range of durations by its bounds, never by its midpoint: `1.1 to 2 s`, `up to 38 s`. Nearly equal bounds are shown as
+ * one value.
+ */
 export function range([least, most]: readonly [number, number]): string {
   if (most < 1) return 'under 1 ms';
   if (most - least < 5 || length(least, most) === length(most)) return length(most);
   return least < most / 50 ? `up to ${length(most)}` : `${parseFloat(length(least, most))} to ${length(most)}`;
 }
 
+/** Formats a number of occurrences: `once`, `twice`, `three times`. */
 export const times = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${inWords(count)} times`);
 
-/** A statement's parts, ready for a sentence. */
+/** The fields of a log statement, formatted for insertion into a sentence. */
 interface StatementParts {
   readonly who: string;
   readonly whom: string;
   readonly was: string;
   readonly took: string;
   readonly term: string;
-  /** `term 4`, `terms 4 to 9` */
+  /** The affected terms: `term 4` or `terms 4 to 9`. */
   readonly terms: string;
   readonly count: number;
 }
@@ -109,6 +120,7 @@ const statements: Readonly<Record<StatementKind, (parts: StatementParts) => stri
   noSlowSync: () => 'No line of these logs reports a slow write to disk. etcd reports only those over 1 s.',
 };
 
+/** Describes one fact found in the logs, in full sentences. */
 export function statement({ kind, who, whom, ms, term, lastTerm, count }: LogStatement): string {
   const text = statements[kind]({
     who: names(who, 'The leader'),
@@ -119,13 +131,14 @@ export function statement({ kind, who, whom, ms, term, lastTerm, count }: LogSta
     terms: (lastTerm ?? term) === term ? `term ${term}` : `terms ${term} to ${lastTerm}`,
     count,
   });
-  // A shortened id ends a sentence on its own.
+  // A truncated id already ends in an ellipsis, so drop the full stop after it.
   return text.replace('….', '…');
 }
 
+/** Returns whether the course of a leader change includes a statement of this kind. */
 export const has = ({ went }: LeaderChange, kind: StatementKind): boolean => went.some((each) => each.kind === kind);
 
-/** What happened, as a clause. */
+/** A clause for each cause of a lost leader. */
 const clauses: Readonly<Record<LossCause, (who: string, change: LeaderChange) => string>> = {
   disk: (who, change) =>
     change.who.length > 1 || (!change.certain && has(change, 'quorumLost')) ? 'the disks were slow' : `${who}’s disk was slow`,
@@ -165,7 +178,7 @@ function handOver(change: LeaderChange): string {
   return has(change, 'handedOver') ? ` and handed over${heir(change)} first` : '';
 }
 
-/** The same as a noun. */
+/** A noun phrase for each cause of a lost leader, such as `a slow disk`. */
 export const causes: Readonly<Record<LossCause, string>> = {
   disk: 'a slow disk',
   cpu: 'an overloaded machine',
@@ -184,14 +197,16 @@ export const causes: Readonly<Record<LossCause, string>> = {
   unknown: 'no line says why',
 };
 
+/** Lists causes as alternatives: `a slow disk or an overloaded machine`. */
 export const either = (all: readonly LossCause[]): string => {
   const nouns = all.map((cause) => causes[cause]);
   return nouns.length < 2 ? nouns.join('') : `${nouns.slice(0, -1).join(', ')} or ${nouns.at(-1)}`;
 };
 
-/** What the lines show of a member where several causes fit. */
+/** Neutral descriptions of what the logs show, used when several causes fit equally well. */
 const observed: Partial<Record<LossCause, string>> = { network: ' didn’t answer', disturbed: ' had a later term' };
 
+/** Describes the cause of a leader change as a clause, starting with "probably" if the logs don't prove it. */
 export function why(change: LeaderChange): string {
   const who = names(change.who, 'the leader');
   if (change.isTie === true) {

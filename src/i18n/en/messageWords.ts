@@ -1,4 +1,4 @@
-/** Messages in words, with the field names of the paper's Figure 2. */
+/** Describes Raft messages (RPCs and their replies), using the field names of the paper's Figure 2. */
 import { unreachable } from '../../base/assert.ts';
 import type { InstallSnapshot, InstallSnapshotReply, Message } from '../../raft/messages.ts';
 import { formatCommand } from './commandWords.ts';
@@ -9,18 +9,18 @@ import { clip, counted, indexRange, node } from './nouns.ts';
 
 export const messages = { title: messageTitle, fields: messageFields };
 
-/** Snapshots can be long; nobody reads more of one than this many characters. */
+/** The maximum number of characters of a snapshot's data to display. */
 const DATA_SHOWN = 2000;
 
-/** One field of a message, ready to be read. */
+/** One field of a Raft message, formatted for display. */
 export interface MessageField {
   readonly name: string;
   readonly value: string;
-  /** The field is not in Figure 2; this says what it is for. */
+  /** Explains the field's purpose. Present only for fields that Figure 2 doesn't define this way. */
   readonly hint?: string;
 }
 
-/** What a message is, as a heading: `AppendEntries reply: refused`. */
+/** Returns a heading for a message: `AppendEntries reply: refused`. */
 export function messageTitle(message: Message): string {
   switch (message.type) {
     case 'RequestVote':
@@ -48,7 +48,7 @@ export function messageTitle(message: Message): string {
   }
 }
 
-/** The same inside a sentence: `heartbeat`, `AppendEntries 16–18`, `vote request`, `vote`, `refusal`. */
+/** Names a message for use inside a sentence: `heartbeat`, `AppendEntries 16–18`, `vote request`, `vote`, `refusal`. */
 export function messageNoun(message: Message): string {
   switch (message.type) {
     case 'RequestVote':
@@ -76,24 +76,27 @@ export function messageNoun(message: Message): string {
   }
 }
 
-/** `S3’s heartbeat`, to be clicked. */
+/** Names a message and its sender as clickable text: `S3’s heartbeat`. */
 export function messageWithSender({ id, message }: Envelope): Text {
   return say`${node(message.from)}’s ${{ text: messageNoun(message), names: { message: id } }}`;
 }
 
-/** `S3’s heartbeat to S2` */
+/** Names a message, its sender and its receiver as clickable text: `S3’s heartbeat to S2`. */
 export function messageOnItsWay(envelope: Envelope): Text {
   return say`${messageWithSender(envelope)} to ${node(envelope.message.to)}`;
 }
 
-/** Where `entries` begin and end, or null when there are none. */
+/** Returns the first and last index of `entries`, or null if there are none. */
 export function spanOf(entries: readonly Entry[]): { from: LogIndex; to: LogIndex } | null {
   const first = entries[0];
   const last = entries.at(-1);
   return first === undefined || last === undefined ? null : { from: first.index, to: last.index };
 }
 
-/** Every field that is on the wire, in Figure 2's order; sender and receiver are the envelope's. */
+/**
+ * Lists a message's fields for display, in the order of the paper's Figure 2. The sender appears only as `leaderId` or
+ * `candidateId`, and the receiver is omitted.
+ */
 export function messageFields(message: Message): MessageField[] {
   switch (message.type) {
     case 'RequestVote':
@@ -149,7 +152,7 @@ export function messageFields(message: Message): MessageField[] {
   }
 }
 
-/** Figure 13's order. */
+/** Lists the fields of a snapshot message in the order of the paper's Figure 13. */
 function snapshotFields(message: InstallSnapshot | InstallSnapshotReply): MessageField[] {
   if (message.type === 'InstallSnapshot') {
     return [
@@ -177,7 +180,7 @@ function isWhole({ offset, done }: InstallSnapshot): boolean {
   return offset === 0 && done;
 }
 
-/** `whole, through 12`, `through 12, from 40 on`, `through 12, last chunk`. */
+/** Says which part of a snapshot a message carries: `whole, up to 12`, `up to 12, from 40 on`, `up to 12, last chunk`. */
 function chunkName(message: InstallSnapshot): string {
   const { lastIncludedIndex, offset, done } = message;
   if (isWhole(message)) return `whole, up to ${lastIncludedIndex}`;

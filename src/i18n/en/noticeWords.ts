@@ -1,4 +1,4 @@
-/** Short messages to the user, and what their buttons say. */
+/** Defines the text of notifications, the short messages that report the result of an action, and the labels of their buttons. */
 import type { NodeId } from '../../raft/types.ts';
 import type { KeptFact, NoticeFact, NoticeLabel, RunName, RunPlace } from '../../session/contract/notice.ts';
 import { plain } from '../text.ts';
@@ -134,9 +134,9 @@ function actionLabel(of: NoticeLabel): string {
   }
 }
 
-// Runs that this browser keeps.
+// Notifications about runs saved in this browser.
 
-/** What a kept run is called: `Figure 7`, `Untitled run (2)`. */
+/** Returns a saved run's display name: `Figure 7`, `Untitled run (2)`. */
 function runName({ name, title, copy }: RunName): string {
   const called = name ?? title ?? 'Untitled run';
   return copy === 1 ? called : `${called} (${copy})`;

@@ -1,4 +1,5 @@
-// Names, numbers and lists inside English sentences.
+// Provides the building blocks of English sentences: clickable references to nodes, terms and entries, plurals, lists, durations,
+// and citations of the Raft paper.
 
 import { seconds } from '../../base/numberText.ts';
 import type { Configuration, LogIndex, NodeId, ReadMode, RequestOp, Role, Term } from '../../raft/types.ts';
@@ -6,48 +7,49 @@ import type { VoteCount } from '../../session/facts/entryCopies.ts';
 import type { TimelineAxis } from '../../session/facts/timeline/timelineData.ts';
 import { joined, type NamedPart, type Piece, plain, say, type Text } from '../text.ts';
 
+/** Returns a node's name as a clickable reference. */
 export function node(id: NodeId): NamedPart {
   return { text: id, names: { node: id } };
 }
 
-/** `term 3` */
+/** Returns `term 3` as a reference to that term. */
 export function term(number: Term): NamedPart {
   return { text: `term ${number}`, names: { term: number } };
 }
 
-/** `entry 16` */
+/** Returns `entry 16` as a reference to that log entry. */
 export function entry(index: LogIndex): NamedPart {
   return { text: `entry ${index}`, names: { entry: index } };
 }
 
-/** An index without a word before it. */
+/** Returns a bare log index, such as `16`, as a reference to that entry. */
 export function index(index: LogIndex): NamedPart {
   return { text: String(index), names: { entry: index } };
 }
 
-/** `entry 16`, `entries 16–18` */
+/** Returns `entry 16` or `entries 16–18`, with references to the first and last entry. */
 export function entries(from: LogIndex, to: LogIndex): Text {
   return from === to ? [entry(from)] : say`entries ${index(from)}–${index(to)}`;
 }
 
-/** `16`, `16–18` */
+/** Formats an inclusive range of log indexes: `16` or `16–18`. */
 export function indexRange(from: LogIndex, to: LogIndex): string {
   return from === to ? `${from}` : `${from}–${to}`;
 }
 
-/** `S1`, `S1 and S2`, `S1, S2 and S3`; `nobody` when there is none. */
+/** Joins items as an English list: `S1`, `S1 and S2`, `S1, S2 and S3`. Returns `nobody` for an empty list. */
 export function listed(items: readonly Piece[]): Text {
   if (items.length === 0) return ['nobody'];
-  // Not Intl.ListFormat: loading its locale data takes 15 ms of the page's start.
+  // Intl.ListFormat isn't used, because loading its locale data adds 15 ms to the page's startup.
   return items.reduce<Text>((text, item, i) => say`${text}${i === 0 ? '' : i === items.length - 1 ? ' and ' : ', '}${item}`, []);
 }
 
-/** Nodes as a list. */
+/** Lists nodes as clickable references: `S1, S2 and S3`. */
 export function nodes(ids: readonly NodeId[]): Text {
   return listed(ids.map(node));
 }
 
-/** Nodes where a sentence only names them: `S1, S2, S3`. */
+/** Lists nodes separated only by commas: `S1, S2, S3`. */
 export function row(ids: readonly NodeId[]): Text {
   return joined(
     ids.map((id) => [node(id)]),
@@ -55,7 +57,7 @@ export function row(ids: readonly NodeId[]): Text {
   );
 }
 
-/** Nodes in groups: `S3 S4 | S5 S1 S2` */
+/** Lists groups of nodes, such as the sides of a partition: `S3 S4 | S5 S1 S2`. */
 export function grouped(groups: readonly (readonly NodeId[])[]): Text {
   return joined(
     groups.map((group) => joined(group.map((id) => [node(id)]))),
@@ -63,19 +65,19 @@ export function grouped(groups: readonly (readonly NodeId[])[]): Text {
   );
 }
 
-/** `is` of one, `are` of several, and so with any pair of words. */
+/** Returns the singular form `one` if `count` is 1, and the plural form `many` otherwise. Works for verbs too: `is` or `are`. */
 export function agree(count: number, one: string, many: string): string {
   return count === 1 ? one : many;
 }
 
-/** `1 entry`, `3 entries`. The plural is `one` with an s unless given. */
+/** Formats a count with its noun: `1 entry`, `3 entries`. The plural defaults to `one` plus "s". */
 export function counted(count: number, one: string, many = `${one}s`): string {
   return `${count} ${agree(count, one, many)}`;
 }
 
 const smallNumbers = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
-/** Small numbers as words. */
+/** Spells out the numbers 0 to 9, with 0 as `none`. Other numbers are returned as digits. */
 export function inWords(count: number): string {
   return smallNumbers[count] ?? String(count);
 }
@@ -84,7 +86,10 @@ export function capital(word: string): string {
   return word.charAt(0).toUpperCase() + word.slice(1);
 }
 
-/** Who decides and who listens: `S1, S2 and S3 vote; S4 listens`, `a majority of S1 and S2 and a majority of S3 and S4 have to agree`. */
+/**
+ * Describes a configuration as a clause: `S1, S2 and S3 vote; S4 listens`, or if it is joint, `a majority of S1 and S2 and a
+ * majority of S3 and S4 have to agree`.
+ */
 export function configClause({ voters, votersOutgoing, learners }: Configuration): Text {
   const learn = learners.length === 0 ? '' : say`; ${nodes(learners)} ${agree(learners.length, 'listens', 'listen')}`;
   if (votersOutgoing.length > 0)
@@ -92,58 +97,63 @@ export function configClause({ voters, votersOutgoing, learners }: Configuration
   return say`${nodes(voters)} ${agree(voters.length, 'votes', 'vote')}${learn}`;
 }
 
-/** The same in a few characters: `S1 S2 S3`, `S1 S2 | S2 S3` while joint (old half first), `S1 S2 +S3` with a learner. */
+/**
+ * Lists a configuration's members compactly: `S1 S2 S3`, `S1 S2 | S2 S3` if it is joint (old voters first), or `S1 S2 +S3` if S3
+ * is a learner.
+ */
 export function configNodes({ voters, votersOutgoing, learners }: Configuration): Text {
   const halves = votersOutgoing.length === 0 ? [voters] : [votersOutgoing, voters];
   return joined([grouped(halves), ...learners.map((id) => say`+${node(id)}`)]);
 }
 
+/** Returns the result of `configMembersText` as a plain string. */
 export function configLabel(config: Configuration): string {
   return plain(configNodes(config));
 }
 
-/** Text of a user's inside a sentence: cut to `length` characters, with an ellipsis. */
+/** Truncates user-supplied text to at most `length` characters, including the ellipsis. */
 export function clip(text: string, length = 48): string {
   return text.length <= length ? text : `${text.slice(0, length - 1)}…`;
 }
 
-/** `x = 1`, in one line. */
+/** Formats a write as `x = 1`, with non-breaking spaces. The key and the value are truncated to 12 characters. */
 export function assignment({ key, value }: { readonly key: string; readonly value: string }): string {
   return `${clip(key, 12)}\u00a0=\u00a0${value === '' ? '“”' : clip(value, 12)}`;
 }
 
-/** How long until then, as the difference of two times that are printed to the millisecond: `in 131 ms`. */
+/** Formats a remaining time, given in milliseconds, as `in 131 ms`. */
 export function inTime(left: number): string {
   return `in ${timeLeft(left)}`;
 }
 
+/** Formats a remaining time as whole milliseconds (at least 1), or as seconds from 10 s upwards. */
 export function timeLeft(left: number): string {
   return left >= 10_000 ? `${(left / 1000).toFixed(1)} s` : `${Math.max(1, Math.round(left))} ms`;
 }
 
-/** Milliseconds with no more digits than matter: `0.25 ms`, `131 ms`. */
+/** Formats milliseconds, with up to two decimals below 10 ms and none above: `0.25 ms`, `131 ms`. */
 export function milliseconds(ms: number): string {
   const rounded = ms >= 10 ? Math.round(ms) : Math.round(ms * 100) / 100;
   return `${rounded} ms`;
 }
 
-/** Characters `offset + 1`…`offset + length` of something, as a reader counts them. */
+/** Formats the range of `length` characters that starts at the zero-based `offset`, counting from 1: `characters 41–80`. */
 export function characters(offset: number, length: number): string {
   if (length === 0) return 'no characters';
   return length === 1 ? `character ${offset + 1}` : `characters ${offset + 1}–${offset + length}`;
 }
 
-/** A role inside a sentence. */
+/** Returns a Raft role's name for use inside a sentence. */
 export function roleWord(role: Role): string {
   return role === 'preCandidate' ? 'pre-candidate' : role;
 }
 
-/** How a read is made, as an adjective: `ReadIndex read`. */
+/** Returns a read mode's name for use as an adjective, as in `ReadIndex read`. */
 export function readModeWord(mode: ReadMode): string {
   return mode === 'readIndex' ? 'ReadIndex' : mode;
 }
 
-/** What was asked of a node, inside a sentence. */
+/** The noun for each kind of client request, for use inside a sentence. */
 export const requestNouns: Record<RequestOp, string> = {
   propose: 'command',
   read: 'read',
@@ -151,16 +161,17 @@ export const requestNouns: Record<RequestOp, string> = {
   transfer: 'transfer',
 };
 
-// Places on a run's axis.
-
-/** A place inside a sentence: `12.480 s`, `event 12`. */
+/** Formats a position on the timeline, whose axis is either time or events: `12.480 s` or `event 12`. */
 export function placeText(axis: TimelineAxis, at: number): string {
   return axis === 'time' ? `${seconds(at)} s` : `event ${Math.round(at)}`;
 }
 
-// Votes and copies counted against what is needed. P5.2, P6
+// Counts of votes and copies, compared with the majority (paper §5.2 and §6).
 
-/** `1 of the 3 votes it needs`, `a majority of the old half, 1 of the 2 votes it needs from the new`. */
+/**
+ * Describes progress towards a majority: `1 of the 3 votes it needs`. In a joint configuration it covers both sets of voters: `a
+ * majority of the old half, 1 of the 2 votes it needs from the new`.
+ */
 export function tallyClause({ halves }: VoteCount, what: 'votes' | 'copies'): string {
   return halves
     .map(({ name, have, majority }, i) => {
@@ -172,17 +183,17 @@ export function tallyClause({ halves }: VoteCount, what: 'votes' | 'copies'): st
     .join(', ');
 }
 
-/** The same as a comparison: `1 < 3`, `2 ≥ 2, 1 < 2` (the old half first). */
+/** Formats progress towards a majority as a comparison: `1 < 3`, or `2 ≥ 2, 1 < 2` in a joint configuration (old voters first). */
 export function tallyValue({ halves }: VoteCount): string {
   return halves.map(({ have, majority }) => `${have} ${have >= majority ? '≥' : '<'} ${majority}`).join(', ');
 }
 
-// Where a rule stands, as the screen shows it.
+// Citations of the Raft paper and dissertation.
 
-/** One place in the literature: `§5.3`, and in which of the two texts. */
+/** A formatted citation of a section or figure in the Raft paper or dissertation, such as `§5.3`. */
 export interface SectionLabel {
   readonly label: string;
-  /** For a tooltip: the text's whole name. */
+  /** The citation with the publication's full title, for a tooltip. */
   readonly title: string;
 }
 
@@ -191,7 +202,10 @@ const texts = {
   T: 'Consensus: Bridging Theory and Practice, Ongaro: “the dissertation”',
 } as const;
 
-/** `P5.3` → §5.3 of the paper, `T6.4` → §6.4 of the dissertation, `P Fig. 2` → Figure 2. Unknown forms come back as they are. */
+/**
+ * Formats a citation code: `P5.3` is §5.3 of the paper, `T6.4` is §6.4 of the dissertation, and `P Fig. 2` is Figure 2. An
+ * unknown code is returned unchanged.
+ */
 export function sectionLabel(section: string): SectionLabel {
   const found = /^([PT])\s*(?:Fig\. (\d+)|([\d.]+))$/.exec(section.trim());
   if (found === null) return { label: section, title: section };
@@ -200,7 +214,10 @@ export function sectionLabel(section: string): SectionLabel {
   return { label, title: `${label} in ${texts[text as 'P' | 'T']}` };
 }
 
-/** The labels of a section entry that may name several places: `P8, T6.4`, `P7, Fig. 13` (of the same text). */
+/**
+ * Formats a comma-separated list of citation codes, such as `P8, T6.4`. A bare figure, as in `P7, Fig. 13`, belongs to the
+ * publication cited before it.
+ */
 export function sectionLabels(section: string): SectionLabel[] {
   let text = '';
   return section.split(',').map((part) => {

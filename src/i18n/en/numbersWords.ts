@@ -1,4 +1,4 @@
-/** The page "Ask with numbers", around the sentences that it shares with the command line. */
+/** Defines the labels of the experiments page. The text that it shares with the command line is in experimentWords.ts. */
 import type { AskAnswer, ColumnSummary } from '../../experiments/askAnswer.ts';
 import type { AskPlan, PlayedDot } from '../../experiments/askDots.ts';
 import type { AskMeasure } from '../../experiments/askQuestion.ts';
@@ -18,7 +18,7 @@ const { measures, time } = askWords;
 
 const dotsOf = ({ question }: AskPlan): string => measures[question.measure].dots;
 
-/** What a field means, for a reader who is typing into it. */
+/** Hints shown while the user edits a field. */
 const HINTS: Partial<Record<AskSettingName, string>> = {
   roundTripMs: 'What ping shows between two nodes. One time, or a range such as 2–8.',
   writeMs: 'How long one fsync takes: quickest to slowest, such as 1–10.',
@@ -33,7 +33,7 @@ const WAITS: Record<AskSettings['timers'], string> = {
   hashicorp: 'Each node checks on its leader after one to two times this',
 };
 
-/** What the stretch on the timeline is. */
+/** Labels of the measured interval on the timeline, for each measure. */
 const SPANS: Record<AskMeasure, string> = {
   failover: 'without a leader',
   stall: 'without a working leader',
@@ -80,14 +80,14 @@ export const numbers = {
     goOn: 'Continue',
     again: 'Try again',
   },
-  /** The advice, or why there is none. */
+  /** Returns the advice, or the reason why there is none. */
   status(plan: AskPlan, answer: AskAnswer, count: string | { readonly failed: string }): AdviceText {
     if (typeof count === 'object') return { headline: 'The runs couldn’t be made.', detail: `The browser says: ${count.failed}.` };
     return count === 'stopped' && answer.advice.kind === 'counting'
       ? { headline: 'Stopped before there were enough runs for advice.', detail: 'Continue, or change a number.' }
       : askWords.advice(plan, answer);
   },
-  /** They go wherever the advice for a system goes. */
+  /** Returns the warnings that must accompany any advice for a real system. */
   warnings(plan: AskPlan, answer: AskAnswer): string[] {
     const flags = flagsFor(plan, answer);
     return flags === null ? [] : flagWarnings(flags);

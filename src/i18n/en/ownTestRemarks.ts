@@ -1,10 +1,10 @@
-/** What a remark on somebody's own Raft adds: why the deviation fails no test. */
+/** Explains the grader's remarks. A remark means that user code deviates from the paper in a way that doesn't fail the test. */
 import type { OwnTestId } from '../../grader/testList.ts';
 import type { TestMismatch } from '../../grader/testVerdict.ts';
 
 const FORGETS_MATCH = 'The commit only waits until S1 confirms the entry again.';
 
-/** What comes of the deviation that a test remarks on. */
+/** The consequence of the deviation, for each test that can pass with a remark. */
 const remarkWords: Readonly<Partial<Record<OwnTestId, string>>> = {
   standsOnTimeout: 'Terms only have to grow. Tests that need two candidates in one term may be skipped.',
   mayAskAgain: 'At worst, a lost answer costs one more election.',
@@ -20,6 +20,7 @@ const remarkWords: Readonly<Partial<Record<OwnTestId, string>>> = {
   InitialElection: 'The lab only warns of that.',
 };
 
+/** Explains why a deviation from the paper doesn't fail the test. Null if there is no explanation for this test. */
 export function remarkReason(test: OwnTestId, mismatch: TestMismatch): string | null {
   if (mismatch.kind !== 'property') return remarkWords[test] ?? null;
   const isEarlyRequest = mismatch.violation.detail.kind === 'voteNotDurable';

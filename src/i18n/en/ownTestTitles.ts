@@ -1,11 +1,12 @@
-/**
- * What each test of somebody's own Raft says: its one sentence, why the rule is there, and what happens in each of its runs.
- * The last of those stands for all further runs.
- */
+/** Defines the title and description of every test that grades user code. */
 import type { OwnTestId, SentenceId } from '../../grader/testList.ts';
 
 type SentenceWords = readonly [title: string, why: string, ...scenes: string[]];
 
+/**
+ * The text of each spec test: its title, the reason for the rule that it tests, and then a description of each test case. The
+ * last description also applies to all further cases.
+ */
 export const sentenceWords: Readonly<Record<SentenceId, SentenceWords>> = {
   standsOnTimeout: [
     'A node that hears no leader stands in the next term.',
@@ -456,7 +457,7 @@ export const sentenceWords: Readonly<Record<SentenceId, SentenceWords>> = {
   ],
 };
 
-/** What the other tests do. Those of the lab are known by their names, which stand before this. */
+/** Descriptions of the tests that aren't spec tests. For a test of the MIT lab, the description is shown after the test's name. */
 export const longTestWords: Readonly<Record<Exclude<OwnTestId, SentenceId>, string>> = {
   InitialElection: 'one leader, and it stays',
   ReElection: 'a leader is cut off, and another leads',

@@ -1,4 +1,7 @@
-/** What the judge says of somebody's own Raft: on the page and on the command line. */
+/**
+ * Puts the results of grading user code into words, for the page and the command line: what each failed test expected and
+ * observed, how severe that is, and the overall score.
+ */
 import { grouped } from '../../base/numberText.ts';
 import { isSentence, type JudgedStage, type OwnTestId } from '../../grader/testList.ts';
 import {
@@ -41,7 +44,7 @@ function logEnd(id: NodeId, end: LogEnd): Text {
 
 const MOST_COMMANDS = 7;
 
-/** Of a long list, the part at which it differs from the other one. */
+/** Formats a list of commands. A long list is shortened to the part around its first difference from `other`. */
 function commands(list: readonly string[], other: readonly string[]): Text {
   if (list.length === 0) return say`nothing`;
   if (list.length <= MOST_COMMANDS) return listed(list);
@@ -81,7 +84,7 @@ function formatReasons({ fields, preVotes }: FormatDifference): Text[] {
   ];
 }
 
-/** What should have happened, and what did. */
+/** The expected behaviour and the actual behaviour in a failed test. */
 type Contrast = readonly [should: Text, did: Text];
 
 const contrasts: { readonly [K in TestMismatch['kind']]: (of: Extract<TestMismatch, { kind: K }>) => Contrast } = {
@@ -168,7 +171,7 @@ const contrasts: { readonly [K in TestMismatch['kind']]: (of: Extract<TestMismat
   ],
 };
 
-/** Each says only what the run at hand has shown. */
+/** A label for each severity. A label claims only what this one run has shown. */
 const harmNames: Readonly<Record<CodeHarm, string>> = {
   differs: 'Differs from the paper, with no harm in this run',
   noProgress: 'Makes no progress in this run',
@@ -191,17 +194,19 @@ function harmOf({ status }: TestVerdict, finding: TestFinding): string {
   return stops(finding) ? 'A node stops' : harmNames[finding.harm];
 }
 
+/** The explanation of a test's failure, remark or skip, ready for display. */
 export interface FindingText {
-  /** What happens in the run, and what should have come of it. It may be empty. */
+  /** The test case's situation and the expected behaviour. May be empty. */
   readonly should: Text;
+  /** The actual behaviour. */
   readonly did: Text;
-  /** Why the rule is there, or what comes of the deviation that a remark is about; null: there is nothing to add. */
+  /** The reason for the tested rule, or for a remark the consequence of the deviation. Null if there is nothing to add. */
   readonly why: string | null;
-  /** What this run has shown, in a few words, such as "Loses data in this run". */
+  /** The severity in a few words, such as "Loses data in this run". */
   readonly harm: string;
 }
 
-/** A rule's reason tells what can follow from breaking it, so only a failure gets that. */
+/** Returns the `why` of a finding. A rule's reason describes what breaking it can cause, so it is given only for a failure. */
 function whyOf({ test, status }: TestVerdict, { mismatch, isEarly }: TestFinding): string | null {
   if (status === 'passed') return remarkReason(test, mismatch);
   if (status !== 'failed' || !isSentence(test) || isEarly === true || mismatch.kind === 'stopped') return null;
@@ -233,12 +238,12 @@ const worstHarms: Readonly<Record<CodeHarm, string>> = {
   losesData: 'This Raft loses data.',
 };
 
-/** `2 remarks`, `5 skipped`: what a count of passed tests doesn't tell. */
+/** Lists what the number of passed tests doesn't show: `2 remarks`, `5 skipped`. */
 function caveats({ remarks, skipped }: TestTally): string[] {
   return [...(remarks > 0 ? [counted(remarks, 'remark')] : []), ...(skipped > 0 ? [`${skipped} skipped`] : [])];
 }
 
-/** `all 12 pass`, `11 pass, 1 remark, 1 skipped`, `9 pass, 1 fails, 2 wait` */
+/** Counts tests by status: `all 12 pass`, `11 pass, 1 remark, 1 skipped`, `9 pass, 1 fails, 2 wait`. */
 function counts(verdicts: readonly TestVerdict[]): string {
   const tally = tallyOf(verdicts);
   const { passed, failed, waiting, leftOut } = tally;
@@ -252,7 +257,7 @@ function counts(verdicts: readonly TestVerdict[]): string {
   return [...asked, ...caveats(tally), ...(leftOut > 0 ? [`${leftOut} left out`] : [])].join(', ');
 }
 
-/** `All 94 tests pass.`, `89 tests pass, 2 remarks, 5 skipped.`, `54 of 94 tests pass.` */
+/** Formats the score as a sentence: `All 94 tests pass.`, `89 tests pass, 2 remarks, 5 skipped.`, `54 of 94 tests pass.` */
 function score(verdicts: readonly TestVerdict[]): string {
   const tally = tallyOf(verdicts);
   const { passed, failed, waiting } = tally;
@@ -264,7 +269,7 @@ function score(verdicts: readonly TestVerdict[]): string {
   return `${[`${counted(passed, 'test')} ${agree(passed, 'passes', 'pass')}`, ...more].join(', ')}.`;
 }
 
-/** How many tests pass, the worst that was seen, and what wasn't tested. */
+/** Summarises how many tests pass, the most severe finding, and what wasn't tested. */
 function summary({ verdicts, worst }: Pick<CodeJudgement, 'verdicts' | 'worst'>): string {
   const { failed, waiting, leftOut } = tallyOf(verdicts);
   const applying = verdicts.filter(({ status, finding }) => status !== 'skipped' || finding !== null);
@@ -280,7 +285,7 @@ function summary({ verdicts, worst }: Pick<CodeJudgement, 'verdicts' | 'worst'>)
 
 export const ownTests = {
   title,
-  /** A kept test goes by its own name. */
+  /** Returns a test's title. A regression test has its own name, which is used instead. */
   titleOf: ({ test, name }: TestVerdict): string => name ?? title(test),
   finding: findingText,
   counts,

@@ -1,4 +1,4 @@
-// Why a command can't be carried out, and where a run ends, in a sentence for whoever asked for it.
+// Explains why something was refused or failed: a run command, a scenario step, a client's request, or a run that reached a limit.
 
 import { grouped } from '../../base/numberText.ts';
 import type { ReplyReason } from '../../raft/notes.ts';
@@ -34,7 +34,7 @@ const features = {
 
 const parts = { key: 'key', value: 'value', expectedValue: 'expected value', newValue: 'new value' };
 
-/** What a step looked for in vain. */
+/** The start of the message for a step forward that found nothing, for each step unit. */
 const noneAhead: Record<Grain, string> = {
   auto: 'Nothing happens',
   event: 'Nothing happens',
@@ -107,22 +107,26 @@ const sentences: Sentences<Refused> = {
   messageGone: (of) => say`Message ${of.message} is not in flight.`,
 };
 
-/** `S1 refuses (P6, T4.1): S1 has another change under way; one at a time.` */
+/**
+ * Explains why a node refuses a request, citing the rule's source: `S1 refuses (P6, T4.1): S1 has another change under way; one
+ * at a time.`
+ */
 export function requestRefused({ node: id, reason, section }: RequestRefusal): Text {
   const why = reason === null ? 'it doesn’t say why' : replyReason(reason);
   return say`${node(id)} refuses${section === null ? '' : ` (${section})`}: ${why}.`;
 }
 
+/** Explains in full sentences why a command or operation was refused. */
 export function refused(of: Refused): Text {
   return told(sentences, of);
 }
 
-/** As it goes on after a colon. */
+/** Formats the reason for a failure, for use after a colon. A reason that is already a string is returned unchanged. */
 export function failed(why: Failure): string {
   return typeof why === 'string' ? why : plain(refused(why));
 }
 
-/** Why a scenario’s step could not be done: goes on where `Step 3` leaves off. */
+/** Reasons why a scenario step failed. Each continues a sentence that begins with the step, such as `Step 3`. */
 const stepFaults: Sentences<StepFault> = {
   unsupported: (of) => say`was left out. ${refused(of.refusal)}`,
   fewerEvents: (of) => say`finds only ${of.done} of ${of.count} events: nothing else is due`,
@@ -132,11 +136,12 @@ const stepFaults: Sentences<StepFault> = {
   limit: (of) => say`is where the run ends. ${refused(of.limit)}`,
 };
 
+/** Explains why a scenario step failed. The caller puts the subject, such as `Step 3`, in front. */
 export function stepFault(fault: StepFault): Text {
   return told(stepFaults, fault);
 }
 
-// Why a client's request came to nothing, in one clause: `S2 is not the leader; ask S5`. P8
+// Reasons why a client's request failed, each as a clause: `S2 is not the leader; ask S5` (paper §8).
 
 const clauses: Sentences<ReplyReason> = {
   notLeader: (of) => say`${node(of.node)} is not the leader; ${of.leader === null ? 'it knows of none' : say`ask ${node(of.leader)}`}`,
@@ -173,6 +178,7 @@ const clauses: Sentences<ReplyReason> = {
   stopped: (of) => say`${node(of.node)} stopped: ${of.error}`,
 };
 
+/** Explains in a clause why a client's request failed. */
 export function replyReason(reason: ReplyReason): Text {
   return told(clauses, reason);
 }

@@ -1,25 +1,30 @@
-/** The twenty tasks of "One rule": what each asks, what its numbers mean, and what its usual mistakes do. */
+/**
+ * Defines the text of the twenty "One rule" exercises, in each of which the student implements a single rule of Raft as a small
+ * function.
+ */
 import type { ExerciseRule } from '../../grader/rules/ruleExercises.ts';
 import type { Json } from '../../trace/scenario.ts';
 
+/** The text of one exercise: its instructions, parameter descriptions, hints and common mistakes. */
 export interface RuleTask {
-  /** Two or three words, for lists. */
+  /** A name of two or three words, for lists. */
   readonly name: string;
   readonly question: string;
   readonly section: string;
-  /** The last sentence says what to return. */
+  /** The instructions. Their last sentence says what the function has to return. */
   readonly text: string;
-  /** By the parameter's name. */
+  /** A description of each parameter, by parameter name. */
   readonly numbers: Readonly<Record<string, string>>;
-  /** A case in words. `who`: the node that is asked. */
+  /** Describes a test case, given its arguments and the name of the node that applies the rule. */
   readonly situation: (numbers: Readonly<Record<string, Json>>, who: string) => string;
   readonly hints: readonly [string, string];
-  /** By the mistake's name. */
+  /** The effect of each common mistake, by the mistake's id. */
   readonly mistakes: Readonly<Record<string, string>>;
+  /** The guarantee that the rule provides. */
   readonly protects: string;
 }
 
-/** A number or a name, as it stands in a sentence. */
+/** Formats a number or a node's name for a sentence. Any other value is formatted as `none`. */
 const n = (value: Json | undefined): string => (typeof value === 'number' || typeof value === 'string' ? String(value) : 'none');
 const logEnd = (term: Json | undefined, index: Json | undefined): string =>
   index === 0 ? 'is empty' : `ends with entry ${n(index)} from term ${n(term)}`;

@@ -1,4 +1,4 @@
-// The dialogs that set a cluster up: a new run, its options, its members.
+// Defines the messages of the dialogs that configure a cluster: a new run, its Raft options, and its members.
 
 import type { NodeId, RaftOptions } from '../../raft/types.ts';
 import type { Failure } from '../../session/contract/refused.ts';
@@ -15,7 +15,7 @@ export const run = {
   more: 'More settings',
   changed: (settings: number) => `${settings} changed`,
   stays: 'Your current run stays in the Library, under Recent.',
-  /** In place of the logs, until they have an entry. */
+  /** Shown in place of the logs until they have an entry. */
   emptyLogs: {
     sentence: (noOp: boolean) => `The logs are empty. The first entry will come with the first ${noOp ? 'leader' : 'write'}.`,
     settings: 'This run',
@@ -32,7 +32,7 @@ export const run = {
   network: 'Network',
   raft: 'Raft',
   anotherSeed: 'Another seed',
-  /** What a field is called, and what it sets. */
+  /** The label and description of each field. */
   fields: {
     size: { label: 'Nodes' },
     seed: { label: 'Seed', sentence: 'The same seed and the same actions give the same run, event by event.' },
@@ -60,7 +60,7 @@ export const run = {
     },
     custom: { label: 'Custom', sentence: 'Your own timings.' },
   },
-  /** What is allowed and yet likely not meant. Times in ms. */
+  /** Warnings about settings that are valid but probably unintended. All times are in milliseconds. */
   warnings: {
     rareHeartbeat: (heartbeat: number, shortest: number) =>
       `Followers will time out between heartbeats: ${heartbeat} ms is at least as long as the shortest election timeout, ${shortest} ms.`,
@@ -79,7 +79,7 @@ export const run = {
   },
 };
 
-/** What this many nodes give you. */
+/** Describes how many failures a cluster of this size tolerates. */
 function gives(nodes: number): string {
   if (nodes === 1) return 'One node decides alone. When it’s down, everything stops.';
   if (nodes === 2) return 'Two nodes stop working as soon as one is down.';
@@ -88,13 +88,13 @@ function gives(nodes: number): string {
   return `${capital(inWords(nodes))} nodes keep working while ${inWords(spare)} ${agree(spare, 'is', 'are')} down${like}.`;
 }
 
-// The options of a cluster in a reader's words: as fields of a form, and as what two clusters can differ in.
+// Names and values of the Raft options, for the settings form and for comparisons of two clusters.
 
 const none = { noLimit: 'no limit', never: 'never' };
 const choices: Record<RaftOptions['membership'], string> = { joint: 'joint', single: 'one by one' };
 
 export const options = {
-  /** What each is called, and what it does in one plain sentence. */
+  /** The label and plain description of each option. */
   book: {
     preVote: {
       label: 'PreVote',
@@ -153,14 +153,14 @@ export const options = {
     },
   } satisfies Record<OptionEntry['key'], { label: string; sentence: string }>,
   choices,
-  /** What it means when there is no number. */
+  /** Labels for a numeric option that is set to null. */
   none,
-  /** Beside a field. */
+  /** Units shown beside a field. */
   units: { entries: 'entries', characters: 'characters' },
   value: optionValue,
 };
 
-/** `on`, `8 entries`, `never`, `one by one`, `10 %`. */
+/** Formats an option's value: `on`, `8 entries`, `never`, `one by one`, `10 %`. */
 function optionValue(entry: OptionEntry, values: RaftOptions): string {
   switch (entry.kind) {
     case 'switch':
@@ -178,7 +178,7 @@ function optionValue(entry: OptionEntry, values: RaftOptions): string {
   }
 }
 
-// Who is in the cluster, and what a change of that will do.
+// Labels of the members dialog, and descriptions of what a membership change will do.
 
 export const members = {
   title: 'Members',
@@ -194,19 +194,22 @@ export const members = {
   },
   leader: 'leader',
   crashed: ', crashed',
-  /** What a configuration makes of a node. */
+  /** Labels for a node's status in a configuration. */
   memberships: { voter: 'voter', learner: 'learner', joining: 'joining', leaving: 'leaving', outside: 'outside' },
-  /** Halves of a configuration. */
+  /** Labels for a configuration's sets of voters. A joint configuration has an old and a new set. */
   halves: { voters: 'voters', 'old half': 'old half', 'new half': 'new half' },
   majority: (majority: number, voters: number) => `${majority} of ${voters}`,
   willHappen: 'What will happen',
-  /** Headings of plans; of one that changes nothing it is that of how the cluster changes its members. */
+  /**
+   * Explains why the leader refuses a change. `plans` holds the heading for each kind of change; if nothing changes, the heading
+   * of the cluster's own method is shown.
+   */
   refused: requestRefused,
   plans: { learners: 'One entry', single: 'One voter at a time', joint: 'Joint consensus', refused: 'Not allowed' },
   plan,
 };
 
-/** `Now S1, S2 and S3 vote; S4 listens. In force since entry 7, not committed yet.` */
+/** Describes the current configuration: `Now S1, S2 and S3 vote; S4 listens. That comes from entry 7, which isn’t committed yet.` */
 function now({ config, index, committed }: ActiveConfiguration): Text {
   if (config.voters.length === 0) return say`No configuration yet.`;
   const since =

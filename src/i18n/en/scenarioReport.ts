@@ -1,4 +1,4 @@
-/** What went wrong in a scenario, as lines for the terminal and for the errors of a Playwright test. */
+/** Formats the problems found while running a scenario as lines of text, for the terminal and for the errors of a Playwright test. */
 import { printable } from '../../base/quote.ts';
 import type { NodeStop, StepReport, UncheckedPath } from '../../scenarios/runner.ts';
 import type { ScenarioState } from '../../trace/scenario.ts';
@@ -7,16 +7,20 @@ import { stepFault } from './refusals.ts';
 import { slipSentence } from './slips.ts';
 import { wording } from './steps.ts';
 
-/** Most characters of a line. A violation is given in full, but for keys and values of thousands of characters. */
+/**
+ * The maximum length of a report line, in characters. It is enough for a whole violation, unless that contains very long keys or
+ * values.
+ */
 export const REPORT_LINE_MAX = 1500;
 
 export const UNDECIDED = 'Linearizability is undecided: the search for an order of the clients’ operations gave up.';
 
+/** Names a step by both its number and its JSON path: `step 3 of 18 (steps[2])`. */
 export function stepPlace(step: number, steps: number): string {
   return `step ${step} of ${steps} (steps[${step - 1}])`;
 }
 
-/** `steps`: how many the scenario has. */
+/** Formats the report on one step. `steps` is the total number of steps in the scenario. */
 export function stepLines(report: StepReport, steps: number): string[] {
   const place = stepPlace(report.step, steps);
   switch (report.kind) {
@@ -31,11 +35,13 @@ export function stepLines(report: StepReport, steps: number): string[] {
   }
 }
 
+/** Formats the warning for an expectation that is empty and therefore checks nothing. */
 export function uncheckedLine({ step, path }: UncheckedPath, steps: number): string {
   const what = path === '' ? 'names no value, so it checks nothing' : `has {} for ${path}, which checks nothing: that is not empty`;
   return `note: ${stepPlace(step, steps)} ${what}`;
 }
 
+/** Formats the line for a node that stopped with an error. */
 export function stopLine({ node, reason, slip }: NodeStop): string {
   return printable(`${node} stopped by itself: ${reason}${slip === undefined ? '' : `. ${slipSentence(slip)}`}`, REPORT_LINE_MAX);
 }

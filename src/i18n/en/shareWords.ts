@@ -1,4 +1,4 @@
-// Sharing a run: as a link, and as a picture.
+// Defines the messages for sharing a run as a link, as an image, or as HTML to embed in another page.
 
 import { grouped, seconds } from '../../base/numberText.ts';
 import type { NodeId } from '../../raft/types.ts';
@@ -10,7 +10,7 @@ import { counted } from './nouns.ts';
 import { failed } from './refusals.ts';
 import { transport } from './transportWords.ts';
 
-// Why a link can't be opened.
+// Explains why a shared link can't be opened.
 
 export function linkTrouble(of: LinkTrouble): string {
   return plain(told(troubles, of));
@@ -26,7 +26,7 @@ const troubles: Sentences<LinkTrouble> = {
   impossible: ({ defect }) => say`This link isn’t valid. ${defect}.`,
 };
 
-// A run as a link: what it holds, and why another one can't be opened.
+// Labels of the share dialog, and the messages shown when a link can't be opened or plays differently.
 
 export const share = {
   title: 'Share',
@@ -34,7 +34,7 @@ export const share = {
   link: 'Link',
   copied: 'Copied',
   copy: 'Copy',
-  /** Where nothing can be copied, the text is selected. */
+  /** The button's label if the clipboard is unavailable, in which case the button selects the text. */
   select: 'Select',
   send: 'Send…',
   length: {
@@ -59,7 +59,7 @@ export const share = {
   offered: (title: string) => `“${title}”, which comes with the page`,
   branches: (branches: readonly BranchInfo[], shown: number) =>
     branches.map((branch) => `${transport.branch(branch)}${branch.id === shown ? ' (open)' : ''}`).join(' · '),
-  /** `time`: null where events are counted instead. */
+  /** `time` is null if the run has no clock and counts events instead. */
   moment: (event: EventId, time: VirtualMs | null) => {
     if (event === 0 && (time ?? 0) === 0) return 'the beginning';
     return `${time === null ? '' : `${seconds(time)} s, `}event ${event}`;
@@ -82,7 +82,10 @@ export const share = {
   gone: 'This browser no longer has the run that was here. The runs that it saved are in the library.',
   noLesson: (name: string) => `This version of the page has no lesson named ${name}.`,
   noChapter: (at: string) => `This run has no chapter and no event ${at}, so it opened at the beginning.`,
-  /** `core`: by which the link was made; `here`: this one. */
+  /**
+   * Warns that a linked run differs from what its author saw. `core` is the version of the core that made the link, and `here` is
+   * this page's version.
+   */
   playsDifferently: (core: number, here: number, { term, leader, commitIndex }: AuthorView) => {
     const why =
       core === here
@@ -93,7 +96,7 @@ export const share = {
   },
 };
 
-// Pictures of a run: how they are made, what stands on them, and what is said when one is opened.
+// Labels of the dialog that exports a run as an image, the captions in the image, and the messages shown when one is opened.
 
 export const pictures = {
   title: 'Picture',
@@ -103,7 +106,7 @@ export const pictures = {
   theme: 'Theme',
   themes: { light: 'Light', dark: 'Dark' },
   width: 'Width',
-  /** Beside the width. */
+  /** Formats the image's height, which is shown beside the width field. */
   height: (height: number) => `× ${grouped(height)} px`,
   wrongWidth: (least: number, most: number) => `Expected ${grouped(least)} to ${grouped(most)} px.`,
   format: 'Format',
@@ -114,12 +117,12 @@ export const pictures = {
   copied: 'Copied. A pasted picture may lose its run. Save the picture to keep the run in it.',
   notCopied: 'Your browser blocked the clipboard. Save the picture instead.',
   notMade: 'This browser can’t make a picture that large. Choose a smaller width, or SVG.',
-  /** The picture for those who don't see it. */
+  /** Returns the image's alternative text. */
   alt: (headline: string, name: string, time: string) => `${name}, at ${time}. ${headline}`,
   untitled: 'A Raft cluster',
-  /** On the picture; one that was copied or sent may be no more than a picture, so it is the file that opens. */
+  /** The caption in the image. It refers to the file, because copying or sending an image may strip the embedded run. */
   opensAt: (address: string) => `This picture’s file opens the run at ${address}`,
-  /** Under logs: entries before and after those in the picture. */
+  /** The caption under the logs, which counts the entries that were cut off on either side. */
   cut: (before: number, after: number) => {
     const earlier = before === 0 ? [] : [`… ${counted(before, 'earlier entry', 'earlier entries')}`];
     const later = after === 0 ? [] : [`… ${after} more after these`];
@@ -128,7 +131,7 @@ export const pictures = {
   noRun: 'This picture contains no run. Some programs remove the run when they send pictures. Ask for the file or the link.',
 };
 
-/** The lines that put a run into another page. */
+/** Labels of the dialog that shows the HTML for embedding a run in another page. */
 export const embed = {
   title: 'Embed',
   detail: 'for slides, course pages and docs',

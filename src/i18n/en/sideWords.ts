@@ -1,4 +1,5 @@
-// What stands beside the stage: the dicts, a story as it is told and printed, and what the reader can do next.
+// Defines the messages of the panels beside the stage: the nodes' key-value data, the guided layout's controls, and the suggested
+// actions. It also holds the text of the printed handout.
 
 import type { DictValue, LogIndex, NodeId, Role } from '../../raft/types.ts';
 import { type DictColumn, type DictSummary, formatDictValue } from '../../session/facts/logFacts.ts';
@@ -6,7 +7,7 @@ import type { OfferedQuestion, TurnOffer } from '../../session/facts/yourTurn.ts
 import { say, type Text } from '../text.ts';
 import { agree, assignment, clip, nodes, placeText, roleWord } from './nouns.ts';
 
-// The dicts of all nodes, side by side.
+// Labels of the table that shows every node's key-value data side by side.
 
 export const dict = {
   title: 'Dictionary',
@@ -24,7 +25,7 @@ export const dict = {
     `${node} restored its data from the snapshot up to entry ${index}, and hasn’t applied anything since.`,
 };
 
-/** The line over the table: who is behind, or that something is wrong. */
+/** Returns the line above the table, which says whether the nodes agree, are behind, or have different data. */
 function summary(fact: DictSummary): Text {
   switch (fact.kind) {
     case 'nothing':
@@ -38,7 +39,10 @@ function summary(fact: DictSummary): Text {
   }
 }
 
-/** Under a column: how far it is behind, whether a snapshot has just made it (`restored` up to there), or why it is empty. */
+/**
+ * Returns the footer of a node's column: how far the node is behind, or why its data is missing or wrong. `restored` is the last
+ * index of a snapshot that it has just restored, or null.
+ */
 function foot(column: Pick<DictColumn, 'down' | 'wrong' | 'behind'>, restored: LogIndex | null): string {
   if (column.down) return 'memory lost';
   if (column.wrong) return 'differs';
@@ -47,7 +51,7 @@ function foot(column: Pick<DictColumn, 'down' | 'wrong' | 'behind'>, restored: L
   return behind === '' ? `restored ≤${restored}` : `restored ≤${restored}, ${behind}`;
 }
 
-// What is on paper when the page is printed.
+// Text that appears only when the page is printed.
 
 export const handout = {
   untitled: 'A Raft cluster',
@@ -62,7 +66,7 @@ export const handout = {
   from: 'Raft Playground',
 };
 
-// The calm page around a lesson, a story or a task.
+// Labels of the guided layout, which frames a lesson, a story or a homework task.
 
 export const told = {
   place: (at: number, of: number) => `${at} of ${of}`,
@@ -80,16 +84,16 @@ export const told = {
     more: 'More actions',
     why: 'Why?',
   },
-  /** Two nodes have run the same number of entries, and hold different values. */
+  /** Describes a key whose value differs between nodes that have applied the same number of entries. */
   differs: (key: string, sides: readonly { readonly node: NodeId; readonly value: DictValue | undefined }[]) =>
     `${key} is ${sides.map(({ node, value }) => `${value === undefined ? 'missing' : formatDictValue(value)} on ${node}`).join(' and ')}.`,
 };
 
-// The calm page's column, once something has happened: what the reader can do and ask.
+// Labels of the actions and questions that the calm layout suggests once the run has started.
 
 export const yourTurn = {
   label: 'Your turn',
-  /** For a screen reader, when the buttons come. */
+  /** Announced to screen readers when the action buttons appear. */
   announced: 'You can write now.',
   offer,
   titles: {

@@ -1,4 +1,4 @@
-/** What somebody who helps would say about a slip in a learner's code: what happened, then what to do. */
+/** Defines the error and warning messages for user code. Each message says what happened, and then how to fix it. */
 import { grouped } from '../../base/numberText.ts';
 import type { CodeSlip, SyntaxProblem, WantedValue } from '../../trace/code.ts';
 
@@ -144,7 +144,7 @@ const sentences: { readonly [Kind in CodeSlip['kind']]: (slip: CodeSlip & { read
     `The program gave another answer to ${input} the second time. It may use no clock, chance or threads, and has to forget everything at start.`,
 };
 
-/** Without the line: whoever shows it knows where that goes. */
+/** Returns the message for a diagnostic. It has no line number, because the caller decides where to show that. */
 export function slipSentence(slip: CodeSlip): string {
   return (sentences[slip.kind] as (slip: CodeSlip) => string)(slip);
 }

@@ -1,4 +1,4 @@
-// What the stage says: of itself, of a node, of a message.
+// Defines the text on the stage, the picture of the cluster: the labels of nodes, messages and clients, the toolbar, and the context menus.
 
 import { seconds } from '../../base/numberText.ts';
 import type { InstallSnapshot, Message } from '../../raft/messages.ts';
@@ -16,9 +16,9 @@ import { agree, characters, counted, indexRange, inTime, timeLeft } from './noun
 export const stageNodes = {
   role,
   doing,
-  /** For a screen reader. */
+  /** Describes a node for screen readers. */
   spoken: (view: NodeView) => `${view.id}, ${role(view)}, term ${view.term}, log up to ${view.lastIndex}`,
-  /** Where there is room for no more than a name. */
+  /** Returns a node's name and role, for places with room for nothing more. */
   title: (view: NodeView) => `${view.id}, ${role(view)}`,
   answer,
   half: { joining: 'votes in the new half only', leaving: 'votes in the old half only' },
@@ -37,7 +37,10 @@ const forms: Record<Exclude<NodeForm, 'crashed'>, string> = {
   learner: 'learner',
 };
 
-/** A voter is the usual case; what isn't one is told, in place of the follower's word where that says nothing more. */
+/**
+ * Returns a node's role label. For a non-voter, the membership status replaces "follower" or "learner", and is appended to any
+ * other role.
+ */
 function role({ form, membership, paused, stopped, clockRate, slow }: NodeView): string {
   if (form === 'crashed') return stopped ? 'stopped' : 'crashed';
   const told = form === 'follower' || form === 'learner';
@@ -47,12 +50,12 @@ function role({ form, membership, paused, stopped, clockRate, slow }: NodeView):
   return `${paused ? 'paused ' : slow ? 'slow ' : ''}${is}${rate}`;
 }
 
-/** `½×`, `2×`. */
+/** Formats a clock rate: `½×`, `2×`. */
 function rateText(rate: number): string {
   return `${rate === 0.5 ? '½' : rate}×`;
 }
 
-/** The line below the name, at virtual time `now`. `plain`: for a beginner. */
+/** Describes what a node is doing at virtual time `now`, for the line below its name. `plain` selects the wording for beginners. */
 function doing(what: NodeDoing, now: VirtualMs, plain = false): string {
   switch (what.kind) {
     case 'crashed':
@@ -94,7 +97,7 @@ function doing(what: NodeDoing, now: VirtualMs, plain = false): string {
   }
 }
 
-/** `timeout in 131 ms`, `timeout now`. */
+/** Formats a timer's countdown: `timeout in 131 ms`, `timeout now`. */
 function countdown(what: string, left: VirtualMs): string {
   if (left <= 0) return `${what} now`;
   return `${what} ${inTime(left)}`;
@@ -102,7 +105,10 @@ function countdown(what: string, left: VirtualMs): string {
 
 type VotesDoing = Extract<NodeDoing, { kind: 'votes' | 'preVotes' }>;
 
-/** `1 vote, needs 3`; in a joint configuration, how many of each list of members: `still needs 1 old, 2 new`. P6 */
+/**
+ * Formats a candidate's votes: `1 vote, needs 3`. In a joint configuration, counts the missing votes of each set of voters:
+ * `still needs 1 old, 2 new` (paper §6).
+ */
 function votes({ given, tally }: VotesDoing): string {
   if (tally === null) return `${given} ${agree(given, 'vote', 'votes')}`;
   const { halves } = tally;
@@ -124,7 +130,7 @@ function shares(halves: VoteCount['halves']): string {
   return missing.length === 0 ? 'has both majorities' : `still needs ${missing.join(', ')}`;
 }
 
-/** What a voter has answered a candidate, or one that asks first (`ahead`). */
+/** Describes a voter's reply to a vote request, or to a pre-vote request if `isPreVote`. `granted` is null if there is no reply yet. */
 function answer(voter: NodeId, granted: boolean | null, ahead: boolean): string {
   if (granted === null) return `${voter}: no answer yet`;
   const yes = ahead ? 'would vote for it' : 'granted';
@@ -132,14 +138,14 @@ function answer(voter: NodeId, granted: boolean | null, ahead: boolean): string 
   return `${voter}: ${granted ? yes : no}`;
 }
 
-// What the stage says of messages.
+// Labels of the messages on the stage.
 
 const stageMessages = {
   name,
   detail,
   spoken,
   lost: ({ type, from, to }: Message) => `${type} from ${from} to ${to}: lost`,
-  /** The key of glyphs. */
+  /** The legend's label for each message symbol. */
   legend: {
     request: 'vote request',
     granted: 'vote granted',
@@ -156,7 +162,7 @@ const stageMessages = {
     refusal: 'refusal',
     lost: 'lost',
   } satisfies Record<LegendMark, string>,
-  /** What letting go of a message in hand does. */
+  /** Says what will happen if the user releases the dragged message. */
   drag: (outcome: { readonly kind: 'none' | 'drop' } | { readonly kind: 'delay'; readonly byMs: number }) =>
     outcome.kind === 'drop'
       ? 'drop'
@@ -165,7 +171,7 @@ const stageMessages = {
         : 'drag back to delay, or off the link to drop',
 };
 
-/** A few words beside a glyph. */
+/** Returns the short label beside a message's symbol. */
 function name(message: Message): string {
   switch (messageKind(message)) {
     case 'request':
@@ -208,7 +214,7 @@ function entriesName(message: Message): string {
   return span.from === span.to ? `entry ${span.from}` : `entries ${indexRange(span.from, span.to)}`;
 }
 
-/** The line below it. */
+/** Returns the second line of a message's label. */
 function detail(fact: MessageDetail): string {
   switch (fact.kind) {
     case 'aboutTerm':
@@ -222,7 +228,10 @@ function detail(fact: MessageDetail): string {
   }
 }
 
-/** `AppendEntries S5 to S1, 1 entry, arrives in 14 ms`. Without `now` the time is left out. */
+/**
+ * Describes a message for screen readers: `AppendEntries S5 to S1, 1 entry, arrives in 14 ms`. The arrival time is omitted if
+ * `now` is null.
+ */
 function spoken({ message, deliverAt }: Envelope, now: VirtualMs | null): string {
   const told = `${types[message.type]} ${message.from} to ${message.to}, ${contents(message)}`;
   if (deliverAt === null) return `${told}, waits to be delivered`;
@@ -264,12 +273,12 @@ function contents(message: Message): string {
   }
 }
 
-/** Which part of the snapshot it is. */
+/** Says which characters of the snapshot a chunk carries. */
 function chunk({ offset, data, done }: InstallSnapshot): string {
   return `${characters(offset, data.length)}${done ? ', the last' : ''}`;
 }
 
-// The stage: the ring of nodes, links and messages, and what can be done to them.
+// All labels of the stage: its nodes, links, messages, clients, tools and context menus.
 
 export const stage = {
   cluster: (size: number) => `Cluster of ${counted(size, 'node')}`,
@@ -279,7 +288,7 @@ export const stage = {
   message: stageMessages,
   toolbar: 'Stage tools',
   moreTools: 'More tools',
-  /** What the pointer does. */
+  /** The name and tooltip of each pointer tool. */
   tools: {
     select: { name: 'Select', title: 'Click to select. Right-click, or press and hold, for actions' },
     slice: { name: 'Slice', title: 'Drag a line over links to cut them (X, or Alt-drag)' },
@@ -288,10 +297,10 @@ export const stage = {
   cut: {
     drag: 'Drag to change the cut',
     since: (at: VirtualMs) => `cut at ${seconds(at)}`,
-    /** How many of the links that a line crosses are cut. */
+    /** Says how many of the links that a cut line crosses are cut. */
     links: (cut: number, crossed: number) => (cut === crossed ? counted(cut, 'link') : `${cut} of ${crossed} links`),
   },
-  /** A request that somebody sent by hand, beside the node that was asked. */
+  /** Labels a manually sent request, beside the node that received it. */
   request: { asked, outcome },
   client: { label: clientLabel, asks, doing: clientDoing },
   menu: {
@@ -328,7 +337,7 @@ export const stage = {
     history: 'Show its history',
     stop: 'Stop',
   },
-  /** Why something can't be done now. */
+  /** Reasons why a menu item is disabled. */
   reasons: {
     down: 'it’s down',
     paused: 'it’s paused',
@@ -342,7 +351,10 @@ export const stage = {
   },
 };
 
-/** A read tells its value, no more of it than `short` leaves; one that asked nobody says so. T6.4 */
+/**
+ * Formats a request's outcome. For a read, this is the value truncated by `short`, with a warning if the read was local and may
+ * be stale (dissertation §6.4).
+ */
 function outcome(request: RequestRecord, short: (value: string) => string, plain = false): string {
   switch (request.status) {
     case 'pending':
@@ -372,12 +384,12 @@ function clientLabel(view: ClientView): string {
   return `Client ${view.id}: ${[asks(view), clientDoing(view)].filter((part) => part !== '').join(', ')}`;
 }
 
-/** `append list←c1.3`; empty: nothing yet. */
+/** Formats a client's current request: `append list←c1.3`. Empty if it hasn't sent one yet. */
 function asks({ operation }: ClientView): string {
   return operation === null ? '' : askedFor(operation.asks);
 }
 
-/** A few words: `asks S2, try 3`. */
+/** Describes in a few words what a client is doing: `asks S2, try 3`. */
 function clientDoing({ doing: what, operation }: ClientView): string {
   switch (what.kind) {
     case 'begins':

@@ -1,8 +1,8 @@
-/** The rail beside the stage that tells a scenario: its chapters, what it violates, what to try next. */
+/** Defines the labels of the rail that narrates a scenario beside the stage: its chapters, its navigation buttons, and its ending. */
 import type { StoryRow } from '../../session/facts/story/storyFacts.ts';
 
 export const story = {
-  /** `Story · Figure 8, §5.4.2` has the sections after it. */
+  /** The prefix of the story's source line, as in `Story · Figure 8, §5.4.2`. */
   origin: 'Story',
   zoo: (number: number, of: number) => `Bug zoo · ${number} of ${of}`,
   untitled: 'A run without a name',
@@ -38,7 +38,7 @@ export const story = {
     text: 'The same actions now lead to different events, so the chapters no longer fit.',
     back: 'Open the story again',
   },
-  /** On a phone. */
+  /** The label of the button that opens the story on a phone. */
   open: 'Read the story',
   notFound: (name: string) => `This version of the page has no run named ${name}.`,
 };

@@ -1,4 +1,7 @@
-/** Ask with numbers: the rules of real systems, what their models leave out, and the notes beside exported settings. */
+/**
+ * Defines what experiments say about real systems such as etcd and Consul: their timeout limits, what their models leave out, and
+ * the warnings that accompany an exported configuration.
+ */
 import type { AskPlan } from '../../experiments/askDots.ts';
 import { advisesTimeout } from '../../experiments/askQuestion.ts';
 import { type AskSettings, stallOutlastedMs } from '../../experiments/askSettings.ts';
@@ -9,14 +12,14 @@ import { time } from './dotReasons.ts';
 
 const ms = (count: number): string => `${grouped(count)} ms`;
 
-/** Who asks for the minimum, as a clause: `etcd’s tuning guide asks for at least ten round trips, 1,300 ms`. */
+/** Cites the source of the minimum recommended timeout, as a clause: `etcd’s tuning guide asks for at least ten round trips, 1,300 ms`. */
 export function minimumRule(system: FlagSystem | null, minimum: TimeoutMinimum): string {
   if (minimum.by === 'paper') return `the Raft paper recommends at least ${ms(minimum.ms)}`;
   const who = system === 'etcd' ? 'etcd’s tuning guide asks' : 'the Raft paper and etcd’s tuning guide ask';
   return `${who} for ${system === 'etcd' ? 'at least' : 'a margin of'} ten round trips, ${ms(minimum.ms)}`;
 }
 
-/** The longest timeout that the system can have, as a sentence; empty: it has no limit. */
+/** States the longest election timeout that a system allows, as a sentence. Empty if `system` is null or has no limit. */
 export function systemLimit(system: FlagSystem | null): string {
   if (system === null || systemProfiles[system].mostMs === Infinity) return '';
   const most = ms(systemProfiles[system].mostMs);
@@ -25,14 +28,17 @@ export function systemLimit(system: FlagSystem | null): string {
     : `${system} allows at most ${most}.`;
 }
 
-/** The longest stall that a timeout outlasts, rounded down so that it promises no more than that. */
+/** Formats the longest stall that the election timeout tolerates. The value is rounded down, so that it never promises too much. */
 export function stallOutlasted(settings: AskSettings): string {
   const outlastedMs = stallOutlastedMs(settings);
   const unit = 10 ** Math.floor(Math.log10(Math.max(10, outlastedMs)) - 1);
   return time(unit * Math.floor(outlastedMs / unit));
 }
 
-/** What the plan's model assumes about timers, beside what the question itself leaves out. */
+/**
+ * Lists the model's assumptions about timers, which add to the limitations that the experiment itself declares. Empty unless the
+ * experiment advises a timeout.
+ */
 export function modelLeavesOut({ system, question, columns }: AskPlan): string[] {
   const [first] = columns;
   if (first === undefined || !advisesTimeout(question)) return [];
@@ -61,7 +67,7 @@ function defaultOf(system: FlagSystem): string {
   return `${ms(defaultMs)}${system === 'etcd' ? ', with a heartbeat of 100 ms' : system === 'TiKV' ? ', in ticks of 1 s' : ''}`;
 }
 
-/** What should make an operator think twice. */
+/** Lists the risks of an advised configuration that an operator should know before applying it. */
 export function flagWarnings({ system, settings, timeoutMs, isFarBelowDefault, isTooFarApart }: SystemFlags): string[] {
   const { defaultMs, roundTripBelowMs } = systemProfiles[system];
   const [own, usual] = [timeoutMs, defaultMs].map((each) => stallOutlasted({ ...settings, timeoutMs: each }));
@@ -83,7 +89,7 @@ export function flagWarnings({ system, settings, timeoutMs, isFarBelowDefault, i
   ];
 }
 
-/** The system's default and its rules. */
+/** Describes a system's default election timeout and its rules for tuning it. */
 export function systemRules({ system }: SystemFlags): string {
   const rule =
     system === 'etcd'

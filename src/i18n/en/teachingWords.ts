@@ -1,4 +1,7 @@
-/** What is said around a lesson: beside the stage, in the course, and in front of a class. What a lesson or a story itself says is in its file. */
+/**
+ * Defines the labels of the lesson player, the course overview and presentation mode. The text of each lesson or story is in its
+ * own file.
+ */
 import { seconds } from '../../base/numberText.ts';
 import type { LessonStep } from '../../scenarios/lesson/lessonDocument.ts';
 import type { VirtualMs } from '../../trace/names.ts';
@@ -8,7 +11,7 @@ import { capital } from './nouns.ts';
 const letter = (option: number): string => String.fromCharCode(65 + option);
 
 const lesson = {
-  /** By what it is. */
+  /** Formats the numbered title of a lesson, a challenge or a bug. */
   number: {
     lesson: (number: number) => `Lesson ${number}`,
     challenge: (number: number) => `Challenge ${number}`,
@@ -19,7 +22,7 @@ const lesson = {
   fold: 'Fold the lesson',
   unfold: 'Unfold the lesson',
   reset: 'Restart this step',
-  /** What the step is for who hears its heading alone. */
+  /** Names each kind of step, for screen readers that announce only its heading. */
   kind: { show: 'Watch', predict: 'A question', reveal: 'What happened', do: 'Your turn', play: 'Free play' } satisfies Record<
     LessonStep['kind'],
     string
@@ -31,7 +34,7 @@ const lesson = {
   findOut: 'Find out',
   justWatch: 'Just watch',
   finish: 'Finish',
-  /** While the picture plays what came of a question. */
+  /** Shown while the outcome of a question is playing. */
   watch: 'Watch what happens.',
   toTheEnd: 'Skip ahead',
   whyNotYet: {
@@ -42,7 +45,7 @@ const lesson = {
   letter,
   nobody: 'no node',
   pickNode: 'Choose a node here or in the picture.',
-  /** `B is right.`, or `It’s B. Both hear OK.` */
+  /** Gives the verdict on the user's answer: `B is right.`, or `It’s B. Both hear OK.` */
   verdict: (isRight: boolean, { mark, text }: { readonly mark: string; readonly text: string }) =>
     isRight ? `${capital(mark)} is right.` : `It’s ${mark}.${text === '' ? '' : ` ${text}`}`,
   numbers: (numbers: readonly number[]) => `${numbers.slice(0, -1).join(', ')}${numbers.length > 1 ? ' and ' : ''}${numbers.at(-1) ?? ''}`,
@@ -63,15 +66,15 @@ const lesson = {
   actions: (count: number) => `Your actions: ${count}`,
   fewest: (count: number) => `Shortest way we know: ${count}`,
   goals: 'Goals',
-  /** Beside what a goal wants, drawn where it would be. */
+  /** Labels for the markers that show in the picture what a goal requires. */
   goal: { leader: 'goal: leader', down: 'goal: down', entry: 'goal', committed: 'goal: committed' },
-  /** Beside the entries that a log has lost, of which some have room. */
+  /** Labels the entries that a log has lost. Of the `count` lost entries, only `shown` fit on screen. */
   gone: (count: number, shown: number, until: VirtualMs) =>
     count === 1
       ? `was here until ${seconds(until)}`
       : `${shown < count ? `${shown} of ${count} entries that ` : ''}were here until ${seconds(until)}`,
   of: 'of',
-  /** Of a goal whose tick came off again. */
+  /** Shown for a goal that was reached but no longer holds. */
   was: 'This was done, but it has been undone since.',
   help: { hint: 'Hint', show: 'Show', solve: 'Solve' },
   done: (count: number, fewest: number) =>
@@ -103,9 +106,10 @@ const lesson = {
 
 const hands = (count: number): string => (count === 1 ? '1 hand' : `${count} hands`);
 
+/** Labels of presentation mode and of the teacher's notes window. "Hands" are the raised hands in a class poll. */
 export const presenter = {
   label: 'Presentation',
-  /** What the caption speaks of, the question, what came of it. */
+  /** The accessible name of the slide's text: the narration, the question or its result. */
   told: 'What is told',
   place: (at: number, of: number) => `${at} of ${of}`,
   lesson: (at: number, of: number) => `lesson ${at} of ${of}`,
@@ -114,7 +118,7 @@ export const presenter = {
   notes: 'Notes in a second window',
   leave: 'End the presentation',
   blank: 'The screen is blank. Press B to show it again.',
-  /** The browser keeps second windows closed. */
+  /** Shown if the browser blocks the pop-up window for the notes. */
   noWindow: 'Your browser blocked the notes window. Allow pop-ups for this page, then press N again.',
   hands,
   howToCount: 'number, hands, Enter',
@@ -123,13 +127,13 @@ export const presenter = {
   right: 'right',
   somethingElse: 'something else',
   numbers: (numbers: readonly number[]) => numbers.join(', '),
-  /** What the numbers of an answer count. */
+  /** Says which labels the numbers of an answer correspond to. */
   order: (labels: readonly string[]) => `In this order: ${labels.join(', ')}.`,
   reveal: 'Reveal',
   rightHands: (right: number, all: number) => `${right} of ${all} got it right.`,
   ahead: (lesson: string | null) => (lesson === null ? 'That was the last lesson.' : `Next: ${lesson}.`),
   goals: 'Goals',
-  /** Numbers of entries that a text names. */
+  /** Matches the entry numbers that a text mentions, as in "entries 3 and 4". */
   entries: /\bentr(?:y|ies) (\d+)(?:(?:, | and | or | to )(\d+))*/gi,
   teacher: {
     title: 'Notes',
@@ -137,13 +141,16 @@ export const presenter = {
     sinceStart: 'since the start',
     now: 'now',
     moments: 'moments',
-    /** Before what is said of an answer. */
+    /** Labels an answer option in the teacher's notes. */
     answer: (mark: string, right: boolean) => (right ? `${mark}, right` : mark),
     answers: 'If they say',
     next: (name: string) => `then: ${name}`,
     votes: (counts: readonly string[]) => `Hands ${counts[0] ?? ''}.${counts.length < 2 ? '' : ` Before: ${counts.slice(1).join('; ')}.`}`,
     vote: (counts: readonly number[]) => counts.join(', '),
-    /** From how many have it right: after Crouch and Mazur, talking to neighbours helps most between the two. */
+    /**
+     * Advice for the teacher, chosen by the share of correct answers. According to Crouch and Mazur, peer discussion helps most
+     * when that share is neither low nor high.
+     */
     advice: {
       vote: 'Let everyone choose before anyone argues. Then count.',
       explain: 'Few got it right. Ask why they chose their answers, point at the screen, then vote again (V).',
@@ -169,7 +176,7 @@ export const presenter = {
     waiting: 'Waiting for the room’s window.',
     gone: 'The presentation has ended, or its window was closed. Start it there again, and press N for notes.',
   },
-  /** In the course. */
+  /** Labels of the course page's section for presenting lessons to a class. */
   give: {
     title: 'In front of a class',
     talk: (minutes: number) => `${minutes} minutes`,

@@ -1,4 +1,4 @@
-// The timeline: what the pointer is on, flags, and the whole for those who don't see it.
+// Defines the timeline's labels, command flags and tooltips, and its summary for screen readers.
 
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';
@@ -19,21 +19,24 @@ export const timeline = {
   zoomOutTitle: 'Zoom out (−); 0 shows the whole run',
   zoomIn: 'Zoom in',
   zoomInTitle: 'Zoom in (+)',
-  /** Beside an election. */
+  /** Labels an election's mark. */
   term: (term: Term) => `term ${term}`,
-  /** Left of what the page has at hand. */
+  /** Shown to the left of the earliest event that the page has loaded. */
   earlier: 'earlier: click to go there',
-  /** Beside the election timer that fires before the others. */
+  /** Labels the election timer that will fire first. */
   firstTimer: (node: NodeId, at: number) => `${node}’s timer is first, at ${placeText('time', at)}`,
   flag,
-  /** What the selected message leads to: the event in which it ends, or that it will arrive. */
+  /** Describes what the selected message leads to: the event that handles it, or its arrival if `event` is null. */
   ahead: (event: TraceEvent | null, receiver: NodeId) => (event === null ? `arrives at ${receiver}` : plain(briefly(event))),
   lane,
   tip,
   summary,
 };
 
-/** The command, short. Where a client sends to the leader, only what it sends; a message touched by hand is named by its way. */
+/**
+ * Returns the short label of a command's flag. A write to the leader shows only the command, and an action on a message shows the
+ * message's link.
+ */
 function flag({ command, toLeader, link, refused }: FlagMark): string {
   const act =
     command.type === 'propose' && toLeader
@@ -44,12 +47,13 @@ function flag({ command, toLeader, link, refused }: FlagMark): string {
   return refused ? `${act} (refused)` : act;
 }
 
-/** A node's name and what it is, at the left end of its lane. */
+/** Returns the label at the left end of a lane: the node's name, role and term. */
 function lane({ id, status, role, currentTerm }: NodeFrame, oldLeader: boolean): string {
   const is = status !== 'up' ? status : oldLeader ? 'old leader' : roleWord(role);
   return `${id}, ${is} in term ${currentTerm}`;
 }
 
+/** The two lines of a timeline tooltip: the time or interval, and what happened. */
 export interface Tip {
   readonly when: string;
   readonly what: string;
@@ -86,7 +90,7 @@ function messageTip({ axis, message, endEvent }: Extract<TipFacts, { kind: 'mess
     case 'lost':
       return { when, what: `${what} is lost: ${plain(whyLost(envelope))}.` };
     case 'lostOnArrival':
-      // The event knows the reason.
+      // The reason for a loss on arrival is recorded in the arrival event.
       return { when, what: `${what} is lost: ${plain(whyLost(endEvent?.message ?? envelope))}.` };
     case 'dropped':
       return { when, what: `${what} was dropped by hand.` };
@@ -99,7 +103,7 @@ function messageTip({ axis, message, endEvent }: Extract<TipFacts, { kind: 'mess
   }
 }
 
-/** `S1 leads term 4`; no full stop. */
+/** Describes a node's state as a clause without a full stop: `S1 leads term 4`. */
 function stands(id: NodeId, state: LaneState): string {
   if (state.kind === 'down') return `${id} is down`;
   if (state.kind === 'notYet') return `${id} isn’t in the cluster yet`;
@@ -116,7 +120,7 @@ function stands(id: NodeId, state: LaneState): string {
   return `${id} is a ${roleWord(role)} in term ${term}${rest}`;
 }
 
-/** From when to when it stands so. */
+/** Formats the interval during which the node was in this state. Empty unless the node is up. */
 function span(axis: TimelineAxis, state: LaneState): string {
   if (state.kind !== 'up') return '';
   const { from, to } = state.segment;

@@ -1,4 +1,4 @@
-/** Going through time: play, speed, the clock, branches. */
+/** Defines the labels of the playback controls: play, step, speed, the clock and branches. */
 import { seconds, twoDigits } from '../../base/numberText.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { BranchInfo } from '../../session/contract/frame.ts';
@@ -13,15 +13,15 @@ export const transport = {
   pause: 'Pause',
   again: 'Play again from the beginning',
   playTitle: (playing: boolean) => `${playing ? 'Pause' : 'Play'} (Space)`,
-  /** Why there is nothing to play. */
+  /** Explains why the play button is disabled at the end of a manual run. */
   atEnd: 'This is the end of the recording. In this run nothing happens on its own: deliver messages and fire timers yourself',
   clockTitle: 'Virtual time',
   countTitle: 'This run has no clock, so events are counted instead',
   event: 'event',
   playhead: 'Playhead',
-  /** The first term of the strip that has room for it. */
+  /** Spells out "term" for the first term in the playback strip that has room for it. */
   term: (term: number) => `term ${term}`,
-  /** How far a step goes. */
+  /** Labels of the step unit, which determines how far one step moves. */
   grain: {
     label: 'step by',
     title: 'How far a step goes (, finer . coarser)',
@@ -44,7 +44,7 @@ export const transport = {
       term: 'A step goes to where the next term begins',
       violation: 'A step goes to the next property that breaks',
     } satisfies Record<Grain, string>,
-    /** A step found nothing in a healthy cluster. */
+    /** Shown when a step finds no such event ahead, because the cluster is healthy. */
     noneAhead: (grain: Grain, leader: NodeId) =>
       grain === 'commit'
         ? `No commit ahead: ${leader} is waiting for the next write.`
@@ -63,7 +63,7 @@ export const transport = {
   speedLabel: (speed: number) => `Speed, ${speedText(speed)}`,
   speedText,
   speedWords,
-  /** The same where it is said aloud. */
+  /** Formats a speed for screen readers. */
   speedSpoken: (speed: number) => (speed === Infinity ? 'As fast as it can' : speedText(speed)),
   speedSentence,
   fastest: 'as fast as it can',
@@ -71,31 +71,37 @@ export const transport = {
 
 type BranchName = Pick<BranchInfo, 'id' | 'begunBy'>;
 
-/** `main`; `crash S1`; `undone`: it goes on without what was done there. */
+/**
+ * Names a branch after the command that started it, such as `crash S1`. The original branch is `main`, and a branch created by an
+ * undo is `undone`.
+ */
 function branchName({ id, begunBy }: BranchName): string {
   if (begunBy === null) return id === 0 ? 'main' : 'undone';
   return describeRunCommand(begunBy);
 }
 
-/** `main, until 12.480 s`; `crash S1 at 11.200 s, until 13.000 s`. `repeat`: counts branches that read the same. */
+/**
+ * Describes a branch for the menu: `main, until 12.480 s`, or `crash S1 at 11.200 s, until 13.000 s`. `repeat` numbers branches
+ * that would otherwise have the same text.
+ */
 function branchLine(branch: Pick<BranchInfo, 'id' | 'begunBy' | 'partedAt' | 'endTime'>, repeat: number): string {
   const parted = branch.id === 0 ? '' : ` at ${seconds(branch.partedAt)} s`;
   return `${branchName(branch)}${parted}, until ${seconds(branch.endTime)} s${repeat === 1 ? '' : ` (${repeat})`}`;
 }
 
-/** `1/20×`, `2.5×`, `max`. */
+/** Formats a playback speed as a factor: `1/20×`, `2.5×`, `max`. */
 function speedText(speed: number): string {
   if (speed === Infinity) return 'max';
   return speed < 1 ? `1/${twoDigits(1 / speed)}×` : `${twoDigits(speed)}×`;
 }
 
-/** `1/20 speed`, `full speed`, `10× speed`. */
+/** Formats a playback speed in words: `1/20 speed`, `full speed`, `10× speed`. */
 function speedWords(speed: number): string {
   if (speed === Infinity || speed === 1) return speed === 1 ? 'full speed' : 'top speed';
   return `${speedText(speed).replace(/^(1\/.*)×$/, '$1')} speed`;
 }
 
-/** What a speed means: for the clock, and for a message of `latencyMs`. */
+/** Explains a playback speed by how fast the virtual clock runs, and how long a message with a latency of `latencyMs` stays on screen. */
 function speedSentence(speed: number, latencyMs: number): string {
   if (speed === Infinity) return 'As fast as it can: no waiting between events.';
   const clock =
@@ -108,7 +114,7 @@ function speedSentence(speed: number, latencyMs: number): string {
   return `${speedText(speed)}: ${clock}; ${flight}.`;
 }
 
-/** Real time: `0.6 s`, `20 seconds`, `17 minutes`, `3 ms`. */
+/** Formats a wall-clock duration, roughly: `3 ms`, `0.6 s`, `20 seconds`, `17 minutes`. */
 export function duration(ms: number): string {
   if (ms < 95) return `${twoDigits(ms)} ms`;
   if (ms < 9950) return `${twoDigits(ms / 1000)} s`;

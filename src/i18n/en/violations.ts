@@ -1,4 +1,9 @@
-/** How a property was broken, in one sentence with the values compared. */
+/**
+ * Describes how an invariant was violated, in one sentence that includes the values compared.
+ *
+ * There are two wordings. `describeViolation` is exact and prints entries and data as JSON, and scenario results and reports use
+ * it. `explainViolation` is for the page, and replaces the most common of those sentences with plainer ones.
+ */
 import { unreachable } from '../../base/assert.ts';
 import type { Command, Configuration, DictCommand, DictValue, Entry, NodeId } from '../../raft/types.ts';
 import type { AskedOperation, Ballot, Breach, DiskLack, KeyState, NoOrder, ValueMark, VoteShown } from '../../trace/verdict.ts';
@@ -112,13 +117,14 @@ const sentences: Sentences<Breach> = {
     say`Command ${of.seq} of ${of.client} was answered ${String(of.first)} first and ${String(of.then)} when it came again: it took effect twice.`,
 };
 
+/** Describes a violation exactly, with entries and data as JSON. Scenario files can compare this text in `expect`. */
 export function violation(of: Breach): Text {
   return told(sentences, of);
 }
 
 const shown: Record<VoteShown, string> = { memory: 'in memory', disk: 'on its disk', reply: 'in its reply', request: 'in its request' };
 
-/** Where an entry was seen first: `in S2’s`, or `there before` of the same log. */
+/** Says where an entry was first seen: `in S2’s` log, or `there before` if it was in the same log. */
 function elsewhere(of: { readonly node: NodeId; readonly other: NodeId }): Text {
   return of.other === of.node ? ['there before'] : say`in ${node(of.other)}’s`;
 }
@@ -127,13 +133,13 @@ function orNobody(ids: readonly NodeId[]): Text {
   return ids.length === 0 ? ['nobody'] : row(ids);
 }
 
-/** `S1, S2, S3`; of a joint configuration `S1, S2 with S2, S3`. */
+/** Lists a configuration's voters: `S1, S2, S3`, or `S1, S2 with S2, S3` if it is joint. */
 function members({ voters, votersOutgoing }: Pick<Configuration, 'voters' | 'votersOutgoing'>): Text {
   const halves = joined([row(votersOutgoing), row(voters)], ' with ');
   return halves.length === 0 ? ['nobody'] : halves;
 }
 
-/** `term 3 and a vote for S1` */
+/** Formats a term and a vote: `term 3 and a vote for S1`. */
 function ballot({ term: its, votedFor }: Ballot): Text {
   return say`${term(its)} and ${votedFor === null ? 'no vote' : say`a vote for ${node(votedFor)}`}`;
 }
@@ -142,17 +148,17 @@ function termOrNone(number: number | null): Text {
   return number === null ? ['no term'] : [term(number)];
 }
 
-/** `3 (term 2, {"set":["x","7"]})` */
+/** Formats a whole entry: `3 (term 2, {"set":["x","7"]})`. */
 function whole({ index, term: its, command }: Pick<Entry, 'index' | 'term' | 'command'>): Text {
   return say`${index} (${term(its)}, ${command === null ? 'no-op' : JSON.stringify(command)})`;
 }
 
-/** `S1's log was cut at 3, having reached to 5` */
+/** Describes a truncation: `S1’s log was cut at 3, having reached to 5`. */
 function cut(of: { readonly node: NodeId; readonly where: 'log' | 'disk'; readonly index: number; readonly lastIndex: number }): Text {
   return say`${node(of.node)}’s ${of.where} was cut at ${of.index}, having reached to ${of.lastIndex}`;
 }
 
-/** `of 3 voters only 1 (S1) hold it on disk and 2 are needed` */
+/** Compares an entry's copies with a majority: `of 3 voters only 1 (S1) hold it on disk and 2 are needed`. */
 function shortfall(voters: readonly NodeId[], called: string, holders: readonly NodeId[]): Text {
   const needed = Math.floor(voters.length / 2) + 1;
   const held = voters.filter((id) => holders.includes(id));
@@ -182,7 +188,10 @@ function mark(value: ValueMark | null): string {
   return `a list of ${value.length} that ends with ${JSON.stringify(value.last)}`;
 }
 
-/** What doesn't fit, what the key could hold, and which operations could have come between. */
+/**
+ * Describes a linearizability violation: the result that no order explains, the values that the key could have had, and the
+ * concurrent operations.
+ */
 function noOrder({ key, operation, answer, operations, states, open }: NoOrder): Text {
   const prefix = operations === 1 ? `the only operation on ${key}` : `the first ${operations} operations on ${key}`;
   const meanwhile = open.length === 0 ? '' : say`, even with ${few(open.map(asked), 'and')} still open`;
@@ -194,7 +203,7 @@ function noOrder({ key, operation, answer, operations, states, open }: NoOrder):
   return say`${asked(operation)} answered ${gave}, but no order of ${prefix} gives that: ${key} could only be ${few(held, 'or')}${meanwhile}.`;
 }
 
-/** `set “7” (request 3 to S1)` */
+/** Formats an operation and its origin: `set “7” (request 3 to S1)`. */
 function asked({ call, by }: AskedOperation): Text {
   const who = 'request' in by ? say`request ${by.request} to ${node(by.to)}` : say`${entry(by.entry)} of ${term(by.term)}`;
   return say`${called(call)} (${who})`;
@@ -222,20 +231,20 @@ function holds(state: KeyState): string {
 const NAMED_MAX = 4;
 const QUOTED_MAX = 24;
 
-/** `a, b or c`, with at most four named. */
+/** Lists items with a conjunction, as in `a, b or c`. Of more than four items, three are named and the rest are counted. */
 function few(items: readonly Text[], link: string): Text {
   const shown = items.length > NAMED_MAX ? [...items.slice(0, NAMED_MAX - 1), [`${items.length - NAMED_MAX + 1} others`]] : items;
   const last = shown.at(-1) ?? ['nothing'];
   return shown.length < 2 ? last : say`${joined(shown.slice(0, -1), ', ')} ${link} ${last}`;
 }
 
-/** Text in quotation marks, clipped so that a sentence stays one. */
+/** Quotes a text, truncating it so that the sentence stays readable. */
 function quoted(text: string): string {
   return `“${text.length > QUOTED_MAX ? `${text.slice(0, QUOTED_MAX - 1)}…` : text}”`;
 }
 
-// How a property was broken, as the page says it. Documents have the sentences above, which compare entries and data as they
-// are written there; a reader is told what they say.
+// Explains a violation in plain words for the page, showing entries and data as `x=1` instead of JSON. Falls back to
+// `describeViolation` for the kinds that have no plainer wording.
 
 export function breach(of: Breach): Text {
   switch (of.kind) {
@@ -277,7 +286,7 @@ function capitalEntry(index: number): ReturnType<typeof entry> {
   return { ...entry(index), text: `Entry ${index}` };
 }
 
-/** `x=1`, `delete x`, `an empty entry` */
+/** Formats a command plainly: `x=1`, `delete x`, `an empty entry`. */
 function does(command: Command): string {
   if (command === null) return 'an empty entry';
   return 'set' in command ? `${command.set[0]}=${command.set[1]}` : formatCommand(command);
@@ -293,7 +302,7 @@ function wanted(mark: Extract<Breach, { kind: 'otherEffect' }>['wanted']): strin
   return `a list of ${mark.length} that ends with ${mark.last ?? 'nothing'}`;
 }
 
-/** The first key on which they differ. Both are dicts as JSON: lists of keys with their values. */
+/** Describes the first key whose value differs between two nodes. Each dictionary is a JSON list of key-value pairs. */
 function apart(dict: string, otherDict: string, id: string, other: string): Text {
   const read = (text: string) => new Map(JSON.parse(text) as [string, DictValue][]);
   const [mine, theirs] = [read(dict), read(otherDict)];

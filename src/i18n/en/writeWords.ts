@@ -1,4 +1,7 @@
-/** Around the course "Write Raft": its rails, the verdict on a rule, and a Raft as homework. */
+/**
+ * Defines the messages of the course "Write Raft": its navigation and test list, the verdict on a single-rule exercise, and
+ * homework in which students submit code.
+ */
 import { grouped } from '../../base/numberText.ts';
 import { stepsOfStage } from '../../grader/course/courseSteps.ts';
 import type { RuleHunt, RuleScene } from '../../grader/rules/judgeRule.ts';
@@ -48,12 +51,12 @@ const evasions = {
   snapshots: 'Keep the function onSnapshot. Without it there are no snapshots to test.',
 };
 
-/** Why the tests give no score. */
+/** Explains why the tests gave no score: the code hung, or a declaration that the tests require was removed. */
 function unjudged(result: Extract<CodeResult, { kind: 'stuck' | 'evades' }>): string {
   return result.kind === 'stuck' ? 'The code didn’t come back, so the tests were ended.' : evasions[result.stage];
 }
 
-/** Beside a group of `size` tests: `8 of 8, 1 remark`. A skipped test is among the `size`, and not among those that pass. */
+/** Formats the score of a group of `size` tests: `8 of 8, 1 remark`. A skipped test counts towards the total, but not as passed. */
 function groupTally(tally: TestTally, size: number): string {
   if (tally.leftOut === size) return 'left out';
   return [`${tally.passed} of ${size - tally.leftOut}`, ...ownTests.caveats(tally)].join(', ');
@@ -103,7 +106,7 @@ function verdictNote(verdict: CodeRow['verdict']): string | null {
   }
 }
 
-/** The tests that an answer's score doesn't cover. */
+/** Lists the tests that an answer's score doesn't cover. */
 function untestedNotes(verdict: CodeRow['verdict']): string[] {
   const { skipped = 0, leftOut = 0 } = 'of' in verdict ? verdict : {};
   return [
@@ -112,7 +115,7 @@ function untestedNotes(verdict: CodeRow['verdict']): string[] {
   ];
 }
 
-/** What there is to look at in one answer; empty: nothing. */
+/** Lists everything that the teacher should check in one answer. Empty if there is nothing. */
 function rowNote({ verdict, linkNames, same, duplicateOf }: CodeRow): string {
   const alike = same && `same code as ${same.as === null ? 'the course’s solution' : clip(same.as, 40)}`;
   return [
@@ -143,7 +146,7 @@ export const write = {
   unjudged,
   noPlace: (place: string) => `“Write Raft” has no stage or rule called “${clip(place, 40)}”. The course page lists them all.`,
 
-  /** On the course page. */
+  /** Labels of this course's section on the course page. */
   list: {
     detail: 'Write it yourself in JavaScript, and watch the nodes run it. Begin with any stage.',
     oneRule: 'One rule',
@@ -210,7 +213,7 @@ export const write = {
   rule: {
     place: (number: number, of: number) => `rule ${number} of ${of}`,
     inHand: (at: AskedCase | null) => (at === null ? 'What a node has in hand' : `What ${at.node} has in hand at event ${at.event}`),
-    /** Stands for the node in a case that isn't on the stage. */
+    /** Used in place of a node's name for a test case that isn't from the run on the stage. */
     aNode: 'A node',
     how: 'Write the function’s body. The nodes on the stage run it while you type.',
     headlines: {
@@ -275,10 +278,10 @@ export const write = {
     name: rowName,
     tests: rowTests,
     verdict: rowVerdict,
-    /** All that `verdict` can say. */
+    /** Every text that `verdict` can return. */
     verdicts: [...Object.values(rowVerdicts), NOT_COUNTED],
     note: rowNote,
-    /** For other programs, with the names of its columns first. */
+    /** Builds the table for export, with a header row first. */
     table: (rows: readonly CodeRow[], terms?: GradingTerms): string[][] => [
       [columns.name, columns.verdict, columns.tests, columns.note, 'seed', 'version', columns.row],
       ...rows.map((row) => [

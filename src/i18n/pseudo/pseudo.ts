@@ -1,6 +1,7 @@
 /**
- * A language for tests and for whoever prepares a translation: every sentence of English comes out bracketed, accented and longer. What a
- * reader sees without brackets is in no catalogue, and what no longer fits has no room for German.
+ * Generates the pseudo-locale `en-XA`, in which every English message is bracketed, accented and padded. It helps tests and
+ * translators: text without brackets is missing from the catalogue, and text that overflows would also overflow in a longer
+ * language such as German.
  */
 import type { Language } from '../catalogue.ts';
 import { english } from '../en/english.ts';
@@ -34,30 +35,33 @@ const SHORT_TEXT = 38;
 
 function bracketed(text: string): string {
   if (text.trim() === '') return text;
-  // A sentence around another: one pair of brackets for both.
+  // The text contains another message that is already bracketed. Use one pair of brackets for both.
   if (text.includes('⟦')) return `⟦${text.replace(/[⟦⟧]/g, '')}⟧`;
   return `⟦${accented(text)}${'·'.repeat(Math.ceil(text.length * LONGER_BY))}⟧`;
 }
 
-/** The scenario format limits a story's texts, so in all but short ones the brackets take the place of two characters. */
+/**
+ * Brackets a text of a lesson or story. The scenario format limits the length of these texts, so unless the text is short, its
+ * last two characters are dropped to make room.
+ */
 function bracketedInPlace(text: string): string {
   return `⟦${accented(text.length > SHORT_TEXT ? text.slice(0, -2) : text)}⟧`;
 }
 
-/** Names such as S1 stay: letters beside a digit are left alone. */
+/** Replaces letters with accented ones. Words that end in digits, such as the node name S1, are left alone. */
 function accented(text: string): string {
   return text.replace(/[A-Za-z]+\d*/g, (word) =>
     /\d/.test(word) ? word : word.replace(/[aeioucnsAEIOUCNS]/g, (letter) => accents[letter] ?? letter),
   );
 }
 
-/** Texts in whatever a catalogue holds, and in whatever its functions give. */
+/** Recursively pseudo-localises every string in a catalogue, including the strings that its functions return. */
 function spoken(value: unknown): unknown {
   if (typeof value === 'string') return bracketed(value);
   if (Array.isArray(value)) return value.map(spoken);
   if (typeof value === 'function') return (...args: unknown[]) => spoken((value as (...all: unknown[]) => unknown)(...args));
   if (typeof value !== 'object' || value === null) return value;
-  // A piece of a sentence that names something: only its words are told.
+  // In a `ReferencePart`, only the displayed text is changed. The reference must stay intact.
   const isPiece = 'names' in value && 'text' in value;
   return Object.fromEntries(
     Object.entries(value).map(([key, inner]) => [

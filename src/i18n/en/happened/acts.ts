@@ -1,4 +1,4 @@
-/** What a person did to the run, as it looks from the run's side. */
+/** Describes the events that run commands cause, such as a crash, a partition or a client's request. */
 import { unreachable } from '../../../base/assert.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { RunCommand, Slowness, Stall } from '../../../trace/command.ts';
@@ -11,7 +11,7 @@ import { clip, configNodes, entry, grouped, milliseconds, node, nodes, readModeW
 import { refused as refusal } from '../refusals.ts';
 import { because, type EventSentence, tell } from './eventSentences.ts';
 
-/** An event of kind `command`, without what a node answered. */
+/** Describes an event of kind `command`. It covers only the command itself, not the node's response to it. */
 export function act(event: TraceEvent): EventSentence {
   const { command, refused } = event;
   if (command === null) return tell('A command changes the run');
@@ -22,7 +22,10 @@ export function act(event: TraceEvent): EventSentence {
   return { ...told, brief: briefly(command) ?? told.brief };
 }
 
-/** What a client asked; null: the sentence says it. Never "you": the command may be a recording's. */
+/**
+ * Returns the brief form for a client's request, or null if the sentence's own brief form is enough. It never says "you", because
+ * the command may come from a recording.
+ */
 function briefly(command: RunCommand): Text | null {
   switch (command.type) {
     case 'propose':
@@ -103,7 +106,7 @@ function done(event: TraceEvent, command: RunCommand): EventSentence {
   }
 }
 
-/** How a node is slow, as a clause; empty if it isn't. */
+/** Describes how a node is slowed down, as a clause. Empty if the node runs at normal speed. */
 export function slownessText({ fsyncMs, waitsForDisk, pauses, busy = 0 }: Slowness): string {
   return [
     fsyncMs && `a write takes ${formatMsRange(fsyncMs)}`,
@@ -130,7 +133,7 @@ const STALL_ENDS: Record<Stall['by'], string> = {
   busy: 'it has the processor back',
 };
 
-/** Links, disks and clocks. */
+/** Describes a command that affects links, disks or clocks. */
 function aroundNodes(
   command: Extract<RunCommand, { type: 'partition' | 'cut' | 'heal' | 'network' | 'disk' | 'clockRate' | 'advance' }>,
 ): EventSentence {
@@ -176,13 +179,13 @@ function byHand(command: Extract<RunCommand, { type: 'deliver' | 'drop' | 'dupli
   return `${{ deliver: 'delivered', drop: 'dropped', duplicate: 'duplicated' }[command.type]} by hand`;
 }
 
-/** The message a command is about, as far as the event shows it. */
+/** Names the message that a command acts on, or only its id if the event doesn't include the message. */
 function messageMeant(event: TraceEvent, id: number): Text {
   const envelope = event.message ?? event.sent[0];
   return envelope === undefined ? [{ text: `Message ${id}`, names: { message: id } }] : messageOnItsWay(envelope);
 }
 
-/** A reason that others gave, to end a sentence of ours: some come with a full stop. */
+/** Strips the full stop from a reason, so that the reason can end another sentence. */
 function clause(reason: string): string {
   return reason.trim().replace(/\.$/, '');
 }

@@ -1,4 +1,4 @@
-/** How each thing that happens is told: twice, in a few words and in full. */
+/** Defines the shape of an event's description, and the helpers that the tables of event sentences share. */
 import type { Note, NoteKind, NoteValues } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleBook.ts';
 import type { LogIndex, NodeId, Term } from '../../../raft/types.ts';
@@ -6,46 +6,48 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import { say, type Piece, type Text } from '../../text.ts';
 import { entry, node, term } from '../nouns.ts';
 
+/** The description of an event or a note, in a brief form and a full form. */
 export interface EventSentence {
-  /** What was done, without the reason and without a full stop: a line in a chain of causes. */
+  /** The action without its reason and without a full stop, for a line in a chain of causes. */
   readonly brief: Text;
-  /** The same with its reason, so that it can stand alone. */
+  /** The action with its reason, as a complete sentence. */
   readonly full: Text;
-  /** The numbers that decided, as short as in a table cell: `2 < 4`; null: none were compared. */
+  /** The comparison that decided the outcome, short enough for a table cell: `2 < 4`. Null if nothing was compared. */
   readonly numbers: string | null;
 }
 
-/** Tells `done`, and in full what comes after it as well; the full stop is added. */
+/** Builds a description whose brief form is `done`, and whose full form is `done`, then `rest`, then a full stop. */
 export function tell(done: Piece, rest: Piece = '', numbers: string | null = null): EventSentence {
   return { brief: say`${done}`, full: say`${done}${rest}.`, numbers };
 }
 
+/** Builds a description whose full form is "`done`: `reason`." */
 export function because(done: Piece, reason: Piece, numbers: string | null = null): EventSentence {
   return tell(done, say`: ${reason}`, numbers);
 }
 
-/** Where a note stands. */
+/** The context in which a note was recorded: its event, its rule and the acting node. */
 export interface NoteSite {
   readonly event: TraceEvent;
   readonly rule: RuleId;
-  /** The node that the event is about. */
+  /** The name of the node that the event is about. */
   readonly who: Piece;
 }
 
-/** The words of some kinds of notes. */
+/** A table with a sentence builder for each of the note kinds `K`. */
 export type Tellers<K extends NoteKind> = { readonly [P in K]: (values: NoteValues[P], place: NoteSite) => EventSentence };
 
-/** The node's name, or a stand-in where an event names none. */
+/** Returns the name of the event's node, or "The node" if the event has none. */
 export function whoOf({ node: id }: TraceEvent): Piece {
   return id === null ? 'The node' : node(id);
 }
 
-/** Timers fire by themselves or by a command. */
+/** Says that a node's timer `fires`, or that it `is made to fire` if a command triggered it. */
 export function fires({ event, who }: NoteSite, timer: 'election' | 'heartbeat'): Text {
   return say`${who}’s ${timer} timer ${event.kind === 'command' ? 'is made to fire' : 'fires'}`;
 }
 
-/** `S3’s AppendEntries`: what `peer` sent, if the event handles it, can be clicked. */
+/** Names a message from `peer`, as in `S3’s AppendEntries`. The noun is clickable if the event has a message. */
 export function sentBy(peer: NodeId, noun: string, { event }: NoteSite): Text {
   return say`${node(peer)}’s ${event.message === null ? noun : { text: noun, names: { message: event.message.id } }}`;
 }
@@ -54,20 +56,20 @@ export function has(event: TraceEvent, what: Note['what']): boolean {
   return event.notes.some((note) => note.what === what);
 }
 
-/** `2 < 4` */
+/** Formats two numbers with the relation between them: `2 < 4`. */
 export function compared(a: number, b: number): string {
   return `${a} ${a < b ? '<' : a > b ? '>' : '='} ${b}`;
 }
 
-/** What there is against what is needed: `3 ≥ 3`. */
+/** Formats a count against the number needed: `3 ≥ 3` or `1 < 3`. */
 export function reached(have: number, needed: number): string {
   return `${have} ${have >= needed ? '≥' : '<'} ${needed}`;
 }
 
-/** Enough votes in all, and yet no election won: the configuration is joint. P6 */
+/** The reason why a candidate hasn't won despite enough votes in total: a joint configuration needs two majorities (paper §6). */
 export const NOT_BOTH = 'not yet a majority of both halves of the joint configuration';
 
-/** The two logs that a vote, real or not, is about. */
+/** The last entries of the candidate's log and the voter's log, which decide a vote or a pre-vote. */
 interface ComparedLogEnds {
   readonly candidate: NodeId;
   readonly candidateLastTerm: Term;
@@ -76,7 +78,7 @@ interface ComparedLogEnds {
   readonly lastLogIndex: LogIndex;
 }
 
-/** Compares the two log ends of a vote decision. P5.4.1 */
+/** Describes how the candidate's log and the voter's log end, as the reason for a vote decision (paper §5.4.1). */
 export function logEnds({ candidate, candidateLastTerm, candidateLastIndex, lastLogTerm, lastLogIndex }: ComparedLogEnds): Text {
   const end = (at: LogIndex, of: Term): Text => (at === 0 ? ['is empty'] : say`ends with ${entry(at)} from ${term(of)}`);
   if (candidateLastTerm !== lastLogTerm || candidateLastIndex !== lastLogIndex) {
@@ -85,7 +87,7 @@ export function logEnds({ candidate, candidateLastTerm, candidateLastIndex, last
   return lastLogIndex === 0 ? ['both logs are empty'] : say`both logs end with ${entry(lastLogIndex)} from ${term(lastLogTerm)}`;
 }
 
-/** `t3@17 ≥ t3@16`: the candidate's log first. */
+/** Formats the comparison of two logs' last terms and indexes, the candidate's first: `t3@17 ≥ t3@16`. */
 export function comparedEnds(values: ComparedLogEnds, sign: '≥' | '<'): string {
   return `t${values.candidateLastTerm}@${values.candidateLastIndex} ${sign} t${values.lastLogTerm}@${values.lastLogIndex}`;
 }

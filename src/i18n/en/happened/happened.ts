@@ -1,7 +1,13 @@
 /**
- * Events in plain English. The sentence is about the decision that matters most
- * to a reader; what else followed from the event is told after it, in the order
- * in which it happened.
+ * Describes the events of a run in plain English.
+ *
+ * An event can carry several notes, each of which records one decision of a node. For example, one AppendEntries can make a node
+ * step down, delete entries and append others. `describeEvent` describes only the note that matters most to the user, which
+ * `noteOnTop` selects. `listSideEffects` describes the remaining notes in the order in which they happened. An event without
+ * notes is described by its kind.
+ *
+ * Every kind of note has a sentence builder. Those for elections are in electionNotes.ts, those for logs, snapshots and requests
+ * are in logNotes.ts, and the rest are here.
  */
 import { unreachable } from '../../../base/assert.ts';
 import type { Note, NoteValues } from '../../../raft/notes.ts';
@@ -20,7 +26,7 @@ import { elections } from './happenedInElections.ts';
 import { because, compared, type EventSentence, type NoteSite, sentBy, tell, type Tellers, whoOf } from './eventSentences.ts';
 import { log, requests, snapshots } from './happenedToLogs.ts';
 
-// Leadership transfer. T3.10
+// Sentences for the notes about leadership transfer (dissertation §3.10).
 
 const handover = {
   transferStarted: ({ target, matchIndex, lastLogIndex }, { who }) =>
@@ -58,7 +64,7 @@ const handover = {
     because(say`${who} puts the change of members on hold until it has handed over`, say`${node(target)} needs the whole log`),
 } satisfies Partial<Tellers<keyof NoteValues>>;
 
-// Configurations and their changes. P6, T4
+// Sentences for the notes about membership changes (paper §6, dissertation chapter 4).
 
 const members = {
   configInForce: ({ index, config, before }, { event, who }) => {
@@ -92,12 +98,15 @@ const members = {
     because(say`${who} has changed the members`, say`${entry(index)} is committed, and ${configClause(config)}`),
 } satisfies Partial<Tellers<keyof NoteValues>>;
 
-/** Where a configuration came from. */
+/** Says where a configuration came from: a log entry, or the node's initial state. */
 function source(index: LogIndex): Piece {
   return index === 0 ? 'it started with' : say`from ${entry(index)}`;
 }
 
-/** What else came of an event, with the rule that decided it and the numbers compared. */
+/**
+ * The description of one effect of an event, with the rule that decided it and the numbers compared. Both are null where they
+ * don't apply.
+ */
 export interface SideEffect {
   readonly text: Text;
   readonly rule: RuleId | null;
@@ -106,31 +115,34 @@ export interface SideEffect {
 
 const tellers: Tellers<keyof NoteValues> = { ...elections, ...log, ...snapshots, ...members, ...handover, ...requests };
 
-/** `event` in a full sentence, whatever its kind; two where a reason needs one of its own. */
+/** Describes an event of any kind in a full sentence, or in two if the reason needs its own. */
 export function happened(event: TraceEvent): Text {
   return withOwner(ofEvent(event).full, event);
 }
 
-/** What was done, without its reason and without a full stop: `S2 refuses S3’s AppendEntries`. */
+/** Describes an event without its reason and without a full stop: `S2 refuses S3’s AppendEntries`. */
 export function briefly(event: TraceEvent): Text {
   return withOwner(ofEvent(event).brief, event);
 }
 
-/** The rule that decided what `event` is about, and the numbers that it compared. */
+/** Returns the rule behind an event's main decision, and the numbers that the rule compared. */
 export function decided(event: TraceEvent): Pick<SideEffect, 'rule' | 'numbers'> {
   return { rule: rulingOf(event), numbers: ofEvent(event).numbers };
 }
 
-/** What `rule` decided in `event`, and the numbers that it compared; null: nothing. */
+/** Describes what `rule` decided in `event`, with the numbers that it compared. Null if the rule didn't fire in this event. */
 export function ruled(event: TraceEvent, rule: RuleId): SideEffect | null {
   const note = event.notes.find((each) => firedBy(each) === rule);
   if (note === undefined) return null;
-  // A write that is done matters for what waited for it, and its event says that.
+  // A completed write matters because of what was waiting for it, and only the event's sentence says that.
   const { full, numbers } = note.what === 'durable' ? ofEvent(event) : ofNote(event, note);
   return { text: withOwner(full, event), rule, numbers };
 }
 
-/** What followed from `event` besides what `happened` tells, in its order, and what was lost at once. */
+/**
+ * Lists the effects of an event that `describeEvent` leaves out: its other notes in order, then the messages that were lost as
+ * they were sent.
+ */
 export function followed(event: TraceEvent): readonly SideEffect[] {
   const top = noteOnTop(event);
   const rest = event.notes.filter((note) => note !== top);
@@ -144,15 +156,15 @@ export function followed(event: TraceEvent): readonly SideEffect[] {
   ];
 }
 
-/** Where an event tells of an entry, the acting node’s copy is meant. */
+/** Makes every reference to a log entry point to the copy on the event's node. */
 function withOwner(text: Text, { node: of }: TraceEvent): Text {
   if (of === null) return text;
   return text.map((part) => (typeof part === 'object' && 'entry' in part.names ? { ...part, names: { ...part.names, of } } : part));
 }
 
-/** One note of `event`. */
+/** Describes one note of an event. */
 export function ofNote(event: TraceEvent, note: Note): EventSentence {
-  // The compiler holds each teller to its kind, but can't see that it is this note's.
+  // The table's type ties each builder to its kind of note, but the compiler can't see that this note has that kind.
   const teller = tellers[note.what] as (values: Note['values'], place: NoteSite) => EventSentence;
   return teller(note.values, { event, rule: note.rule, who: whoOf(event) });
 }
@@ -190,13 +202,16 @@ function ofEvent(event: TraceEvent): EventSentence {
   }
 }
 
-/** A command that made a node act is told with what the node did; a request with its answer. */
+/**
+ * Describes a command event together with the node's reaction. For a client's request, the sentence covers both the request and
+ * the node's response.
+ */
 function ofCommand(event: TraceEvent, note: Note | null): EventSentence {
   const asked = act(event);
   if (note === null || event.command === null) return asked;
   const { full, numbers } = ofNote(event, note);
   if (!isRequest(event.command)) return { brief: asked.brief, full, numbers };
-  // What was asked has just been said, so it is not said again.
+  // The previous sentence has already named the command, so say "it" instead of repeating it.
   const answer =
     note.what === 'proposed' && event.command.type === 'propose'
       ? say`${whoOf(event)} appends it at index ${index(note.values.index)} in ${term(note.values.term)}.`
@@ -204,7 +219,7 @@ function ofCommand(event: TraceEvent, note: Note | null): EventSentence {
   return { brief: asked.brief, full: say`${asked.full} ${answer}`, numbers };
 }
 
-/** Mostly the answer to a heartbeat. */
+/** Describes the delivery of a message that causes no decision, which is usually the reply to a heartbeat. */
 function decidesNothing(envelope: Envelope): EventSentence {
   const { message } = envelope;
   return message.type === 'AppendEntriesReply' && message.success
@@ -216,13 +231,13 @@ function isLost(envelope: Envelope): EventSentence {
   return because(say`${messageOnItsWay(envelope)} is lost`, whyLost(envelope));
 }
 
-/** The reason inside a sentence: `S1 is down`, `the link is cut`, `by chance`. */
+/** Says why a message was lost, as a clause: `S1 is down`, `the link from S1 to S2 is cut`, `the network dropped it by chance`. */
 export function whyLost({ lost, message: { from, to } }: Envelope, is: 'is' | 'was' = 'is'): Text {
   if (lost === 'cut') return say`the link from ${node(from)} to ${node(to)} ${is} cut`;
   return lost === 'loss' ? ['the network dropped it by chance'] : say`${node(to)} ${is} down`;
 }
 
-/** A write that is done matters for what it sets free: a copy or a vote that counts, messages that may leave. */
+/** Describes a completed disk write by its effects: how much of the log is durable, and which waiting messages can be sent. */
 function written(event: TraceEvent, lastIndex: number): EventSentence {
   const durable = lastIndex > 0 ? say`: it has saved its log up to entry ${index(lastIndex)}` : '';
   const released = event.sent.length > 0 ? say`. Now it can send ${outgoing(event.sent)}` : '';
@@ -238,7 +253,7 @@ function outgoing(sent: readonly Envelope[]): Text {
   return say`its ${requests ? 'vote requests' : 'messages'} to ${nodes([...new Set(sent.map(({ message }) => message.to))])}`;
 }
 
-// What a client did by itself. P8, T6.3
+// Describes a step of an automatic client (paper §8, dissertation §6.3).
 
 function clientStep({ client, did, node: id, attempt, reply, asks: asked, known }: ClientStep): EventSentence {
   const what = clip(asks(asked));

@@ -1,4 +1,7 @@
-/** Elections, pre-votes, and leaders that hear no majority. P5.2, P5.4.1, T9.6, T6.2, T4.2.3 */
+/**
+ * Describes a node's decisions in elections and pre-votes, and a leader's stepping down when it loses its quorum (paper §5.2 and
+ * §5.4.1; dissertation §4.2.3, §6.2 and §9.6).
+ */
 import { unreachable } from '../../../base/assert.ts';
 import type { NoteValues, PreVoteValues } from '../../../raft/notes.ts';
 import { say, type Text } from '../../text.ts';
@@ -49,7 +52,7 @@ export const elections = {
   becameLeader: ({ term: of, votes, needed }, { who }) => {
     const done = say`${who} becomes leader of ${term(of)}`;
     const numbers = reached(votes, needed);
-    // One majority is complete with its last vote; only of two there can be votes to spare.
+    // A single majority is reached by exactly the last vote needed, so surplus votes imply a joint configuration.
     if (votes > needed) return tell(done, ` with ${votes} votes: a majority of both halves of the joint configuration`, numbers);
     return needed === 1
       ? because(done, 'its own vote is all it needs', numbers)
@@ -194,7 +197,7 @@ function voteRefused(values: NoteValues['voteRefused'], { event, rule, who }: No
 const KEEPS_LEADER = 'its own timer hasn’t given up its leader yet';
 const LEARNS = 'it thinks it’s a learner, and learners have no vote';
 
-/** The reason and its numbers. */
+/** Returns the reason for refusing a pre-vote, and the numbers compared. */
 function whyNoPreVote(values: PreVoteValues, { rule, who }: NoteSite): [Text, string | null] {
   const { proposedTerm, currentTerm } = values;
   if (rule === 'isStale') return [say`${who} is already in ${term(currentTerm)}`, compared(proposedTerm, currentTerm)];
@@ -225,7 +228,7 @@ function whyIgnored({ peer, askedTerm, currentTerm, role, why }: NoteValues['rep
 
 type Heard = Pick<PreVoteValues, 'heardMsAgo' | 'leastTimeoutMs'>;
 
-/** Since when a leader was last heard, against how long that counts: `20 ms ago, less than 150 ms`. */
+/** Compares the time since a leader was last heard with the minimum election timeout: `20 ms ago, less than 150 ms`. */
 function heardOf({ heardMsAgo, leastTimeoutMs }: Heard): string {
   return `${milliseconds(heardMsAgo ?? 0)} ago, less than ${milliseconds(leastTimeoutMs)}`;
 }

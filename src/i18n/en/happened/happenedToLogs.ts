@@ -1,4 +1,4 @@
-// What happens to logs, snapshots and requests, in sentences.
+// Describes a node's decisions about log replication, snapshots and client requests.
 
 import type { NoteValues } from '../../../raft/notes.ts';
 import { say } from '../../text.ts';
@@ -23,14 +23,14 @@ import {
 import { replyReason } from '../refusals.ts';
 import { because, compared, type EventSentence, fires, type NoteSite, reached, sentBy, tell, type Tellers } from './eventSentences.ts';
 
-// Replication: heartbeats, appending, committing, applying. P5.3, P5.4.2
+// Sentences for the notes about heartbeats and about appending, committing and applying entries (paper §5.3 and §5.4.2).
 
 export const log = {
   heartbeatSent: ({ peers }, place) => {
     const { event, who } = place;
     const fired = event.kind === 'timer' || event.command?.type === 'heartbeat';
     if (peers === 0) return because(fires(place, 'heartbeat'), 'there is no other node to send to');
-    // Each once: the network may copy a message at once.
+    // List each receiver once, because the network may duplicate a message as it is sent.
     const to = new Set(event.sent.flatMap(({ message }) => (message.type === 'AppendEntries' ? [message.to] : [])));
     const sends = say`sends AppendEntries to ${to.size > 0 ? nodes([...to]) : counted(peers, 'other node')}`;
     return fired ? because(fires(place, 'heartbeat'), say`it ${sends}`) : tell(say`${who} ${sends}`);
@@ -144,7 +144,7 @@ function appendRefused(values: NoteValues['appendRefused'], place: NoteSite): Ev
   return because(done, say`${builds}, and ${who}’s log ${ends}`, compared(prevLogIndex, lastLogIndex));
 }
 
-/** The entry itself goes to the disk in the same event. */
+/** Names the appended entry. Its command is taken from the disk write in the same event, if there is one. */
 function whatIsAppended(values: NoteValues['proposed'], { event, rule }: NoteSite): string {
   const written = event.persist.flatMap(({ append }) => append).find((each) => each.index === values.index);
   if (written !== undefined && written.command !== null) return clip(formatCommand(written.command));
@@ -154,7 +154,7 @@ function whatIsAppended(values: NoteValues['proposed'], { event, rule }: NoteSit
   return event.command?.type === 'read' ? 'the read' : 'the client’s command';
 }
 
-// Snapshots: taking, sending and installing them. P7, T5
+// Sentences for the notes about taking, sending and installing snapshots (paper §7, dissertation chapter 5).
 
 export const snapshots = {
   snapshotTaken: ({ from, to, bytes }, { who }) =>
@@ -257,9 +257,9 @@ function snapshotInstalled(values: NoteValues['snapshotInstalled'], { who }: Not
   return because(done, say`${has}, not ${lastIncludedTerm}, ${rest}`, `t${haveTerm} ≠ t${lastIncludedTerm}`);
 }
 
-// What clients ask for: reads, sessions, and requests that are refused or lost. P8, T6.3, T6.4
+// Sentences for the notes about reads, sessions, and refused or lost requests (paper §8, dissertation §6.3 and §6.4).
 
-/** Most characters of a key or a client's name inside a sentence. */
+/** Keys and client names are truncated to this many characters inside a sentence. */
 const NAME = 24;
 
 export const requests = {

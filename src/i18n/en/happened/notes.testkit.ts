@@ -1,16 +1,19 @@
-/** How tests of the sentences share out the kinds of notes, so that a new kind can't come without its sentences. */
+/**
+ * Provides helpers for the tests of event sentences. It divides the kinds of notes between the test files, so that a new kind
+ * without a test case is a compile error.
+ */
 import type { Note } from '../../../raft/notes.ts';
 import type { Text } from '../../text.ts';
 
-/** What of a sentence has a place on the page and yet can't be clicked: `S1`, `term 4`, `entry 16`. */
+/** Returns the mentions such as `S1`, `term 4` or `entry 16` that are plain text, although they should be clickable references. */
 export function unnamed(text: Text): string[] {
   return text.flatMap((part) => (typeof part === 'string' ? (part.match(/\bS\d|\bterm \d+|\bentry \d+/g) ?? []) : []));
 }
 
-/** A note, its sentence, and the numbers that it compares. */
+/** A test case: a note, its expected sentence, and the expected comparison of numbers. */
 export type NoteCase = readonly [note: Note, text: string, comparison: string | null];
 
-/** Elections, replication, committing: what Figure 2 of the paper has. */
+/** The kinds of notes that belong to basic Raft, as in the paper's Figure 2: elections, replication and committing. */
 export type BasicNoteKind =
   | 'electionStarted'
   | 'campaignIgnored'

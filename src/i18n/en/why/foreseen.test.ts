@@ -1,4 +1,4 @@
-/** What a message would do, asked of the engine, as the Why panel says it. */
+/** Tests how the Why panel describes the engine's dry run of a message, which predicts what delivering it would do. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Message } from '../../../raft/messages.ts';
 import {

@@ -1,9 +1,9 @@
-/** Answers as a reader sees them, for tests. */
+/** Converts explanations to the plain text that the user would see, so that tests can compare them. */
 import type { Why } from '../../../session/facts/why/whyQuestions.ts';
 import { plain, type Text } from '../../text.ts';
 import { why as words } from './whyWords.ts';
 
-/** All as plain strings; null: nothing is said. */
+/** Renders every part of an explanation as a plain string. Optional parts that are empty become null. */
 export function said(why: Why) {
   const { question, answer, checks, remark } = words.told(why);
   const told = checks.map(({ text, section, value, state, paper }) => ({
@@ -25,7 +25,7 @@ export function said(why: Why) {
       event: link.kind === 'event' ? link.event.id : null,
       message: 'envelope' in link ? link.envelope.id : null,
     })),
-    /** What was compared, by state: `decides P5.1 2 < 4`. */
+    /** One line for each checked rule, with its state, section and comparison: `decides P5.1 2 < 4`. */
     ladder: told.filter(({ state }) => state !== 'fact').map(({ state, section, value }) => `${state} ${section ?? ''} ${value ?? '–'}`),
     facts: told.filter(({ state }) => state === 'fact').map(({ text, value }) => [text, value]),
   };

@@ -1,4 +1,5 @@
-// Why a node leads, follows or waits; what an event did; what a message will do.
+// Words the Why panel's questions and answers about nodes (why one leads, follows or is behind) and about events, including "What
+// if" predictions.
 
 import { unreachable } from '../../../base/assert.ts';
 import type { NodeId } from '../../../raft/types.ts';
@@ -45,9 +46,10 @@ const OWN_VOTE = {
   isPromised: 'Its own vote doesn’t count yet: the last leader that it heard may still read by its lease.',
 };
 
-/** A bug loses what a node has on its disk. */
+/** Appended when an enabled bug makes a node lose its disk on restart. */
 const FINDS_NOTHING = 'But with this bug it finds nothing there when it restarts.';
 
+/** The question and answer for each kind of explanation about a node. */
 export const ofNodes: Sayings<NodeQuestions> = {
   leads: ({ node: id, term: own, votes, followers, timed, timerRunsFreely, latest, enough, committed }) => ({
     question: say`Why does ${node(id)} lead?`,
@@ -162,7 +164,7 @@ export const ofNodes: Sayings<NodeQuestions> = {
   }),
 };
 
-/** Whom its heartbeats keep from standing for election. */
+/** Names a leader's followers and, if `timed`, says that its heartbeats restart their election timers. */
 function hears(followers: readonly string[], timed: boolean): Text {
   const [only] = followers;
   if (only === undefined) return [];
@@ -183,7 +185,7 @@ function cannotWin(id: string, short: Short): Text {
   return say`${node(id)} can’t win an election now: ${short === 'reach' ? 'it can’t reach a majority' : 'too many voters have a newer log'}.`;
 }
 
-/** `one`: a single entry is meant. */
+/** Explains why a follower hasn't applied committed entries yet. `one` selects the singular. */
 function lacking(id: Piece, leader: Piece, lack: Lack, one: boolean): Text {
   switch (lack.of) {
     case 'word':
@@ -227,15 +229,18 @@ const reasons: Record<Missing['because'], readonly [one: string, many: string]> 
   cut: ['can’t be reached', 'can’t be reached'],
 };
 
-/** Whose votes are missing, and why. */
+/** Says which nodes' votes are missing, and why. */
 function without(missing: readonly Missing[]): Text {
   if (missing.length === 0) return [];
   return say`${listed(missing.map((each) => say`${nodes(each.nodes)} ${agree(each.nodes.length, ...reasons[each.because])}`))}.`;
 }
 
-// Numbers, names and how they compare, as short as at the side of a check.
+// Compact formatting of the values shown beside a checked rule.
 
-/** `moot`: it would be so if an earlier rule hadn't settled the matter. */
+/**
+ * Formats the value or comparison shown beside a checked rule. `moot` words it as hypothetical, for a rule that wasn't reached
+ * because an earlier rule decided.
+ */
 export function valueText(value: Value, moot = false): Text {
   if (value === null || typeof value !== 'object') return quantity(value);
   if ('told' in value) return [words[value.told]];
@@ -271,7 +276,7 @@ function quantity(of: Quantity): Text {
   return [of.writes.map(({ currentTerm, votedFor }) => `t${currentTerm}, vote ${votedFor ?? 'none'}`).join('; ') || 'nothing'];
 }
 
-/** `12.480 s`: stays true while time goes on, unlike how long it is until then. */
+/** Formats an absolute virtual time: `12.480 s`. Unlike a countdown, it stays correct during playback. */
 function instant(at: VirtualMs): string {
   return `${(at / 1000).toFixed(3)} s`;
 }
@@ -290,22 +295,25 @@ const words: Record<StatedFact, string> = {
   handingOver: 'handing over',
 };
 
-// The shape of what is said to a question.
+// The wording of one explanation: the question, its answer, and optional further remarks.
 
 export interface AnswerSentences {
   readonly question: Text;
   readonly answer: Text;
   readonly remark?: Text;
-  /** What follows by the paper's rules, and is said only while they hold; empty: the answer itself counts by them. */
+  /**
+   * A conclusion that is valid only if the run follows the paper's rules. If the run may not (a bug, user code or a violation), a
+   * warning is shown instead. Set it to an empty text to get that warning when the answer itself depends on the rules.
+   */
   readonly promise?: Text;
 }
 
-/** One entry a kind, so that the compiler names what is missing. */
+/** A table with a sentence builder for each kind of question in `M`. A missing kind is a compile error. */
 export type Sayings<M extends Partial<WhyQuestions>> = {
   readonly [K in keyof M & keyof WhyQuestions]: (question: WhyQuestionOf<K>) => AnswerSentences;
 };
 
-// What an event did, what a message will do, and what would become of a node.
+// The question and answer for each kind of explanation about an event, a lost message or a dry run.
 
 export const ofEvents: Sayings<EventQuestions> = {
   event: ({ asks, event, only }) => ({
@@ -345,7 +353,7 @@ function asked(asks: EventQuestions['event']['asks'], event: TraceEvent): Text {
   }
 }
 
-/** A message that can be clicked, with its sender: `S5’s heartbeat`. */
+/** Names a message and its sender as clickable text: `S5’s heartbeat`. */
 export function sendersMessage({ id, message }: Envelope): Text {
   const noun: NamedPart = { text: messageNoun(message), names: { message: id } };
   return say`${node(message.from)}’s ${noun}`;
@@ -373,7 +381,7 @@ const whatIfs: { readonly [D in SupposedStep]: (foresight: Foresight) => ReturnT
   }),
 };
 
-/** What a crash takes, and what of it stays on the disk. P Figure 2 */
+/** Describes what a node would lose in a crash, and what its disk would keep (Figure 2 of the paper). */
 function losses(
   { node: id, term: own, votedFor }: Foresight['before'],
   { entries, returns, diskTerm, diskVotedFor, diskLastIndex, recovers }: Loss,
@@ -423,7 +431,7 @@ function returned({ node: id, term: own, lastIndex, commitIndex, role }: Foresig
   return say`${node(id)} comes back as a ${role} in ${term(own)} with ${logUpTo(lastIndex)}. ${dict}`;
 }
 
-/** Whom a candidate would get, and whether that is enough. P5.2 */
+/** Predicts how each node would vote for a candidate, and whether the candidate would win (paper §5.2). */
 function pollSentence({ candidate, wins, yes, no, ahead, silent, unreached }: Poll): Text {
   const clause = (ids: readonly NodeId[], rest: string): Text[] => (ids.length === 0 ? [] : [say`${nodes(ids)} ${rest}`]);
   const clauses = [

@@ -1,4 +1,6 @@
-// Answers to "why?" in sentences.
+// Turns an explanation, which is plain data, into the text of the Why panel: the question, the answer, the rules that were
+// checked, and the chain of causes. The answers about entries and membership are here, and those about nodes and events are in
+// whyNodes.ts.
 
 import type { NoteKind } from '../../../raft/notes.ts';
 import { ruleBook, type RuleEntry } from '../../../raft/ruleBook.ts';
@@ -39,9 +41,9 @@ import {
 } from '../nouns.ts';
 import { type AnswerSentences, ofEvents, ofNodes, type Sayings, sendersMessage, valueText } from './whyNodes.ts';
 
-// Why an entry is committed, isn't yet, or never will be.
+// Answers about why an entry is committed, isn't committed yet, or never will be.
 
-/** A command inside a sentence: `x←7`, `the no-op`. */
+/** Names a command for use inside a sentence: `x←7`, `the no-op`. */
 function commandLabel(command: Command): string {
   if (command === null) return 'the no-op';
   const short = (text: string): string => clip(text, 16);
@@ -120,7 +122,10 @@ const ofEntries: Sayings<EntryQuestions> = {
   },
 };
 
-/** What the leader knows, which is less than what is so: `S5 knows of its own copy only: 1 of the 3 copies it needs.` */
+/**
+ * Describes the copies that the leader knows of, which may be fewer than exist:
+ * `S5 knows of its own copy only: 1 of the 3 copies it needs.`
+ */
 function counts(leader: string, copies: Copies): Text {
   const have = among(copies, 'counted');
   if (copies.tally.reached) return say`${node(leader)} knows of copies on ${nodes(have)}, a majority.`;
@@ -130,7 +135,7 @@ function counts(leader: string, copies: Copies): Text {
   return say`${node(leader)} knows of copies on ${nodes(have)}: ${of}.`;
 }
 
-/** What the copies that don't count yet wait for: of one node, of several. */
+/** Reasons why a node's copy of an entry doesn't count yet, in singular and plural. */
 const waiting: Record<Exclude<CopyState, 'counted'>, readonly [one: string, many: string]> = {
   answering: ['has it on disk and has answered', 'have it on disk and have answered'],
   unheard: ['has it on disk but hasn’t said so yet', 'have it on disk but haven’t said so yet'],
@@ -143,7 +148,7 @@ const waiting: Record<Exclude<CopyState, 'counted'>, readonly [one: string, many
   paused: ['is paused', 'are paused'],
 };
 
-/** A short sentence for each. */
+/** Describes the copies that don't count yet, with one short sentence for each reason. */
 function missing(copies: Copies): Text {
   return joined(
     Object.entries(waiting).map(([state, [one, many]]) => {
@@ -157,7 +162,7 @@ function among({ states }: Copies, wanted: CopyState): string[] {
   return [...states].filter(([, state]) => state === wanted).map(([id]) => id);
 }
 
-// Why a node has no vote, and why two majorities are needed. P6, T4
+// Answers about why a node has no vote, and why a joint configuration needs two majorities (paper §6, dissertation chapter 4).
 
 const ofMembers: Sayings<MemberQuestions> = {
   joint: ({ node: id, index, config, tally }) => ({
@@ -209,16 +214,16 @@ function removed(id: string, index: number | null): Text {
   return say`${node(id)} was removed${index === null ? '' : say` with ${entry(index)}`}`;
 }
 
-// Rules that were looked at, and facts beside them, by name.
+// One row of an explanation's checklist, ready for display: either a rule that was checked or a supporting fact.
 
 interface CheckSaid {
   readonly text: Text;
-  /** In the rule book's notation; null: a fact. */
+  /** The rule's citation code, such as `P5.3`. Null for a fact. */
   readonly section: string | null;
-  /** The numbers compared, or the fact's value; empty: none. */
+  /** The numbers compared, or the fact's value. Empty if there is none. */
   readonly value: Text;
   readonly state: RuleCheck['state'] | 'fact';
-  /** What the paper's rule says instead; empty: the same. */
+  /** The result of the paper's rule, if it differs from what the node did. Empty otherwise. */
   readonly paper: Text;
 }
 
@@ -235,7 +240,7 @@ function checkSaid(check: Check): CheckSaid {
   };
 }
 
-/** Both halves of Figure 2's last rule for leaders; the book has them apart. */
+/** The last rule for leaders in Figure 2, as one sentence. `ruleBook` lists its two conditions separately. */
 const commits: RuleEntry = {
   section: 'P5.3, P5.4.2',
   sentence: 'An entry commits once a majority has it on disk and it’s from the leader’s own term.',
@@ -251,7 +256,10 @@ function nameOf({ fact, of }: FactCheck): Text {
   return [typeof name === 'string' ? name : name(of ?? '')];
 }
 
-/** Names of the paper's variables are no words. What is counted is compared with what is needed. */
+/**
+ * The label of each fact. The paper's variable names shouldn't be translated. For a count, the value beside the label compares it
+ * with the number needed.
+ */
 const names: Record<FactName, string | ((of: number | string) => string)> = {
   role: 'role',
   currentTerm: 'currentTerm',
@@ -276,18 +284,19 @@ const names: Record<FactName, string | ((of: number | string) => string)> = {
   leadsThen: 'would lead then',
 };
 
-/** An answer as the inspector lays it out. */
+/** An explanation in words, in the parts that the inspector displays. */
 export interface WhySaid {
   readonly question: Text;
   readonly answer: Text;
   readonly checks: readonly CheckSaid[];
-  /** Of the rules that settled it, each once, for the heading; of all when none did. */
+  /** The distinct citations for the heading: those of the deciding rules, or of all checked rules if none was decisive. */
   readonly sections: readonly string[];
   readonly remark: Text;
-  /** What else followed from the same event. */
+  /** The other effects of the same event. */
   readonly also: readonly SideEffect[];
 }
 
+/** The Why panel's formatters. `format` words a whole explanation, and `link` words one step in its chain of causes. */
 export const why = { told: whySaid, question, link, command: commandLabel, others: 'Other questions' };
 
 const sayings: Sayings<WhyQuestions> = { ...ofNodes, ...ofMembers, ...ofEntries, ...ofEvents };
@@ -321,7 +330,7 @@ const unsureOf: Record<Unsure, string> = {
   broken: 'A property is broken, so Raft’s promises no longer hold.',
 };
 
-/** An event's sentence names the rule that decided. */
+/** Returns the deciding rule of an event as a single check, for explanations that bring no checks of their own. */
 function ownRule(about: WhyQuestion): readonly CheckSaid[] {
   if (about.kind !== 'event') return [];
   const { rule, numbers } = decided(about.only === undefined ? about.event : { ...about.event, notes: [about.only] });
@@ -357,7 +366,7 @@ function remarkText(remark: Remark): Text {
   }
 }
 
-/** One line of the chain of causes. */
+/** Describes one step in the chain of causes. */
 function link(of: CauseLink): Text {
   switch (of.kind) {
     case 'event':
@@ -378,7 +387,7 @@ function link(of: CauseLink): Text {
   }
 }
 
-// What follows from something foreseen, besides its own sentence.
+// Returns the remarks that follow the main sentence about a dry run.
 
 function besides({ foresight, spared }: Extract<Remark, { kind: 'foreseen' }>): Text {
   const { event, paper, waits, before } = foresight;
@@ -392,7 +401,7 @@ function besides({ foresight, spared }: Extract<Remark, { kind: 'foreseen' }>): 
   ]);
 }
 
-/** What the kind of message means, whatever becomes of this one. */
+/** Returns a general remark on the type of the message that a dry run delivers. Empty for most types. */
 function ofMessage({ event, after }: Foresight): Text {
   const message = event.kind === 'deliver' ? event.message?.message : undefined;
   const has = (what: NoteKind): boolean => event.notes.some((note) => note.what === what);
