@@ -1,5 +1,5 @@
-// The reductions are argued in clusterSpace.ts, symmetry.ts and isSpent; here they are held against a
-// search without them, where one is small enough to come to an end.
+// Checks the state-space reductions (clusterSpace.ts, symmetry.ts and `isObsolete`) against searches without them, using bounds
+// small enough for those searches to finish.
 import { describe, expect, it } from 'vitest';
 import { sampleOf } from '../testing/sweep.ts';
 import { ClusterSpace } from './clusterSpace.ts';

@@ -1,9 +1,15 @@
 /**
- * Some nodes of one machine, the messages between them, and what was committed,
- * as a space to search. A state is a row of numbers: each node, what was sent
- * to each node, and the ghost. What a node does depends on nothing but itself
- * and one message, so each such step is taken once, by the machine, and looked
- * up afterwards.
+ * Turns a `NodeMachine` into the state space of a whole cluster, for the model checker in stateSearch.ts.
+ *
+ * A state is a row of interned ids: one per node state, one per inbox, and one for the ghost state (facts that no node knows,
+ * such as which entries were ever committed). With three nodes the row is:
+ *
+ *   [node0, node1, node2, inbox0, inbox1, inbox2, ghost]
+ *
+ * An inbox is the set of messages sent to a node. Delivery doesn't remove a message, so it can arrive late, repeatedly or never.
+ *
+ * A node's step depends only on its own state and one message. Each distinct step is therefore executed once and memoised, as are
+ * the invariant checks, and most transitions cost only a few table lookups.
  */
 import { bindVote, Inboxes, Symmetry, type Voter } from './symmetry.ts';
 import { Interner, PairMemo } from './numbering.ts';
@@ -24,12 +30,12 @@ import {
 } from './machine.ts';
 import type { StateSpace, Visit } from './stateSearch.ts';
 
-/** What no node knows: the bounds used up, and what was committed. */
+/** Ghost state: the budget used so far, and every entry that has been committed. No node can see it. */
 interface ModelGhost extends Spent {
   readonly committed: readonly CommittedModelEntry[];
 }
 
-/** A step with its node and messages numbered. `to[i]` is the bundle for node i, −1 for none. */
+/** A `NodeAction` whose node and messages are replaced by interned ids. `to[i]` is the bundle of messages for node i, or −1 for none. */
 interface NumberedAct {
   readonly label: string;
   readonly node: number;
@@ -38,27 +44,31 @@ interface NumberedAct {
   readonly broken: string | null;
 }
 
-/** What a node can do with what was sent to it. */
+/** The result of delivering each message of an inbox to one node state. */
 interface Digest {
-  /** Steps that change it, or are wrong. */
+  /** Deliveries that change the node or violate an invariant. */
   readonly acts: readonly NumberedAct[];
-  /** What it answers without changing. */
+  /** Deliveries that only produce a reply and leave the node unchanged. */
   readonly answers: readonly NumberedAct[];
-  /** What was sent to it, without what can't matter any more. */
+  /** The id of the inbox without its obsolete messages. */
   readonly unspent: number;
 }
 
-/** Is told once of each different step of a node, by itself (`message` null) or on a message; may say what is wrong with it. */
+/**
+ * Called once for each distinct step of a node; `message` is null for a spontaneous step. Returns a violation, or null if the
+ * step is fine.
+ */
 export type StepListener<Node, Message> = (before: Node, message: Message | null, act: NodeAction<Node, Message>) => string | null;
 
 export interface ClusterOptions<Node, Message> {
-  /** States that differ only in the nodes' names are one. */
+  /** Merge states that differ only in the names of the nodes. */
   readonly symmetry: boolean;
-  /** Answer at once and leave out what can't matter any more; false only to see that nothing is lost by it. */
+  /** Send replies eagerly and discard obsolete messages. Only turned off to test that this reduction loses nothing. */
   readonly reduced: boolean;
   readonly onStep?: StepListener<Node, Message>;
 }
 
+/** The state space of a cluster: all nodes, all messages sent, and the ghost state that the invariants need. */
 export class ClusterSpace<Node, Message> implements StateSpace {
   readonly width: number;
   readonly canonical?: (state: Int32Array) => number;
@@ -80,7 +90,7 @@ export class ClusterSpace<Node, Message> implements StateSpace {
   readonly #held = new PairMemo<number | string>();
   readonly #committed = new PairMemo<number | string>();
   readonly #buffer: Int32Array;
-  /** How many different steps of single nodes were taken; all others were looked up. */
+  /** The number of distinct node steps that were executed. All other steps came from the memo tables. */
   steps = 0;
 
   constructor(machine: NodeMachine<Node, Message>, options: ClusterOptions<Node, Message>) {
@@ -97,12 +107,12 @@ export class ClusterSpace<Node, Message> implements StateSpace {
     this.canonical = (state) => symmetry.canonical(state);
   }
 
-  /** How many different states of single nodes were met. */
+  /** The number of distinct single-node states seen so far. */
   get nodeStates(): number {
     return this.#nodes.values.length;
   }
 
-  /** The nodes of `state` by their keys, in order of place. */
+  /** Returns the key of each node in `state`, in cluster order. */
   nodesOf(state: Int32Array): string[] {
     return Array.from(state.subarray(0, this.#size), (node) => this.#machine.nodeKey(this.#nodes.get(node).value));
   }
@@ -146,7 +156,7 @@ export class ClusterSpace<Node, Message> implements StateSpace {
     return this.#checkCommitted(state);
   }
 
-  /** 5, 9 and 14: leaders hold what is committed, and so does a majority of disks, for ever. */
+  /** Checks Leader Completeness, Commit Rule and Truncation Safety: leaders hold every committed entry, and so does a majority of disks. */
   #checkCommitted(state: Int32Array): string | null {
     const size = this.#size;
     const ghost = state[2 * size] as number;
@@ -187,10 +197,9 @@ export class ClusterSpace<Node, Message> implements StateSpace {
   }
 
   /**
-   * Makes everybody answer what it can answer without changing, then leaves
-   * out what can't matter any more. An answer that is never delivered is as
-   * one that was never given, so nothing is lost by giving it at once; and
-   * states that differ only in how much has been answered become one.
+   * Sends every reply that a node can give without changing its state, then discards obsolete messages. A reply that is never
+   * delivered is equivalent to one that was never sent, so replying eagerly loses no behaviour. It merges states that differ only
+   * in which replies have been sent.
    */
   #settle(state: Int32Array, before: Int32Array): void {
     const size = this.#size;
@@ -210,7 +219,7 @@ export class ClusterSpace<Node, Message> implements StateSpace {
     }
   }
 
-  /** What hasn't changed has answered before. */
+  /** Returns true if neither the node nor its inbox changed, in which case its replies have already been sent. */
   #untouched(state: Int32Array, before: Int32Array, place: number): boolean {
     return state[place] === before[place] && state[this.#size + place] === before[this.#size + place];
   }
@@ -258,7 +267,7 @@ export class ClusterSpace<Node, Message> implements StateSpace {
     return typeof committed === 'string' ? committed : this.#ghosts.numberOf({ ...before, committed });
   };
 
-  /** Steps by itself, without those that only send what is offered anyway. */
+  /** Returns the node's spontaneous actions, except those that only resend messages from `sendableMessages`. */
   readonly #ownActs = (node: number, ghost: number): readonly NumberedAct[] =>
     this.#machine
       .acts(this.#nodes.get(node).value, this.#ghosts.get(ghost))
@@ -303,7 +312,10 @@ export class ClusterSpace<Node, Message> implements StateSpace {
     return (this.#views[node] ??= this.#machine.nodeView(this.#nodes.get(node).value));
   }
 
-  /** 1, 8 and 12: a node alone, and a leader that is told that another one leads. */
+  /**
+   * Checks a single node (State Order, Votes For Oneself), and that a leader's inbox shows no other leader of its term (Election
+   * Safety).
+   */
   readonly #checkAlone = (node: number, inbox: number): string | null => {
     const view = this.#viewOf(node);
     let verdict = checkNode(view);

@@ -1,9 +1,9 @@
-// When two states of a real node, or two messages, are the same for the
-// search: when everything that decides what happens next is the same. What
-// stands beside that (clocks, random numbers, names of requests and writes,
-// counters of rounds, what only clients are told) is left out, and listed in
-// `ignored`: coreKeys.test.ts fails when the core gets a field that is in
-// neither, as the search would not see it.
+// Computes the keys by which the model checker recognises equivalent states and messages of the real Raft implementation (the
+// "core").
+//
+// Two nodes have the same key if they agree on everything that affects their future behaviour. Clocks, random generators, request
+// and write ids, round counters and client-only data are left out, and listed in `ignoredNodeFields`. coreKeys.test.ts fails when
+// the core gains a field that is in neither list, because the search would silently overlook it.
 
 import { AssertionError } from '../base/assert.ts';
 import type { DiskWrite } from '../raft/contract.ts';
@@ -11,7 +11,7 @@ import type { Message, MessageType } from '../raft/messages.ts';
 import type { DurableState, RaftNode } from '../raft/state.ts';
 import type { Entry, Log } from '../raft/types.ts';
 
-/** Fields that decide what a node does. */
+/** The fields of `RaftNode` that affect a node's behaviour and are therefore part of its key. */
 export const decisive: readonly (keyof RaftNode)[] = [
   'id',
   'currentTerm',
@@ -26,7 +26,10 @@ export const decisive: readonly (keyof RaftNode)[] = [
   'writes',
 ];
 
-/** Fields that don't, within the bounds and with the options that the search uses, and why. */
+/**
+ * The fields of `RaftNode` that are left out of a node's key, each with the reason why it can't matter under the search's bounds
+ * and options.
+ */
 export const ignored: Readonly<Partial<Record<keyof RaftNode, string>>> = {
   options: 'the same everywhere',
   config: 'membership does not change within the bounds',
@@ -57,7 +60,7 @@ export const ignored: Readonly<Partial<Record<keyof RaftNode, string>>> = {
   prng: 'draws nothing but timeouts',
 };
 
-/** Equal for nodes that will do the same. */
+/** Returns a key that is equal for nodes that will behave identically. */
 export function coreNodeKey({ memory, disk, writes }: CoreNode): string {
   const { id, role, commitIndex, lastApplied, durableIndex } = memory;
   const parts = [id, role, commitIndex, lastApplied, durableIndex, stableKey(memory), stableKey(disk)];
@@ -71,7 +74,10 @@ export function coreNodeKey({ memory, disk, writes }: CoreNode): string {
   return parts.join('|');
 }
 
-/** Equal for messages that will do the same. @throws AssertionError for one that the bounds leave no room for */
+/**
+ * Returns a key that is equal for messages that have the same effect.
+ * @throws AssertionError for a message type that can't occur within the search's bounds
+ */
 export function coreMessageKey(message: Message): string {
   const head = `${message.type} ${message.from} ${message.to} ${message.term}`;
   switch (message.type) {
@@ -88,7 +94,7 @@ export function coreMessageKey(message: Message): string {
   }
 }
 
-/** Fields of each message that `coreMessageKey` reads; what it leaves out, and why. */
+/** For each message type, the fields that `coreMessageKey` reads and those that it deliberately ignores. */
 export const messageFields: Readonly<Partial<Record<MessageType, { read: readonly string[]; ignored: readonly string[] }>>> = {
   RequestVote: { read: ['lastLogIndex', 'lastLogTerm'], ignored: ['transfer'] },
   RequestVoteReply: { read: ['forTerm', 'voteGranted'], ignored: [] },
@@ -126,15 +132,13 @@ function entriesKey(entries: readonly Entry[]): string {
   return entries.map(({ index, term, command }) => `${index}.${term}${JSON.stringify(command)}`).join();
 }
 
-// A node of the real core in the search, with its disk.
-
-/** A write that is handed out and not durable, with what may leave only when it is. */
+/** A disk write that isn't durable yet, with the messages (`gated`) that may be sent only once it is. */
 export interface WaitingWrite {
   readonly write: DiskWrite;
   readonly gated: readonly Message[];
 }
 
-/** A node of the real core with its disk. Nothing in it is changed once it is made: a step works on a copy. */
+/** A real Raft node together with its disk, as the model checker stores it. Immutable: each step works on a copy. */
 export interface CoreNode {
   readonly memory: Readonly<RaftNode>;
   readonly disk: DurableState;

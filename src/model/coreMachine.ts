@@ -1,6 +1,6 @@
-// The real core as the search wants it: `step` of src/raft/node.ts, a disk,
-// and nothing else. Time stands still and timers fire whenever the search
-// likes, so every order of events that any timing could bring about is there.
+// Adapts the real Raft implementation (`step` in src/raft/node.ts, plus a disk) to the model checker's `NodeMachine` interface.
+// The clock stays at 0 and any timer may fire at any point, so the search covers every order of events that any timing could
+// produce.
 
 import { assert, AssertionError } from '../base/assert.ts';
 import { createPrng } from '../base/prng.ts';
@@ -26,23 +26,23 @@ import {
 } from './machine.ts';
 import type { ModelBounds } from './modelMachine.ts';
 
-/** How far the search goes, and which core it drives. */
+/** The bounds of a search over the real implementation, and the variant of it to explore. */
 export interface CoreBounds extends ModelBounds {
-  /** Writes take any time, and a crash loses those under way; else they are durable at once. */
+  /** If true, writes take arbitrarily long and a crash loses pending ones. If false, writes are durable immediately. */
   readonly slowDisks: boolean;
-  /** New leaders append a no-op; these don't count as entries. */
+  /** Whether new leaders append a no-op. No-ops don't count towards `entries`. */
   readonly noOp: boolean;
   /**
-   * Besides what the core's leaders send, any AppendEntries that the paper lets them send is under way. This allows
-   * all that is possible without it and more; and there are fewer states, because what is under way no longer
-   * depends on the order in which a leader came to know what it knows.
+   * If true, every AppendEntries that the paper allows a leader to send is in flight, in addition to those that the core sends.
+   * This covers strictly more behaviour, yet gives fewer states, because the messages in flight no longer depend on the order in
+   * which the leader learnt things.
    */
   readonly anyAppends: boolean;
 }
 
 type CoreAct = NodeAction<CoreNode, Message>;
 
-/** The core within `bounds`, following `rules`. */
+/** Returns a `NodeMachine` that runs the real Raft implementation with `rules`, limited by `bounds`. */
 export function coreMachine(bounds: CoreBounds, rules: Rules = paperRules): NodeMachine<CoreNode, Message> {
   const core = new Core(bounds, rules);
   return {
@@ -82,7 +82,7 @@ class Core {
     this.#options = { ...plainOptions, noOpOnElection: bounds.noOp };
   }
 
-  /** A process comes up with what its disk holds. */
+  /** Starts a node from the contents of its disk. */
   boot(place: NodeIndex, disk: DurableState, restarted: boolean): CoreNode {
     const voters = Array.from({ length: this.#bounds.nodes }, (_, at) => nameOf(at));
     const start = {
@@ -98,7 +98,7 @@ class Core {
     return { memory: createNode(start, this.#rules), disk, writes: [] };
   }
 
-  /** What `node` may do by itself: campaign, take a command, have a write become durable, crash. */
+  /** Returns the actions that need no message: campaign, send heartbeats, accept a command, complete a write, or crash and restart. */
   acts(node: CoreNode, spent: Spent): CoreAct[] {
     const { memory, writes } = node;
     const { terms, entries, crashes } = this.#bounds;
@@ -121,12 +121,12 @@ class Core {
     return acts;
   }
 
-  /** `node` after one input. */
+  /** Returns the action in which `node` handles `input`. */
   give(node: CoreNode, does: string, input: NodeInput): CoreAct {
     return this.#labelled(node, does, (work) => this.#take(work, input));
   }
 
-  /** What a leader may send at any time without changing. */
+  /** Returns the messages that a leader may send at any time without changing its state. */
   offers(node: CoreNode): readonly Message[] {
     if (node.memory.role !== 'leader') return [];
     const beat = this.#heartbeat(node);
@@ -139,12 +139,15 @@ class Core {
   }
 
   /**
-   * Judged by what is on disk, so that a crash makes nothing of it untrue. A
-   * refused vote, and an answer to what was sent in an earlier term, say nothing but a term. Votes and answers are for the
-   * candidate and the leader of their term, and nobody becomes either again in
-   * the same term. A vote that is on disk is not given again. What a follower
-   * holds of its leader's log it goes on holding in that term. What belongs to
-   * an earlier term is refused.
+   * Returns true if `message` can never again affect `node`, other than by revealing a term. Decided from the disk, so that the
+   * result stays valid after a crash. The cases are:
+   *
+   * - A refused vote, or a reply to a request from an earlier term, carries only a term.
+   * - A message from an earlier term is refused.
+   * - A vote that is on disk isn't given again.
+   * - Votes and acknowledgements matter only to the candidate or leader of their term, and no node regains either role in the
+   *   same term.
+   * - A follower keeps the entries that it has from its leader for the rest of the term.
    */
   isSpent(node: CoreNode, message: Message, mayCrash: boolean): boolean {
     const { memory, disk, writes } = node;
@@ -168,7 +171,7 @@ class Core {
     }
   }
 
-  /** Would `node` answer yes to `message`, without anything changing? */
+  /** Returns true if `node` would acknowledge `message` without changing its state. */
   #holds(node: CoreNode, message: Message): boolean {
     const answer = this.give(node, '', { kind: 'message', now: 0, message });
     return coreNodeKey(answer.node) === coreNodeKey(node) && answer.sent.some((sent) => 'success' in sent && sent.success);
@@ -216,7 +219,7 @@ class Core {
   }
 }
 
-/** A node while it takes a step. */
+/** A mutable copy of a node, used during one step. */
 interface SteppingNode {
   readonly memory: RaftNode;
   readonly disk: DurableState;
@@ -242,7 +245,7 @@ const plainOptions: RaftOptions = {
   hashicorpTimers: false,
 };
 
-/** Every AppendEntries that the paper lets a leader with this log and commit index send. P5.3 */
+/** Returns every AppendEntries that the paper allows a leader with this log and commit index to send (paper §5.3). */
 function everyAppend({ id, currentTerm: term, log, commitIndex: leaderCommit, config }: Readonly<RaftNode>): Message[] {
   const messages: Message[] = [];
   for (const to of config.voters.filter((voter) => voter !== id)) {
@@ -256,15 +259,18 @@ function everyAppend({ id, currentTerm: term, log, commitIndex: leaderCommit, co
   return messages;
 }
 
-/** Does `message` say more than a term? Terms are told by themselves, so nobody needs to wait with one that doesn't. */
+/**
+ * Returns true if `message` carries more than a term. The search spreads terms separately, so other messages needn't be held for
+ * the disk.
+ */
 function isMoreThanNews(message: Message): boolean {
   if (message.type === 'RequestVoteReply') return message.voteGranted;
   return message.type !== 'AppendEntriesReply' || message.forTerm === message.term;
 }
 
 /**
- * What a leader knows already. Its matchIndex never goes back while it leads, and nextIndex stays above: an answer to
- * something that ends below moves neither, and ends no search.
+ * Returns true if the reply tells the leader nothing new. While it leads, matchIndex never decreases and nextIndex stays above
+ * it, so a reply about lower indexes moves neither and doesn't end probing.
  */
 function isOldNews({ progress }: Readonly<RaftNode>, { from, success, matchIndex, prevLogIndex }: AppendEntriesReply): boolean {
   const known = progress[from]?.matchIndex ?? Infinity;
@@ -292,13 +298,14 @@ function saysOf(message: Message): string {
   }
 }
 
-// How the invariants see a real node and its messages, and how either is renamed.
+// Views of real nodes and messages for the invariants, and renaming for the symmetry reduction.
 
-/** The place of the node with this name. */
+/** Returns the position of a node from its name: S1 is 0. */
 function indexOfId(id: NodeId): NodeIndex {
   return Number(id.slice(1)) - 1;
 }
 
+/** Converts a real node to the view that the invariants check. */
 export function coreNodeView({ memory, disk }: CoreNode): ModelNodeView {
   const { id, role, currentTerm, votedFor, log, commitIndex, progress, durableIndex, config } = memory;
   return {
@@ -317,6 +324,7 @@ export function coreNodeView({ memory, disk }: CoreNode): ModelNodeView {
   };
 }
 
+/** Converts a real message to the view that the invariants check. */
 export function coreMessageView(message: Message): ModelMessageView {
   const view = { from: indexOfId(message.from), to: indexOfId(message.to), term: message.term, match: 0 };
   switch (message.type) {
@@ -333,12 +341,12 @@ export function coreMessageView(message: Message): ModelMessageView {
   }
 }
 
-/** The entries as texts to compare; nothing is compacted within the bounds. */
+/** Converts a log to model entries, with each command as a JSON string. Ignores snapshots, since the search never compacts. */
 export function seenLog({ entries }: Log): ModelEntry[] {
   return entries.map(({ term, command }) => ({ term, command: JSON.stringify(command) }));
 }
 
-/** A copy in which every node's name is another one's, wherever it stands, in keys and in values. */
+/** Returns a deep copy of `value` in which every node name, in keys as well as values, is permuted by `permutation`. */
 function renameIds<T>(value: T, renaming: Renaming): T {
   const name = (text: string): string => (/^S[1-9]$/.test(text) ? nameOf(renaming[indexOfId(text)] ?? indexOfId(text)) : text);
   const walk = (part: unknown): unknown => {

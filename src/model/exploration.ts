@@ -1,4 +1,5 @@
-// A search with everything on: the real core or the model, within bounds, every invariant, and the model as its measure.
+// The entry points of the model checker. They explore the real Raft implementation or the abstract model within given bounds,
+// check every invariant, and check that the implementation refines the model.
 
 import type { Message } from '../raft/messages.ts';
 import type { Rules } from '../raft/rules.ts';
@@ -22,7 +23,7 @@ import {
 } from './modelMachine.ts';
 import { search, type SearchLimits, type SearchResult } from './stateSearch.ts';
 
-/** What `npm test` explores to its end: the bounds of the model, its own messages and more, disks that write at once. */
+/** The bounds that the test suite explores exhaustively: three nodes, two terms, two entries, one crash, and instant disks. */
 export const testedBounds: CoreBounds = {
   nodes: 3,
   terms: 2,
@@ -34,22 +35,22 @@ export const testedBounds: CoreBounds = {
 };
 
 export interface ExploreOptions extends SearchLimits {
-  /** Count states that differ only in names once; on unless told. */
+  /** Count states that differ only in node names once. Defaults to true. */
   readonly symmetry?: boolean;
-  /** Answer at once and forget what can't matter any more (clusterSpace.ts); on unless told. */
+  /** Send replies eagerly and discard obsolete messages (see clusterSpace.ts). Defaults to true. */
   readonly reduced?: boolean;
-  /** Hold every step of the core against the model; on unless told, where disks write at once. */
+  /** Check every step of the implementation against the model. Defaults to true, but has no effect with `slowDisks`. */
   readonly refine?: boolean;
 }
 
 export interface Explored extends SearchResult {
-  /** Different states of a single node. */
+  /** The number of distinct single-node states. */
   readonly nodeStates: number;
-  /** Different steps of a single node; each was taken by the machine once. */
+  /** The number of distinct single-node steps. Each was executed once. */
   readonly steps: number;
 }
 
-/** Drives the real core through everything within `bounds`. */
+/** Explores every reachable state of the real Raft implementation within `bounds`, stopping at the first violation. */
 export function exploreCore(bounds: CoreBounds, rules?: Rules, options: ExploreOptions = {}): Explored {
   const { symmetry = true, reduced = true, refine = true } = options;
   const space = new ClusterSpace(coreMachine(bounds, rules), {
@@ -60,28 +61,29 @@ export function exploreCore(bounds: CoreBounds, rules?: Rules, options: ExploreO
   return { ...search(space, options), nodeStates: space.nodeStates, steps: space.steps };
 }
 
-/** Drives the model through everything within `bounds`. */
+/** Explores every reachable state of the abstract model within `bounds`, stopping at the first violation. */
 export function exploreModel(bounds: ModelBounds, rules?: ModelRules, options: ExploreOptions = {}): Explored {
   const { symmetry = true, reduced = true } = options;
   const space = new ClusterSpace(modelMachine(bounds, rules), { symmetry, reduced });
   return { ...search(space, options), nodeStates: space.nodeStates, steps: space.steps };
 }
 
-// Does every step of the real core have its counterpart in the abstract model?
-// Each different step of a single node that a search meets is compared once:
-// the node before and after as the model sees it, and what was sent. The core
-// may do in one step what the model does in a few (count the last vote, lead,
-// append a no-op), or what the model doesn't see at all (move nextIndex). As a
-// step touches one node and the messages, and all steps of a node that occur
-// are compared, every run within the bounds is a run of the model.
+// Refinement: every step of the real implementation must correspond to zero or more steps of the abstract model.
 //
-// Only with disks that write at once: a crash that loses a write under way
-// takes back what the node did, and the model's steps are durable.
+// Each distinct single-node step is compared once: the node before and after, as the model sees it, and the messages sent. The
+// implementation may do in one step what takes the model several (count the last vote, become leader, append a no-op), or
+// something that the model can't see (move nextIndex). A step touches only one node and the messages, and every step that occurs
+// is compared, so every run within the bounds is also a run of the model.
+//
+// The check needs instant disks. The model's steps are durable, whereas a crash that loses a pending write undoes a step.
 
-/** Most steps of the model for one of the core: the last vote counted, leading, a no-op, committing. */
+/** The maximum number of model steps for one real step: count the last vote, become leader, append a no-op, commit. */
 const MOST_STEPS = 4;
 
-/** Says why `act` from `before` is no step of the model; null when it is one, several or none. */
+/**
+ * Checks that a step of the real implementation corresponds to zero or more steps of the model. Returns the violation, or null if
+ * it does.
+ */
 export function unmatchedStep(
   bounds: CoreBounds,
   before: CoreNode,
@@ -102,22 +104,22 @@ export function unmatchedStep(
   return `Refinement: no steps of the model do what "${act.label}" does: ${modelNodeKey(start)} → ${modelNodeKey(goal)}, sent ${sent.join('; ')}`;
 }
 
-/** What the model may do next by itself; of the commands that clients may give, only the one that the core was given. */
+/** Returns the model's spontaneous actions. The only client command considered is the one that the real node appended. */
 function stepsOf(node: ModelNode, goal: ModelNode, bounds: CoreBounds): readonly NodeAction<ModelNode, ModelMessage>[] {
   const given = goal.log[node.log.length];
   const acts = ownActs(node, { entries: Infinity, crashes: 0 }, bounds, modelRules);
   return given === undefined ? acts : [...acts, ...clientRequest(node, given.command)];
 }
 
-/** A real node as the model sees it. */
+/** Converts a real node to a node of the model. */
 function toModel(node: CoreNode): ModelNode {
   const { place, role, term, votedFor, log, commitIndex, match } = coreNodeView(node);
-  // The order of `voters` is that of a renamed node, so places are gone through by number.
+  // Renaming permutes `voters`, so iterate over positions instead of names.
   const votes = node.memory.config.voters.map((_, at) => at).filter((at) => role === 'candidate' && node.memory.votes[nameOf(at)] === true);
   return { place, term, votedFor, log, role, commitIndex, votes, match: match ?? [] };
 }
 
-/** A real message as the model sees it; a refusal says nothing but its term. */
+/** Converts a real message to a message of the model, in which a refusal carries only its term. */
 function messageToModel(message: Message): ModelMessage {
   const { from, to, term, match } = coreMessageView(message);
   const envelope = { from, to, term };

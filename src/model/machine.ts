@@ -1,41 +1,40 @@
-// What the search needs of a node, abstract or real, and the invariants that it asks of them.
+// Defines the interface through which the model checker drives a Raft node, and the invariants that it checks. Both the abstract
+// model (modelMachine.ts) and the real implementation (coreMachine.ts) implement the interface.
 
 import type { LogIndex, Term } from '../raft/types.ts';
 
-// What the search needs of a node, be it the abstract one (modelMachine.ts) or the real one (coreMachine.ts): what it may do by itself, what it
-// does with a message, and how it looks from outside. Nodes are numbered from 0 here and called S1, S2, … where people read. Values are
-// never changed once made.
+// Nodes are numbered from 0 in the code and named S1, S2, … in messages for people. All values are immutable.
 
-/** A node's place in the cluster, from 0. */
+/** A node's position in the cluster, starting at 0. */
 export type NodeIndex = number;
 
-/** Where each node is sent to by a renaming: node `i` becomes `renaming[i]`. */
+/** A renaming of the nodes: node `i` becomes node `permutation[i]`. */
 export type Renaming = readonly NodeIndex[];
 
-/** How much of what is bounded has happened in the whole cluster. */
+/** The number of client entries and crashes that have occurred in the whole cluster. The search's bounds limit both. */
 export interface Spent {
   readonly entries: number;
   readonly crashes: number;
 }
 
-/** One thing a node may do. */
+/** One possible step of a node: its resulting state, the messages that it sends, and the budget that it consumes. */
 export interface NodeAction<Node, Message> {
-  /** For the schedule, such as "S1 campaigns". */
+  /** A description for counterexamples, such as "S1 campaigns". */
   readonly label: string;
   readonly node: Node;
   readonly sent: readonly Message[];
   readonly spends: keyof Spent | null;
-  /** What the node itself says can't be, such as an assertion that failed. */
+  /** A violation that the node detected itself, such as a failed assertion. */
   readonly broken?: string;
 }
 
-/** An entry as two logs are compared by: the command is a text. */
+/** A log entry in the model. The command is a string, so that entries are easy to compare. */
 export interface ModelEntry {
   readonly term: Term;
   readonly command: string;
 }
 
-/** A node as the invariants see it. */
+/** The state of a node, abstract or real, reduced to the fields that the invariants check. */
 export interface ModelNodeView {
   readonly place: NodeIndex;
   readonly role: 'follower' | 'candidate' | 'leader';
@@ -43,38 +42,42 @@ export interface ModelNodeView {
   readonly votedFor: NodeIndex | null;
   readonly log: readonly ModelEntry[];
   readonly commitIndex: LogIndex;
-  /** A leader's matchIndex of each node, its own included; null when it doesn't lead. */
+  /** The leader's matchIndex for each node, including itself. Null on other nodes. */
   readonly match: readonly LogIndex[] | null;
-  /** What a crash would leave. */
+  /** The state that would survive a crash. */
   readonly disk: { readonly term: Term; readonly votedFor: NodeIndex | null; readonly log: readonly ModelEntry[] };
 }
 
-/** What a message proves to whoever sees it. */
+/** A message, abstract or real, reduced to the claim that it makes about its sender. */
 export interface ModelMessageView {
   readonly from: NodeIndex;
   readonly to: NodeIndex;
   readonly term: Term;
-  /** `asks`: the sender voted for itself; `grants`: for the receiver; `leads`: it was elected; `holds`: it has `match` entries of the leader's log. */
+  /**
+   * `asks`: the sender voted for itself. `grants`: it voted for the receiver. `leads`: it was elected. `holds`: it has the first
+   * `match` entries of the leader's log.
+   */
   readonly says: 'asks' | 'grants' | 'leads' | 'holds' | 'nothing';
   readonly match: LogIndex;
 }
 
+/** A Raft node as a pure state machine that the model checker can explore. */
 export interface NodeMachine<Node, Message> {
   readonly nodes: number;
   readonly maxTerm: Term;
   readonly maxCrashes: number;
   initial(place: NodeIndex): Node;
-  /** What `node` may do by itself, within what is left. */
+  /** Returns the actions that `node` can take without receiving a message, within the remaining budget. */
   acts(node: Node, spent: Spent): readonly NodeAction<Node, Message>[];
   receive(node: Node, message: Message): NodeAction<Node, Message>;
-  /** A message that tells `to` nothing but that there is a term as high as this. */
+  /** Returns a message whose only effect is to tell node `to` that `term` exists. */
   news(to: NodeIndex, term: Term): Message;
   /**
-   * Whether `message`, if it reached `node` now or ever after, would do nothing but have its sender told of a later
-   * term. `mayCrash`: a crash is still to be reckoned with.
+   * Returns true if delivering `message` to `node`, now or at any later time, could only tell the sender of a later term.
+   * `mayCrash` is true while the budget still allows a crash.
    */
   isSpent(node: Node, message: Message, mayCrash: boolean): boolean;
-  /** Messages that `node` may send at any time without changing. */
+  /** Returns the messages that `node` may send at any time without changing its state. */
   offers(node: Node): readonly Message[];
   nodeKey(node: Node): string;
   messageKey(message: Message): string;
@@ -84,28 +87,26 @@ export interface NodeMachine<Node, Message> {
   messageView(message: Message): ModelMessageView;
 }
 
-/** The name that people read. */
+/** Returns the display name of the node at `position`: 0 gives S1. */
 export function nameOf(place: NodeIndex): string {
   return `S${place + 1}`;
 }
 
-// The invariants of docs/raft.md that elections and replication can break, over
-// views: the same for the model and the real core. Each function looks at as
-// little of a state as the invariant needs (one step, two logs, a log and what
-// is committed), so that its answer can be kept: a search meets the same pair
-// of logs thousands of times.
+// The invariants of docs/raft.md that concern elections and replication. They work on views, so the same code checks the model
+// and the real implementation. Each function reads as little state as it can (one step, two logs, or a log and the committed
+// entries) so that its result can be memoised: a search meets the same pair of logs thousands of times.
 //
-// Messages are never forgotten here, so who voted for whom and who led is read
-// from them, and only what is committed needs to be remembered beside them.
+// Who voted for whom and who led are read from the messages, which stay in the inboxes after delivery. The committed entries have
+// to be remembered separately.
 
-/** Ghost state: an entry that some node has held committed, and the term in which that was first so. */
+/** An entry that some node has considered committed, with the term in which that first happened. Part of the ghost state. */
 export interface CommittedModelEntry extends ModelEntry {
   readonly commitTerm: Term;
 }
 
 type Complaint = string | null;
 
-/** 8 and 12: what holds of a node by itself. */
+/** Checks the invariants of a single node: State Order and Votes For Oneself. Returns the violation, or null. */
 export function checkNode(node: ModelNodeView): Complaint {
   const name = nameOf(node.place);
   if (node.commitIndex > node.log.length) return `State Order: ${name} has committed beyond its log`;
@@ -118,7 +119,10 @@ export function checkNode(node: ModelNodeView): Complaint {
   return null;
 }
 
-/** 3, 7, 9: what holds of one step of one node, from `a` to `b`. */
+/**
+ * Checks one step of a node from state `a` to `b` for Leader Append-Only, Monotone State and Commit Rule. Returns the violation,
+ * or null.
+ */
 export function checkStep(a: ModelNodeView, b: ModelNodeView, crash: boolean): Complaint {
   const name = nameOf(b.place);
   if (b.disk.term < a.disk.term) return `Monotone State: the term on ${name}'s disk fell`;
@@ -137,7 +141,7 @@ export function checkStep(a: ModelNodeView, b: ModelNodeView, crash: boolean): C
   return null;
 }
 
-/** 11: what a node promises in a message is on its disk when the message leaves. */
+/** Checks that a vote or acknowledgement is on the sender's disk when the message is sent. Returns the violation, or null. */
 export function checkSent(node: ModelNodeView, message: ModelMessageView): Complaint {
   const { disk } = node;
   const name = nameOf(node.place);
@@ -151,7 +155,7 @@ export function checkSent(node: ModelNodeView, message: ModelMessageView): Compl
   return null;
 }
 
-/** 4 and 10: what holds of two nodes. */
+/** Checks the invariants that relate two nodes: Log Matching and Match Index. Returns the violation, or null. */
 export function checkPair(a: ModelNodeView, b: ModelNodeView): Complaint {
   const names = `${nameOf(a.place)} and ${nameOf(b.place)}`;
   if (!matching(a.log, b.log) || !matching(a.disk.log, b.disk.log))
@@ -159,14 +163,14 @@ export function checkPair(a: ModelNodeView, b: ModelNodeView): Complaint {
   return checkMatchIndex(a, b) ?? checkMatchIndex(b, a);
 }
 
-/** 10: a leader doesn't believe that another holds more than it does. */
+/** Checks that the leader's matchIndex for `other` doesn't exceed what `other` has on disk. */
 function checkMatchIndex(leader: ModelNodeView, other: ModelNodeView): Complaint {
   const match = leader.match?.[other.place] ?? 0;
   if (leader.role !== 'leader' || other.disk.term > leader.term || startsWith(other.disk.log, leader.log, match)) return null;
   return `Match Index: ${nameOf(leader.place)} believes that ${nameOf(other.place)} holds ${match} of its entries`;
 }
 
-/** 5: a leader holds what was committed in earlier terms. */
+/** Checks that a leader holds every entry committed in an earlier term. Returns the violation, or null. */
 export function checkCompleteness(node: ModelNodeView, committed: readonly CommittedModelEntry[]): Complaint {
   if (node.role !== 'leader') return null;
   const missing = committed.findIndex((entry, i) => entry.commitTerm < node.term && !sameEntry(node.log[i], entry));
@@ -174,7 +178,10 @@ export function checkCompleteness(node: ModelNodeView, committed: readonly Commi
   return `Leader Completeness: ${nameOf(node.place)} leads term ${node.term} without entry ${missing + 1}, committed in term ${committed[missing]?.commitTerm ?? 0}`;
 }
 
-/** 6: takes what `node` holds committed into `committed`, or says which entry was committed otherwise. */
+/**
+ * Returns `committed` extended by the entries that `node` has committed. If one of them conflicts with an entry committed
+ * earlier, returns the State Machine Safety violation as a string instead.
+ */
 export function commit(node: ModelNodeView, committed: readonly CommittedModelEntry[]): readonly CommittedModelEntry[] | string {
   const more: CommittedModelEntry[] = [];
   for (let index = 1; index <= node.commitIndex; index += 1) {
@@ -188,13 +195,13 @@ export function commit(node: ModelNodeView, committed: readonly CommittedModelEn
   return more.length === 0 ? committed : [...committed, ...more];
 }
 
-/** 9 and 14: how many of `committed` the disk of `node` holds. A majority must hold each, from its commitment on for ever. */
+/** Returns the length of the prefix of `committed` that is on the disk of `node`. A majority must hold each committed entry for ever. */
 export function heldOf(node: ModelNodeView, committed: readonly CommittedModelEntry[]): LogIndex {
   const missing = committed.findIndex((entry, i) => !sameEntry(node.disk.log[i], entry));
   return missing < 0 ? committed.length : missing;
 }
 
-/** Do the logs agree up to the last entry that they share by index and term? */
+/** Returns true if the logs are identical up to the last index at which their terms agree. */
 function matching(a: readonly ModelEntry[], b: readonly ModelEntry[]): boolean {
   for (let i = Math.min(a.length, b.length) - 1; i >= 0; i -= 1) {
     if (a[i]?.term === b[i]?.term) return startsWith(a, b, i + 1);
@@ -202,7 +209,7 @@ function matching(a: readonly ModelEntry[], b: readonly ModelEntry[]): boolean {
   return true;
 }
 
-/** Are the first `length` entries of both the same? */
+/** Returns true if the first `length` entries of both logs are equal. */
 function startsWith(a: readonly ModelEntry[], b: readonly ModelEntry[], length: LogIndex): boolean {
   for (let i = 0; i < length; i += 1) if (!sameEntry(a[i], b[i])) return false;
   return true;

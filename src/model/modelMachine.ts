@@ -1,4 +1,4 @@
-// Raft's elections and replication as the paper states them, and that model as the search wants it.
+// An abstract model of Raft's elections and log replication, written directly from the paper, and its adapter for the model checker.
 
 import type { LogIndex, Term } from '../raft/types.ts';
 import {
@@ -12,9 +12,9 @@ import {
   type Spent,
 } from './machine.ts';
 
-// The abstract model as the search wants it: keys, renamings and views; no rule of Raft is here.
+// The adapter comes first: keys, renaming and views. The protocol itself follows further down.
 
-/** The model within `bounds`, following `rules`. */
+/** Returns a `NodeMachine` that runs the abstract model with `rules`, limited by `bounds`. */
 export function modelMachine(bounds: ModelBounds, rules: ModelRules = modelRules): NodeMachine<ModelNode, ModelMessage> {
   return {
     nodes: bounds.nodes,
@@ -39,13 +39,13 @@ export function modelMachine(bounds: ModelBounds, rules: ModelRules = modelRules
   };
 }
 
-/** Equal for equal nodes. */
+/** Returns a key that is equal exactly for equal model nodes. */
 export function modelNodeKey(node: ModelNode): string {
   const { place, term, votedFor, role, commitIndex, votes, match, log } = node;
   return `${place}|${term}|${votedFor}|${role}|${commitIndex}|${votes.join()}|${match.join()}|${logKey(log)}`;
 }
 
-/** Equal for equal messages. */
+/** Returns a key that is equal exactly for equal model messages. */
 export function modelMessageKey(message: ModelMessage): string {
   const head = `${message.type}|${message.from}|${message.to}|${message.term}`;
   switch (message.type) {
@@ -61,10 +61,12 @@ export function modelMessageKey(message: ModelMessage): string {
 }
 
 /**
- * Refusals say nothing but a term. A vote counts for a candidate once, an
- * acknowledgement for a leader if it is more than the last. A vote that was
- * given is not given again. What a follower holds of its leader's log it goes
- * on holding in that term. And what belongs to an earlier term is refused.
+ * Returns true if `message` can never again affect `node`, other than by revealing a term. The cases are:
+ *
+ * - A refusal carries only a term, and a message from an earlier term is refused.
+ * - A candidate counts each vote once, and a leader needs an acknowledgement only if it raises matchIndex.
+ * - A vote that was given isn't given again.
+ * - A follower keeps the entries that it has from its leader for the rest of the term.
  */
 function isSpent(node: ModelNode, message: ModelMessage, rules: ModelRules, mayCrash: boolean): boolean {
   if (message.term !== node.term) return message.term < node.term || (message.type === 'Vote' && !message.granted);
@@ -100,7 +102,7 @@ function renameNode(node: ModelNode, renaming: Renaming): ModelNode {
   };
 }
 
-/** Would `node` answer yes to `message`, without anything changing? */
+/** Returns true if `node` would acknowledge `message` without changing its state. */
 function holds(node: ModelNode, message: ModelMessage): boolean {
   const answer = receive(node, message, modelRules);
   return modelNodeKey(answer.node) === modelNodeKey(node) && answer.sent.some((sent) => sent.type === 'Ack' && sent.success);
@@ -121,17 +123,16 @@ function messageView(message: ModelMessage): ModelMessageView {
   }
 }
 
-// Raft's elections and replication as the paper states them, small enough to
-// be read in one sitting: a node is a value, a rule is a function from values
-// to values, and nothing is optimised. The real core is held against it
-// (exploration.ts). Sections are those of the paper.
+// The model. It is small enough to read in one sitting: a node is an immutable value, each rule is a pure function, and nothing
+// is optimised. exploration.ts checks the real implementation against it.
 //
-// What it leaves out, as no safety argument of the paper needs it: nextIndex
-// (a leader may send any part of its log at any time), timers (an election may
-// begin at any time), and the disk (a step is durable at once; a crash loses
-// what Figure 2 calls volatile).
+// It omits what the paper's safety argument doesn't need:
+//
+// - nextIndex: a leader may send any part of its log at any time.
+// - Timers: an election may start at any time.
+// - The disk: every step is durable at once, and a crash loses only what Figure 2 calls volatile.
 
-/** Figure 2, "State". The volatile lists are empty in roles that don't use them. */
+/** The state of a node in the abstract model, as in the paper's Figure 2. `votes` and `match` are empty in roles that don't use them. */
 export interface ModelNode {
   readonly place: NodeIndex;
   readonly term: Term;
@@ -139,9 +140,9 @@ export interface ModelNode {
   readonly log: readonly ModelEntry[];
   readonly role: 'follower' | 'candidate' | 'leader';
   readonly commitIndex: LogIndex;
-  /** Candidates: who voted for it, in order of place. */
+  /** On a candidate, the nodes that voted for it, in ascending order. */
   readonly votes: readonly NodeIndex[];
-  /** Leaders: matchIndex by place; its own is the end of its log. */
+  /** On a leader, the matchIndex of each node by position. The leader's own is the length of its log. */
   readonly match: readonly LogIndex[];
 }
 
@@ -164,27 +165,31 @@ export type ModelMessage = ModelEnvelope &
     | { readonly type: 'Ack'; readonly success: boolean; readonly match: LogIndex }
   );
 
-/** How far the search goes. */
+/** The limits that keep the model checker's state space finite. */
 export interface ModelBounds {
   readonly nodes: number;
   readonly terms: Term;
-  /** Commands that clients propose, in the whole run. */
+  /** The maximum number of commands that clients propose in a run. */
   readonly entries: number;
-  /** Crashes, each followed by a restart, in the whole run. */
+  /** The maximum number of crashes in a run. Each is followed by a restart. */
   readonly crashes: number;
 }
 
-/** What may be broken, to see that the search sees it. */
+/**
+ * The replaceable decisions of the abstract model. Tests substitute wrong ones to verify that the search finds the resulting
+ * violations.
+ */
 export interface ModelRules {
   quorum(nodes: number): number;
-  /** P5.4.1 */
+  /** Returns true if the candidate's log is at least as up to date as the voter's (paper §5.4.1). */
   upToDate(lastTerm: Term, lastIndex: LogIndex, ownTerm: Term, ownIndex: LogIndex): boolean;
-  /** P5.4.2 */
+  /** Returns true if the leader may commit an entry of `entryTerm` by counting replicas (paper §5.4.2). */
   mayCommit(entryTerm: Term, currentTerm: Term): boolean;
-  /** What of a vote a restart finds. */
+  /** Returns the vote that a node still has after a crash and restart. */
   voteAfterCrash(votedFor: NodeIndex | null): NodeIndex | null;
 }
 
+/** The correct decisions, as the paper states them. */
 export const modelRules: ModelRules = {
   quorum: (nodes) => Math.floor(nodes / 2) + 1,
   upToDate: (lastTerm, lastIndex, ownTerm, ownIndex) => lastTerm > ownTerm || (lastTerm === ownTerm && lastIndex >= ownIndex),
@@ -194,12 +199,12 @@ export const modelRules: ModelRules = {
 
 type ModelAct = NodeAction<ModelNode, ModelMessage>;
 
-/** A node before anything has happened. */
+/** Returns a node in its initial state. */
 function newNode(place: NodeIndex): ModelNode {
   return { place, term: 0, votedFor: null, log: [], role: 'follower', commitIndex: 0, votes: [], match: [] };
 }
 
-/** Everything a node may do by itself. */
+/** Returns every action that a model node can take without receiving a message, within the remaining budget. */
 export function ownActs(node: ModelNode, spent: Spent, bounds: ModelBounds, rules: ModelRules): ModelAct[] {
   const acts = [...campaign(node, bounds), ...becomeLeader(node, bounds, rules), ...advanceCommit(node, bounds, rules)];
   if (spent.entries < bounds.entries) acts.push(...clientRequest(node, `command ${spent.entries + 1}`));
@@ -207,7 +212,7 @@ export function ownActs(node: ModelNode, spent: Spent, bounds: ModelBounds, rule
   return acts;
 }
 
-/** P5.2: the election timer fires; the next term begins with a vote for oneself. */
+/** The election timer fires: the node starts the next term and votes for itself (paper §5.2). */
 function campaign(node: ModelNode, { nodes, terms }: ModelBounds): ModelAct[] {
   if (node.role === 'leader' || node.term >= terms) return [];
   const term = node.term + 1;
@@ -223,14 +228,14 @@ function campaign(node: ModelNode, { nodes, terms }: ModelBounds): ModelAct[] {
   ];
 }
 
-/** P5.2: a majority of votes makes a leader. */
+/** A candidate with a majority of votes becomes leader (paper §5.2). */
 function becomeLeader(node: ModelNode, { nodes }: ModelBounds, rules: ModelRules): ModelAct[] {
   if (node.role !== 'candidate' || node.votes.length < rules.quorum(nodes)) return [];
   const match = Array.from({ length: nodes }, (_, place) => (place === node.place ? node.log.length : 0));
   return [act(node, 'becomes leader', { ...node, role: 'leader', votes: [], match })];
 }
 
-/** P5.3: a leader appends a client's command to its log. */
+/** Returns the action in which a leader appends a client's command to its log, or no action on other nodes (paper §5.3). */
 export function clientRequest(node: ModelNode, command: string): ModelAct[] {
   if (node.role !== 'leader') return [];
   const log = [...node.log, { term: node.term, command }];
@@ -238,7 +243,7 @@ export function clientRequest(node: ModelNode, command: string): ModelAct[] {
   return [{ ...act(node, `is given ${command}`, { ...node, log, match }), spends: 'entries' }];
 }
 
-/** P5.3, P5.4.2: what a majority holds is committed, if it is of the leader's own term. */
+/** A leader commits an entry of its own term that a majority holds (paper §5.3, §5.4.2). */
 function advanceCommit(node: ModelNode, { nodes }: ModelBounds, rules: ModelRules): ModelAct[] {
   if (node.role !== 'leader') return [];
   const acts: ModelAct[] = [];
@@ -250,14 +255,17 @@ function advanceCommit(node: ModelNode, { nodes }: ModelBounds, rules: ModelRule
   return acts;
 }
 
-/** P Figure 2: term, vote and log outlive a crash, and nothing else does. Being down is being slow. */
+/** Only term, vote and log survive a crash (Figure 2). The restart is immediate, since a node that is down looks like a slow one. */
 function crashAndRestart(node: ModelNode, rules: ModelRules): ModelAct {
   const { place, term, log } = node;
   const restarted: ModelNode = { ...newNode(place), term, votedFor: rules.voteAfterCrash(node.votedFor), log };
   return { ...act(node, 'crashes and restarts', restarted), spends: 'crashes' };
 }
 
-/** P5.3: what a leader may send at any time: any part of its log, with its commit index; empty ones are heartbeats. */
+/**
+ * Returns every AppendEntries that a leader may send: any slice of its log, with its commit index. Empty slices are heartbeats
+ * (paper §5.3).
+ */
 export function appendEntries(node: ModelNode, { nodes }: ModelBounds): ModelMessage[] {
   if (node.role !== 'leader') return [];
   const { place: from, term, log, commitIndex: commit } = node;
@@ -273,7 +281,7 @@ export function appendEntries(node: ModelNode, { nodes }: ModelBounds): ModelMes
   return messages;
 }
 
-/** What a node does with a message. P5.1: a higher term makes it a follower first. */
+/** Returns the action in which a model node handles `message`. A higher term first turns the node into a follower (paper §5.1). */
 export function receive(before: ModelNode, message: ModelMessage, rules: ModelRules): ModelAct {
   const node = message.term > before.term ? follow({ ...before, term: message.term, votedFor: null }) : before;
   switch (message.type) {
@@ -290,7 +298,7 @@ export function receive(before: ModelNode, message: ModelMessage, rules: ModelRu
 
 type MessageOf<Type extends ModelMessage['type']> = Extract<ModelMessage, { type: Type }>;
 
-/** P5.2, P5.4.1: one vote a term, only for a log at least as up to date. */
+/** Grants at most one vote per term, and only to a candidate whose log is at least as up to date (paper §5.2, §5.4.1). */
 function onRequestVote(node: ModelNode, ask: MessageOf<'RequestVote'>, rules: ModelRules): ModelAct {
   const granted =
     ask.term === node.term &&
@@ -300,14 +308,17 @@ function onRequestVote(node: ModelNode, ask: MessageOf<'RequestVote'>, rules: Mo
   return act(node, `answers ${nameOf(ask.from)}'s request`, granted ? { ...node, votedFor: ask.from } : node, [reply]);
 }
 
-/** P5.2: a candidate counts the votes of its own term. */
+/** Counts a vote, if the node is a candidate in that term (paper §5.2). */
 function onVote(node: ModelNode, { term, from, granted }: MessageOf<'Vote'>): ModelAct {
   const counts = node.role === 'candidate' && term === node.term && granted && !node.votes.includes(from);
   const votes = counts ? [...node.votes, from].sort((a, b) => a - b) : node.votes;
   return act(node, `hears ${nameOf(from)}'s vote`, { ...node, votes });
 }
 
-/** P5.3, Figure 2: check, cut what conflicts, append, commit what the message proves. */
+/**
+ * Checks the previous entry, removes conflicting entries, appends the new ones, and commits as far as the logs are known to match
+ * (paper §5.3).
+ */
 function onAppendEntries(node: ModelNode, message: MessageOf<'AppendEntries'>): ModelAct {
   const { from, prevIndex, entries } = message;
   const reply = { type: 'Ack', from: node.place, to: from, term: node.term } as const;
@@ -325,7 +336,7 @@ function onAppendEntries(node: ModelNode, message: MessageOf<'AppendEntries'>): 
   return act(node, label, { ...follower, log, commitIndex }, [{ ...reply, success: true, match: proven }]);
 }
 
-/** P5.3: a success of this term moves matchIndex forward. */
+/** Advances matchIndex on a successful reply from the current term (paper §5.3). */
 function onAck(node: ModelNode, { term, from, success, match: acked }: MessageOf<'Ack'>): ModelAct {
   const counts = node.role === 'leader' && term === node.term && success;
   const match = node.match.map((known, place) => (counts && place === from ? Math.max(known, acked) : known));

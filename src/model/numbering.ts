@@ -1,6 +1,6 @@
-// Values and pairs as numbers, so that a state is a row of them.
+// Interning and memo tables, which let the model checker represent each state as a short row of integers.
 
-/** Numbers values by their keys, so that equal ones are one number and a state is a row of numbers. */
+/** Assigns consecutive integer ids to values. Values with the same key share one id. */
 export class Interner<T> {
   readonly values: T[] = [];
   readonly #byKey = new Map<string, number>();
@@ -10,7 +10,7 @@ export class Interner<T> {
     this.#keyOf = keyOf;
   }
 
-  /** The number of `value`; of two with one key, the first is kept. */
+  /** Returns the id of `value`, assigning a new one if its key is new. The first value seen for a key is the one stored. */
   numberOf(value: T): number {
     const key = this.#keyOf(value);
     const known = this.#byKey.get(key);
@@ -25,14 +25,14 @@ export class Interner<T> {
   }
 }
 
-/** From two whole numbers from 0 on to a third, in typed arrays: a search asks such tables some ten times a step. */
+/** A hash map from a pair of non-negative integers to a third. Uses typed arrays, because the search does about ten lookups per step. */
 export class PairMap {
-  /** First, second, value + 1; a value of 0 marks a free slot. */
+  /** Three integers per slot: first key, second key, and value + 1. A stored value of 0 marks an empty slot. */
   #slots = new Int32Array(3 << 10);
   #mask = (1 << 10) - 1;
   #size = 0;
 
-  /** The value of (`first`, `second`); −1 when there is none. */
+  /** Returns the value for the pair, or −1 if there is none. */
   get(first: number, second: number): number {
     const slots = this.#slots;
     for (let at = hashOf(first, second) & this.#mask; ; at = (at + 1) & this.#mask) {
@@ -41,7 +41,7 @@ export class PairMap {
     }
   }
 
-  /** Sets the value, from 0 on, of a pair that has none. */
+  /** Stores a non-negative value for a pair that has none yet. */
   add(first: number, second: number, value: number): void {
     if (this.#size * 3 > this.#mask * 2) this.#grow();
     this.#size += 1;
@@ -67,12 +67,12 @@ export class PairMap {
   }
 }
 
-/** Keeps an answer for each pair of numbers. */
+/** Memoises a function of two non-negative integers. */
 export class PairMemo<Answer> {
   readonly #map = new PairMap();
   readonly #answers: Answer[] = [];
 
-  /** The answer for the pair, made by `make` the first time. */
+  /** Returns the cached result for the pair, calling `compute` the first time. */
   of(first: number, second: number, make: (first: number, second: number) => Answer): Answer {
     const known = this.#map.get(first, second);
     if (known >= 0) return this.#answers[known] as Answer;

@@ -1,56 +1,61 @@
-// Exhaustive breadth-first search of a space whose states are rows of whole
-// numbers, so that millions of them fit in memory and equal states are equal
-// rows. Every state keeps where it came from; as the search goes level by
-// level, the schedule to the first violation is a shortest one.
+// Exhaustive breadth-first search of a state space, independent of Raft.
+//
+// States are fixed-width rows of integers, so millions fit in memory and equal states are equal rows. The table of visited states
+// doubles as the queue: states are numbered in order of discovery and expanded in that order. Each state records its parent, and
+// the search proceeds level by level, so the path to the first violation is a shortest counterexample.
 
 import { present } from '../base/assert.ts';
 
-/** Is told a successor. The row is read at once and may be overwritten afterwards; `broken` says what the step itself violates. */
+/**
+ * Receives one successor state. `next` is a reused buffer, so read or copy it at once. `violation` is set if the transition
+ * itself violates an invariant.
+ */
 export type Visit = (next: Int32Array, label: string, broken: string | null) => void;
 
+/** A transition system with invariants, whose states are rows of `width` integers. */
 export interface StateSpace {
-  /** How many numbers make a state. */
+  /** The number of integers in one state. */
   readonly width: number;
   initial(): Int32Array;
-  /** Tells every state that one action leads to from `state`, with the action's name; always in the same order. */
+  /** Calls `visit` for each successor of `state`, with the label of the action. The order must be deterministic. */
   next(state: Int32Array, visit: Visit): void;
-  /** What doesn't hold in `state`; null when everything does. */
+  /** Returns the invariant violation in `state`, or null if there is none. */
   check(state: Int32Array): string | null;
   /**
-   * Rewrites `state` to the one that stands for all that differ from it only in names, and says how many those are.
-   * Without it, every state stands for itself.
+   * Rewrites `state` to the canonical representative of all states that differ from it only in node names, and returns the size
+   * of that class. If this method is absent, no states are merged.
    */
   canonical?(state: Int32Array): number;
 }
 
-/** How a violation comes about: the actions in order, from the initial state. */
+/** An invariant violation, with the sequence of actions that leads to it from the initial state. */
 export interface Counterexample {
   readonly violation: string;
   readonly schedule: readonly string[];
 }
 
 export interface SearchResult {
-  /** Different states found; with `canonical`, one for each set that differs only in names. */
+  /** The number of distinct states found. With `canonical`, symmetric states count once. */
   readonly states: number;
-  /** How many states those stand for; the same without `canonical`. */
+  /** The number of states before symmetry reduction. Equals `states` without `canonical`. */
   readonly represented: number;
-  /** Steps from a state to another one. */
+  /** The number of transitions followed. */
   readonly transitions: number;
-  /** Actions to the farthest state. */
+  /** The number of actions needed to reach the farthest state. */
   readonly depth: number;
-  /** True when no state was left out. */
+  /** True if every reachable state was explored, without a violation. */
   readonly complete: boolean;
   readonly counterexample: Counterexample | null;
 }
 
 export interface SearchLimits {
-  /** Stops, incomplete, after this many states. */
+  /** The search stops, incomplete, after finding this many states. */
   readonly maxStates?: number;
-  /** Is told after each level how far the search is. */
+  /** Called after each breadth-first level, to report progress. */
   readonly onLevel?: (depth: number, states: number) => void;
 }
 
-/** Visits every state of `space`, or stops at the first violation. */
+/** Explores `space` breadth first until every state is visited, a violation is found, or `maxStates` is reached. */
 export function search(space: StateSpace, limits: SearchLimits = {}): SearchResult {
   const { maxStates = Infinity } = limits;
   const table = new RowTable(space.width);
@@ -96,7 +101,7 @@ export function search(space: StateSpace, limits: SearchLimits = {}): SearchResu
   return { states: table.size, represented, transitions, depth, complete, counterexample };
 }
 
-/** The states from the initial one to `state`, as their numbers. */
+/** Returns the ids of the states on the path from the initial state to `state`. */
 function pathTo(table: RowTable, state: number): number[] {
   const path: number[] = [];
   for (let at = state; at >= 0; at = table.parentOf(at)) path.push(at);
@@ -104,9 +109,9 @@ function pathTo(table: RowTable, state: number): number[] {
 }
 
 /**
- * Names the actions along `path`. States on the path may be renamed ones, so the walk is made again with the true
- * names: of the successors, the one that the next state on the path stands for. Its end violates something, or the
- * next action does.
+ * Reconstructs the action labels along `path`. The stored states are canonical, so nodes may be renamed from one to the next. To
+ * get consistent names, this walks from the initial state again and picks at each step the successor whose canonical form is the
+ * next state on the path. The violation is in the last state, or in an action that leaves it.
  */
 function replay(space: StateSpace, table: RowTable, path: readonly number[]): Counterexample {
   const schedule: string[] = [];
@@ -135,18 +140,17 @@ function replay(space: StateSpace, table: RowTable, path: readonly number[]): Co
   return present(steps[0], 'an action that violates something');
 }
 
-/**
- * A set of rows of whole numbers, numbered in the order they came, each with
- * the number of the row it came from. Open addressing over typed arrays: a row
- * of seven costs about forty bytes, where a Map of strings would take hundreds.
- */
 const ROWS_PER_CHUNK = 1 << 16;
 
+/**
+ * The set of visited states, numbered in insertion order, each with the id of its parent. Uses open addressing over typed arrays:
+ * a state of seven integers costs about 40 bytes, where a Map of strings would need hundreds.
+ */
 export class RowTable {
   readonly #width: number;
   #chunks: Int32Array[] = [];
   #parents: Int32Array[] = [];
-  /** Row number + 1 by hash; 0 is free. Its length is a power of two. */
+  /** The hash table. Each slot holds a row id + 1, or 0 if it is empty. The length is a power of two. */
   #slots = new Int32Array(1 << 12);
   size = 0;
 
@@ -154,7 +158,7 @@ export class RowTable {
     this.#width = width;
   }
 
-  /** Takes `row` in, as found from row `parent` (−1: from nowhere); false when it is there already. */
+  /** Adds `row` with the id of its `parent` (−1 for none). Returns false if the row is already present. */
   add(row: Int32Array, parent: number): boolean {
     if (this.size * 3 > this.#slots.length * 2) this.#grow();
     const mask = this.#slots.length - 1;
@@ -182,7 +186,7 @@ export class RowTable {
     for (let i = 0; i < this.#width; i += 1) row[i] = chunk[start + i] as number;
   }
 
-  /** The row from which row `at` was found first; −1 for the first. */
+  /** Returns the id of the row from which row `at` was first reached, or −1 for the initial row. */
   parentOf(at: number): number {
     return (this.#parents[Math.floor(at / ROWS_PER_CHUNK)] as Int32Array)[at % ROWS_PER_CHUNK] as number;
   }

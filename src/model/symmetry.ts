@@ -1,13 +1,14 @@
-// What stands beside the nodes in a state (bound votes, inboxes), and which states are the same but for the nodes' names.
+// Symmetry reduction for the model checker, and the two parts of a state that it renames along with the nodes: tracked votes and inboxes.
 
 import { type ModelMessageView, type ModelNodeView, nameOf, type NodeIndex, type NodeMachine, type Renaming } from './machine.ts';
 import { Interner } from './numbering.ts';
 
-// Nodes differ in nothing but their names, so of the states that a renaming turns into each other one is enough: up to n! times fewer. The
-// stored one is the least row of numbers. That nodes really don't differ is tested: with and without symmetry the same number of states is
-// found (clusterSpace.test.ts).
+// Nodes differ only in their names, so states that are permutations of each other behave alike. "S1 leads and S2 is behind"
+// needn't be explored again as "S3 leads and S1 is behind". Only the lexicographically smallest row of each class is stored,
+// which gives up to n! times fewer states. clusterSpace.test.ts confirms the symmetry: searches with and without it account for
+// the same number of states.
 
-/** One renaming, and to which number it sends each node state, message and inbox; −1 where nobody has asked yet. */
+/** One permutation, with caches of the ids to which it maps each node state, message and inbox. The caches fill on demand. */
 interface Renamer {
   readonly renaming: Renaming;
   readonly inverse: Renaming;
@@ -16,6 +17,7 @@ interface Renamer {
   readonly inboxes: number[];
 }
 
+/** Maps each cluster state to a canonical representative among the states that differ from it only in node names. */
 export class Symmetry<Node, Message> {
   readonly #machine: NodeMachine<Node, Message>;
   readonly #nodes: Interner<Voter<Node>>;
@@ -39,7 +41,7 @@ export class Symmetry<Node, Message> {
     }));
   }
 
-  /** Rewrites `state` to the least of its renamings; gives how many different ones there are. */
+  /** Rewrites `state` to the smallest of its permutations, and returns how many distinct permutations it has. */
   canonical(state: Int32Array): number {
     const size = this.#machine.nodes;
     const best = this.#best;
@@ -65,7 +67,7 @@ export class Symmetry<Node, Message> {
     return 0;
   }
 
-  /** Number `at` of `state` renamed. */
+  /** Returns element `at` of the renamed `state`. */
   #renamedAt(renamer: Renamer, state: Int32Array, at: number): number {
     const size = this.#machine.nodes;
     if (at < size) {
@@ -100,7 +102,7 @@ export class Symmetry<Node, Message> {
   }
 }
 
-/** Every order of `count` places; the first is the one that changes nothing. */
+/** Returns all permutations of 0 … count − 1, starting with the identity. */
 function permutations(count: number): number[][] {
   if (count === 0) return [[]];
   return permutations(count - 1)
@@ -108,16 +110,22 @@ function permutations(count: number): number[][] {
     .sort((a, b) => (a.join() < b.join() ? -1 : 1));
 }
 
-// Invariant 2, One Vote, over a run: beside each node stands the candidate to whom it is bound in the term on its disk. In a correct node
-// that is what its disk says, so remembering it makes no new states; a node that forgets its vote can't hide it.
+// To check One Vote across a whole run, each node state is paired with the candidate that it has voted for in the term on its
+// disk. For a correct node this equals the vote on disk, so it adds no states. A node that forgets its vote is still caught.
 
-/** A node's state, and the candidate that it has promised its vote of the term on its disk. */
+/**
+ * A node's state, with the candidate (`promisedTo`) that it has voted for in the term on its disk, even if the node has forgotten
+ * that vote.
+ */
 export interface Voter<Node> {
   readonly value: Node;
   readonly bound: NodeIndex | null;
 }
 
-/** To whom a node is bound after a step, `before` being the vote it was bound to; a sentence when that is two. */
+/**
+ * Returns the candidate that a node has voted for after a step from view `a` to `b`, given its vote `before` the step. Returns a
+ * One Vote violation as a string if it has voted for two candidates in one term.
+ */
 export function bindVote(
   a: ModelNodeView,
   before: NodeIndex | null,
@@ -137,30 +145,30 @@ export function bindVote(
   return bound;
 }
 
-// What has been sent to one node so far. A message is never taken out: it may arrive at any later time, again and again, or never. So one
-// set stands for every delay, overtaking, loss and duplication there is, without a bound on any of them; and sending the same message
-// again changes nothing.
+// Interns inboxes, each of which is the set of messages sent to one node. Delivery never removes a message, so it may arrive at
+// any later time, repeatedly or never. One set therefore models unbounded delay, reordering, loss and duplication, and resending
+// a message changes nothing.
 
 export class Inboxes {
   readonly #all = new Interner<Inbox>(({ messages }) => messages.join());
   readonly #bundles = new Interner<readonly number[]>((messages) => messages.join());
 
-  /** The messages of `inbox`, by their numbers in rising order. */
+  /** Returns the ids of the messages in `inbox`, in ascending order. */
   messagesOf(inbox: number): readonly number[] {
     return this.#all.get(inbox).messages;
   }
 
-  /** The number of the inbox that holds `messages`. */
+  /** Returns the id of the inbox that holds exactly `messages`. */
   of(messages: readonly number[]): number {
     return this.#all.numberOf({ messages: inOrder(messages), withBundle: new Map() });
   }
 
-  /** The number under which some messages to one node are sent together. */
+  /** Returns the id of a bundle: a set of messages that one step sends to one node. */
   bundle(messages: readonly number[]): number {
     return this.#bundles.numberOf(inOrder(messages));
   }
 
-  /** The inbox that `inbox` becomes when `bundle` is sent. */
+  /** Returns the id of the inbox that results from adding `bundle` to `inbox`. */
   add(inbox: number, bundle: number): number {
     const { withBundle, messages } = this.#all.get(inbox);
     const known = withBundle.get(bundle);
@@ -173,7 +181,7 @@ export class Inboxes {
 
 interface Inbox {
   readonly messages: readonly number[];
-  /** The inbox with a bundle added, by the bundle's number. */
+  /** Caches the results of `add`, by bundle id. */
   readonly withBundle: Map<number, number>;
 }
 
