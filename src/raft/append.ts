@@ -1,4 +1,7 @@
-/** The follower's side of replication: checking, cutting, taking, acknowledging. P5.3 */
+/**
+ * The follower's side of log replication: checks an AppendEntries against the log, removes conflicting entries, appends new ones
+ * and replies (paper §5.3).
+ */
 import { commitAsTold } from './commit.ts';
 import { adoptAppended, revertConfig } from './config.ts';
 import { answerAheadOfDisk } from './hashicorpTimers.ts';
@@ -10,7 +13,10 @@ import type { AppendEntries, AppendEntriesReply } from './messages.ts';
 import type { RaftNode } from './state.ts';
 import type { LogIndex, NodeId, Term } from './types.ts';
 
-/** Decides on an AppendEntries of a term that is not above this node's own any more. P Figure 2, receiver rules 1–5 */
+/**
+ * Handles an AppendEntries by receiver rules 1–5 of the paper's Figure 2. The caller has already adopted the message's term if it
+ * was higher.
+ */
 export function onAppendEntries(step: Step, message: AppendEntries): void {
   const { node, rules } = step;
   if (rules.isStale(message.term, node.currentTerm)) {
@@ -18,7 +24,7 @@ export function onAppendEntries(step: Step, message: AppendEntries): void {
     return;
   }
   const { prevLogIndex } = message;
-  // What is compacted away was committed, so it agrees with every leader's log (P7).
+  // Compacted entries were committed, so they match every leader's log (paper §7).
   const compacted = prevLogIndex < node.log.snapshotIndex;
   const haveTerm = termAt(node.log, prevLogIndex);
   followLeader(step, message.from, message.term, !compacted && haveTerm !== message.prevLogTerm);
@@ -54,8 +60,8 @@ export function onAppendEntries(step: Step, message: AppendEntries): void {
 let heartbeat: NoteOf<'heartbeatAccepted'> | null = null;
 
 /**
- * Most notes of a run are these, and kept traces are long: equal ones in a row are one object, without which a trace
- * takes a tenth more memory. Nobody can tell one from two, so a step is still a function of its input.
+ * Returns the note for an accepted heartbeat, reusing the previous object if it is equal. These are the most common notes, and
+ * without sharing a stored trace needs about 10 % more memory. Notes are immutable, so the cache doesn't affect determinism.
  */
 function heartbeatNote(leader: NodeId, term: Term): Note {
   if (heartbeat?.values.leader !== leader || heartbeat.values.term !== term) {
@@ -68,7 +74,10 @@ function heartbeatNote(leader: NodeId, term: Term): Note {
   return heartbeat;
 }
 
-/** Cuts what conflicts and puts in what is missing. P5.3: an entry that is there with the same term stays, and all after it. */
+/**
+ * Removes conflicting entries and appends the missing ones. Without a conflict nothing is removed, even if the log is longer than
+ * the message (paper §5.3).
+ */
 function takeEntries(step: Step, message: AppendEntries): void {
   const { node, rules } = step;
   const { entries, prevLogIndex } = message;
@@ -97,7 +106,7 @@ function takeEntries(step: Step, message: AppendEntries): void {
   adoptAppended(step, from);
 }
 
-/** Index of the first entry that the log has with another term; null if there is none. */
+/** Returns the first index at which the log and the message have different terms, or null if there is no conflict. */
 function firstConflict(node: RaftNode, message: AppendEntries): LogIndex | null {
   for (const entry of message.entries) {
     if (entry.index <= node.log.snapshotIndex) continue;
@@ -118,7 +127,7 @@ function cutFrom(step: Step, cut: LogIndex, message: AppendEntries): void {
   revertConfig(step);
 }
 
-/** Says no, with the hint that lets the leader skip a whole term. P5.3 */
+/** Refuses an AppendEntries, with the conflict hint that lets the leader skip back a whole term (paper §5.3). */
 function refuse(step: Step, message: AppendEntries, rule: 'isStale' | 'matchesPrevious', haveTerm: Term | null): void {
   const { node } = step;
   const { prevLogIndex } = message;

@@ -1,4 +1,7 @@
-/** A leader that hears no majority steps down; a node that hears a leader takes no part in elections. T6.2, P6, T4.2.3 */
+/**
+ * Implements the `checkQuorum` option. A leader that hasn't heard from a majority steps down (thesis §6.2), and a node that has
+ * recently heard from a leader ignores vote requests ("leader stickiness", paper §6, thesis §4.2.3).
+ */
 import { keepsKnownLeader } from './hashicorpTimers.ts';
 import { majorityHeardAt } from './leadership.ts';
 import { note } from './notes.ts';
@@ -10,8 +13,9 @@ import type { RequestVote } from './messages.ts';
 import type { LocalMs } from './types.ts';
 
 /**
- * What this node knows about a leader of today, its own leadership included. One that campaigns believes in none; but a
- * leader may read by what it promised (T6.4.1), and that holds until its time is over, whoever campaigns since.
+ * Returns how long ago this node last heard from a current leader; on a leader, how long ago it last heard from a majority. A
+ * candidate reports no leader, unless CheckQuorum is on and it heard one within the minimum timeout: that leader may still be
+ * serving lease reads (thesis §6.4.1).
  */
 export function stickiness(step: Step): StickinessFacts {
   const { node, now } = step;
@@ -24,7 +28,10 @@ export function stickiness(step: Step): StickinessFacts {
   return { heardMsAgo: believes ? heardMsAgo : null, leastTimeoutMs };
 }
 
-/** Until when this candidate has promised its last leader to help no other to win; null: that is over, or it promised nothing. T6.4.1 */
+/**
+ * Returns the local time until which this candidate must not help elect a new leader, because its last leader may still hold a
+ * read lease (thesis §6.4.1). Null if there is no such promise or it has expired.
+ */
 export function promisedUntil(step: Step): LocalMs | null {
   const { node, rules, now } = step;
   if (!node.options.checkQuorum || node.released || node.leaderHeardAt === null) return null;
@@ -33,12 +40,15 @@ export function promisedUntil(step: Step): LocalMs | null {
   return until > now && rules.ignoresVoteRequest(facts) ? until : null;
 }
 
-/** Is this request to be passed over in silence, its term with it? Not if the leader itself asked for the election (T3.10). */
+/**
+ * Returns true, and records a note, if a RequestVote must be dropped without a reply or a term change because a leader was heard
+ * recently. Requests caused by a leadership transfer are never dropped (thesis §3.10).
+ */
 export function ignoresVoteRequest(step: Step, message: RequestVote): boolean {
   const { node, rules } = step;
   const keepsLeader = keepsKnownLeader(node, message.from);
   if (!(node.options.checkQuorum || keepsLeader) || message.transfer || message.term < node.currentTerm) return false;
-  // Its vote of this term is its own, and it says so.
+  // A candidate has voted for itself in this term, so it replies with an ordinary refusal.
   if (node.role === 'candidate' && message.term === node.currentTerm) return false;
   const facts = stickiness(step);
   if (facts.heardMsAgo === null || !(keepsLeader || rules.ignoresVoteRequest(facts))) return false;
@@ -56,7 +66,10 @@ export function ignoresVoteRequest(step: Step, message: RequestVote): boolean {
   return true;
 }
 
-/** The time to look has come: if no majority was heard within `quorumTimeoutMs`, this node leads nobody. T6.2 */
+/**
+ * Makes a leader step down if its quorum deadline has passed and no majority has replied within `quorumTimeoutMs`. If one has,
+ * moves the deadline forward (thesis §6.2).
+ */
 export function lookForQuorum(step: Step): void {
   const { node, rules, now } = step;
   if (node.quorumDeadline === null || node.quorumDeadline > now) return;

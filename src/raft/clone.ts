@@ -1,10 +1,13 @@
-/** Copying a whole node, for checkpoints. Entries, messages and configurations never change, so they are shared. */
+/** Copies a Raft node for checkpoints and dry runs. Entries, messages and configurations are immutable, so copies share them. */
 import { clonePrng } from '../base/prng.ts';
 import { cloneLog } from './log.ts';
 import type { Progress, RaftNode } from './state.ts';
 import type { NodeId } from './types.ts';
 
-/** Fields that are only ever replaced. A new field of a node stands here or is copied below; else it doesn't compile. */
+/**
+ * The fields whose values are never mutated in place, and can therefore be shared. A new field of `RaftNode` fails to compile
+ * until it is listed here or copied in `cloneNode`.
+ */
 type Replaced =
   | 'id'
   | 'options'
@@ -37,7 +40,7 @@ type Replaced =
   | 'code'
   | 'own';
 
-/** A copy of `node` that goes on by itself. */
+/** Returns a copy of `node` that can be stepped without affecting the original. */
 export function cloneNode(node: Readonly<RaftNode>): RaftNode {
   const replaced: Pick<RaftNode, Replaced> = node;
   const progress: Record<NodeId, Progress> = {};

@@ -1,4 +1,4 @@
-// Committing, and applying what is committed. P5.3, P5.4.2
+// Advances the commit index on leaders and followers, and applies committed entries to the state machine (paper §5.3, §5.4.2).
 
 import { missing } from '../base/assert.ts';
 import { entryAt, termAt } from './log.ts';
@@ -9,9 +9,7 @@ import type { RaftNode } from './state.ts';
 import { addNote, answer, type Step } from './step.ts';
 import type { LogIndex, NodeId } from './types.ts';
 
-// Applying what is committed, in log order, and answering who waits for it. P5.3
-
-/** Applies everything that is committed and not yet applied. */
+/** Applies all committed entries that aren't applied yet, in log order, and replies to the clients that are waiting for them. */
 export function applyCommitted(step: Step): void {
   const { node } = step;
   const from = node.lastApplied + 1;
@@ -30,9 +28,10 @@ export function applyCommitted(step: Step): void {
   addNote(step, note('applied', 'appliesInOrder', { from, to: node.lastApplied }));
 }
 
-// Committing: by counting as the leader, as told as a follower. P5.3, P5.4.2
-
-/** The leader commits what a majority holds, if it is of its own term; what lies before commits with it. P5.4.2 */
+/**
+ * Advances the leader's commit index to the highest entry stored on a majority, provided that it is from the current term.
+ * Earlier entries are committed along with it (paper §5.4.2).
+ */
 export function commitByCounting(step: Step): void {
   const { node, rules } = step;
   const { voters, votersOutgoing } = node.config;
@@ -69,12 +68,15 @@ function heldByMajority({ node, rules }: Step, voters: readonly NodeId[]): LogIn
   return reachedBy(rules.quorumSize(voters.length), rules.copiesThatCount(voters, node.id), copiedTo, node);
 }
 
-/** The last entry that `id` is known to hold on its disk. */
+/** Returns the highest index known to be on the disk of node `id`. */
 function copiedTo(id: NodeId, node: RaftNode): LogIndex {
   return id === node.id ? node.durableIndex : (node.progress[id]?.matchIndex ?? 0);
 }
 
-/** A follower commits what the leader says it has, as far as this message proves the logs equal. P Figure 2 */
+/**
+ * Advances a follower's commit index to `leaderCommit`, but not beyond `proven`, the last index at which the message shows that
+ * both logs match (Figure 2).
+ */
 export function commitAsTold(step: Step, leaderCommit: LogIndex, proven: LogIndex, last: LogIndex): void {
   const { node, rules } = step;
   const index = rules.followerCommit(leaderCommit, proven, last);

@@ -1,4 +1,4 @@
-/** Which configuration a node goes by, and what that makes of it. P6, T4 */
+/** Tests which configuration is in force on a node, and the role that it gives the node (paper §6, thesis §4). */
 import { describe, expect, it } from 'vitest';
 import { configAt, isJoint, isSameConfig, watchesElections } from './configAt.ts';
 import { paperRules } from './rules.ts';

@@ -1,4 +1,7 @@
-/** Going by another configuration: when its entry is appended, and when it is cut again. P6 */
+/**
+ * Switches a node's cluster configuration. A configuration takes effect when its entry is appended, and is reverted if that entry
+ * is truncated (paper §6).
+ */
 import { configAt } from './configAt.ts';
 import { entryAt, lastIndex } from './log.ts';
 import { note } from './notes.ts';
@@ -6,7 +9,7 @@ import { refreshRole } from './roles.ts';
 import { addNote, type Step } from './step.ts';
 import type { ConfigInForce, LogIndex } from './types.ts';
 
-/** Goes by `config` from now on, which came with entry `index`. */
+/** Makes `config`, from log entry `index`, the node's active configuration, and updates the node's role to match. */
 export function adoptConfig(step: Step, { config, index }: ConfigInForce): void {
   const { node } = step;
   const before = node.config;
@@ -16,7 +19,7 @@ export function adoptConfig(step: Step, { config, index }: ConfigInForce): void 
   refreshRole(step);
 }
 
-/** The entries from `first` on are new in the log: the last configuration among them is in force. */
+/** Adopts the last configuration among the newly appended entries, which start at index `first`. Does nothing if they contain none. */
 export function adoptAppended(step: Step, first: LogIndex): void {
   const { log } = step.node;
   for (let index = lastIndex(log); index >= first; index -= 1) {
@@ -27,7 +30,7 @@ export function adoptAppended(step: Step, first: LogIndex): void {
   }
 }
 
-/** The log was cut: if the configuration's entry went with it, the one before is in force again. */
+/** Restores the previous configuration if a log truncation has removed the entry of the active one. */
 export function revertConfig(step: Step): void {
   const { node } = step;
   if (node.configIndex <= lastIndex(node.log)) return;

@@ -1,4 +1,7 @@
-/** Which configuration a log puts in force: the latest in it, committed or not. P6 */
+/**
+ * Read-only queries about cluster configurations. A node uses the latest configuration in its log, whether or not it is committed
+ * (paper §6).
+ */
 import { entryAt } from './log.ts';
 import { otherMembers } from './quorum.ts';
 import type { Rules } from './rules.ts';
@@ -6,7 +9,10 @@ import { decodeState } from './snapshotState.ts';
 import type { RaftNode } from './state.ts';
 import type { ConfigInForce, Configuration, LogIndex, LogView, NodeId, Snapshot } from './types.ts';
 
-/** What a log says about its configuration at `upTo`: its entries first, then the snapshot, then `boot`. O(entries) */
+/**
+ * Returns the configuration in force at index `upTo`: the latest in the log up to there, otherwise the snapshot's, otherwise
+ * `boot`. O(entries).
+ */
 export function configAt(log: LogView, snapshot: Snapshot | null, boot: Configuration, upTo: LogIndex): ConfigInForce {
   for (let index = upTo; index > log.snapshotIndex; index -= 1) {
     const command = entryAt(log, index)?.command ?? null;
@@ -18,9 +24,8 @@ export function configAt(log: LogView, snapshot: Snapshot | null, boot: Configur
 }
 
 /**
- * Does `node` wait for an election by its timer? A voter does, and one that
- * leaves with a configuration which isn't known to be committed: it may hold
- * the only copy of what the others need to go on (T4.2.2).
+ * Returns true if `node` should run an election timer. Voters do. So does a voter that is being removed, until it knows that its
+ * removal is committed: it may hold the only copy of entries that the others need to make progress (thesis §4.2.2).
  */
 export function watchesElections(node: RaftNode, rules: Rules): boolean {
   if (rules.mayCampaign(node.config, node.id)) return true;
@@ -30,9 +35,8 @@ export function watchesElections(node: RaftNode, rules: Rules): boolean {
 }
 
 /**
- * Whom a leader sends to: its configuration, and until that is known to be
- * committed whoever leaves with it. They learn that they are out, and hear a
- * leader as long as they may still campaign (T4.2.2).
+ * Returns the nodes that a leader replicates to: the other members, plus the removed ones until their removal is committed.
+ * Removed nodes thereby learn of their removal, and get heartbeats for as long as they could still campaign (thesis §4.2.2).
  */
 export function audienceOf(node: RaftNode): NodeId[] {
   const members = otherMembers(node.config, node.id);
@@ -41,12 +45,12 @@ export function audienceOf(node: RaftNode): NodeId[] {
   return [...new Set([...members, ...otherMembers(before.config, node.id)])];
 }
 
-/** Is it the middle of a change, where both halves have to agree? P6 */
+/** Returns true for a joint configuration, in which decisions need a majority of both the old and the new voters (paper §6). */
 export function isJoint(config: Configuration): boolean {
   return config.votersOutgoing.length > 0;
 }
 
-/** Do both name the same nodes, in the same order? */
+/** Returns true if both configurations list the same voters, outgoing voters and learners in the same order. */
 export function isSameConfig(a: Configuration, b: Configuration): boolean {
   const same = (some: readonly NodeId[], others: readonly NodeId[]): boolean =>
     some.length === others.length && some.every((id, i) => id === others[i]);

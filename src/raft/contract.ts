@@ -1,33 +1,42 @@
-/** What a node is asked, and what it asks of the world in return. */
+/**
+ * The input and output types of a Raft node: the events that `step` accepts, and the messages, disk writes and client replies
+ * that it returns.
+ */
 import type { Message } from './messages.ts';
 import type { Note, ReplyReason } from './notes.ts';
 import type { NodeCode, PackedValue } from './state.ts';
 import type { DictCommand, Entry, LocalMs, LogIndex, NodeId, ReadMode, RequestId, RequestResult, Snapshot, Term } from './types.ts';
 
-/** What a node wants on disk. Applied whole or not at all, in the order of `id`. */
+/** One atomic write that a node asks its disk to perform. Writes are applied in the order of `id`. */
 export interface DiskWrite {
   readonly id: number;
-  /** Term and vote go together, in one atomic write (P Figure 2); null leaves them as they are. */
+  /** The new term and vote, which must be written together (Figure 2). Null leaves them unchanged. */
   readonly hardState: { readonly currentTerm: Term; readonly votedFor: NodeId | null } | null;
-  /** Entries at and above this index are removed first; null removes none. */
+  /** Entries at and above this index are removed first. Null removes none. */
   readonly truncateFrom: LogIndex | null;
-  /** Takes the place of the entries up to its last; after the truncation, before the append. null: none. P7 */
+  /**
+   * A snapshot that replaces the entries up to its last index, applied after the truncation and before the append (paper §7).
+   * Null for none.
+   */
   readonly snapshot: Snapshot | null;
   readonly append: readonly Entry[];
-  /** What else somebody's own code has declared persistent, whole; absent leaves it as it is. */
+  /** All other fields that user code has declared persistent. Replaces the stored ones; if absent, they stay unchanged. */
   readonly fields?: PackedValue;
 }
 
-/** Everything that can happen to a node. `now` is its own clock. With `code`, the node runs that from this step on. */
+/**
+ * An event for a node to handle. `now` is the time on the node's own clock. If `code` is set, the node runs that user code from
+ * this step on.
+ */
 export type NodeInput = NodeOccasion & { readonly code?: NodeCode };
 
 type NodeOccasion =
   | { readonly kind: 'message'; readonly now: LocalMs; readonly message: Message }
-  /** A deadline has come; the node sees which. */
+  /** A deadline has passed. The node works out which one. */
   | { readonly kind: 'timer'; readonly now: LocalMs }
-  /** The election timer fires now, whatever it says. */
+  /** Start an election immediately, regardless of the election timer. */
   | { readonly kind: 'campaign'; readonly now: LocalMs }
-  /** The heartbeat timer fires now, whatever it says. */
+  /** Send heartbeats immediately, regardless of the heartbeat timer. */
   | { readonly kind: 'heartbeat'; readonly now: LocalMs }
   | { readonly kind: 'persisted'; readonly now: LocalMs; readonly write: number }
   | {
@@ -56,37 +65,36 @@ type NodeOccasion =
       readonly request: RequestId;
       readonly target: NodeId;
     }
-  /** Snapshot through `upTo` and discard the log up to it; null: through what is applied. P7 */
+  /** Take a snapshot through `upTo` and discard the log up to there. Null means through `lastApplied` (paper §7). */
   | { readonly kind: 'compact'; readonly now: LocalMs; readonly upTo: LogIndex | null }
-  /** The election timer runs out now, whatever it says. Unlike `campaign` it is the timer itself, also on a node outside its configuration. */
+  /** Fire the election timer immediately. Unlike `campaign`, this also works on a node that is being removed and still runs its timer. */
   | { readonly kind: 'election'; readonly now: LocalMs }
-  /** The clock was moved: quorum, transfer and catch-up deadlines are looked at, election and heartbeat timers aren't. */
+  /** The clock was moved. Checks the quorum, transfer and catch-up deadlines, but not the election and heartbeat timers. */
   | { readonly kind: 'clock'; readonly now: LocalMs };
 
-/** What became of a client request, told once. */
+/** A node's final reply to a client request. Sent at most once per request. */
 export interface ClientReply {
   readonly request: RequestId;
   readonly status: 'ok' | 'refused' | 'unknown';
-  /** Null unless ok. */
+  /** The result of the request. Null unless `status` is `ok`. */
   readonly result: RequestResult;
-  /** Why not; null when ok. */
+  /** The reason for the failure. Null if `status` is `ok`. */
   readonly reason: ReplyReason | null;
-  /** Whom to ask instead, as far as this node knows. */
+  /** The leader as far as this node knows, so that the client can retry there. */
   readonly leader: NodeId | null;
 }
 
 /**
- * What a step asks of the world. The two message lists are the durability
- * order as data: a message of `sendAfterPersist` may leave only when every
- * write handed out so far, this step's included, is durable.
+ * The effects of one step, for the caller to carry out. The two message lists encode the durability rule: `sendNow` may be sent
+ * immediately, but `sendAfterPersist` only once every write issued so far, including this step's, is durable.
  */
 export interface Outcome {
   readonly sendNow: readonly Message[];
-  /** In order; each is atomic by itself. One as a rule. */
+  /** The writes to perform, in order. Each is atomic. There is normally at most one. */
   readonly persist: readonly DiskWrite[];
   readonly sendAfterPersist: readonly Message[];
   readonly replies: readonly ClientReply[];
   readonly notes: readonly Note[];
-  /** When the node wants to be woken, on its own clock; null is never. */
+  /** The time, on the node's own clock, at which it needs its next `timer` input. Null if no timer is running. */
   readonly deadline: LocalMs | null;
 }

@@ -1,4 +1,4 @@
-/** Leader election: asking for votes, giving them, counting them. P5.2, P5.4.1 */
+/** Leader election: starting an election, granting or refusing votes, and counting them (paper §5.2, §5.4.1). */
 import { promisedUntil } from './checkQuorum.ts';
 import { watchesElections } from './configAt.ts';
 import { lastIndex, lastTerm } from './log.ts';
@@ -14,7 +14,10 @@ import { addNote, sendAfterPersist, type Step } from './step.ts';
 import { concludeTransfer } from './transfer.ts';
 import type { PreVoteReply, RequestVote, RequestVoteReply, TimeoutNow } from './messages.ts';
 
-/** This node is told to campaign, as if its timer had fired: only a voter of its own configuration does. P5.2 */
+/**
+ * Handles an explicit request to start an election. Ignored unless the node is a voter in its own configuration and not the
+ * leader (paper §5.2).
+ */
 export function onCampaign(step: Step): void {
   const { node, rules } = step;
   const voter = rules.mayCampaign(node.config, node.id);
@@ -23,7 +26,10 @@ export function onCampaign(step: Step): void {
   } else campaign(step);
 }
 
-/** The election timer fired. It runs only on nodes that may campaign, but that may have changed since. P5.2 */
+/**
+ * Starts an election, or a pre-vote, when the election timer fires. Does nothing if the node has become ineligible since the
+ * timer started (paper §5.2).
+ */
 export function onElectionTimeout(step: Step): void {
   const { node, rules } = step;
   const { role } = node;
@@ -32,12 +38,15 @@ export function onElectionTimeout(step: Step): void {
   } else campaign(step);
 }
 
-/** With PreVote on, ask first whether an election could be won. T9.6 */
+/** Starts a pre-vote if that option is on, and otherwise the election itself (thesis §9.6). */
 function campaign(step: Step): void {
   if (!step.node.options.preVote || startPreVote(step)) startElection(step, false);
 }
 
-/** Its leader tells this node to campaign at once: no pre-vote, and nobody may ignore the requests. T3.10 */
+/**
+ * Handles TimeoutNow from a leader that is transferring leadership: starts an election at once, skipping pre-vote and leader
+ * stickiness (thesis §3.10).
+ */
 export function onTimeoutNow(step: Step, message: TimeoutNow): void {
   const { node, rules } = step;
   const { from: leader, term } = message;
@@ -51,21 +60,20 @@ export function onTimeoutNow(step: Step, message: TimeoutNow): void {
   startElection(step, true);
 }
 
-/** A pre-vote was answered: when a majority would vote for this node, it campaigns. T9.6 */
+/** Counts a pre-vote reply, and starts the real election once a majority has granted the pre-vote (thesis §9.6). */
 export function onPreVoteAnswer(step: Step, message: PreVoteReply): void {
   if (onPreVoteReply(step, message)) startElection(step, false);
 }
 
 /**
- * Campaigns in the next term. The requests wait for
- * the disk, as the node's own vote has to survive a crash before anybody hears
- * of the candidacy; the vote itself is counted when it is durable.
+ * Becomes a candidate in the next term and requests votes. The requests wait for the disk, because the node's own vote must be
+ * durable before others learn of the candidacy. That vote is counted once it is durable.
  */
 export function startElection(step: Step, transfer: boolean): void {
   const { node } = step;
   becomeCandidate(step);
   node.released = transfer;
-  // A candidate whose timer doesn't restart would campaign without end, so this is no matter of rules.
+  // Restart the timer without consulting `rules`: otherwise the candidate would start elections endlessly.
   startElectionTimer(step);
   addNote(
     step,
@@ -88,7 +96,7 @@ export function startElection(step: Step, transfer: boolean): void {
   }
 }
 
-/** Decides on a vote request of a term that is not above this node's own any more. P5.2, P5.4.1 */
+/** Grants or refuses a RequestVote (paper §5.2, §5.4.1). The caller has already adopted the message's term if it was higher. */
 export function onRequestVote(step: Step, message: RequestVote): void {
   const { node, rules } = step;
   const values: VoteValues = {
@@ -123,17 +131,17 @@ export function onRequestVote(step: Step, message: RequestVote): void {
   });
 }
 
-/** The first rule that refuses the vote; null when none does. */
+/** Returns the first rule that forbids the vote, or null if the vote may be granted. */
 function refusingRule(step: Step, values: VoteValues): RuleId | null {
   const { node, rules } = step;
   if (rules.isStale(values.messageTerm, node.currentTerm)) return 'isStale';
-  // A leader or candidate has voted for itself; the vote rule alone says no to the others.
+  // Leaders and candidates have voted for themselves, so this rule also makes them refuse others.
   if (!rules.mayVoteFor(node.votedFor, values.candidate)) return 'mayVoteFor';
   if (!rules.mayGrantVotes(node.role === 'learner')) return 'mayGrantVotes';
   return isUpToDate(rules, values) ? null : 'logIsUpToDate';
 }
 
-/** A vote came in (or a refusal). P5.2 */
+/** Counts a granted or refused vote, unless it is stale or a duplicate (paper §5.2). */
 export function onRequestVoteReply(step: Step, message: RequestVoteReply): void {
   const { node, rules } = step;
   const facts: VoteReplyFacts = {
@@ -147,7 +155,7 @@ export function onRequestVoteReply(step: Step, message: RequestVoteReply): void 
   else ignoreVote(step, message.from, facts);
 }
 
-/** Takes one answer into the count and leads when it makes the majority. */
+/** Records one voter's reply, and makes the node leader if that completes a majority. */
 export function countVote(step: Step, voter: string, granted: boolean): void {
   const { node, rules } = step;
   node.votes[voter] = granted;
@@ -163,8 +171,12 @@ export function countVote(step: Step, voter: string, granted: boolean): void {
 }
 
 /**
- * A leader may still read by what this node promised it: to help no other to win for the least election timeout. Told to
- * campaign all the same, it wins by the votes of others, or waits with its own until then. T6.4.1
+ * Withholds a candidate's own vote while its previous leader may still hold a read lease (thesis §6.4.1).
+ *
+ * With CheckQuorum, a node that accepts a heartbeat promises not to help elect another leader for the minimum election timeout.
+ * Its timer can't fire that early, but a `campaign` input can make it a candidate anyway. For example, S2 hears its leader at 0
+ * ms, is told to campaign at 20 ms, and gets one other vote in a cluster of three. Its own vote would complete the majority, so
+ * it is set aside until 150 ms. If the other votes form a majority by themselves, it wins at once.
  */
 function keepOwnPromise(step: Step): void {
   const { node, rules, now } = step;
@@ -177,7 +189,7 @@ function keepOwnPromise(step: Step): void {
   addNote(step, note('ownVoteWaits', 'ignoresVoteRequest', { term: node.currentTerm, forMs: until - now }));
 }
 
-/** What this node promised its last leader is over: its own vote counts. */
+/** Counts a candidate's own vote if it was withheld to protect the previous leader's read lease, and that period has ended. */
 export function expireOwnPromise(step: Step): void {
   const { node, now } = step;
   if (node.ownVoteAt === null || node.ownVoteAt > now) return;

@@ -1,7 +1,6 @@
 /**
- * What a step would do, asked of the step itself: it is carried out on a copy,
- * and every rule that it asks is written down. So nothing has to be worked out
- * a second time, and under a bug the answer is the bug's.
+ * Predicts what a node would do with an input, by running the real step on a copy and recording every rule that it calls. No
+ * logic is duplicated, and if a bug is enabled the prediction shows the buggy behaviour.
  */
 import { cloneNode } from './clone.ts';
 import { step } from './node.ts';
@@ -9,23 +8,24 @@ import type { Rules } from './rules.ts';
 import type { NodeInput, Outcome } from './contract.ts';
 import type { RaftNode } from './state.ts';
 
-/** One rule that was asked, with what, and what it said. */
+/** One recorded call of a rule: its name, its arguments and its return value (`says`). */
 export type RuleCall = {
   [R in keyof Rules]: { readonly rule: R; readonly args: Parameters<Rules[R]>; readonly says: ReturnType<Rules[R]> };
 }[keyof Rules];
 
+/** The result of running one step on a copy of a node. */
 export interface Foreseen {
-  /** null: the step would throw, and the node stop. */
+  /** Null if the step throws, which would crash the node. */
   readonly outcome: Outcome | null;
-  /** Why it would throw; null: it wouldn't. */
+  /** The error message if the step throws, otherwise null. */
   readonly error: string | null;
-  /** In the order in which the step asks. */
+  /** The rules that the step called, in order. */
   readonly asked: readonly RuleCall[];
-  /** The node after it; in no defined state when the step would throw. */
+  /** The copy of the node after the step. Its state is undefined if the step throws. */
   readonly after: RaftNode;
 }
 
-/** What `node` would do with `input` by `rules`. `node` stays as it is. */
+/** Runs one step on a copy of `node` and returns what happened. `node` is not modified. */
 export function foresee(node: Readonly<RaftNode>, input: NodeInput, rules: Rules): Foreseen {
   const after = cloneNode(node);
   const asked: RuleCall[] = [];
@@ -36,7 +36,7 @@ export function foresee(node: Readonly<RaftNode>, input: NodeInput, rules: Rules
   }
 }
 
-/** `rules` whose every answer is put into `asked`. */
+/** Wraps `rules` so that every call is appended to `calls`. */
 function writingDown(rules: Rules, asked: RuleCall[]): Rules {
   const names = Object.keys(rules) as (keyof Rules)[];
   const wrapped = names.map((rule) => [

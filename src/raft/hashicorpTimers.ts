@@ -1,11 +1,14 @@
 /**
- * The option `hashicorpTimers`: how hashicorp/raft (Consul, Nomad, Vault) times elections differently from the paper.
+ * Implements the `hashicorpTimers` option, which times elections as hashicorp/raft (Consul, Nomad, Vault) does instead of as the
+ * paper does.
  *
- * A follower's timer runs freely. A message from the leader doesn't restart it; each time it fires, the follower looks at
- * how long ago it heard the leader, and only a whole timeout of silence starts an election. Until then the follower still
- * has a leader, and helps nobody else to win. So a new leader needs the timers of a majority to fire, where the paper
- * needs one. Heartbeats are answered without waiting for the disk, and with CheckQuorum a leader steps down after half a
- * timeout without answers (the library's `LeaderLeaseTimeout`).
+ * A follower's timer runs freely: messages from the leader don't restart it. Each time it fires, the follower checks when it last
+ * heard from the leader, and starts an election only after a full timeout of silence. Until then it keeps its leader and refuses
+ * to vote for anyone else. Electing a new leader therefore needs the timers of a majority to fire, where the paper needs only
+ * one.
+ *
+ * In addition, followers reply to heartbeats without waiting for the disk, and with CheckQuorum a leader steps down after half a
+ * timeout without replies (the library's `LeaderLeaseTimeout`).
  */
 import { termAt } from './log.ts';
 import type { AppendEntries, AppendEntriesReply } from './messages.ts';
@@ -15,12 +18,15 @@ import type { RaftNode } from './state.ts';
 import { addNote, sendNow, type Step } from './step.ts';
 import type { NodeId } from './types.ts';
 
-/** A learner has a timer too, as long as the change that took its vote isn't committed. */
+/** Includes learners, because a demoted voter keeps its timer until the demotion is committed. */
 function follows({ role }: RaftNode): boolean {
   return role === 'follower' || role === 'learner';
 }
 
-/** The election timer has fired. True: the leader was heard recently enough, and the timer runs again. */
+/**
+ * Called when the election timer fires. With `hashicorpTimers`, restarts the timer and returns true if the leader was heard
+ * within the minimum timeout, so that no election starts.
+ */
 export function hasRecentContact(step: Step): boolean {
   const { node, now } = step;
   if (!node.options.hashicorpTimers || !follows(node) || node.leaderHeardAt === null) return false;
@@ -33,8 +39,8 @@ export function hasRecentContact(step: Step): boolean {
 }
 
 /**
- * Does this follower keep to its leader rather than vote for `candidate`? Only a running timer can make it give that leader
- * up, so a node without one never does: it would refuse for ever.
+ * Returns true if, with `hashicorpTimers`, this follower refuses `candidate` because it still has a leader. Only the election
+ * timer makes it give that leader up, so this is false for a node without a timer, which would otherwise refuse for ever.
  */
 export function keepsKnownLeader(node: RaftNode, candidate: NodeId): boolean {
   const { options, leaderId, electionDeadline } = node;
@@ -42,8 +48,9 @@ export function keepsKnownLeader(node: RaftNode, candidate: NodeId): boolean {
 }
 
 /**
- * Answers an accepted heartbeat ahead of the writes that are under way. The answer may promise only what is durable, the
- * term included: an entry of this term on disk shows that the term is there too. False: the usual answer has to be given.
+ * With `hashicorpTimers`, replies to an accepted heartbeat without waiting for pending writes. The reply may claim only what is
+ * durable, including the term; an entry of the current term on disk proves that the term is there too. Returns false if the
+ * caller has to send the usual reply.
  */
 export function answerAheadOfDisk(step: Step, message: AppendEntries, usual: AppendEntriesReply): boolean {
   const { node } = step;

@@ -1,4 +1,11 @@
-/** What a leader knows about its own leadership: whom it heard when, and which heartbeat rounds were answered. T6.2, T6.4 */
+/**
+ * Tracks the evidence that a leader is still the leader: when each follower last replied, and to which heartbeat round (thesis
+ * §6.2, §6.4).
+ *
+ * Each heartbeat broadcast starts a numbered round, and replies echo the number. Once a majority has replied to round 7, the node
+ * is known to have still been leader when round 7 began. ReadIndex uses this by waiting for a round that began after the read
+ * arrived. A lease runs from the start of the latest confirmed round. CheckQuorum uses the times of the replies.
+ */
 import type { AppendEntriesReply, InstallSnapshotReply } from './messages.ts';
 import { quorumIndex } from './quorum.ts';
 import type { Step } from './step.ts';
@@ -7,9 +14,9 @@ import { ignoreAnswer, ignoreEarlierMember } from './turnDown.ts';
 import type { LocalMs, NodeId } from './types.ts';
 
 /**
- * Every reply to AppendEntries or InstallSnapshot passes here first. One that counts marks its sender as heard, with the
- * heartbeat round that it answers, and gives the sender's progress. One from an earlier term or an earlier membership
- * gives null: it must not move an index, confirm a read, extend a lease or satisfy CheckQuorum.
+ * Validates a reply to AppendEntries or InstallSnapshot. For a valid reply, records when its sender was heard and in which round,
+ * and returns the sender's progress. Returns null for a reply from an earlier term or an earlier membership, which must not move
+ * an index, confirm a read, extend a lease or satisfy CheckQuorum.
  */
 export function acceptReply(step: Step, reply: AppendEntriesReply | InstallSnapshotReply): Progress | null {
   const { node, rules } = step;
@@ -28,7 +35,10 @@ export function acceptReply(step: Step, reply: AppendEntriesReply | InstallSnaps
   return progress;
 }
 
-/** The latest time since which a majority has been heard, this node counted as heard now. T6.2 */
+/**
+ * Returns the latest time since which a majority has replied to this leader. The leader counts itself as heard at the current
+ * time (thesis §6.2).
+ */
 export function majorityHeardAt(step: Step): LocalMs {
   return quorumIndex(step.rules, step.node.config, heardAt, step);
 }
@@ -37,7 +47,10 @@ function heardAt(id: NodeId, { node, now }: Step): LocalMs {
   return id === node.id ? now : (node.progress[id]?.heardAt ?? 0);
 }
 
-/** The latest heartbeat round that a majority has answered: when it began, this node still led. T6.4 */
+/**
+ * Returns the latest heartbeat round that a majority has acknowledged. This node was still the leader when that round began
+ * (thesis §6.4).
+ */
 export function confirmedRound({ node, rules }: Step): number {
   return quorumIndex(rules, node.config, ackedRound, node);
 }
@@ -46,7 +59,7 @@ function ackedRound(id: NodeId, node: RaftNode): number {
   return id === node.id ? node.round : (node.progress[id]?.ackedRound ?? 0);
 }
 
-/** A heartbeat round begins. When it did is kept where leases are counted from it. */
+/** Starts the next heartbeat round. With CheckQuorum, also records its start time, from which leases are measured. */
 export function beginRound(step: Step): void {
   const { node, now } = step;
   node.round += 1;
@@ -55,7 +68,10 @@ export function beginRound(step: Step): void {
   forgetRounds(step);
 }
 
-/** Since when the lease counts: the beginning of the latest round that a majority has answered; null: none that still matters. T6.4.1 */
+/**
+ * Returns when the leader's read lease began: the start of the latest round acknowledged by a majority (thesis §6.4.1). Null if
+ * no such round is on record.
+ */
 export function leaseSince(step: Step): LocalMs | null {
   const confirmed = confirmedRound(step);
   let since: LocalMs | null = null;
@@ -63,7 +79,10 @@ export function leaseSince(step: Step): LocalMs | null {
   return since;
 }
 
-/** Only the latest answered round counts, and none that began longer ago than any lease lasts. */
+/**
+ * Drops the start times that no lease can use: those before the latest confirmed round, and those older than four minimum
+ * election timeouts.
+ */
 function forgetRounds(step: Step): void {
   const { node, now } = step;
   const [least] = node.options.electionTimeoutMs;

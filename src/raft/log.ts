@@ -1,13 +1,13 @@
-/** The replicated log as one node holds it: lookups by index, and the two ways it changes. P5.3 */
+/** Operations on one node's Raft log: lookup by index, appending, truncation and compaction (paper §5.3). */
 import { assert, broken } from '../base/assert.ts';
 import type { Entry, Log, LogIndex, LogView, Term } from './types.ts';
 
-/** A log with nothing in it. */
+/** Returns a log with no entries and no snapshot. */
 export function emptyLog(): Log {
   return { entries: [], snapshotIndex: 0, snapshotTerm: 0 };
 }
 
-/** A copy whose entry list can change by itself; the entries are shared. */
+/** Returns a copy of `log` with its own array of entries. The entries themselves are shared. */
 export function cloneLog(log: LogView): Log {
   return {
     entries: log.entries.slice(),
@@ -16,36 +16,39 @@ export function cloneLog(log: LogView): Log {
   };
 }
 
-/** Index of the last entry; of the snapshot when there are no entries; 0 for a new log. */
+/** Returns the index of the last entry. If the log has no entries, that is the snapshot's last index, or 0. */
 export function lastIndex(log: LogView): LogIndex {
   return log.snapshotIndex + log.entries.length;
 }
 
-/** Term of the last entry, or of the snapshot, or 0. */
+/** Returns the term of the last entry. If the log has no entries, that is the snapshot's last term, or 0. */
 export function lastTerm(log: LogView): Term {
   return termAt(log, lastIndex(log)) ?? log.snapshotTerm;
 }
 
-/** The term at `index`; null when the log doesn't hold it (beyond its end, or compacted away). Index 0 has term 0. */
+/**
+ * Returns the term of the entry at `index`, or null if that is beyond the end of the log or before the snapshot's last index.
+ * Index 0 has term 0.
+ */
 export function termAt(log: LogView, index: LogIndex): Term | null {
-  // No entry stands before the first: an engine that is once asked for place −1 of a list reads it slowly ever after.
+  // Never index the array with −1: once a JavaScript engine has seen that, it keeps this lookup on a slow path.
   if (index <= log.snapshotIndex) return index === log.snapshotIndex ? log.snapshotTerm : null;
   return log.entries[index - log.snapshotIndex - 1]?.term ?? null;
 }
 
-/** The entry at `index`, if it is held. */
+/** Returns the entry at `index`, or undefined if it is compacted or beyond the end of the log. */
 export function entryAt(log: LogView, index: LogIndex): Entry | undefined {
   return log.entries[index - log.snapshotIndex - 1];
 }
 
-/** The entries from `from` on, at most `limit` of them (null: all). */
+/** Returns up to `limit` entries starting at index `from`, or all of them if `limit` is null. `from` must not be compacted. */
 export function entriesFrom(log: LogView, from: LogIndex, limit: number | null): Entry[] {
   const start = from - log.snapshotIndex - 1;
   if (start < 0) broken(`entries from ${from} are compacted away, the snapshot ends at ${log.snapshotIndex}`);
   return limit === null ? log.entries.slice(start) : log.entries.slice(start, start + limit);
 }
 
-/** Puts `entry` at its index: at the end, or in the place of what is there. */
+/** Stores `entry` at its index, either appending it or overwriting the entry there. The index must not leave a gap or be compacted. */
 export function putEntry(log: Log, entry: Entry): void {
   const at = entry.index - log.snapshotIndex - 1;
   if (at < 0 || at > log.entries.length) {
@@ -62,7 +65,7 @@ export function truncateFrom(log: Log, from: LogIndex): void {
   if (keep < log.entries.length) log.entries.length = keep;
 }
 
-/** Forgets the entries up to `index`, which has `term`; those after it stay. P7 */
+/** Discards the entries up to and including `index`, whose term is `term`. Later entries stay (paper §7). */
 export function compactLog(log: Log, index: LogIndex, term: Term): void {
   const gone = index - log.snapshotIndex;
   assert(gone >= 0, `cannot compact up to ${index}, the snapshot ends at ${log.snapshotIndex}`);
@@ -71,7 +74,7 @@ export function compactLog(log: Log, index: LogIndex, term: Term): void {
   log.snapshotTerm = term;
 }
 
-/** First index of the run of entries that have the term of the entry at `index`. P5.3, the fast backtracking hint */
+/** Returns the first index that has the same term as the entry at `index`, for the fast backtracking hint (paper §5.3). */
 export function firstIndexOfTerm(log: LogView, index: LogIndex): LogIndex {
   const term = termAt(log, index);
   let first = index;
@@ -79,7 +82,10 @@ export function firstIndexOfTerm(log: LogView, index: LogIndex): LogIndex {
   return first;
 }
 
-/** Last index at or below `below` whose entry has `term`; null if there is none. Terms never fall, so this stops early. */
+/**
+ * Returns the last index at or before `upTo` whose entry has `term`, or null if there is none. Stops early, since terms in a log
+ * never decrease.
+ */
 export function lastIndexOfTerm(log: LogView, term: Term, below: LogIndex): LogIndex | null {
   for (let index = Math.min(below, lastIndex(log)); index >= log.snapshotIndex; index -= 1) {
     const have = termAt(log, index);

@@ -1,4 +1,4 @@
-/** New voters catch up before they vote. T4.2.1 */
+/** Tests that a new voter catches up with the leader's log before it joins the configuration (thesis §4.2.1). */
 import { describe, expect, it } from 'vitest';
 import { appendReply, deliver, elect, feed, nodeOf, noteOf, persistAll, setX, whats, type TestNode } from './node.testkit.ts';
 import type { Outcome } from './contract.ts';

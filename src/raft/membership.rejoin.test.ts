@@ -1,4 +1,7 @@
-/** A node is removed and added again within one term: replies to what it was sent before say nothing about it now. P6 */
+/**
+ * Tests removing a node and adding it again within one term. The leader must ignore replies to messages sent before the removal
+ * (paper §6).
+ */
 import { describe, expect, it } from 'vitest';
 import type { Outcome } from './contract.ts';
 import type { Message } from './messages.ts';

@@ -1,4 +1,13 @@
-// Changing who is in the cluster, from the request to the new configuration's commit. P6, T4.1, T4.2
+// The leader's side of membership changes, from the request to the commit of the new configuration (paper §6, thesis §4.1, §4.2).
+//
+// A change goes through these phases:
+//
+// 1. The request is validated. Only one change may be in progress.
+// 2. New voters that lack entries catch up, without counting towards any majority.
+// 3. The configuration is appended. With joint consensus, changing {A, B, C} to {A, B, D} first appends a joint configuration
+//    with both sets, and once that is committed, {A, B, D} alone.
+// 4. When the final configuration is committed, the leader replies to the client, stops sending to removed nodes, and steps down
+//    if it is no longer a voter.
 
 import { adoptConfig } from './config.ts';
 import { isJoint } from './configAt.ts';
@@ -14,7 +23,7 @@ import { addNote, answer, type Step } from './step.ts';
 import { refuse, refuseUnlessLeader } from './turnDown.ts';
 import type { Configuration, LocalMs, LogIndex, NodeId, RequestId } from './types.ts';
 
-/** Asks this leader for the configuration with these voters and learners. */
+/** Handles a client's request to change the configuration to these voters and learners. Refuses it, or starts the change. */
 export function requestChange(step: Step, request: RequestId, voters: readonly NodeId[], learners: readonly NodeId[]): void {
   const { node } = step;
   if (refuseUnlessLeader(step, request, 'change')) return;
@@ -57,12 +66,15 @@ function whyNot(
   return null;
 }
 
-/** Who is in one of the lists only. */
+/** Returns the nodes that are in exactly one of the two lists. */
 function difference(before: readonly NodeId[], after: readonly NodeId[]): NodeId[] {
   return [...before.filter((id) => !after.includes(id)), ...after.filter((id) => !before.includes(id))];
 }
 
-/** The new voters that were waited for have caught up: the entry is appended, and in force from then on. P6 */
+/**
+ * Advances a change whose new voters are catching up: appends the configuration once they have caught up, or abandons the change
+ * if they can't.
+ */
 export function continueChange(step: Step, change: PendingChange): void {
   const { node, rules } = step;
   if (change.catchUp === null || rules.changeRests(node.transfer !== null)) return;
@@ -86,7 +98,10 @@ function appendChange(step: Step, change: PendingChange): void {
   appendConfig(step, { voters, votersOutgoing: joint ? node.config.voters : [], learners });
 }
 
-/** Who leaves is sent entries until the change is committed, so that it knows and doesn't campaign (T4.2.2). */
+/**
+ * Appends and adopts `config`. Removed nodes still get entries until it is committed, so that they learn of it and don't campaign
+ * (thesis §4.2.2).
+ */
 function appendConfig(step: Step, config: Configuration): void {
   const { node } = step;
   const { index } = appendEntry(step, { config }, null);
@@ -98,9 +113,9 @@ function appendConfig(step: Step, config: Configuration): void {
 }
 
 /**
- * The leader begins to replicate to `peer`, of which it knows nothing. If it removed that node earlier in this term, old
- * replies may still be in flight, and the node may have lost what they acknowledge. Only their round tells them from new
- * ones, so nothing more is sent to it in the round of its removal.
+ * Starts replicating to `peer` with fresh progress. If the leader removed that node earlier in this term, old replies may still
+ * be in flight, and the node may have lost what they acknowledge. Only the heartbeat round distinguishes them from new replies,
+ * so a new round starts if the removal was in the current one.
  */
 function startSendingTo(step: Step, peer: NodeId, nextIndex: LogIndex, state: Progress['state']): void {
   const { node } = step;
@@ -108,13 +123,13 @@ function startSendingTo(step: Step, peer: NodeId, nextIndex: LogIndex, state: Pr
   node.progress[peer] = newProgress(step, nextIndex, state);
 }
 
-/** Whether the leader sends to somebody who isn't in its configuration. */
+/** Returns true if the leader still replicates to a node outside its configuration. */
 function hasOutsiders({ config, progress, id }: RaftNode): boolean {
   const members = otherMembers(config, id);
   return Object.keys(progress).some((peer) => !members.includes(peer));
 }
 
-/** From now on the leader sends to its configuration, and to nobody else. */
+/** Stops replicating to nodes outside the configuration, and records the round in which each was removed. */
 function dropOutsiders({ node }: Step): void {
   const members = otherMembers(node.config, node.id);
   for (const peer in node.progress) {
@@ -124,10 +139,11 @@ function dropOutsiders({ node }: Step): void {
 }
 
 /**
- * Looks at what the committed configuration asks of its leader: from the joint
- * one to the new one (P6), which is a change as any other and waits until an
- * entry of the leader's own term is committed (T4.1), and until nobody is being handed leadership (T3.10); the answer to whoever asked; and to leave, if this
- * leader is not in it (T4.2.2).
+ * Takes the leader's next step once its configuration is committed.
+ *
+ * If the configuration is joint, appends the final one (paper §6). Like any change, that waits until an entry of the leader's own
+ * term is committed (thesis §4.1) and no leadership transfer is in progress (thesis §3.10). Otherwise replies to the client, and
+ * steps down if the leader is no longer a voter (thesis §4.2.2).
  */
 export function followCommittedConfig(step: Step): void {
   const { node, rules } = step;
@@ -147,7 +163,7 @@ export function followCommittedConfig(step: Step): void {
   }
   const leaves = !config.voters.includes(node.id);
   const outsiders = node.change === null && hasOutsiders(node);
-  // Who stays and who goes hear of the commit, else they would have to find out by themselves.
+  // Announce the commit before dropping anyone, so that remaining and removed nodes both learn of it.
   if (leaves || outsiders) broadcastHeartbeat(step);
   if (outsiders) dropOutsiders(step);
   if (leaves) leave(step);
@@ -160,20 +176,20 @@ function leave(step: Step): void {
   becomeFollower(step, currentTerm);
 }
 
-// New voters catch up before they vote: entries are sent to them in rounds, each up to where the leader's log ended when it began. When a
-// round takes less than an election timeout, they are near enough not to hold up commits. T4.2.1
+// New voters catch up before they get a vote (thesis §4.2.1). The leader replicates to them in rounds, each up to where its log
+// ended when the round began. Once a round takes less than an election timeout, they are close enough not to delay commits.
 
-/** The dissertation's fixed number of rounds. */
+/** The fixed number of rounds that the thesis suggests. */
 const MOST_ROUNDS = 10;
 
-/** Who of `voters` votes anew and lacks entries. */
+/** Returns the new voters that lack some of the leader's entries. */
 function laggards(node: RaftNode, voters: readonly NodeId[]): NodeId[] {
   return voters.filter(
     (id) => id !== node.id && !node.config.voters.includes(id) && (node.progress[id]?.matchIndex ?? 0) < lastIndex(node.log),
   );
 }
 
-/** The first round: the leader sends to `peers` from now on, which count for nothing yet. */
+/** Starts the first catch-up round and begins replicating to `peers`, which don't count towards any majority yet. */
 function beginCatchUp(step: Step, change: PendingChange, peers: readonly NodeId[]): void {
   beginRoundOf(step, change, peers, 1);
   for (const peer of peers) {
@@ -191,10 +207,10 @@ function beginRoundOf(step: Step, change: PendingChange, peers: readonly NodeId[
   addNote(step, note('catchUpStarted', 'isCaughtUp', { peers, round, target }));
 }
 
-/** What became of a round. `done`: they may vote. */
+/** The state of a catch-up: `done` if the new voters may join, `goesOn` if it continues, or the reason for giving up. */
 export type CatchUpOutcome = 'done' | 'goesOn' | { readonly gaveUp: CatchUpReason };
 
-/** Has the round ended? */
+/** Checks whether the current round is complete. If so, finishes the catch-up, starts another round, or gives up after too many. */
 function advanceCatchUp(step: Step, change: PendingChange, catchUp: CatchUp): CatchUpOutcome {
   const { node, rules, now } = step;
   const joining = change.voters.filter((id) => id !== node.id && !node.config.voters.includes(id));
@@ -213,7 +229,7 @@ function advanceCatchUp(step: Step, change: PendingChange, catchUp: CatchUp): Ca
   return 'goesOn';
 }
 
-/** Somebody who hasn't answered for an election timeout isn't waited for. */
+/** Gives up on a new voter that hasn't replied for the maximum election timeout. Otherwise extends the deadline. */
 function patience(step: Step, change: PendingChange, catchUp: CatchUp, behind: readonly NodeId[]): CatchUpOutcome {
   const { node, now } = step;
   if (now < catchUp.deadline) return 'goesOn';

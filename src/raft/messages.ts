@@ -1,7 +1,10 @@
-/** What nodes say to each other. P Figures 2 and 13, T3.10, T9.6 */
+/**
+ * The messages that Raft nodes exchange: the RPCs and replies of the paper's Figures 2 and 13, TimeoutNow (thesis §3.10) and
+ * PreVote (thesis §9.6).
+ */
 import type { Entry, LogIndex, NodeId, Term } from './types.ts';
 
-/** Asks for a vote; `from` is the paper's candidateId. P5.2, P5.4.1 */
+/** A candidate's request for a vote. `from` is the paper's candidateId (paper §5.2, §5.4.1). */
 export interface RequestVote {
   readonly type: 'RequestVote';
   readonly from: NodeId;
@@ -9,11 +12,14 @@ export interface RequestVote {
   readonly term: Term;
   readonly lastLogIndex: LogIndex;
   readonly lastLogTerm: Term;
-  /** The leader itself asked for this election, so nobody ignores it. T3.10, T4.2.3 */
+  /** True if the leader asked for this election in a leadership transfer. Leader stickiness doesn't apply then (thesis §3.10, §4.2.3). */
   readonly transfer: boolean;
 }
 
-/** Answers a RequestVote. `term` is the answering node's own, `forTerm` that of the request: an answer counts for its request only. P5.2 */
+/**
+ * The reply to a RequestVote. `term` is the voter's current term. `forTerm` is the request's term, so that the reply can't count
+ * in another election (paper §5.2).
+ */
 export interface RequestVoteReply {
   readonly type: 'RequestVoteReply';
   readonly from: NodeId;
@@ -24,8 +30,8 @@ export interface RequestVoteReply {
 }
 
 /**
- * Asks whether a vote would be granted in `term`, which is the sender's next; nobody's term changes, so that the same
- * may be asked again and `round` says which time this is. T9.6
+ * Asks whether the receiver would vote for the sender in `term`, which is the sender's next term (thesis §9.6). No node changes
+ * its term, so the same question can be asked repeatedly; `round` numbers the attempts.
  */
 export interface PreVote {
   readonly type: 'PreVote';
@@ -37,7 +43,10 @@ export interface PreVote {
   readonly lastLogTerm: Term;
 }
 
-/** Answers a PreVote. `term` is the answering node's own, so that the asker learns it; `forTerm` and `round` are those of the request. T9.6 */
+/**
+ * The reply to a PreVote. `term` is the voter's current term, so that the sender can learn it. `forTerm` and `round` are copied
+ * from the request (thesis §9.6).
+ */
 export interface PreVoteReply {
   readonly type: 'PreVoteReply';
   readonly from: NodeId;
@@ -48,7 +57,7 @@ export interface PreVoteReply {
   readonly voteGranted: boolean;
 }
 
-/** Replicates entries, and is the heartbeat when it carries none; `from` is the paper's leaderId. P5.3 */
+/** Replicates log entries, or serves as a heartbeat if it has none. `from` is the paper's leaderId (paper §5.3). */
 export interface AppendEntries {
   readonly type: 'AppendEntries';
   readonly from: NodeId;
@@ -58,17 +67,22 @@ export interface AppendEntries {
   readonly prevLogTerm: Term;
   readonly entries: readonly Entry[];
   readonly leaderCommit: LogIndex;
-  /** The leader's latest heartbeat round; its answers prove that the sender still led when the round began. T6.4 */
+  /**
+   * The leader's latest heartbeat round. Replies from a majority prove that the sender was still leader when the round began
+   * (thesis §6.4).
+   */
   readonly round: number;
 }
 
 /**
- * Answers an AppendEntries. On success `matchIndex` is the last index that the
- * message proved. On refusal `prevLogIndex` says which probe is answered, and
- * `conflictTerm`/`conflictIndex` are the hint of P5.3: the term the follower
- * has there and its first index of that term (conflictTerm null: its log ends
- * before, at conflictIndex − 1). `forTerm` and `round` are those of the AppendEntries that is answered: a leader
- * counts its rounds anew in each term, and one that led before may still be answered for that.
+ * The reply to an AppendEntries.
+ *
+ * On success, `matchIndex` is the last index covered by the request. On refusal, `prevLogIndex` identifies the request, and
+ * `conflictTerm` and `conflictIndex` are the backtracking hint (paper §5.3): the follower's term at that index, and its first
+ * index with that term. If the follower's log is too short, `conflictTerm` is null and the log ends at `conflictIndex` − 1.
+ *
+ * `forTerm` and `round` are copied from the request. Both are needed, because rounds restart in each term and a re-elected leader
+ * may still get replies from its earlier term.
  */
 export interface AppendEntriesReply {
   readonly type: 'AppendEntriesReply';
@@ -84,7 +98,10 @@ export interface AppendEntriesReply {
   readonly round: number;
 }
 
-/** One chunk of a snapshot, for a follower that needs entries its leader has compacted; `from` is the paper's leaderId. P7, Figure 13 */
+/**
+ * One chunk of a snapshot, sent to a follower that needs entries which the leader has compacted. `from` is the paper's leaderId
+ * (paper §7, Figure 13).
+ */
 export interface InstallSnapshot {
   readonly type: 'InstallSnapshot';
   readonly from: NodeId;
@@ -92,18 +109,17 @@ export interface InstallSnapshot {
   readonly term: Term;
   readonly lastIncludedIndex: LogIndex;
   readonly lastIncludedTerm: Term;
-  /** Where in the snapshot's text `data` begins. */
+  /** The position of `data` within the serialised snapshot. */
   readonly offset: number;
   readonly data: string;
-  /** This is the last chunk. */
+  /** True for the last chunk. */
   readonly done: boolean;
   readonly round: number;
 }
 
 /**
- * Answers an InstallSnapshot. `installed`: the follower has everything up to
- * lastIncludedIndex now (from this snapshot or before). Else it waits for the
- * chunk at `nextOffset`. `forTerm` and `round` are those of the chunk that is answered.
+ * The reply to an InstallSnapshot. If `installed` is true, the follower has everything up to `lastIncludedIndex`, from this
+ * snapshot or from before. Otherwise it expects the chunk at `nextOffset`. `forTerm` and `round` are copied from the request.
  */
 export interface InstallSnapshotReply {
   readonly type: 'InstallSnapshotReply';
@@ -117,7 +133,7 @@ export interface InstallSnapshotReply {
   readonly round: number;
 }
 
-/** Tells a node to campaign at once: the leader hands its place over. T3.10 */
+/** Tells the target of a leadership transfer to start an election immediately (thesis §3.10). */
 export interface TimeoutNow {
   readonly type: 'TimeoutNow';
   readonly from: NodeId;

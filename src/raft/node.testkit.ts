@@ -1,4 +1,5 @@
-// Nodes and messages for tests of the core: say only what the test is about.
+// Builders of nodes and messages for unit tests of the Raft implementation. Everything has a default, so a test specifies only
+// what it is about.
 
 import { createPrng } from '../base/prng.ts';
 import type { NodeInput, Outcome } from './contract.ts';
@@ -39,7 +40,7 @@ export const testOptions: RaftOptions = {
   hashicorpTimers: false,
 };
 
-/** What a test prepares; `log` lists terms from index 1 on. */
+/** The initial state of a test node. `log` lists the term of each entry, starting at index 1. */
 export interface TestNode {
   readonly id?: NodeId;
   readonly voters?: readonly NodeId[];
@@ -54,12 +55,12 @@ export interface TestNode {
   readonly rules?: Rules;
 }
 
-/** Entries from `first` on, one per term, each setting `k` to its own place. */
+/** Creates one entry per term, starting at index `first`. Each sets the key `k` to `index@term`. */
 export function entriesOf(terms: readonly Term[], first: LogIndex = 1): Entry[] {
   return terms.map((term, i) => ({ index: first + i, term, command: { set: ['k', `${first + i}@${term}`] } }));
 }
 
-/** A node, S1 of three unless told, that came up with this on its disk. */
+/** Creates a node that has just started with the given state on disk. By default it is S1 in a cluster of three voters. */
 export function nodeOf(is: TestNode = {}): RaftNode {
   const log = is.log ?? [];
   return createNode(
@@ -88,17 +89,17 @@ export function nodeOf(is: TestNode = {}): RaftNode {
 
 type UntimedInput<I> = I extends NodeInput ? Omit<I, 'now'> : never;
 
-/** One input at time `now`. */
+/** Steps `node` with `input` at time `now`, and returns the outcome. */
 export function feed(node: RaftNode, input: UntimedInput<NodeInput>, now: LocalMs = 0, rules: Rules = paperRules): Outcome {
   return step(node, { ...input, now }, rules);
 }
 
-/** Hands `message` to `node`. */
+/** Steps `node` with an incoming `message`, and returns the outcome. */
 export function deliver(node: RaftNode, message: Message, now: LocalMs = 0, rules: Rules = paperRules): Outcome {
   return step(node, { kind: 'message', now, message }, rules);
 }
 
-/** Everything handed to the disk so far becomes durable; gives what came of it. */
+/** Completes all of the node's pending disk writes, and returns the outcomes of the resulting steps. */
 export function persistAll(node: RaftNode, now: LocalMs = 0, rules: Rules = paperRules): Outcome[] {
   const outcomes: Outcome[] = [];
   for (let write = node.writes[0]; write !== undefined; write = node.writes[0]) {
@@ -107,7 +108,10 @@ export function persistAll(node: RaftNode, now: LocalMs = 0, rules: Rules = pape
   return outcomes;
 }
 
-/** `node` campaigns and every other voter votes for it; its own writes become durable. Gives what it sent as leader. */
+/**
+ * Makes `node` leader: it campaigns, its writes complete, and every other voter votes for it. Returns the messages that it sent
+ * as leader.
+ */
 export function elect(node: RaftNode, now: LocalMs = 0, rules: Rules = paperRules): Message[] {
   feed(node, { kind: 'campaign' }, now, rules);
   const outcomes = persistAll(node, now, rules);
@@ -119,15 +123,18 @@ export function elect(node: RaftNode, now: LocalMs = 0, rules: Rules = paperRule
   return outcomes.flatMap(({ sendNow }) => sendNow);
 }
 
-/** The same command every time is enough where only its place counts. */
+/** A sample command (x = 1) for tests in which the content of an entry doesn't matter. */
 export const setX: DictCommand = { set: ['x', '1'] };
 
-/** The terms of the log, from its first held entry on. */
+/** Returns the term of each entry in the node's log, excluding compacted ones. */
 export function termsOf(node: RaftNode): Term[] {
   return node.log.entries.map(({ term }) => term);
 }
 
-/** The one note of that kind. @throws if there is none */
+/**
+ * Returns the values of the outcome's first note of kind `what`.
+ * @throws Error if there is no such note
+ */
 export function noteOf<K extends NoteKind>(outcome: Outcome, what: K): NoteOf<K>['values'] {
   const found = outcome.notes.find((note: Note): note is NoteOf<K> & Note => note.what === what);
   if (found === undefined) {
@@ -136,12 +143,12 @@ export function noteOf<K extends NoteKind>(outcome: Outcome, what: K): NoteOf<K>
   return found.values;
 }
 
-/** The kinds of notes, in order. */
+/** Returns the kinds of the outcome's notes, in order. */
 export function whats(outcome: Outcome): NoteKind[] {
   return outcome.notes.map((note) => note.what);
 }
 
-/** What a leader knows of a follower that it has not heard yet. */
+/** Builds a leader's progress record for a follower that hasn't replied yet. */
 export function progressAt(is: Partial<Progress> = {}): Progress {
   return {
     nextIndex: 1,
@@ -159,18 +166,18 @@ export function progressAt(is: Partial<Progress> = {}): Progress {
   };
 }
 
-/** S2 asks S1 for its vote in term 1, with an empty log. */
+/** Builds a RequestVote. By default S2, with an empty log, asks S1 in term 1. */
 export function requestVote(is: Partial<RequestVote> = {}): RequestVote {
   return { type: 'RequestVote', from: 'S2', to: 'S1', term: 1, lastLogIndex: 0, lastLogTerm: 0, transfer: false, ...is };
 }
 
-/** S2 grants S1 its vote in term 1. */
+/** Builds a RequestVoteReply. By default S2 grants S1 its vote in term 1. */
 export function requestVoteReply(is: Partial<RequestVoteReply> = {}): RequestVoteReply {
   const term = is.term ?? 1;
   return { type: 'RequestVoteReply', from: 'S2', to: 'S1', term, forTerm: term, voteGranted: true, ...is };
 }
 
-/** A heartbeat of S2, leader of term 1, to S1. `terms` puts in entries after prevLogIndex. */
+/** Builds an AppendEntries. By default it is a heartbeat from S2 to S1 in term 1; `terms` adds entries after `prevLogIndex`. */
 export function appendEntries(is: Partial<AppendEntries> & { terms?: readonly Term[] } = {}): AppendEntries {
   const { terms, ...given } = is;
   return {
@@ -187,7 +194,7 @@ export function appendEntries(is: Partial<AppendEntries> & { terms?: readonly Te
   };
 }
 
-/** S2 acknowledges index 1 to S1, leader of term 1. */
+/** Builds an AppendEntriesReply. By default S2 acknowledges index 1 to S1 in term 1. */
 export function appendReply(is: Partial<AppendEntriesReply> = {}): AppendEntriesReply {
   const term = is.term ?? 1;
   return {
@@ -206,24 +213,22 @@ export function appendReply(is: Partial<AppendEntriesReply> = {}): AppendEntries
   };
 }
 
-// Messages of the later features for tests of the core, each complete unless the test says otherwise.
-
-/** S2 asks S1 whether it would vote for it in term 1, with an empty log. */
+/** Builds a PreVote. By default S2, with an empty log, asks S1 about term 1. */
 export function preVote(is: Partial<PreVote> = {}): PreVote {
   return { type: 'PreVote', from: 'S2', to: 'S1', term: 1, round: 1, lastLogIndex: 0, lastLogTerm: 0, ...is };
 }
 
-/** S2, in term 0, would vote for S1 in term 1. */
+/** Builds a PreVoteReply. By default S2, in term 0, would vote for S1 in term 1. */
 export function preVoteReply(is: Partial<PreVoteReply> = {}): PreVoteReply {
   return { type: 'PreVoteReply', from: 'S2', to: 'S1', term: 0, forTerm: 1, round: 1, voteGranted: true, ...is };
 }
 
-/** S2, leader of term 1, tells S1 to campaign. */
+/** Builds a TimeoutNow. By default S2, the leader of term 1, sends it to S1. */
 export function timeoutNow(is: Partial<TimeoutNow> = {}): TimeoutNow {
   return { type: 'TimeoutNow', from: 'S2', to: 'S1', term: 1, ...is };
 }
 
-/** A snapshot through `index` whose dict holds `k`; three voters from the start unless told. */
+/** Builds a snapshot through `index`. By default it holds the single key `k` and the initial configuration of three voters. */
 export function snapshotOf(index: LogIndex, term: Term, is: Partial<ReplicatedState> = {}): Snapshot {
   const state: ReplicatedState = {
     dict: new Map([['k', `snapshot ${index}`]]),
@@ -235,12 +240,12 @@ export function snapshotOf(index: LogIndex, term: Term, is: Partial<ReplicatedSt
   return { lastIncludedIndex: index, lastIncludedTerm: term, data: encodeState(state) };
 }
 
-/** S2, leader of term 1, sends S1 the whole of `snapshot` in one chunk. */
+/** Builds an InstallSnapshot that carries all of `snapshot` in one chunk. By default S2 sends it to S1 in term 1. */
 export function installSnapshot(snapshot: Snapshot, is: Partial<InstallSnapshot> = {}): InstallSnapshot {
   return { type: 'InstallSnapshot', from: 'S2', to: 'S1', term: 1, ...snapshot, offset: 0, done: true, round: 0, ...is };
 }
 
-/** `snapshot` as S2 sends it in chunks of `size` characters. */
+/** Splits `snapshot` into InstallSnapshot messages of `size` characters each. By default S2 sends them to S1. */
 export function chunksOf(snapshot: Snapshot, size: number, is: Partial<InstallSnapshot> = {}): InstallSnapshot[] {
   const chunks: InstallSnapshot[] = [];
   for (let offset = 0; offset < snapshot.data.length; offset += size) {
@@ -250,20 +255,20 @@ export function chunksOf(snapshot: Snapshot, size: number, is: Partial<InstallSn
   return chunks;
 }
 
-/** S2 has installed the snapshot through `lastIncludedIndex` that S1, leader of term 1, sent. */
+/** Builds an InstallSnapshotReply. By default S2 tells S1, in term 1, that it has installed the snapshot through `lastIncludedIndex`. */
 export function snapshotReply(lastIncludedIndex: LogIndex, is: Partial<InstallSnapshotReply> = {}): InstallSnapshotReply {
   const term = is.term ?? 1;
   const answer = { lastIncludedIndex, installed: true, nextOffset: 0, round: 0 };
   return { type: 'InstallSnapshotReply', from: 'S2', to: 'S1', term, forTerm: term, ...answer, ...is };
 }
 
-// A few nodes whose disks are instant and whose messages wait until a test delivers them.
+// A minimal cluster for unit tests. Disk writes complete at once, and messages stay in flight until the test delivers or drops them.
 
 export class TestCluster {
   readonly nodes = new Map<NodeId, RaftNode>();
-  /** Sent and neither delivered nor lost, oldest first. */
+  /** The messages that have been sent but neither delivered nor dropped, oldest first. */
   inFlight: Message[] = [];
-  /** Messages delivered so far. */
+  /** The messages delivered so far. */
   delivered: Message[] = [];
   readonly #rules: Rules;
   #requests = 0;
@@ -280,7 +285,7 @@ export class TestCluster {
     return node;
   }
 
-  /** One input, then everything it wrote becomes durable. Gives the outcomes, the input's own first. */
+  /** Steps node `id` with `input` and completes its writes. Returns all outcomes, starting with that of the input. */
   feed(id: NodeId, input: NodeInput): Outcome[] {
     const node = this.node(id);
     const outcomes = [step(node, input, this.#rules)];
@@ -302,7 +307,7 @@ export class TestCluster {
     this.feed(id, { kind: 'propose', now: 0, request: this.#requests, command });
   }
 
-  /** Delivers what is in flight now and matches, oldest first; what it causes waits. */
+  /** Delivers the matching messages that are in flight, oldest first. Messages sent in response stay in flight. */
   deliver(matches: (message: Message) => boolean = () => true): void {
     const now = this.inFlight.filter(matches);
     this.inFlight = this.inFlight.filter((message) => !now.includes(message));
@@ -312,7 +317,7 @@ export class TestCluster {
     }
   }
 
-  /** Delivers until nothing that matches is in flight. */
+  /** Keeps delivering until no matching message is in flight. */
   quiesce(matches: (message: Message) => boolean = () => true): void {
     for (let round = 0; this.inFlight.some(matches); round += 1) {
       if (round > 10_000) throw new Error('messages never stop');
@@ -320,12 +325,12 @@ export class TestCluster {
     }
   }
 
-  /** Loses what is in flight and matches. */
+  /** Drops the matching messages that are in flight. */
   drop(matches: (message: Message) => boolean = () => true): void {
     this.inFlight = this.inFlight.filter((message) => !matches(message));
   }
 
-  /** Quiet, and everybody has heard the newest commit index. */
+  /** Delivers everything, then runs two heartbeat rounds so that every node learns the latest commit index. */
   settle(): void {
     this.quiesce();
     for (let round = 0; round < 2; round += 1) {

@@ -1,6 +1,7 @@
 /**
- * One Raft node, sans I/O: an input goes in, the node changes, an outcome says
- * what the world should do. Time and randomness come in with the arguments.
+ * The entry points of the Raft implementation: `createNode` and `step`. The design is sans-I/O. A node is plain data, `step`
+ * mutates it in response to one input, and the returned `Outcome` lists the messages to send and the writes to perform. Time and
+ * randomness are passed in, so every step is deterministic.
  */
 import { unreachable } from '../base/assert.ts';
 import type { Prng } from '../base/prng.ts';
@@ -36,23 +37,26 @@ import type { Message } from './messages.ts';
 import type { DurableState, NodeCode, RaftNode } from './state.ts';
 import type { Configuration, LocalMs, LogIndex, NodeId, RaftOptions } from './types.ts';
 
-/** What a process starts from: its disk, its configuration, and a source of randomness of its own. */
+/** The arguments for starting a node's process: its disk contents, initial configuration, clock and random generator. */
 export interface NodeStart {
   readonly id: NodeId;
   readonly options: RaftOptions;
   readonly config: Configuration;
   readonly disk: DurableState;
-  /** Known committed at start: 0 after a crash, as commitIndex is volatile; more only for a prepared cluster. */
+  /**
+   * The index known to be committed at start-up. It is 0 after a crash, since commitIndex is volatile, and higher only in a
+   * prepared cluster.
+   */
   readonly commitIndex: LogIndex;
-  /** The process ran before: it may have promised a leader that it would elect no other for a while (T6.4.1). */
+  /** True if the node has run before. It may then have promised a leader not to elect another one for a while (thesis §6.4.1). */
   readonly restarted: boolean;
   readonly prng: Prng;
   readonly now: LocalMs;
-  /** What it runs in the place of the core. */
+  /** User code to run instead of the built-in implementation. */
   readonly code?: NodeCode;
 }
 
-/** A node as it comes up: a follower (or learner) with what its disk holds. Takes over `start.prng`. P5.2 */
+/** Creates a follower, or a learner, from the state on its disk. The node takes ownership of `start.prng` (paper §5.2). */
 export function createNode(start: NodeStart, rules: Rules): RaftNode {
   const log = cloneLog(start.disk.log);
   const { snapshot } = start.disk;
@@ -106,10 +110,8 @@ export function createNode(start: NodeStart, rules: Rules): RaftNode {
 }
 
 /**
- * Handles one input.
- *
- * @throws AssertionError when something that must hold does not; the node is
- * then in no defined state and has to be treated as crashed.
+ * Handles one input: mutates `node` and returns the effects for the caller to carry out.
+ * @throws AssertionError if an internal assertion fails. The node's state is then undefined, and it must be treated as crashed.
  */
 export function step(node: RaftNode, input: NodeInput, rules: Rules): Outcome {
   const current = beginStep(node, rules, input.now);
@@ -157,12 +159,15 @@ export function step(node: RaftNode, input: NodeInput, rules: Rules): Outcome {
   return finishStep(current);
 }
 
-/** What has become possible by this step: most steps make nothing possible, and this costs them a few comparisons. */
+/**
+ * Does the work that the input may have unblocked: transfers, membership changes, reads and snapshots. Usually costs only a few
+ * comparisons.
+ */
 function followUp(current: Step): void {
   const { node } = current;
   const { snapshotThreshold } = node.options;
   if (node.role === 'leader') {
-    // First, as a change rests as long as there is one, and a leader that leaves still has to tell its successor.
+    // The transfer goes first: it suspends membership changes, and a leader that is being removed must still send TimeoutNow.
     if (node.transfer !== null) advanceTransfer(current, node.transfer);
     if (node.change !== null) continueChange(current, node.change);
     if (node.configIndex > 0 && node.configIndex <= node.commitIndex) followCommittedConfig(current);
@@ -176,8 +181,8 @@ function followUp(current: Step): void {
 function onMessage(current: Step, message: Message): void {
   const { node, rules } = current;
   if (message.type === 'RequestVote' && ignoresVoteRequest(current, message)) return;
-  // The term of a pre-vote is one that its sender isn't in, and who says yes to it would vote in that term: stepping
-  // down for that would lose the answer (T9.6).
+  // A PreVote doesn't change the term, because its sender isn't in that term yet. Nor does a granted PreVoteReply: the voter
+  // would vote in the proposed term, and stepping down would lose that reply (thesis §9.6).
   const proposes = message.type === 'PreVote' || (message.type === 'PreVoteReply' && message.voteGranted);
   if (!proposes && rules.stepsDown(message.term, node.currentTerm)) {
     addNote(
@@ -231,19 +236,19 @@ function onTimer(current: Step): void {
 }
 
 function expireElection(current: Step): void {
-  // A node that may not campaign after all must not be woken by this deadline for ever.
+  // Clear the deadline first, or a node that turns out to be ineligible would be woken by it for ever.
   current.node.electionDeadline = null;
   onElectionTimeout(current);
 }
 
-/** Deadlines other than the election's and the heartbeat's; those of a catch-up are looked at in `followUp`. */
+/** Checks the deadlines for a deferred own vote, CheckQuorum and a transfer. Catch-up deadlines are checked in `advancePendingWork`. */
 function onClock(current: Step): void {
   expireOwnPromise(current);
   lookForQuorum(current);
   expireTransfer(current);
 }
 
-/** A write is durable: this node's own copy, or its own vote, counts from now on. */
+/** Handles a completed disk write. From this point on, the node's own copy of the entries and its own vote count towards majorities. */
 function onPersisted(current: Step, write: number): void {
   const { node } = current;
   let votedForSelf = false;

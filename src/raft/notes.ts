@@ -1,17 +1,17 @@
-// Reasons as data: a step says for every change and every refusal which rule
-// decided and which numbers were compared. The Why panel, the event feed and
-// the console read these; nothing works a reason out again afterwards.
+// Defines notes, the structured explanations that a node emits. For every change and every refusal, a step records which rule
+// decided and which values it compared. The Why panel, the event feed and the console display these notes and never reconstruct a
+// reason themselves.
 
 import type { RuleId } from './ruleBook.ts';
 import type { ClientId, Configuration, LogIndex, NodeId, ReadMode, RequestId, RequestOp, Role, Term } from './types.ts';
 
-/** What each kind of note tells. Field names are those of Figure 2 where it has one. */
+/** Maps each kind of note to the values that it records. Field names follow the paper's Figure 2 where it has one. */
 export interface NoteValues {
   electionStarted: { readonly term: Term; readonly timeoutMs: number };
   campaignIgnored: { readonly role: Role; readonly voter: boolean };
   becameLeader: { readonly term: Term; readonly votes: number; readonly needed: number };
   steppedDown: { readonly from: Role; readonly currentTerm: Term; readonly messageTerm: Term };
-  /** Of a vote that was given: it counts no more. */
+  /** The node's earlier vote was cleared, normally by a change of term. */
   voteVoid: { readonly votedFor: NodeId; readonly votedIn: Term; readonly currentTerm: Term };
   leaderKnown: { readonly leader: NodeId; readonly term: Term };
   voteGranted: VoteValues;
@@ -24,11 +24,14 @@ export interface NoteValues {
   };
   replyIgnored: {
     readonly peer: NodeId;
-    /** The term in which this node asked. */
+    /** The term in which this node sent the request. */
     readonly askedTerm: Term;
     readonly currentTerm: Term;
     readonly role: Role;
-    /** `stranger`: who answers isn't in this leader's configuration. `earlierMembership`: it was removed and added again since. */
+    /**
+     * `stranger`: the sender isn't in this leader's configuration. `earlierMembership`: the sender has since been removed and
+     * added again. `saidBefore`: a duplicate. `notWaiting`: this node no longer has the role that sent the request.
+     */
     readonly why: 'earlierTerm' | 'earlierRound' | 'saidBefore' | 'notWaiting' | 'stranger' | 'earlierMembership';
   };
   heartbeatSent: { readonly term: Term; readonly peers: number };
@@ -39,7 +42,7 @@ export interface NoteValues {
     readonly currentTerm: Term;
     readonly prevLogIndex: LogIndex;
     readonly prevLogTerm: Term;
-    /** The follower's term at prevLogIndex; null when its log ends before. */
+    /** The follower's term at prevLogIndex. Null if its log is shorter. */
     readonly haveTerm: Term | null;
     readonly lastLogIndex: LogIndex;
   };
@@ -50,7 +53,7 @@ export interface NoteValues {
     readonly newTerm: Term;
   };
   appended: { readonly from: LogIndex; readonly to: LogIndex; readonly already: number };
-  /** The log goes on after what the message proved, and that isn't acknowledged. */
+  /** The follower's log extends beyond the entries covered by the message, and it acknowledged only those. */
   ackedLess: { readonly leader: NodeId; readonly acked: LogIndex; readonly lastLogIndex: LogIndex };
   proposed: { readonly index: LogIndex; readonly term: Term; readonly request: RequestId | null };
   proposalRefused: { readonly request: RequestId; readonly leader: NodeId | null; readonly role: Role };
@@ -64,10 +67,10 @@ export interface NoteValues {
     readonly to: LogIndex;
     readonly conflictTerm: Term | null;
     readonly conflictIndex: LogIndex;
-    /** How many times nextIndex for this peer has moved back in this term, this time included. */
+    /** How many times nextIndex for this peer has moved back in this term, including this time. */
     readonly rollbacks: number;
   };
-  /** Nothing was heard of the follower for so long: what was sent from `to` on is taken for lost. */
+  /** The follower was silent for `silentMs`, so the leader moved nextIndex from `from` back to `to` and retransmits from there. */
   sentAgain: {
     readonly peer: NodeId;
     readonly from: LogIndex;
@@ -78,16 +81,16 @@ export interface NoteValues {
   commitAdvanced: {
     readonly from: LogIndex;
     readonly to: LogIndex;
-    /** For a leader: nodes known to hold `to`, and how many are needed. Null on a follower. */
+    /** On a leader, the number of nodes known to hold entry `to`; `needed` is the majority. Both are null on a follower. */
     readonly copies: number | null;
     readonly needed: number | null;
-    /** For a follower: leaderCommit and the last index the message proved. Null on a leader. */
+    /** On a follower, the message's leaderCommit; `proven` is the last index that the message covers. Both are null on a leader. */
     readonly leaderCommit: LogIndex | null;
     readonly proven: LogIndex | null;
   };
   commitHeld: { readonly index: LogIndex; readonly entryTerm: Term; readonly currentTerm: Term };
   applied: { readonly from: LogIndex; readonly to: LogIndex };
-  /** Anything but a proposal was refused; `reason` is what the client is told. */
+  /** A request was refused, and the client was given `reason`. A proposal to a non-leader gets `proposalRefused` instead. */
   requestRefused: {
     readonly request: RequestId;
     readonly op: RequestOp;
@@ -95,13 +98,13 @@ export interface NoteValues {
     readonly role: Role;
     readonly reason: ReplyReason;
   };
-  /** A read, change or transfer whose node stopped leading. */
+  /** The node stopped leading before a read, membership change or transfer finished. */
   requestLost: { readonly request: RequestId; readonly op: RequestOp };
 
   preVoteStarted: { readonly term: Term; readonly proposedTerm: Term; readonly timeoutMs: number };
   preVoteGranted: PreVoteValues;
   preVoteRefused: PreVoteValues;
-  /** Stale, and not even answered. */
+  /** A pre-vote was dropped without a reply. The paper's rules never do this, but some bugs do. */
   preVoteDropped: PreVoteValues;
   preVoteCounted: {
     readonly voter: NodeId;
@@ -110,7 +113,7 @@ export interface NoteValues {
     readonly needed: number;
     readonly proposedTerm: Term;
   };
-  /** A leader was heard a short while ago: the request isn't answered and no term changes. */
+  /** A vote request was dropped, without a reply or a term change, because a leader was heard recently. */
   voteIgnored: {
     readonly candidate: NodeId;
     readonly messageTerm: Term;
@@ -119,20 +122,23 @@ export interface NoteValues {
     readonly heardMsAgo: number;
     readonly leastTimeoutMs: number;
   };
-  /** A free-running election timer fired, and the leader had been heard within the least timeout. It fires again in `timeoutMs`. */
+  /**
+   * With `hashicorpTimers`: the election timer fired, but the leader was heard within the minimum timeout. The timer fires again
+   * in `timeoutMs`.
+   */
   contactChecked: { readonly heardMsAgo: number; readonly leastTimeoutMs: number; readonly timeoutMs: number };
-  /** A heartbeat was answered while writes are under way. `acked` is on disk. */
+  /** With `hashicorpTimers`: the follower replied to a heartbeat while writes were pending. Index `acked` is on disk. */
   answeredAheadOfDisk: { readonly leader: NodeId; readonly acked: LogIndex };
-  /** A candidate would win by its own vote, and has promised a leader to elect no other for so long. */
+  /** A candidate's own vote would complete a majority, but is withheld for `forMs` to protect the previous leader's lease. */
   ownVoteWaits: { readonly term: Term; readonly forMs: number };
-  /** Somebody's own code did this, and by the note's rule it wouldn't have. `peer`: whose message it was handling. */
+  /** User code did something (`did`) that the note's rule wouldn't have done. `peer` is the sender of the message being handled. */
   unlikePaper: {
     readonly did: 'votes' | 'refusesVote' | 'accepts' | 'refuses' | 'ignores' | 'deletes' | 'leads' | 'commits';
     readonly peer: NodeId | null;
   };
   quorumLost: {
     readonly term: Term;
-    /** Voters heard within `timeoutMs`, this node included. */
+    /** The number of voters heard within `timeoutMs`, including this node. */
     readonly heard: number;
     readonly needed: number;
     readonly timeoutMs: number;
@@ -144,9 +150,9 @@ export interface NoteValues {
   timeoutNowIgnored: { readonly leader: NodeId; readonly messageTerm: Term; readonly currentTerm: Term; readonly role: Role };
   transferDone: { readonly target: NodeId; readonly term: Term };
   transferGivenUp: { readonly target: NodeId; readonly timeoutMs: number };
-  /** Another configuration is in force, in which the target doesn't vote. */
+  /** The transfer's target isn't a voter in the new configuration. */
   transferTargetLeft: { readonly target: NodeId };
-  /** A change of members is under way when leadership is handed over. */
+  /** A membership change is suspended during a leadership transfer. */
   changeRests: { readonly target: NodeId };
 
   snapshotTaken: {
@@ -156,9 +162,9 @@ export interface NoteValues {
     readonly bytes: number;
   };
   compactRefused: { readonly upTo: LogIndex; readonly lastApplied: LogIndex; readonly snapshotIndex: LogIndex };
-  /** A snapshot through `lastApplied` is due, but a lagging follower needs the entries from `from` on. */
+  /** A snapshot through `lastApplied` is due, but is postponed because a lagging follower needs the entries starting at `from`. */
   logKept: { readonly peer: NodeId; readonly from: LogIndex; readonly lastApplied: LogIndex };
-  /** The log is no longer kept for this follower: it was silent for `timeoutMs`, or its backlog is over the limit. */
+  /** The leader stopped retaining entries for this follower, which was silent for `timeoutMs` or has exceeded the backlog limit. */
   logReleased: {
     readonly peer: NodeId;
     readonly silentMs: number;
@@ -181,7 +187,7 @@ export interface NoteValues {
     readonly bytes: number;
     readonly done: boolean;
   };
-  /** Not the chunk that was waited for: the answer says which is. */
+  /** A snapshot chunk had a stale term or an unexpected offset. The reply asks for the offset `expected`. */
   chunkRefused: {
     readonly leader: NodeId;
     readonly messageTerm: Term;
@@ -193,16 +199,16 @@ export interface NoteValues {
   snapshotInstalled: {
     readonly lastIncludedIndex: LogIndex;
     readonly lastIncludedTerm: Term;
-    /** The term the log had at lastIncludedIndex; null: it held nothing there. */
+    /** The term that the log had at lastIncludedIndex. Null if it had no entry there. */
     readonly haveTerm: Term | null;
-    /** Entries after it that stay, and that go. */
+    /** The number of entries after the snapshot that were kept; `dropped` counts those that were discarded. */
     readonly kept: number;
     readonly dropped: number;
   };
   snapshotStale: { readonly lastIncludedIndex: LogIndex; readonly commitIndex: LogIndex };
 
   configInForce: { readonly index: LogIndex; readonly config: Configuration; readonly before: Configuration };
-  /** The entry that brought it was cut: the one before is in force again. */
+  /** The entry of the active configuration was truncated, so the previous configuration is in force again. */
   configReverted: { readonly index: LogIndex; readonly config: Configuration; readonly before: Configuration };
   catchUpStarted: { readonly peers: readonly NodeId[]; readonly round: number; readonly target: LogIndex };
   caughtUp: { readonly peers: readonly NodeId[]; readonly rounds: number };
@@ -216,19 +222,22 @@ export interface NoteValues {
     readonly readIndex: LogIndex | null;
     readonly round: number;
   };
-  /** Nothing of the leader's own term is committed: what it knows of commits may be old. */
+  /** A read has to wait, because the leader hasn't committed an entry of its own term and its commit index may be stale. */
   readWaits: { readonly request: RequestId; readonly commitTerm: Term; readonly currentTerm: Term };
-  /** No lease is held, so the read goes the ReadIndex way. */
+  /** The leader holds no valid lease, so the read falls back to ReadIndex. */
   leaseMissing: { readonly request: RequestId; readonly leaseMs: number; readonly sinceMs: number | null };
   readServed: {
     readonly request: RequestId;
     readonly key: string;
     readonly mode: ReadMode;
     readonly lastApplied: LogIndex;
-    /** Voters that confirmed, this node included, and how many are needed; null where nobody was asked. */
+    /**
+     * The number of voters that confirmed leadership, including this node; `needed` is the majority. Both are null for local and
+     * lease reads.
+     */
     readonly confirmed: number | null;
     readonly needed: number | null;
-    /** For a lease: since when it counts, and how long it is. */
+    /** For a lease read, the time since the lease began; `leaseMs` is its duration. Both are null for other reads. */
     readonly sinceMs: number | null;
     readonly leaseMs: number | null;
   };
@@ -239,7 +248,7 @@ export interface NoteValues {
   sessionRefused: { readonly client: ClientId; readonly seq: number; readonly index: LogIndex; readonly reason: SessionReason };
 }
 
-/** Both sides of a pre-vote. T9.6 */
+/** The candidate's and the voter's state, as compared when a pre-vote is granted or refused (thesis §9.6). */
 export interface PreVoteValues {
   readonly candidate: NodeId;
   readonly proposedTerm: Term;
@@ -248,12 +257,12 @@ export interface PreVoteValues {
   readonly candidateLastIndex: LogIndex;
   readonly lastLogTerm: Term;
   readonly lastLogIndex: LogIndex;
-  /** Since a leader was heard; null: never. */
+  /** The time since a leader was last heard. Null if none was. */
   readonly heardMsAgo: number | null;
   readonly leastTimeoutMs: number;
 }
 
-/** Both sides of a vote decision. P5.2, P5.4.1 */
+/** The candidate's and the voter's state, as compared when a vote is granted or refused (paper §5.2, §5.4.1). */
 export interface VoteValues {
   readonly candidate: NodeId;
   readonly messageTerm: Term;
@@ -267,26 +276,27 @@ export interface VoteValues {
 
 export type NoteKind = keyof NoteValues;
 
-/** One reason: what happened, the rule that decided, the numbers compared. */
+/** A note of kind `K`: what happened, the rule that decided it, and the values that were compared. */
 export interface NoteOf<K extends NoteKind> {
   readonly what: K;
   readonly rule: RuleId;
   readonly values: NoteValues[K];
 }
 
+/** A structured explanation of one decision that a node made during a step. */
 export type Note = { [K in NoteKind]: NoteOf<K> }[NoteKind];
 
-/** Makes a note; the compiler holds `values` to the kind. */
+/** Creates a note. The compiler checks that `values` matches the kind. */
 export function note<K extends NoteKind>(what: K, rule: RuleId, values: NoteValues[K]): Note {
   return { what, rule, values } as Note;
 }
 
-// Why a client's request came to nothing, as data: each kind with the values of which it speaks. Who was asked says it, and nobody reads a
-// sentence back; sentences are made in `i18n/en/refusals.ts`. P8
+// The reasons for which a client request can fail, as structured data (paper §8). Code never parses their wording; the sentences
+// are built in `i18n/en/refusals.ts`.
 
-/** `node` is the one that was asked, unless said otherwise. */
+/** The reason why a client request was refused or has an unknown result. `node` is the node that received the request. */
 export type ReplyReason =
-  /** `leader`: whom it knows to lead; null: nobody. */
+  /** `leader` is the leader as far as the node knows, or null if it knows none. */
   | { readonly kind: 'notLeader'; readonly node: NodeId; readonly leader: NodeId | null }
   | { readonly kind: 'handsOver'; readonly node: NodeId; readonly target: NodeId }
   | TransferReason
@@ -294,17 +304,17 @@ export type ReplyReason =
   | SessionReason
   | LostReason;
 
-/** Of a leadership transfer to `target`. T3.10 */
+/** The reason why a leadership transfer to `target` failed (thesis §3.10). */
 export type TransferReason =
   | { readonly kind: 'leadsAlready'; readonly node: NodeId }
   | { readonly kind: 'targetLearns'; readonly target: NodeId }
   | { readonly kind: 'targetHasNoVote'; readonly node: NodeId; readonly target: NodeId }
-  /** Another transfer is under way, to this target. */
+  /** Another transfer, to `target`, is already in progress. */
   | { readonly kind: 'handsOverAlready'; readonly node: NodeId; readonly target: NodeId }
   | { readonly kind: 'targetLeft'; readonly node: NodeId; readonly target: NodeId }
   | { readonly kind: 'targetTooSlow'; readonly node: NodeId; readonly target: NodeId; readonly timeoutMs: number }
   | { readonly kind: 'noLeaderSince'; readonly node: NodeId; readonly target: NodeId }
-  /** `between`: there were terms in which the target may have led. */
+  /** A different node became leader. `between` is true if terms were skipped, in which the target may have led. */
   | {
       readonly kind: 'anotherLeads';
       readonly leader: NodeId;
@@ -313,17 +323,17 @@ export type TransferReason =
       readonly between: boolean;
     };
 
-/** Of a change of members. P6, T4 */
+/** The reason why a membership change was refused or abandoned (paper §6, thesis §4). */
 export type ChangeReason =
   | { readonly kind: 'needsVoter' }
   | { readonly kind: 'namedTwice'; readonly member: NodeId }
   | { readonly kind: 'ownTermUncommitted'; readonly node: NodeId; readonly currentTerm: Term; readonly commitTerm: Term }
   | { readonly kind: 'changeUnderWay'; readonly node: NodeId }
-  /** `moved`: voters that would come or go. */
+  /** `moved` lists the voters that would join or leave. */
   | { readonly kind: 'severalVoters'; readonly moved: readonly NodeId[] }
   | CatchUpReason;
 
-/** Why new voters aren't waited for any longer. T4.2.1 */
+/** The reason why a leader stopped waiting for new voters to catch up (thesis §4.2.1). */
 export type CatchUpReason =
   | { readonly kind: 'tooFarBehind'; readonly joining: readonly NodeId[]; readonly rounds: number }
   | {
@@ -334,18 +344,21 @@ export type CatchUpReason =
       readonly lastIndex: LogIndex;
     };
 
-/** Why a client's session didn't let a command take effect. T6.3 */
+/** The reason why a command was refused by its client's session when it was applied (thesis §6.3). */
 export type SessionReason =
-  /** It will be refused whoever is asked. */
+  /** Every node refuses this command, so retrying is pointless. */
   | { readonly kind: 'sessionExpired'; readonly client: ClientId }
   | { readonly kind: 'sequencePassed'; readonly client: ClientId; readonly seq: number; readonly lastSeq: number };
 
-/** The node took it and can't say any more what became of it. The last three are said for a node whose process is gone. */
+/**
+ * The reason why a node can't finish a request: it lost leadership, or its process is gone. The simulation reports the last three
+ * kinds on the node's behalf.
+ */
 export type LostReason =
   | { readonly kind: 'leadLostBeforeApplied'; readonly node: NodeId; readonly index: LogIndex }
   | { readonly kind: 'leadLostBeforeChange'; readonly node: NodeId }
   | { readonly kind: 'leadLostBeforeRead'; readonly node: NodeId }
   | { readonly kind: 'down'; readonly node: NodeId }
   | { readonly kind: 'crashed'; readonly node: NodeId }
-  /** `error`: what its process died of. */
+  /** `error` is the message of the exception that ended the process. */
   | { readonly kind: 'stopped'; readonly node: NodeId; readonly error: string };

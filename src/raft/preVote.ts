@@ -1,4 +1,4 @@
-/** PreVote: asking whether an election could be won, before the term is raised. T9.6 */
+/** Implements PreVote: a node asks whether it could win an election before it increments its term (thesis §9.6). */
 import { stickiness } from './checkQuorum.ts';
 import { keepsKnownLeader } from './hashicorpTimers.ts';
 import { lastIndex, lastTerm } from './log.ts';
@@ -12,7 +12,7 @@ import { addNote, sendAfterPersist, sendNow, type Step } from './step.ts';
 import type { PreVote, PreVoteReply, RequestVoteReply } from './messages.ts';
 import type { NodeId } from './types.ts';
 
-/** Asks everybody; this node would vote for itself. True when that is a majority already. */
+/** Becomes a pre-candidate and sends PreVote to every other voter. Returns true if the node's own pre-vote is already a majority. */
 export function startPreVote(step: Step): boolean {
   const { node } = step;
   becomePreCandidate(step);
@@ -21,7 +21,7 @@ export function startPreVote(step: Step): boolean {
   const proposedTerm = node.currentTerm + 1;
   const { currentTerm: term, electionTimeoutMs: timeoutMs } = node;
   addNote(step, note('preVoteStarted', 'preVote', { term, proposedTerm, timeoutMs }));
-  // Nothing in it promises anything, so it needn't wait for the disk.
+  // A PreVote promises nothing, so it needn't wait for the disk.
   for (const to of allVoters(node.config)) {
     if (to === node.id) continue;
     sendNow(step, {
@@ -37,7 +37,7 @@ export function startPreVote(step: Step): boolean {
   return countPreVote(step, node.id, true);
 }
 
-/** Answers whether this node would vote for the sender in the term it asks about. Changes no term and no vote. */
+/** Replies whether this node would vote for the sender in the proposed term. Changes neither its term nor its vote. */
 export function onPreVote(step: Step, message: PreVote): void {
   const { node, rules } = step;
   const values: PreVoteValues = {
@@ -73,7 +73,7 @@ export function onPreVote(step: Step, message: PreVote): void {
   });
 }
 
-/** The first rule that would refuse the vote; null when none would. */
+/** Returns the first rule that would forbid the vote, or null if the vote would be granted. */
 function refusingRule(step: Step, values: PreVoteValues): RuleId | null {
   const { node, rules } = step;
   const { proposedTerm, candidate } = values;
@@ -85,7 +85,7 @@ function refusingRule(step: Step, values: PreVoteValues): RuleId | null {
   return isUpToDate(rules, values) ? null : 'logIsUpToDate';
 }
 
-/** Is the candidate's log at least as up to date as this node's? P5.4.1 */
+/** Returns true if the candidate's log is at least as up to date as the voter's, according to `rules` (paper §5.4.1). */
 export function isUpToDate(rules: Rules, values: ComparedLogs): boolean {
   const { candidateLastTerm, candidateLastIndex, lastLogTerm, lastLogIndex } = values;
   return rules.logIsUpToDate(candidateLastTerm, candidateLastIndex, lastLogTerm, lastLogIndex);
@@ -94,9 +94,9 @@ export function isUpToDate(rules: Rules, values: ComparedLogs): boolean {
 type ComparedLogs = Pick<PreVoteValues, 'candidateLastTerm' | 'candidateLastIndex' | 'lastLogTerm' | 'lastLogIndex'>;
 
 /**
- * An answer came in. True when a majority would vote for this node now. What a voter says to the same question may
- * change, either way, so an answer counts for the round in which it was asked for and no other: an old no would hide
- * a new yes, and an old yes would raise the term though the voter hears a leader by now.
+ * Counts a pre-vote reply, and returns true if a majority has granted the pre-vote. A voter's reply can change in either
+ * direction within one term, so only replies to the latest round count. An old refusal would hide a new grant, and an old grant
+ * would raise the term although the voter has since heard from a leader.
  */
 export function onPreVoteReply(step: Step, message: PreVoteReply): boolean {
   const { node, rules } = step;
@@ -112,7 +112,10 @@ export function onPreVoteReply(step: Step, message: PreVoteReply): boolean {
   return false;
 }
 
-/** Of two different answers to one request the yes counts: a refusal, early or late, takes no vote back. */
+/**
+ * Returns true if a vote reply adds nothing to `votes`: it is a duplicate, or the voter has already granted. A grant overrides an
+ * earlier refusal, but a refusal never withdraws a grant.
+ */
 export function saysNothingNew(
   { votes }: { readonly votes: Readonly<Record<NodeId, boolean>> },
   { from, voteGranted }: Pick<PreVoteReply | RequestVoteReply, 'from' | 'voteGranted'>,

@@ -1,4 +1,4 @@
-/** What a leader knows of a follower, and how late answers move it. P Figure 2, P5.3, T10.2 */
+/** Tests the leader's record of each follower's progress, including how late replies affect it (Figure 2, paper §5.3, thesis §10.2). */
 import { describe, expect, it } from 'vitest';
 import type { Note } from './notes.ts';
 import { probe } from './replication.ts';

@@ -1,8 +1,8 @@
-/** Majorities, of one configuration or of both halves of a joint one (P6). */
+/** Quorum arithmetic. In a joint configuration, a quorum is a majority of both the old and the new voters (paper §6). */
 import type { Rules } from './rules.ts';
 import type { Configuration, NodeId } from './types.ts';
 
-/** Do the nodes that answered yes make a majority (of both halves when joint)? */
+/** Returns true if the nodes marked true in `granted` form a majority, of both voter sets if the configuration is joint. */
 export function hasQuorum(rules: Rules, config: Configuration, yes: Readonly<Record<NodeId, boolean>>): boolean {
   return hasMajority(rules, config.voters, yes) && (config.votersOutgoing.length === 0 || hasMajority(rules, config.votersOutgoing, yes));
 }
@@ -14,9 +14,11 @@ function hasMajority(rules: Rules, voters: readonly NodeId[], yes: Readonly<Reco
 }
 
 /**
- * The highest index (or round, or time) that a majority has reached, of both
- * halves when joint. `reached` says what each has, as `known` has it: a leader
- * asks after every acknowledgement, so no closure is made for it.
+ * Returns the highest value (a log index, round or time) that a majority has reached, in both voter sets if the configuration is
+ * joint. For match indexes 9, 7 and 4, that is 7.
+ *
+ * `valueOf(id, context)` gives each voter's value. The context is passed explicitly so that no closure is allocated, since a
+ * leader calls this after every acknowledgement.
  */
 export function quorumIndex<Known>(
   rules: Rules,
@@ -29,7 +31,7 @@ export function quorumIndex<Known>(
   return Math.min(index, reachedBy(rules.quorumSize(config.votersOutgoing.length), config.votersOutgoing, reached, known));
 }
 
-/** The highest index that `needed` of `voters` have reached. */
+/** Returns the highest value that at least `needed` of `voters` have reached, or 0 if there are too few voters. */
 export function reachedBy<Known>(
   needed: number,
   voters: readonly NodeId[],
@@ -38,7 +40,7 @@ export function reachedBy<Known>(
 ): number {
   const matches: number[] = [];
   for (const voter of voters) {
-    // Insertion keeps the few numbers sorted, largest first, without a comparator call.
+    // Insertion sort, largest first: there are few values, and it needs no comparator calls.
     const match = reached(voter, known);
     let at = matches.length;
     while (at > 0 && (matches[at - 1] as number) < match) {
@@ -50,14 +52,14 @@ export function reachedBy<Known>(
   return matches[needed - 1] ?? 0;
 }
 
-/** Everybody the leader replicates to and candidates ask: all members but `self`, each once, voters first. */
+/** Returns all voters and learners except `self`, without duplicates, voters first. */
 export function otherMembers(config: Configuration, self: NodeId): NodeId[] {
   const members = new Set([...config.voters, ...config.votersOutgoing, ...config.learners]);
   members.delete(self);
   return [...members];
 }
 
-/** The voters of either half, each once. */
+/** Returns all voters, including the outgoing ones of a joint configuration, without duplicates. */
 export function allVoters(config: Configuration): NodeId[] {
   return config.votersOutgoing.length === 0 ? [...config.voters] : [...new Set([...config.voters, ...config.votersOutgoing])];
 }

@@ -1,4 +1,11 @@
-/** Reading without the log: by ReadIndex, by lease, or locally and perhaps stale. T6.4 */
+/**
+ * Serves client reads in four modes (thesis §6.4):
+ *
+ * - `log` appends the read to the log like a command.
+ * - `readIndex` records the commit index, confirms leadership with a heartbeat round, and replies once that index is applied.
+ * - `lease` replies at once while the leader's lease is valid, and otherwise falls back to ReadIndex.
+ * - `local` replies at once on any node, and may be stale.
+ */
 import { confirmedRound, leaseSince } from './leadership.ts';
 import { termAt } from './log.ts';
 import { note, type NoteValues } from './notes.ts';
@@ -10,7 +17,7 @@ import { addNote, answer, type Step } from './step.ts';
 import type { PendingRead } from './state.ts';
 import type { LogIndex, ReadMode, RequestId, Term } from './types.ts';
 
-/** Reads `key` in the way that `mode` says. Only a local read is answered by anybody but the leader. */
+/** Handles a client's read of `key` in the given mode. Only the leader serves reads, except in `local` mode. */
 export function requestRead(step: Step, request: RequestId, key: string, mode: ReadMode): void {
   if (mode === 'log') {
     propose(step, request, { read: key });
@@ -29,7 +36,7 @@ export function requestRead(step: Step, request: RequestId, key: string, mode: R
   addNote(step, note('readStarted', 'confirmsLeadership', { request, key, mode, readIndex, round: node.round }));
 }
 
-/** What has to be applied before a read that came now is answered; null: nothing of this term is committed yet. */
+/** Returns the index that must be applied before a new read is served. Null if the leader hasn't committed an entry of its own term yet. */
 function indexToRead(step: Step, request: RequestId): LogIndex | null {
   const { node, rules } = step;
   const commitTerm = lastCommittedTerm(step);
@@ -43,7 +50,7 @@ function lastCommittedTerm({ node }: Step): Term {
   return termAt(node.log, node.commitIndex) ?? 0;
 }
 
-/** True when the lease is held, and the read answered. */
+/** Serves the read and returns true if the leader holds a valid lease. */
 function readByLease(step: Step, request: RequestId, key: string): boolean {
   const { node, rules, now } = step;
   if (!rules.mayServeReads(lastCommittedTerm(step), node.currentTerm)) return false;
@@ -76,7 +83,10 @@ function serve(
   answer(step, { request, status: 'ok', result, reason: null, leader: node.leaderId });
 }
 
-/** Answers the reads that are confirmed and applied by now; begins a round for those that waited for the term's first commit. */
+/**
+ * Serves the pending reads whose round is confirmed and whose read index is applied. Also starts a heartbeat round for reads that
+ * were waiting for the term's first commit.
+ */
 export function advanceReads(step: Step): void {
   const { node, rules } = step;
   if (node.reads.some(({ readIndex }) => readIndex === null) && rules.mayServeReads(lastCommittedTerm(step), node.currentTerm)) {

@@ -1,4 +1,4 @@
-// The replicated state machine: the dict, the clients' sessions, and what a committed entry does to them. P5.3, T6.3
+// The replicated state machine: a key-value store (the dict) and the client sessions that deduplicate retries (paper §5.3, thesis §6.3).
 
 import { present, unreachable } from '../base/assert.ts';
 import type { ClientReply } from './contract.ts';
@@ -9,30 +9,29 @@ import type { RaftNode } from './state.ts';
 import { addNote, type Step } from './step.ts';
 import type { ClientId, DictCommand, DictValue, Entry, LogIndex } from './types.ts';
 
-/** What an entry returned; `refused`: why its session didn't let it take effect. */
+/** The result of applying one entry. `refused` is set if the client's session prevented the command from taking effect. */
 export interface AppliedEntry {
   readonly result: ApplyResult;
   readonly refused: SessionReason | null;
 }
 
-/** What entries are applied to. */
+/** The parts of a node that applying an entry reads or changes. */
 export type StateMachine = Pick<RaftNode, 'dict' | 'sessions' | 'options'>;
 
-/** A machine, the rules it goes by, and where its reasons are kept: a step, or a replay of what was applied. */
+/** The context for applying entries: the state machine, the rules, and the list that collects notes. Either a live step or a replay. */
 export interface Applying extends Pick<Step, 'rules' | 'notes'> {
   readonly node: StateMachine;
 }
 
-// The replicated dict: the state machine that committed entries are applied to, in log order. P5.3
-
-/** What a command returns to its client. set: null; delete: was it there; cas: did it swap; append: the new length. */
+/**
+ * The value that a command returns to its client: null for set, whether the key existed for delete, whether it swapped for cas,
+ * and the new length for append.
+ */
 export type ApplyResult = ClientReply['result'];
 
 /**
- * Applies one command to `dict`. Deterministic: the same commands in the same
- * order give the same dict on every node.
- *
- * An append to a key that holds text makes no list of it and returns null.
+ * Applies one command to `dict` and returns its result. Deterministic, so the same commands in the same order give the same dict
+ * on every node. Appending to a key that holds a string changes nothing and returns null.
  */
 export function applyCommand(dict: Map<string, DictValue>, command: DictCommand): ApplyResult {
   if ('set' in command) {
@@ -59,15 +58,14 @@ function append(dict: Map<string, DictValue>, key: string, value: string): numbe
   return list.length;
 }
 
-// Client sessions: each command of a client takes effect once, however often it
-// is sent. The table is part of the replicated state, and so of snapshots. T6.3
+// Client sessions make each command take effect once, however often it is sent (thesis §6.3). The session table is part of the
+// replicated state, and therefore of snapshots.
 //
-// The dissertation hands out client ids by an entry of their own. Here clients
-// bring their names, the first command opens the session, and the name of an
-// expired session is kept, so that a late retry is refused and not taken for a
-// new client.
+// The thesis assigns client ids through a separate log entry. Here clients choose their own names, and the first command opens
+// the session. The name of an expired session is remembered, so that a late retry is refused instead of being mistaken for a new
+// client.
 
-/** Applies the command of entry `index` once for its client. */
+/** Applies the command of entry `index`, unless its session has already applied it or has expired. */
 function applyInSession(applying: Applying, index: LogIndex, command: DictCommand): AppliedEntry {
   const { node, rules } = applying;
   const { client = '', seq = 0 } = command;
@@ -95,7 +93,10 @@ function refuse(applying: Applying, index: LogIndex, client: ClientId, seq: numb
   return { result: null, refused };
 }
 
-/** Every node decides this by the log alone, so all expire the same sessions at the same entry. */
+/**
+ * Expires the least recently used session if there are too many. Depends only on the log, so all nodes expire the same session at
+ * the same entry.
+ */
 function expireOldest(applying: Applying, index: LogIndex): void {
   const { node } = applying;
   const { maxSessions } = node.options;
@@ -107,11 +108,12 @@ function expireOldest(applying: Applying, index: LogIndex): void {
   addNote(applying, note('sessionExpired', 'sessionExpired', { client, index, usedAt: session.usedAt }));
 }
 
-// The state machine: what one committed entry does to dict and sessions. P5.3, T6.3
-
 const NOTHING: AppliedEntry = { result: null, refused: null };
 
-/** Applies `entry`. Its whole input is the entry, so every node gets the same. Configurations took effect when appended (P6). */
+/**
+ * Applies one committed entry to the state machine. Configuration entries do nothing here, since they took effect when appended
+ * (paper §6).
+ */
 export function applyEntry(applying: Applying, { index, command }: Entry): AppliedEntry {
   const { node } = applying;
   if (command === null || 'config' in command) return NOTHING;
@@ -121,9 +123,10 @@ export function applyEntry(applying: Applying, { index, command }: Entry): Appli
   return result === null ? NOTHING : { result, refused: null };
 }
 
-// The state machine's state at an earlier index, made again from the snapshot and the entries after it. P7
-
-/** Dict and sessions when `upTo` had been applied. O(entries since the snapshot) */
+/**
+ * Rebuilds the dict and sessions as of index `upTo`, by replaying entries on top of the snapshot (paper §7). O(entries since the
+ * snapshot).
+ */
 export function replayState({ node, rules }: Step, upTo: LogIndex): Pick<StateMachine, 'dict' | 'sessions'> {
   const { snapshot, options } = node;
   const { dict, sessions } = snapshot === null ? { dict: new Map(), sessions: new Map() } : decodeState(snapshot);

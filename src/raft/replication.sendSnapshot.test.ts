@@ -1,4 +1,4 @@
-/** The leader's side of snapshots. P7, Figure 13 */
+/** Tests how a leader sends its snapshot to a follower that needs compacted entries (paper §7, Figure 13). */
 import { describe, expect, it } from 'vitest';
 import {
   appendReply,

@@ -1,4 +1,16 @@
-// The leader's side of replication: sending entries, hearing answers, backing up. P5.3, T10.2
+// The leader's side of log replication: sends entries and snapshots, handles replies, and backtracks after refusals (paper §5.3,
+// thesis §10.2).
+//
+// The leader tracks each follower in one of three states:
+//
+// - `stream`: the logs are assumed to match. Entries are pipelined, and nextIndex advances when they are sent, not when they are
+//   acknowledged.
+// - `probe`: after a refusal. The leader sends one message at a time and moves nextIndex back until it finds where the logs
+//   match.
+// - `snapshot`: the follower needs compacted entries, and gets the snapshot chunk by chunk.
+//
+// For example, a new leader with 10 entries starts in `stream` at nextIndex 11. A follower with only 6 refuses, so the leader
+// probes at 7. That succeeds, and streaming resumes.
 
 import { broken, present } from '../base/assert.ts';
 import { commitByCounting } from './commit.ts';
@@ -13,13 +25,16 @@ import type { Command, DictCommand, Entry, NodeId, RequestId } from './types.ts'
 
 const NO_ENTRIES: readonly Entry[] = [];
 
-/** What a leader does first: a no-op of its own term, so that older entries can commit. P8 */
+/** Appends a no-op to a new leader's log if `noOpOnElection` is set, so that entries from earlier terms can be committed (paper §8). */
 export function beginLeading(step: Step): void {
   const { node } = step;
   if (node.options.noOpOnElection) appendEntry(step, null, null);
 }
 
-/** Hands a client's command to this node. Only a leader takes it. P5.3, P8 */
+/**
+ * Appends a client's command to the log and replicates it. Refuses the request unless this node is the leader and isn't
+ * transferring leadership (paper §5.3, §8).
+ */
 export function propose(step: Step, request: RequestId, command: DictCommand | { readonly read: string } | null): void {
   const { node } = step;
   const op = command !== null && 'read' in command ? 'read' : 'propose';
@@ -33,22 +48,22 @@ export function propose(step: Step, request: RequestId, command: DictCommand | {
   replicate(step);
 }
 
-/** Sends everybody what is new. P5.3 */
+/** Sends every follower the entries that it hasn't been sent yet, within the in-flight limit (paper §5.3). */
 export function replicate(step: Step): void {
   for (const peer in step.node.progress) sendEntriesTo(step, peer);
 }
 
-/** Sends one member what it lacks, as far as the options let it be in flight. P5.3 */
+/** Sends one follower the entries that it hasn't been sent yet, within the in-flight limit (paper §5.3). */
 export function sendEntriesTo(step: Step, peer: NodeId): void {
   sendEntries(step, peer, progressOf(step, peer));
 }
 
-/** Sends one member an AppendEntries now, whatever it lacks. P5.3 */
+/** Sends one AppendEntries to `peer` immediately, even if there are no entries to send (paper §5.3). */
 export function probe(step: Step, peer: NodeId): void {
   sendAppend(step, peer, progressOf(step, peer));
 }
 
-/** The leader appends to its own log; the entry counts as its copy once it is on disk. */
+/** Appends a new entry to the leader's own log and returns it. The leader's copy counts towards a majority only once it is on disk. */
 export function appendEntry(step: Step, command: Command, request: RequestId | null): Entry {
   const { node } = step;
   const entry: Entry = {
@@ -63,7 +78,10 @@ export function appendEntry(step: Step, command: Command, request: RequestId | n
   return entry;
 }
 
-/** Sends every other member an AppendEntries now, with what it still needs, and restarts the heartbeat timer. P5.2 */
+/**
+ * Starts a heartbeat round: sends every follower an AppendEntries, including any entries that it needs, and restarts the
+ * heartbeat timer (paper §5.2).
+ */
 export function broadcastHeartbeat(step: Step): void {
   const { node } = step;
   beginRound(step);
@@ -80,9 +98,12 @@ export function broadcastHeartbeat(step: Step): void {
 }
 
 /**
- * A follower that isn't heard may hear, and refuses nothing that this node would learn of. So what it hasn't
- * acknowledged is taken for lost and sent again, after what is known to match, where it can't refuse: there is nothing
- * to look for. A snapshot needs none of this, as the chunk that is waited for goes out with every heartbeat. P5.3, T10.2.2
+ * Moves nextIndex back to matchIndex + 1 for a follower that has been silent for an election timeout, so that unacknowledged
+ * entries are sent again (paper §5.3, thesis §10.2.2).
+ *
+ * A refusal normally reveals lost entries, but none arrives if only the link back to the leader is cut. No probing is needed,
+ * since the logs are known to match up to matchIndex. Snapshots don't need this, because the expected chunk goes out with every
+ * heartbeat.
  */
 function takeForLost(step: Step, peer: NodeId, progress: Progress): void {
   const { node, rules, now } = step;
@@ -98,11 +119,7 @@ function takeForLost(step: Step, peer: NodeId, progress: Progress): void {
   addNote(step, note('sentAgain', 'sendsAgain', { peer, from: nextIndex, to: matchIndex + 1, silentMs, timeoutMs }));
 }
 
-/**
- * Streams what `peer` lacks, as long as the options allow more in flight. While
- * the logs' common point is being looked for, only one message at a time goes
- * out: the answer to it, or the next heartbeat, sends the next.
- */
+/** Streams entries to `peer` up to the in-flight limit. Does nothing while probing: the next probe is sent on a reply or a heartbeat. */
 function sendEntries(step: Step, peer: NodeId, progress: Progress): void {
   const { node } = step;
   const { maxInflightAppends } = node.options;
@@ -115,7 +132,10 @@ function sendEntries(step: Step, peer: NodeId, progress: Progress): void {
   }
 }
 
-/** Sends one AppendEntries from nextIndex on, empty when there is nothing to send or no room in flight. */
+/**
+ * Sends one AppendEntries starting at nextIndex, or a snapshot chunk if that index is compacted. The message is empty if there is
+ * nothing to send or the in-flight limit is reached.
+ */
 function sendAppend(step: Step, peer: NodeId, progress: Progress): void {
   const { node } = step;
   const { maxInflightAppends, maxEntriesPerAppend, probeWithEntries } = node.options;
@@ -145,7 +165,7 @@ function sendAppend(step: Step, peer: NodeId, progress: Progress): void {
   if (maxInflightAppends !== null) progress.inflight.push(progress.nextIndex - 1);
 }
 
-/** An answer to an AppendEntries. P5.3 */
+/** Handles a follower's reply to AppendEntries: advances its progress on success, and backtracks on refusal (paper §5.3). */
 export function onAppendEntriesReply(step: Step, message: AppendEntriesReply): void {
   const progress = acceptReply(step, message);
   if (progress === null) return;
@@ -161,8 +181,7 @@ function onAccepted(step: Step, message: AppendEntriesReply, progress: Progress)
   if (progress.inflight.length > 0) {
     progress.inflight = progress.inflight.filter((index) => index > message.matchIndex);
   }
-  // A late answer to something sent before the search began ends no search: else each of many would
-  // have everything sent again.
+  // A late reply to a message from before the probing must not end it. Otherwise each such reply would cause everything to be sent again.
   const found = message.prevLogIndex === progress.nextIndex - 1 || match >= progress.nextIndex;
   const needsSnapshot = progress.state === 'snapshot' && match < progress.snapshotIndex;
   if (progress.state !== 'stream' && found && !needsSnapshot) {
@@ -200,8 +219,8 @@ function onRefused(step: Step, message: AppendEntriesReply, progress: Progress):
     return;
   }
   const fast = node.options.fastBacktracking;
-  // The common point was found before: something was lost or overtaken, and the search, step by step, need not
-  // begin again at the end of the log.
+  // If the logs are known to match up to matchIndex, a message was only lost or reordered. Go straight back there, instead of
+  // stepping back one index at a time from the end of the log.
   const foundBefore = !fast && progress.state === 'stream' && progress.matchIndex > 0;
   const wanted = foundBefore
     ? progress.matchIndex + 1
@@ -212,7 +231,7 @@ function onRefused(step: Step, message: AppendEntriesReply, progress: Progress):
         conflictIndex,
         lastOfConflictTerm: conflictTerm === null ? null : lastIndexOfTerm(node.log, conflictTerm, prevLogIndex),
       });
-  // Never back to what is known to match, always below what was refused: so the search ends.
+  // Stay above matchIndex and move below the refused nextIndex, which guarantees that probing terminates.
   const to = Math.max(progress.matchIndex + 1, Math.min(wanted, prevLogIndex));
   progress.nextIndex = to;
   progress.state = 'probe';
@@ -236,9 +255,10 @@ function progressOf(step: Step, peer: NodeId): Progress {
   return step.node.progress[peer] ?? broken(`${step.node.id} keeps no progress for ${peer}`);
 }
 
-// The leader's side of snapshots: a follower that needs what is compacted away gets the snapshot, chunk by chunk. P7, Figure 13
-
-/** Sends the chunk that `peer` waits for, the first one if it doesn't get this snapshot yet. Serves as the heartbeat, too. */
+/**
+ * Sends `peer` the snapshot chunk that it expects, or the first chunk if it isn't receiving this snapshot yet. The chunk also
+ * serves as a heartbeat (paper §7, Figure 13).
+ */
 export function sendSnapshotChunk(step: Step, peer: NodeId, progress: Progress): void {
   const { node } = step;
   const { lastIncludedIndex, lastIncludedTerm, data: whole } = present(node.snapshot, `${node.id}'s snapshot`);

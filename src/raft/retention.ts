@@ -1,15 +1,15 @@
 /**
- * Log retention: how far a leader may compact while a follower catches up from a snapshot. P7
+ * Decides how far a leader may compact its log while a follower catches up from a snapshot (paper §7).
  *
- * Writes continue during a snapshot transfer. A leader that compacts them away before the follower has them must send
- * another snapshot, during which the same happens again. So an automatic snapshot waits while one is being sent, and
- * afterwards as long as it would discard entries that the follower hasn't been sent.
+ * Writes continue during a snapshot transfer. If the leader compacted those entries before the follower had them, it would have
+ * to send another snapshot, and the same could happen for ever. An automatic snapshot therefore waits while one is being sent,
+ * and afterwards for as long as it would discard entries that the follower hasn't been sent.
  *
- * Usually the rest of the log leaves at once and arrives, and nothing more is needed. A follower for which that wasn't
- * enough is *lagging*: its backlog didn't fit into the messages in flight, or it needed a second snapshot although it kept
- * answering. From then on the leader compacts only what this follower has acknowledged.
+ * Usually the rest of the log is sent at once and arrives. If that isn't enough, the follower is *lagging*: its backlog exceeded
+ * the in-flight limit, or it needed a second snapshot although it kept replying. From then on, the leader compacts only entries
+ * that this follower has acknowledged.
  *
- * `rules.keepsLog` bounds the wait: it ends when the follower is silent, or falls further and further behind.
+ * `rules.keepsLog` bounds the wait, which ends when the follower goes silent or keeps falling further behind.
  */
 import { lastIndex } from './log.ts';
 import type { InstallSnapshotReply } from './messages.ts';
@@ -18,29 +18,30 @@ import type { Progress, Recovery } from './state.ts';
 import { addNote, type Step } from './step.ts';
 import type { LogIndex, NodeId } from './types.ts';
 
-/** A lagging follower may be silent for this many of the least election timeouts: on a lossy link, one is soon over. */
+/** A lagging follower may be silent for this many minimum election timeouts, because on a lossy link a single one passes easily. */
 const LAGGING_TIMEOUTS = 4;
-/** A backlog up to this size never counts as too slow, as a single lost message can cause it. */
+/** A backlog up to this size never counts as too slow, since a single lost message can cause it. */
 const LEAST_BACKLOG_LIMIT = 64;
 
-/** Records what a reply to InstallSnapshot says about the follower's recovery. Call it before `progress` takes the reply in. */
+/** Updates a follower's `recovery` from its reply to InstallSnapshot. Must be called before the reply is applied to `progress`. */
 export function trackRecovery({ node }: Step, progress: Progress, reply: InstallSnapshotReply): void {
   const { lastIncludedIndex: snapshotIndex, installed, nextOffset } = reply;
   const before = progress.recovery;
   if (node.options.snapshotThreshold === null || snapshotIndex <= progress.matchIndex) return;
-  // Chunks of a snapshot that has been replaced lead nowhere, and a late reply says nothing new.
+  // Ignore chunks of a snapshot that has since been replaced, and late replies about older snapshots.
   if ((!installed && snapshotIndex !== node.log.snapshotIndex) || snapshotIndex < (before?.snapshotIndex ?? 0)) return;
   const phase = before === null ? 'catchingUp' : 'lagging';
   const recovery: Recovery =
     before?.snapshotIndex === snapshotIndex ? before : { snapshotIndex, backlogEnd: null, phase, reportedFor: null };
-  // A transfer that only moves forward ends by itself. One that starts over, after a restart of the follower, may not.
+  // A transfer that only moves forward will finish. One that starts over, after the follower restarts, may never finish, so it
+  // gets a backlog limit.
   const startsOver = !installed && nextOffset === 0 && progress.snapshotOffset > 0 && recovery.backlogEnd === null;
   progress.recovery = installed || startsOver ? { ...recovery, backlogEnd: lastIndex(node.log) } : recovery;
 }
 
 /**
- * The last index that this leader's next automatic snapshot may cover. Called after every step, also when no snapshot is
- * due, because it notices who has caught up or gone away.
+ * Returns the last index that the leader's next automatic snapshot may cover. Called after every step, even when no snapshot is
+ * due, because it also detects followers that have caught up or gone silent.
  */
 export function compactionLimit(step: Step, threshold: number): LogIndex {
   const { node } = step;
@@ -58,14 +59,17 @@ export function compactionLimit(step: Step, threshold: number): LogIndex {
   return limit;
 }
 
-/** Would a snapshot through lastApplied restart this follower's transfer, or discard entries that are kept for it? */
+/** Returns true if a snapshot through lastApplied would restart this follower's transfer, or discard entries retained for it. */
 function wouldLoseEntries({ node }: Step, { state, recovery, matchIndex, nextIndex }: Progress): boolean {
   if (state === 'snapshot') return true;
   if (recovery?.phase === 'lagging') return matchIndex < node.lastApplied;
   return recovery?.phase === 'catchingUp' && nextIndex <= node.lastApplied;
 }
 
-/** Asks the rule, and notes its answer where the follower is lagging or too slow. */
+/**
+ * Returns whether `rules.keepsLog` retains entries for this follower. Records a note if the follower is lagging or has been given
+ * up on.
+ */
 function keepsLogFor(step: Step, peer: NodeId, progress: Progress, threshold: number): boolean {
   const { node, rules, now } = step;
   const { recovery, matchIndex } = progress;
@@ -90,14 +94,20 @@ function keepsLogFor(step: Step, peer: NodeId, progress: Progress, threshold: nu
   return keeps;
 }
 
-/** Twice what the follower lacked when it had installed its snapshot; null while a transfer moves forward. */
+/**
+ * Returns the backlog at which the leader gives up: twice what the follower lacked after installing its snapshot, subject to
+ * lower bounds. Null while a transfer is making progress.
+ */
 function backlogLimitOf({ recovery, state, snapshotIndex }: Progress, threshold: number): number | null {
   if (recovery === null) return null;
   if (state === 'snapshot' && (recovery.backlogEnd === null || snapshotIndex !== recovery.snapshotIndex)) return null;
   return Math.max(LEAST_BACKLOG_LIMIT, 2 * threshold, 2 * ((recovery.backlogEnd ?? 0) - recovery.snapshotIndex));
 }
 
-/** A follower that has gone away is forgotten, so a snapshot that it needs on its return counts as its first. */
+/**
+ * Returns the follower's next recovery state. A silent follower's state is dropped, so a snapshot that it needs on its return
+ * counts as its first.
+ */
 function advanceRecovery({ node, now }: Step, { recovery, state, heardAt, matchIndex, nextIndex }: Progress): Recovery | null {
   if (recovery === null) return null;
   const timeouts = recovery.phase === 'caughtUp' ? 1 : LAGGING_TIMEOUTS;

@@ -1,4 +1,7 @@
-/** The ways a node changes its role, and the ones it can't: these stop the node, as it would be a bug of ours. Figure 4 */
+/**
+ * Tests the role transitions of the paper's Figure 4. An illegal transition would be a bug in this project, so it must fail an
+ * assertion.
+ */
 import { describe, expect, it } from 'vitest';
 import { becomeCandidate, becomeFollower, becomeLeader, becomePreCandidate } from './roles.ts';
 import { paperRules } from './rules.ts';

@@ -1,4 +1,4 @@
-// The only ways a node changes its role. P5.1, P5.2, Figure 4; T9.6
+// All role transitions of a Raft node, and the election timer that drives them (paper §5.1, §5.2, Figure 4, thesis §9.6).
 
 import { assert, broken } from '../base/assert.ts';
 import { nextMs } from '../base/prng.ts';
@@ -12,14 +12,20 @@ import { addNote, answer, type Step } from './step.ts';
 import { concludeTransfer } from './transfer.ts';
 import type { LogIndex, NodeId, RaftOptions, RequestId, Role, Term } from './types.ts';
 
-/** The role of a node that neither leads nor campaigns. T4.2.1 */
+/**
+ * Returns the role that the node has when it isn't leading or campaigning: learner if the configuration says so, otherwise
+ * follower (thesis §4.2.1).
+ */
 export function restingRole(node: RaftNode): Role {
   const { config, id } = node;
   const votes = config.voters.includes(id) || config.votersOutgoing.includes(id);
   return !votes && config.learners.includes(id) ? 'learner' : 'follower';
 }
 
-/** Another configuration is in force: a node that neither leads nor campaigns may have won or lost its vote. P6, T4.2.1 */
+/**
+ * Updates a follower or learner after a configuration change: switches between those two roles, and starts or stops the election
+ * timer (paper §6, thesis §4.2.1).
+ */
 export function refreshRole(step: Step): void {
   const { node, rules } = step;
   if (node.role !== 'follower' && node.role !== 'learner') return;
@@ -27,7 +33,10 @@ export function refreshRole(step: Step): void {
   if (watchesElections(node, rules) !== (node.electionDeadline !== null)) startElectionTimer(step);
 }
 
-/** Draws a new timeout and starts the election timer. Leaders and nodes without a vote have none. P5.2 */
+/**
+ * Restarts the election timer with a new random timeout. On leaders and nodes that can't campaign, stops the timer instead (paper
+ * §5.2).
+ */
 export function startElectionTimer(step: Step): void {
   const { node, rules, now } = step;
   if (node.role === 'leader' || !watchesElections(node, rules)) {
@@ -39,15 +48,14 @@ export function startElectionTimer(step: Step): void {
   node.electionDeadline = now + node.electionTimeoutMs;
 }
 
-/** Restarts the election timer if the rules say that `occasion` does. P5.2 */
+/** Restarts the election timer if `rules.resetsElectionTimer` says that `trigger` should (paper §5.2). */
 export function touchElectionTimer(step: Step, occasion: TimerOccasion, logsDiffer = false): void {
   if (step.rules.resetsElectionTimer(occasion, logsDiffer)) startElectionTimer(step);
 }
 
 /**
- * Follows in `term`, which is the current one or a later; who leads it is not
- * known yet. Legal from every role. A leader that steps down tells its clients that it can't know what
- * becomes of their commands (P8).
+ * Makes the node a follower, with no known leader, in `term`, which must not be lower than its current term. Allowed from every
+ * role. A leader that steps down also fails its pending client requests (paper §8).
  */
 export function becomeFollower(step: Step, term: Term): void {
   const { node, rules } = step;
@@ -77,7 +85,7 @@ export function becomeFollower(step: Step, term: Term): void {
   loseRequests(step);
 }
 
-/** Asks whether it could win, in the same term. Legal for any node that may vote and doesn't lead. T9.6 */
+/** Makes the node a pre-candidate, without changing its term. Allowed for any node that may campaign and isn't the leader (thesis §9.6). */
 export function becomePreCandidate(step: Step): void {
   const { node, rules } = step;
   assert(node.role !== 'leader', 'a leader may not campaign');
@@ -89,7 +97,10 @@ export function becomePreCandidate(step: Step): void {
   node.released = false;
 }
 
-/** Campaigns in the next term and votes for itself. Legal for a follower or a candidate that may vote. P5.2 */
+/**
+ * Makes the node a candidate in the next term, with a vote for itself. Allowed for any node that may campaign and isn't the
+ * leader (paper §5.2).
+ */
 export function becomeCandidate(step: Step): void {
   const { node, rules } = step;
   assert(node.role !== 'leader', 'a leader may not campaign');
@@ -105,7 +116,7 @@ export function becomeCandidate(step: Step): void {
   step.votedForSelf = true;
 }
 
-/** Leads the current term. Legal only for a candidate. P5.2, Figure 2 "Volatile state on leaders" */
+/** Makes a candidate the leader of its term, and initialises nextIndex and matchIndex for each follower (paper §5.2, Figure 2). */
 export function becomeLeader(step: Step): void {
   const { node } = step;
   assert(node.role === 'candidate', `a ${node.role} may not become leader`);
@@ -124,12 +135,12 @@ export function becomeLeader(step: Step): void {
   addNote(step, note('becameLeader', 'quorumSize', { term: node.currentTerm, votes, needed }));
 }
 
-/** With CheckQuorum, how long a leader goes on without hearing a majority. T6.2 */
+/** Returns how long a leader with CheckQuorum stays in office without hearing from a majority (thesis §6.2). */
 export function quorumTimeoutMs({ electionTimeoutMs: [least], hashicorpTimers }: RaftOptions): number {
   return hashicorpTimers ? least / 2 : least;
 }
 
-/** What a leader knows of a node that it has not heard in this term. */
+/** Returns the leader's initial progress record for a node that hasn't replied in this term. */
 export function newProgress(step: Step, nextIndex: LogIndex, state: Progress['state']): Progress {
   return {
     nextIndex,
@@ -146,7 +157,10 @@ export function newProgress(step: Step, nextIndex: LogIndex, state: Progress['st
   };
 }
 
-/** A leader that steps down doesn't know what becomes of what it took: a command or change may commit, a read took no effect. */
+/**
+ * Fails the pending requests of a leader that steps down. Commands and changes may still be committed, so their result is
+ * `unknown`; reads are `refused`.
+ */
 function loseRequests(step: Step): void {
   const { node } = step;
   for (const { request, index } of node.proposals) {
@@ -174,7 +188,7 @@ function loseRequests(step: Step): void {
   answer(step, { request: change.request, status: 'unknown', result: null, reason, leader: node.leaderId });
 }
 
-/** A read that was not confirmed has told nobody anything and changed nothing, in the log or not. T6.4 */
+/** Refuses a pending read. That is safe even if the read is in the log, since it has returned nothing and changes nothing (thesis §6.4). */
 function loseRead(step: Step, request: RequestId): void {
   const { id, leaderId: leader } = step.node;
   addNote(step, note('requestLost', 'leaderLost', { request, op: 'read' }));
@@ -182,9 +196,10 @@ function loseRead(step: Step, request: RequestId): void {
   answer(step, { request, status: 'refused', result: null, reason, leader });
 }
 
-// Recognising the one leader of the term, and following it. P5.2
-
-/** `leader` leads this node's term: follows it and restarts the election timer. */
+/**
+ * Accepts `leader` as the leader of the current term: ends any candidacy, records the contact and restarts the election timer
+ * (paper §5.2).
+ */
 export function followLeader(step: Step, leader: NodeId, term: Term, logsDiffer = false): void {
   const { node } = step;
   const { role } = node;

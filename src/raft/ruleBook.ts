@@ -1,7 +1,8 @@
 /**
- * The rules' names as a reader meets them: one sentence and where it stands.
- * P is the paper (extended version), T is Ongaro's dissertation, `raft-dev 2015` his correction of T4.1 on that
- * mailing list (10 July 2015). `hashicorp/raft` marks what only the option `hashicorpTimers` does.
+ * A one-sentence description and a source for each rule, as shown to users.
+ *
+ * In `section`, P is the Raft paper (extended version) and T is Ongaro's thesis. `raft-dev 2015` is his correction of thesis §4.1
+ * on that mailing list (10 July 2015), and `hashicorp/raft` marks rules that apply only with the `hashicorpTimers` option.
  */
 export interface RuleEntry {
   readonly section: string;
@@ -249,4 +250,5 @@ export const ruleBook = {
   },
 } as const satisfies Record<string, RuleEntry>;
 
+/** The name of a rule that a note can cite. Includes fixed rules that have no replaceable function in `Rules`. */
 export type RuleId = keyof typeof ruleBook;

@@ -1,4 +1,4 @@
-/** Rules whose bounds are easier to read as a table than to see in a cluster. */
+/** Tests rules directly where their boundary cases are easier to list in a table than to provoke in a cluster. */
 import { describe, expect, it } from 'vitest';
 import { paperRules } from './rules.ts';
 import type { Configuration } from './types.ts';

@@ -1,68 +1,80 @@
 /**
- * Every decision the paper names, as one small function each. The protocol
- * files ask this table and never decide by themselves, so that a rule can be
- * cited, tested and swapped: a famous bug is `{ ...paperRules, mayCommit: … }`.
- * Names and sections for the reader are in ruleBook.ts, under the same ids.
+ * Every decision that the Raft paper names, as a table of small pure functions called rules. The protocol code calls these rules
+ * instead of deciding inline, so each can be cited, tested and replaced. A known bug is simply `{ ...paperRules, mayCommit: … }`.
+ * The descriptions shown to users are in ruleDescriptions.ts, under the same names.
  */
 import type { DurableState, RaftNode } from './state.ts';
 import type { ConfigInForce, Configuration, LogIndex, NodeId, Term } from './types.ts';
 import { isUpToDate } from './upToDate.ts';
 
-/** What has just happened to a node that might restart its election timer. */
+/** An event that may restart a node's election timer. */
 export type TimerOccasion = 'voteGranted' | 'voteRefused' | 'leaderHeard';
 
-/** What a candidate, or a node that asks whether it could win, knows when an answer comes in. */
+/** The inputs of `Rules.countsVote`: the state of a candidate or pre-candidate when a vote reply arrives. */
 export interface VoteReplyFacts {
-  /** The term in which the asker stood when it asked. */
+  /** The term that the node was in when it sent the request. */
   readonly askedTerm: Term;
   readonly currentTerm: Term;
-  /** Of the times that it asked in this term, the answer is to the last one. */
+  /** True if the reply belongs to the latest pre-vote round. Always true for real votes. */
   readonly isLatestRound: boolean;
   readonly isCandidate: boolean;
-  /** The voter has granted already, or refused already and refuses again. */
+  /** True if the voter has already granted, or has already refused and refuses again. */
   readonly saysNothingNew: boolean;
 }
 
-/** A follower's log and what an AppendEntries says to it. P5.3 */
+/** The inputs of `Rules.truncationPoint`: how an AppendEntries relates to the follower's log (paper §5.3). */
 export interface TruncationFacts {
-  /** The first entry that the log has with another term; null: none. */
+  /** The first index at which the log and the message have different terms. Null if there is none. */
   readonly firstConflict: LogIndex | null;
   readonly prevLogIndex: LogIndex;
   readonly lastLogIndex: LogIndex;
-  /** Entries up to here are compacted away. */
+  /** Entries up to this index are compacted. */
   readonly snapshotIndex: LogIndex;
 }
 
-/** A refusal's hint, and what the leader's own log says to it. P5.3 */
+/**
+ * The inputs of `Rules.backtrack`: the conflict hint from a refused AppendEntries, and what the leader's log has for that term
+ * (paper §5.3).
+ */
 export interface BacktrackFacts {
   readonly fast: boolean;
   readonly nextIndex: LogIndex;
   readonly conflictTerm: Term | null;
   readonly conflictIndex: LogIndex;
-  /** The leader's last entry of conflictTerm at or below the refused index; null if it has none. */
+  /** The leader's last index with `conflictTerm`, at or before the refused index. Null if it has none. */
   readonly lastOfConflictTerm: LogIndex | null;
 }
 
-/** What a node knows when somebody asks for its vote, real or not. P6, T4.2.3, T9.6 */
+/**
+ * The inputs of the leader stickiness rule, which decides whether to disregard a vote or pre-vote request (paper §6, thesis
+ * §4.2.3, §9.6).
+ */
 export interface StickinessFacts {
-  /** Time since a leader was heard (0 for a leader that is heard by a majority); null: never. */
+  /** The time since a leader was last heard; on a leader, since a majority was. Null if there is no leader to stick to. */
   readonly heardMsAgo: number | null;
   readonly leastTimeoutMs: number;
 }
 
-/** What a leader knows of a follower that its next automatic snapshot would leave without entries that it needs. P7 */
+/**
+ * The inputs of `Rules.keepsLog`: the state of a follower that needs entries which the leader's next automatic snapshot would
+ * discard (paper §7).
+ */
 export interface RetentionFacts {
-  /** The follower is still being sent a snapshot, and not yet the entries after it. */
+  /** True while the follower is still receiving a snapshot, rather than the entries after it. */
   readonly inTransfer: boolean;
-  /** Time since it last answered, and how long it may be silent: one or several of the least election timeouts. */
+  /** The time since the follower last replied. `timeoutMs` is the limit: one or several minimum election timeouts. */
   readonly silentMs: number;
   readonly timeoutMs: number;
   readonly leastTimeoutMs: number;
-  /** Applied entries that it lacks after its snapshot, and how many that may be; null: a transfer is moving forward. */
+  /**
+   * The number of applied entries that the follower lacks after its snapshot. `backlogLimit` is the limit, or null while a
+   * transfer is making progress.
+   */
   readonly backlog: number;
   readonly backlogLimit: number | null;
 }
 
+/** The term and vote, which a node must persist before it replies (Figure 2). */
 export interface HardState {
   readonly currentTerm: Term;
   readonly votedFor: NodeId | null;
@@ -70,93 +82,134 @@ export interface HardState {
 
 type Dict = RaftNode['dict'];
 
+/** The replaceable decisions of the protocol. `paperRules` is the correct implementation, and each known bug overrides one function. */
 export interface Rules {
-  /** P5.1: a higher term makes any node a follower. Not asked of a pre-vote nor of a yes to one: nobody is in that term yet (T9.6). */
+  /**
+   * Whether a message's term makes the node step down: any higher term does (paper §5.1). Not called for a PreVote or a granted
+   * PreVoteReply (thesis §9.6).
+   */
   stepsDown(messageTerm: Term, currentTerm: Term): boolean;
-  /** P5.1: an earlier term's message is refused. */
+  /** Whether a message is from an earlier term, and must be refused (paper §5.1). */
   isStale(messageTerm: Term, currentTerm: Term): boolean;
-  /** P5.2: the vote that is in force after becoming a follower in `newTerm`. */
+  /** Returns the node's vote after it becomes a follower in `newTerm`. The vote is cleared only in a higher term (paper §5.2). */
   voteAfterTermChange(oldTerm: Term, newTerm: Term, votedFor: NodeId | null): NodeId | null;
-  /** P5.2: only a voter of its own configuration campaigns. */
+  /** Whether the node may start an election: only a voter in its own configuration may (paper §5.2). */
   mayCampaign(config: Configuration, id: NodeId): boolean;
-  /** P5.2: first come, first served, once a term. */
+  /** Whether the node may still vote for `candidate`: one vote per term, first come, first served (paper §5.2). */
   mayVoteFor(votedFor: NodeId | null, candidate: NodeId): boolean;
-  /** P5.4.1: the later last term wins; with equal terms, the longer log. */
+  /**
+   * Whether the candidate's log is at least as up to date. The later last term wins; with equal terms, the longer log does (paper
+   * §5.4.1).
+   */
   logIsUpToDate(candidateLastTerm: Term, candidateLastIndex: LogIndex, lastLogTerm: Term, lastLogIndex: LogIndex): boolean;
-  /** P5.2: only an answer to the present request, once per voter; a vote that was given isn't taken back by a refusal. */
+  /**
+   * Whether a vote reply counts: only for the current request, and once per voter. A refusal never withdraws a granted vote
+   * (paper §5.2).
+   */
   countsVote(facts: VoteReplyFacts): boolean;
-  /** P5.2: ⌊n/2⌋ + 1. */
+  /** Returns the size of a majority: ⌊n/2⌋ + 1 (paper §5.2). */
   quorumSize(voters: number): number;
-  /** P5.2: what restarts the election timer. `logsDiffer`: the leader was heard, but its entries don't fit this log yet. */
+  /**
+   * Whether the event restarts the election timer (paper §5.2). `logsDiffer` is true if the leader was heard, but its
+   * AppendEntries doesn't match the log.
+   */
   resetsElectionTimer(occasion: TimerOccasion, logsDiffer?: boolean): boolean;
-  /** P Fig. 2: term and vote go to disk together. One element per atomic write. */
+  /** Returns the atomic writes that persist a change of term or vote. Both must go into a single write (Figure 2). */
   hardStateWrites(state: HardState, before: HardState): readonly HardState[];
-  /** P Fig. 2: what a process that starts again takes from its disk. */
+  /** Returns the state that a restarting node recovers from its disk: all of it (Figure 2). */
   recover(disk: DurableState): DurableState;
-  /** P Fig. 2: commitIndex is volatile, so a process starts with what is known to be committed, however long its log is. */
+  /**
+   * Returns commitIndex at start-up. It is volatile, so it starts at what is `known` to be committed, however long the log is
+   * (Figure 2).
+   */
   commitAtStart(known: LogIndex, lastLogIndex: LogIndex): LogIndex;
-  /** P5.3: does the follower hold the entry before the new ones? `haveTerm` is null beyond its log. */
+  /** Whether the follower holds the entry that precedes the new ones (paper §5.3). `haveTerm` is null if its log is too short. */
   matchesPrevious(haveTerm: Term | null, prevLogTerm: Term): boolean;
-  /** P5.3: where to cut, given the first conflicting index (null: none). */
+  /** Returns the index from which the follower truncates its log: the first conflict. Null means no truncation (paper §5.3). */
   truncationPoint(facts: TruncationFacts): LogIndex | null;
-  /** P Fig. 2: what a success acknowledges. */
+  /** Returns the index that a successful reply acknowledges: `proven`, the last index that the message covers (Figure 2). */
   ackedIndex(proven: LogIndex, lastLogIndex: LogIndex): LogIndex;
-  /** P5.1: does an answer to AppendEntries or InstallSnapshot count in the leader's term? A log may have lost since what it held in an earlier one. */
+  /**
+   * Whether a reply to AppendEntries or InstallSnapshot counts. Only those to the current term do, because the follower may have
+   * lost entries since an earlier one (paper §5.1).
+   */
   countsAck(replyTerm: Term, currentTerm: Term): boolean;
-  /** P6, raft-rs #571: does an answer count, from a node that this leader removed in `removedInRound` and has added again? */
+  /**
+   * Whether a reply counts from a node that the leader removed in `removedInRound` and has added again. Only later rounds do
+   * (paper §6, raft-rs #571).
+   */
   countsAckAfterRejoin(replyRound: number, removedInRound: number): boolean;
-  /** P Fig. 2: matchIndex after an acknowledgement. */
+  /** Returns matchIndex after an acknowledgement. It never decreases (Figure 2). */
   matchAfterAck(matchIndex: LogIndex, acked: LogIndex): LogIndex;
-  /** P5.3: nextIndex after a refusal. */
+  /** Returns nextIndex after a refused AppendEntries (paper §5.3). */
   backtrack(facts: BacktrackFacts): LogIndex;
-  /** P5.3, T10.2.2: what a follower hasn't acknowledged is sent again when nothing was heard of it for so long. */
+  /** Whether a follower has been silent long enough for its unacknowledged entries to be sent again (paper §5.3, thesis §10.2.2). */
   sendsAgain(silentMs: number, leastTimeoutMs: number): boolean;
-  /** P Fig. 2: a follower's commitIndex. */
+  /** Returns a follower's new commitIndex: `leaderCommit`, but at most `proven`, the last index that the message covers (Figure 2). */
   followerCommit(leaderCommit: LogIndex, proven: LogIndex, lastLogIndex: LogIndex): LogIndex;
-  /** P5.4.2: may the leader commit this entry by counting copies? */
+  /** Whether the leader may commit an entry by counting replicas. Only entries of its own term qualify (paper §5.4.2). */
   mayCommit(entryTerm: Term, currentTerm: Term): boolean;
-  /** P6, T4.2.2: whose copies make a majority of `voters`. A leader that isn't one of them doesn't count its own. */
+  /**
+   * Returns the nodes whose replicas count towards a majority. A leader that isn't a voter doesn't count itself (paper §6, thesis
+   * §4.2.2).
+   */
   copiesThatCount(voters: readonly NodeId[], leader: NodeId): readonly NodeId[];
-  /** P6, T4.2.3: a node that heard a leader within the least election timeout takes no part in an election. */
+  /** Whether to disregard a vote request because a leader was heard within the minimum election timeout (paper §6, thesis §4.2.3). */
   ignoresVoteRequest(facts: StickinessFacts): boolean;
-  /** T4.1, its end: a node votes by its log, whether or not it knows that it is a voter. */
+  /** Whether the node may grant votes. A learner may too, since it may not know yet that it was promoted (end of thesis §4.1). */
   mayGrantVotes(isLearner: boolean): boolean;
-  /** P5.1, etcd #8243: a pre-vote of an earlier term is answered, so that the asker learns the term. */
+  /** Whether to reply to a PreVote for an earlier term. The reply lets the sender learn the current term (paper §5.1, etcd #8243). */
   answersStalePreVote(proposedTerm: Term, currentTerm: Term): boolean;
-  /** T9.6: a node answers a pre-vote whether or not it is asking for votes itself. */
+  /** Whether to reply to a PreVote. A node does so even while it is asking for votes itself (thesis §9.6). */
   answersPreVote(isAsking: boolean): boolean;
-  /** P7: no snapshot beyond what is applied, nor before the last. */
+  /** Whether a snapshot through `upTo` is allowed: it must cover only applied entries, and more than the previous snapshot (paper §7). */
   mayCompact(upTo: LogIndex, lastApplied: LogIndex, snapshotIndex: LogIndex): boolean;
-  /** P7: does a leader put off its automatic snapshot, and keep the entries that this follower needs? */
+  /** Whether the leader postpones its automatic snapshot, to retain the entries that this follower needs (paper §7). */
   keepsLog(facts: RetentionFacts): boolean;
-  /** P7: a snapshot that brings nothing new is not installed. */
+  /** Whether a follower installs a snapshot: only if it reaches beyond the commit index (paper §7). */
   installsSnapshot(lastIncludedIndex: LogIndex, commitIndex: LogIndex): boolean;
-  /** P7, Fig. 13: entries after the snapshot stay if the log has the snapshot's last entry. `haveTerm` is null if it holds none there. */
+  /**
+   * Whether the entries after an installed snapshot stay: only if the log has the snapshot's last entry (paper §7, Figure 13).
+   * `haveTerm` is null if it has no entry there.
+   */
   keepsTail(haveTerm: Term | null, lastIncludedTerm: Term): boolean;
-  /** P7, Fig. 13: the dictionary after a snapshot is installed is the snapshot's, and nothing else. */
+  /** Returns the dict after a snapshot is installed: the snapshot's, with nothing left of the node's own (paper §7, Figure 13). */
   restoredDict(snapshots: Dict, own: Dict): Dict;
-  /** P7, Fig. 13: so is the configuration, unless the log has a later one. */
+  /** Returns the configuration after a snapshot is installed: the snapshot's, unless the log has a later one (paper §7, Figure 13). */
   restoredConfig(inForce: ConfigInForce, own: ConfigInForce): ConfigInForce;
-  /** Ongaro on raft-dev, 2015: the leader has to have committed an entry of its own term before. `commitTerm` is that of its last committed entry. */
+  /**
+   * Whether the leader may change the membership: only after committing an entry of its own term (Ongaro on raft-dev, 2015).
+   * `commitTerm` is the term of its last committed entry.
+   */
   mayChangeMembers(commitTerm: Term, currentTerm: Term): boolean;
-  /** P6, T4.1: one uncommitted configuration at a time. */
+  /** Whether another change may start: only if the current configuration is committed and not joint (paper §6, thesis §4.1). */
   oneChangeAtATime(configIndex: LogIndex, commitIndex: LogIndex, isJoint: boolean): boolean;
-  /** T3.10: a change under way rests while leadership is handed over, as an entry more would leave the successor short of one. */
+  /**
+   * Whether a membership change is suspended. It is during a leadership transfer, because one more entry would leave the target
+   * behind again (thesis §3.10).
+   */
   changeRests(isHandingOver: boolean): boolean;
-  /** T4.2.1: a new voter has caught up when it holds what the leader had when the last round began. */
+  /** Whether a new voter has caught up: it holds all entries that the leader had when the round began (thesis §4.2.1). */
   isCaughtUp(matchIndex: LogIndex, target: LogIndex): boolean;
-  /** T6.4: a leader reads by itself only when it has committed an entry of its own term. */
+  /** Whether the leader may serve reads without the log: only after committing an entry of its own term (thesis §6.4). */
   mayServeReads(commitTerm: Term, currentTerm: Term): boolean;
-  /** T6.4: is a read of this round confirmed, when a majority has answered `confirmed`? */
+  /**
+   * Whether a read that waits for heartbeat `round` is confirmed, given that a majority has acknowledged round `confirmed`
+   * (thesis §6.4).
+   */
   confirmsLeadership(round: number, confirmed: number): boolean;
-  /** T6.4.1: may a leader still read by lease, though it has told a successor to campaign in this term? */
+  /** Whether the leader may still use a lease. It may not once it has sent TimeoutNow in this term (thesis §6.4.1). */
   keepsLease(toldSuccessor: boolean): boolean;
-  /** T6.4.1: how long after a round began no other leader can be, in ms of the leader's clock. */
+  /**
+   * Returns the lease duration: for how many ms of the leader's clock, from the start of a confirmed round, no other leader can
+   * exist (thesis §6.4.1).
+   */
   leaseMs(leastTimeoutMs: number, clockDriftBound: number): number;
-  /** T6.3: has the client's session had this command before? */
+  /** Whether the client's session has already applied this sequence number or a later one (thesis §6.3). */
   isRepeated(seq: number, lastSeq: number): boolean;
 }
 
+/** The correct rules, as the Raft paper and thesis state them. */
 export const paperRules: Rules = {
   stepsDown: (messageTerm, currentTerm) => messageTerm > currentTerm,
   isStale: (messageTerm, currentTerm) => messageTerm < currentTerm,

@@ -1,4 +1,5 @@
-// Snapshots: taking one, taking one over from the leader, and what the leader learns from the answer. P7
+// Takes snapshots, installs a snapshot received from the leader, and handles replies to InstallSnapshot (paper §7, thesis §5).
+// Chunks are sent from replication.ts.
 
 import { present } from '../base/assert.ts';
 import { commitByCounting } from './commit.ts';
@@ -17,9 +18,10 @@ import type { Progress } from './state.ts';
 import { addNote, cutLog, sendAfterPersist, type Step } from './step.ts';
 import type { LogIndex, Snapshot } from './types.ts';
 
-// Taking snapshots: the state stands for the entries that made it, and the log forgets them. P7, T5
-
-/** Takes a snapshot through `upTo` and discards the log up to it, if so much is applied. */
+/**
+ * Takes a snapshot through `upTo` and discards the log up to there. Only records a refusal if `upTo` isn't applied or is already
+ * compacted.
+ */
 export function compact(step: Step, upTo: LogIndex): void {
   const { node, rules } = step;
   const { lastApplied, log } = node;
@@ -37,14 +39,17 @@ export function compact(step: Step, upTo: LogIndex): void {
   compactLog(log, upTo, term);
 }
 
-/** Takes a snapshot when the options want one by now. A leader leaves out what it keeps for a follower. */
+/**
+ * Takes a snapshot once `threshold` entries can be compacted. A leader excludes entries that it retains for a follower (see
+ * retention.ts).
+ */
 export function compactByThreshold(step: Step, threshold: number): void {
   const { node } = step;
   const upTo = node.role === 'leader' ? compactionLimit(step, threshold) : node.lastApplied;
   if (upTo - node.log.snapshotIndex >= threshold) compact(step, upTo);
 }
 
-/** The state as it was when `upTo` had been applied: the present one, or made again from the last snapshot. */
+/** Returns the replicated state as of index `upTo`: the current state, or one rebuilt from the last snapshot. */
 function stateAt(step: Step, upTo: LogIndex): ReplicatedState {
   const { node } = step;
   const { config, index: configIndex } = configAt(node.log, node.snapshot, node.bootConfig, upTo);
@@ -52,9 +57,10 @@ function stateAt(step: Step, upTo: LogIndex): ReplicatedState {
   return { dict, sessions, config, configIndex };
 }
 
-// The follower's side of snapshots: gathering the chunks, and taking the snapshot over. P7, Figure 13
-
-/** Takes a chunk of a term that is not above this node's own any more; installs the snapshot with the last one. */
+/**
+ * Handles one snapshot chunk on a follower, and installs the snapshot after the last one (Figure 13). The caller has already
+ * adopted the message's term if it was higher.
+ */
 export function onInstallSnapshot(step: Step, message: InstallSnapshot): void {
   const { node, rules } = step;
   if (rules.isStale(message.term, node.currentTerm)) {
@@ -89,7 +95,10 @@ export function onInstallSnapshot(step: Step, message: InstallSnapshot): void {
   reply(step, message, true, 0);
 }
 
-/** What is there of the snapshot that this chunk belongs to. Figure 13, rules 2 and 3 */
+/**
+ * Returns the data received so far for this chunk's snapshot, or an empty string if it is a different snapshot (Figure 13, rules
+ * 2 and 3).
+ */
 function incomingOf({ node }: Step, message: InstallSnapshot): string {
   const { incoming } = node;
   const same =
@@ -101,7 +110,10 @@ function incomingOf({ node }: Step, message: InstallSnapshot): string {
   return same ? incoming.data : '';
 }
 
-/** Rules 5 to 8 of Figure 13: what matches after the snapshot stays, a log that conflicts goes, the state is the snapshot's. */
+/**
+ * Replaces the state machine with the snapshot. Later entries stay if the log matches the snapshot, and are discarded otherwise
+ * (Figure 13, rules 5–8).
+ */
 function install(step: Step, snapshot: Snapshot): void {
   const { node, rules } = step;
   const { lastIncludedIndex, lastIncludedTerm } = snapshot;
@@ -131,7 +143,7 @@ function install(step: Step, snapshot: Snapshot): void {
   node.lastApplied = lastIncludedIndex;
   const own = { config: node.config, index: node.configIndex };
   const inForce = rules.restoredConfig(configAt(node.log, snapshot, node.bootConfig, lastIndex(node.log)), own);
-  // An entry that is gone now may have brought another configuration at the same index.
+  // Compare the contents too: a discarded entry may have had a different configuration at the same index.
   if (inForce.index !== node.configIndex || !isSameConfig(inForce.config, node.config)) adoptConfig(step, inForce);
 }
 
@@ -157,9 +169,10 @@ function reply(step: Step, message: InstallSnapshot, installed: boolean, nextOff
   });
 }
 
-// What a leader learns from the answer to a snapshot chunk. P7
-
-/** The next chunk goes out, or the entries after the snapshot do. */
+/**
+ * Handles a follower's reply to a snapshot chunk: sends the chunk that it expects next, or resumes sending entries once the
+ * snapshot is installed.
+ */
 export function onInstallSnapshotReply(step: Step, message: InstallSnapshotReply): void {
   const progress = acceptReply(step, message);
   if (progress === null) return;
@@ -175,7 +188,7 @@ export function onInstallSnapshotReply(step: Step, message: InstallSnapshotReply
   }
 }
 
-/** The follower has everything up to the snapshot's end: that is what it is known to match. */
+/** Advances the follower's matchIndex to the end of the snapshot, and resumes streaming entries. */
 function onInstalled(step: Step, { from: peer, lastIncludedIndex }: InstallSnapshotReply, progress: Progress): void {
   const { node, rules } = step;
   const before = progress.matchIndex;

@@ -1,22 +1,22 @@
-/** The text of a snapshot: everything the entries it stands for have made. P7, T5; the session table T6.3 */
+/** Serialises the contents of a snapshot as JSON: the dict, the client sessions and the configuration (paper §7, thesis §5, §6.3). */
 import type { Session } from './state.ts';
 import type { ClientId, Configuration, DictValue, Snapshot } from './types.ts';
 
-/** What the state machine holds at one index, with the configuration in force there. */
+/** The contents of the state machine at one log index, with the configuration in force there. */
 export interface ReplicatedState {
   readonly dict: Map<string, DictValue>;
   readonly sessions: Map<ClientId, Session>;
   readonly config: Configuration;
-  /** The entry that brought the configuration; 0: it was there from the start. */
+  /** The index of the entry that holds `config`, or 0 for the initial configuration. */
   readonly configIndex: number;
 }
 
-/** The state as text. The same state gives the same text, as entries are applied in one order everywhere. */
+/** Serialises `state` for a snapshot. All nodes get the same string for the same index, because they apply entries in the same order. */
 export function encodeState({ config, configIndex, dict, sessions }: ReplicatedState): string {
   return JSON.stringify({ config, configIndex, dict: [...dict], sessions: [...sessions] });
 }
 
-/** The state that a snapshot holds; maps of its own. */
+/** Parses a snapshot's data. The returned maps are new, so the caller may mutate them. */
 export function decodeState(snapshot: Snapshot): ReplicatedState {
   const { config, configIndex, dict, sessions } = JSON.parse(snapshot.data) as {
     config: Configuration;

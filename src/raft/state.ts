@@ -1,4 +1,4 @@
-// What one node holds: Figure 2's state, and what its leader, its clients and its disk are owed.
+// The state of one Raft node: the fields of the paper's Figure 2, plus its pending writes, client requests and timers.
 
 import type { Prng } from '../base/prng.ts';
 import type {
@@ -17,25 +17,26 @@ import type {
   Term,
 } from './types.ts';
 
-// What a node has begun and not finished: writes, requests, a snapshot that comes in.
-
-/** A disk write that was handed out and has not been reported durable yet. */
+/** A disk write that has been issued but not yet reported as durable. */
 export interface PendingWrite {
   readonly id: number;
-  /** Last log index that is durable once this write is, as long as nothing truncates below it. */
+  /** The last log index that is durable once this write completes. Lowered if the log is truncated in the meantime. */
   lastIndex: LogIndex;
-  /** The write carries this node's vote for itself in this term; null: it doesn't. */
+  /** The term of the node's vote for itself, if this write carries one. Otherwise null. */
   readonly selfVoteTerm: Term | null;
 }
 
-/** A client command that this leader has appended and not yet applied. */
+/** A client command that the leader has appended but not yet applied. */
 export interface PendingProposal {
   readonly request: RequestId;
   readonly index: LogIndex;
   readonly term: Term;
 }
 
-/** A snapshot that comes in, as far as it is there. In memory only: after a crash it begins anew. P7 */
+/**
+ * The part of a snapshot that a follower has received so far. Held only in memory, so the transfer starts over after a crash
+ * (paper §7).
+ */
 export interface IncomingSnapshot {
   readonly leader: NodeId;
   readonly term: Term;
@@ -44,101 +45,104 @@ export interface IncomingSnapshot {
   readonly data: string;
 }
 
-/** A leadership transfer under way. Kept by the node that was leader until it knows how it ended. T3.10 */
+/**
+ * A leadership transfer in progress. The old leader keeps this record, even after stepping down, until it knows the result
+ * (thesis §3.10).
+ */
 export interface PendingTransfer {
   readonly request: RequestId;
   readonly target: NodeId;
-  /** In which the node led that hands over. */
+  /** The term in which the transfer started. */
   readonly term: Term;
-  /** When it is given up. */
+  /** The time at which the transfer is abandoned. */
   readonly deadline: LocalMs;
-  /** The target has everything and was told to campaign. */
+  /** True once the target has the whole log and has been sent TimeoutNow. */
   readonly told: boolean;
 }
 
-/** A configuration change that its leader has taken and not yet finished. P6, T4 */
+/** A membership change that the leader has accepted but not finished (paper §6, thesis §4). */
 export interface PendingChange {
   readonly request: RequestId;
   readonly voters: readonly NodeId[];
   readonly learners: readonly NodeId[];
-  /** New voters catch up before anything is appended (T4.2.1), each to this index; null: the entry is in the log. */
+  /** The current catch-up round of the new voters (thesis §4.2.1). Null once the configuration entry has been appended. */
   readonly catchUp: CatchUp | null;
 }
 
-/** One round of catching up: everything the leader had when the round began. T4.2.1 */
+/** One round in which new voters catch up to `target`, the leader's last index when the round began (thesis §4.2.1). */
 export interface CatchUp {
   readonly round: number;
   readonly target: LogIndex;
   readonly beganAt: LocalMs;
-  /** When the change is given up unless somebody has come nearer. */
+  /** The time at which the change is abandoned, unless the lagging voters have replied in the meantime. */
   readonly deadline: LocalMs;
 }
 
-/** A read that waits to be confirmed or applied. T6.4 */
+/** A read that is waiting for leadership to be confirmed, or for its read index to be applied (thesis §6.4). */
 export interface PendingRead {
   readonly request: RequestId;
   readonly key: string;
   readonly mode: 'readIndex' | 'lease';
-  /** Answered once this much is applied; null: the leader has committed nothing of its own term yet. */
+  /** The index that must be applied before the read is served. Null until the leader has committed an entry of its own term. */
   readonly readIndex: LogIndex | null;
-  /** Confirmed once a quorum has answered this heartbeat round. */
+  /** The heartbeat round that a majority must acknowledge to confirm the read. */
   readonly round: number;
 }
 
-/** What a leader knows about one other node. P Figure 2, "Volatile state on leaders" */
+/** The leader's record of how far one follower's log is replicated (Figure 2, "Volatile state on leaders"). */
 export interface Progress {
   nextIndex: LogIndex;
   matchIndex: LogIndex;
   /**
-   * `probe`: looking for where the logs agree, one message at a time. `stream`: they agree, nextIndex runs ahead.
-   * `snapshot`: it needs entries that are compacted away, and gets the snapshot chunk by chunk (P7).
+   * `probe`: searching for where the logs match, one message at a time. `stream`: pipelining entries, with nextIndex ahead of the
+   * replies. `snapshot`: sending the snapshot in chunks, because the follower needs compacted entries (paper §7).
    */
   state: 'probe' | 'stream' | 'snapshot';
-  /** Last index of each AppendEntries with entries that is out, oldest first. */
+  /** The last index of each unacknowledged AppendEntries that carries entries, oldest first. Tracked only with `maxInflightAppends`. */
   inflight: LogIndex[];
-  /** How many times a refusal has moved nextIndex back in this term; the lab's "log rebuilding phase", counted. */
+  /** How many times a refusal has moved nextIndex back in this term. Measures what the lab calls the "log rebuilding phase". */
   rollbacks: number;
-  /** While in `snapshot`: which snapshot is being sent, and the offset of the chunk that is out. */
+  /** In the `snapshot` state, the last index of the snapshot being sent. `snapshotOffset` is the offset of the chunk in flight. */
   snapshotIndex: LogIndex;
   snapshotOffset: number;
-  /** When it last answered in this term. T6.2 */
+  /** The time of the follower's last reply in this term (thesis §6.2). */
   heardAt: LocalMs;
-  /** When what it hasn't acknowledged was last taken for lost, and sent again. P5.3 */
+  /** The time at which unacknowledged entries were last retransmitted because the follower was silent (paper §5.3). */
   sentAgainAt: LocalMs;
-  /** The latest heartbeat round that it has answered. T6.4 */
+  /** The latest heartbeat round that the follower has acknowledged (thesis §6.4). */
   ackedRound: number;
-  /** null unless it has needed a snapshot, and has kept answering since. Replaced, never changed. */
+  /** Set if the follower has needed a snapshot and has kept replying since. The object is replaced, never mutated. */
   recovery: Recovery | null;
 }
 
-/** A follower's way from a snapshot back to the end of the log, for which its leader keeps entries (retention.ts). P7 */
+/** Tracks a follower that is catching up from a snapshot, so that the leader can retain the entries it needs (see retention.ts). */
 export interface Recovery {
-  /** The latest snapshot that the follower has answered. */
+  /** The last index of the latest snapshot that the follower has replied to. */
   readonly snapshotIndex: LogIndex;
-  /** The leader's last index when the follower had installed it, or had to start it over; null: neither has happened. */
+  /** The leader's last index when the follower installed that snapshot or had to start it over. Null if neither has happened. */
   readonly backlogEnd: LogIndex | null;
-  /** Which entries are kept for it. `catchingUp`: those not yet sent. `caughtUp`: none. `lagging`: all that it hasn't acknowledged. */
+  /** Determines which entries are retained. `catchingUp`: those not yet sent. `caughtUp`: none. `lagging`: all unacknowledged ones. */
   readonly phase: 'catchingUp' | 'caughtUp' | 'lagging';
-  /** The leader's snapshotIndex when it last noted that it keeps the log: one note for each snapshot that waits. */
+  /** The leader's snapshotIndex when it last emitted a `logKept` note, so that each postponed snapshot gets only one. */
   readonly reportedFor: LogIndex | null;
 }
 
-/** A client's session: its latest command and what that returned. T6.3 */
+/** A client's session: the sequence number and result of its latest command, used to deduplicate retries (thesis §6.3). */
 export interface Session {
   readonly seq: number;
   readonly result: RequestResult;
-  /** The entry that used it last; the lowest expires first. */
+  /** The index of the entry that last used the session. The session with the lowest one expires first. */
   readonly usedAt: LogIndex;
-  /** Too many others came: only the name is kept, so that a retry can't take effect again. */
+  /** True if the session was evicted by `maxSessions`. Its record stays, without the result, so that a retry can't take effect twice. */
   readonly expired: boolean;
 }
 
-/** One Raft node, whole. Changed only by `step` in node.ts. */
+/** The complete state of one Raft node. Mutated only by `step` in node.ts. */
 export interface RaftNode {
   readonly id: NodeId;
   readonly options: RaftOptions;
 
-  // Persistent state on all nodes (P Figure 2); on disk once the write that carried it is done.
+  // Persistent state on all nodes (Figure 2). A change is on disk once the write that carries it completes.
   currentTerm: Term;
   votedFor: NodeId | null;
   log: Log;
@@ -148,91 +152,107 @@ export interface RaftNode {
   leaderId: NodeId | null;
   commitIndex: LogIndex;
   lastApplied: LogIndex;
-  /** The latest in the log, committed or not; the snapshot's or `bootConfig` when the log has none. P6 */
+  /** The latest configuration in the log, committed or not. If the log has none, the snapshot's or else `bootConfig` (paper §6). */
   config: Configuration;
-  /** The entry that `config` came with; 0 for the one it booted with, the snapshot's index for that of a snapshot. */
+  /** The index of the entry that holds `config`, which may be compacted. 0 for `bootConfig`. */
   configIndex: LogIndex;
-  /** What is in force where neither log nor snapshot say. */
+  /** The configuration to use if neither the log nor the snapshot has one. */
   readonly bootConfig: Configuration;
   dict: Map<string, DictValue>;
   sessions: Map<ClientId, Session>;
-  /** The snapshot that stands for what is compacted; null: nothing is. P7 */
+  /** The snapshot that replaces the compacted entries. Null if nothing is compacted (paper §7). */
   snapshot: Snapshot | null;
+  /** The snapshot that this follower is receiving, or null. */
   incoming: IncomingSnapshot | null;
 
-  // Candidates and pre-candidates: who has answered, and how.
+  // On candidates and pre-candidates: the reply of each voter that has answered, true if granted.
   votes: Record<NodeId, boolean>;
-  /** How often this process has asked whether it could win. T9.6 */
+  /** The number of pre-vote rounds started since this process came up (thesis §9.6). */
   preVoteRound: number;
-  // Leaders: one entry for every other node of the configuration, and for new voters that catch up.
+  // On leaders: a record for every other member, and for new voters that are catching up.
   progress: Record<NodeId, Progress>;
   proposals: PendingProposal[];
   reads: PendingRead[];
   change: PendingChange | null;
   transfer: PendingTransfer | null;
-  /** Leaders: counts the heartbeat rounds of this term. T6.4 */
+  /** On leaders: the number of the current heartbeat round, counted from the start of the term (thesis §6.4). */
   round: number;
-  /** Leaders: for each node that it stopped sending to in this term, the heartbeat round in which it last did. Replaced, never changed. */
+  /** On leaders: for each node removed in this term, the heartbeat round of its latest removal. The object is replaced, never mutated. */
   removedInRound: Readonly<Record<NodeId, number>>;
-  /** Leaders with checkQuorum: when the rounds began that no quorum has answered yet, after the latest that one has. */
+  /** On leaders with CheckQuorum: the start times of the latest confirmed heartbeat round and of those after it. */
   roundsBegan: { readonly round: number; readonly at: LocalMs }[];
-  /** A successor was told to campaign, and may do so at any time in this term: no lease counts any more. T3.10, T6.4.1 */
+  /**
+   * True once the leader has sent TimeoutNow. The target may then campaign at any time, so leases are invalid for the rest of the
+   * term (thesis §3.10, §6.4.1).
+   */
   leaseVoid: boolean;
-  /** Leaders with checkQuorum: when to look whether a majority was heard. T6.2 */
+  /** On leaders with CheckQuorum: the time of the next check that a majority has replied (thesis §6.2). */
   quorumDeadline: LocalMs | null;
-  /** Candidates that would win by their own vote, and have promised a leader to elect no other before: when it counts. T6.4.1 */
+  /**
+   * On a candidate that withholds its own vote to protect the previous leader's lease: the time at which that vote counts (thesis
+   * §6.4.1).
+   */
   ownVoteAt: LocalMs | null;
-  /** Candidates: their leader told them to campaign, so it reads by no lease any more, and what they promised it is over. T3.10 */
+  /**
+   * True on a candidate that campaigns because of TimeoutNow. Its leader has given up its lease, so the node is released from its
+   * promise (thesis §3.10).
+   */
   released: boolean;
-  /** When a leader of the current term was last heard, on this clock; null: none since this process came up. T4.2.3 */
+  /**
+   * The local time at which a leader was last heard, or null if none was since start-up (thesis §4.2.3). With CheckQuorum, a
+   * restart counts as hearing one.
+   */
   leaderHeardAt: LocalMs | null;
 
-  // Timers on this node's clock; null is off.
+  // Timer deadlines on this node's clock. Null means that the timer is off.
   electionDeadline: LocalMs | null;
-  /** The timeout that was drawn for the running election timer, for the picture. */
+  /** The random timeout of the running election timer, so that the UI can draw it. */
   electionTimeoutMs: number;
   heartbeatDeadline: LocalMs | null;
 
-  // Durability: what of the log is known to be on this node's own disk.
+  // The last log index known to be on this node's own disk.
   durableIndex: LogIndex;
   writes: PendingWrite[];
   nextWriteId: number;
 
   prng: Prng;
 
-  /** Absent while the node runs the core as it is. */
+  /** The user code that the node runs. Absent for the built-in implementation. */
   code?: NodeCode;
-  /** With a whole Raft as `code`: what that keeps. The fields above only show it then. Replaced, never changed. */
+  /**
+   * The state of user code that implements a complete Raft. The fields above then only mirror it. The object is replaced, never
+   * mutated.
+   */
   own?: OwnPart;
 }
 
-/** Somebody's own Raft, or one rule of it. */
+/** User-written code for a node: either a complete Raft implementation or a single rule. */
 export interface NodeCode {
-  /** JavaScript or TypeScript, as it was written. */
+  /** The source code, in JavaScript or TypeScript. */
   readonly text: string;
-  /** The text is only this function of raft/rules.ts, and the core does the rest. */
+  /** If set, the source replaces only the rule of this name in raft/rules.ts, and the built-in implementation does the rest. */
   readonly rule?: string;
 }
 
-/** Somebody's own data, as JSON can hold it (userCode/packedValue.ts). Never changed. */
+/** A value from user code, flattened into an immutable array that JSON can represent (see userCode/packedValue.ts). */
 export type PackedValue = readonly (string | number | boolean | null)[];
 
-/** src/userCode keeps more in it. */
+/** The state of a node that runs a user's complete Raft implementation. src/userCode extends it with more fields. */
 export interface OwnPart {
-  /** All but the log's entries. */
+  /** All state fields of the user code, except the log entries. */
   readonly fields: PackedValue;
-  /** Counts what was done to dict and sessions. */
+  /** The number of changes made to the dict and the sessions so far. */
   readonly changes: number;
-  /** Its code can take and install snapshots. */
+  /** True if the user code can take and install snapshots. */
   readonly snapshots: boolean;
 }
 
-/** What survives a crash. */
+/** The part of a node's state that survives a crash. */
 export interface DurableState {
   readonly currentTerm: Term;
   readonly votedFor: NodeId | null;
   readonly log: Log;
   readonly snapshot: Snapshot | null;
-  /** What else somebody's own code has declared persistent. */
+  /** Any other fields that user code has declared persistent. */
   readonly fields?: PackedValue;
 }

@@ -1,4 +1,4 @@
-/** What one step of a node gathers while it runs, and how that becomes an outcome. */
+/** Collects the effects of one step (messages, client replies, notes and changes to persistent state), and turns them into an `Outcome`. */
 import { lastIndex, truncateFrom } from './log.ts';
 import type { Note } from './notes.ts';
 import type { Rules } from './rules.ts';
@@ -12,7 +12,10 @@ const NO_WRITES: readonly DiskWrite[] = [];
 const NO_REPLIES: readonly ClientReply[] = [];
 const NO_NOTES: readonly Note[] = [];
 
-/** One step under way. The lists stay null until something is put in: most steps fill one or two. */
+/**
+ * The context of a step in progress: the node, its rules, the time, and the effects collected so far. The lists are null until
+ * first used, since most steps fill only one or two.
+ */
 export interface Step {
   readonly node: RaftNode;
   readonly rules: Rules;
@@ -21,21 +24,21 @@ export interface Step {
   sendAfterPersist: Message[] | null;
   replies: ClientReply[] | null;
   notes: Note[] | null;
-  /** Term or vote changed. */
+  /** True if the term or the vote changed. */
   hardStateChanged: boolean;
-  /** The vote that changed was this node's for itself. */
+  /** True if the node voted for itself in this step. */
   votedForSelf: boolean;
   truncatedFrom: LogIndex | null;
-  /** Lowest index that was put into the log; null: none. */
+  /** The lowest index written to the log in this step. Null if none was. */
   putFrom: LogIndex | null;
-  /** A snapshot that was taken or installed. */
+  /** The snapshot that was taken or installed in this step, if any. */
   snapshot: Snapshot | null;
   readonly commitBefore: LogIndex;
   readonly termBefore: Term;
   readonly voteBefore: NodeId | null;
 }
 
-/** A step at the node's own time `now`, with nothing gathered yet. */
+/** Creates an empty context for a step at the node's local time `now`. */
 export function beginStep(node: RaftNode, rules: Rules, now: LocalMs): Step {
   return {
     node,
@@ -56,31 +59,31 @@ export function beginStep(node: RaftNode, rules: Rules, now: LocalMs): Step {
   };
 }
 
-/** Sends without waiting for the disk: nothing in it promises anything. */
+/** Queues `message` to be sent without waiting for the disk. Only for messages that promise nothing about persistent state. */
 export function sendNow(step: Step, message: Message): void {
   if (step.sendNow === null) step.sendNow = [message];
   else step.sendNow.push(message);
 }
 
-/** Sends once everything handed to the disk so far is durable. P Figure 2, "updated on stable storage before responding" */
+/** Queues `message` to be sent once all writes issued so far are durable (Figure 2, "updated on stable storage before responding"). */
 export function sendAfterPersist(step: Step, message: Message): void {
   if (step.sendAfterPersist === null) step.sendAfterPersist = [message];
   else step.sendAfterPersist.push(message);
 }
 
-/** Answers a client. */
+/** Queues the reply to a client request. */
 export function answer(step: Step, reply: ClientReply): void {
   if (step.replies === null) step.replies = [reply];
   else step.replies.push(reply);
 }
 
-/** Keeps a reason. */
+/** Records a note that explains a decision of this step. */
 export function addNote(step: Pick<Step, 'notes'>, reason: Note): void {
   if (step.notes === null) step.notes = [reason];
   else step.notes.push(reason);
 }
 
-/** The outcome of all that was gathered; hands the changed persistent state to the disk. */
+/** Returns the step's `Outcome`, including disk writes for any persistent state that changed. */
 export function finishStep(step: Step): Outcome {
   const persist =
     step.hardStateChanged || step.putFrom !== null || step.truncatedFrom !== null || step.snapshot !== null ? writesOf(step) : NO_WRITES;
@@ -89,13 +92,13 @@ export function finishStep(step: Step): Outcome {
     persist,
     sendAfterPersist: step.sendAfterPersist ?? NO_MESSAGES,
     replies: step.replies ?? NO_REPLIES,
-    // Notes are kept for long: a copy takes only the room it needs.
+    // Notes are stored for a long time, and a copied array has no spare capacity.
     notes: step.notes === null ? NO_NOTES : step.notes.length > 1 ? step.notes.slice() : step.notes,
     deadline: nextDeadline(step.node),
   };
 }
 
-/** When the node wants to be woken; null: never. */
+/** Returns the earliest of all the node's deadlines, or null if no timer is running. */
 export function nextDeadline(node: RaftNode): LocalMs | null {
   const { electionDeadline, heartbeatDeadline } = node;
   let deadline = clockDeadline(node);
@@ -104,7 +107,10 @@ export function nextDeadline(node: RaftNode): LocalMs | null {
   return deadline;
 }
 
-/** The earliest deadline that is neither the election's nor the heartbeat's: quorum, own vote, transfer, catch-up. */
+/**
+ * Returns the earliest deadline other than the election and heartbeat timers: CheckQuorum, deferred own vote, transfer or
+ * catch-up. Null if there is none.
+ */
 export function clockDeadline({
   quorumDeadline,
   ownVoteAt,
@@ -116,13 +122,13 @@ export function clockDeadline({
     quorumDeadline ?? Infinity,
     ownVoteAt ?? Infinity,
     transfer?.deadline ?? Infinity,
-    // A change rests while leadership is handed over, and so does the patience with those that catch up.
+    // A transfer suspends the membership change, and with it the catch-up deadline.
     transfer === null ? (change?.catchUp?.deadline ?? Infinity) : Infinity,
   );
   return deadline === Infinity ? null : deadline;
 }
 
-/** Removes the entries at and above `cut`, and takes back what the disk was said to hold of them. */
+/** Removes the entries at and above `cut`, schedules the truncation for the disk, and lowers the durable indexes to match. */
 export function cutLog(step: Step, cut: LogIndex): void {
   const { node } = step;
   truncateFrom(node.log, cut);
@@ -136,7 +142,7 @@ function writesOf(step: Step): DiskWrite[] {
   const append =
     step.putFrom === null
       ? []
-      : // What was put in and compacted in one step is in the snapshot.
+      : // Entries that were appended and compacted in the same step are covered by the snapshot.
         node.log.entries.slice(Math.max(0, step.putFrom - node.log.snapshotIndex - 1));
   const { termBefore: currentTerm, voteBefore: votedFor } = step;
   const hardStates = step.hardStateChanged

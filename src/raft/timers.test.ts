@@ -1,4 +1,4 @@
-/** What restarts the election timer, and what doesn't. P5.2 */
+/** Tests the election and heartbeat timers, in particular which events restart the election timer (paper §5.2). */
 import { describe, expect, it } from 'vitest';
 import { appendEntries, deliver, elect, feed, nodeOf, requestVote, noteOf, requestVoteReply, whats } from './node.testkit.ts';
 import { paperRules, type Rules } from './rules.ts';

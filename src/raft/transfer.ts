@@ -1,4 +1,7 @@
-/** Leadership transfer: bring the successor up to date, tell it to campaign, give up in time. T3.10 */
+/**
+ * Leadership transfer: the leader brings the target up to date, sends it TimeoutNow, and gives up after an election timeout
+ * (thesis §3.10).
+ */
 import { isJoint } from './configAt.ts';
 import { lastIndex } from './log.ts';
 import { note, type TransferReason } from './notes.ts';
@@ -9,7 +12,10 @@ import type { PendingTransfer } from './state.ts';
 import type { ClientReply } from './contract.ts';
 import type { NodeId, RequestId } from './types.ts';
 
-/** Hands leadership to `target`, if this node leads and the target votes. */
+/**
+ * Handles a client's request to transfer leadership to `target`. Refused unless this node is the leader, the target is another
+ * voter, and no transfer is in progress.
+ */
 export function requestTransfer(step: Step, request: RequestId, target: NodeId): void {
   const { node, now } = step;
   if (refuseUnlessLeader(step, request, 'transfer')) return;
@@ -36,7 +42,10 @@ function whyNot(step: Step, target: NodeId): TransferReason | null {
   return null;
 }
 
-/** Once the target has everything, it is told to campaign. From then on it may, so no lease counts (T6.4.1). */
+/**
+ * Sends TimeoutNow once the target has the whole log, which also invalidates the leader's lease (thesis §6.4.1). Abandons the
+ * transfer if the target is no longer a voter.
+ */
 export function advanceTransfer(step: Step, transfer: PendingTransfer): void {
   const { node } = step;
   const { target, told } = transfer;
@@ -52,7 +61,10 @@ export function advanceTransfer(step: Step, transfer: PendingTransfer): void {
   sendNow(step, { type: 'TimeoutNow', from: node.id, to: target, term: node.currentTerm });
 }
 
-/** It takes too long. A leader gives it up and goes on as it is; who leads no more can't tell what became of it. */
+/**
+ * Ends a transfer whose deadline has passed. A node that still leads reports `refused` and carries on; one that has stepped down
+ * reports `unknown`.
+ */
 export function expireTransfer(step: Step): void {
   const { node, now } = step;
   const { transfer } = node;
@@ -68,8 +80,9 @@ export function expireTransfer(step: Step): void {
 }
 
 /**
- * A leader showed itself: is it the one that was asked for? If another leads the very next term, the target can't have
- * led since; if a later one, nobody here knows who led in between.
+ * Ends a transfer when the node learns of a new leader. The result is `ok` if that is the target. If another node leads the very
+ * next term, the target can't have led, so it is `refused`. If terms were skipped, the target may have led in between, so it is
+ * `unknown`.
  */
 export function concludeTransfer(step: Step, transfer: PendingTransfer, leader: NodeId): void {
   const { node } = step;

@@ -1,4 +1,4 @@
-// What a node turns down: answers that come too late, and requests that it can't serve. P5.1, P8
+// Helpers for ignoring stale replies and refusing client requests. Each records a note with the reason (paper §5.1, §8).
 
 import type { AppendEntriesReply, InstallSnapshotReply } from './messages.ts';
 import { note, type ReplyReason } from './notes.ts';
@@ -7,22 +7,23 @@ import type { VoteReplyFacts } from './rules.ts';
 import { addNote, answer, type Step } from './step.ts';
 import type { NodeId, RequestId, RequestOp } from './types.ts';
 
-// Answers that come too late: to what was sent in another term, or for a role that the node has left. P5.1
-
-/** An answer to an AppendEntries or a chunk that this node sent in `askedTerm`. */
+/**
+ * Records why a reply to AppendEntries or InstallSnapshot is ignored: it is for another term, from a non-member, or this node no
+ * longer leads.
+ */
 export function ignoreAnswer(step: Step, { from: peer, forTerm: askedTerm }: AppendEntriesReply | InstallSnapshotReply): void {
   const { currentTerm, role } = step.node;
   const why = askedTerm !== currentTerm ? 'earlierTerm' : role === 'leader' ? 'stranger' : 'notWaiting';
   addNote(step, note('replyIgnored', 'countsAck', { peer, askedTerm, currentTerm, role, why }));
 }
 
-/** An answer to what this leader sent before it removed the node, which it has added again since. P6 */
+/** Records that a reply is ignored because its sender has been removed and added again since the request was sent (paper §6). */
 export function ignoreEarlierMember(step: Step, { from: peer, forTerm: askedTerm }: AppendEntriesReply | InstallSnapshotReply): void {
   const { currentTerm, role } = step.node;
   addNote(step, note('replyIgnored', 'countsAckAfterRejoin', { peer, askedTerm, currentTerm, role, why: 'earlierMembership' }));
 }
 
-/** An answer to a request for a vote, real or not. */
+/** Records why a reply to RequestVote or PreVote is ignored. */
 export function ignoreVote(step: Step, peer: NodeId, facts: VoteReplyFacts): void {
   const { role } = step.node;
   const { askedTerm, currentTerm, isCandidate, isLatestRound } = facts;
@@ -31,16 +32,14 @@ export function ignoreVote(step: Step, peer: NodeId, facts: VoteReplyFacts): voi
   addNote(step, note('replyIgnored', 'countsVote', { peer, askedTerm, currentTerm, role, why }));
 }
 
-// Saying no to a request, with the rule and the reason. P8
-
-/** Refuses a request; whoever asked is told the reason. */
+/** Refuses a client request: records a note that cites `rule`, and replies with `reason`. */
 export function refuse(step: Step, request: RequestId, op: RequestOp, rule: RuleId, reason: ReplyReason): void {
   const { leaderId: leader, role } = step.node;
   addNote(step, note('requestRefused', rule, { request, op, leader, role, reason }));
   answer(step, { request, status: 'refused', result: null, reason, leader });
 }
 
-/** Only a leader takes requests; true when this node refused one because it isn't. P8 */
+/** Refuses a client request if this node isn't the leader. Returns true if it refused (paper §8). */
 export function refuseUnlessLeader(step: Step, request: RequestId, op: RequestOp): boolean {
   const { node } = step;
   if (node.role === 'leader') return false;

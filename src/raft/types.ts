@@ -1,85 +1,91 @@
 /**
- * The nouns of the protocol, named as in Figure 2 of "In Search of an
- * Understandable Consensus Algorithm (Extended Version)" (the paper, "P" in
- * section numbers) and in Ongaro's dissertation ("T"). What nodes say to each
- * other is in messages.ts, what one holds in state.ts, what it is asked and
- * answers in contract.ts.
+ * The basic types of the Raft protocol: terms, log entries, commands, configurations and options. Messages are in messages.ts,
+ * node state in state.ts, and inputs and outputs in contract.ts.
  *
- * Everything here is plain data that survives structured cloning: a node can be
- * posted to a worker, saved in a checkpoint and compared with another.
+ * Names follow Figure 2 of "In Search of an Understandable Consensus Algorithm (Extended Version)", cited as "paper" or P, and
+ * Ongaro's dissertation, cited as "thesis" or T.
+ *
+ * All types are plain data that survives structured cloning, so a node can be posted to a worker, saved in a checkpoint and
+ * compared with another.
  */
 import type { Flavor } from '../base/typeLevel.ts';
 
-/** A node's name, such as `S1`. */
+/** The name of a node, such as `S1`. */
 export type NodeId = Flavor<string, 'NodeId'>;
-/** A term number, from 0 (before the first election) on. P5.1 */
+/** A Raft term number. It is 0 before the first election (paper §5.1). */
 export type Term = Flavor<number, 'Term'>;
 /** A position in the log; the first entry has index 1. */
 export type LogIndex = Flavor<number, 'LogIndex'>;
-/** Milliseconds on one node's own clock, which may drift from virtual time. */
+/** A time in milliseconds on one node's own clock, which may drift from virtual time. */
 export type LocalMs = Flavor<number, 'LocalMs'>;
-/** Names one client request, so that its answer can be told apart. */
+/** Identifies a client request, so that the reply can be matched to it. */
 export type RequestId = Flavor<number, 'RequestId'>;
 
-/** A value in the replicated dict: text, or a list made by `append`. */
+/** A value in the replicated key-value store: a string, or a list built by `append`. */
 export type DictValue = string | readonly string[];
 
-/** A client by name, as its session knows it. T6.3 */
+/** A client's name, which also identifies its session (thesis §6.3). */
 export type ClientId = Flavor<string, 'ClientId'>;
 
-/** Which request of which client a command is; without it a retry is another command. T6.3 */
+/**
+ * The client name and sequence number that identify a command, so that retries are deduplicated. Without them, a retry counts as
+ * a new command (thesis §6.3).
+ */
 export interface SessionStamp {
   readonly client?: ClientId;
-  /** Counts the client's commands from 1; one at a time is open. */
+  /** The command's sequence number within the client's session, starting at 1. A client has one command outstanding at a time. */
   readonly seq?: number;
 }
 
-/** What a client asks to be done to the dict. */
+/** A client's write to the replicated key-value store: set, delete, compare-and-set, or append to a list. */
 export type DictCommand = SessionStamp &
   (
     | { readonly set: readonly [key: string, value: string] }
     | { readonly delete: string }
-    /** Sets key to `next` if it holds `expected` (null: if it is absent). */
+    /** Compare-and-set: sets the key to `next` if it holds `expected`. An `expected` of null means that the key is absent. */
     | { readonly cas: readonly [key: string, expected: string | null, next: string] }
     | { readonly append: readonly [key: string, value: string] }
   );
 
-/** What a log entry does; null is the no-op a new leader appends (P8). */
+/** The payload of a log entry. Null is a no-op, such as the one that a new leader appends (paper §8). */
 export type Command =
   | null
   | DictCommand
-  /** A read that goes through the log. T6.4 */
+  /** A read that goes through the log (thesis §6.4). */
   | { readonly read: string }
-  /** The configuration that is in force from this entry on. P6 */
+  /** A configuration, in force from this entry on (paper §6). */
   | { readonly config: Configuration };
 
-/** How a read is made linearizable; `local` isn't, on purpose. T6.4 */
+/**
+ * How a read is served: through the `log`, by `readIndex`, under a leader `lease`, or from `local` state. All but `local` are
+ * linearizable (thesis §6.4).
+ */
 export type ReadMode = 'log' | 'readIndex' | 'lease' | 'local';
 
-/** What somebody asks of a node. */
+/** A request from a client to a node: a write, a read, a membership change or a leadership transfer. */
 export type ClientRequest =
   | { readonly op: 'propose'; readonly command: DictCommand | null }
   | { readonly op: 'read'; readonly key: string; readonly mode: ReadMode }
-  /** Who is to vote and who to listen. P6, T4 */
+  /** A membership change to these voters and learners (paper §6, thesis §4). */
   | { readonly op: 'change'; readonly voters: readonly NodeId[]; readonly learners: readonly NodeId[] }
-  /** Leadership transfer. T3.10 */
+  /** A leadership transfer (thesis §3.10). */
   | { readonly op: 'transfer'; readonly target: NodeId };
 export type RequestOp = ClientRequest['op'];
 
-/** set: null; delete: was it there; cas: did it swap; append: the new length; read: the value. */
+/**
+ * The result of a successful request: null for set, whether the key existed for delete, whether it swapped for cas, the new
+ * length for append, and the value for a read.
+ */
 export type RequestResult = DictValue | number | boolean | null;
 
-/** One slot of the replicated log. Never changed once made; nodes may share it. */
+/** One entry of the replicated log. Immutable, so nodes may share the object. */
 export interface Entry {
   readonly index: LogIndex;
   readonly term: Term;
   readonly command: Command;
 }
 
-/**
- * The log as one node holds it. `entries[0]` has index `snapshotIndex + 1`;
- * what lies at or below `snapshotIndex` has been compacted away (P7).
- */
+/** One node's log. Entries up to `snapshotIndex` are compacted, so `entries[0]` has index `snapshotIndex + 1` (paper §7). */
 export interface Log {
   entries: Entry[];
   snapshotIndex: LogIndex;
@@ -87,9 +93,8 @@ export interface Log {
 }
 
 /**
- * What stands for the entries up to `lastIncludedIndex`: the state they made.
- * `data` is the text of snapshotState.ts: the dict, the sessions, the
- * configuration in force there. Never changed; nodes may share it. P7, T5
+ * A snapshot of the state produced by the entries up to `lastIncludedIndex` (paper §7, thesis §5). `data` holds the dict, the
+ * sessions and the configuration, serialised by snapshotState.ts. Immutable, so nodes may share the object.
  */
 export interface Snapshot {
   readonly lastIncludedIndex: LogIndex;
@@ -97,59 +102,68 @@ export interface Snapshot {
   readonly data: string;
 }
 
-/** A log to look at. */
+/** A read-only view of a `Log`. */
 export interface LogView {
   readonly entries: readonly Entry[];
   readonly snapshotIndex: LogIndex;
   readonly snapshotTerm: Term;
 }
 
-/** Who votes and who only listens. `votersOutgoing` is the old half of a joint configuration (P6), else empty. */
+/**
+ * The members of a cluster: voters and non-voting learners. `votersOutgoing` holds the old voters of a joint configuration, and
+ * is otherwise empty (paper §6).
+ */
 export interface Configuration {
   readonly voters: readonly NodeId[];
   readonly votersOutgoing: readonly NodeId[];
   readonly learners: readonly NodeId[];
 }
 
-/** Timing and feature switches of one cluster, the same on every node. Times in ms of the node's clock. */
+/** The timeouts and feature switches of a cluster, the same on every node. Times are in milliseconds of the node's own clock. */
 export interface RaftOptions {
   readonly electionTimeoutMs: readonly [low: number, high: number];
   readonly heartbeatMs: number;
-  /** A new leader appends a no-op of its own term. P8, T6.4 */
+  /** Whether a new leader appends a no-op in its own term (paper §8, thesis §6.4). */
   readonly noOpOnElection: boolean;
-  /** Back up by a whole term per refusal instead of one index. P5.3, last paragraphs */
+  /** Whether the leader backtracks a whole term per refusal instead of one index (end of paper §5.3). */
   readonly fastBacktracking: boolean;
-  /** Most entries in one AppendEntries; null is no limit. */
+  /** The maximum number of entries in one AppendEntries. Null means no limit. */
   readonly maxEntriesPerAppend: number | null;
-  /** Most unanswered AppendEntries with entries per follower; null is no limit. T10.2.2 */
+  /** The maximum number of unacknowledged AppendEntries with entries, per follower. Null means no limit (thesis §10.2.2). */
   readonly maxInflightAppends: number | null;
-  /** Send entries along while the logs' common point is still being looked for; off: empty probes. T3.5 */
+  /** Whether the probes that search for where two logs match carry entries. If false, they are empty (thesis §3.5). */
   readonly probeWithEntries: boolean;
-  /** Ask whether an election could be won before raising the term. T9.6 */
+  /** Whether a node asks if it could win an election before it increments its term (thesis §9.6). */
   readonly preVote: boolean;
   /**
-   * A leader that hears no majority for the least election timeout steps down (T6.2), and a node that heard a
-   * leader within it ignores vote requests (P6, T4.2.3).
+   * If true, a leader steps down when it hasn't heard from a majority for the minimum election timeout (thesis §6.2), and a node
+   * that has heard from a leader within that time ignores vote requests (paper §6, thesis §4.2.3).
    */
   readonly checkQuorum: boolean;
-  /** Take a snapshot whenever so many entries have been applied since the last; null is never. P7 */
+  /** A node takes a snapshot after applying this many entries since its last one. Null means never (paper §7). */
   readonly snapshotThreshold: number | null;
-  /** Most characters of a snapshot in one InstallSnapshot; null is no limit. P7 */
+  /** The maximum number of snapshot characters in one InstallSnapshot. Null means no limit (paper §7). */
   readonly snapshotChunkBytes: number | null;
-  /** How voters are changed: through a joint configuration (P6) or one at a time (T4.1). */
+  /** How the voters are changed: by joint consensus (paper §6), or one at a time (thesis §4.1). */
   readonly membership: 'joint' | 'single';
-  /** No clock is trusted to run more than this share faster than another; leases are shorter by it. T6.4.1 */
+  /**
+   * The assumed bound on clock drift: 0.1 means that no clock runs over 10 % faster than another. Leases are shortened
+   * accordingly (thesis §6.4.1).
+   */
   readonly clockDriftBound: number;
-  /** Most client sessions; the one that was used longest ago expires. null is no limit. T6.3 */
+  /** The maximum number of client sessions. Beyond it, the least recently used one expires. Null means no limit (thesis §6.3). */
   readonly maxSessions: number | null;
-  /** Elections are timed as in hashicorp/raft, not as in the paper: see hashicorpTimers.ts. */
+  /** Whether elections are timed as in hashicorp/raft instead of as in the paper. See hashicorpTimers.ts. */
   readonly hashicorpTimers: boolean;
 }
 
-/** `learner` is a node that listens without voting (T4.2.1), `preCandidate` one that asks whether it could win (T9.6). */
+/**
+ * A node's role. A `learner` receives the log but isn't a voter (thesis §4.2.1), and a `preCandidate` is running a pre-vote
+ * (thesis §9.6).
+ */
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader' | 'learner';
 
-/** A configuration and the entry it came with; 0: it was there from the start. */
+/** A node's active configuration, with the index of the entry that holds it. The index is 0 for the initial configuration. */
 export interface ConfigInForce {
   readonly config: Configuration;
   readonly index: LogIndex;
