@@ -1,4 +1,7 @@
-/** Ready-made comparisons: a scenario, and the one option in which a second cluster differs. A new one is a file and an entry here. */
+/**
+ * Lists the built-in comparisons. Each runs one scenario on two clusters that differ in a single Raft option. To add one, put a
+ * file in `comparisons/` and add an entry here.
+ */
 import type { RaftOptions } from '../raft/types.ts';
 import backtracking from './comparisons/backtracking.json' with { type: 'json' };
 import checkQuorum from './comparisons/check-quorum.json' with { type: 'json' };
@@ -7,18 +10,19 @@ import noOp from './comparisons/no-op.json' with { type: 'json' };
 import pipelining from './comparisons/pipelining.json' with { type: 'json' };
 import preVote from './comparisons/pre-vote.json' with { type: 'json' };
 
+/** A built-in comparison: a scenario, and the Raft option that is changed for the second cluster. */
 export interface ReadyComparison {
-  /** Its file's name. */
+  /** The name of the scenario's file, without the extension. */
   readonly id: string;
   readonly name: string;
   readonly description: string;
-  /** The document of the first cluster as text. */
+  /** The first cluster's scenario document, as JSON. */
   readonly text: string;
-  /** What is different in the second. */
+  /** The options that differ in the second cluster. */
   readonly options: Partial<RaftOptions>;
 }
 
-/** All of them, in the order in which a reader should meet them. */
+/** All built-in comparisons, in the order in which they are offered to the user. */
 export const comparisons: readonly ReadyComparison[] = [
   ready('pre-vote', preVote, { preVote: true }),
   ready('check-quorum', checkQuorum, { checkQuorum: true }),

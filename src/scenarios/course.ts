@@ -1,4 +1,5 @@
-// The lessons in their order, the challenges beside them, and the lectures that are made of them.
+// Loads the built-in teaching material: the lessons of the course, the challenges, the "Find the bug" exercises, and lecture
+// plans made of lessons.
 
 import type { Json } from '../trace/scenario.ts';
 import commitWithoutWriting from './challenges/commit-without-writing.json' with { type: 'json' };
@@ -34,9 +35,9 @@ import farApart from './lessons/18-far-apart.json' with { type: 'json' };
 import handingOver from './lessons/19-handing-over.json' with { type: 'json' };
 import theLimits from './lessons/20-the-limits.json' with { type: 'json' };
 
-// The course: all lessons in their order. A new one is a file and two lines here; `lessons/README.md` tells how to write it.
+// The course. To add a lesson, put a file in `lessons/`, import it and list it here. `lessons/README.md` explains how to write one.
 
-/** By the names that links and the kept progress use. */
+/** The lesson documents by id. Links and saved progress refer to lessons by these ids. */
 const lessonDocuments = {
   'why-agree-at-all': whyAgree,
   'first-election': firstElection,
@@ -62,10 +63,11 @@ const lessonDocuments = {
 
 export type CourseLesson = NamedLesson;
 
+/** All lessons of the course, sorted by number. */
 export const course: readonly CourseLesson[] = readLessons(lessonDocuments);
 
-// Challenges: something to reach by hand, with a question or two at most. Each is a lesson's document, a file in `challenges/` and two
-// lines here.
+// Challenges: each sets a goal that the user reaches by operating the cluster, after at most two questions. They use the lesson
+// format. To add one, put a file in `challenges/`, import it and list it here.
 
 const challengeDocuments = {
   'elect-s4': electS4,
@@ -80,22 +82,23 @@ const challengeDocuments = {
   'majority-lost': majorityLost,
 } satisfies Readonly<Record<string, Json>>;
 
-/** In the order of their numbers, which are their own. */
+/** All challenges, sorted by number. They are numbered separately from the lessons. */
 export const challenges: readonly NamedLesson[] = readLessons(challengeDocuments);
 
-// Lessons in an order that fits a lecture, with the minutes that each takes in front of a class. `docs/teaching.md` has the rest of the
-// hour.
+// Lecture plans: sequences of lessons, with the minutes that each takes in front of a class. `docs/teaching.md` describes the
+// rest of each lecture.
 
 export interface TalkPart {
-  /** A lesson of the course, by its name in links. */
+  /** The id of a lesson of the course. */
   readonly lesson: string;
   readonly minutes: number;
 }
 
+/** A plan for one lecture: the lessons to present, in order, and the time that each takes. */
 export interface Talk {
-  /** Of the whole lecture, with what is said before and after. */
+  /** The length of the whole lecture, including its introduction and conclusion. */
   readonly minutes: number;
-  /** Minutes before the first lesson. */
+  /** The minutes before the first lesson. */
   readonly before: number;
   readonly parts: readonly TalkPart[];
 }
@@ -128,6 +131,6 @@ export const talks: readonly Talk[] = [
   },
 ];
 
-// Find the bug: one of each kind in the zoo, in its order. `lessons/README.md` tells how they are written.
+// The "Find the bug" exercises, one for each known bug, in the order of the bug zoo. `lessons/README.md` explains how to write them.
 
 export const findTheBug: readonly BugHunt[] = readBugHunts(document);

@@ -1,4 +1,5 @@
-// A scenario as the runner takes it: decoded, defaults filled in, ids known.
+// Defines a scenario in the form that the runner executes: validated, with defaults filled in and node ids checked. Also defines
+// the reasons why a step can fail or have no effect.
 
 import type { ReplyReason } from '../raft/notes.ts';
 import type { LogIndex, NodeId, Term } from '../raft/types.ts';
@@ -8,28 +9,33 @@ import type { RunSetup } from '../trace/run.ts';
 import type { Json, StoryText } from '../trace/scenario.ts';
 import type { Breach } from '../trace/verdict.ts';
 
-/** What a step can do with messages in flight. */
+/** An action that a scenario step can apply to messages in flight. */
 export type MessageAction = 'deliver' | 'drop' | 'duplicate' | 'hold' | 'delay';
 
-/** Which messages in flight; null asks for nothing. */
+/** Selects the messages in flight that a scenario step acts on. A field that is null doesn't restrict the selection. */
 export interface MessageFilter {
   readonly id: MessageId | null;
   readonly from: readonly NodeId[] | null;
   readonly to: readonly NodeId[] | null;
   readonly types: readonly string[] | null;
   readonly term: Term | null;
-  /** true: carries entries; false: carries none. */
+  /** True selects AppendEntries messages that carry entries; false selects all other messages. */
   readonly entries: boolean | null;
   readonly prevLogIndex: LogIndex | null;
   readonly round: number | null;
   readonly offset: number | null;
-  /** Only this one of those that match, from 1. */
+  /** Selects only the nth match, counting from 1. */
   readonly nth: number | null;
+  /** Selects at most this many matches. */
   readonly count: number | null;
+  /** Takes the matches newest first instead of oldest first. */
   readonly newest: boolean;
 }
 
-/** `at`: in manual mode, the virtual time of the step; absent: it comes at once. */
+/**
+ * One step of a scenario: an action and, in manual network mode, optionally the virtual time `at` at which it happens. Without
+ * `at`, the step happens at the current time.
+ */
 export type ScenarioStep = { readonly at?: VirtualMs } & ScenarioAction;
 
 export type ScenarioAction =
@@ -38,37 +44,38 @@ export type ScenarioAction =
       readonly kind: 'messages';
       readonly action: MessageAction;
       readonly filter: MessageFilter;
-      /** For `delay`; else 0. */
+      /** The delay in ms for the action `delay`; 0 for the other actions. */
       readonly byMs: number;
     }
   | { readonly kind: 'settle' }
   | { readonly kind: 'quiesce' }
   | { readonly kind: 'run'; readonly byMs: number }
-  /** So many events and no more; then virtual time moves on to `until`, if that is later. */
+  /** Runs exactly `count` events, then advances virtual time to `until`, if given. */
   | { readonly kind: 'runEvents'; readonly count: number; readonly until: VirtualMs | null }
   | { readonly kind: 'expect'; readonly partial: Json };
 
+/** A validated scenario: the initial setup of a run, the steps to perform, and the story that narrates it. */
 export interface Scenario {
   readonly name: string | null;
   readonly description: string | null;
   readonly setup: RunSetup;
-  /** Events that are due now wait until a step lets them happen. */
+  /** If true, events that are due wait until a step runs them. Otherwise they run automatically after each step. */
   readonly exact: boolean;
   readonly steps: readonly ScenarioStep[];
   readonly story: StoryText;
 }
 
-// Why steps did nothing, as data, and what makes text of it.
+// Why a step failed or had no effect, as data, and the interface that turns such reasons into text.
 
-/** A step had nothing to do. */
+/** The reason why a scenario step had no effect: its command was refused, or no message matched its filter. */
 export type IdleReason = CommandRefusal | { readonly kind: 'noMessageMatches' };
 
-/** Why a step can't be done. */
+/** The reason why a scenario step failed. */
 export type StepFault =
-  /** The nodes' code lacks the feature. The run goes on without the step; at any other fault it ends. */
+  /** The nodes' code lacks the feature. The run continues without the step; every other failure ends it. */
   | { readonly kind: 'unsupported'; readonly refusal: CommandRefusal }
   | { readonly kind: 'fewerEvents'; readonly done: number; readonly count: number }
-  /** Time can't stand at `until` after so many events: it is `now` by then, or an event is due at `next`. */
+  /** Time can't advance to `until` after `count` events: it is already `now`, which is later, or another event is due at `next`. */
   | {
       readonly kind: 'cannotWait';
       readonly until: VirtualMs;
@@ -80,8 +87,8 @@ export type StepFault =
   | { readonly kind: 'limit'; readonly limit: RunLimit };
 
 /**
- * The format has reasons as English text, and `expect` compares them. Words stand above this folder, so whoever runs a
- * scenario brings them.
+ * Turns reasons into the English text that appears in a scenario's state, where `expect` steps compare it. This folder may not
+ * import `i18n`, so whoever runs a scenario passes an implementation in.
  */
 export interface Wording {
   reply(reason: ReplyReason): string;
@@ -89,7 +96,7 @@ export interface Wording {
   breach(breach: Breach): string;
 }
 
-/** For who looks at everything but the text: a reason reads as its kind. */
+/** A `ReasonFormatter` that returns only each reason's `kind`, for callers that don't need the text. */
 export const kindsOnly: Wording = {
   reply: ({ kind }) => kind,
   idle: ({ kind }) => kind,

@@ -1,8 +1,11 @@
 /**
- * What version 1 of the scenario format means where it says nothing. Documents, links, tasks, answers and kept runs leave
- * it out, and their readers fill it in, so nothing here ever changes. What a new run begins with is another matter
- * (`trace/run.ts`, `trace/client.ts`) and may change. A new option gets the value with which older runs go on as they were.
+ * The default values of version 1 of the scenario format. Documents, links, homework and saved runs omit these values and rely on
+ * the reader to fill them in, so they must never change.
+ *
+ * The defaults for a new run are separate (`trace/run.ts`, `trace/client.ts`) and may change. When you add an option, give it the
+ * value here that leaves older runs unchanged.
  */
+
 import type { RaftOptions } from '../raft/types.ts';
 import type { ClientSettings } from '../trace/client.ts';
 import type { DiskSettings, NetworkSettings } from '../trace/command.ts';

@@ -1,16 +1,16 @@
-// The step `expect`: a part of the state against the whole.
+// Implements the `expect` step of a scenario, which compares a partial description of the cluster's state with the actual state.
 
 import { printable } from '../base/quote.ts';
 import type { Json, ScenarioState } from '../trace/scenario.ts';
 import { childPath } from './decode/reader.ts';
 
-/** Most characters of each side of a difference, and of where it is. */
+/** The maximum lengths, in characters, of each side of a reported difference and of its path. */
 const SIDE_MAX = 400;
 const PATH_MAX = 120;
-/** Nobody reads more. */
+/** Stop collecting differences after about this many. */
 const DIFFERENCES_MAX = 100;
 
-/** One place where they differ. Both sides as JSON. */
+/** One mismatch found by an `expect` step: its path in the state, and the expected and actual values as JSON. */
 export interface Difference {
   readonly path: string;
   readonly expected: string;
@@ -18,9 +18,10 @@ export interface Difference {
 }
 
 /**
- * Every difference, or the first hundred and some. Objects are compared by the keys that `expected` names,
- * lists whole and element by element, a number where the state has a log entry
- * with the entry's term, everything else exactly. In a reason either apostrophe will do.
+ * Returns the differences between an `expect` step and the actual state, stopping after about a hundred.
+ *
+ * Objects are compared only on the keys that `expected` has. Lists must match in length and element by element. A number matches
+ * a log entry with that term. Everything else must be equal, except that reason texts may use either kind of apostrophe.
  */
 export function differences(expected: Json, actual: unknown, path = ''): Difference[] {
   if (Array.isArray(expected)) return listDifferences(expected as readonly Json[], actual, path);
@@ -29,10 +30,10 @@ export function differences(expected: Json, actual: unknown, path = ''): Differe
   return expected === actual || (REASONS.test(path) && spelled(expected) === spelled(actual)) ? [] : [difference(path, expected, actual)];
 }
 
-/** Where the state has sentences of ours. */
+/** Matches the paths in the state that hold generated English text. */
 const REASONS = /^(requests|refusals|violations)\[\d+\]\.(reason|detail)$/;
 
-/** Documents that are older than the typographic apostrophe have the other one. */
+/** Replaces straight apostrophes with typographic ones, because older documents use the straight kind. */
 function spelled(value: unknown): unknown {
   return typeof value === 'string' ? value.replaceAll("'", '’') : value;
 }
@@ -44,7 +45,7 @@ function listDifferences(expected: readonly Json[], actual: unknown, path: strin
   const got = isShortLog ? elements.map((entry) => (isLogEntry(entry) ? entry.term : entry)) : elements;
   if (expected.length !== got.length) return [difference(path, expected, got)];
   const found = expected.flatMap((each, i) => differences(each, got[i], `${path}[${i}]`));
-  // Of a list of plain values the whole is what a reader wants to see.
+  // For a list of primitives, showing both lists whole is clearer than listing single elements.
   return found.length > 0 && expected.every(isPlain) ? [difference(path, expected, got)] : found;
 }
 
@@ -64,7 +65,7 @@ function difference(path: string, expected: Json, got: unknown): Difference {
   return { path: printable(path, PATH_MAX), expected: excerpt(sides[0], sides[1]), got: excerpt(sides[1], sides[0]) };
 }
 
-/** `text` as a sentence shows it: if it is long, the part around where it begins to differ from `other`. */
+/** Returns `text` for an error message. A long text is cut down to the part around its first difference from `other`. */
 function excerpt(text: string, other: string): string {
   if (text.length <= SIDE_MAX) return printable(text, SIDE_MAX);
   let same = 0;
@@ -81,15 +82,17 @@ function isLogEntry(value: unknown): value is { readonly term: number } {
   return typeof value === 'object' && value !== null && 'term' in value && 'index' in value && 'command' in value;
 }
 
-/** Whether an `expect` names this field of the state. */
+/** Returns true if an `expect` step checks this top-level field of the state. */
 export function namesField(expected: Json, field: keyof ScenarioState): boolean {
   return isObject(expected) && Object.hasOwn(expected, field);
 }
 
 /**
- * Where an `expect` looks like a check and is none. Objects are compared by the keys that they name, so `"state": {}` is true of any
- * dictionary, though it reads as "empty". Gives the path of each such `{}` that stands for something with keys, or `''` if the whole
- * `expect` names no value. In a list `{}` holds a place, and the list's length is checked.
+ * Finds the parts of an `expect` step that look like a check but can't fail. Objects are compared only on the keys given, so
+ * `"state": {}` reads as "empty" but matches any dictionary.
+ *
+ * Returns the path of each `{}` whose actual value has keys, or `['']` if the whole step checks no value. A `{}` inside a list
+ * isn't reported: it is a placeholder, and the list's length is still checked.
  */
 export function uncheckedPaths(expected: Json, actual: unknown): string[] {
   const paths = emptyObjects(expected, actual, '');

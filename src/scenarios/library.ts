@@ -1,4 +1,7 @@
-/** The scenarios that come with the playground: for the page, and for tests, which run them all. A new one is a file and two lines here. */
+/**
+ * Lists the built-in example scenarios, grouped by topic. The page offers them, and the tests run every one. To add one, put a
+ * file in `library/`, import it and list it here.
+ */
 import addNode from './library/add-node.json' with { type: 'json' };
 import appendExtends from './library/append-extends.json' with { type: 'json' };
 import appendFromStart from './library/append-from-start.json' with { type: 'json' };
@@ -73,27 +76,27 @@ import voteLongerLog from './library/vote-longer-log.json' with { type: 'json' }
 import voteOnce from './library/vote-once.json' with { type: 'json' };
 import voteShorterLog from './library/vote-shorter-log.json' with { type: 'json' };
 
-/** One scenario of the library. */
+/** A built-in example scenario, with the details needed to list it. */
 export interface LibraryScenario {
-  /** Its file's name, for links. */
+  /** The name of the scenario's file, without the extension. Links refer to it by this id. */
   readonly id: string;
   readonly name: string;
   readonly description: string;
-  /** Sections that it is about, such as `P5.4.2`. */
+  /** The sections of the Raft paper or dissertation that the scenario illustrates, such as `P5.4.2`. */
   readonly cites: readonly string[];
-  /** The document as text, as a file would have it. */
+  /** The scenario document, as JSON. */
   readonly text: string;
-  /** Properties that it breaks on purpose. */
+  /** The names of the properties that the scenario violates on purpose. */
   readonly breaks: readonly string[];
 }
 
-/** Scenarios about one topic. */
+/** The example scenarios on one topic, such as elections or snapshots. */
 export interface LibraryGroup {
   readonly title: string;
   readonly scenarios: readonly LibraryScenario[];
 }
 
-/** All of them, in the order in which a reader should meet them. */
+/** All example scenarios by topic, in the order in which they are offered to the user. */
 export const libraryGroups: readonly LibraryGroup[] = [
   {
     title: 'Start here',
@@ -215,7 +218,7 @@ export const libraryGroups: readonly LibraryGroup[] = [
   },
 ];
 
-/** The same without their topics. */
+/** All example scenarios as one flat list. */
 export const library: readonly LibraryScenario[] = libraryGroups.flatMap(({ scenarios }) => scenarios);
 
 function entry(

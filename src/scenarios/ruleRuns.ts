@@ -1,6 +1,10 @@
-/** For each rule of the book a run of the page in which it decides something. Those without are asked, and never show. */
+/**
+ * Maps each Raft rule to a built-in run in which that rule decides something, so that the page can offer an example. Rules that
+ * are evaluated but never show up in a trace have no entry.
+ */
 import type { RuleId } from '../raft/ruleBook.ts';
 
+/** Identifies the example run for a rule: a library scenario by its id, or a known bug's scenario by the bug's name. */
 export type RuleRun = { readonly scenario: string } | { readonly bug: string };
 
 export const ruleRuns: Readonly<Partial<Record<RuleId, RuleRun>>> = {

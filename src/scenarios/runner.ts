@@ -1,6 +1,5 @@
-// Runs the steps of a scenario on a simulation. Every step comes down to
-// commands of the run, so what a scenario did can be replayed like anything a
-// person did.
+// Runs the steps of a scenario on a simulation and reports the result. Every step is carried out through ordinary recorded
+// commands, so a scenario's run can be replayed like one that a user made.
 
 import { unreachable } from '../base/assert.ts';
 import { finish, type Pieces } from '../base/pieces.ts';
@@ -28,49 +27,56 @@ import {
   type SteppedWorld,
 } from './world.ts';
 
-/** What a step did not do. `step` counts from 1. */
+/** Reports a scenario step that failed or had no effect. `step` is its number, counting from 1. */
 export type StepReport =
-  /** An `expect` that did not hold. */
+  /** An `expect` step didn't match the state. */
   | { readonly kind: 'mismatch'; readonly step: number; readonly differences: readonly Difference[] }
-  /** The step can't be done. The run ended there, unless the reason is `unsupported`. */
+  /** The step couldn't be carried out. The run ended there, unless the reason is `unsupported`. */
   | { readonly kind: 'failed'; readonly step: number; readonly reason: StepFault }
-  /** A node threw, for the first time, in this step. */
+  /** A node threw its first exception during this step. */
   | ({ readonly kind: 'broken'; readonly step: number } & NodeStop)
-  /** A command that had nothing to do, such as crashing a crashed node. No failure. */
+  /** The step had no effect, such as crashing a node that is already down. This isn't a failure. */
   | { readonly kind: 'idle'; readonly step: number; readonly reason: IdleReason };
 
-/** A node threw and went down. With `slip`, it was an error in somebody's own code. */
+/** An exception that took a node down. `slip` holds the diagnostic if it was an error in user code. */
 export interface NodeStop {
   readonly node: NodeId;
   readonly reason: string;
   readonly slip?: CodeSlip;
 }
 
-/** A part of an `expect` that is true of any state; see `uncheckedPaths`. No failure. */
+/** A part of an `expect` step that matches any state; see `findUncheckedPaths`. This isn't a failure. */
 export interface UncheckedPath {
   readonly step: number;
   readonly path: string;
 }
 
+/** The result of running a scenario: what went wrong in its steps, the final state, and the recorded run. */
 export interface ScenarioOutcome {
   readonly reports: readonly StepReport[];
-  /** At the end, or where it failed. */
+  /** The state after the last step, or after the step that failed. */
   readonly state: ScenarioState;
-  /** Replays to the same trace. */
+  /** The recorded run, which replays to the same trace. */
   readonly run: Run;
-  /** Every expectation held, every step was done, and no property was violated. */
+  /** True if every expectation held, every step could be carried out, and no property was violated. */
   readonly ok: boolean;
-  /** The search for a linearization gave up, and no `expect` says that it would. So `ok` doesn't cover that property. */
+  /**
+   * True if the linearizability check gave up and no `expect` step predicted that. In that case `ok` says nothing about
+   * linearizability.
+   */
   readonly undecided: boolean;
   readonly unchecked: readonly UncheckedPath[];
 }
 
-/** Runs all steps at once; an `expect` that doesn't hold is noted and the run goes on. */
+/** Runs a scenario to its end, synchronously. A failed `expect` step is reported but doesn't stop the run. */
 export function runScenario(scenario: Scenario, world: ScenarioWorld, wording: Wording): ScenarioOutcome {
   return finish(scenarioPieces(scenario, world, wording));
 }
 
-/** The same in pieces. `afterStep` hears the number of each step that is done. */
+/**
+ * Runs a scenario like `runScenario`, but as a generator that regularly yields its progress, so that the caller can pause or
+ * cancel it. `afterStep` is called with the number of each finished step.
+ */
 export function* scenarioPieces(
   scenario: Scenario,
   world: ScenarioWorld,
@@ -101,11 +107,11 @@ export function* scenarioPieces(
     if (report !== null) reports.push(report);
     if (report?.kind === 'failed') break;
     afterStep(number);
-    // A step without events takes its time too.
+    // Steps without events take time too, so yield after them now and then.
     if (number % STEPS_OF_PIECE === 0 || step.kind === 'expect') yield progressAt(world, number, steps.length, from);
   }
   const state = stateNow();
-  // An `expect` of `refusals` lists every step before it that was left out.
+  // An unsupported step isn't a failure if a later `expect` checks `refusals`, since that lists every step skipped before it.
   const expectedUpTo = steps.findLastIndex((step) => step.kind === 'expect' && namesField(step.partial, 'refusals'));
   const all = [...reports.map((report) => (report.step > expectedUpTo ? failIfUnsupported(report) : report)), ...stops];
   const ok = all.every(({ kind }) => kind === 'idle') && state.violations.length === 0;
@@ -113,7 +119,10 @@ export function* scenarioPieces(
   return { reports: all, state, run: world.simulation.run(), ok, undecided: state.linearizable === null && !expectsUndecided, unchecked };
 }
 
-/** Calls `listener` when a node throws for the first time. The nodes' state wouldn't do: a restart clears the error. */
+/**
+ * Calls `listener` the first time that each node throws an exception. It watches events, because a restart clears the error from
+ * the node's state.
+ */
 export function onFirstStop(simulation: Simulation, listener: (stop: NodeStop) => void): void {
   const stopped = new Set<NodeId>();
   simulation.onEvent(({ node, error, slip }) => {
@@ -123,16 +132,19 @@ export function onFirstStop(simulation: Simulation, listener: (stop: NodeStop) =
   });
 }
 
-/** A step that the nodes' code has no feature for had something to do, and was left out. The scenario didn't test what it says. */
+/** Turns a step that was skipped because the nodes' code lacks the feature into a failure: the scenario didn't test what it claims to. */
 function failIfUnsupported(report: StepReport): StepReport {
   if (report.kind !== 'idle' || (report.reason.kind !== 'noCode' && report.reason.kind !== 'notInCode')) return report;
   return { kind: 'failed', step: report.step, reason: { kind: 'unsupported', refusal: report.reason } };
 }
 
-/** So many steps without events take about as long as the events of a piece. */
+/** This many steps without events take about as long as the events between two yields. */
 const STEPS_OF_PIECE = 64;
 
-/** `from`: where the step began, and for how long it is to run. It is over then, or with the last event that a scenario may have. */
+/**
+ * Estimates the scenario's progress. `from` says where the current step began and how long it should run; the step ends then, or
+ * when the scenario reaches its event limit.
+ */
 function progressAt(
   { simulation }: ScenarioWorld,
   number: number,
@@ -146,7 +158,7 @@ function progressAt(
   return { share: (number - 1 + within) / of, step: { number, of }, events: eventCount, time: now };
 }
 
-/** One step by itself, as in a scenario without `exact`. */
+/** Runs a single step outside a scenario, followed by the events that are then due. Returns a report if it failed or had no effect. */
 export function stepPieces(step: Exclude<ScenarioAction, { kind: 'expect' }>, world: SteppedWorld): Moves<StepReport | null> {
   return runStep(false, step, 1, world, () => [], new Budget());
 }
@@ -175,7 +187,7 @@ function* runStep(
   }
 }
 
-/** Does what `step` says. Returns why it had nothing to do, or null. */
+/** Carries out the step's action. Returns the reason if it had no effect, otherwise null. */
 function* perform(
   step: Exclude<ScenarioStep, { kind: 'expect' }>,
   exact: boolean,
@@ -240,15 +252,14 @@ function refusalsIn(reports: readonly StepReport[], wording: Wording): ScenarioS
   return reports.flatMap((report) => (report.kind === 'idle' ? [{ step: report.step, reason: wording.idle(report.reason) }] : []));
 }
 
-// `quiesce` and `settle`: deliver until nothing is in flight.
+// The steps `quiesce` and `settle`, which deliver messages until none is in flight.
 
-/** How many heartbeat rounds a `settle` has: one to carry the commit index, one more for what that one found. */
+/** The number of heartbeat rounds in `settle`: one to spread the commit index, and one for whatever the first round revealed. */
 const HEARTBEAT_ROUNDS = 2;
 
 /**
- * Delivers, oldest first, until nothing is in flight. No virtual time passes,
- * except that in timed mode a disk write under way is waited for, since
- * messages wait for it.
+ * Delivers messages, oldest first, until none is in flight. Virtual time advances only in timed mode, to wait for disk writes
+ * that are holding messages back.
  */
 function* quiesce(world: SteppedWorld, budget: Budget): Moves {
   const { simulation } = world;
@@ -265,7 +276,7 @@ function* quiesce(world: SteppedWorld, budget: Budget): Moves {
   }
 }
 
-/** Quiesces; then, twice, fires each leader's heartbeat once and quiesces again. */
+/** Runs `quiesce`. Then, twice, makes each leader send a heartbeat and runs `quiesce` again. */
 function* settle(world: SteppedWorld, budget: Budget): Moves {
   yield* quiesce(world, budget);
   for (let round = 0; round < HEARTBEAT_ROUNDS; round += 1) {
@@ -278,7 +289,10 @@ function* settle(world: SteppedWorld, budget: Budget): Moves {
   }
 }
 
-/** A paused node's writes don't count: it takes notice of them only when it goes on. Nor does one that a step has to complete. */
+/**
+ * Returns true if a running node has a write that will complete by itself. Ignores frozen nodes, which notice a completed write
+ * only when they resume, and writes that a step must complete.
+ */
 function isWriting({ simulation }: SteppedWorld): boolean {
   return simulation.observed.some(({ id, status }) => status === 'up' && simulation.waitingAt(id).writesByItself);
 }

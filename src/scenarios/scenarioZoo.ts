@@ -1,4 +1,7 @@
-/** The bug zoo's schedules: for each bug of bugs/zoo.ts a short run that shows it. With the bug taken out, the same run is clean. */
+/**
+ * Lists the scenarios of the bug zoo: for each known bug in bugs/zoo.ts, a short run in which it causes a failure. Without the
+ * bug, the same run passes.
+ */
 import believesEveryAck from './zoo/09-believes-every-ack.json' with { type: 'json' };
 import changesMembersTooEarly from './zoo/13-changes-members-too-early.json' with { type: 'json' };
 import clearsItsVote from './zoo/04-clears-its-vote.json' with { type: 'json' };
@@ -32,17 +35,17 @@ import newVotersCountAtOnce from './zoo/32-new-voters-count-at-once.json' with {
 import votesBlindly from './zoo/05-votes-blindly.json' with { type: 'json' };
 import writesTermAndVoteApart from './zoo/03-writes-term-and-vote-apart.json' with { type: 'json' };
 
-/** A schedule of the zoo. */
+/** A scenario that demonstrates one known Raft bug. */
 export interface ZooScenario {
-  /** The bug's name. */
+  /** The name of the bug. */
   readonly id: string;
   readonly name: string;
   readonly description: string;
-  /** The document as text, as a file would have it. */
+  /** The scenario document, as JSON. */
   readonly text: string;
 }
 
-/** All of them, in the zoo's order. */
+/** One scenario for each known bug, in the order of the bug zoo. */
 export const zooScenarios: readonly ZooScenario[] = [
   entry('commits-old-term', commitsOldTerm),
   entry('forgets-its-vote', forgetsItsVote),

@@ -1,4 +1,4 @@
-/** Whatever is done to a run has to fit into the document that it is exported as. */
+/** Checks that a command can be written to a scenario document and read back, so that every run stays exportable. */
 import type { NodeId } from '../raft/types.ts';
 import type { NetworkSettings, RunCommand } from '../trace/command.ts';
 import type { Json } from '../trace/scenario.ts';
@@ -6,7 +6,10 @@ import { readStep } from './decode/readStep.ts';
 import { ScenarioDefect } from './decode/reader.ts';
 import { stepOf } from './export/writeRun.ts';
 
-/** Why no document could say `command`, which would keep its run from being opened again; null: one can. */
+/**
+ * Returns the error message that reading `command` back from a scenario document would give, or null if there is none. A run with
+ * such a command couldn't be reopened.
+ */
 export function whyUntellable(command: RunCommand, ids: readonly NodeId[], mode: NetworkSettings['mode']): string | null {
   const value = JSON.parse(JSON.stringify(stepOf(command))) as Json;
   try {

@@ -1,11 +1,14 @@
-/** Lessons and stories in another language: the same runs, with each text looked up by its English. */
+/**
+ * Translates the texts of lessons and stories into another language. Each text is looked up by its English original; the runs
+ * themselves don't change.
+ */
 import type { ScenarioDocument } from '../trace/scenario.ts';
 import type { Lesson, LessonQuestion, LessonStep, Option } from './lesson/lessonDocument.ts';
 
-/** Gives undefined for a text that it doesn't have, which then stays English. */
+/** Looks up the translation of an English text. Returns undefined if there is none, in which case the text stays in English. */
 export type Translation = (english: string) => string | undefined;
 
-/** A copy with the texts under `keys` translated, where there are any. */
+/** Returns a copy of `part` with the strings, or lists of strings, under `keys` translated. */
 function withTexts<T extends object>(part: T, translation: Translation, ...keys: (keyof T)[]): T {
   const translated = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(translated);
@@ -14,7 +17,10 @@ function withTexts<T extends object>(part: T, translation: Translation, ...keys:
   return { ...part, ...Object.fromEntries(keys.map((key) => [key, translated(part[key])])) };
 }
 
-/** From a scenario document to a scenario document, so the format's limits on length hold in every language. */
+/**
+ * Returns a scenario document with its name, description, chapters and ending translated. Input and output are JSON text, so the
+ * format's length limits apply in every language when the result is decoded.
+ */
 export function translatedStory(document: string, translation: Translation): string {
   const story = JSON.parse(document) as ScenarioDocument;
   const link = <T extends { readonly text: string }>(each: T): T => withTexts(each, translation, 'text');
@@ -25,6 +31,7 @@ export function translatedStory(document: string, translation: Translation): str
   });
 }
 
+/** Returns a copy of a lesson with all its texts translated. */
 export function translatedLesson<L extends Lesson>(lesson: L, translation: Translation): L {
   const { steps, card } = lesson;
   return {

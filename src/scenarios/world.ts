@@ -1,4 +1,5 @@
-// What the runner needs of whoever holds the nodes, and the moves all steps are made of.
+// Defines the environment ("world") that a scenario runs in, and the building blocks of its steps: applying commands, running
+// events, filtering messages, and capturing the state that `expect` compares.
 
 import type { Pieces } from '../base/pieces.ts';
 import { configAt } from '../raft/configAt.ts';
@@ -17,23 +18,24 @@ import type { NodeState, ScenarioState, SessionState } from '../trace/scenario.t
 import type { Violation } from '../trace/verdict.ts';
 import type { MessageFilter, StepFault, Wording } from './decodedScenario.ts';
 
-/** What a step that checks nothing needs. */
+/** A simulation and a way to advance it. This is all that steps other than `expect` need. */
 export interface SteppedWorld {
   readonly simulation: Simulation;
-  /** Lets the earliest event that is due by `until` happen; false when there is none. */
+  /** Runs the next event if it is due by virtual time `until`. Returns false if none is due. */
   runOne(until: VirtualMs): boolean;
 }
 
+/** The environment that a scenario runs in: a simulation, a way to advance it, and the results of the invariant checks. */
 export interface ScenarioWorld extends SteppedWorld {
-  /** What the checkers have found so far. */
+  /** Returns the violations found so far. */
   violations(): readonly Violation[];
-  /** Whether the history of the clients so far is linearizable; null: finding out would cost too much. */
+  /** Returns whether the clients' history so far is linearizable, or null if the check reached a cost limit. */
   linearizable(): boolean | null;
-  /** The hash of the trace so far. */
+  /** Returns the hash of the trace so far. */
   traceHash(): string;
 }
 
-/** Thrown when a step can't come to its end. */
+/** Thrown when a scenario step can't be completed. The runner turns it into a `StepReport`. */
 export class StepFailure extends Error {
   override readonly name = 'StepFailure';
   readonly fault: StepFault;
@@ -44,14 +46,17 @@ export class StepFailure extends Error {
   }
 }
 
-/** Between two looks at the clock: an event takes some microseconds. */
+/** The number of events between two yields, where the caller can check the time. An event takes a few microseconds. */
 const EVENTS_OF_PIECE = 64;
 
-/** Counts the events of a scenario's steps, and says now and then that there may be a pause. */
+/** Counts the events of a scenario, enforces the limit on their total, and signals when a long step should yield. */
 export class Budget {
   #spent = 0;
 
-  /** One event more. true: time for a pause. */
+  /**
+   * Counts one event, and returns true if it is time to yield.
+   * @throws StepFailure if the scenario has exceeded `EVENTS_MAX` events
+   */
   spend(): boolean {
     this.#spent += 1;
     if (this.#spent > EVENTS_MAX) throw new StepFailure({ kind: 'tooManyEvents', most: EVENTS_MAX });
@@ -59,10 +64,10 @@ export class Budget {
   }
 }
 
-/** A move that yields where there may be a pause. */
+/** Part of a scenario step, written as a generator that yields wherever the caller may pause or cancel it. */
 export type Moves<T = void> = Pieces<undefined, T>;
 
-/** Carries `command` out, and nothing after it. Returns why it can't be, or null. */
+/** Executes `command` without running the events that follow from it. Returns the reason if the command is refused, otherwise null. */
 export function* apply(world: SteppedWorld, command: RunCommand, budget: Budget): Moves<CommandRefusal | null> {
   const { simulation } = world;
   const reason = simulation.whyNot(command);
@@ -73,19 +78,19 @@ export function* apply(world: SteppedWorld, command: RunCommand, budget: Budget)
   return null;
 }
 
-/** Lets everything happen that is due by `until`. */
+/** Runs all events that are due by virtual time `until`. */
 export function* runUntil(world: SteppedWorld, until: VirtualMs, budget: Budget): Moves {
   while (world.runOne(until)) if (budget.spend()) yield;
 }
 
-/** Lets everything happen that is due now: above all, in manual mode, what the disks have taken. */
+/** Runs all events that are due at the current virtual time. In manual mode these are mainly completed disk writes. */
 export function runDue(world: SteppedWorld, budget: Budget): Moves {
   return runUntil(world, world.simulation.now, budget);
 }
 
-// Which messages in flight a step means.
+// Selecting the messages in flight that a step acts on.
 
-/** The matches among `inFlight` (in the order sent), in the order in which the step takes them. */
+/** Returns the messages that `filter` selects, in the order in which a step handles them. `inFlight` must be in sending order. */
 export function matching<T extends Pick<Envelope, 'id' | 'message'>>(inFlight: readonly T[], filter: MessageFilter): T[] {
   const matches = inFlight.filter((envelope) => isMeant(envelope, filter));
   if (filter.newest) matches.reverse();
@@ -93,7 +98,7 @@ export function matching<T extends Pick<Envelope, 'id' | 'message'>>(inFlight: r
   return filter.count === null ? matches : matches.slice(0, filter.count);
 }
 
-/** Does `filter` mean this message, as far as the message goes? */
+/** Returns true if a message satisfies the filter's conditions. Ignores `nth`, `count` and `newest`, which apply to the list of matches. */
 export function isMeant({ id, message }: Pick<Envelope, 'id' | 'message'>, filter: MessageFilter): boolean {
   const carriesEntries = message.type === 'AppendEntries' && message.entries.length > 0;
   return (
@@ -109,14 +114,14 @@ export function isMeant({ id, message }: Pick<Envelope, 'id' | 'message'>, filte
   );
 }
 
-/** A message that has no such field doesn't match. */
+/** Returns true if `wanted` is null or equals the message's `field`. A message without that field doesn't match. */
 function carries(message: Message, field: 'prevLogIndex' | 'round' | 'offset', wanted: number | null): boolean {
   return wanted === null || (message as Partial<Record<typeof field, number>>)[field] === wanted;
 }
 
-// The state of a simulation as the command line prints it and as `expect` compares it.
+// The state of a simulation, in the form that the command line prints and `expect` steps compare.
 
-/** The whole state now; `refusals` are the steps so far that could not be carried out. */
+/** Returns the simulation's current state in the form that `expect` steps compare. `refusals` lists the steps so far that had no effect. */
 export function stateOf(world: ScenarioWorld, refusals: ScenarioState['refusals'], wording: Wording): ScenarioState {
   const { simulation } = world;
   return {
@@ -132,7 +137,7 @@ export function stateOf(world: ScenarioWorld, refusals: ScenarioState['refusals'
   };
 }
 
-/** Every node by its id, in cluster order. */
+/** Returns each node's state in the scenario format, keyed by node id, in cluster order. */
 export function nodeStates(cluster: ClusterSetup, observed: readonly ObservedNode[]): Record<NodeId, NodeState> {
   const ids = observed.map(({ id }) => id);
   return Object.fromEntries(observed.map((each) => [each.id, nodeState(cluster, each, ids)]));
@@ -164,7 +169,7 @@ function logState({ entries, snapshotIndex, snapshotTerm }: ObservedNode['disk']
 
 function memoryState(node: NonNullable<ObservedNode['node']>, ids: readonly NodeId[]): NodeState {
   const { voters, votersOutgoing, learners } = node.config;
-  // A leader also sends to some who aren't in its configuration yet, or any more.
+  // A leader also replicates to nodes that aren't in its configuration yet, or no longer are. Leave those out.
   const members = [...voters, ...votersOutgoing, ...learners];
   const progress = ids.flatMap((id) => {
     const known = members.includes(id) ? node.progress[id] : undefined;
@@ -181,7 +186,7 @@ function memoryState(node: NonNullable<ObservedNode['node']>, ids: readonly Node
     lastApplied: node.lastApplied,
     durableIndex: node.durableIndex,
     config: { voters, votersOutgoing, learners },
-    // fromEntries makes own properties of all keys, "__proto__" included.
+    // Object.fromEntries creates an own property for every key, including "__proto__".
     state: Object.fromEntries(node.dict),
     sessions: sessionStates(node.sessions),
     votesGranted: Object.keys(node.votes).filter((id) => node.votes[id] === true),
@@ -190,7 +195,7 @@ function memoryState(node: NonNullable<ObservedNode['node']>, ids: readonly Node
   };
 }
 
-/** A crashed node has a disk and nothing else; what is committed beyond its snapshot it will have to learn again. */
+/** Returns the state of a node that is down, from its disk alone. Its commit index is its snapshot's, since it has to relearn the rest. */
 function diskState(cluster: ClusterSetup, { currentTerm, votedFor, log, snapshot }: ObservedNode['disk']): NodeState {
   const { snapshotIndex } = log;
   const boot = { voters: cluster.voters, votersOutgoing: [], learners: cluster.learners };

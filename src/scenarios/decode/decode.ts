@@ -1,4 +1,4 @@
-// From the text of a document to a scenario, or to one sentence that says what is wrong with it and where.
+// Parses and validates a scenario document. The result is either a `Scenario` or a one-sentence error that says what is wrong and where.
 
 import { allOf, type KeyOf } from '../../base/typeLevel.ts';
 import { bugNames } from '../../bugs/registry.ts';
@@ -42,12 +42,15 @@ import {
 import { readSetup, SETUP_KEYS } from './readSetup.ts';
 import { readStep, type StepContext } from './readStep.ts';
 
-/** Most characters of a document. */
+/** The maximum length of a scenario document, in characters. */
 export const DOCUMENT_MAX = 5_000_000;
 const NAME_MAX = 200;
 const DESCRIPTION_MAX = 10_000;
 
-/** @throws ScenarioDefect */
+/**
+ * Parses and validates the JSON text of a scenario document.
+ * @throws ScenarioError if the text is too long, isn't JSON, or isn't a valid scenario
+ */
 export function decodeScenario(text: string): Scenario {
   if (text.length > DOCUMENT_MAX) {
     throw new ScenarioDefect(ROOT, `at most ${DOCUMENT_MAX} characters`, String(text.length));
@@ -55,7 +58,10 @@ export function decodeScenario(text: string): Scenario {
   return readScenario({ path: ROOT, value: parseJson(text) });
 }
 
-/** @throws ScenarioDefect */
+/**
+ * Validates already parsed JSON as a scenario, and fills in the defaults.
+ * @throws ScenarioError
+ */
 export function readScenario(place: DocumentValue): Scenario {
   const version = readFields(place, null, 'a scenario (an object)').at('version');
   if (version.value !== SCENARIO_VERSION) refuse(version, `the version ${SCENARIO_VERSION}`);
@@ -75,12 +81,12 @@ export function readScenario(place: DocumentValue): Scenario {
     setup,
     exact,
     steps,
-    // After the steps, which may add nodes that it speaks of.
+    // Read after the steps, because the story may mention nodes that they add.
     story: readStory(fields, { ids: context.ids, steps: steps.length, bugs: cluster.bugs.length > 0 }),
   };
 }
 
-/** A client that has stopped still counts towards the limit, as it does in the run. */
+/** Reads the list of steps. A stopped client still counts towards the limit on clients, as it does in the simulation. */
 function readSteps(place: DocumentValue, context: StepContext): ScenarioStep[] {
   const clients = new Set<ClientId>();
   return optional(place, [], (at) => readList(at, 'a list of steps')).map((at) => {
@@ -92,18 +98,18 @@ function readSteps(place: DocumentValue, context: StepContext): ScenarioStep[] {
   });
 }
 
-// `cites`, `level`, `speed`, `chapters` and `ending`: what is told beside the run.
+// The story, which narrates the run: `cites`, `level`, `speed`, `chapters` and `ending`.
 
 const STORY_KEYS = allOf<keyof StoryDocument>({ cites: true, level: true, speed: true, chapters: true, ending: true });
 const LOOKS = allOf<Exclude<KeyOf<StoryPointer>, 'text'>>({ node: true, entry: true, link: true });
 const TRIES = allOf<Exclude<KeyOf<NextRun>, 'text'>>({ scenario: true, bug: true, comparison: true, withoutBug: true });
 
-/** What a story may speak of. */
+/** The facts about a run that its story's references are validated against. */
 interface StoryContext {
   readonly ids: readonly NodeId[];
-  /** How many the run has. */
+  /** The number of steps in the scenario. */
   readonly steps: number;
-  /** The run has a bug of the zoo. */
+  /** True if the cluster has a known bug enabled. */
   readonly bugs: boolean;
 }
 
@@ -113,9 +119,9 @@ const PARAGRAPH_WORDS_MAX = 60;
 const SENTENCE_MAX = 600;
 const LINK_TEXT_MAX = 60;
 const LINKS_MAX = 3;
-/** One letter each. */
+/** Each chapter is labelled with one letter. */
 const CHAPTERS_MAX = 26;
-/** As on the page. */
+/** The same range of playback speeds as on the page. */
 const SPEED = { low: 0.001, high: 100 };
 
 function readStory(fields: DocumentFields, context: StoryContext): StoryText {
@@ -129,7 +135,10 @@ function readStory(fields: DocumentFields, context: StoryContext): StoryText {
   };
 }
 
-/** A place in the paper or the dissertation, the dissertation's correction (`raft-dev 2015`), or an issue (`etcd #8243`). */
+/**
+ * Reads a citation: a section of the Raft paper (`P5.4.2`) or dissertation (`T6.4`), a figure (`Figure 8`), the correction to the
+ * dissertation (`raft-dev 2015`), or an issue (`etcd #8243`).
+ */
 export function readCited(place: DocumentValue): string {
   const text = readText(place, 'a section', LINK_TEXT_MAX);
   return /^([PT]\d+(\.\d+)*|Figure \d+|raft-dev \d{4}|\w+ #\d+)$/.test(text)
@@ -166,7 +175,7 @@ function readUntil(place: DocumentValue, { steps }: StoryContext, last: boolean)
   return step <= steps ? { step } : refuse(fields.at('step'), `one of the ${steps} steps, which count from 1`);
 }
 
-/** Each ends later than the one before it, as far as the document can say. */
+/** Checks that a chapter ends after all earlier ones. An end given as a step can't be compared with one given as a time. */
 function checkOrder(place: DocumentValue, until: Until | null, before: readonly ChapterText[]): void {
   for (const { until: earlier } of before) {
     if (until === null || earlier === null) continue;
@@ -184,6 +193,7 @@ function readParagraphs(place: DocumentValue): string[] {
   return readOneOrMore(place, (at) => readWords(at, 'a paragraph', PARAGRAPH_WORDS_MAX));
 }
 
+/** Reads a story's link to a node, a log entry or a network link that the user should look at. */
 export function readLook(place: DocumentValue, { ids }: Pick<StoryContext, 'ids'>): StoryPointer {
   const fields = readFields(place, ['text', ...LOOKS], 'something to look at (an object)');
   const text = readFilled(fields.at('text'), 'the words of the link', LINK_TEXT_MAX);
@@ -209,7 +219,10 @@ function readEnding(place: DocumentValue, { bugs }: StoryContext): StoryText['en
   };
 }
 
-/** Whether the library has a scenario or comparison of that name is for the library to say: a document may come from elsewhere. */
+/**
+ * Reads a suggestion for what to run next. Scenario and comparison names aren't checked against the library, because the document
+ * may come from elsewhere.
+ */
 function readTry(place: DocumentValue, hasBug: boolean): NextRun {
   const fields = readFields(place, ['text', ...TRIES], 'something to try (an object)');
   const text = readFilled(fields.at('text'), 'the words of the link', LINK_TEXT_MAX);

@@ -1,4 +1,7 @@
-/** Documents that differ from a plain one of three nodes in what a test is about. */
+/**
+ * Builders for the scenario documents used in the decoder's tests. Each returns a minimal document with three nodes and one part
+ * changed.
+ */
 export const three = ['S1', 'S2', 'S3'];
 export const cluster = (change: object) => ({ version: 1, cluster: { nodes: three, ...change } });
 export const prepared = (node: object) => cluster({ nodes: ['S1', { id: 'S2', ...node }, 'S3'] });

@@ -1,7 +1,6 @@
 /**
- * A reader of JSON (RFC 8259) of our own: every engine words its complaints
- * differently and some name no position, and JSON.parse lets the second of two
- * equal keys win without a word.
+ * A JSON parser (RFC 8259, plus comments) that reports errors with line and column. `JSON.parse` isn't used because its messages
+ * differ between engines and sometimes lack a position, and because it silently accepts duplicate keys.
  */
 import { printable, quote } from '../../base/quote.ts';
 import type { Json } from '../../trace/scenario.ts';
@@ -9,10 +8,10 @@ import { describe, ScenarioDefect } from './reader.ts';
 
 const DEPTH_MAX = 64;
 const NUMBER_SHOWN = 40;
-// UTF-16 that was read as UTF-8: every other character of the beginning is a NUL.
+// Detects UTF-16 that was decoded as UTF-8: every other character at the start is a NUL.
 const UTF16 = /^(?:\uFFFD\uFFFD|\uFEFF|\uFFFE)?(?:(?:[\t-~]\u0000){2}|(?:\u0000[\t-~]){2})/;
 const NUMBER = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
-// What may stand in a string as it is: all but quote, backslash and control characters.
+// The characters that need no escape in a string: all except quote, backslash and control characters.
 const PLAIN_TEXT = /[^"\\\u0000-\u001f]*/y;
 const ESCAPES: Readonly<Record<string, string>> = {
   '"': '"',
@@ -30,7 +29,10 @@ interface Cursor {
   at: number;
 }
 
-/** The value that `text` spells; a byte order mark before it is skipped. @throws ScenarioDefect naming line and column, both from 1 */
+/**
+ * Parses JSON text, skipping comments and a leading byte order mark.
+ * @throws ScenarioError with the line and column of the error, both counted from 1
+ */
 export function parseJson(text: string): Json {
   if (UTF16.test(text)) throw new ScenarioDefect('document', 'a document in UTF-8', 'UTF-16; save it as UTF-8');
   const cursor: Cursor = { text, at: text.startsWith('\uFEFF') ? 1 : 0 };
@@ -62,7 +64,7 @@ function readValue(cursor: Cursor, depth: number): Json {
 }
 
 function readObject(cursor: Cursor, depth: number): Json {
-  // Without a prototype a key such as "__proto__" is a key like any other.
+  // Without a prototype, "__proto__" is an ordinary key.
   const value = Object.create(null) as Record<string, Json>;
   cursor.at += 1;
   if (take(cursor, '}')) return value;
@@ -136,7 +138,7 @@ function readWord<T extends Json>(cursor: Cursor, word: string, value: T): T {
   return value;
 }
 
-/** Steps over white space and then `mark`; false, if something else stands there. */
+/** Skips white space, then consumes `token` if it comes next. Returns whether it did. */
 function take(cursor: Cursor, mark: string): boolean {
   skipSpace(cursor);
   if (cursor.text[cursor.at] !== mark) return false;
@@ -146,7 +148,7 @@ function take(cursor: Cursor, mark: string): boolean {
 
 const COMMENT = /\/\/[^\n]*|\/\*[^]*?\*\//y;
 
-/** Comments count as space: the manual's example has some, and people copy it. */
+/** Skips white space and comments. Comments are allowed because the example in the documentation has some, and people copy it. */
 function skipSpace(cursor: Cursor): void {
   for (;;) {
     const unit = cursor.text.charCodeAt(cursor.at);

@@ -1,4 +1,4 @@
-/** FILTER: which messages in flight a step means. */
+/** Reads the message filter of a scenario step, which selects the messages in flight to deliver, drop, duplicate, hold or delay. */
 import { allOf } from '../../base/typeLevel.ts';
 import type { MessageType } from '../../raft/messages.ts';
 import type { NodeId } from '../../raft/types.ts';
@@ -43,7 +43,7 @@ export const FILTER_KEYS = allOf<keyof FilterDocument>({
   newest: true,
 });
 
-/** The filter among `fields`, whose keys the caller has looked over. */
+/** Reads a message filter from `fields`. The caller must already have rejected unknown keys. `known` lists the valid node ids. */
 export function readFilter(fields: DocumentFields, known: readonly NodeId[]): MessageFilter {
   const oneOrMore = <T>(key: string, read: (place: DocumentValue) => T): T[] | null =>
     optional<T[] | null>(fields.at(key), null, (at) => readOneOrMore(at, read));

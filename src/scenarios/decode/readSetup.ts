@@ -1,4 +1,4 @@
-// How a run begins: seed, cluster, network and disk.
+// Reads the part of a scenario document that describes how the run starts: seed, cluster, network and disk.
 
 import { didYouMean } from '../../base/nearest.ts';
 import { quoteList } from '../../base/quote.ts';
@@ -33,7 +33,7 @@ import {
   refuse,
 } from './reader.ts';
 
-// What a client may ask: `set`, `delete`, `cas`, `append`, each with a session or without; and what else stands in a log.
+// Log commands: the client commands `set`, `delete`, `cas` and `append`, each with an optional session, and the other kinds of entry.
 
 type SessionKey = keyof SessionStamp;
 type CommandKey = Exclude<KeyOf<DictCommand>, SessionKey>;
@@ -42,10 +42,10 @@ export const COMMAND_KEYS = allOf<CommandKey>({ set: true, delete: true, cas: tr
 export const READ_MODES = allOf<ReadMode>({ readIndex: true, lease: true, log: true, local: true });
 export const SESSION_KEYS = allOf<SessionKey>({ client: true, seq: true });
 const LOG_ONLY_KEYS = allOf<Exclude<KeyOf<NonNullable<Command>>, SessionKey | CommandKey>>({ read: true, config: true });
-/** All that a command of a log may have. */
+/** All keys allowed in the command of a log entry. */
 const LOG_COMMAND_KEYS = [...COMMAND_KEYS, ...LOG_ONLY_KEYS, ...SESSION_KEYS] as const;
 
-/** The one command among `fields`, with its session if it has one; null when there is none. */
+/** Reads the client command in `fields`, with its session's client and sequence number if given. Returns null if there is no command. */
 export function readCommand(fields: DocumentFields): DictCommand | null {
   const key = onlyOne(fields, COMMAND_KEYS);
   const stamp = readStamp(fields);
@@ -53,7 +53,7 @@ export function readCommand(fields: DocumentFields): DictCommand | null {
   return stamp === null ? null : refuse(fields.at('client'), 'a command beside it, as a no-op has no session');
 }
 
-/** The one command of an entry among `fields`; null is the no-op. */
+/** Reads the command of a log entry from `fields`. Returns null for a no-op. */
 function readLogCommand(fields: DocumentFields, ids: readonly NodeId[]): Command {
   const key = onlyOne(fields, [...COMMAND_KEYS, ...LOG_ONLY_KEYS]);
   if (key === 'read' || key === 'config') {
@@ -71,7 +71,7 @@ function onlyOne<K extends string>(fields: DocumentFields, keys: readonly K[]): 
   return given[0] ?? null;
 }
 
-/** Which request of which client; null: neither is said. One without the other says nothing. */
+/** Reads a session's `client` and `seq`. Returns null if both are absent; one without the other is an error. */
 function readStamp(fields: DocumentFields): SessionStamp | null {
   if (!SESSION_KEYS.some((key) => fields.has(key))) return null;
   const client = readText(fields.at('client'), "a client's name", CLIENT_ID_MAX);
@@ -128,11 +128,11 @@ function readValue(place: DocumentValue): string {
   return readText(place, 'a value', VALUE_MAX);
 }
 
-// `cluster`: who is there, how each node stands at the start, and the options.
+// The `cluster` section: the nodes, their initial state, and the Raft options.
 
 const TERM_MAX = COUNT_MAX;
 const MEMBERSHIPS = allOf<RaftOptions['membership']>({ joint: true, single: true });
-/** A timer of zero would fire for ever without time passing. */
+/** Timers need at least 1 ms. A timer of zero would fire for ever without time advancing. */
 const TIMER_MS = { low: 1, high: COUNT_MAX };
 
 function readCluster(place: DocumentValue): ClusterSetup {
@@ -169,7 +169,7 @@ function readCode(place: DocumentValue, ids: readonly NodeId[]): ClusterCode {
   };
 }
 
-/** One text, or a list of its lines: JSON has no text of several lines that people can read. */
+/** Reads user source code, given as one string or as a list of lines. The list form exists because JSON has no multi-line strings. */
 export function readCodeText(place: DocumentValue): string {
   if (!Array.isArray(place.value)) return readText(place, 'code', CODE_MAX);
   const lines = readList(place, 'a list of lines', CODE_MAX + 1).map((line) => readText(line, 'a line of code', CODE_MAX));
@@ -227,7 +227,10 @@ function readLog(place: DocumentValue, ids: readonly NodeId[]): Entry[] {
   return entries;
 }
 
-/** A term, `{term, set: …}`, or an entry as the final state prints it: `{index, term, command}`. */
+/**
+ * Reads a log entry in any of its three forms: a bare term, `{term, set: …}`, or `{index, term, command}` as printed in the final
+ * state.
+ */
 function readEntry(place: DocumentValue, index: number, floor: Term, ids: readonly NodeId[]): Entry {
   if (typeof place.value === 'number') return { index, term: readEntryTerm(place, floor), command: null };
   const fields = readFields(place, ['index', 'term', 'command', ...LOG_COMMAND_KEYS], 'a term or an entry');
@@ -274,13 +277,13 @@ function readOptions(place: DocumentValue): RaftOptions {
   };
 }
 
-/** Those that are given, and no others. */
+/** Reads Raft options and returns only those that the document gives, without filling in defaults. */
 export function readOptionChanges(place: DocumentValue): Partial<RaftOptions> {
   const given = readFields(place, null).keys;
   return Object.fromEntries(Object.entries(readOptions(place)).filter(([key]) => given.includes(key)));
 }
 
-/** By name or by number; the run has their names. */
+/** Reads a list of known bugs, each given by name or number, and returns their names. */
 export function readBugs(place: DocumentValue): string[] {
   const names: string[] = [];
   for (const at of optional(place, [], (list) => readList(list, 'a list of bugs of the zoo'))) {
@@ -295,7 +298,7 @@ export function readBugs(place: DocumentValue): string[] {
   return names;
 }
 
-// `network` and `disk`, at the start and when a step changes them.
+// The `network` and `disk` settings, both in the initial setup and in steps that change them.
 
 export const MS = { low: 0, high: COUNT_MAX };
 export const PROBABILITY = { low: 0, high: 1 };
@@ -317,7 +320,7 @@ function readNetwork(place: DocumentValue): NetworkSettings {
   return { ...network1, ...readLinkSettings(fields), mode };
 }
 
-/** Those of the link settings that are given. */
+/** Reads the network link settings (latency, loss, duplication, reordering) that `fields` has, without filling in defaults. */
 export function readLinkSettings(fields: DocumentFields): LinkSettings {
   const given = LINK_KEYS.filter((key) => fields.has(key)).map((key) => [key, readers[key](fields.at(key))] as const);
   return inDocumentOrder<LinkSettings>(fields, Object.fromEntries(given));
@@ -331,7 +334,7 @@ export function readDisk(place: DocumentValue): DiskSettings {
   return mode === 'manual' ? { fsyncMs, mode } : { fsyncMs };
 }
 
-/** What `readSetup` looks at. */
+/** The top-level keys of a document that `readSetup` reads. */
 export const SETUP_KEYS = allOf<keyof RunSetup>({ seed: true, cluster: true, network: true, disk: true });
 const SEED = { low: Number.MIN_SAFE_INTEGER, high: Number.MAX_SAFE_INTEGER };
 

@@ -1,4 +1,5 @@
-// `steps`: one action each. What a step doesn't know, it refuses: a typo must not pass for nothing.
+// Reads the steps of a scenario document. Each step has exactly one action. Unknown keys are rejected, so that a typo can't be
+// silently ignored.
 
 import { didYouMean } from '../../base/nearest.ts';
 import { quoteList } from '../../base/quote.ts';
@@ -50,7 +51,7 @@ import {
   SESSION_KEYS,
 } from './readSetup.ts';
 
-// `startClient`: a client that asks by itself. What isn't said is as in `client1`.
+// The `startClient` step, which starts a client that sends requests automatically. Omitted settings come from `defaultClientV1`.
 
 const DOES = allOf<ClientSettings['does']>({ append: true, set: true, mixed: true });
 
@@ -81,7 +82,7 @@ function readClientName(place: DocumentValue): string {
   return name === '' ? refuse(place, "a client's name that is not empty") : name;
 }
 
-// `expect`: its keys are looked over here, so that a typo is a broken document and not a failed run.
+// The `expect` step. Its keys are validated here, so that a typo is reported as an invalid document and not as a failed run.
 
 const STATE_KEYS = allOf<keyof ScenarioState>({
   time: true,
@@ -117,7 +118,7 @@ const NODE_KEYS = allOf<keyof NodeState>({
 });
 const CONFIG_KEYS = allOf<keyof Configuration>({ voters: true, votersOutgoing: true, learners: true });
 
-/** `place` as it is, once its keys are known ones. */
+/** Validates the keys of an `expect` step and returns its value unchanged. */
 function checkExpectation(place: DocumentValue, ids: readonly NodeId[]): Json {
   const state = readFields(place, STATE_KEYS, 'a part of the state (an object)');
   if (state.has('nodes')) {
@@ -141,16 +142,16 @@ function checkNode(place: DocumentValue, ids: readonly NodeId[]): void {
   }
 }
 
-// Steps about the world around the nodes: links, groups, clocks.
+// Steps that change the nodes' environment: links, partitions and clocks.
 
 const RATE = { low: 0.01, high: 100 };
 
-/** `{from, to}` or a list of them. */
+/** Reads one `{from, to}` or a list of them. */
 function readLinks(place: DocumentValue, ids: readonly NodeId[]): LinkEnd[] {
   return readOneOrMore(place, (at) => readLinkEnd(readFields(at, ['from', 'to'], 'a link as {from, to}'), ids));
 }
 
-/** A node's name; `{node, reason}` where the process died without anybody asking for it. */
+/** Reads a `crash` step: a node id, or `{node, reason}` for a process that died on its own. */
 function readCrash(place: DocumentValue, ids: readonly NodeId[]): RunCommand {
   if (typeof place.value !== 'object' || place.value === null) return { type: 'crash', node: readKnownId(place, ids) };
   const fields = readFields(place, ['node', 'reason'], 'a node, or {node, reason}');
@@ -158,7 +159,7 @@ function readCrash(place: DocumentValue, ids: readonly NodeId[]): RunCommand {
   return { type: 'crash', node, reason: readText(fields.at('reason'), 'a reason', CRASH_REASON_MAX) };
 }
 
-/** null for `true`: every link. */
+/** Reads the links of a `heal` step. Returns null for `true`, which means all links. */
 function readHealed(place: DocumentValue, ids: readonly NodeId[]): LinkEnd[] | null {
   if (place.value === true) return null;
   return typeof place.value === 'object' ? readLinks(place, ids) : refuse(place, 'true, or a link as {from, to}');
@@ -170,7 +171,7 @@ function readLinkEnd(fields: DocumentFields, ids: readonly NodeId[]): LinkEnd {
   return from === to ? refuse(fields.at('to'), 'another node than "from"') : { from, to };
 }
 
-/** Groups of nodes, none in two of them. */
+/** Reads the groups of a partition. No node may be in two groups. */
 function readGroups(place: DocumentValue, ids: readonly NodeId[]): NodeId[][] {
   const seen: NodeId[] = [];
   return readList(place, 'a list of groups of nodes').map((at) => readKnownIds(at, ids, seen));
@@ -225,7 +226,7 @@ function readSlow(place: DocumentValue, ids: readonly NodeId[]): RunCommand {
   return { type: 'slow', node: readKnownId(fields.at('node'), ids), settings };
 }
 
-// Steps that ask a node for something: proposals, reads, changes of the configuration, transfers, snapshots; and new nodes.
+// Steps that send a request to a node (proposal, read, membership change, leadership transfer, snapshot) or add a node.
 
 function readPropose(place: DocumentValue, ids: readonly NodeId[]): RunCommand {
   const fields = readFields(place, ['to', ...COMMAND_KEYS, 'noop', ...SESSION_KEYS], 'a proposal (an object)');
@@ -249,7 +250,10 @@ function readRead(place: DocumentValue, ids: readonly NodeId[]): RunCommand {
   };
 }
 
-/** A list that makes no configuration (nobody in it, somebody twice) is read: refusing it is the leader's part. */
+/**
+ * Reads a membership change. An invalid configuration (empty, or with a node twice) is accepted here, because refusing it is the
+ * leader's job.
+ */
 function readChange(place: DocumentValue, ids: readonly NodeId[]): RunCommand {
   const fields = readFields(place, ['via', 'voters', 'learners'], 'a change (an object)');
   const members = (at: DocumentValue): NodeId[] => readList(at, 'a list of node ids').map((each) => readKnownId(each, ids));
@@ -275,7 +279,7 @@ function readCompact(place: DocumentValue, ids: readonly NodeId[]): RunCommand {
   };
 }
 
-/** `ids` are the nodes that are there before. */
+/** Reads the id of a new node. `ids` are the nodes that already exist. */
 function readAddNode(place: DocumentValue, ids: readonly NodeId[]): NodeId {
   const id = readNewId(place);
   if (ids.includes(id)) refuse(place, 'a node that is not there yet', `${describe(id)}, which is`);
@@ -283,12 +287,12 @@ function readAddNode(place: DocumentValue, ids: readonly NodeId[]): NodeId {
   return id;
 }
 
-/** What a step may refer to. */
+/** The state against which a scenario step is validated. Reading a step updates it for the following steps. */
 export interface StepContext {
-  /** The nodes that are there by then: an `addNode` adds one for the steps after it. */
+  /** The nodes that exist at this step. An `addNode` step appends one. */
   readonly ids: NodeId[];
   readonly mode: NetworkSettings['mode'];
-  /** The time of the latest step that says one. */
+  /** The virtual time of the latest step that has an `at`. */
   time: VirtualMs;
 }
 
@@ -310,7 +314,7 @@ const onMessages =
     return { kind: 'messages', action, filter, byMs: 0 };
   };
 
-/** Every action of the format. */
+/** The decoder for each action in the scenario format. */
 const ACTIONS: Readonly<Record<ActionName, Decoder>> = {
   campaign: onNode('campaign'),
   heartbeat: onNode('heartbeat'),
@@ -358,7 +362,7 @@ const ACTIONS: Readonly<Record<ActionName, Decoder>> = {
 const ACTION_NAMES = Object.keys(ACTIONS);
 const isAction = (key: string): key is ActionName => ACTION_NAMES.includes(key);
 
-/** Keys that belong to an action and stand beside it. */
+/** The extra keys that a step may have next to its action, such as `until` next to `runEvents`. */
 const COMPANIONS: {
   readonly [Action in ActionName as [Companion<Action>] extends [never] ? never : Action]: readonly Companion<Action>[];
 } = {
@@ -369,6 +373,7 @@ const COMPANIONS: {
   timer: allOf<Companion<'timer'>>({ which: true }),
 };
 
+/** Reads and validates one step of a scenario, and updates `context` for the next one. */
 export function readStep(place: DocumentValue, context: StepContext): ScenarioStep {
   const fields = readFields(place, null, 'a step (an object with one action)');
   const actions = fields.keys.filter(isAction);
@@ -383,7 +388,10 @@ export function readStep(place: DocumentValue, context: StepContext): ScenarioSt
   return { ...at, ...ACTIONS[action](fields.at(action), context, fields) };
 }
 
-/** In manual mode nothing but this moves virtual time, so whether it would go back shows before anything runs. */
+/**
+ * Reads a step's `at`. In manual mode only `at` advances virtual time, so a step that goes back in time can be rejected before
+ * anything runs.
+ */
 function readAt(place: DocumentValue, context: StepContext): VirtualMs {
   if (context.mode !== 'manual') refuse(place, 'network.mode "manual" for a step with a time', '"timed"');
   const at = readNumber(place, 'a virtual time', RUN_MS);

@@ -1,9 +1,8 @@
-// Readers for one place of a document each. They take nothing on trust and
-// refuse with the path, so the decoders above them read like the format.
+// Small validators for the values in a JSON document. Each returns a typed value or throws a `ScenarioError` with the value's
+// path, so the decoders built from them read like a description of the format.
 //
-// By hand rather than with a schema library: half of the format is about
-// relations (falling terms, known ids, one action a step), and the message is
-// the product here.
+// They are written by hand instead of with a schema library, because half of the format's rules relate several values (terms
+// never decrease, node ids must exist, one action per step) and because the wording of the errors matters.
 
 import { didYouMean } from '../../base/nearest.ts';
 import { printable, quote, quoteList } from '../../base/quote.ts';
@@ -11,13 +10,13 @@ import type { NodeId } from '../../raft/types.ts';
 import { NODE_ID_MAX } from '../../trace/inputLimits.ts';
 import type { Json } from '../../trace/scenario.ts';
 
-/** A value and where it stands. `value` is undefined where an object lacks a key. */
+/** A JSON value together with its path in the document, for error messages. `value` is undefined if the key is missing. */
 export interface DocumentValue {
   readonly path: string;
   readonly value: Json | undefined;
 }
 
-/** An object whose keys have been looked over. */
+/** A JSON object whose keys have been validated. `at` returns one of its fields with that field's path. */
 export interface DocumentFields {
   readonly path: string;
   readonly keys: readonly string[];
@@ -25,32 +24,36 @@ export interface DocumentFields {
   at(key: string): DocumentValue;
 }
 
-/** A number's allowed range, both ends included. */
+/** The allowed range of a number, including both ends. */
 export interface NumberRange {
   readonly low: number;
   readonly high: number;
 }
 
-/** Large enough for every run, small enough that adding to it stays exact. */
+/**
+ * The upper limit for counts, indexes, terms and times in a document. It is large enough for any run, and small enough that sums
+ * stay exact.
+ */
 export const COUNT_MAX = 1_000_000_000;
 
+/** Throws a `ScenarioError` that says what was expected at the value's path and what was found there. */
 export function refuse(place: DocumentValue, expected: string, found = describe(place.value)): never {
   throw new ScenarioDefect(place.path, expected, found);
 }
 
-/** Most characters of a key in a path. */
+/** The maximum number of characters of a key shown in a path. */
 const KEY_SHOWN = 40;
 
-/** `a.b`, `a["b c"]`, `b` at the top. */
+/** Returns the path of `key` inside the object at `path`: `a.b`, `a["b c"]` for an unusual key, or just `b` at the top level. */
 export function childPath(path: string, key: string): string {
   if (key.length > KEY_SHOWN || !/^[A-Za-z_$][\w$]*$/.test(key)) return `${path}[${quote(key, KEY_SHOWN)}]`;
   return path === '' || path === ROOT ? key : `${path}.${key}`;
 }
 
-/** The path of the whole document. */
+/** The path that stands for the whole document in error messages. */
 export const ROOT = 'document';
 
-/** An object with no other keys than `allowed` (null: any). */
+/** Reads an object and rejects any key that isn't in `allowed`; null allows all keys. `what` describes the object in error messages. */
 export function readFields(place: DocumentValue, allowed: readonly string[] | null, what = 'an object'): DocumentFields {
   const { path, value } = place;
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return refuse(place, what);
@@ -66,13 +69,13 @@ export function readFields(place: DocumentValue, allowed: readonly string[] | nu
   return { path, keys, has, at: (key) => ({ path: childPath(path, key), value: has(key) ? object[key] : undefined }) };
 }
 
-/** `object` with its keys in the order of the document, so that what is exported and read again is the same text. */
+/** Returns `object` with its keys in the order that the document has, so that exporting a run and reading it back gives identical JSON. */
 export function inDocumentOrder<T extends object>({ keys }: DocumentFields, object: T): T {
   const ordered = Object.entries(object).sort(([a], [b]) => keys.indexOf(a) - keys.indexOf(b));
   return Object.fromEntries(ordered) as T;
 }
 
-/** The elements of a list. */
+/** Reads a list of at most `max` elements, and returns each element with its path. */
 export function readList(place: DocumentValue, what = 'a list', max = 100_000): DocumentValue[] {
   const { path, value } = place;
   if (!Array.isArray(value)) return refuse(place, what);
@@ -81,12 +84,12 @@ export function readList(place: DocumentValue, what = 'a list', max = 100_000): 
   return elements.map((element, i) => ({ path: `${path}[${i}]`, value: element }));
 }
 
-/** `read(place)`, or `otherwise` where nothing stands. */
+/** Returns `read(input)`, or `fallback` if the value is missing. */
 export function optional<T>(place: DocumentValue, otherwise: T, read: (place: DocumentValue) => T): T {
   return place.value === undefined ? otherwise : read(place);
 }
 
-/** null as null. */
+/** Returns `read(input)`, or null if the value is null. */
 export function nullable<T>(place: DocumentValue, read: (place: DocumentValue) => T): T | null {
   return place.value === null ? null : read(place);
 }
@@ -95,7 +98,7 @@ export function readBoolean(place: DocumentValue): boolean {
   return typeof place.value === 'boolean' ? place.value : refuse(place, 'true or false');
 }
 
-/** A switch that can only be on: `"settle": true`. */
+/** Reads a flag whose only valid value is `true`, as in `"settle": true`. */
 export function readTrue(place: DocumentValue): true {
   return place.value === true ? true : refuse(place, 'true');
 }
@@ -105,7 +108,7 @@ export function readNumber(place: DocumentValue, what: string, { low, high }: Nu
   if (typeof value !== 'number' || Number.isNaN(value)) return refuse(place, `${what} (a number)`);
   if (value < low) refuse(place, `${what} of at least ${low}`);
   if (value > high) refuse(place, `${what} of at most ${high}`);
-  // −0 would be told apart from 0 by some comparisons and by none of the readers.
+  // Turn −0 into 0. Some comparisons distinguish them, though they look the same when printed.
   return value === 0 ? 0 : value;
 }
 
@@ -114,7 +117,7 @@ export function readInteger(place: DocumentValue, what: string, range: NumberRan
   return readNumber(place, what, range);
 }
 
-/** `[low, high]` in milliseconds, low not above high. */
+/** Reads a range `[low, high]` of milliseconds. Both ends must lie within `range`, and `low` may not exceed `high`. */
 export function readMsRange(place: DocumentValue, range: NumberRange): readonly [low: number, high: number] {
   const shape = 'milliseconds as [low, high]';
   const ends = readList(place, shape);
@@ -125,7 +128,7 @@ export function readMsRange(place: DocumentValue, range: NumberRange): readonly 
   return low <= high ? [low, high] : refuse(place, `${shape} with low not above high`);
 }
 
-/** Text of at most `max` UTF-16 units. */
+/** Reads a string of at most `max` UTF-16 code units. */
 export function readText(place: DocumentValue, what: string, max: number): string {
   const { value } = place;
   if (typeof value !== 'string') return refuse(place, `${what} (text)`);
@@ -133,35 +136,35 @@ export function readText(place: DocumentValue, what: string, max: number): strin
   return value;
 }
 
-/** One of a few words. */
+/** Reads a string that must be one of `words`. The error suggests the closest match. */
 export function readWord<W extends string>(place: DocumentValue, words: readonly W[]): W {
   const word = words.find((each) => each === place.value);
   const guess = typeof place.value === 'string' ? didYouMean(place.value, words) : '';
   return word ?? refuse(place, `one of ${quoteList(words, 'or')}`, describe(place.value) + guess);
 }
 
-/** One value, or a list of them. */
+/** Reads either a single value or a list of values, and always returns a list. */
 export function readOneOrMore<T>(place: DocumentValue, read: (place: DocumentValue) => T): T[] {
   return Array.isArray(place.value) ? readList(place).map(read) : [read(place)];
 }
 
-/** Text of at least one character that is seen. */
+/** Reads a string of at most `max` characters that isn't empty or only white space. */
 export function readFilled(place: DocumentValue, what: string, max: number): string {
   const text = readText(place, what, max);
   return text.trim() === '' ? refuse(place, `${what} that is not empty`) : text;
 }
 
-/** For languages that put no spaces between words. */
+/** The characters allowed per word. This limits the length of text in languages that put no spaces between words. */
 const WORD_MAX = 10;
 
-/** Text of at most `most` words. */
+/** Reads a non-blank text of at most `maxWords` words. */
 export function readWords(place: DocumentValue, what: string, most: number): string {
   const text = readFilled(place, what, most * WORD_MAX);
   const words = text.trim().split(/\s+/).length;
   return words <= most ? text : refuse(place, `${what} of at most ${most} words`, `${words} words`);
 }
 
-/** The one of `keys` that is given. */
+/** Returns the one key among `keys` that the object has. Throws if it has none of them, or several. */
 export function onlyKey<K extends string>(fields: DocumentFields, keys: readonly K[]): K {
   const given = keys.filter((key) => fields.has(key));
   const [key] = given;
@@ -169,17 +172,17 @@ export function onlyKey<K extends string>(fields: DocumentFields, keys: readonly
   return refuse({ path: fields.path, value: null }, `one of ${quoteList(keys, 'or')}`, given.length === 0 ? 'none' : quoteList(given));
 }
 
-/** Most characters of each part of the sentence, so that all of it can be read at a glance. */
+/** The maximum length of each part of an error message, to keep it readable at a glance. */
 const PATH_MAX = 60;
 const EXPECTED_MAX = 140;
 const FOUND_MAX = 100;
 
-/** Thrown for a document that is no valid scenario. One sentence: where, what was expected, what was found. */
+/** Thrown for an invalid scenario or lesson document. Its message is one sentence: the path, what was expected, and what was found. */
 export class ScenarioDefect extends Error {
   override readonly name = 'ScenarioDefect';
 
   constructor(
-    /** Where in the document, such as `cluster.nodes[1].log[3]`, or `line 3, column 7` when it isn't JSON. */
+    /** The location in the document, such as `cluster.nodes[1].log[3]`, or `line 3, column 7` if the text isn't valid JSON. */
     readonly path: string,
     readonly expected: string,
     readonly found: string,
@@ -188,7 +191,7 @@ export class ScenarioDefect extends Error {
   }
 }
 
-/** Of a deep place, its beginning and its end. */
+/** Shortens a long path to its beginning and its end. */
 function shortPath(path: string): string {
   if (path.length <= PATH_MAX) return printable(path, PATH_MAX);
   const half = PATH_MAX / 2;
@@ -197,14 +200,14 @@ function shortPath(path: string): string {
 
 const TEXT_SHOWN = 60;
 
-/** A value as a message quotes it: short, on one line. */
+/** Formats a value for an error message, briefly and on one line. */
 export function describe(value: unknown): string {
   if (value === undefined) return 'nothing';
   if (typeof value === 'string') {
     return quote(value, TEXT_SHOWN);
   }
   if (Array.isArray(value)) {
-    // A list of more than this many elements is too long to be shown, whatever they are.
+    // A list with more elements than this can't fit, so don't bother to serialise it.
     const text = value.length > TEXT_SHOWN / 2 ? null : JSON.stringify(value);
     return text === null || text.length > TEXT_SHOWN ? `a list of ${value.length}` : printable(text, 2 * TEXT_SHOWN);
   }
@@ -215,9 +218,12 @@ export function describe(value: unknown): string {
   return String(value);
 }
 
-// Node ids: what one may look like, and who is known.
+// Node ids: validating new ones, and references to existing ones.
 
-/** A new id. Names that every JavaScript object has are refused: nodes keep tables by id. */
+/**
+ * Reads the id of a new node. Names that every JavaScript object has, such as `constructor`, are rejected because nodes use ids
+ * as object keys.
+ */
 export function readNewId(place: DocumentValue): NodeId {
   const id = readText(place, 'a node id', NODE_ID_MAX);
   if (id.trim() === '' || id !== id.trim()) refuse(place, 'a node id without spaces at its ends');
@@ -226,7 +232,7 @@ export function readNewId(place: DocumentValue): NodeId {
   return id;
 }
 
-/** An id that `cluster.nodes` has. */
+/** Reads a reference to a node, which must be one of `known`. */
 export function readKnownId(place: DocumentValue, known: readonly NodeId[]): NodeId {
   const { value } = place;
   if (typeof value === 'string' && known.includes(value)) return value;
@@ -234,7 +240,10 @@ export function readKnownId(place: DocumentValue, known: readonly NodeId[]): Nod
   return refuse(place, `one of the nodes ${quoteList(known, 'or')}`, describe(value) + guess);
 }
 
-/** Known ids, none of them twice. `seen` carries what other lists have named already. */
+/**
+ * Reads a list of references to nodes, without duplicates. The ids are added to `seen`; share it to rule out duplicates across
+ * several lists.
+ */
 export function readKnownIds(place: DocumentValue, known: readonly NodeId[], seen: NodeId[] = []): NodeId[] {
   return readList(place, 'a list of node ids').map((each) => {
     const id = readKnownId(each, known);

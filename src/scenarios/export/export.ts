@@ -1,4 +1,4 @@
-/** From a run back to a scenario document that makes the same trace again. */
+/** Converts a recorded run to a scenario document that reproduces the same trace, and formats such documents as text. */
 import { toMicros } from '../../simulation/clock.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
@@ -15,22 +15,22 @@ import {
 import type { ExportedRun } from './exportedRun.ts';
 import { setupDocument, stepOf } from './writeRun.ts';
 
-/** Where the run stood when a command came (or when it ended: command null). */
+/** The point in a run at which a command was given, or at which the run ended (then `command` is null). */
 interface ExportedStop {
   readonly command: RunCommand | null;
-  /** Since the stop before. */
+  /** The number of events since the previous point. `byMs` is the virtual time since then. */
   readonly events: number;
   readonly byMs: number;
   readonly at: VirtualMs;
-  /** Everything due by then had happened, and nothing more. */
+  /** True if all events due by `at` had happened, so that the time alone identifies the point. */
   readonly whole: boolean;
-  /** ... and adding "so many ms" to the stop before gives that time exactly. */
+  /** True if `whole` holds and adding `byMs` to the previous point's time gives exactly `at`, so that a `run` step can reach the point. */
   readonly plain: boolean;
 }
 
 /**
- * The document. Where the run had got at each stop was noted when it was made, so
- * nothing is made again. `told`: what is told of the run, up to where it ends.
+ * Returns a scenario document that reproduces a run, including its `story` if one is given. The run isn't simulated again: the
+ * position of each command was recorded when it was given.
  */
 export function exportScenario(exported: ExportedRun, told: ToldRun | null = null): ScenarioDocument {
   const { run, title } = exported;
@@ -59,18 +59,18 @@ export function exportScenario(exported: ExportedRun, told: ToldRun | null = nul
   };
 }
 
-/** The step that brings the run to `stop`, if one is needed. */
+/** Returns the step that advances the run to this point, or none if it is already there. */
 function waitFor({ events, byMs, at, whole, plain }: ExportedStop, exact: boolean, timed: boolean): StepDocument[] {
   if (events === 0 && byMs === 0) return [];
   if (plain && byMs > 0 && timed) return [{ run: byMs }];
-  // Without `exact` every step lets happen what is due.
+  // Without `exact`, the events that are due run automatically after every step.
   if (plain && !exact) return [];
   if (plain && timed) return [{ run: 0 }];
   if (!timed && events === 0) return [];
   return [whole && timed ? { runEvents: events, until: at } : { runEvents: events }];
 }
 
-/** Every command, and the end. */
+/** Returns the point of every command, followed by the end of the run. */
 function stopsOf({ run, endTime, endEvents, amid }: ExportedRun): ExportedStop[] {
   const inMidst = new Set(amid);
   let time = 0;
@@ -88,7 +88,7 @@ function stopsOf({ run, endTime, endEvents, amid }: ExportedRun): ExportedStop[]
   return [...stops, stop(null, endTime, endEvents, run.commands.length)];
 }
 
-/** The document as people read it: one step a line. */
+/** Formats a scenario document as readable JSON, with one step per line. */
 export function printScenario({ steps = [], ...head }: ScenarioDocument): string {
   const { nodes, ...cluster } = head.cluster;
   const lines = Object.entries({ ...head, cluster: { nodes: null, ...cluster } }).map(([key, value]) =>
@@ -100,7 +100,10 @@ export function printScenario({ steps = [], ...head }: ScenarioDocument): string
   return `{\n${[...lines, `  "steps": [${list}${list === '' ? '' : '\n  '}]`].join(',\n')}\n}\n`;
 }
 
-/** JSON in one line, but for code, which keeps its lines. Inside a text every quote has its backslash, so only a key can match. */
+/**
+ * Serialises a value on one line, except that source code keeps its line breaks. Quotes inside strings are escaped, so the
+ * pattern can match only a real `text` key.
+ */
 function withCodeLines(value: unknown): string {
   const quoted = /"(?:[^"\\]|\\.)*"/g;
   const code = new RegExp(`(?<=[{,]"text":\\[)(?:${quoted.source},?)+`, 'g');
@@ -112,9 +115,9 @@ function nodeLines(nodes: ScenarioDocument['cluster']['nodes']): string {
   return nodes.every((node) => typeof node === 'string') ? texts.join(', ') : `\n    ${texts.join(',\n    ')}\n  `;
 }
 
-// What is told of a run, as the document has it.
+// Writing the story part of the document.
 
-/** Where a run stands when so many of the document's steps are done. */
+/** The moment that the run has reached after the document's first `step` steps. */
 interface StepEnd extends StoryMoment {
   readonly step: number;
 }
@@ -132,7 +135,7 @@ function storyDocument({ cites, level, speed, chapters, ending }: ToldRun, ends:
 }
 
 function chapterDocument({ name, until: { event, time }, text, look }: Chapter, ends: readonly StepEnd[]): ChapterDocument {
-  // Several steps may end there; the run stands there from the first on.
+  // Several steps may end at this event. Use the first.
   const end = ends.find((each) => each.event === event && each.time >= time);
   return { name, until: end === undefined ? { time } : { step: end.step }, text, ...(look.length === 0 ? {} : { look }) };
 }

@@ -1,20 +1,23 @@
-/** What is exported, before it is written as a document. */
+/** Captures a simulation's run up to the current moment, as the input for exporting it as a scenario or a schedule. */
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { Run } from '../../trace/run.ts';
 
-/** What is exported: a run up to a moment. */
+/** A run together with the moment at which it ends, ready to be exported. */
 export interface ExportedRun {
-  /** Its commands all took effect by then. */
+  /** The setup, and only those commands that had taken effect by the end. */
   readonly run: Run;
   readonly title: string | null;
   readonly endTime: VirtualMs;
   readonly endEvents: EventId;
-  /** Stops at which virtual time doesn't say how far the run had got: commands by their place, the end after the last. */
+  /**
+   * The indexes of the commands given while events were still due at the same virtual time, so that the time alone doesn't locate
+   * them. The index after the last command stands for the end of the run.
+   */
   readonly amid: readonly number[];
 }
 
-/** The run of `simulation` so far. */
+/** Captures the run of `simulation` up to its current moment, leaving out commands that haven't taken effect yet. */
 export function exportedRun(simulation: Simulation, title: string | null): ExportedRun {
   const run = simulation.run();
   return {

@@ -1,4 +1,4 @@
-// A run's setup and its commands, as a scenario document has them.
+// Converts a run's setup and commands to their form in a scenario document. This is the inverse of the readers in `../decode`.
 
 import { unreachable } from '../../base/assert.ts';
 import type { Entry } from '../../raft/types.ts';
@@ -7,7 +7,7 @@ import type { ClusterCode, ClusterSetup, PreparedNode, RunSetup } from '../../tr
 import type { CodeDocument, LogDocument, NodeDocument, ScenarioDocument, StepDocument } from '../../trace/scenario.ts';
 import { disk1, network1, options1 } from '../defaults1.ts';
 
-// How a run began, as the head of a scenario document. What the format means anyway is left out.
+// The setup: seed, cluster, network and disk. Values equal to the format's defaults are left out.
 
 export function setupDocument({ seed, cluster, ...rest }: RunSetup): Pick<ScenarioDocument, 'seed' | 'cluster' | 'network' | 'disk'> {
   const { network, disk } = rest;
@@ -42,8 +42,8 @@ function entryDocument({ term, command }: Entry): LogDocument {
 }
 
 /**
- * Those of `values` that differ from what is meant without them, in the order of `meant`, so that equal setups make equal texts. The
- * compiler asks for the meaning of each.
+ * Returns the fields of `values` that differ from `defaults`. They come in the order of `defaults`, so that equal setups give
+ * equal text. The type requires a default for every field.
  */
 function changes<T extends object>(values: T, meant: { readonly [K in keyof NoInfer<T>]-?: NoInfer<T>[K] | undefined }): Partial<T> {
   const keys = (Object.keys(meant) as (keyof T)[]).filter((key) => JSON.stringify(values[key]) !== JSON.stringify(meant[key]));
@@ -54,8 +54,9 @@ function isEmpty(object: object): boolean {
   return Object.keys(object).length === 0;
 }
 
-// A command as a step.
+// Commands as scenario steps.
 
+/** Returns the scenario step that gives `command`. */
 export function stepOf(command: RunCommand): StepDocument {
   switch (command.type) {
     case 'campaign':

@@ -1,4 +1,5 @@
-// A lesson: runs, and steps that ask about them. `../lessons/README.md` tells how to write one.
+// Defines the types of a decoded lesson: its steps, the questions that they ask about simulated runs, and the conditions that
+// decide the answers. `../lessons/README.md` explains how to write a lesson.
 
 import type { NoteKind } from '../../raft/notes.ts';
 import type { DictValue, LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
@@ -7,30 +8,33 @@ import type { VirtualMs } from '../../trace/names.ts';
 import type { Json, StoryPointer } from '../../trace/scenario.ts';
 import type { Scenario, ScenarioStep } from '../decodedScenario.ts';
 
+/** An interactive lesson: a sequence of steps that play runs and ask about them, followed by a summary card. */
 export interface Lesson {
-  /** Its place in the course, from 1. */
+  /** The lesson's position in the course, counting from 1. */
   readonly number: number;
   readonly name: string;
-  /** What it asks, in a line: the course lists it by that. */
+  /** The one-line question that the lesson answers, shown in the list of lessons. */
   readonly question: string;
   readonly minutes: number;
   readonly steps: readonly LessonStep[];
-  /** What stays afterwards. */
+  /** The summary shown after the last step. */
   readonly card: LessonCard;
 }
 
+/** The summary shown at the end of a lesson: how the run started and ended, and the rule to remember. */
 export interface LessonCard {
   readonly title: string;
   readonly start: string;
   readonly end: string;
   readonly rule: string;
   readonly cites: readonly string[];
-  /** Bugs of the zoo that take the rule away, by name. */
+  /** The known bugs that break this rule: a description and the bug's name for each. */
   readonly without: readonly { readonly text: string; readonly bug: string }[];
+  /** An experiment to try after the lesson, or null. */
   readonly ask: CardQuestion | null;
 }
 
-/** A question of "Ask with numbers" that goes on from a lesson: its name, and values for its fields. */
+/** A link from a lesson's summary to an experiment. `question` is the experiment's id, and `values` fills in its fields. */
 export interface CardQuestion {
   readonly text: string;
   readonly question: string;
@@ -39,179 +43,194 @@ export interface CardQuestion {
 
 export type LessonStep = ShowStep | PredictStep | RevealStep | DoStep | PlayStep;
 
+/** The panels that a lesson step can show next to the stage. */
 export const sidePanels = ['logs', 'events', 'console', 'clients'] as const;
 export type SidePanel = (typeof sidePanels)[number];
 
 interface StepBase {
   readonly run: Scenario;
-  /** Where the step begins: all that has happened by then, and nothing that is done by hand at that very time. */
+  /** The virtual time at which the step begins. Automatic events at that time have happened; scripted commands at that time haven't. */
   readonly at: VirtualMs;
-  /** At most 60. */
+  /** The step's text, at most 60 words. */
   readonly words: string;
-  /** What stands at the right. */
+  /** The panel shown on the right. */
   readonly panel: SidePanel;
 }
 
-/** A stretch of the run is played. */
+/** The fields of a step that plays a segment of its run. */
 interface PlayedStep {
-  /** Where playing stops. */
+  /** The virtual time at which playback stops. */
   readonly until: VirtualMs;
-  /** Virtual seconds a second; null: so that it takes some seconds. */
+  /** The playback speed in virtual seconds per real second. Null chooses a speed at which the segment takes a few seconds. */
   readonly speed: number | null;
 }
 
+/** A lesson step that plays a segment of a run, without asking anything. */
 export interface ShowStep extends StepBase, PlayedStep {
   readonly kind: 'show';
 }
 
-/** Asks what will be so at `until`, which is the moment that the answers speak of. */
+/** A lesson step that asks the user to predict the state of the run at the time `until`. */
 export interface PredictStep extends StepBase, PlayedStep {
   readonly kind: 'predict';
   readonly question: string;
   readonly asks: LessonQuestion;
-  /** Said once the answer is known, where no step of kind reveal follows. */
+  /** The text shown once the answer is known, if no `reveal` step follows. */
   readonly after: string | null;
 }
 
+/** The way in which a prediction is answered: by choosing an option, picking a node, entering numbers, or drawing a log. */
 export type LessonQuestion =
   | { readonly by: 'choice'; readonly options: readonly Option[] }
-  /** The one node that is like this, or nobody. `reasons` by node, and `nobody`. */
+  /** The answer is the one node that matches `facts`, or "nobody". `reasons` has the feedback for each node id and for `nobody`. */
   | { readonly by: 'node'; readonly facts: ExpectedValue; readonly reasons: Readonly<Record<string, string>> }
   | ({ readonly by: 'numbers'; readonly numbers: readonly AskedNumber[] } & Slips)
-  /** The terms of a node's log. */
+  /** The answer is the sequence of terms in a node's log. */
   | ({ readonly by: 'drawing'; readonly node: NodeId } & Slips);
 
-/** An answer to choose, and what it hears. */
+/**
+ * One option of a multiple-choice question in a lesson. It is correct if the condition `when` holds; `because` is the feedback
+ * for choosing it.
+ */
 export interface Option {
   readonly text: string;
   readonly when: LessonCondition;
   readonly because: string;
 }
 
+/** A number that a lesson asks the user to predict, and how to measure its true value in the run. */
 export interface AskedNumber {
   readonly label: string;
   readonly value: MeasuredNumber;
-  /** Where another run than the step's is asked about. */
+  /** The run and the segment to measure, if they aren't the step's own. Otherwise null. */
   readonly of: { readonly run: Scenario; readonly at: VirtualMs; readonly until: VirtualMs } | null;
 }
 
-/** What wrong answers hear, when they were foreseen; the right one; and all others. */
+/** The feedback on numbers or a drawn log: `slips` for anticipated mistakes, `right` for the correct answer, `otherwise` for all others. */
 interface Slips {
   readonly slips: readonly Slip[];
   readonly right: string;
   readonly otherwise: string;
 }
 
+/** A wrong answer that the lesson's author expects, with the feedback for it (`because`). `said` matches exactly these numbers. */
 export type Slip = { readonly because: string } & (
   | { readonly said: readonly number[] }
-  /** Whatever has this number in it. */
+  /** Matches any answer that contains this number. */
   | { readonly with: number }
 );
 
-/** Shows what came of the prediction before it. */
+/** A lesson step that plays the outcome of the preceding prediction and shows which rules decided it. */
 export interface RevealStep extends StepBase, PlayedStep {
   readonly kind: 'reveal';
-  /** The outcome as a sentence. */
+  /** The outcome, in one sentence. */
   readonly title: string;
   readonly rules: readonly DecidingRule[];
-  /** What did you see? Empty: nobody asks. */
+  /** The options for the follow-up question "What did you see?". If empty, the question isn't asked. */
   readonly saw: readonly Option[];
 }
 
-/** A rule at work in the stretch that was played, with the numbers that it compared. */
+/** A Raft rule that decided the outcome shown in a `reveal` step, with the two values that it compared. */
 export interface DecidingRule {
-  /** The first event like this. */
+  /** Selects the event at which the rule applied: the first one in the segment that matches. */
   readonly event: EventPattern;
-  /** Two fields of the event, or readings from the end of the stretch, and how they compare: that has to be so. */
+  /** The comparison to display, which must be true. Each side is a field of the event, or a number measured at the end of the segment. */
   readonly compares: readonly [ComparedValue, Sign, ComparedValue];
-  /** What is compared: `the entry’s term, S1’s term`. */
+  /** Describes the two compared values, such as `the entry’s term, S1’s term`. */
   readonly names: string;
+  /** The sentence that says what follows from the comparison. */
   readonly so: string;
   readonly cites: string;
 }
 
+/** One side of a comparison in a lesson: the name of a field of the event, or a number measured in the run. */
 export type ComparedValue = string | MeasuredNumber;
 export const signs = ['=', '≠', '<', '>', '≤', '≥'] as const;
 export type Sign = (typeof signs)[number];
 
-/** Something to reach by hand. */
+/** A lesson step that sets a task: the user operates the cluster until its goals are reached. */
 export interface DoStep extends StepBase {
   readonly kind: 'do';
   readonly title: string;
-  /** What there is to tick off on the way. */
+  /** The intermediate goals, shown as a checklist. */
   readonly goals: readonly Goal[];
-  /** When it is reached, whichever way; null: with all goals at once. */
+  /** The condition that completes the task, however it is reached. If null, all goals must hold at once. */
   readonly done: LessonCondition | null;
   readonly hint: string;
   readonly show: { readonly text: string; readonly look: StoryPointer | null };
-  /** Reaches it, and all goals. */
+  /** A reference solution that completes the task and reaches all goals. */
   readonly solve: readonly ScenarioStep[];
-  /** Other ways that reach them as well, and some that nearly do. */
+  /** Alternative solutions. `misses` are attempts that come close but must not count. */
   readonly ways: readonly (readonly ScenarioStep[])[];
   readonly misses: readonly (readonly ScenarioStep[])[];
   readonly after: string | null;
 }
 
+/** One item in the checklist of a lesson's task. It is ticked while the condition `when` holds. */
 export interface Goal {
   readonly text: string;
   readonly when: LessonCondition;
-  /** Shown beside it: `0 < 2`, or `3 of 5`. */
+  /** Two numbers shown next to the goal, either as a comparison (`0 < 2`) or as a count (`3 of 5`). */
   readonly figures: { readonly as: 'compares' | 'counts'; readonly of: readonly [MeasuredNumber, MeasuredNumber] } | null;
 }
 
-/** The same cluster, free. */
+/** A lesson step in which the user experiments freely with the cluster. */
 export interface PlayStep extends StepBase {
   readonly kind: 'play';
 }
 
-// What a lesson says of a run: which of its answers is right, when a goal is reached. Asked of a moment, never written down.
+// Conditions. They are evaluated on the simulated run to decide which answer is correct and whether a goal is reached, so a
+// lesson never stores its answers.
 
 /**
- * What a value has to be: this very one; an object, of which only the named keys count; or, by a word,
- * `{"least": 2}`, `{"most": 5}`, `{"not": 1}`, `{"in": ["S1", "S2"]}`.
+ * A pattern that a value must match in a lesson's condition. It is an exact value, an object of which only the given keys are
+ * compared, or one of `{"least": 2}`, `{"most": 5}`, `{"not": 1}` and `{"in": ["S1", "S2"]}`.
  */
 export type ExpectedValue = Json;
 
-/** Something that happened since the step began. */
+/** A pattern that matches events since the start of a lesson step. A field that is null matches anything. */
 export interface EventPattern {
   readonly node: ExpectedValue | null;
   readonly note: NoteKind | null;
   readonly command: CommandType | null;
-  /** The kind of a message that was handled. */
+  /** The type of the message that the event handled. */
   readonly message: string | null;
-  /** Fields of the note, else of the command, else of the message. */
+  /**
+   * The required field values. Each field is looked up in the event's note, then its command, then its message; `time` is the
+   * event's time.
+   */
   readonly with: Readonly<Record<string, ExpectedValue>>;
 }
 
 export type ConditionClause =
   | { readonly is: 'node'; readonly node: NodeId; readonly facts: ExpectedValue }
-  /** So many nodes are like this. */
+  /** The number of nodes that match `facts` must match `nodes`. */
   | { readonly is: 'count'; readonly facts: ExpectedValue; readonly nodes: ExpectedValue }
   | { readonly is: 'every'; readonly facts: ExpectedValue }
   | { readonly is: 'did'; readonly event: EventPattern; readonly times: ExpectedValue }
-  /** Some request of the run is like this. */
+  /** At least one client request of the run matches `facts`. */
   | { readonly is: 'request'; readonly facts: ExpectedValue }
-  /** This property was violated. */
+  /** This property has been violated. */
   | { readonly is: 'broken'; readonly property: string }
   | { readonly is: 'any'; readonly of: readonly LessonCondition[] }
   | { readonly is: 'not'; readonly of: LessonCondition };
 
-/** Holds where each of its clauses does. */
+/** A condition on the state of a run, used for a lesson's answers and goals. It holds if all its clauses hold. */
 export type LessonCondition = readonly ConditionClause[];
 
-/** A number that is read from a moment. */
+/** A number in a lesson: either a constant, or a description of how to measure it at some moment of a run. */
 export type MeasuredNumber =
   | { readonly is: 'number'; readonly number: number }
-  /** `["nextIndex", "S3"]` of a node. */
+  /** A field of a node, given as a path such as `["nextIndex", "S3"]`. */
   | { readonly is: 'field'; readonly node: NodeId; readonly path: readonly string[] }
-  /** How many nodes are like this. */
+  /** The number of nodes that match `facts`. */
   | { readonly is: 'nodes'; readonly facts: ExpectedValue }
-  /** How many requests of the run are like this. */
+  /** The number of client requests in the run that match `facts`. */
   | { readonly is: 'requests'; readonly facts: ExpectedValue }
-  /** How often it happened since the step began. */
+  /** The number of matching events since the step began. */
   | { readonly is: 'times'; readonly event: EventPattern };
 
-/** What conditions see of a node. A node that is down shows its disk. */
+/** The facts about a node that a lesson's conditions can test. For a node that is down, they are taken from its disk. */
 export interface NodeSight {
   readonly up: boolean;
   readonly paused: boolean;
@@ -219,11 +238,11 @@ export interface NodeSight {
   readonly term: Term;
   readonly votedFor: NodeId | null;
   readonly leader: NodeId | null;
-  /** Votes that it was granted in its election. */
+  /** The number of votes that the node was granted in its election. */
   readonly votes: number;
-  /** The terms of its entries; a snapshot's are not among them. */
+  /** The terms of the node's log entries, not including compacted ones. */
   readonly log: readonly Term[];
-  /** The term at each index that it holds. */
+  /** The term of each entry in the node's log, by index. */
   readonly entries: Readonly<Record<LogIndex, Term>>;
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
@@ -231,9 +250,9 @@ export interface NodeSight {
   readonly lastApplied: LogIndex;
   readonly durableIndex: LogIndex;
   readonly snapshotIndex: LogIndex;
-  /** The dict. */
+  /** The node's key-value dictionary. */
   readonly state: Readonly<Record<string, DictValue>>;
-  /** Of the configuration it goes by; while it is a joint one, `votersOutgoing` are the old. */
+  /** The voters of the node's active configuration. In a joint configuration, `votersOutgoing` are the old ones. */
   readonly voters: readonly NodeId[];
   readonly votersOutgoing: readonly NodeId[];
   readonly learners: readonly NodeId[];

@@ -1,4 +1,4 @@
-// Conditions and readings, as a lesson's document has them.
+// Reads the conditions, event patterns and measured numbers in a lesson document. `../lessons/README.md` describes their syntax.
 
 import { allOf } from '../../base/typeLevel.ts';
 import { invariants } from '../../checking/invariants.ts';
@@ -22,7 +22,10 @@ import type { ConditionClause, EventPattern, ExpectedValue, LessonCondition, Mea
 const WORDS = ['some', 'every', 'none', 'count', 'did', 'never', 'request', 'broken', 'any', 'not'] as const;
 const FACT_MAX = 60;
 
-/** All that the object names has to hold: what is so of a node, of some or every one, and what has happened. */
+/**
+ * Reads a lesson's condition, such as `{"S1": {"role": "leader"}}`. Each key is a node id or a keyword like `some` or `did`, and
+ * all of them must hold.
+ */
 export function readCondition(place: DocumentValue, ids: readonly NodeId[]): LessonCondition {
   const fields = readFields(place, [...WORDS, ...ids], 'a condition, such as {"S1": {"role": "leader"}}');
   if (fields.keys.length === 0) refuse(place, 'a condition that asks for something');
@@ -69,18 +72,22 @@ export function readCondition(place: DocumentValue, ids: readonly NodeId[]): Les
   });
 }
 
-/** `{"role": "leader", "term": {"least": 2}}` */
+/** Reads a pattern for a node's state, such as `{"role": "leader", "term": {"least": 2}}`. */
 export function readFacts(place: DocumentValue): ExpectedValue {
   readFields(place, factNames, 'what a node is like, such as {"role": "leader"}');
   return readWanted(place);
 }
 
-/** `{"to": "S1", "status": "ok"}` */
+/** Reads a pattern for a client request, such as `{"to": "S1", "status": "ok"}`. */
 function readRequest(place: DocumentValue): ExpectedValue {
   readFields(place, requestFacts, 'what a request is like, such as {"status": "ok"}');
   return readWanted(place);
 }
 
+/**
+ * Reads a pattern for an event, such as `{"note": "voteRefused", "node": "S2"}`, and how often it must occur (by default at least
+ * once).
+ */
 export function readEvent(place: DocumentValue, ids: readonly NodeId[]): { readonly event: EventPattern; readonly times: ExpectedValue } {
   const fields = readFields(
     place,
@@ -99,7 +106,10 @@ export function readEvent(place: DocumentValue, ids: readonly NodeId[]): { reado
   return { event, times: optional<ExpectedValue>(fields.at('times'), { least: 1 }, readWanted) };
 }
 
-/** A number, `{"S1": "commitIndex"}`, `{"S1": "nextIndex.S3"}`, `{"nodes": {"role": "leader"}}` or `{"times": {"note": "appendRefused"}}`. */
+/**
+ * Reads a constant or a number to measure in the run, such as `{"S1": "commitIndex"}`, `{"S1": "nextIndex.S3"}`,
+ * `{"nodes": {"role": "leader"}}` or `{"times": {"note": "appendRefused"}}`.
+ */
 export function readReading(place: DocumentValue, ids: readonly NodeId[]): MeasuredNumber {
   if (typeof place.value === 'number') return { is: 'number', number: place.value };
   const fields = readFields(place, ['nodes', 'requests', 'times', ...ids], 'a number, or where it is read, such as {"S1": "commitIndex"}');
@@ -123,7 +133,7 @@ function readWanted(place: DocumentValue): ExpectedValue {
   return place.value === undefined ? refuse(place, 'what it has to be') : place.value;
 }
 
-// The names that a condition may use. A typo must not pass for something that never happened.
+// The names that a condition may use. They are validated so that a typo isn't mistaken for something that never happened.
 
 const noteKinds = allOf<NoteKind>({
   electionStarted: true,
@@ -257,5 +267,5 @@ const factNames = allOf<keyof NodeSight>({
   matchIndex: true,
 });
 
-/** Of a client's request. */
+/** The fields of a client request that a condition may test. */
 const requestFacts = ['op', 'to', 'status', 'result', 'leader', 'key', 'mode', 'command', 'submittedAt', 'resolvedAt'] as const;

@@ -1,4 +1,5 @@
-// From the document of a lesson, or of a bug to find, to a lesson, or to one sentence that says what is wrong with it.
+// Validates lesson documents and converts them to `Lesson` objects, and builds the "Find the bug" exercises. An invalid document
+// gives a one-sentence error that says what is wrong and where.
 
 import { bugNames } from '../../bugs/registry.ts';
 import { type Bug, findBug } from '../../bugs/zoo.ts';
@@ -24,8 +25,6 @@ import { zooScenarios } from '../scenarioZoo.ts';
 import type { Lesson, LessonCard, LessonCondition, LessonStep, Option, PredictStep, ShowStep } from './lessonDocument.ts';
 import { readLessonStep, WORDS_MAX } from './readLessonStep.ts';
 
-// From a lesson's document to a lesson, or to one sentence that says what is wrong with it and where.
-
 const NAME_MAX = 40;
 const QUESTION_MAX = 60;
 const CARD_WORDS = 30;
@@ -33,18 +32,24 @@ const NUMBER = { low: 1, high: 99 };
 const MINUTES = { low: 1, high: 10 };
 
 export interface NamedLesson extends Lesson {
-  /** The name that links and the kept progress use. */
+  /** The id by which links and saved progress refer to the lesson. */
   readonly id: string;
 }
 
-/** Documents by name, in the order of their numbers. @throws ScenarioDefect */
+/**
+ * Reads lesson documents, given by id, and returns the lessons sorted by number.
+ * @throws ScenarioError
+ */
 export function readLessons(documents: Readonly<Record<string, Json>>): NamedLesson[] {
   return Object.entries(documents)
     .map(([id, document]) => ({ id, ...readLesson(document) }))
     .sort((a, b) => a.number - b.number);
 }
 
-/** @throws ScenarioDefect */
+/**
+ * Validates a lesson document and converts it to a `Lesson`.
+ * @throws ScenarioError
+ */
 export function readLesson(document: Json): Lesson {
   const fields = readFields(
     { path: ROOT, value: document },
@@ -65,7 +70,7 @@ export function readLesson(document: Json): Lesson {
   };
 }
 
-/** Scenarios by name, in the format of docs/scenario-format.md; the version may be left out. */
+/** Reads a lesson's runs: scenarios by name, in the format of docs/scenario-format.md, where `version` is optional. */
 function readRuns(place: DocumentValue): ReadonlyMap<string, Scenario> {
   const fields: DocumentFields = readFields(place, null, 'runs by name (an object)');
   return new Map(
@@ -104,9 +109,13 @@ function readCard(place: DocumentValue): LessonCard {
   };
 }
 
-// Find the bug: a run of the zoo that breaks, and rules of which one is the bug. Its document is `../find-the-bug.json`.
+// "Find the bug" exercises, read from `../find-the-bug.json`. Each shows a run that fails because of a known bug, and offers four
+// rules of which one is that bug.
 
-/** A lesson of two steps: the run breaks, then somebody asks which rule is the wrong one. Its names don't tell. */
+/**
+ * A "Find the bug" exercise: a lesson that shows a failing run, then asks which of four rules is the bug. Its id and name don't
+ * reveal the answer.
+ */
 export interface BugHunt extends NamedLesson {
   readonly bug: Bug;
   readonly steps: readonly [ShowStep, PredictStep];
@@ -117,16 +126,19 @@ const RULE_WORDS = 20;
 const BECAUSE_WORDS = 60;
 const QUESTION_WORDS = 22;
 const BUG_MINUTES = 2;
-/** Between two steps of a run by hand, which would all come at once. */
+/** The virtual time inserted between the steps of a manual run, which would otherwise all happen at once. */
 const PACE_MS = 20;
-/** What nobody touches needs no hand: so long it takes, at this latency, to settle. */
+/** A manual run that never picks single messages is converted to a timed one. Each `settle` becomes this long a wait, at `LATENCY_MS`. */
 const SETTLE_MS = 150;
 const LATENCY_MS = 10;
 
 const ALWAYS: LessonCondition = [];
 const NEVER: LessonCondition = [{ is: 'any', of: [] }];
 
-/** @throws ScenarioDefect */
+/**
+ * Reads the document of all "Find the bug" exercises.
+ * @throws ScenarioError
+ */
 export function readBugHunts(document: Json): BugHunt[] {
   const fields = readFields({ path: ROOT, value: document }, ['question', 'bugs'], 'a question, and the bugs (an object)');
   const question = readWords(fields.at('question'), 'a question', QUESTION_WORDS);
@@ -176,7 +188,7 @@ function readBugHunt(place: DocumentValue, question: string): BugHunt {
   };
 }
 
-/** The one that the bug overrides is the answer; nothing in the document says so. */
+/** Reads one of the offered rules. The correct answer is the rule that the bug overrides, so the document needn't mark it. */
 function readRule(place: DocumentValue, bug: Bug): Option {
   const fields = readFields(place, ['rule', 'text', 'because'], 'a rule as the code has it (an object)');
   const rule = readWord(fields.at('rule'), Object.keys({ ...ruleBook, ...paperRules }));
@@ -187,7 +199,7 @@ function readRule(place: DocumentValue, bug: Bug): Option {
   };
 }
 
-/** The bug's own run, without what it tells of the bug, and so that it can be played. */
+/** Returns the bug's scenario without the name and story that would give the answer away, spread over time so that it can be played. */
 function nameless({ name }: Bug): { readonly run: Scenario; readonly until: number } {
   const { setup, exact, steps } = decodeScenario(zooScenarios.find(({ id }) => id === name)?.text ?? '');
   const run = { name: null, description: null, exact, story: { cites: [], level: null, speed: null, chapters: [], ending: null } };

@@ -1,4 +1,4 @@
-/** One step of a lesson's document. */
+/** Reads and validates one step of a lesson document: `show`, `predict`, `reveal`, `do` or `play`. */
 import type { NodeId } from '../../raft/types.ts';
 import {
   COUNT_MAX,
@@ -36,7 +36,7 @@ import {
 } from './lessonDocument.ts';
 import { readCondition, readEvent, readFacts, readReading } from './readCondition.ts';
 
-// The four ways to ask for a prediction.
+// The four kinds of question in a `predict` step: multiple choice, picking a node, entering numbers, and drawing a log.
 
 const ASKING_KEYS = ['options', 'node', 'reasons', 'numbers', 'draw', 'slips', 'right', 'otherwise'] as const;
 
@@ -64,7 +64,7 @@ function readAsked(fields: DocumentFields, runs: ReadonlyMap<string, Scenario>, 
   }
 }
 
-/** Each with what it hears. Exactly one has to hold; the lessons' test sees to it. */
+/** Reads multiple-choice options with their feedback. Exactly one must be correct; the lessons' test checks that. */
 function readOptions(place: DocumentValue, ids: readonly NodeId[]): Option[] {
   const places = readList(place, 'a list of answers', OPTIONS.most);
   if (places.length < OPTIONS.least) refuse(place, `at least ${OPTIONS.least} answers`, String(places.length));
@@ -121,7 +121,7 @@ const KINDS = {
   play: [],
 } as const satisfies Record<LessonStep['kind'], readonly string[]>;
 
-/** Of the text of a step. */
+/** The maximum number of words in the text of a lesson step. */
 export const WORDS_MAX = 60;
 const TITLE_WORDS = 16;
 const QUESTION_WORDS = 22;
@@ -130,7 +130,10 @@ const GOAL_WORDS = 14;
 const MS = { low: 0, high: COUNT_MAX };
 const SPEED = { low: 0.001, high: 100 };
 
-/** `before`: the step before it, whose run it goes on with if it names none. */
+/**
+ * Reads one step of a lesson. `runs` are the lesson's scenarios by name. A step that names no run continues that of the previous
+ * step, `before`.
+ */
 export function readLessonStep(place: DocumentValue, runs: ReadonlyMap<string, Scenario>, before: LessonStep | null): LessonStep {
   const kinds = Object.keys(KINDS) as LessonStep['kind'][];
   const kind = readWord(readFields(place, null, 'a step (an object)').at('kind'), kinds);
@@ -172,7 +175,10 @@ export function readLessonStep(place: DocumentValue, runs: ReadonlyMap<string, S
   }
 }
 
-/** A reveal begins where its question was asked; a step that names no time, where the one before ended. */
+/**
+ * Reads a step's start time. By default a `reveal` starts where its question was asked, and any other step where the previous one
+ * ended.
+ */
 function readBegin(place: DocumentValue, kind: LessonStep['kind'], before: LessonStep | null): number {
   const otherwise = before === null ? 0 : kind === 'reveal' || !('until' in before) ? before.at : before.until;
   return optional(place, otherwise, (at) => readNumber(at, 'a virtual time', MS));
@@ -235,14 +241,14 @@ function readGoal(place: DocumentValue, ids: readonly NodeId[]): Goal {
   };
 }
 
-// The run that a step of a lesson speaks of.
+// The run that a lesson step refers to.
 
 interface StepRun {
   readonly run: Scenario;
   readonly ids: readonly NodeId[];
 }
 
-/** All nodes that the run has in the end. */
+/** Returns the ids of all nodes in a scenario, including those that its steps add. */
 function idsOf({ setup, steps }: Scenario): readonly NodeId[] {
   const added = steps.flatMap((step) => (step.kind === 'command' && step.command.type === 'addNode' ? [step.command.node] : []));
   return [...setup.cluster.nodes.map(({ id }) => id), ...added];

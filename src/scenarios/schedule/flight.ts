@@ -1,4 +1,5 @@
-// The messages that are in flight while a schedule is carried out.
+// Supports writing a schedule: tracks which messages will be in flight when the schedule is replayed, finds readable filters that
+// select given messages, and reorders independent events so that fewer steps are needed.
 
 import { present } from '../../base/assert.ts';
 import type { Message } from '../../raft/messages.ts';
@@ -14,14 +15,21 @@ interface InFlight extends Flying {
   origin: MessageId;
 }
 
-/** Messages are named by the run's numbers; copies of one message are as good as each other. */
+/**
+ * Models the messages in flight while a schedule is replayed, so that each `deliver`, `drop` or `duplicate` step gets a filter
+ * that selects the right ones. Messages are identified by their ids in the original run, and copies of one message are
+ * interchangeable.
+ */
 export class Flight {
   readonly #flying: InFlight[] = [];
   #nextId = 1;
   readonly #origins: Origins;
   readonly #needed: Map<MessageId, number>;
   readonly #vanished = new Set<MessageId>();
-  /** Links are cut as in the run, so what goes into a cut is lost by itself, and what is lost has to be dropped. */
+  /**
+   * True for the schedule of a whole run. Its links are cut as in the run, so a cut loses messages by itself, and other losses
+   * need a `drop` step.
+   */
   readonly #whole: boolean;
 
   constructor(happenings: readonly Happening[], origins: Origins, whole: boolean) {
@@ -30,7 +38,7 @@ export class Flight {
     this.#needed = copiesNeeded(happenings, origins, whole);
   }
 
-  /** What an event has sent is in flight. Gives those that chance has lost. */
+  /** Adds the messages that an event sent. Returns the ids of those that the network lost at random, which may need a `drop` step. */
   post(sent: readonly Envelope[]): MessageId[] {
     const lost: MessageId[] = [];
     for (const { id, message, lost: how } of sent) {
@@ -41,7 +49,10 @@ export class Flight {
     return lost;
   }
 
-  /** Must `id` be dropped, now that it is lost? Not when another copy goes on; and no message twice. */
+  /**
+   * Records that the run lost message `id`, and returns true if that needs a `drop` step. It doesn't if another copy is still
+   * needed, or if the message has already been dropped.
+   */
   isDropped(id: MessageId): boolean {
     const origin = this.#originOf(id);
     if (this.#vanished.has(origin) || (this.#needed.get(origin) ?? 0) > 0) return false;
@@ -53,31 +64,34 @@ export class Flight {
     return this.#count(this.#originOf(id)) > 0;
   }
 
-  /** The same, oldest first. */
+  /** Returns `ids` sorted so that the message sent first comes first. */
   inOrder(ids: readonly MessageId[]): MessageId[] {
     const placeOf = (id: MessageId): number => this.#flying.indexOf(this.#first(id));
     return [...ids].sort((a, b) => placeOf(a) - placeOf(b));
   }
 
-  /** Is there one copy where more are needed? */
+  /** Returns true if only one copy of the message is in flight and more are needed. */
   needsCopy(id: MessageId): boolean {
     const origin = this.#originOf(id);
     return this.#count(origin) === 1 && (this.#needed.get(origin) ?? 0) > 1;
   }
 
-  /** Messages of which there should be one more copy at the end, each as often as that. */
+  /** Returns the messages that need more copies in flight at the end of the schedule, each once per missing copy. */
   lacking(): MessageId[] {
     return [...this.#needed].flatMap(([origin, count]) => new Array<MessageId>(Math.max(0, count - this.#count(origin))).fill(origin));
   }
 
-  /** These leave the network, for a process or for good: by a filter that means exactly them, in this order; null: there is none. A single one always has one. */
+  /**
+   * Removes these messages, for a delivery or a drop, and returns a filter that selects exactly them in this order. Returns null
+   * and removes nothing if there is no such filter. A single message always has one.
+   */
   take(ids: readonly MessageId[]): FilterDocument | null {
     const wanted = ids.map((id) => this.#first(id));
     const meant = new Set(wanted).size < wanted.length ? null : meansExactly(this.#flying, wanted);
     if (meant === null) return null;
     const { filter, found } = meant;
     for (const gone of found) this.#flying.splice(this.#flying.indexOf(gone), 1);
-    // Others that read the same may be the ones that go: then these stand for them.
+    // The filter may select other messages with identical content. The wanted ones then stay in flight and take over their identity.
     const others = found.filter((each) => !wanted.includes(each));
     for (const stays of wanted.filter((each) => !found.includes(each))) {
       const at = others.findIndex(({ text }) => text === stays.text);
@@ -86,13 +100,13 @@ export class Flight {
     return filter;
   }
 
-  /** It has come to a process. */
+  /** Records that one copy of the message has reached its receiver. */
   arrived(id: MessageId): void {
     const origin = this.#originOf(id);
     this.#needed.set(origin, present(this.#needed.get(origin), `a need of message ${id}`) - 1);
   }
 
-  /** Puts one more of it in flight. */
+  /** Adds another copy of the message, and returns the filter for the `duplicate` step. */
   copy(id: MessageId): FilterDocument {
     const original = this.#first(id);
     const { filter } = present(meansExactly(this.#flying, [original]), 'a filter of one');
@@ -122,22 +136,22 @@ export class Flight {
   }
 }
 
-// From messages to the plainest filter that means them and no others.
+// Finding the simplest filter that selects given messages and no others.
 
 export interface Flying {
   readonly id: number;
   readonly message: Message;
-  /** The message as text: two with the same text can stand for each other. */
+  /** The message as JSON. Messages with the same text are interchangeable. */
   readonly text: string;
 }
 
-/** A filter, and what it means: the messages wanted, or others with the same text. */
+/** A message filter and the messages that it selects: the wanted ones, or others with identical content. */
 export interface Meant<T extends Flying> {
   readonly filter: FilterDocument;
   readonly found: readonly T[];
 }
 
-/** null: no filter means exactly `wanted`, in this order. One message always has one. */
+/** Returns a filter that selects exactly `wanted`, in this order, or null if there is none. A single message always has one. */
 function meansExactly<T extends Flying>(inFlight: readonly T[], wanted: readonly T[]): Meant<T> | null {
   const [first, ...more] = wanted;
   if (first === undefined) return null;
@@ -149,7 +163,10 @@ function meansExactly<T extends Flying>(inFlight: readonly T[], wanted: readonly
   return null;
 }
 
-/** What `filter` means, if that reads as `wanted` does; null: it doesn't. As `matching`, but it ends at the first that is another. */
+/**
+ * Returns the messages that `filter` selects if they have the same content as `wanted`, otherwise null. Works like
+ * `filterMessages`, but stops at the first mismatch.
+ */
 function foundBy<T extends Flying>(filter: FilterDocument, inFlight: readonly T[], wanted: readonly T[]): readonly T[] | null {
   const meant = filterOf(filter);
   if (meant.newest || meant.nth !== null) {
@@ -166,7 +183,7 @@ function foundBy<T extends Flying>(filter: FilterDocument, inFlight: readonly T[
   return found.length === wanted.length ? found : null;
 }
 
-/** Says from whom to whom and what, and more only where that could be another. */
+/** Returns a filter for one message: its sender, receiver and type, plus further fields only if those would be ambiguous. */
 function filterOfOne(inFlight: readonly Flying[], wanted: Flying): FilterDocument {
   const { message } = wanted;
   const { from, to, type, term } = message;
@@ -221,14 +238,17 @@ function filterOf({ from, to, type, ...rest }: FilterDocument): MessageFilter {
   };
 }
 
-// Brings together what one step can say. Events of different nodes that don't depend on each other may come in either order, and every
-// node goes through the same: so a write comes right after what wrote it, and the messages of one broadcast arrive one after the other, as
-// do the answers to it.
+// Reordering events so that one step can cover several. Independent events on different nodes can happen in either order without
+// changing what any node sees. So a disk write is moved right after the event that issued it, and the deliveries of one broadcast
+// are moved next to each other, as are the replies to it.
 
-/** How far ahead a delivery is looked for that may come along. */
+/** How many events ahead to look for a delivery that can join the current group. */
 const FAR = 200;
 
-/** The same happenings in an order that takes fewer steps. Not for runs in which somebody looks at clocks. */
+/**
+ * Returns the same events in an order that needs fewer schedule steps, keeping each node's own order. Must not be used if the run
+ * depends on clock readings.
+ */
 export function gathered(happenings: readonly Happening[]): Happening[] {
   return new Gathering(happenings).all();
 }
@@ -237,11 +257,11 @@ class Gathering {
   readonly #happenings: readonly Happening[];
   readonly #done: boolean[];
   readonly #told: Happening[] = [];
-  /** By an event's number: how many were told before it. */
+  /** The position of each emitted event in the output, by event id. */
   readonly #toldAt = new Map<EventId, number>();
-  /** Places of each node's events that are still to come. */
+  /** For each node, the indexes of its events. */
   readonly #ofNode = new Map<NodeId, EventQueue>();
-  /** What nothing that sends may overtake: the links change. */
+  /** The indexes of the events that cut or heal links. No event may be moved ahead of one of these. */
   readonly #links: EventQueue;
   readonly #inboxed = new Set<number>();
 
@@ -270,7 +290,7 @@ class Gathering {
     return this.#told;
   }
 
-  /** Tells what is at `at` and the writes that follow from it. */
+  /** Emits the event at index `at`, followed by the completions of its disk writes where possible. */
   #tell(at: number): void {
     const happening = present(this.#happenings[at], 'a happening');
     const { node, message, kind, id } = happening.event;
@@ -289,7 +309,7 @@ class Gathering {
     }
   }
 
-  /** Deliveries of the same kind from the same node, or to the same node, that are on their way already. */
+  /** Emits later deliveries that can share a step with `message`: same type, same sender or same receiver, and already in flight. */
   #bringAlong(message: Message, at: number, start: number): void {
     let same: 'from' | 'to' | null = null;
     const starts = [start];
@@ -307,7 +327,7 @@ class Gathering {
     if (same === 'from') this.#inSendingOrder(starts);
   }
 
-  /** Receivers that are all different may have theirs in the order in which they were sent. */
+  /** Sorts a group of deliveries into sending order, provided that all their receivers differ. */
   #inSendingOrder(starts: readonly number[]): void {
     const parts = starts.map((start, i) => this.#told.slice(start, starts[i + 1]));
     if (new Set(parts.map(([first]) => first?.event.node)).size < parts.length) return;
@@ -315,7 +335,7 @@ class Gathering {
     this.#told.splice(starts[0] ?? 0, Infinity, ...parts.flat());
   }
 
-  /** Was it sent before the first delivery of the group? */
+  /** Returns true if the event's message was sent before the group's first delivery, at output position `start`. */
   #isUnderWay({ event: { message } }: Happening, start: number): boolean {
     return message !== null && (this.#toldAt.get(message.sentBy) ?? Infinity) < start;
   }
@@ -324,14 +344,14 @@ class Gathering {
     return (this.#first(this.#links) ?? Infinity) > at;
   }
 
-  /** The message that comes out of the network at `at`; null: none does. */
+  /** Returns the message that leaves the network in the event at index `at`, or null. */
   #arriving(at: number): Message | null {
     const { kind, message } = present(this.#happenings[at], 'a happening').event;
     if (message === null || (kind !== 'deliver' && kind !== 'inbox')) return null;
     return this.#inboxed.has(message.id) ? null : message.message;
   }
 
-  /** The first of a line's places that is still to come. */
+  /** Returns the first index in the queue whose event hasn't been emitted yet, or null. */
   #first(line: EventQueue | undefined): number | null {
     if (line === undefined) return null;
     while (this.#done[line.places[line.next] ?? -1] === true) line.next += 1;
@@ -339,7 +359,7 @@ class Gathering {
   }
 }
 
-/** Places in order, of which those before `next` are done. */
+/** Event indexes in ascending order. Those before `next` have been emitted. */
 interface EventQueue {
   readonly places: number[];
   next: number;

@@ -1,4 +1,5 @@
-// A run made again, event by event, with what an event alone doesn't say.
+// Replays a run and records each event with the extra context needed to write a schedule. Also counts message copies, and
+// captures the state by which a schedule is compared with its run.
 
 import { rulesWith } from '../../bugs/registry.ts';
 import type { Rules } from '../../raft/rules.ts';
@@ -9,31 +10,32 @@ import type { Envelope, ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId, MessageId } from '../../trace/names.ts';
 import type { ScenarioWorld } from '../world.ts';
 
-/** A node as an event found it. */
+/** The facts about a node, just before an event, that determine which schedule step reproduces the event. */
 export interface NodeBefore {
   readonly status: ObservedNode['status'];
   readonly leads: boolean;
-  /** The step `campaign` makes it campaign. */
+  /** True if a `campaign` step would make the node start an election. */
   readonly mayCampaign: boolean;
-  /** Its quorum, transfer or catch-up deadline; null: none runs. */
+  /** The node's next deadline for a quorum check, a leadership transfer or a catch-up; null if there is none. */
   readonly clockDeadline: LocalMs | null;
 }
 
+/** A trace event with the extra context needed to reproduce it as a step of a schedule. */
 export interface Happening {
   readonly event: TraceEvent;
-  /** Its node as it was before; null: it had none, or the node came with it. */
+  /** The event's node just before the event. Null if the event has no node, or adds the node. */
   readonly before: NodeBefore | null;
-  /** The request that somebody makes; null too in the later event in which a node that was paused comes to it. */
+  /** The id of the request that this event submits, or null. Also null in the later event in which a frozen node handles the request. */
   readonly opensRequest: RequestId | null;
-  /** A write became durable: not the notice of one that became so while the process was paused. */
+  /** True if a disk write became durable. False when a resumed node merely learns of a write that completed while it was frozen. */
   readonly completesWrite: boolean;
-  /** A deadline of the clock had come: quorum, transfer, catch-up. */
+  /** True if the node's `clockDeadline` had been reached. */
   readonly clockDue: boolean;
-  /** The process ended with it. */
+  /** True if the event took the node down. */
   readonly stops: boolean;
 }
 
-/** Events 1 to `last` of the run whose commands `world` has; it has to be fresh. */
+/** Runs `world` up to the event with id `last`, and returns all events with their context. The world must not have run any events yet. */
 export function record(world: ScenarioWorld, last: EventId): Happening[] {
   const { simulation } = world;
   const rules = rulesWith(simulation.setup.cluster.bugs);
@@ -78,12 +80,15 @@ function standing({ status, node }: ObservedNode, rules: Rules): NodeBefore {
   return { status, leads, mayCampaign, clockDeadline: clockDeadline(node) };
 }
 
-// How many copies of each message somebody gets: the network's chance and a person's hand both make and lose some.
+// Counting the copies of each message. Both the network's randomness and the user's commands can duplicate and lose messages.
 
-/** The first message of which each is a copy, itself as a rule; by number. */
+/** Maps each message id to the id of the original message that it is a duplicate of. A message that isn't a duplicate maps to itself. */
 export type Origins = ReadonlyMap<MessageId, MessageId>;
 
-/** Over the whole run: a copy may be made by an event that isn't chosen. */
+/**
+ * Returns the original of every message sent in `events`. Pass the whole run, because an event outside a causal cone may have
+ * made a duplicate.
+ */
 export function originsOf(happenings: readonly Happening[]): Origins {
   const origins = new Map<MessageId, MessageId>();
   const note = ({ id, copyOf }: Envelope): unknown => origins.set(id, copyOf === null ? id : (origins.get(copyOf) ?? copyOf));
@@ -92,8 +97,8 @@ export function originsOf(happenings: readonly Happening[]): Origins {
 }
 
 /**
- * By origin: how many come to a process; with `atEnd`, also those that are
- * still under way after the last.
+ * Returns how many copies of each original message reach a node in `events`. With `includeInFlight`, copies still in flight at
+ * the end count too.
  */
 export function copiesNeeded(happenings: readonly Happening[], origins: Origins, atEnd: boolean): Map<MessageId, number> {
   const needed = new Map<MessageId, number>();
@@ -116,14 +121,20 @@ export function copiesNeeded(happenings: readonly Happening[], origins: Origins,
   return needed;
 }
 
-// What a schedule has the same as its run: everything that is on a node's disk and in its memory, its pending writes and its inbox, every
-// request with its outcome, the messages in flight, the cut links. Only clock readings differ where nobody looks at them, and the numbers
-// of messages and events.
+// Comparing a schedule with its run. Both must end with the same disks, memory, pending writes, inboxes, requests with their
+// outcomes, messages in flight and cut links. Only the ids of messages and events may differ, and clock readings if nothing
+// depends on them.
 
-/** By name, as text that can be compared: each node, the requests, what is in flight, which links are cut. */
+/**
+ * A simulation's state as strings that can be compared: one for each node, and one each for the requests, the messages in flight
+ * and the cut links.
+ */
 export type ComparableState = ReadonlyMap<string, string>;
 
-/** @param clocks deadlines and when somebody was heard count too */
+/**
+ * Captures a simulation's state, to compare a schedule with the run it was made from.
+ * @param includeClocks whether deadlines and the times of last contact are part of the state
+ */
 export function comparableState(simulation: Simulation, clocks: boolean): ComparableState {
   const { requests, conditions, observed } = simulation;
   const inFlight = simulation.inFlight();
@@ -133,15 +144,15 @@ export function comparableState(simulation: Simulation, clocks: boolean): Compar
       `${comparableNode(simulation, seen, clocks)} ${simulation.waitingAt(seen.id).inbox.length} in its inbox`,
     ]),
     ['requests', JSON.stringify(requests.map((request) => ({ ...request, submittedAt: null, resolvedAt: null })))],
-    // In which order messages on different links were sent means nothing; on one link a duplicate may come later.
+    // Ignore the order: it is meaningless across links, and on one link a duplicate may come later.
     ['in flight', JSON.stringify(inFlight.map(({ message }) => JSON.stringify(message)).sort())],
     ['cuts', JSON.stringify(conditions.cuts)],
   ]);
 }
 
 /**
- * A node with its disk and what is being written, as text. `requests`: what the
- * numbers of requests mean in the run, by the schedule's, where they differ.
+ * Returns a node's status, memory, disk and pending writes as a string that can be compared. If the schedule numbers its requests
+ * differently from the run, pass `Schedule.requests` to map them back.
  */
 export function comparableNode(
   simulation: Simulation,
@@ -166,14 +177,14 @@ function memoryPicture(node: NonNullable<ObservedNode['node']>, clocks: boolean)
   return {
     ...memory,
     progress,
-    // Whether a timer runs is told, and not when it runs out.
+    // Compare only whether each timer is set, not when it expires.
     electionDeadline: node.electionDeadline !== null,
     heartbeatDeadline: node.heartbeatDeadline !== null,
     leaderHeardAt: node.leaderHeardAt !== null,
   };
 }
 
-/** What differs, by name; empty: nothing. */
+/** Returns the keys whose values differ between two captured states; empty if the states are equal. */
 export function differencesIn(a: ComparableState, b: ComparableState): string[] {
   return [...new Set([...a.keys(), ...b.keys()])].filter((name) => a.get(name) !== b.get(name));
 }

@@ -1,6 +1,24 @@
-// A run as a schedule: an equivalent scenario of manual mode in which every
-// delivery, loss, timer and write is a step, so that chance plays no part.
-// docs/scenario-format.md says what "equivalent" means.
+// Converts a recorded run to a *schedule*: an equivalent scenario in manual mode, in which every delivery, loss, timer and
+// delayed disk write is an explicit step. Random latencies and losses then play no part, so the schedule can be read, edited and
+// shortened by hand.
+//
+// For example, suppose that S1 times out, its RequestVote to S3 is lost, and S2's vote elects it. The schedule is:
+//
+//   { "campaign": "S1" }
+//   { "drop":    { "from": "S1", "to": "S3", "type": "RequestVote" } }
+//   { "deliver": { "from": "S1", "to": "S2", "type": "RequestVote" } }
+//   { "deliver": { "from": "S2", "to": "S1", "type": "RequestVoteReply" } }
+//
+// A schedule is built in three stages:
+//
+// 1. record.ts replays the run and records each event with its context.
+// 2. This file selects the events. `buildSchedule` takes them all. `buildCausalSchedule` takes only those that one event depends
+//    on, its *causal cone*. The cone of S1's win above has no `drop`: the message to S3 simply stays in flight.
+// 3. write.ts turns the selected events into steps.
+//
+// Steps normally have no times, and independent events may be reordered so that one step delivers a whole broadcast. If the run
+// depends on clock readings (see `dependsOnClocks`), the steps keep their original order and virtual times.
+// docs/scenario-format.md defines exactly what "equivalent" means.
 
 import type { NodeId, RequestId } from '../../raft/types.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
@@ -18,14 +36,15 @@ import type { ScenarioWorld } from '../world.ts';
 import { type Happening, type Origins, originsOf, record } from './record.ts';
 import { writeSteps } from './write.ts';
 
-// What of a run matters for some of its events: their causal past. A node's
-// event depends on everything that the node went through before, and a
-// delivery on the event that sent the message (Lamport 1978). So each node's
-// part is its history from the start, and the random numbers that it draws are
-// the same. Cuts, losses and delays are no part of it: a message that isn't
-// delivered in time needn't be mentioned.
+// The causal cone of some events is everything that happened before them in Lamport's sense (1978): an event depends on all
+// earlier events of its node, and a delivery depends on the event that sent the message. Each node in a cone therefore replays
+// its history from the start, and draws the same random numbers. Cuts, losses and delays are left out, since a message that is
+// never delivered needs no step.
 
-/** Those of `happenings`, which are events 1, 2, 3 and so on, that the events `roots` depend on, and these themselves. */
+/**
+ * Returns the causal cone of the events `roots`: those events and all that they depend on, in their original order. `events` must
+ * be the run's events from id 1 on, without gaps.
+ */
 export function coneOf(happenings: readonly Happening[], roots: readonly EventId[]): Happening[] {
   const chosen = new Set<number>(roots.map((id) => id - 1));
   const before = predecessors(happenings);
@@ -36,12 +55,12 @@ export function coneOf(happenings: readonly Happening[], roots: readonly EventId
   joinersBefore(happenings, chosen).forEach((at) => chosen.add(at));
   const last = Math.max(...chosen);
   return happenings.filter(({ event: { node, command } }, at) => {
-    // What is no node's, such as a cut, is there for messages that don't come.
+    // Events without a node, such as cuts, only keep messages from arriving. Keep just those that advance every clock.
     return node === null ? at < last && movesEveryClock(command) : chosen.has(at);
   });
 }
 
-/** Gives the places on which the happening at a place depends. */
+/** Returns a function that maps an event's index to the indexes of the events that it directly depends on. */
 function predecessors(happenings: readonly Happening[]): (at: number) => number[] {
   const latest = new Map<NodeId, number>();
   const waiting = new Map<unknown, number>();
@@ -61,12 +80,12 @@ function predecessors(happenings: readonly Happening[]): (at: number) => number[
   return (at) => depends[at] ?? [];
 }
 
-/** Does it change what the node or its disk is? */
+/** Returns true if the event changes its node's memory or disk. */
 function touches({ event: { kind, command, error }, before, opensRequest, stops }: Happening): boolean {
   if (kind === 'lost' || kind === 'inbox' || kind === 'client') return false;
   if (kind !== 'command') return true;
   if (command === null || command.type === 'write' || command.type === 'take') return false;
-  // A command that could not be carried out has an error too, but no process ends by it.
+  // A command that couldn't be carried out also has an error, but it doesn't take the node down.
   if (error !== null && !stops) return false;
   return !(opensRequest !== null && before?.status !== 'up');
 }
@@ -75,7 +94,10 @@ function movesEveryClock(command: RunCommand | null): boolean {
   return command?.type === 'advance' && command.node === null;
 }
 
-/** What the disk has done at the same moment, before anything else came to the node, is part of the event: it needs no word then. */
+/**
+ * Returns the indexes of the completions of an event's writes, if they all came at the same instant and before any other event of
+ * the node. Including them in the cone lets manual mode complete the writes without extra steps.
+ */
 function writesAtOnce(happenings: readonly Happening[], at: number): number[] {
   const found: number[] = [];
   const writer = happenings[at]?.event;
@@ -90,7 +112,10 @@ function writesAtOnce(happenings: readonly Happening[], at: number): number[] {
   return found;
 }
 
-/** A node has to be there when a command names it; its place in the cluster, and with it its random numbers, depends on who joined before. */
+/**
+ * Returns the indexes of the `addNode` events that the cone needs. A node must exist before a command names it. All earlier
+ * additions are needed too, because they determine its position in the cluster and so its random numbers.
+ */
 function joinersBefore(happenings: readonly Happening[], chosen: ReadonlySet<number>): number[] {
   const named = new Set(happenings.flatMap(({ event }, at) => (chosen.has(at) ? namesIn(event.command) : [])));
   const joiners = happenings.flatMap(({ event: { command, error } }, at) =>
@@ -105,24 +130,25 @@ function namesIn(command: RunCommand | null): readonly NodeId[] {
   return command?.type === 'transfer' ? [command.to] : [];
 }
 
-/** A run and how far it went. */
+/** A run to convert to a schedule, with its title and the number of events to include. */
 export type SchedulableRun = Pick<ExportedRun, 'run' | 'title' | 'endEvents'>;
 
-/** Makes a fresh world in which a run with these commands happens by itself. */
+/** Creates a fresh `ScenarioWorld` with this setup, whose simulation replays the given commands as it advances. */
 export type MakeWorld = (setup: RunSetup, commands: readonly RecordedCommand[]) => ScenarioWorld;
 
+/** A run rewritten as a manual-mode scenario in which every delivery, loss and timer is an explicit step. */
 export interface Schedule {
   readonly document: ScenarioDocument;
-  /** By the schedule's requests, in order: which of the run's each is. */
+  /** For each request in the schedule, in order: its id in the original run. */
   readonly requests: readonly RequestId[];
-  /** Steps come at the run's times, and clocks show what they showed. */
+  /** True if the steps carry the run's virtual times, so that the nodes' clocks read the same as in the run. */
   readonly timed: boolean;
 }
 
-/** So far after an event its writes are looked for, if the disk does them at the same moment. */
+/** How many events to record beyond the target event, to catch disk writes that complete at the same instant. */
 const WRITES_AFTER = 16;
 
-/** The whole run, up to where it is exported. */
+/** Converts a whole run, up to `endEvents`, to a manual-mode scenario that ends in the same state. */
 export function scheduleOf(exported: SchedulableRun, makeWorld: MakeWorld): Schedule {
   const { run, endEvents } = exported;
   const happenings = record(makeWorld(run, run.commands), endEvents);
@@ -130,9 +156,11 @@ export function scheduleOf(exported: SchedulableRun, makeWorld: MakeWorld): Sche
 }
 
 /**
- * What led to one event and nothing else. When properties are violated there,
- * it shows them as well: what a violation is about may have no effect on the
- * event itself, such as that another node leads.
+ * Returns a manual-mode scenario with only the events that led to event `id`.
+ *
+ * If that event violates a property, the schedule reproduces the violation too. This can take more than the event's own causes,
+ * because a violation may depend on something that didn't affect the event, such as another node being leader. Larger cones are
+ * tried until the violation appears.
  */
 export function coneScheduleOf(exported: SchedulableRun, id: EventId, makeWorld: MakeWorld): Schedule {
   const { run, endEvents } = exported;
@@ -151,19 +179,25 @@ export function coneScheduleOf(exported: SchedulableRun, id: EventId, makeWorld:
   return schedule ?? written(exported, happenings.slice(0, id), origins, { led: id, gathers: false });
 }
 
-/** By the paper's rules no order of events violates anything; with a bug, which one does may hang on it. */
+/**
+ * Returns true if the cluster has no known bugs. Only then is reordering always safe: with a bug, the order of events can decide
+ * whether a property is violated.
+ */
 function isByThePaper({ cluster }: RunSetup): boolean {
   return cluster.bugs.length === 0;
 }
 
-/** From the least to everything: the event, then the latest of the nodes that a violation names, then of all. */
+/**
+ * Returns the sets of root events to try, smallest first: the event alone; with the latest event of each node that a violation
+ * names; with the latest event of every node.
+ */
 function rootsFor(id: EventId, violations: readonly Violation[], happenings: readonly Happening[]): EventId[][] {
   const named = new Set(violations.flatMap(({ nodes }) => nodes));
   const latest = new Map<string, EventId>();
   for (const { event } of happenings) if (event.node !== null) latest.set(event.node, event.id);
   const ofNamed = [...latest].flatMap(([node, event]) => (named.has(node) ? [event] : []));
   const everything = [id, ...latest.values()];
-  // An event of no node, such as a cut, has everything behind it or nothing.
+  // An event without a node, such as a cut, has no causes of its own, so use every node's history.
   return happenings[id - 1]?.event.node === null ? [everything] : [[id], [id, ...ofNamed], everything];
 }
 
@@ -174,7 +208,7 @@ function shows(document: ScenarioDocument, wanted: readonly Violation[], makeWor
 }
 
 interface ScheduleScope {
-  /** The event that the happenings led to; null: they are the whole run. */
+  /** The id of the event whose causal cone is being written; null for a whole run. */
   readonly led: EventId | null;
   readonly gathers: boolean;
 }
@@ -202,11 +236,9 @@ function written(
 }
 
 /**
- * Does what a node's clock shows decide anything, other than when election and
- * heartbeat timers fire? With check-quorum, pre-vote and HashiCorp's timers it does; for a leader
- * that hands over, or brings new voters up to date; where one takes what
- * a silent follower hasn't acknowledged for lost; and where its next snapshot
- * waits for a follower that is being sent the last. With clocks that stand it never does.
+ * Returns true if the nodes' clock readings affect more than the firing of election and heartbeat timers. They do with
+ * CheckQuorum, PreVote or HashiCorp's timers, and when a leader transfers leadership, changes the membership, resends entries
+ * that a follower hasn't acknowledged in time, or delays its next snapshot while it is sending the previous one.
  */
 function looksAtClocks({ cluster: { options } }: RunSetup, happenings: readonly Happening[]): boolean {
   if (options.checkQuorum || options.preVote || options.hashicorpTimers) return true;

@@ -1,4 +1,9 @@
-// Writes a run's events as steps of manual mode.
+// Turns the recorded events of a run into the steps of a manual-mode scenario, the last stage of building a schedule.
+//
+// Not every event needs a step. After each step, manual mode automatically completes disk writes and lets a resumed node drain
+// its inbox. The writer checks whether the run did the same, and adds explicit steps only where it didn't. For example, if a node
+// handles a message before its previous write is durable, the schedule switches to `{"disk": {"mode": "manual"}}`, and from there
+// on each write has its own step. Consecutive deliveries share one step if a single filter selects exactly them.
 
 import { unreachable } from '../../base/assert.ts';
 import type { NodeId } from '../../raft/types.ts';
@@ -9,16 +14,16 @@ import { stepOf } from '../export/writeRun.ts';
 import { Flight, gathered } from './flight.ts';
 import type { Happening, Origins } from './record.ts';
 
-// What manual mode does by itself right after a step: completes writes, and hands a process what waited while it was paused.
+// The events that manual mode runs automatically after a step: completing writes, and draining a resumed node's inbox.
 
-/** What waits in the inbox of a process that is or was paused. */
+/** An input that is waiting in a node's inbox because it arrived while the node was frozen. */
 export type UnhandledInput =
   | { readonly kind: 'message'; readonly id: MessageId }
-  /** The notice of a write that became durable meanwhile. */
+  /** The notification that a disk write has become durable. */
   | { readonly kind: 'disk'; readonly cause: EventId | null }
   | { readonly kind: 'request'; readonly command: RunCommand };
 
-/** Is this event the one in which the node comes to `waiting`? */
+/** Returns true if this is the event in which the node handles the inbox item `waiting`. */
 function isHandled(waiting: UnhandledInput, { event, opensRequest, completesWrite }: Happening): boolean {
   switch (waiting.kind) {
     case 'message':
@@ -30,19 +35,19 @@ function isHandled(waiting: UnhandledInput, { event, opensRequest, completesWrit
   }
 }
 
+/** Describes which events manual mode would run automatically after a schedule step. */
 export interface AtOnce {
-  /** What the process finds that goes on with this event. */
+  /** The inbox that the node drains, if the step resumes it. Empty otherwise. */
   readonly inbox: readonly UnhandledInput[];
-  /** Writes are completed by themselves. */
+  /** True if disk writes complete automatically. */
   readonly writes: boolean;
-  /** And at the time of the step, to the microsecond. */
+  /** True if the events must also have exactly the step's virtual time. */
   readonly timed: boolean;
 }
 
 /**
- * How many of the happenings after the one at `at` are just what follows at
- * once in manual mode; null: something else comes between, or what would
- * follow doesn't happen.
+ * Returns how many of the events after index `at` manual mode would run automatically. Null if the run differs from that, because
+ * another event comes in between or an expected one is missing.
  */
 function countAtOnce(happenings: readonly Happening[], at: number, { inbox, writes, timed }: AtOnce): number | null {
   const first = happenings[at];
@@ -68,30 +73,34 @@ function countAtOnce(happenings: readonly Happening[], at: number, { inbox, writ
   return next - at;
 }
 
-// Single happenings as steps of manual mode.
+// Converting single events to steps.
 
+/** Options that control how recorded events are written as the steps of a schedule. */
 export interface Manner {
-  /** The event whose cone it is; null: all of the run, so what is in flight at the end counts, and which links are cut. */
+  /**
+   * The id of the event whose causal cone is being written. Null for a whole run, whose cut links and final messages in flight
+   * are reproduced too.
+   */
   readonly led: EventId | null;
-  /** Every step comes at the run's virtual time, since something looks at clocks. */
+  /** True if steps carry the run's virtual times, because the run depends on clock readings. */
   readonly timed: boolean;
-  /** The run was in manual mode itself. */
+  /** True if the original run was already in manual mode. */
   readonly fromManual: boolean;
-  /** What doesn't depend on each other may come in another order. */
+  /** True if independent events may be reordered to save steps. */
   readonly gathers: boolean;
 }
 
-/** Does the happening leave anything behind that a schedule has to bring about? */
+/** Returns true if a schedule has to reproduce this event. Commands without a lasting effect and clients' internal events are left out. */
 export function isCarriedOver({ event, before, stops }: Happening, { timed, led }: Manner): boolean {
   const { kind, command, error, notes } = event;
   if (kind === 'client') return false;
   if (kind !== 'command') return true;
-  // A command that could not be carried out has an error too, but no process ends by it.
+  // A command that couldn't be carried out also has an error, but it doesn't take the node down.
   if (command === null || (error !== null && !stops)) return false;
-  // Who asked for it wants to see it, though nothing comes of it.
+  // The event that the user asked about is kept even if it has no effect.
   const asked = event.id === led;
   switch (command.type) {
-    // How messages, writes and clients go by themselves: here nothing does.
+    // These control the automatic behaviour of messages, writes and clients, which a schedule doesn't have.
     case 'network':
     case 'disk':
     case 'slow':
@@ -100,7 +109,7 @@ export function isCarriedOver({ event, before, stops }: Happening, { timed, led 
     case 'delay':
     case 'hold':
     case 'duplicate':
-    // The event that comes of it says it.
+    // The event that results from the command gets the step instead.
     case 'deliver':
     case 'write':
     case 'take':
@@ -113,7 +122,7 @@ export function isCarriedOver({ event, before, stops }: Happening, { timed, led 
     case 'campaign':
       return asked || notes.every(({ what }) => what !== 'campaignIgnored');
     case 'pause':
-      // By hand, of a process that had stalled already.
+      // Skip a manual freeze of a process that had already stalled.
       return before?.status !== 'paused' || event.refused !== undefined;
     case 'code':
     case 'crash':
@@ -136,13 +145,13 @@ export function isCarriedOver({ event, before, stops }: Happening, { timed, led 
   }
 }
 
-/** What a person did, done again; null: it comes to nothing. */
+/** Returns the step that repeats a user's command, or null if none is needed. */
 function commandStep(command: RunCommand, happening: Happening, manner: Manner, inboxWaits: boolean): StepDocument | null {
   switch (command.type) {
     case 'resume':
       return inboxWaits ? { resume: command.node, inbox: 'waits' } : { resume: command.node };
     case 'advance':
-      // Who looks at the clock then has a step of its own.
+      // A timer that becomes due gets a step of its own.
       return stepOf({ ...command, look: false });
     case 'timer':
       return command.which === 'due' && !manner.timed ? dueStep(command, happening, manner) : stepOf(command);
@@ -151,7 +160,10 @@ function commandStep(command: RunCommand, happening: Happening, manner: Manner, 
   }
 }
 
-/** Somebody had the timers fire that were due, and clocks mean nothing here: the one that was, or nothing unless it is asked for. */
+/**
+ * Returns the step for a "fire due timers" command in a schedule without times: the timer that actually fired. If none did, there
+ * is no step, unless this is the event that the user asked about.
+ */
 function dueStep({ node }: Extract<RunCommand, { type: 'timer' }>, happening: Happening, manner: Manner): StepDocument | null {
   const { id, notes } = happening.event;
   const fired = notes.some(({ what }) => what === 'heartbeatSent' || what === 'electionStarted' || what === 'campaignIgnored');
@@ -160,9 +172,8 @@ function dueStep({ node }: Extract<RunCommand, { type: 'timer' }>, happening: Ha
 }
 
 /**
- * A timer that ran out. Where nothing looks at clocks, deadlines mean nothing,
- * and the step says which one it was. Where something does, the node's clock
- * shows what it showed in the run, and what was due together is due together.
+ * Returns the step for an expired timer. In a schedule without times, deadlines are meaningless, so the step names the timer. In
+ * one with times, the node's clock reads as it did in the run, so timers that were due together fire together.
  */
 function timerStep({ event, before, clockDue }: Happening, { timed, fromManual }: Manner): StepDocument | null {
   const { node } = event;
@@ -172,16 +183,17 @@ function timerStep({ event, before, clockDue }: Happening, { timed, fromManual }
     if (before?.leads === true) return { heartbeat: node };
     return before?.mayCampaign === true ? { campaign: node } : { timer: node, which: 'election' };
   }
-  // The step for the election timer would start an election, whatever the last contact.
+  // A step that names the election timer would start an election regardless of the last contact with the leader.
   if (clockDue || event.notes.some(({ what }) => what === 'contactChecked')) return { timer: node };
   return { timer: node, which: before?.leads === true ? 'heartbeat' : 'election' };
 }
 
-// From what happened to the steps by which it happens again, by hand.
+// Converting the whole sequence of events to steps.
 
-/** The most deliveries in one step. */
+/** The maximum number of messages that one step delivers or drops. */
 const MOST_AT_ONCE = 16;
 
+/** Returns the manual-mode scenario steps that reproduce `events`. */
 export function writeSteps(happenings: readonly Happening[], origins: Origins, manner: Manner): readonly StepDocument[] {
   return new ScheduleWriter(happenings, origins, manner).write();
 }
@@ -191,13 +203,13 @@ class ScheduleWriter {
   readonly #manner: Manner;
   readonly #flight: Flight;
   readonly #inboxes = new Map<NodeId, UnhandledInput[]>();
-  /** Messages that have left the network for an inbox. */
+  /** The messages that have left the network for a frozen node's inbox. */
   readonly #arrived = new Set<MessageId>();
-  /** Messages that are lost and not dropped yet. */
+  /** The lost messages for which no `drop` step has been written yet. */
   #lost: MessageId[] = [];
   readonly #steps: StepDocument[] = [];
   #now: VirtualMs = 0;
-  /** Every write has a step of its own. */
+  /** True once the disk is in manual mode, where every write has its own step. */
   #byHand = false;
 
   constructor(happenings: readonly Happening[], origins: Origins, manner: Manner) {
@@ -215,14 +227,14 @@ class ScheduleWriter {
     return this.#steps;
   }
 
-  /** Writes what happened at `at` and what followed from it at once; gives their number. */
+  /** Writes the step for the event at index `at`. Returns the number of events covered, including those that follow automatically. */
   #write(at: number): number {
     const happening = this.#happenings[at];
     if (happening === undefined) return 1;
     if (!isLoss(happening)) this.#drop();
     let followers = this.#followers(at);
     if (followers === null && !this.#byHand) {
-      // From the first write on that isn't durable at once, steps complete the writes.
+      // Switch the disk to manual mode at the first write that isn't durable immediately.
       this.#byHand = true;
       this.#put({ disk: { mode: 'manual' } }, happening);
       followers = this.#followers(at);
@@ -241,12 +253,12 @@ class ScheduleWriter {
     return countAtOnce(this.#happenings, at, { inbox, writes: !this.#byHand, timed: this.#manner.timed });
   }
 
-  /** Does a message come out of the network? */
+  /** Returns true if a message leaves the network in this event. */
   #arrives({ event: { kind, message } }: Happening): boolean {
     return (kind === 'deliver' || kind === 'inbox') && message !== null && !this.#arrived.has(message.id);
   }
 
-  /** The step for one happening, if it needs one. */
+  /** Writes the step for one event, if it needs one. */
   #tell(happening: Happening, inboxWaits: boolean): void {
     const { event, before, completesWrite } = happening;
     const node = event.node ?? '';
@@ -285,7 +297,10 @@ class ScheduleWriter {
     if (opensRequest !== null && before?.status === 'paused') this.#inboxOf(node).push({ kind: 'request', command });
   }
 
-  /** As many deliveries as one filter says exactly, with what follows each at once; the first one's ends at `firstEnd`. */
+  /**
+   * Writes one `deliver` step for as many consecutive deliveries as one filter can select, and returns the number of events
+   * covered. `firstEnd` is the index after the first delivery and its automatic follow-up events.
+   */
   #deliver(at: number, firstEnd: number): number {
     const first = this.#happenings[at] as Happening;
     const ids = [messageOf(first)];
@@ -310,11 +325,14 @@ class ScheduleWriter {
     return end - at;
   }
 
-  /** Where a delivery that may share a step with `first`'s ends, with what follows from it; null: it may not. */
+  /**
+   * Returns the index after the delivery at `at` and its automatic follow-up events, if it can share a step with `first`.
+   * Otherwise null.
+   */
   #joins(at: number, first: Happening): number | null {
     const happening = this.#happenings[at];
     if (happening === undefined || !this.#arrives(happening)) return null;
-    // A step says one kind of message, to be read.
+    // For readability, a step delivers only one type of message.
     if (happening.event.message?.message.type !== first.event.message?.message.type) return null;
     if (this.#manner.timed && happening.event.time !== first.event.time) return null;
     const id = messageOf(happening);
@@ -323,12 +341,12 @@ class ScheduleWriter {
     return followers === null ? null : at + 1 + followers;
   }
 
-  /** Takes into account what the happenings from `from` up to `end` leave behind. */
+  /** Updates the inboxes and the messages in flight with the effects of the events from index `from` up to `end`. */
   #follow(from: number, end: number): void {
     for (const happening of this.#happenings.slice(from, end)) {
       const { event, before, stops } = happening;
       const inbox = this.#inboxOf(event.node);
-      // A process that is paused again hears of no write: the notice waits on.
+      // A node that is frozen again doesn't learn of the write, so the notification stays in its inbox.
       const waitsOn = event.kind === 'disk' && before?.status === 'paused';
       const handled = waitsOn ? -1 : inbox.findIndex((waiting) => isHandled(waiting, happening));
       if (handled >= 0) inbox.splice(handled, 1);
@@ -337,7 +355,7 @@ class ScheduleWriter {
         this.#arrived.add(messageOf(happening));
       }
       if (stops) inbox.splice(0);
-      // What a command puts in flight is in flight already, or a copy of it.
+      // A command on a message sends only that same message or a copy of it, which the tracker accounts for separately.
       const sent = event.message !== null && event.kind === 'command' ? [] : event.sent;
       for (const id of this.#flight.post(sent)) this.#lose(id);
     }
@@ -347,7 +365,7 @@ class ScheduleWriter {
     if (this.#flight.isDropped(id)) this.#lost.push(id);
   }
 
-  /** What was lost since the last step, as many as one filter says exactly at a time. */
+  /** Writes `drop` steps for the messages lost since the last step, with as many per step as one filter can select. */
   #drop(): void {
     let left = this.#flight.inOrder(this.#lost);
     this.#lost = [];
