@@ -1,4 +1,7 @@
-/** One cluster on show: an engine's run at a moment of it, and what can be asked of it. What shows a cluster takes one of these. */
+/**
+ * Defines `Cluster`, the interface through which UI components read one simulated cluster and send it commands. The page has one
+ * cluster, or two during a comparison.
+ */
 import type { StoreApi } from 'zustand/vanilla';
 import type { LogIndex, NodeId } from '../../raft/types.ts';
 import type { Supposition } from '../../simulation/suppose.ts';
@@ -12,7 +15,7 @@ import type { Foresight, NodeChange } from './foresight.ts';
 import type { Frame, RunStory } from './frame.ts';
 import type { HandlerQuestion, HandlerRun } from './pageCode.ts';
 
-/** What is selected, in every view of the cluster at once. */
+/** The item that the user has selected. All views of a cluster share one selection. */
 export type Selection =
   | { readonly kind: 'node'; readonly node: NodeId }
   | { readonly kind: 'message'; readonly message: MessageId }
@@ -20,55 +23,66 @@ export type Selection =
   | { readonly kind: 'event'; readonly event: EventId }
   | { readonly kind: 'link'; readonly a: NodeId; readonly b: NodeId };
 
-/** How a cluster comes of the page's first one. */
+/** Describes how the second cluster of a comparison is derived from the first. */
 export interface Derived {
   readonly change: SetupChange;
-  /** Commands that only the first could carry out, oldest first. */
+  /** Commands of the first cluster that this cluster could not carry out, oldest first. */
   readonly refused: readonly RefusedCommand[];
 }
 
+/** The state of one cluster that the UI renders: its setup, the current frame, nearby events and the selection. */
 export interface ClusterState {
   readonly setup: RunSetup;
-  /** The setup that the run was opened with. It stays when only the code changes, and so does what a view has made of the run. */
+  /**
+   * The setup that the run was opened with. Unlike `setup`, it stays the same object when only the user's code changes, so views
+   * can compare it to decide when to reset their own state.
+   */
   readonly openedAs?: RunSetup;
-  /** The run's name, when it came from a scenario. */
+  /** The run's name, if it came from a scenario. */
   readonly title: string | null;
-  /** What it tells; null: it is no scenario. */
+  /** The run's narration. Null if the run has none, as in free play. */
   readonly story: RunStory | null;
   readonly frame: Frame;
   readonly events: readonly TraceEvent[];
-  /** How each node stood before the first of the events, then what changed, in order. */
+  /** Each node's status, role and term before the first of `events`, followed by every later change in order. */
   readonly changes: readonly NodeChange[];
   readonly selection: Selection | null;
-  /** Null: it is the page's first. */
+  /** Null for the page's first cluster, which is not derived from another. */
   readonly derived: Derived | null;
 }
 
+/** One simulated cluster as UI components use it: a store to read, and methods that act on its run or query its engine. */
 export interface Cluster {
-  /** Written only by the cluster itself; features read it with selectors. */
+  /** Only the cluster writes to this store. UI features read it with selectors. */
   readonly store: StoreApi<ClusterState>;
 
   /**
-   * Records and carries out one command now; in the past, this starts a branch.
-   * Gives what it became, once that is on show; null: it is no part of the run,
-   * and the page has said why.
+   * Records and carries out a command at the displayed moment. If that moment is in the past, this starts a new branch. Resolves
+   * once the result is displayed, with null if the command did not become part of the run (the page has then shown the reason).
    */
   command(command: RunCommand): Promise<CommandResult | null>;
-  /** The moment after `event`; with `time`, as long after it as that says, while nothing else happens. */
+  /** Moves the cursor to just after `event`. With `time`, the clock also advances to that time, but not beyond the next event. */
   seekEvent(event: EventId, time?: VirtualMs): void;
-  /** What each of these would do now, in order; null: it can't happen now. Changes nothing. */
+  /**
+   * Reports what each input would do at the displayed moment, without changing the run. A result is null if its input cannot
+   * happen now.
+   */
   foresee(what: readonly Supposition[]): Promise<readonly (Foresight | null)[]>;
-  /** What event `event` of the run would have been with this bug of the zoo; null: just what it was. */
+  /** Computes how `event` would have turned out with the known bug `bug` switched on. Null if the bug makes no difference. */
   eventWith(event: EventId, bug: string): Promise<TraceEvent | null>;
-  /** The lines of somebody's code that ran in an event, or that made a message; null: none did. Rejects if the engine can't say. */
+  /**
+   * Returns the lines of user code that ran in an event, or that created a message. Null if none ran. Rejects if the engine
+   * cannot answer.
+   */
   handlerRun(of: HandlerQuestion): Promise<HandlerRun | null>;
-  /** What was done so far, as a scenario document. Rejects with a sentence when that can't be, or was called off. */
+  /** Exports the run so far as a scenario document. Rejects with a user-facing message if that is impossible or was cancelled. */
   exportScenario(): Promise<string>;
   /**
-   * The run up to the cursor as a scenario of manual mode: every delivery, loss, timer and write a step. With
-   * `event` only what led to that one. @throws with a sentence when that is too much, or hasn't happened
+   * Exports the run up to the cursor as a manual-mode scenario, in which every delivery, loss, timer and disk write is an
+   * explicit step. With `event`, only the steps that led to that event are included.
+   * @throws with a user-facing message if the run is too long or `event` has not happened yet
    */
   exportSchedule(event: EventId | null): Promise<string>;
-  /** One thing is selected on the page, in one of its clusters; null: nothing. */
+  /** Sets the selection, or clears it with null. The page has at most one selected item across both clusters. */
   select(selection: Selection | null): void;
 }

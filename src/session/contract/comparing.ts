@@ -1,4 +1,5 @@
-// What a comparison of two runs goes by: what differs, the moment that both are brought to, and what each has cost.
+// Types for comparing two runs side by side: how their setups differ, how their cursors are kept in sync, and the metrics by
+// which they are compared.
 
 import type { RaftOptions } from '../../raft/types.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
@@ -6,17 +7,15 @@ import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { Refused } from './refused.ts';
 
-// In what a second cluster differs from the first.
-
-/** Options (one, as a rule) and bugs of the second cluster; everything else is as in the first. */
+/** The settings in which the second cluster of a comparison differs from the first, usually a single Raft option. */
 export interface SetupChange {
   readonly options?: Partial<RaftOptions>;
   readonly bugs?: readonly string[];
-  /** No node runs the cluster's code: all run the core. */
+  /** If set, every node runs the built-in Raft instead of the user's code. */
   readonly core?: true;
 }
 
-/** A setup with `change` made. Seed, nodes, network and disks stay. */
+/** Returns a copy of `setup` with `change` applied. The seed, nodes, network and disks stay the same. */
 export function changedSetup(setup: RunSetup, change: SetupChange): RunSetup {
   const { cluster } = setup;
   return {
@@ -30,41 +29,42 @@ export function changedSetup(setup: RunSetup, change: SetupChange): RunSetup {
   };
 }
 
-/** A run as far as it has been played, its known future included. */
+/** A run as far as it has been simulated, including the part after the cursor. */
 export interface PlayedRun {
   readonly setup: RunSetup;
   readonly title: string | null;
   readonly commands: readonly RecordedCommand[];
   readonly endTime: VirtualMs;
   readonly endEvents: EventId;
-  /** Events at `endTime` since the last command: more may be due then; null: time has run on since the last event. */
+  /**
+   * The number of events at `endTime` since the last command; more may still be due at that time. Null if time has advanced since
+   * the last event.
+   */
   readonly endInInstant: number | null;
 }
 
-/** A command of the first cluster that the second could not carry out. */
+/** A command from the first cluster of a comparison that the second cluster could not carry out. */
 export interface RefusedCommand {
-  /** Which command of the first run, from 0. */
+  /** The command's zero-based position in the first cluster's run. */
   readonly index: number;
   readonly time: VirtualMs;
   readonly command: RunCommand;
   readonly reason: Refused;
 }
 
-// What a run has cost and reached so far, counted over all of its events: what two runs are compared by.
-
-/** Counts up to a moment; times in virtual ms. */
+/** Counters accumulated from the start of a run up to some moment. Times are in virtual ms. */
 export interface Figures {
-  /** Elections begun: a node raised its term and asked for votes. */
+  /** Elections started: a node incremented its term and requested votes. */
   readonly elections: number;
   /** Elections won. */
   readonly leaders: number;
-  /** Messages put on the network, the lost ones included. */
+  /** Messages sent, including lost ones. */
   readonly messages: number;
-  /** AppendEntries that a follower refused. P5.3 */
+  /** AppendEntries requests that a follower rejected (paper §5.3). */
   readonly refusals: number;
-  /** Times that a leader moved a nextIndex back. P5.3 */
+  /** How often a leader moved a follower's nextIndex back (paper §5.3). */
   readonly rollbacks: number;
-  /** How long there was no leader that a majority of the voters followed. */
+  /** Total time without a leader that a majority of voters followed. */
   readonly leaderlessMs: VirtualMs;
 }
 
@@ -77,12 +77,10 @@ export const noFigures: Figures = {
   leaderlessMs: 0,
 };
 
-// The cursor, told so that another run of the same commands can be brought there.
-
 /**
- * A moment of one run, told so that a run of the same commands can be brought
- * to the same: virtual time, how many commands have taken effect, and how many
- * events since then within this instant (null: all that were due).
+ * A position in a run that can be carried over to another run with the same commands, where event ids would differ. It consists
+ * of the virtual time, the number of commands applied, and the number of events at this same time since the last command (null
+ * means all that were due).
  */
 export interface Moment {
   readonly time: VirtualMs;

@@ -1,4 +1,14 @@
-// What the page and the network worker say to each other.
+// The message protocol between the page and the engine, which runs the simulation in a Web Worker.
+//
+// The page sends an `EngineCall` with a call number, and the engine answers calls in order, each with one final `EngineReply`
+// carrying that number. A slow call may send `progress` replies first, and an `EngineCancel` can abort it. Most replies are an
+// `EngineUpdate`, which holds only what changed since the previous update, so the page must apply every update in order. For
+// example:
+//
+//   page:   { call: 7, request: { op: 'step', node: null } }
+//   engine: { call: 7, update: { frame: { time: 153, … }, nodes: [null, delta, null], events: … } }
+//
+// Log entries appear in many messages and logs, so `EngineUpdateCodec` sends each one only once.
 
 import type { LogIndex, NodeId, RequestId } from '../../raft/types.ts';
 import type { Supposition } from '../../simulation/suppose.ts';
@@ -21,33 +31,39 @@ import type { BranchPlan, HandlerQuestion, HandlerRun } from './pageCode.ts';
 import type { Refused } from './refused.ts';
 import type { EventsDelta, NodeDelta } from './runUpdates.ts';
 
-/** One request; each is answered once, in order. */
+/** A request from the page to the engine. The engine answers each request once, in order. */
 export type EngineRequest =
-  /** A new run, at its beginning. */
+  /** Opens a new run before its first event. */
   | { readonly op: 'open'; readonly setup: RunSetup }
-  /** A scenario document: run through, then shown. */
+  /** Simulates a scenario document to its end, then displays it. */
   | { readonly op: 'scenario'; readonly text: string }
-  /** Plays on to virtual time `until` (Infinity: as far as it gets), for at most `budgetMs` of real time, up to `lastEvent`. */
+  /** Plays until virtual time `until` (Infinity for no limit), event `lastEvent` or `budgetMs` of real time, whichever comes first. */
   | { readonly op: 'advance'; readonly until: VirtualMs; readonly budgetMs: number; readonly lastEvent?: EventId }
-  /** One event on, or to the next event of `node`. */
+  /** Advances by one event, or to the next event of `node`. */
   | { readonly op: 'step'; readonly node: NodeId | null }
-  /** To the next event of this grain, or with `back` to the one before. */
+  /** Moves to the next event that matches the step unit, or with `back` to the previous one. */
   | { readonly op: 'stepTo'; readonly grain: Grain; readonly back: boolean }
   | { readonly op: 'seekTime'; readonly time: VirtualMs }
-  /** The moment after an event (Infinity: after the last), or as long after it as `time` says, while nothing else happens. */
+  /**
+   * Moves to just after an event (Infinity for the last one). With `time`, the clock also advances to that time, but not beyond
+   * the next event.
+   */
   | { readonly op: 'seekEvent'; readonly event: EventId; readonly time?: VirtualMs }
-  /** Carries out commands one after the other; those that can't be are among the update's refusals. */
+  /** Carries out commands in order. Those that cannot be carried out are listed in the update's `refusals`. */
   | { readonly op: 'commands'; readonly given: readonly GivenCommand[] }
-  /** The run goes on from the moment that is shown, without what is recorded after it. `time`: manual mode, time moves on to that. */
+  /** Starts a branch at the displayed moment, without the recorded future. In manual mode, `time` then advances the clock to that time. */
   | { readonly op: 'part'; readonly time?: VirtualMs }
   | { readonly op: 'branch'; readonly branch: number }
-  /** Opens the run with this setup that has the same commands as another. */
+  /** Opens the second run of a comparison: the commands of `run` under a different `setup`. */
   | { readonly op: 'twin'; readonly run: PlayedRun; readonly setup: RunSetup }
-  /** Goes to a moment of the run from which this one is derived. */
+  /** Moves the second run of a comparison to a moment of the first. */
   | { readonly op: 'follow'; readonly moment: Moment }
-  /** Opens a run that the page has kept, such as that of an engine that is no more. */
+  /** Opens a run that the page has saved, for example after the previous engine died. */
   | { readonly op: 'reopen'; readonly run: KeptRun }
-  /** The same run with the code of `setup`, at `moment`. `plans`: of its branches, if they are known; `endInInstant`: as in PlayedRun. */
+  /**
+   * Rebuilds `run` with the code in `setup` and moves to `moment`. `plans` has one plan per branch, or is null if the engine must
+   * compute them. See `PlayedRun` for `endInInstant`.
+   */
   | {
       readonly op: 'remake';
       readonly run: KeptRun;
@@ -56,24 +72,24 @@ export type EngineRequest =
       readonly moment: Moment;
       readonly endInInstant: number | null;
     }
-  /** After `lost` was said: what was lost becomes part of the run. */
+  /** Sent after a `lost` reply, so that the engine records the lost node processes in the run. */
   | { readonly op: 'tend' }
-  /** The branch at hand, whole. */
+  /** Returns the whole current branch as a `PlayedRun`. */
   | { readonly op: 'played' }
-  /** The run up to the cursor as a document; `told`: what that tells. */
+  /** Exports the run up to the cursor as a scenario document, with `told` as its narration. */
   | { readonly op: 'export'; readonly told: ToldRun | null }
-  /** The run up to the cursor as a schedule; with `event` only what led to that one. */
+  /** Exports the run up to the cursor as a manual-mode scenario. With `event`, only the steps that led to that event are included. */
   | { readonly op: 'schedule'; readonly event: EventId | null }
-  /** What each of these would do at virtual time `time` of the moment that is shown. */
+  /** Dry-runs each input against the displayed state, at virtual time `time`. */
   | { readonly op: 'foresee'; readonly what: readonly Supposition[]; readonly time: VirtualMs }
-  /** What somebody's code did in an event, or in the one that made a message. */
+  /** Returns the trace of the user code that ran in an event, or that created a message. */
   | { readonly op: 'handlerRun'; readonly of: HandlerQuestion }
-  /** What this event would have been with a bug of the zoo. */
+  /** Computes how an event would have turned out with a known bug switched on. */
   | { readonly op: 'eventWith'; readonly event: EventId; readonly bug: string }
-  /** A question of a program that drives the page. */
+  /** A read-only query from a program that drives the page, such as a Playwright test. */
   | { readonly op: 'inspect'; readonly question: Inspection };
 
-/** Those that are answered with what has changed on the screen. */
+/** The engine requests that are answered with an `EngineUpdate`, as opposed to read-only queries. */
 export type UpdateRequest = Exclude<
   EngineRequest,
   { op: 'export' | 'schedule' | 'played' | 'foresee' | 'eventWith' | 'handlerRun' | 'inspect' }
@@ -81,36 +97,43 @@ export type UpdateRequest = Exclude<
 
 export interface GivenCommand {
   readonly command: RunCommand;
-  /** Virtual time at which it was given. */
+  /** The virtual time at which the command was issued. */
   readonly time: VirtualMs;
 }
 
-/** What a command became: its event, and the request, where it asks a node for something. */
+/** Identifies the event that a command produced and, if the command sent a request to a node, that request. */
 export interface CommandResult {
   readonly event: EventId;
   readonly request: RequestId | null;
 }
 
+/** A request to the engine, with the number that its replies will carry. */
 export interface EngineCall {
   readonly call: number;
   readonly request: EngineRequest;
 }
 
-/** Calls off what a call asked for, if it isn't done yet; heard while the engine is at work, and not answered itself. */
+/**
+ * Cancels the call with this number, unless it has finished. The engine handles this message even while it is busy, and does not
+ * reply to it.
+ */
 export interface EngineCancel {
   readonly cancel: number;
 }
 
-/** Asks for a sign of life. Answered at once when the engine's thread gets to it, whatever else is under way. */
+/** A liveness check. The engine's thread replies as soon as it sees the ping, even while a call is in progress. */
 export interface EnginePing {
   readonly ping: true;
 }
 
-/** What a page keeps of a run, to open it again whatever becomes of its engine: all that decides it, and what was shown. */
+/**
+ * Everything needed to reopen a run in any engine: its setup, the commands of all branches, and the cursor position. This type is
+ * stored as JSON, so its field names must not change.
+ */
 export interface KeptRun {
   readonly setup: RunSetup;
   readonly title: string | null;
-  /** What it tells; null: it is no scenario. */
+  /** The run's narration. Null if the run has none, as in free play. */
   readonly story: RunStory | null;
   readonly branches: readonly KeptBranch[];
   readonly branch: number;
@@ -120,50 +143,54 @@ export interface KeptRun {
 
 export interface KeptBranch extends BranchInfo {
   readonly commands: readonly RecordedCommand[];
-  /** Of what it did where it was kept; missing: nobody knows. */
+  /** Hashes of the branch's events when it was saved, used to detect that a later version replays it differently. Absent if unknown. */
   readonly marks?: TraceMarks;
 }
 
+/** The commands and trace hashes of each branch of a saved run. */
 export interface KeptCommandsOfRun {
   readonly branches: readonly Pick<KeptBranch, 'id' | 'commands' | 'marks'>[];
 }
 
-/** What has changed on the screen since the answer before. Fields that are missing are as they were. */
+/** The changes to the displayed state since the engine's previous update. Absent fields are unchanged. */
 export interface EngineUpdate {
   readonly frame: Partial<Omit<Frame, 'nodes' | 'operations'>>;
-  /** By position in the cluster; null: unchanged. */
+  /** One delta per node, in cluster order. Null for an unchanged node. */
   readonly nodes: readonly (NodeDelta | null)[];
   readonly events: EventsDelta | null;
-  /** What acting clients have asked for. */
+  /** Changes to the operations of the automatic clients. */
   readonly operations?: OperationsDelta;
-  /** Another run, or another kind of run, is shown now. */
+  /** Present if a different run, or the same run with a different setup, is displayed from this update on. */
   readonly setup?: RunSetup;
-  /** Said by the page: for the reader it is still the run before. */
+  /** Set by the page, never by the engine: despite the new `setup`, the user sees this as the same run (only its code changed). */
   readonly isSameRun?: true;
   readonly title?: string | null;
-  /** What that run tells; without it another run tells nothing. */
+  /** The narration of the newly opened run. Absent if that run has none. */
   readonly story?: RunStory;
-  /** Said to the user, such as what a scenario's `expect` found. */
+  /** Notices for the user, such as a failed `expect` step of a scenario. */
   readonly remarks?: readonly EngineRemark[];
-  /** What became of the commands that were given, in their order; null: that one is no part of the run. */
+  /** The result of each issued command, in order. Null for a command that did not become part of the run. */
   readonly results?: readonly (CommandResult | null)[];
-  /** Of those, the ones that can't be carried out, and why. */
+  /** The issued commands that could not be carried out, with the reasons. */
   readonly refusals?: readonly RefusedGiven[];
-  /** Of a derived run: commands that it has no use for. */
+  /** For the second run of a comparison: the first run's commands that could not be carried out in it. */
   readonly refused?: readonly RefusedCommand[];
-  /** The recorded commands of the branch at hand. */
+  /** Changes to the recorded commands of the current branch. */
   readonly commands?: CommandsDelta;
-  /** Of what it has done so far. */
+  /** Hashes of the current branch's events so far. */
   readonly marks?: TraceMarks;
-  /** Nodes' processes that died of something that no run decides. */
+  /** Node processes that died for a reason outside the simulation, such as the browser closing a worker. */
   readonly lost?: readonly LostProcess[];
-  /** Of a run that was made again: what became of each branch. */
+  /** Present after a `remake` request: the plan and the resulting commands of each branch. */
   readonly remade?: { readonly plans: readonly BranchPlan[] } & KeptCommandsOfRun;
-  /** A command in the past began a branch; this is the one it left, and where. */
+  /** Present if a command in the past started a new branch: the previous branch, and the point at which it was left. */
   readonly left?: { readonly branch: number; readonly afterEvents: EventId; readonly at: VirtualMs };
 }
 
-/** An update as it travels: each entry of a log goes over once, see engineProtocol.ts. */
+/**
+ * An `Envelope` in the form in which it is sent to the page. Log entries that the page already has are not repeated; see
+ * `EngineUpdateCodec`.
+ */
 export type ToldEnvelope = Omit<Envelope, 'message'> & { readonly message: ToldMessage };
 export type ToldEvent = Omit<TraceEvent, 'message' | 'sent' | 'persist'> & {
   readonly message: ToldEnvelope | null;
@@ -173,28 +200,31 @@ export type ToldEvent = Omit<TraceEvent, 'message' | 'sent' | 'persist'> & {
 type ToldLog = Omit<NonNullable<NodeDelta['log']>, 'append'> & { readonly append: ToldEntries };
 export type ToldNode = Omit<NodeDelta, 'log'> & { readonly log: ToldLog | null };
 
+/** An `EngineUpdate` in the form in which it is sent to the page, with known log entries left out. */
 export type ToldUpdate = Omit<EngineUpdate, 'frame' | 'nodes' | 'events'> & {
   readonly frame: Omit<EngineUpdate['frame'], 'inFlight'> & { readonly inFlight?: readonly ToldEnvelope[] };
   readonly nodes: readonly (ToldNode | null)[];
   readonly events: (Omit<NonNullable<EngineUpdate['events']>, 'events'> & { readonly events: readonly ToldEvent[] }) | null;
 };
 
+/** Identifies a command of a `commands` request that the engine refused, and gives the reason. */
 export interface RefusedGiven {
-  /** Its place among those given. */
+  /** The command's position in the request. */
   readonly at: number;
   readonly reason: Refused;
 }
 
-/** The first `kept` commands stay, then come these. */
+/** A change to a list of recorded commands: keep the first `kept` commands, then append `then`. */
 export interface CommandsDelta {
   readonly kept: number;
   readonly then: readonly RecordedCommand[];
 }
 
+/** A node's worker that died for a reason outside the simulation. */
 export interface LostProcess {
   readonly node: NodeId;
   readonly reason: string;
-  /** It is a recorded crash now. Else it was about to start, and hasn't. */
+  /** True if the node was running, in which case the loss is recorded as a crash. False if it was about to start and never did. */
   readonly wasUp: boolean;
 }
 
@@ -203,52 +233,57 @@ export interface EngineRemark {
   readonly fact: NoticeFact;
 }
 
+/** A message from the engine to the page. Most are replies to the call numbered `call`. */
 export type EngineAnswer =
   | { readonly call: number; readonly update: ToldUpdate }
   | { readonly call: number; readonly exported: string }
   | { readonly call: number; readonly played: PlayedRun }
-  /** How far the work is, said now and then when it takes long. The answer is yet to come. */
+  /** A progress report, sent periodically during a slow call. The final reply is still to come. */
   | { readonly call: number; readonly progress: WorkProgress }
-  /** It was called off; nothing has changed. */
+  /** The call was cancelled, and nothing has changed. */
   | { readonly call: number; readonly cancelled: true }
-  /** In the order asked; null: it can't happen in that moment. */
+  /** Dry-run results in the order of the inputs. Null for an input that cannot happen at that moment. */
   | { readonly call: number; readonly foreseen: readonly (Foresight | null)[] }
-  /** null: the same. */
+  /** The event as it would be with the bug. Null if the bug makes no difference. */
   | { readonly call: number; readonly other: TraceEvent | null }
-  /** null: no code of anybody's ran. */
+  /** The trace of the user code. Null if none ran. */
   | { readonly call: number; readonly ran: HandlerRun | null }
   | { readonly call: number; readonly inspected: InspectionAnswer }
-  /** Nothing has changed. */
+  /** The request was refused, and nothing has changed. */
   | { readonly call: number; readonly refused: Refused }
-  /** The engine itself is broken. */
+  /** The engine hit an internal error. */
   | { readonly call: number; readonly failed: string }
-  /** To a ping. Every other answer is a sign of life as well. */
+  /** The reply to a ping. Any other reply also shows that the engine is alive. */
   | { readonly alive: true }
-  /** Said without being asked: an idle process was lost, see the request `tend`. */
+  /** Sent unprompted when an idle node process is lost. The page responds with a `tend` request. */
   | { readonly lost: true };
 
-/** The same with its update whole. */
+/** An `EngineReply` whose update, if it has one, has been decoded by `EngineUpdateCodec`. */
 export type HeardAnswer = Exclude<EngineAnswer, { readonly update: ToldUpdate }> | { readonly call: number; readonly update: EngineUpdate };
 
-/** How answers come and calls go: over a worker in the page, by a function in tests. */
+/** The transport between page and engine: a Web Worker in the browser, or direct function calls in tests. */
 export interface EngineLine {
   send(message: EngineCall | EngineCancel | EnginePing): void;
   onAnswer(listener: (answer: EngineAnswer) => void): void;
   onDeath(listener: (reason: string) => void): void;
-  /** Ends the worker and those it started, whatever they do. */
+  /** Terminates the engine's worker and the workers that it started, even if they are busy. */
   close(): void;
 }
 
-// Updates as they travel from the engine to the page. Events hold whole logs, the same entries again and again: each is sent once (see
-// trace/knownEntries.ts), and the page has it once, whichever logs and messages hold it.
-
-/** What one end knows of the other. Both go through an update in the same order. */
+/**
+ * Encodes and decodes engine updates so that each log entry crosses the worker boundary only once.
+ *
+ * Events can contain whole logs, so the same entries would otherwise be copied many times. The engine and the page each hold one
+ * instance, which remembers the entries transferred so far (see `trace/knownEntries.ts`). The two instances stay in sync only
+ * because `encode` and `decode` visit an update's parts in the same order, and every update is decoded exactly once. As a side
+ * effect, the page holds one object per entry, shared by all logs and messages.
+ */
 export class KnownRun {
   readonly #known = new KnownEntries();
-  /** Of each node, up to where a snapshot stands for its log. */
+  /** Each node's last known snapshot index, in cluster order. */
   #compacted: LogIndex[] = [];
 
-  /** For the page's `hear`. */
+  /** Encodes an update on the engine's side, for `decode` on the page's side. */
   tell(update: EngineUpdate): ToldUpdate {
     const known = this.#known;
     const nodes = update.nodes.map((node): ToldNode | null =>
@@ -299,14 +334,17 @@ export class KnownRun {
     return update;
   }
 
-  /** What all nodes have compacted comes in no message any more. */
+  /** Forgets the entries that every node has compacted, because no message will carry them again. */
   #forget({ nodes }: Pick<EngineUpdate, 'nodes'>): void {
     this.#compacted = nodes.map((node, i) => node?.facts.snapshotIndex ?? this.#compacted[i] ?? 0);
     this.#known.forget(Math.min(...this.#compacted));
   }
 }
 
-/** An envelope may be among what was sent, what arrived and what is under way: it is the same object on the other side, too. */
+/**
+ * Caches `make` by the identity of its argument. One envelope can appear as sent, delivered and in flight within an update, and
+ * must remain one object after encoding or decoding.
+ */
 function once<From extends object, To>(make: (from: From) => To): (from: From) => To {
   const made = new Map<From, To>();
   return (from) => {

@@ -1,11 +1,14 @@
-/** What the engine says would happen: plain data, asked of the core and the simulation themselves. */
+/**
+ * Result types for dry runs, in which the engine applies an input to a copy of the simulation to find out what would happen. Also
+ * defines the node summaries that dry runs and the timeline share.
+ */
 import type { RuleCall } from '../../raft/foresee.ts';
 import type { Note } from '../../raft/notes.ts';
 import type { LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
 
-/** How a node stands, in short. One that is down has the term of its disk. */
+/** A node's status, role and term. For a node that is down, `term` is the term on its disk. */
 export interface NodeSummary {
   readonly node: NodeId;
   readonly status: ObservedNode['status'];
@@ -13,9 +16,9 @@ export interface NodeSummary {
   readonly term: Term;
 }
 
-/** From this event on a node stands so. */
+/** A node's status, role and term from event `event` onwards. */
 export interface NodeChange extends NodeSummary {
-  /** It leads, and can’t commit any more: facts/whoLeads.ts. */
+  /** True for a stale leader, which can no longer commit (see facts/whoLeads.ts). */
   readonly old: boolean;
   readonly event: EventId;
 }
@@ -24,42 +27,45 @@ export function nodeSummary({ id, status, node, disk }: ObservedNode): NodeSumma
   return { node: id, status, role: node?.role ?? 'follower', term: node?.currentTerm ?? disk.currentTerm };
 }
 
-/** What a step may change of a node, as far as a reader looks at it. */
+/** The node fields that a dry run reports before and after the step, so that the user can see what would change. */
 export interface Stood extends NodeSummary {
   readonly votedFor: NodeId | null;
   readonly lastIndex: LogIndex;
   readonly commitIndex: LogIndex;
 }
 
-/** An election as it would go if every message and write were done at once. */
+/** The predicted result of an election, assuming that every message and disk write completes immediately. */
 export interface Poll {
   readonly candidate: NodeId;
   readonly wins: boolean;
   readonly yes: readonly NodeId[];
   readonly no: readonly NodeId[];
-  /** Who would name a later term, for which the candidate gives up. P5.1 */
+  /** Voters that would reply with a later term, which makes the candidate step down (paper §5.1). */
   readonly ahead: readonly NodeId[];
-  /** Reached, and gave no answer. */
+  /** Voters that would receive the request but not reply. */
   readonly silent: readonly NodeId[];
   readonly unreached: readonly NodeId[];
 }
 
-/** What a crash would take, and what would be left. */
+/** The predicted effect of crashing a node: what would be lost, what would survive on its disk, and whether the cluster could continue. */
 export interface Loss {
-  /** Entries that are in memory only. */
+  /** Entries that exist only in memory and would be lost. */
   readonly entries: EntryRange | null;
-  /** Entries that were replaced in memory only, and would be there again. */
+  /** Entries that were overwritten only in memory, and would reappear from the disk. */
   readonly returns: EntryRange | null;
   readonly diskTerm: Term;
   readonly diskVotedFor: NodeId | null;
   readonly diskLastIndex: LogIndex;
-  /** A restart finds what is on the disk; only a bug loses that. */
+  /** True if a restart restores the disk's contents. False only with a bug switched on. */
   readonly recovers: boolean;
-  /** Messages that wait for the disk, and would never leave. */
+  /** The number of messages that are waiting for a disk write and would never be sent. */
   readonly unsent: number;
-  /** Who would lead then, unable to commit where nobody could replace it; null: nobody, or somebody else soon. */
+  /**
+   * The leader after the crash. This may be a leader that cannot commit, if no node could replace it. Null if there would be no
+   * leader, or a new one would soon be elected.
+   */
   readonly leader: NodeId | null;
-  /** With a leader: can it commit? Without one: could anybody win? */
+  /** Whether the cluster could make progress: `leader` could commit or, without a leader, some node could win an election. */
   readonly goesOn: boolean;
 }
 
@@ -68,21 +74,25 @@ interface EntryRange {
   readonly to: LogIndex;
 }
 
+/** The outcome of applying one hypothetical input to a copy of the simulation. */
 export interface Foresight {
-  /** As the trace would have it. */
+  /** The event as it would appear in the trace. */
   readonly event: TraceEvent;
-  /** The rules that the node would ask, in order. */
+  /** The Raft rules that the node would evaluate, in order. */
   readonly asked: readonly RuleCall[];
-  /** What else would have been asked, and done, had the rules that refuse it said otherwise; null: nothing is refused. */
+  /**
+   * The rule calls and notes that would follow if the rules that reject the input accepted it instead. Null if the input is not
+   * rejected.
+   */
   readonly otherwise: { readonly asked: readonly RuleCall[]; readonly notes: readonly Note[] } | null;
-  /** The same event by the paper's rules; null: no bug is on, or none has a say here. */
+  /** The same event under the paper's rules. Null if no bug is switched on, or none affects this event. */
   readonly paper: TraceEvent | null;
   readonly before: Stood;
   readonly after: Stood;
-  /** The node is paused: it happens when it goes on. */
+  /** True if the node is paused, so that the event would happen only when it resumes. */
   readonly waits: boolean;
-  /** Of a crash. */
+  /** The impact of the crash. Null for any other input. */
   readonly loss: Loss | null;
-  /** Of a timer that fires, the election that begins; of a leader's crash, those that could follow. */
+  /** For an election timeout, the election that it would start. For a leader's crash, the elections that could follow. */
   readonly polls: readonly Poll[];
 }

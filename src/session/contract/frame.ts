@@ -1,4 +1,5 @@
-// What the engine tells the screen: plain data, small, at most once per animation frame.
+// Defines `Frame`, the snapshot of a simulated cluster that the UI renders, and the narration attached to a run. Frames are small
+// plain data, because the engine updates them up to once per animation frame.
 
 import type { PendingChange, PendingRead, PendingTransfer, Progress, Session } from '../../raft/state.ts';
 import type { ClientId, Configuration, DictValue, Entry, LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
@@ -13,9 +14,8 @@ import type { Figures, Moment } from './comparing.ts';
 import type { OperationsFrame } from './operations.ts';
 
 /**
- * One node as the screen shows it. Immutable: an unchanged node is the same
- * object from frame to frame. A node that is down shows what is on its disk,
- * with an empty dict and role `follower`.
+ * An immutable snapshot of one node for the UI. An unchanged node is the same object from frame to frame. A node that is down has
+ * its disk's contents, an empty dict and the role `follower`.
  */
 export interface NodeFrame {
   readonly id: NodeId;
@@ -25,78 +25,87 @@ export interface NodeFrame {
   readonly currentTerm: Term;
   readonly votedFor: NodeId | null;
   readonly leaderId: NodeId | null;
-  /** `entries[0]` has index `snapshotIndex + 1`. */
+  /** The log after the snapshot: `entries[0]` has index `snapshotIndex + 1`. */
   readonly entries: readonly Entry[];
   readonly snapshotIndex: LogIndex;
   readonly snapshotTerm: Term;
   readonly commitIndex: LogIndex;
   readonly lastApplied: LogIndex;
-  /** Entries above this index are in memory only: a crash now would lose them. */
+  /** The last index on disk. Later entries exist only in memory and would be lost in a crash. */
   readonly durableIndex: LogIndex;
-  /** Term and vote as they are on the disk. */
+  /** The term and the vote as stored on disk. */
   readonly diskTerm: Term;
   readonly diskVotedFor: NodeId | null;
-  /** The configuration it goes by: the latest in its log, committed or not (P6). */
+  /** The configuration that the node uses: the latest one in its log, committed or not (paper §6). */
   readonly config: Configuration;
-  /** The entry that `config` came with; 0: it was there from the start. In force at once, committed with the entry. */
+  /**
+   * The index of the entry that holds `config`, or 0 for the initial configuration. A configuration takes effect as soon as it is
+   * appended.
+   */
   readonly configIndex: LogIndex;
-  /** What stands for the entries up to `snapshotIndex`; null: none was taken. P7 */
+  /** The snapshot that replaces the entries up to `snapshotIndex`, or null if there is none (paper §7). */
   readonly snapshot: SnapshotFrame | null;
-  /** That snapshot is on the disk; until then a crash brings back what it stands for. */
+  /** Whether the snapshot is on disk. Until it is, a crash restores the entries that it replaces. */
   readonly snapshotDurable: boolean;
-  /** A snapshot that comes in chunk by chunk. P7 */
+  /** A snapshot that the node is receiving in chunks (paper §7). */
   readonly incoming: IncomingFrame | null;
-  /** Candidates: the answers so far, the node's own vote included. */
+  /** For candidates, the vote replies so far, including the node's own vote. */
   readonly votes: Readonly<Record<NodeId, boolean>>;
-  /** How often it has asked whether it could win. T9.6 */
+  /** The number of pre-vote rounds that the node has started (dissertation §9.6). */
   readonly preVoteRound: number;
-  /** Leaders: what it knows of every other node; empty otherwise. `heardAt` and `sentAgainAt` are in virtual time here. */
+  /**
+   * For leaders, the replication progress of every other node; otherwise empty. `heardAt` and `sentAgainAt` are converted to
+   * virtual time.
+   */
   readonly progress: Readonly<Record<NodeId, Readonly<Progress>>>;
   readonly dict: ReadonlyMap<string, DictValue>;
-  /** What the applied entries have made of client sessions. T6.3 */
+  /** The client sessions that result from the applied entries (dissertation §6.3). */
   readonly sessions: ReadonlyMap<ClientId, Session>;
-  /** A leadership transfer under way. T3.10 */
+  /** The leadership transfer in progress, if any (dissertation §3.10). */
   readonly transfer: TransferFrame | null;
-  /** A configuration change that this leader has taken and not finished. P6, T4 */
+  /** A configuration change that this leader has accepted but not finished (paper §6, dissertation chapter 4). */
   readonly change: ChangeFrame | null;
-  /** Reads that wait to be confirmed or applied. T6.4 */
+  /** Reads that are waiting for leadership to be confirmed or for entries to be applied (dissertation §6.4). */
   readonly reads: readonly PendingRead[];
-  /** Leaders: the heartbeat round at hand. T6.4 */
+  /** For leaders, the number of the current heartbeat round (dissertation §6.4). */
   readonly round: number;
-  /** The lease it could read by, from when to when; null: it holds none (or CheckQuorum is off). T6.4.1 */
+  /** The start and end of the node's read lease. Null if it holds none, or CheckQuorum is off (dissertation §6.4.1). */
   readonly leaseSince: VirtualMs | null;
   readonly leaseUntil: VirtualMs | null;
-  /** When a leader of its term was last heard; null: none since it came up. T4.2.3 */
+  /** When the node last heard from a leader of its term. Null if it has not since it started (dissertation §4.2.3). */
   readonly leaderHeardAt: VirtualMs | null;
-  /** Leaders with CheckQuorum: when it looks whether a majority was heard; null: off, or manual mode. T6.2 */
+  /** When the leader next checks that it has heard from a majority. Null if CheckQuorum is off, or in manual mode (dissertation §6.2). */
   readonly quorumDeadline: VirtualMs | null;
-  /** When its election timer fires, in virtual time; null: off. */
+  /** The virtual time at which the election timer fires, or null if the timer is off. */
   readonly electionAt: VirtualMs | null;
-  /** With `hashicorpTimers`: hearing the leader doesn't restart the election timer, and its firing need not start an election. */
+  /**
+   * Set with the `hashicorpTimers` option: hearing from the leader does not reset the election timer, and a timeout need not
+   * start an election.
+   */
   readonly timerRunsFreely?: true;
-  /** The full length of that timer in virtual ms, for the arc. */
+  /** The full duration of the election timer in virtual ms, used to draw the timer's arc. */
   readonly electionTimeoutMs: number;
-  /** When a leader's next heartbeat is due; null: no leader. */
+  /** When the next heartbeat is due. Null unless the node is a leader. */
   readonly heartbeatAt: VirtualMs | null;
   readonly clockRate: number;
-  /** How it is slow, and why it stands still if that is the reason; absent: it was never made slow. */
+  /** The node's slowness settings and its current stall, if any. Absent if the node was never made slow. */
   readonly slow?: NonNullable<ObservedNode['slow']>;
 }
 
-/** Where a run was left for another one: acting in the past starts a branch and keeps the old future. */
+/** Describes one branch of a run. A command issued in the past starts a new branch, and the old future remains as another branch. */
 export interface BranchInfo {
   readonly id: number;
-  /** Where it parted from the run it came from; 0 for the first. */
+  /** The time at which this branch forked from its parent; 0 for the first branch. */
   readonly partedAt: VirtualMs;
   readonly partedAfter: EventId;
-  /** How far it has been played. */
+  /** How far the branch has been simulated. */
   readonly endTime: VirtualMs;
   readonly endEvents: EventId;
-  /** Its first own command; null: it is the first, or goes on without one that was undone. */
+  /** The first command after the fork. Null for the first branch, and for a branch that continues without an undone command. */
   readonly begunBy: RunCommand | null;
 }
 
-/** Whether one invariant holds so far. `since` is the first violation up to the cursor. */
+/** Whether one invariant has held so far. `violation` is its first violation up to the cursor. */
 export interface InvariantStatus {
   readonly number: number;
   readonly property: string;
@@ -108,71 +117,82 @@ export interface InvariantStatus {
   readonly undecided?: true;
 }
 
-/** The state of the whole run at the cursor. */
+/** A snapshot of the whole simulation at the cursor, which is the moment of the run that the page displays. */
 export interface Frame {
-  /** Virtual time of the cursor. Every event at or before it (by ordinal) has happened. */
+  /** The virtual time of the cursor. Several events can share a time, so `eventCount` decides which of them have happened. */
   readonly time: VirtualMs;
-  /** Events that have happened at the cursor. */
+  /** The number of events up to the cursor. */
   readonly eventCount: EventId;
-  /** When the next event happens; null: nothing will happen by itself. */
+  /** The time of the next event, or null if nothing will happen without a command. */
   readonly nextEventAt: VirtualMs | null;
-  /** How far this run has ever been played; beyond the cursor lies its known future. */
+  /** How far this run has been simulated. Anything between the cursor and this point is the recorded future. */
   readonly endTime: VirtualMs;
   readonly endEvents: EventId;
-  /** In cluster order, S1..Sn; the order never changes, and a node that is added comes last. */
+  /** The nodes in cluster order (S1…Sn). The order never changes; added nodes come last. */
   readonly nodes: readonly NodeFrame[];
   /**
-   * The highest entry that was ever committed, up to the cursor: what is committed
-   * stays so, though every node that knew may have crashed. Absent or null: no more
-   * than some node's commitIndex says.
+   * The highest entry committed at any time up to the cursor. It stays committed even if every node that knew this has crashed.
+   * Null if the nodes' own commitIndex values are all that is known.
    */
   readonly committedEver: { readonly index: LogIndex; readonly term: Term } | null;
-  /** Messages under way, oldest first (lost ones are gone from here: see the events' `sent`). Capped, see inFlightCount. */
+  /**
+   * Messages in flight, oldest first. The list is capped, and `inFlightCount` has the full count. Lost messages appear only in
+   * the `sent` list of events.
+   */
   readonly inFlight: readonly Envelope[];
   readonly inFlightCount: number;
-  /** Directions that are cut. */
+  /** The links that are cut, one element per direction. */
   readonly cuts: readonly LinkEnd[];
-  /** Cluster-wide network settings now in force. */
+  /** The current cluster-wide network settings. */
   readonly network: NetworkSettings;
   readonly fsyncMs: readonly [low: number, high: number];
-  /** Client requests, oldest first; the newest 200. */
+  /** The newest 200 client requests, oldest first. */
   readonly requests: readonly RequestRecord[];
-  /** Clients that act by themselves, in the order in which they began; one that has stopped stays. */
+  /** The automatic clients in the order in which they started, including those that have stopped. */
   readonly clients: readonly ClientActor[];
-  /** What those clients have asked for: the newest. */
+  /** The newest operations of the automatic clients. */
   readonly operations: OperationsFrame;
   readonly invariants: readonly InvariantStatus[];
-  /** The same, also while `asked`, when `invariants` is empty: for what has to know it and shows nothing. */
+  /** The real invariant statuses, even while `hidesConclusions` empties `invariants`. For logic only; never display them. */
   readonly judged?: readonly InvariantStatus[];
-  /** The properties that the run’s bugs are there to break. */
+  /** The properties that the run's bugs are expected to violate. */
   readonly awaited: readonly string[];
-  /** Bugs of the zoo that the run has on; absent: none. */
+  /** The known bugs that are switched on in this run. Absent if there are none. */
   readonly bugs?: readonly string[];
-  /** Like `bugs`: some nodes run somebody's own code. */
+  /** True if some nodes run user code. As with `bugs`, Raft's guarantees cannot then be assumed. */
   readonly hasCode?: boolean | undefined;
-  /** A lesson asks what will come of this moment, or shows it and hasn't told yet: only what is so is shown, and nothing that follows from it. */
+  /**
+   * True while a lesson's question is open or its answer has not been revealed. Views must then show plain state only, and no
+   * conclusion that would give the answer away.
+   */
   readonly asked?: boolean;
-  /** Counted over the whole run up to the cursor. */
+  /** Counters from the start of the run up to the cursor. */
   readonly figures: Figures;
-  /** Which rules have decided something, counted likewise. */
+  /** The rules that have decided something, counted from the start of the run up to the cursor. */
   readonly firings: Firings;
-  /** The highest term in which a leader was ever elected, up to the cursor: whoever leads an earlier one was replaced. Absent: that of those who lead. */
+  /**
+   * The highest term in which a leader has been elected up to the cursor; a leader of an earlier term has been replaced. If
+   * absent, the current leaders' terms are used.
+   */
   readonly ledTerm?: Term;
-  /** By colour, the term that has it at the cursor; 0: none. See facts/colouredTerms.ts. */
+  /** For each colour, the term that has it at the cursor, or 0 if it is free. See facts/termColorSlots.ts. */
   readonly colouredTerms?: readonly Term[];
-  /** How many of so many voters are enough for these nodes, by the number of voters. Absent: more than half, as in the paper. */
+  /** The quorum size that these nodes use, indexed by the number of voters. If absent, it is more than half, as in the paper. */
   readonly enough?: readonly number[];
-  /** Since when nobody has led a majority, with nobody touching the cluster meanwhile. Absent or null: somebody leads. */
+  /** Since when no node has led a majority and no command has interfered with the cluster. Absent or null if there is a leader. */
   readonly leaderlessSince?: VirtualMs | null;
-  /** The cursor as a run of the same commands would know it. */
+  /** The cursor in a form that also applies to another run with the same commands. */
   readonly moment: Moment;
   readonly branches: readonly BranchInfo[];
   readonly branch: number;
 }
 
-// Parts of a node as the screen shows it. Times are virtual.
+// Parts of a `NodeFrame`. All times are virtual.
 
-/** What a snapshot holds, counted. `bytes`: characters of its text. P7, T5 */
+/**
+ * The size and configuration of a node's snapshot. `bytes` counts the characters of its serialised text (paper §7, dissertation
+ * chapter 5).
+ */
 export interface SnapshotFrame {
   readonly bytes: number;
   readonly keys: number;
@@ -180,7 +200,7 @@ export interface SnapshotFrame {
   readonly config: Configuration;
 }
 
-/** A snapshot as far as it is there. `total`: how long it is, where some node of the cluster holds it whole; else null. */
+/** A snapshot that a node has partly received. `total` is its full size if some node holds the whole snapshot, and otherwise null. */
 export interface IncomingFrame {
   readonly leader: NodeId;
   readonly lastIncludedIndex: LogIndex;
@@ -189,12 +209,15 @@ export interface IncomingFrame {
   readonly total: number | null;
 }
 
-/** A leadership transfer; `until` is when it is given up, null in manual mode. */
+/**
+ * A leadership transfer in progress. `told` is true once TimeoutNow has been sent. `until` is when the leader gives up, or null
+ * in manual mode.
+ */
 export interface TransferFrame extends Pick<PendingTransfer, 'request' | 'target' | 'told'> {
   readonly until: VirtualMs | null;
 }
 
-/** A change under way; `catchUp` null: its entry is in the log. */
+/** A configuration change in progress. `catchUp` is null once the configuration entry is in the log. */
 export interface ChangeFrame extends Pick<PendingChange, 'request' | 'voters' | 'learners'> {
   readonly catchUp: {
     readonly round: number;
@@ -204,51 +227,57 @@ export interface ChangeFrame extends Pick<PendingChange, 'request' | 'voters' | 
   } | null;
 }
 
-// The story of the run on show: what its document tells, and when in this run each of its moments comes.
+// The narration of a run: the text from its scenario document, and the moments of this run that the text refers to.
 
 export interface RunStory extends ToldRun {
   readonly name: string | null;
-  /** The first of each property that the run violates. */
+  /** The first violation of each property that the run violates. */
   readonly violations: readonly Violation[];
-  /** Where the run ends as it was told; playing stops here too. */
+  /** The moment at which the story ends. Playback stops there. */
   readonly end: StoryMoment;
-  /** The scenario document, to begin again from. */
+  /** The text of the scenario document, so that the story can be restarted. */
   readonly document: string;
-  /** The run was made again with something changed, so that its moments are others. */
+  /** True if the run was rebuilt with a different setup, so that the story's moments no longer apply. */
   readonly changed: boolean;
-  /** The run is a step of a lesson. */
+  /** Present if the run is a step of a lesson. */
   readonly lesson?: LessonMark;
-  /** The run is homework, or an answer to it. */
+  /** Present if the run is a homework task or an answer to one. */
   readonly task?: TaskMark;
-  /** The page shows it for a text that is being written or for a question's dot, and may soon show another. It's no run of the reader's. */
+  /**
+   * Set for a temporary preview, such as a test run beside the code editor or one trial of an experiment. The page may soon
+   * replace it, and does not treat it as the user's own run.
+   */
   readonly passing?: true;
 }
 
-/** Of which task a run is, and who does it. */
+/** Marks a run as homework, and identifies the task and the student. */
 export interface TaskMark {
-  /** From its `#` on. */
+  /** The task's link, as a URL fragment starting with `#`. */
   readonly link: string;
-  /** Null: nobody has said yet. */
+  /** The student's name, or null if it has not been entered yet. */
   readonly name: string | null;
-  /** The answer that is looked at, from its `#` on; null: it is being made. */
+  /** The URL fragment of the submitted answer that is being reviewed. Null while the student is still working on the task. */
   readonly answer: string | null;
-  /** The types of command that the task doesn't allow. Absent on an answer that is looked at, and in runs saved by older versions. */
+  /** The command types that the task does not allow. Absent when an answer is being reviewed, and in runs saved by older versions. */
   readonly forbidden?: readonly string[];
-  /** Where the task begins. */
+  /** The point in the run at which the task begins. */
   readonly begins: LessonMark['begins'];
 }
 
-/** Which step of which lesson a run shows. */
+/** Marks a run as a step of a lesson, and identifies the lesson and the step. */
 export interface LessonMark {
   readonly id: string;
-  /** From 0. */
+  /** The zero-based index of the step. */
   readonly step: number;
-  /** It asks what will come: until the run goes on, the page tells facts and draws no conclusion. */
+  /** True if the step asks for a prediction. The page then shows no conclusions until the run continues. */
   readonly asks: boolean;
-  /** It shows what came of a question: playing goes on to its end, whatever breaks on the way, and what there is to say comes there. */
+  /**
+   * True if the step plays the outcome of a prediction. Playback runs to the step's end without stopping at violations, and the
+   * explanation is shown there.
+   */
   readonly outcome?: boolean;
-  /** The picture has been at its end, so what came is told. */
+  /** True once playback has reached the end of the outcome, so that the answer may be shown. */
   readonly told?: boolean;
-  /** Where the step begins: so many events have happened by then, and so many commands were given. `time` absent: that of the last event. */
+  /** The start of the step, as counts of events and commands. If `time` is absent, it is the time of the last of those events. */
   readonly begins: { readonly event: EventId; readonly commands: number; readonly time?: VirtualMs };
 }

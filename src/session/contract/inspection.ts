@@ -1,6 +1,6 @@
 /**
- * Questions that a program which drives the page asks of the engine. A frame can't answer them: it has only what the screen needs, such
- * as the newest requests. None of them changes the run.
+ * Read-only queries that a program driving the page, such as a Playwright test, can send to the engine. They exist because a
+ * `Frame` holds only what the screen needs (for example, only the newest requests).
  */
 import type { RequestId } from '../../raft/types.ts';
 import type { ScenarioAction } from '../../scenarios/decodedScenario.ts';
@@ -11,15 +11,15 @@ import type { RequestRecord } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { Json, ScenarioState } from '../../trace/scenario.ts';
 
-/** Each question by its name: what it is given, and its answer. */
+/** Maps the name of each engine query to its argument (`given`) and its result (`answer`). */
 export interface Inspections {
-  /** What a step would do now. */
+  /** Computes what a scenario step would do at the displayed moment. */
   readonly plan: { readonly given: Exclude<ScenarioAction, { kind: 'expect' }>; readonly answer: StepPlan };
-  /** Where the state differs from an `expect`. */
+  /** Lists the differences between the current state and a scenario's `expect` step. */
   readonly expect: { readonly given: { readonly partial: Json } & Pick<ScenarioState, 'refusals'>; readonly answer: readonly Difference[] };
-  /** Given the text of the scenario that the run was opened from, if there is one. */
+  /** Collects the evidence for a verdict on the run. The argument is the text of the scenario that the run was opened from, if any. */
   readonly audit: { readonly given: string | null; readonly answer: RunAudit };
-  /** The request with this id; given null, the oldest one that is pending. */
+  /** Looks up a client request by id or, given null, the oldest pending request. */
   readonly request: { readonly given: RequestId | null; readonly answer: RequestRecord | null };
   readonly faults: { readonly given: null; readonly answer: HiddenFaults };
 }
@@ -27,34 +27,35 @@ export interface Inspections {
 export type Inspection = { [Of in keyof Inspections]: { readonly of: Of; readonly given: Inspections[Of]['given'] } }[keyof Inspections];
 export type InspectionAnswer = Inspections[keyof Inspections]['answer'];
 
+/** The commands that one scenario step would issue at the displayed moment. */
 export interface StepPlan {
   readonly commands: readonly RecordedCommand[];
-  /** How many events the run has when the step is done. */
+  /** The run's event count after the step. */
   readonly endEvent: EventId;
-  /** Why the step would fail or have nothing to do. */
+  /** Why the step would fail or have nothing to do. Null if it would succeed. */
   readonly report: StepReport | null;
 }
 
-/** The evidence for a verdict on the run up to the moment on show. */
+/** The evidence needed to decide whether Raft's properties hold in a run up to the displayed moment. */
 export interface RunAudit extends Pick<ScenarioState, 'violations' | 'linearizable'> {
   readonly stops: readonly NodeStop[];
-  /** Recorded commands after this moment. */
+  /** The number of recorded commands after the displayed moment. */
   readonly commandsAhead: number;
-  /** Of the first violation or node's error that is recorded after this moment. */
+  /** The first recorded event after the displayed moment in which an invariant is violated or a node throws. */
   readonly failsAt: EventId | null;
-  /** Null: the run is no scenario's, or took another course before the scenario's end. */
+  /** Progress through the run's scenario. Null if the run has none, or diverged from it before its end. */
   readonly scenario: {
     readonly steps: number;
-    /** The first step that isn't done at this moment, from 1. */
+    /** The first step that is not complete at the displayed moment, counted from 1. */
     readonly nextStep: number | null;
-    /** Of the whole scenario, each with the number of events by the end of its step. */
+    /** The step reports of the whole scenario, each with the run's event count at the end of its step. */
     readonly reports: readonly (StepReport & { readonly event: EventId })[];
   } | null;
 }
 
-/** What may hold a cluster up and isn't in a frame. */
+/** Conditions that can keep a cluster from making progress but are not visible in a `Frame`. */
 export interface HiddenFaults {
-  /** Nodes that are down now because they threw. */
+  /** Nodes that are currently down because they threw an error. */
   readonly stops: readonly NodeStop[];
   readonly isDiskManual: boolean;
 }

@@ -1,16 +1,19 @@
-/** The same command for the other of two clusters: a message is not the same by its number, but by what it is. */
+/**
+ * Translates a command from one run to a similar run, such as the other side of a comparison. Message ids differ between runs, so
+ * a command that targets a message is matched by the message's type, sender, receiver and term.
+ */
 import type { RunCommand } from '../../trace/command.ts';
 import type { Envelope } from '../../trace/event.ts';
 import type { MessageId } from '../../trace/names.ts';
 import type { Refused } from './refused.ts';
 
-/** Either the command as the other cluster has to be told it, or why there is none. */
+/** The command as the other run needs it, or the reason why it has no equivalent there. */
 export type Carried = { readonly command: RunCommand } | { readonly refused: Refused };
 
 /**
- * `command` was meant for a cluster with `here` in flight; the answer is for
- * one with `there` in flight. A message stands for the oldest of its type, on
- * its link, in its term; among several of them for the one in the same place.
+ * Translates `command` from a run with `sourceInFlight` on its network to a run with `targetInFlight`. Commands that target no
+ * message are returned unchanged. If several messages are equivalent, the one at the same position among them is chosen, or else
+ * the oldest.
  */
 export function carryOver(command: RunCommand, here: readonly Envelope[], there: readonly Envelope[]): Carried {
   if (!('message' in command)) return { command };
@@ -22,7 +25,7 @@ export function carryOver(command: RunCommand, here: readonly Envelope[], there:
   return { refused: { kind: 'noSuchMessage', type, term, from, to } };
 }
 
-/** The message in `there` that is what `meant` is among `here`; null: none. */
+/** Returns the id of the message in `targetInFlight` that corresponds to `original`, or null if there is none. */
 function counterpart(meant: Envelope, here: readonly Envelope[], there: readonly Envelope[]): MessageId | null {
   const alike = (all: readonly Envelope[]): Envelope[] => all.filter(({ message }) => isLike(message, meant.message));
   const place = alike(here).findIndex(({ id }) => id === meant.id);

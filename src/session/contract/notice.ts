@@ -1,4 +1,4 @@
-// What is told to the user in a line, and what can be done about it, without the words.
+// Describes the page's one-line notices and their buttons as data. The i18n layer turns them into sentences.
 
 import type { ReplyReason } from '../../raft/notes.ts';
 import type { NodeId } from '../../raft/types.ts';
@@ -9,76 +9,77 @@ import type { Parting } from '../../trace/traceMarks.ts';
 import type { BranchInfo } from './frame.ts';
 import type { Failure, MemberObstacle, Refused, RequestRefusal } from './refused.ts';
 
-/** A `reason` in text is that of an error. */
+/** The content of a notice, before it is put into words. A `reason` that is a string is an error message. */
 export type NoticeFact =
-  /** A scenario is open; `name`: as it calls itself. */
+  /** A scenario was opened. `name` is the name in its document. */
   | { readonly kind: 'opened'; readonly name: string | null; readonly events: EventId }
-  /** A step of it expected something else. */
+  /** An `expect` step of the scenario found a different value. */
   | { readonly kind: 'mismatch'; readonly step: number; readonly path: string; readonly expected: string; readonly got: string }
   | { readonly kind: 'stepFailed'; readonly step: number; readonly reason: StepFault }
   | { readonly kind: 'stepBroke'; readonly step: number; readonly node: NodeId; readonly reason: string }
   | { readonly kind: 'documentRefused'; readonly document: string; readonly reason: Refused }
-  /** `refusedByA`: of two clusters, by the first. */
+  /** A command or request was refused. `refusedByA` means by the first cluster of a comparison. */
   | { readonly kind: 'refused' | 'refusedByA'; readonly reason: Refused }
   | { readonly kind: 'onlyInA'; readonly command: RunCommand; readonly reason: Refused }
-  /** A run that was made again with other code has no use for `count` commands; this is the first. */
+  /** After a rebuild with different code, `count` commands could not be replayed. `command` is the first of them. */
   | { readonly kind: 'leftOut'; readonly command: RunCommand; readonly reason: Refused; readonly count: number }
   | { readonly kind: 'noLeaderToCrash'; readonly inB: boolean }
-  /** Of two clusters, each has another leader; `leader`: of the second. */
+  /** In a comparison, the crashed node is not the second cluster's leader. `leader` is that cluster's leader. */
   | { readonly kind: 'crashesFollowerInB'; readonly crashed: NodeId; readonly leader: NodeId | null }
   | { readonly kind: 'branched' }
   | { readonly kind: 'cancelled' }
   | { readonly kind: 'undone' | 'redone'; readonly commands: readonly RunCommand[] }
   | { readonly kind: 'nothingToUndo' | 'nothingToRedo' }
   | KeptFact
-  /** The run is in manual mode. */
+  /** The autopilot cannot run because the run is in manual mode. */
   | { readonly kind: 'autopilotNeedsTime' }
-  /** The open homework task doesn't allow the command that was given. */
+  /** The open homework task does not allow the command. */
   | { readonly kind: 'forbiddenByTask' }
   | { readonly kind: 'freshEngine' }
   | { readonly kind: 'processLost' | 'processNotStarted'; readonly node: NodeId; readonly reason: string }
   | { readonly kind: 'twinNotStarted' | 'twinLost'; readonly reason: Failure }
   | { readonly kind: 'twinSilent'; readonly seconds: number }
-  /** These are in no configuration. */
+  /** These nodes are not part of any configuration. */
   | { readonly kind: 'outside'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'notNow'; readonly node: NodeId; readonly reason: MemberObstacle }
-  /** Another branch is shown now. */
+  /** The page has switched to another branch. */
   | ({ readonly kind: 'onBranch' } & Pick<BranchInfo, 'id' | 'begunBy'>)
   | { readonly kind: 'outcomeUnknown'; readonly node: NodeId; readonly reason: ReplyReason | null }
-  /** A client's request, by its node. */
+  /** A node refused a client's request. */
   | ({ readonly kind: 'requestRefused' } & RequestRefusal)
   | { readonly kind: 'noClientActs' }
-  /** Of the page itself. */
+  /** A newer version of the site is available. */
   | { readonly kind: 'newerVersion' };
 
-/** What a notice's button does. */
+/** Identifies the action offered by a notice's button, from which the i18n layer makes the label. */
 export type NoticeLabel =
   | { readonly kind: 'undo' | 'share' | 'endComparison' | 'members' | 'startAfresh' | 'takeNewer' }
   | { readonly kind: 'restart' | 'makeLearner'; readonly node: NodeId };
 
-// What is told of runs that this browser keeps.
+// The parts from which a saved run's display name is built.
 
 export interface RunName {
-  /** As its user calls it; null: as it calls itself. */
+  /** The name that the user gave the run, or null to use `title`. */
   readonly name: string | null;
-  /** Null: it has none. */
+  /** The run's own title, if it has one. */
   readonly title: string | null;
-  /** 2 for the second of that name, which another tab has gone on with, and so on. */
+  /** The copy number: 2 for the second run of this name (created when another tab continued it), and so on. */
   readonly copy: number;
 }
 
-/** By the axis that suits the run. */
+/** A position in a run for display: a virtual time, or an event number in manual mode. */
 export type RunPlace = { readonly time: VirtualMs } | { readonly event: EventId };
 
+/** The notices about saving runs in the browser and restoring them. */
 export type KeptFact =
-  /** The page has opened with the run that it was left with. */
+  /** The page has restored the run that was open on the last visit. */
   | { readonly kind: 'whereYouWere'; readonly at: RunPlace; readonly branches: number }
-  /** Undo has opened a run again that another had taken the place of. */
+  /** Undo has reopened a run that another run had replaced. */
   | { readonly kind: 'backIn'; readonly title: string | null }
   | { readonly kind: 'keptNotOpened'; readonly reason: Failure }
-  /** The core that kept the run played it in another way. */
+  /** The saved run replays differently from how it ran in the version that saved it. */
   | ({ readonly kind: 'playsDifferently' } & Parting)
-  /** Nothing is kept; `why`: the browser gives the page no place, or has no more room. */
+  /** Runs cannot be saved, because browser storage is unavailable (`noPlace`) or full. */
   | { readonly kind: 'notKept'; readonly why: 'noPlace' | 'full' }
-  /** There is no more room for these runs. */
+  /** These saved runs were dropped for lack of space. */
   | { readonly kind: 'runsLetGo'; readonly runs: readonly RunName[] };

@@ -1,43 +1,43 @@
 /**
- * The clients that act by themselves, as the screen shows them. A run may have
- * thousands of operations: the newest are held, and only what changed is told.
+ * Tracks the operations of automatic clients for display. A run can have thousands, so a frame holds only the newest, and the
+ * engine sends only those that changed.
  */
 import type { RequestId } from '../../raft/types.ts';
 import type { ClientActor, ClientOperation } from '../../trace/client.ts';
 
-/** So many operations are held: those of a minute, with a few busy clients. */
+/** The number of client operations that a frame holds: about a minute's worth with a few busy clients. */
 export const OPERATION_LIMIT = 400;
 
-/** The newest operations up to the cursor, in the order in which they began. */
+/** The newest client operations up to the cursor, in the order in which they started. */
 export interface OperationsFrame {
-  /** The place of `list[0]` among all operations of the run, from 0. */
+  /** The zero-based position of `list[0]` among all operations of the run. */
   readonly first: number;
   readonly list: readonly ClientOperation[];
 }
 
 export const noOperations: OperationsFrame = { first: 0, list: [] };
 
-/** What is new about the operations that are held. */
+/** The difference between two `OperationsFrame`s. `first` and `count` give the range of the new one. */
 export interface OperationsDelta {
   readonly first: number;
   readonly count: number;
-  /** By their place among all. Every other one is held already. */
+  /** New and changed operations, each with its position in the run. The receiver already has all others. */
   readonly changed: readonly (readonly [place: number, operation: ClientOperation])[];
 }
 
-/** A client without what only the simulation knows of it. */
+/** Copies the fields of a client that the UI needs, leaving out the simulation's internal state. */
 export function clientFrame(client: ClientActor): ClientActor {
   const { id, settings, phase, target, wakeAt, timeoutAt, operation, request } = client;
   return { id, settings, phase, target, wakeAt, timeoutAt, operation, request };
 }
 
-/** The newest of `all`; one that didn't change is the same object as before. */
+/** Returns the last `MAX_FRAME_OPERATIONS` operations. The objects are not copied, so unchanged ones keep their identity. */
 export function newestOperations(all: readonly ClientOperation[]): OperationsFrame {
   const first = Math.max(0, all.length - OPERATION_LIMIT);
   return { first, list: all.slice(first) };
 }
 
-/** What somebody who holds `before` has to be told to hold `after`. */
+/** Computes the delta that turns `before` into `after`. Operations are compared by identity. */
 export function operationsDelta(before: OperationsFrame, after: OperationsFrame): OperationsDelta {
   const { first, list } = after;
   const changed = list.flatMap((operation, i) =>
@@ -46,7 +46,10 @@ export function operationsDelta(before: OperationsFrame, after: OperationsFrame)
   return { first, count: list.length, changed };
 }
 
-/** @throws if `held` lacks an operation that is said to be unchanged */
+/**
+ * Applies a delta from `diffOperations` to the operations that the page holds.
+ * @throws if `held` lacks an operation that the delta treats as unchanged
+ */
 export function applyOperations(held: OperationsFrame, { first, count, changed }: OperationsDelta): OperationsFrame {
   const news = new Map(changed);
   const list = Array.from({ length: count }, (_, i) => {
@@ -57,7 +60,7 @@ export function applyOperations(held: OperationsFrame, { first, count, changed }
   return { first, list };
 }
 
-/** Requests that acting clients have made, as far as their operations are held. */
+/** Returns the ids of the requests that automatic clients sent for the operations in this frame. */
 export function requestsOfClients({ list }: OperationsFrame): ReadonlySet<RequestId> {
   return new Set(list.flatMap(({ requests }) => requests));
 }

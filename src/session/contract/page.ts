@@ -1,4 +1,7 @@
-/** The page: time, tools and notices, and which clusters are on show. The one implementation is playgroundPage.ts. */
+/**
+ * Defines `Page`, the interface through which the UI controls playback, opens runs and shows notices. Its only implementation is
+ * `playgroundPage.ts`.
+ */
 import type { StoreApi } from 'zustand/vanilla';
 import type { NodeId } from '../../raft/types.ts';
 import type { VirtualMs } from '../../trace/names.ts';
@@ -11,98 +14,106 @@ import type { PageCode } from './pageCode.ts';
 import type { Failure } from './refused.ts';
 import type { AutopilotPace, Notice, NoticeAction, PageState, StageTool, ThemeChoice } from './pageState.ts';
 
-/** The virtual clock as the screen shows it, finer than frames. */
+/** The displayed virtual time. It advances smoothly between the engine's updates, so that animations can follow it. */
 export interface PlaybackClock {
-  /** Virtual time now. */
+  /** Returns the current virtual time. */
   now(): VirtualMs;
   /**
-   * Calls back once a frame while time plays, and in the next frame after a jump or a pause. Returns the way to stop.
-   * `pace` gives the speed of what the listener draws, in px per virtual ms; 0 for text. While time plays, a slow listener is
-   * left out of some frames, and the fastest one decides the frame rate.
+   * Calls `listener` once per animation frame during playback, and in the next frame after a seek or a pause. Returns a function
+   * that unsubscribes.
+   *
+   * `pace` returns how fast the listener's drawing moves, in px per virtual ms (0 for text). During playback the fastest listener
+   * sets the frame rate, and slow listeners are skipped in some frames.
    */
   subscribe(listener: (now: VirtualMs) => void, pace?: () => number | undefined): () => void;
 }
 
-/** Hears when another run takes the place of the one on show. */
+/** A listener that is notified when another run replaces the displayed one. */
 export interface RunWatcher {
-  /** It is about to; the page still has the one before. */
+  /** Called just before the switch, while the page still has the old run. */
   leaves(): void;
-  /** It is there, whole. */
+  /** Called once the new run is fully open. */
   opened?(): void;
 }
 
+/** Controls everything that is not specific to one cluster: playback, opening runs, comparisons, tools and notices. */
 export interface Page {
-  /** Written only by the page itself; features read it with selectors. */
+  /** Only the page writes to this store. UI features read it with selectors. */
   readonly store: StoreApi<PageState>;
-  /** One time for all clusters. */
+  /** The clock that all clusters share. */
   readonly clock: PlaybackClock;
-  /** The cluster that is always there; a second one, derived from it, is PageState.second. */
+  /** The main cluster, which always exists. During a comparison, `PageState.second` holds another one derived from it. */
   readonly first: Cluster;
 
   play(): void;
   pause(): void;
   toggle(): void;
   setSpeed(speed: number): void;
-  /** Pauses and goes one event on (or back); with `node`, to the next (previous) event of that node. */
+  /** Pauses and moves one event forward (`stepBack`: backward). With `node`, moves to that node's next (previous) event. */
   stepForward(node?: NodeId): void;
   stepBack(node?: NodeId): void;
-  /** Pauses and goes to the next event of this grain, playing on where none is recorded; gives whether there was one, and says so if not. */
+  /**
+   * Pauses and moves to the next event that matches the step unit, simulating further if necessary. Resolves to false and shows a
+   * notice if there is none.
+   */
   stepTo(grain: Grain): Promise<boolean>;
-  /** Pauses and plays on to this virtual time, as fast as it gets there. Gives whether it did. */
+  /** Pauses and simulates up to this virtual time as fast as possible. Resolves to whether it got there. */
   playTo(time: VirtualMs): Promise<boolean>;
-  /** Pauses and goes back to the event of this grain before, or to the beginning. */
+  /** Pauses and moves back to the previous event that matches the step unit, or to the start of the run. */
   stepBackTo(grain: Grain): void;
-  /** To when something happens next, without the wait; if it plays, it plays on there. */
+  /** Jumps to the time of the next event. Playback, if running, continues from there. */
   skipWait(): void;
-  /** Every event by `time`, as far as the run was played. */
+  /** Moves the cursor to `time`, after all events up to that time. It does not go beyond the part that has been simulated. */
   seekTime(time: VirtualMs): void;
-  /** Before the first event. */
+  /** Moves the cursor to before the first event. */
   seekStart(): void;
-  /** After the last event that was played, at the newest time. */
+  /** Moves the cursor to the latest simulated time, after the last event. */
   seekEnd(): void;
   switchBranch(branch: number): void;
-  /** Pauses and goes to the moment before the last command; what follows it is kept. */
+  /** Pauses and moves to just before the last command. The rest of the run is preserved. */
   undo(): void;
-  /** Goes back to where the last act was undone, unless something else was done since. */
+  /** Returns to where the last undo started, unless the user has done something else since. */
   redo(): void;
 
   /**
-   * Shows a new run before its first event, paused, at a speed that suits; the old one is kept until the new one is up. Gives whether it
-   * came up; if not, the page has said why.
+   * Opens a new run, paused before its first event and at a suitable speed. The old run stays until the new one is ready.
+   * Resolves to false if the run failed to open; the page has then shown the reason.
    */
   newRun(setup: RunSetup): Promise<boolean>;
-  /** Opens a scenario document. A broken one changes nothing and says what is wrong and where. */
+  /** Opens a scenario document. If it is invalid, the page shows the error with its location and keeps the current run. */
   openScenario(text: string, fileName: string): Promise<boolean>;
-  /** The run on show, whole: what decides it, all its branches, and the moment. Null: none was opened yet. */
+  /** Returns the displayed run with all its branches and the cursor position, or null if no run has been opened yet. */
   kept(): KeptRun | null;
   watchRuns(watcher: RunWatcher): void;
-  /** Opens a run that was kept, paused at its moment. Gives why it can't be made, and then nothing has changed; null: it is open. */
+  /**
+   * Opens a saved run, paused at its saved position. Resolves to null on success, or to the reason for failure, in which case
+   * nothing has changed.
+   */
   openKept(run: KeptRun): Promise<Failure | null>;
   /**
-   * Opens this run again from its beginning, as far as it was played, with
-   * `change` made: the same seed and the same commands at the same moments.
+   * Reopens the current run from its start with `change` applied. The new run has the same seed and the same commands at the same
+   * moments, and is simulated as far as the old one was.
    */
   rerun(change: SetupChange, title: string | null): Promise<boolean>;
-  /** Fetched when it is first asked for. */
+  /** Returns the controls for runs with user code. Their module is loaded on first use. */
   code(): Promise<PageCode>;
-  /** Calls off what takes long (PageState.work): what was there before stays. */
+  /** Cancels the long-running request in `PageState.work`, leaving the previous state in place. */
   cancelWork(): void;
 
-  /** The engine is silent: waits on, twice as long as before. */
+  /** Keeps waiting for an unresponsive engine, twice as long as before. */
   keepWaiting(): void;
-  /** Gives the engine up, and opens the run in a fresh one: the same commands and branches, at the moment that is shown. */
+  /** Discards the engine and reopens the run in a new one, with the same commands, branches and cursor position. */
   goBack(): Promise<void>;
 
   /**
-   * Runs a second cluster beside the first, on the same seed and the same
-   * commands, with `change` made. From now on every command is given to both.
-   * Gives whether it came up; if not, it says why.
+   * Starts a comparison: a second cluster with the same seed and commands, but with `change` applied. Later commands go to both
+   * clusters. Resolves to false and shows the reason if the second cluster failed to start.
    */
   compare(change: SetupChange): Promise<boolean>;
-  /** Closes the second cluster; the first stays as it is. */
+  /** Closes the second cluster and leaves the first unchanged. */
   endComparison(): void;
 
-  /** Makes trouble by itself while time plays, which this lets it; null: off, as with another run. */
+  /** Starts playback with automatic fault injection at this pace. Null switches it off, as does opening another run. */
   setAutopilot(pace: AutopilotPace | null): void;
   setTool(tool: StageTool): void;
   setTheme(theme: ThemeChoice): void;

@@ -1,4 +1,4 @@
-/** What can be asked of the page about runs with somebody's own code. They play in the sandbox (session/sandbox). */
+/** The part of the page's interface for runs that contain user code. Such runs are simulated in a sandbox (see session/sandbox). */
 import type { CodeTrace } from '../../trace/code.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { Envelope } from '../../trace/event.ts';
@@ -7,61 +7,68 @@ import type { ClusterCode } from '../../trace/run.ts';
 import type { Moment } from './comparing.ts';
 import type { Refused } from './refused.ts';
 
-/** A run that waits to be opened, or a command that waits to be given, until the reader lets its code run. */
+/** A run or a command that is on hold until the user allows the code in it to be executed. */
 export interface HeldCode {
-  /** What hasn't run yet, to be shown. At least one. */
+  /** The code that needs consent, to be shown to the user. Never empty. */
   readonly codes: readonly ClusterCode[];
-  /** `foreign`: it came from outside. `stopped`: it ran before and had to be ended, or took the page down with it. */
+  /** `foreign`: the code came from outside, such as a link. `stopped`: it ran before and had to be terminated, or crashed the page. */
   readonly why: 'foreign' | 'stopped';
-  /** The reader's click. These texts are trusted from now on. */
+  /** Grants consent. This code is trusted from then on. */
   run(): void;
-  /** The page stays as it is, and whoever asked for the run hears that it was refused. */
+  /** Refuses consent. The page stays as it is, and the caller that opened the run gets a refusal. */
   drop(): void;
 }
 
 /**
- * `done`: the run has the code now. `overtaken`: a newer text or another run came first. `stopped`: the code didn't come back and was
- * ended, which the caller has to say. `failed`: something else, and the page has said what. In all but the first case the run is as it was.
+ * The result of rebuilding a run with new code. The run is unchanged unless the result is `done`.
+ * - `done`: the run uses the new code.
+ * - `overtaken`: newer code or another run superseded this request.
+ * - `stopped`: the code hung and was terminated. The caller must report this.
+ * - `failed`: any other failure, which the page has already reported.
  */
 export type RemakeEnd = 'done' | 'overtaken' | 'stopped' | 'failed';
 
-/** An event, or a message with the event that put it on the network. */
+/** Selects an execution of user code, either by its event or by a message that it created. */
 export type HandlerQuestion = { readonly event: EventId } | { readonly message: Pick<Envelope, 'id' | 'sentBy' | 'copyOf'> };
 
-/** One run of a handler of somebody's code. */
+/** One execution of a handler in the user's code, with the lines that ran. */
 export interface HandlerRun {
   readonly event: EventId;
   readonly trace: CodeTrace;
-  /** The events in which the same handler ran at the same node before and after; null: there is none. */
+  /** The previous and next events in which the same handler ran on the same node. Null if there is none. */
   readonly earlier: EventId | null;
   readonly later: EventId | null;
 }
 
-/** Code that is handed in here is the reader's own, and trusted from then on. */
+/** Changes the user code of the displayed run. Code passed in here counts as the user's own, and is trusted from then on. */
 export interface PageCode {
   /**
-   * Makes the run on show again with this code (null: with the core): the same seed, commands, moment and selection, and it plays on if it
-   * was playing. It stays the same run for undo, history and kept runs.
+   * Rebuilds the displayed run with `code`, or with the built-in Raft if it is null. The seed, commands, cursor position,
+   * selection and playback state are preserved. Undo, browser history and storage treat the result as the same run.
    */
   remake(code: ClusterCode | null): Promise<RemakeEnd>;
 }
 
-/** What a recorded command meant, told so that a run with other code can be given the same. */
+/** A recorded command with enough context to issue its equivalent when the run is rebuilt with different code. */
 export interface PlannedCommand {
   readonly time: VirtualMs;
-  /** As in a Moment. */
+  /** The number of events at this same time since the previous command, as in `Moment.events`. */
   readonly events: number | null;
   readonly command: RunCommand;
-  /** It names the node that led then. */
+  /** True if the command was addressed to the node that was the leader at the time. */
   readonly isForLeader: boolean;
-  /** Of a command about a message: those of its type that were on its link. */
+  /** For a command that targets a message: all messages of the same type that were in flight on the same link. */
   readonly among: readonly Envelope[];
-  /** Why the run that was made last doesn't have it; null: it does. */
+  /**
+   * Why the latest rebuild omitted this command, or null if it was included. `ofOldCode` marks a code change or an error crash,
+   * which applied only to the previous code.
+   */
   readonly leftOut: Refused | { readonly kind: 'ofOldCode' } | null;
 }
 
+/** The commands of one branch, prepared for replay with different code. */
 export interface BranchPlan {
   readonly commands: readonly PlannedCommand[];
-  /** Where the branch begins. */
+  /** The moment at which the branch forks from its parent. */
   readonly parts: Moment;
 }

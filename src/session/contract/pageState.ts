@@ -1,4 +1,4 @@
-// What the page holds besides its clusters.
+// Defines the state of the page that does not belong to a cluster (playback, tools, notices and engine health), and its initial values.
 
 import { defaultNetwork } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
@@ -10,73 +10,73 @@ import type { NoticeFact, NoticeLabel } from './notice.ts';
 import { noOperations } from './operations.ts';
 import type { HeldCode } from './pageCode.ts';
 
-/** What a pointer does on the stage. */
+/** The selected tool, which decides what clicking and dragging do on the cluster diagram (the stage). */
 export type StageTool = 'select' | 'slice' | 'client';
 
-/** How often the page makes trouble by itself. */
+/** How often the autopilot injects random faults. */
 export type AutopilotPace = 'calm' | 'lively' | 'wild';
 
 export type ThemeChoice = 'system' | 'light' | 'dark';
 
-/** A short message to the user; `bad` ones stay until closed. */
+/** A short message to the user. Notices with the tone `bad` stay until they are closed. */
 export interface Notice {
   readonly id: number;
   readonly tone: 'info' | 'good' | 'bad';
-  /** A fact, or the sentence of somebody who has the words. */
+  /** The content: data for the i18n layer to put into words, or a finished sentence. */
   readonly told: NoticeFact | string;
-  /** A button that undoes or repairs, or its label; see Page.noticeAction. */
+  /** The label of the notice's button, which undoes or repairs something, or null for no button. See `Page.runNoticeAction`. */
   readonly action: NoticeLabel | string | null;
 }
 
-/** A notice's button, and what it does. */
+/** The label and the click handler of a notice's button. */
 export interface NoticeAction {
   readonly label: NonNullable<Notice['action']>;
   readonly run: () => void;
 }
 
-/** What is wrong with the engine, while the page still shows its last moment. */
+/** Describes an engine that has died or stopped responding. The page keeps showing the last frame meanwhile. */
 export type EngineTrouble =
-  /** It owes an answer and has given no sign of life for so long. */
+  /** `silent` means that a reply is outstanding and the engine has sent nothing for `seconds`. */
   { readonly is: 'silent'; readonly seconds: number } | { readonly is: 'died'; readonly reason: string };
 
-/** Something that takes so long that somebody may want to call it off. */
+/** An engine request that is taking long enough for the page to show its progress and offer to cancel it. */
 export interface WorkUnderWay {
-  /** What was asked of the engine. */
+  /** The kind of request. */
   readonly op: EngineRequest['op'];
   readonly progress: WorkProgress;
-  /** Somebody has called it off, and the engine has yet to hear. */
+  /** True if the user has cancelled it and the engine has not reacted yet. */
   readonly cancelling: boolean;
 }
 
 export interface PageState {
-  /** `boot` until the workers are up; `failed` if they never came up. */
+  /** `boot` until the workers have started, or `failed` if they never did. */
   readonly phase: 'boot' | 'ready' | 'failed';
   readonly failure: string | null;
-  /** Null: the engine is well. */
+  /** The engine's fault, or null if the engine is healthy. */
   readonly trouble: EngineTrouble | null;
-  /** Of a comparison, the cluster beside the first; null: nothing is compared. */
+  /** The second cluster of a comparison, or null if there is no comparison. */
   readonly second: Cluster | null;
   readonly playing: boolean;
-  /** Virtual seconds per second, 1/1000 … 100; Infinity: as fast as it can. */
+  /** The playback speed in virtual seconds per real second, from 1/1000 to 100. Infinity means as fast as possible. */
   readonly speed: number;
-  /** While time plays slower than that since more can't be done: how fast. Null: it is as asked. */
+  /** The actual speed, if playback cannot keep up with `speed`. Otherwise null. */
   readonly reachedSpeed: number | null;
-  /** How much trouble the page makes by itself; null: none. */
+  /** The pace of automatic fault injection, or null if it is off. */
   readonly autopilot: AutopilotPace | null;
   readonly tool: StageTool;
   readonly theme: ThemeChoice;
   readonly notices: readonly Notice[];
-  /** What an engine has been at for long; Page.cancelWork calls it off. */
+  /** The long-running engine request, if any. `Page.cancelWork` cancels it. */
   readonly work: WorkUnderWay | null;
-  /** Requests to an engine that it hasn't answered yet (seek, step, command, new run). The page's idle mark waits for it. */
+  /** The number of unanswered engine requests (seek, step, command, new run). The page is marked idle only when this is 0. */
   readonly pending: number;
-  /** Code that waits for the reader's click, in phase `boot` too. */
+  /** Code that is waiting for the user's permission to run. This can also be set in phase `boot`. */
   readonly heldCode: HeldCode | null;
 }
 
 const FIRST_SPEED = 1 / 20;
 
-/** Before the workers are up. */
+/** The page's state before the workers have started. */
 export const bootPage: PageState = {
   phase: 'boot',
   failure: null,
@@ -97,7 +97,7 @@ export const bootPage: PageState = {
 export const SPEED_MIN = 1 / 1000;
 export const SPEED_MAX = 100;
 
-/** The frame of a run that has not been heard of yet. */
+/** A placeholder frame, used until the engine has sent the first real one. */
 export const emptyFrame: Frame = {
   time: 0,
   eventCount: 0,

@@ -1,4 +1,4 @@
-/** Why something that was asked for isn't done. Nothing has changed then. */
+/** The reasons for which the engine, the page or a node can refuse a request, as data for the i18n layer to put into words. */
 import type { Message } from '../../raft/messages.ts';
 import type { ReplyReason } from '../../raft/notes.ts';
 import type { NodeId } from '../../raft/types.ts';
@@ -6,35 +6,36 @@ import type { EventId, MessageId, VirtualMs } from '../../trace/names.ts';
 import type { Grain } from '../../trace/grain.ts';
 import type { CommandRefusal, RunLimit } from '../../trace/command.ts';
 
+/** Why the engine or the page refused a request. A refused request changes nothing. */
 export type Refused =
   | CommandRefusal
   | RunLimit
-  /** `defect`: what is wrong with a document, or would be, as its reader says it. */
+  /** A scenario document is invalid, or an exported one would be. `defect` is the parser's error message. */
   | { readonly kind: 'document'; readonly defect: string }
-  /** A run that was kept or sent can't be made; `error` says where that ended. */
+  /** A saved or shared run could not be replayed. `error` says where the replay failed. */
   | { readonly kind: 'notMade'; readonly error: string }
-  /** A newer version of this page has kept the run, in a way that this one doesn't know. */
+  /** A newer version of the page saved the run in a format that this version cannot read. */
   | { readonly kind: 'keptByNewer' }
-  /** Somebody's code didn't come back and was ended; or the reader didn't let it run. */
+  /** User code hung and was terminated (`codeStuck`), or the user did not allow it to run (`codeNotRun`). */
   | { readonly kind: 'codeStuck' }
   | { readonly kind: 'codeNotRun' }
   | { readonly kind: 'sandboxFailed'; readonly error: string }
-  /** Nothing will happen by itself any more. */
+  /** No further event will happen without a command. */
   | { readonly kind: 'atRest' }
-  /** Nothing of this grain happens up to `until`; null: until the run comes to rest. */
+  /** No event matches the step unit before `until` or, if that is null, before the run has no more events. */
   | { readonly kind: 'noneAhead'; readonly grain: Grain; readonly until: VirtualMs | null }
   | { readonly kind: 'unknownBranch'; readonly branch: number }
   | { readonly kind: 'notYet'; readonly event: EventId }
-  /** A run of so many events is too long for a schedule. */
+  /** The run has too many events to be exported as a manual-mode scenario. `most` is the limit. */
   | { readonly kind: 'longSchedule'; readonly events: EventId; readonly most: number }
-  /** Of two clusters, the other has no such message. */
+  /** The other cluster of a comparison has no equivalent message. */
   | ({ readonly kind: 'noSuchMessage' } & Pick<Message, 'type' | 'term' | 'from' | 'to'>)
   | { readonly kind: 'messageGone'; readonly message: MessageId };
 
-/** Why something failed: it was refused, or an error says so in its own words. */
+/** Why an operation failed: a structured refusal, or the message of an error. */
 export type Failure = Refused | string;
 
-/** Why something can't be done to a node now. */
+/** Why a membership change, leadership transfer or snapshot is currently unavailable for a node. */
 export type MemberObstacle =
   | 'nobodyLeads'
   | 'isVoter'
@@ -48,10 +49,10 @@ export type MemberObstacle =
   | 'notThere'
   | 'noOtherVoter';
 
-/** A client's request that its node refused. */
+/** Describes a client request that a node refused. */
 export interface RequestRefusal {
   readonly node: NodeId;
   readonly reason: ReplyReason | null;
-  /** Of the rule that decided; null: it isn't known any more. */
+  /** The section of the Raft paper or dissertation that has the deciding rule. Null if the page no longer has the deciding event. */
   readonly section: string | null;
 }

@@ -1,4 +1,5 @@
-// How a run travels from the engine to the page: segments of events, and what changed of each node.
+// Computes and applies the deltas by which the engine keeps the page up to date: changes to each node, and changes to the window
+// of events that the page holds.
 
 import type { Session } from '../../raft/state.ts';
 import type { ClientId, DictValue, Entry } from '../../raft/types.ts';
@@ -7,18 +8,18 @@ import type { EventId } from '../../trace/names.ts';
 import type { NodeChange } from './foresight.ts';
 import type { NodeFrame } from './frame.ts';
 
-// What changed of a node between two frames, small enough to be posted sixty times a second.
+// Node deltas. They must be small enough to be posted sixty times a second.
 
-/** Everything but the log and the maps, and of those only what is new. */
+/** The difference between two frames of a node. `facts` has all small fields in full; the log, dict and sessions are sent as changes. */
 export interface NodeDelta {
   readonly facts: Facts;
-  /** The first `drop` entries go, the next `keep` stay, then come these; null: unchanged. */
+  /** Drop the first `drop` entries, keep the next `keep`, then add `append`. Null if the log is unchanged. */
   readonly log: { readonly drop: number; readonly keep: number; readonly append: readonly Entry[] } | null;
   readonly dict: MapDelta<string, DictValue> | null;
   readonly sessions: MapDelta<ClientId, Session> | null;
 }
 
-/** Keys that changed (null: the key is gone), or a whole new map. */
+/** The changed keys of a map, where a null value means deletion. If `fresh` is set, the changes apply to an empty map. */
 interface MapDelta<K, V> {
   readonly fresh: boolean;
   readonly changes: readonly (readonly [K, V | null])[];
@@ -26,7 +27,7 @@ interface MapDelta<K, V> {
 
 type Facts = Omit<NodeFrame, 'entries' | 'dict' | 'sessions'>;
 
-/** What changed from `before` to `after`; null: nothing. Without `before` everything is new. */
+/** Computes the delta from `before` to `after`, or null if nothing changed. If `before` is null, the delta holds the whole node. */
 export function nodeDelta(before: NodeFrame | null, after: NodeFrame): NodeDelta | null {
   const log = before?.entries === after.entries ? null : logChange(before?.entries ?? [], after.entries);
   const dict = before?.dict === after.dict ? null : mapChange(before?.dict, after.dict);
@@ -36,7 +37,7 @@ export function nodeDelta(before: NodeFrame | null, after: NodeFrame): NodeDelta
   return { facts: factsOf(after), log, dict, sessions };
 }
 
-/** The frame that `delta` makes of `before`. */
+/** Applies a delta from `diffNodeFrames` to a node's previous frame, and returns the new frame. */
 export function applyNodeDelta(before: NodeFrame | null, delta: NodeDelta): NodeFrame {
   const { facts, log, dict, sessions } = delta;
   const had = before?.entries ?? [];
@@ -48,7 +49,7 @@ export function applyNodeDelta(before: NodeFrame | null, delta: NodeDelta): Node
   };
 }
 
-/** Compaction takes entries from the front, truncation and appending change the end. */
+/** Compares two logs by entry identity. Compaction removes entries from the front; truncation and appending change the end. */
 function logChange(had: readonly Entry[], now: readonly Entry[]): NodeDelta['log'] {
   const first = now[0];
   const at = first === undefined ? -1 : first.index - (had[0]?.index ?? 0);
@@ -81,7 +82,7 @@ function factsOf({ entries: _entries, dict: _dict, sessions: _sessions, ...facts
 
 const texts = new WeakMap<NodeFrame, string>();
 
-/** Facts are small: comparing their text is the simplest way that can't forget a field. */
+/** Returns the small fields as JSON, cached per frame. Comparing JSON is cheap here, and cannot miss a newly added field. */
 function textOf(frame: NodeFrame): string {
   const known = texts.get(frame);
   if (known !== undefined) return known;
@@ -90,21 +91,21 @@ function textOf(frame: NodeFrame): string {
   return text;
 }
 
-// A segment of a run as the page holds it: events without a gap, and how the nodes stood all along.
+// A contiguous range of a run's events, with the nodes' states throughout that range.
 
 export interface RunSegment {
   readonly events: readonly TraceEvent[];
-  /** How each node stood before the first event, then what changed, in order. */
+  /** Each node's status, role and term before the first event, followed by every later change in order. */
   readonly changes: readonly NodeChange[];
 }
 
-/** The page drops its oldest events when they weigh more than this together; a usual one weighs 1. */
+/** The page drops its oldest events when their total `eventMemoryWeight` exceeds this limit. A typical event weighs 1. */
 export const WINDOW_LIMIT = 9000;
-/** So many entries in its lists take as much memory as a usual event, and so many characters of a snapshot. */
+/** The number of log entries, and of snapshot characters, that take as much memory as one typical event. */
 const LISTED = 400;
 const WRITTEN = 1600;
 
-/** What an event takes of the page's memory, against a usual one: some hold whole logs. */
+/** Estimates an event's memory use as a multiple of a typical event's. Events that carry whole logs or snapshots weigh more. */
 export function weightOf({ message, sent, persist }: TraceEvent): number {
   let listed = listedIn(message);
   for (const envelope of sent) listed += listedIn(envelope);
@@ -117,13 +118,16 @@ function listedIn(envelope: Envelope | null): number {
   return envelope?.message.type === 'InstallSnapshot' ? envelope.message.data.length / WRITTEN : 0;
 }
 
-/** Events with ids from `keepFrom` to `keepTo` stay (null: none do), and how the nodes stood until then; then come these. */
+/**
+ * A change to the page's window of events: keep the events with ids from `keepFrom` to `keepTo` and their node changes, then
+ * append the new ones. If `keepTo` is null, nothing is kept.
+ */
 export interface EventsDelta extends RunSegment {
   readonly keepFrom: EventId;
   readonly keepTo: EventId | null;
 }
 
-/** What the page holds after `delta`. */
+/** Applies a delta from the engine to the page's window of events, and returns the new window. */
 export function applyEvents(held: RunSegment, { keepFrom, keepTo, events, changes }: EventsDelta): RunSegment {
   if (keepTo === null) return { events, changes };
   const first = held.events[0]?.id ?? keepTo + 1;
@@ -135,7 +139,7 @@ export function applyEvents(held: RunSegment, { keepFrom, keepTo, events, change
   return { events: [...kept, ...events], changes: keepFrom > first ? changesFrom(known, keepFrom) : known };
 }
 
-/** `changes` for a segment that begins with event `first`: of what was before, only how each node stood in the end. */
+/** Trims `changes` for a window that starts at event `first`. Of the earlier changes, only the last one of each node remains. */
 export function changesFrom(changes: readonly NodeChange[], first: EventId): readonly NodeChange[] {
   const before = new Map<string, NodeChange>();
   let at = 0;
