@@ -1,100 +1,110 @@
 /**
- * What programs can do with the page: `await window.playground`, version 1, docs/playwright.md. Tests of others stand on
- * it, so nothing of it is taken back or changes its meaning; it only grows.
+ * The automation API that the page exposes as `await window.playground` (version 1, see docs/playwright.md). Third-party tests
+ * depend on it, so it may only be extended: nothing may be removed or change its meaning.
  */
 import type { NodeId, ReadMode, Term } from '../../raft/types.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { NodeState, ScenarioDocument, ScenarioState, StepDocument } from '../../trace/scenario.ts';
 import type { HandlerRun } from '../contract/pageCode.ts';
 
-/** A node in the words of the scenario format. */
+/** A node's state as the automation API reports it, using the field names of the scenario format. */
 export interface DrivenNode extends Omit<NodeState, 'sessions'> {
-  /** It is up, but does nothing until it is resumed. */
+  /** True if the process is alive but handles nothing until it is resumed. */
   readonly paused: boolean;
 }
 
-/** The cluster at a moment. */
+/** The state of the cluster at the displayed moment, as the automation API reports it. */
 export interface ClusterNow extends Pick<ScenarioState, 'inFlight' | 'requests' | 'violations'> {
-  /** Virtual. */
+  /** The virtual time in ms. */
   readonly time: VirtualMs;
-  /** How many have happened. */
+  /** The number of events so far. */
   readonly event: EventId;
   readonly nodes: Readonly<Record<NodeId, DrivenNode>>;
-  /** The node that leads and can commit; null: no node does. */
+  /** The leader that can commit entries, or null if there is none. */
   readonly leader: NodeId | null;
-  /** All that think they lead. */
+  /** Every node that considers itself leader, including stale leaders. */
   readonly leaders: readonly NodeId[];
-  /** The leader's, else the highest. */
+  /** The leader's term or, without a leader, the highest term of any node. */
   readonly term: Term;
 }
 
-/** A new run, as the scenario format has it; what is left out is as in a scenario without it. */
+/** The settings for a new run, in the scenario format. Omitted settings have the same defaults as in a scenario. */
 export interface NewCluster
   extends Pick<ScenarioDocument, 'seed' | 'network' | 'disk'>, Partial<Omit<ScenarioDocument['cluster'], 'nodes'>> {
-  /** How many, or their names or how they begin. Five unless said otherwise. */
+  /** The number of nodes, or a list of their names or initial states. Defaults to five nodes. */
   readonly nodes?: number | ScenarioDocument['cluster']['nodes'];
 }
 
-/** Where a run comes from. Code that a test hands in runs at once. A link's code runs only with `runCode`; without it the link is refused. */
+/**
+ * The run to open: a new cluster, a scenario or a share link. Code that a test passes in runs immediately. A link that contains
+ * code is refused unless `runCode` is set.
+ */
 export type RunSource =
   | NewCluster
   | { readonly scenario: ScenarioDocument | string }
   | { readonly link: string; readonly runCode?: boolean };
 
-/** What became of a client's request. */
+/** A client request together with its outcome. */
 export type Answer = ClusterNow['requests'][number];
 
-/** For how much virtual time to wait at most, in ms: ten seconds unless said otherwise. */
+/** Limits how long a call waits. `within` is in virtual ms and defaults to ten seconds. */
 export interface Within {
   readonly within?: number;
 }
 
-/** With `within`, a request that has no answer by then is `pending`. Without it, that is an error after ten seconds. */
+/**
+ * Options for `write`. With `within`, a request that has no reply by then is returned as `pending`. Without it, the call fails
+ * after ten virtual seconds.
+ */
 export interface WriteOptions extends Within {
-  /** The node to ask. Left out: the leader, as soon as there is one. */
+  /** The node to send the request to. Defaults to the leader, waiting for one if necessary. */
   readonly to?: NodeId;
 }
 
-/** As `WriteOptions`. */
+/** Options for `read`. `within` works as in `WriteOptions`, and `from` like its `to`. */
 export interface ReadOptions extends Within {
   readonly from?: NodeId;
   readonly mode?: ReadMode;
 }
 
-/** Whether every property of Raft holds in the run up to the moment on show. */
+/** Reports whether all of Raft's properties hold in the run up to the displayed moment. */
 export interface PropertyCheck {
-  /** `unknown`: none is violated so far, but steps are unplayed, a step failed, a node threw, or a check gave up. */
+  /** `unknown` means that nothing is violated so far, but steps are unplayed, a step failed, a node threw or a check gave up. */
   readonly verdict: 'holds' | 'violated' | 'unknown';
-  /** Why it isn't `holds`, one line each. */
+  /** Why the verdict is not `holds`, one line per reason. */
   readonly reasons: readonly string[];
 }
 
+/** The object that `window.playground` resolves to. */
 export interface PlaygroundDriver {
   readonly version: 1;
-  /** Shows another run. A new one, and a scenario, stands before its first event. */
+  /** Opens another run. A new cluster or a scenario is paused before its first event. */
   open(source: RunSource): Promise<ClusterNow>;
   now(): Promise<ClusterNow>;
-  /** One step of the scenario format, such as `{ crash: 'S1' }` or `{ run: 200 }`. */
+  /** Carries out one step in the scenario format, such as `{ crash: 'S1' }` or `{ run: 200 }`. */
   step(step: StepDocument): Promise<ClusterNow>;
-  /** Plays event by event until `condition` holds, for at most `withinMs` of virtual time. Only that moment is drawn. `name` is for the error. */
+  /**
+   * Plays event by event until `condition` holds, for at most `withinMs` of virtual time. Only the final moment is drawn. `name`
+   * identifies the condition in the error message.
+   */
   until(condition: (now: ClusterNow) => boolean | Promise<boolean>, withinMs?: VirtualMs, name?: string): Promise<ClusterNow>;
-  /** Plays the rest of a scenario or link. Then rejects if an `expect` was false, a step failed or a node threw. */
+  /** Plays the rest of a scenario or link, then rejects if an `expect` was false, a step failed or a node threw. */
   playToEnd(): Promise<ClusterNow>;
   checkProperties(): Promise<PropertyCheck>;
-  /** Plays until a node leads that can commit. */
+  /** Plays until there is a leader that can commit, and returns it. */
   leader(options?: Within): Promise<NodeId>;
-  /** Plays until these nodes, or with none all members that run, have the same log: committed, applied and on disk. */
+  /** Plays until `nodes` (by default, all running members) have the same log, with all of it committed, applied and on disk. */
   agreement(nodes?: readonly NodeId[], options?: Within): Promise<ClusterNow>;
-  /** Plays until no request is pending, and gives the newest. */
+  /** Plays until no request is pending, and returns the newest request. */
   answer(options?: Within): Promise<Answer>;
   write(key: string, value: string, options?: WriteOptions): Promise<Answer>;
   read(key: string, options?: ReadOptions): Promise<Answer>;
-  /** Makes the run again with this text as its code (null: with the core), and stays at this moment. */
+  /** Rebuilds the run with this source as its user code (null for the built-in Raft), and stays at the displayed moment. */
   changeCode(text: string | null): Promise<ClusterNow>;
-  /** The lines of the run's own code that ran in an event; null: none did. */
+  /** Returns the lines of user code that ran in an event, or null if none did. */
   handlerRun(event: EventId): Promise<HandlerRun | null>;
-  /** The run up to this moment as a link: what follows the `#` of the page's address. */
+  /** Returns the run up to the displayed moment as the fragment of a share link. */
   link(): Promise<string>;
-  /** The run up to this moment as a scenario document. */
+  /** Returns the run up to the displayed moment as a scenario document. */
   scenario(): Promise<string>;
 }

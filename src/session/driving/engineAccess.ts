@@ -1,4 +1,7 @@
-/** What the driver needs of the engine beyond what views may ask of a cluster. It is here so that the first screen doesn't load it. */
+/**
+ * Engine operations that only the automation API (`window.playground`) needs. They are separate from `Cluster` so that the
+ * initial page load does not include them.
+ */
 import { assert } from '../../base/assert.ts';
 import type { VirtualMs } from '../../trace/names.ts';
 import type { Inspection, Inspections } from '../contract/inspection.ts';
@@ -6,7 +9,10 @@ import type { Page } from '../contract/page.ts';
 import { whileBusy } from '../page/busy.ts';
 import { FirstCluster } from '../page/firstCluster.ts';
 
-/** @throws RefusedError, CancelledError, EngineFailure */
+/**
+ * Sends a read-only query to the first cluster's engine. The page counts as busy until the result arrives.
+ * @throws `RefusedError`, `CancelledError` or `EngineFailure`
+ */
 export function inspect<Of extends keyof Inspections>(
   page: Page,
   of: Of,
@@ -15,7 +21,10 @@ export function inspect<Of extends keyof Inspections>(
   return whileBusy(page.store, () => firstOf(page).engine.inspect({ of, given } as Inspection));
 }
 
-/** In the past, starts a branch without the recorded future. With `time`, in manual mode, virtual time then moves on to it. */
+/**
+ * If the cursor is in the past, starts a branch there without the recorded future. In manual mode, `time` then advances the
+ * virtual clock to that time.
+ */
 export async function leaveFuture(page: Page, time?: VirtualMs): Promise<void> {
   await whileBusy(page.store, () => firstOf(page).ask({ op: 'part', ...(time !== undefined && { time }) }));
 }

@@ -1,8 +1,14 @@
-/** A scenario as a Playwright test that does the same: what *Copy as Playwright test* gives. docs/playwright.md */
+/**
+ * Generates the source of a Playwright test that reproduces a scenario, for the *Copy as Playwright test* action (see
+ * docs/playwright.md).
+ */
 import type { HuntFind } from '../../fuzzer/huntFind.ts';
 import type { ScenarioDocument, StepDocument } from '../../trace/scenario.ts';
 
-/** Steps that the fixture has a word for; all others are handed to it as they are. */
+/**
+ * The scenario steps for which the fixture has its own method. Other steps, and those for which `call` returns '', are passed to
+ * `step()`.
+ */
 const words: readonly [step: string, call: (value: never) => string][] = [
   ['run', (ms: number) => `run(${ms})`],
   ['crash', (node: unknown) => (typeof node === 'string' ? `crash(${text(node)})` : '')],
@@ -14,14 +20,20 @@ const words: readonly [step: string, call: (value: never) => string][] = [
   ['partition', (groups: readonly unknown[]) => `partition(${groups.map(code).join(', ')})`],
 ];
 
-/** The steps that a hunt has found, and then what didn't come about. It fails for as long as the mistake is there. */
+/**
+ * Generates a regression test from a fuzzer's counterexample. The test replays its steps and, for a liveness failure, then waits
+ * for the progress that was missing. It fails until the bug is fixed.
+ */
 export function playwrightTestOfFind({ scenario: { cluster }, kept: { scenario, wait } }: HuntFind, name: string): string {
   const steps = { ...scenario, cluster, name };
   if (wait === null) return playwrightTest(steps);
   return playwrightTest(steps, wait.for === 'leader' ? ['leader()'] : ['leader()', `write('x', 'last')`, 'agreement()']);
 }
 
-/** `calls`: of the fixture, after the steps. */
+/**
+ * Generates a Playwright test that plays the scenario and asserts that every property holds. `calls` are extra fixture calls to
+ * add after the steps.
+ */
 export function playwrightTest(document: ScenarioDocument, calls: readonly string[] = []): string {
   return [
     "import { expect, test } from 'raft-playground/playwright';",
@@ -34,7 +46,10 @@ export function playwrightTest(document: ScenarioDocument, calls: readonly strin
   ].join('\n');
 }
 
-/** A call of the fixture also plays what is due after it. Steps with `exact` act before that, so they stay a scenario. */
+/**
+ * Emits the document as one inline scenario. This is needed for `exact` scenarios: a fixture call also plays the events that are
+ * due right after it, whereas their steps must come before those events.
+ */
 function asScenario({ version, seed, cluster, network, disk, exact, steps = [] }: ScenarioDocument): string[] {
   const head = Object.entries({ version, seed, cluster, network, disk, exact }).filter(([, value]) => value !== undefined);
   const lines = [...head.map(([key, value]) => `${key}: ${code(value)},`), 'steps: [', ...steps.map((step) => `  ${code(step)},`), '],'];
@@ -61,7 +76,7 @@ function callOf(step: StepDocument): string {
   return call === undefined || call === '' ? `step(${code(step)})` : call;
 }
 
-/** As people write it: names without quotes, strings with single ones. */
+/** Formats a value as a JavaScript literal in the usual style, with unquoted keys and single-quoted strings. */
 function code(value: unknown): string {
   if (typeof value === 'string') return text(value);
   if (Array.isArray(value)) return `[${value.map(code).join(', ')}]`;
