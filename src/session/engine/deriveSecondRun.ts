@@ -1,4 +1,4 @@
-/** The second run of a comparison: a pure function of the first run and of what is different. */
+/** Derives the second run of a side-by-side comparison. That run is a pure function of the first run and of the changed setup. */
 import { beginInline, runOne } from '../../hosts/inline/inlineHost.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { EventId } from '../../trace/names.ts';
@@ -11,17 +11,21 @@ import { momentOf, resultOf, type Walker, walkTo } from './prepare.ts';
 import { progressOf } from './replay.ts';
 import { FigureCounter } from './figureCounter.ts';
 
+/** The commands of a comparison's second run, and how they correspond to those of the first run. */
 export interface DerivedRun {
   readonly commands: readonly RecordedCommand[];
-  /** What each command of the first run became in the second; null: that has no use for it. */
+  /** For each command of the first run, its result in the second run. Null if the second run refused the command. */
   readonly results: readonly (CommandResult | null)[];
-  /** Those that it has no use for. They are not part of it. */
+  /** Commands of the first run that the second run refused. They are not part of `commands`. */
   readonly refused: readonly RefusedCommand[];
-  /** How many events it has by the end of the first. */
+  /** Number of events in the second run at the time when the first run ends. */
   readonly endEvents: EventId;
 }
 
-/** Plays `run` and beside it one with `setup`; each command is given to both at the same moment. */
+/**
+ * Replays `run` in lockstep with a second run that uses `setup`, and applies each command to both at the same moment. Message ids
+ * differ between the runs, so a command about a message is translated to the matching message of the second run.
+ */
 export async function deriveSecondRun(run: PlayedRun, setup: RunSetup, work: LongWork): Promise<DerivedRun> {
   const first = inlineWalker(run.setup, work);
   const second = inlineWalker(setup, work);
@@ -43,6 +47,7 @@ export async function deriveSecondRun(run: PlayedRun, setup: RunSetup, work: Lon
   return { commands: second.simulation.run().commands, results, refused, endEvents: second.simulation.eventCount };
 }
 
+/** Starts a run on this thread that can be advanced one event at a time, pausing whenever `work` is due to yield. */
 export function inlineWalker(setup: RunSetup, work: LongWork): Walker {
   const { simulation, host } = beginInline(setup);
   const tally = new FigureCounter();

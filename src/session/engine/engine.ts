@@ -1,5 +1,14 @@
-// The network worker's inside: everything that can be asked of a run, each answered with what changed on the screen. Which
-// moment is shown, and of which branch, is in shownRun.ts; the nodes on which it goes on are in shownRun.ts.
+// The engine implements the operations that the page can request on a run: open, play, step, seek, apply commands and switch
+// branches. Each returns an `EngineUpdate` with only what has changed on screen. The engine lives in the network worker, or in a
+// sandbox worker if the run has user code.
+//
+// The moment being shown is called the cursor, and the engine is in one of two states:
+//
+// - Live: the nodes run on the host, normally one worker each, and playing produces new events (`LiveNodes`).
+// - Replaying: the cursor is at a recorded moment, which is recomputed on this thread from the nearest checkpoint (`ShownRun`).
+//
+// Seeking switches to replaying. Playing or applying a command hands the replayed state back to the host. For example, if the
+// user seeks to event 40 of 100 and crashes a node, the engine starts a new branch after event 40 and keeps the old one.
 
 import { present } from '../../base/assert.ts';
 import { finish } from '../../base/pieces.ts';
@@ -24,21 +33,22 @@ import { isAhead, playKnown, prepare, type PreparedRun, resultOf, type RunToOpen
 import { progressOf, replayPieces, type World } from './replay.ts';
 import { LiveNodes, ShownRun } from './shownRun.ts';
 
-/** How many events a request to find one looks on. */
+/** Maximum number of events that a step looks ahead for its target. */
 const STEP_LIMIT = 20_000;
 
+/** Plays one cluster's run and reports what changed on screen after each operation. Calls must not overlap. */
 export class Engine {
   readonly #clock: () => number;
   readonly #run: ShownRun;
   readonly #nodes: LiveNodes;
   #setup: RunSetup | null = null;
   #title: string | null = null;
-  /** What takes long is done with this. */
+  /** Runs long operations, so that they report their progress and can be cancelled. */
   readonly work: LongWork;
 
   /**
-   * `clock`: real milliseconds, only ever used to stop in time for the next frame.
-   * `breathe`: lets the event loop turn, so that a cancel is heard.
+   * @param clock returns real time in ms. It only decides when to pause or stop, and never affects the events of a run.
+   * @param yieldToEventLoop lets the worker receive messages, such as a cancellation
    */
   constructor(
     makeHost: (bugs: readonly string[]) => NodeHost,
@@ -51,14 +61,14 @@ export class Engine {
     this.#nodes = new LiveNodes(makeHost, this.#run);
   }
 
-  /** Opens a run and shows its beginning. */
+  /** Opens a run and shows its start. */
   async open({ setup, title = null, commands = [], until = null }: RunToOpen): Promise<EngineUpdate> {
     const prepared = prepare(setup, commands);
     if (until !== null) await this.work.all(playKnown(prepared, until));
     return this.openPrepared(prepared, { title, known: until !== null });
   }
 
-  /** Shows the beginning of a run that is ready; `known`: its future is, and nothing goes on by itself. */
+  /** Shows the start of a prepared run. Pass `known` if its events are already recorded; the live nodes are then not started yet. */
   async openPrepared({ setup, history }: PreparedRun, { title, known }: { title: string | null; known: boolean }): Promise<EngineUpdate> {
     this.#begin(setup, title, [history], history);
     this.#run.show((point) => point.eventCount === 0);
@@ -66,7 +76,10 @@ export class Engine {
     return { ...this.#update(), setup, title };
   }
 
-  /** Opens a kept run again, with its branches, at the moment that was shown. @throws Refusal when it can't be made */
+  /**
+   * Reopens a saved run with all its branches, at the moment that was shown when it was saved.
+   * @throws RequestRefusedError if the run can't be reproduced
+   */
   async reopen(run: KeptRun): Promise<EngineUpdate> {
     const { prepareKept } = await import('./prepareKept.ts');
     const { histories, shown, parting } = await prepareKept(run, this.work);
@@ -74,7 +87,7 @@ export class Engine {
     return { ...this.showBranches(run, histories, shown), remarks };
   }
 
-  /** Shows a run whose branches are ready, at the moment that `run` names. */
+  /** Shows a run whose branches have already been replayed, at the cursor position stored in the saved run. */
   showBranches({ setup, title, story, events, time }: KeptRun, histories: readonly History[], shown: History): EngineUpdate {
     this.#begin(setup, title, histories, shown);
     this.#run.standAt(events, time);
@@ -82,8 +95,8 @@ export class Engine {
   }
 
   /**
-   * Plays on to `until`, for at most `budgetMs` of real time, and stops after event `lastEvent`. Steps that node workers have
-   * already begun are completed, so the run may end up a few events past it.
+   * Plays until virtual time `until`, but for at most `budgetMs` of real time and no further than event `lastEvent`. Steps that
+   * node workers have already started are completed, so the run may overshoot by a few events.
    */
   advance(until: VirtualMs, budgetMs: number, lastEvent: EventId = Infinity): Promise<EngineUpdate> {
     return this.#outliving(async () => {
@@ -92,22 +105,22 @@ export class Engine {
       const before = simulation.eventCount;
       const stopped = await this.#nodes.drive(simulation, until, () => simulation.eventCount >= lastEvent || this.#clock() >= stopAt);
       if (simulation.eventCount === lastEvent) simulation.waitUntil(until);
-      // What has happened is shown first; asked again, nothing more does.
+      // If the run reached a limit after making progress, show that progress first. The next call makes none and is refused.
       if (stopped !== null && simulation.eventCount === before) throw new Refusal(stopped);
       return this.#update();
     });
   }
 
-  /** Processes that were lost while nothing was asked of them crash now. */
+  /** Records a crash for every node whose worker died while it was idle. */
   crashLost(): EngineUpdate {
     this.#nodes.crashLost();
     return this.#update();
   }
 
-  /** One event on, or to the next event of `node`. */
+  /** Advances by one event, or to the next event at `node` if a node is given. */
   step(node: NodeId | null): Promise<EngineUpdate> {
     return this.#outliving(async () => {
-      // Alone or of that node; a node that is never concerned again must not be waited for without end.
+      // The loop is bounded because the node may never have another event.
       for (let steps = 0; steps < STEP_LIMIT; steps += 1) {
         const stopped = await this.#nodes.stepOne();
         if (stopped !== null && steps === 0) throw new Refusal(stopped);
@@ -119,7 +132,10 @@ export class Engine {
     });
   }
 
-  /** To the next event of this grain: recorded, or else the run is played on to it. @throws Refusal when there is none within reach */
+  /**
+   * Advances to the next event that matches the step unit, playing beyond the recorded events if necessary.
+   * @throws RequestRefusedError if there is no such event within the search limit
+   */
   async stepTo(grain: Grain): Promise<EngineUpdate> {
     const { simulation, checker } = this.#shown;
     const { commands, endEvents } = this.#run.history;
@@ -135,32 +151,31 @@ export class Engine {
     });
   }
 
-  /** Back to the last event of this grain before the one that is shown, or to the beginning. */
+  /** Goes back to the previous event that matches the step unit, or to the start if there is none. */
   async stepBackTo(grain: Grain): Promise<EngineUpdate> {
     const event = await this.work.all(lastBefore(this.#run.history, grain, this.#shown.simulation));
     return this.seekEvent(event ?? 0);
   }
 
   /**
-   * Shows the moment after event `event` (0: the start; Infinity: the last that
-   * was played), and of it virtual time `time`, as far as nothing else happens by then.
+   * Moves the cursor to just after `event` (0 for the start, Infinity for the last recorded event). Virtual time then advances to
+   * `time`, provided that no other event is due before it.
    */
   async seekEvent(event: EventId, time: VirtualMs = 0): Promise<EngineUpdate> {
     await this.#run.seek(Math.max(0, Math.min(event, this.#run.history.endEvents)), time);
     return this.#update();
   }
 
-  /** Shows virtual time `time`, as far as the run has been played. */
+  /** Moves the cursor to virtual time `time`, clamped to the part of the run that has been played. */
   async seekTime(time: VirtualMs): Promise<EngineUpdate> {
     await this.#run.seekTime(time);
     return this.#update();
   }
 
   /**
-   * Records and carries out commands, one after the other, each at the virtual
-   * time it was given. When that is the moment that is shown, it comes right
-   * after the event that is shown, before what else happens in the same instant.
-   * The run is the same as if each had been asked for by itself.
+   * Records and applies a batch of commands in order, each at the virtual time at which the user gave it. A command for the
+   * current time goes directly after the event at the cursor, before any other events of the same instant. The resulting run is
+   * the same as if each command had been sent separately.
    */
   async commands(given: readonly GivenCommand[]): Promise<EngineUpdate> {
     const results: (CommandResult | null)[] = [];
@@ -174,7 +189,7 @@ export class Engine {
         results.push(refused ? null : result);
         if (refused) refusals.push({ at, reason: result });
       } catch (error) {
-        // Its process was lost: that is a crash, and the command is no part of the run.
+        // A node's worker died during the command. Record that as a crash, and leave the command out of the run.
         if (!(error instanceof EventLost)) throw error;
         this.#nodes.crashOf(error);
         results.push(null);
@@ -186,11 +201,11 @@ export class Engine {
     return { ...this.#update(), results, ...(refusals.length === 0 ? null : { refusals }), ...(left === undefined ? null : { left }) };
   }
 
-  /** What it became, or why it can't be done. */
+  /** Applies one command at virtual time `time`. Returns its result, or the reason why it is refused. */
   async #carryOut(command: RunCommand, time: VirtualMs): Promise<CommandResult | Refused> {
     const { simulation: shown } = this.#shown;
     const later = time > shown.now;
-    // What is refused there must have changed nothing here.
+    // Check a command for a later time on a copy, so that a refusal leaves the real run unchanged.
     const reason = await whyImpossible(later ? ahead(shown, time, this.#run.history.commands) : shown, command);
     if (reason !== null) return reason;
     const { endEvents, endTime } = this.#run.history;
@@ -202,12 +217,15 @@ export class Engine {
     if (simulation.eventCount < endEvents) this.#run.branch(command);
     const result = resultOf(simulation, command);
     this.#run.history.record(simulation, command);
-    // What it causes at once is part of it: a message delivered by hand arrives, a write without delay is done.
+    // Include the command's immediate effects: a manually delivered message arrives, and a write with no delay completes.
     await this.#nodes.drive(simulation, simulation.now, () => false);
     return result;
   }
 
-  /** Leaves the future that is known: from the moment that is shown the run goes on by itself, as another branch. With `time`, see `passTo`. */
+  /**
+   * Continues the run from the cursor without the events recorded after it, which stay in the old branch. In manual mode, `time`
+   * also moves virtual time forward (see `passTo`).
+   */
   async part(time?: VirtualMs): Promise<EngineUpdate> {
     if (this.#shown.simulation.eventCount < this.#run.history.endEvents) this.#run.branch(null);
     const { simulation } = await this.#nodes.resume();
@@ -215,7 +233,7 @@ export class Engine {
     return this.#update();
   }
 
-  /** Shows another branch, at its end. */
+  /** Switches to another branch and shows its end. */
   async switchBranch(id: number): Promise<EngineUpdate> {
     const history = this.#run.branches.find((branch) => branch.id === id);
     if (history === undefined) throw new Refusal({ kind: 'unknownBranch', branch: id });
@@ -223,18 +241,24 @@ export class Engine {
     return this.#update();
   }
 
-  /** The run up to the cursor, from which it can be made again. */
+  /** Returns everything needed to reproduce the run up to the cursor. */
   exported(): ExportedRun {
     return exportedRun(this.#shown.simulation, this.#title);
   }
 
-  /** The branch at hand as far as it has been played, from which a second run can be derived. */
+  /**
+   * Returns the current branch as far as it has been played, including events after the cursor. A comparison derives its second
+   * run from this.
+   */
   played(): PlayedRun {
     const { commands, endTime, endEvents, inLastInstant: endInInstant } = this.#run.history;
     return { setup: present(this.#setup, 'a run'), title: this.#title, commands, endTime, endEvents, endInInstant };
   }
 
-  /** Goes to a moment of another run of the same commands; beyond what has been played the run goes on. */
+  /**
+   * Moves the cursor to the moment that corresponds to `moment` in another run with the same commands, playing beyond the
+   * recorded events if necessary. This keeps the two sides of a comparison in sync.
+   */
   follow(moment: Moment): Promise<EngineUpdate> {
     return this.#outliving(() => this.#follow(moment));
   }
@@ -259,12 +283,12 @@ export class Engine {
     return this.#update();
   }
 
-  /** At the moment that is shown. */
+  /** The simulation at the cursor. */
   get simulation(): Simulation {
     return this.#shown.simulation;
   }
 
-  /** Of the branch that is shown. */
+  /** The history of the branch being shown. */
   get history(): History {
     return this.#run.history;
   }
@@ -290,7 +314,10 @@ export class Engine {
     this.#title = title;
   }
 
-  /** Does `work` on the running nodes. A process that is lost meanwhile is that node's crash, and `work` ends there. */
+  /**
+   * Runs `work` on the live nodes. If a node's worker dies meanwhile, `work` is abandoned and the death is recorded as a crash of
+   * that node.
+   */
   async #outliving(work: () => Promise<EngineUpdate>): Promise<EngineUpdate> {
     try {
       return await work();
@@ -304,9 +331,10 @@ export class Engine {
   readonly #progress = (): WorkProgress => progressOf(this.#shown.simulation);
 }
 
-// Whether a command can be carried out at a moment of a run, tried on a copy where that moment lies ahead.
-
-/** The run as it will be at virtual time `time`: a copy on this thread, when anything happens until then. */
+/**
+ * Returns the simulation as it will be at virtual time `time`, without changing the original: a copy advanced on this thread, or
+ * the original itself if no event is due by then.
+ */
 function ahead(simulation: Simulation, time: VirtualMs, commands: readonly RecordedCommand[]): Simulation {
   if ((simulation.nextEventAt() ?? Infinity) > time) return simulation;
   const host = InlineHost.of(simulation.setup.cluster);
@@ -315,7 +343,10 @@ function ahead(simulation: Simulation, time: VirtualMs, commands: readonly Recor
   return copy;
 }
 
-/** Why `command` can't be carried out at the simulation's moment, or no document could hold it; null: it can. */
+/**
+ * Returns why `command` is refused: either the simulation can't apply it now, or a scenario document couldn't express it. Null if
+ * it is acceptable.
+ */
 async function whyImpossible(simulation: Simulation, command: RunCommand): Promise<Refused | null> {
   const refused = simulation.whyNot(command);
   if (refused !== null) return refused;

@@ -1,4 +1,7 @@
-/** Finds events of a grain on a copy of the run, on this thread: what is shown stays as it is, and nothing is played. */
+/**
+ * Searches a run for the next or previous event that matches a step unit, such as the next commit or the previous election. The
+ * search simulates a copy on this thread, so the run being shown does not change.
+ */
 import type { Pieces } from '../../base/pieces.ts';
 import type { Checker } from '../../checking/checker.ts';
 import { InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost.ts';
@@ -13,23 +16,23 @@ import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { History } from './history.ts';
 import { progressOf } from './replay.ts';
 
-/** Between two looks at the clock. */
+/** Number of events to simulate between two chances to pause. */
 const EVENTS_OF_PIECE = 64;
 
-/** A moment from which a run can be made again. */
+/** The state from which a search starts simulating. */
 interface From {
   readonly state: SimulationState;
   readonly checker: Checker;
 }
 
-/** What was found, or how far was looked: null events are no event of that grain. */
+/** The outcome of a search for an event. `event` is null if no event matched. */
 export interface EventSearchResult {
   readonly event: EventId | null;
-  /** Where the search ended; null: there the run came to rest. */
+  /** Virtual time at which the search ended. Null if the run had no more events. */
   readonly until: VirtualMs | null;
 }
 
-/** The first event of this grain after `from`, up to event `last`. */
+/** Finds the first event after `from` that matches the step unit, looking no further than event `last`. */
 export function* firstAfter(
   from: From,
   commands: readonly RecordedCommand[],
@@ -49,7 +52,10 @@ export function* firstAfter(
   return { event: autoStop(near)?.id ?? null, until };
 }
 
-/** The last event of this grain before the one that `shown` is at; null: there is none. */
+/**
+ * Finds the last event before the current event of `shown` that matches the step unit, searching backwards one checkpoint at a
+ * time. Null if there is none.
+ */
 export function* lastBefore(history: History, grain: Grain, shown: Simulation): Pieces<WorkProgress, EventId | null> {
   const before = shown.eventCount;
   if (grain === 'auto') return yield* lastNear(history, before - 1, shown.now - nearMs(shown));
@@ -63,6 +69,7 @@ export function* lastBefore(history: History, grain: Grain, shown: Simulation): 
   return null;
 }
 
+/** Returns how far, in virtual ms, an `auto` step looks for an interesting event. */
 function nearMs({ setup }: Pick<Simulation, 'setup'>): VirtualMs {
   return NEAR_HEARTBEATS * setup.cluster.options.heartbeatMs;
 }
@@ -79,6 +86,7 @@ function* lastNear(history: History, last: EventId, since: VirtualMs): Pieces<Wo
   return autoStop(near.reverse())?.id ?? last;
 }
 
+/** Simulates up to event `last` and returns the first matching event if `stopAtFirst` is set, otherwise the last one. */
 function* look(
   { state, checker: known }: From,
   commands: readonly RecordedCommand[],
@@ -112,7 +120,10 @@ function copyOf(state: SimulationState, commands: readonly RecordedCommand[]): R
   return { simulation: restoreInline(state, host, commands), host };
 }
 
-/** Up to event `last`, or until it's `enough`. Gives the time there; null: the run came to rest. */
+/**
+ * Simulates until event `last`, or until `shouldStop` returns true. Returns the virtual time reached, or null if the run had no
+ * more events.
+ */
 function* playOn({ simulation, host }: RunCopy, last: EventId, enough: () => boolean): Pieces<WorkProgress, VirtualMs | null> {
   let more = true;
   try {

@@ -1,4 +1,5 @@
-// Counts a run's figures event by event, so that no trace has to be gone through again.
+// Counts a run's metrics (elections, messages, time without a leader and so on) incrementally, so that the trace never has to be
+// scanned again.
 
 import type { Mutable } from '../../base/typeLevel.ts';
 import { rulesWith } from '../../bugs/registry.ts';
@@ -14,6 +15,7 @@ import type { Figures } from '../contract/comparing.ts';
 import { colouredAtStart, type ColouredTerms, withLeader } from '../facts/colouredTerms.ts';
 import { isMajority, leadershipOf, type LedCluster, type Ranked } from '../facts/whoLeads.ts';
 
+/** Accumulates metrics, rule firings and term colours from the events of one run. Each checkpoint stores a clone. */
 export class FigureCounter {
   readonly #firings = new Map<RuleId, Mutable<Firing>>();
   #elections = 0;
@@ -24,25 +26,25 @@ export class FigureCounter {
   #ledTerm: Term = 0;
   #coloured: ColouredTerms | null = null;
   #leaderlessMs: VirtualMs = 0;
-  /** Since when nobody has led a majority; null: somebody does. */
+  /** Start of the current period without a leader that a majority follows. Null while there is such a leader. */
   #leaderlessSince: VirtualMs | null = 0;
-  /** When somebody last changed what nodes can do. */
+  /** Time of the last node error or command, not counting client writes. */
   #touchedAt: VirtualMs = 0;
   #lastTime: VirtualMs = 0;
   #inInstant = 0;
   #commands = 0;
 
-  /** Takes in one event; `simulation` is the cluster after it. */
+  /** Counts one event. `simulation` is the state after that event. */
   add(event: TraceEvent, simulation: Simulation): void {
     const { time, kind, sent, notes } = event;
-    // What acting clients ask looks like a command and is none of the run's.
+    // Requests from automatic clients look like command events but aren't recorded commands, so go by the simulation's command count.
     const { commandsDone } = simulation;
     const isCommand = commandsDone !== this.#commands;
     this.#commands = commandsDone;
     this.#inInstant = isCommand ? 0 : time === this.#lastTime ? this.#inInstant + 1 : 1;
     this.#lastTime = time;
     this.#messages += sent.length;
-    // Who follows whom changes by what a step gives a reason for, and by commands: most events needn't be looked at.
+    // Leadership can only change through commands, errors and certain notes, so most events skip the leader check.
     const touched = (kind === 'command' && event.command?.type !== 'propose') || event.error !== null;
     if (touched) this.#touchedAt = time;
     let mayMatter = touched;
@@ -80,12 +82,15 @@ export class FigureCounter {
     if (mayMatter) this.#watchLeader(time, simulation);
   }
 
-  /** Events in the instant of the last event, since the last command in it. */
+  /** Returns how many events have happened at exactly virtual time `now` since the last command. */
   inInstant(now: VirtualMs): number {
     return now === this.#lastTime ? this.#inInstant : 0;
   }
 
-  /** Since when nobody has led a majority, with nobody touching the cluster meanwhile; null: somebody leads. */
+  /**
+   * The time since which the cluster has been both leaderless and undisturbed by commands or node errors. Null if a majority
+   * follows a leader.
+   */
   get leaderlessSince(): VirtualMs | null {
     return this.#leaderlessSince === null ? null : Math.max(this.#leaderlessSince, this.#touchedAt);
   }
@@ -95,12 +100,12 @@ export class FigureCounter {
     return this.#ledTerm;
   }
 
-  /** Which terms have a colour. */
+  /** Returns the current assignment of colours to terms. */
   coloured({ setup }: Simulation): ColouredTerms {
     return (this.#coloured ??= colouredAtStart(setup.cluster));
   }
 
-  /** The figures at virtual time `now`, with no event since the last one taken in. */
+  /** Returns the metrics at virtual time `now`, assuming that no event has happened since the last one added. */
   figures(now: VirtualMs): Figures {
     const open = this.#leaderlessSince === null ? 0 : Math.max(0, now - this.#leaderlessSince);
     return {
@@ -113,7 +118,7 @@ export class FigureCounter {
     };
   }
 
-  /** Of each rule that has decided something: how often, and when last. */
+  /** For each rule that has decided something, how often it did and when it last did. */
   get firings(): Firings {
     return Object.fromEntries([...this.#firings].map(([rule, firing]) => [rule, { ...firing }]));
   }
@@ -157,7 +162,7 @@ export class FigureCounter {
   }
 }
 
-/** Does a majority hear the leader, and know it as that? P5.2, P6 */
+/** Returns whether a majority can communicate with the leader and recognises it as leader (paper §5.2, §6). */
 function isFollowed(simulation: Simulation): boolean {
   const now = ledNow(simulation);
   const { leader, hindrance } = leadershipOf(now);
@@ -169,12 +174,12 @@ function isFollowed(simulation: Simulation): boolean {
   return isMajority(now, config, [id, ...followers.map((each) => each.id)]);
 }
 
-// A running simulation as facts/whoLeads.ts looks at it, so that engine and screen give one answer to who leads.
+// Adapts a running simulation to facts/whoLeads.ts, so that the engine and the UI agree on who leads.
 
-/** Nobody asks a node that is down whom it would follow. */
+/** Placeholder for a node that is down, whose configuration is never consulted. */
 const NO_CONFIG: Configuration = { voters: [], votersOutgoing: [], learners: [] };
 
-/** A moment of a simulation, to be asked who leads and who is a majority. */
+/** Returns the simulation's current state in the form needed to determine the leader and majorities. */
 export function ledNow({ observed, conditions, setup }: Pick<Simulation, 'observed' | 'conditions' | 'setup'>): LedCluster {
   const enough = enoughFor(setup.cluster.bugs);
   return { nodes: observed.map(ranked), cuts: conditions.cuts, ...(enough === null ? null : { enough }) };
@@ -190,7 +195,7 @@ function ranked({ id, status, node, disk }: ObservedNode): Ranked {
   };
 }
 
-/** How many of so many voters nodes with these bugs take for a majority; null: as many as the paper. */
+/** Returns the quorum size that nodes with these bugs use, indexed by the number of voters. Null if they use the paper's majority rule. */
 export function enoughFor(bugs: readonly string[]): number[] | null {
   const { quorumSize } = rulesWith(bugs);
   if (quorumSize === paperRules.quorumSize) return null;

@@ -1,4 +1,4 @@
-/** The engine foretells at the moment that is shown, and the run doesn't notice. */
+/** Tests that the engine's dry runs predict what happens at the cursor, and that they leave the run unchanged. */
 import { beforeEach, expect, it } from 'vitest';
 import type { Supposition } from '../../simulation/suppose.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';

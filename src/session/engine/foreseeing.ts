@@ -1,4 +1,9 @@
-// What somebody supposes, answered with all that the screen says of it. The shown run stays as it is.
+// Answers "what would happen if…?" by running the real Raft core on copies of the nodes, so the run being shown never changes.
+//
+// A dry run delivers a message or applies a command to a copy and reports the resulting event, the rules that were consulted, and
+// the node's state before and after. For a crash it also reports what would be lost, and holds trial elections to find out who
+// could lead afterwards. `replayEventWithBug` answers a related question about a past event. Both share this lazily loaded file
+// because two small chunks would cost more than one.
 
 import { present } from '../../base/assert.ts';
 import { rulesWith } from '../../bugs/registry.ts';
@@ -27,9 +32,10 @@ import { leadershipOf } from '../facts/whoLeads.ts';
 import { ledNow } from './figureCounter.ts';
 import type { History } from './history.ts';
 
-// In the same file for whoever fetches it: two small ones cost more.
-
-/** What `what` would do at `time`; null: it can't happen in this moment. */
+/**
+ * Predicts the effect of a hypothetical message delivery or command at virtual time `time`. Null if that input is impossible in
+ * the current state.
+ */
 export function foresee(simulation: Simulation, what: Supposition, time: VirtualMs): Foresight | null {
   const id = what.kind === 'command' ? what.command.node : what.envelope.message.to;
   if (!simulation.observed.some((each) => each.id === id)) return null;
@@ -40,7 +46,7 @@ export function foresee(simulation: Simulation, what: Supposition, time: Virtual
   const heard: Supposition = what.kind === 'message' && waits ? { ...what, from: 'process' } : what;
   const told = waits ? foretell(simulation, heard, time, rules) : first;
   const lost = what.kind === 'command' && what.command.type === 'crash' ? lossOf(simulation, id, told, rules) : null;
-  // A whole Raft of somebody's own differs from the core in many harmless ways, so it's compared only where it breaks a rule.
+  // A user's complete Raft differs from the core in many harmless ways, so compare it with the paper only where it breaks a rule.
   const { code } = simulation.setup.cluster;
   const isOff =
     code === undefined ? rules !== paperRules : code.rule !== undefined || told.event.notes.some(({ what }) => what === 'unlikePaper');
@@ -79,7 +85,7 @@ function differing(told: Foretold, paper: Foretold): Foresight['paper'] {
     : paper.event;
 }
 
-/** Notes of refusals behind which other rules lie that were not asked. */
+/** Kinds of note for a refusal that ends the handler early, so that later rules are never consulted. */
 const refusals: ReadonlySet<NoteKind> = new Set([
   'appendRefused',
   'voteRefused',
@@ -89,7 +95,10 @@ const refusals: ReadonlySet<NoteKind> = new Set([
   'chunkRefused',
 ]);
 
-/** Asks again with each refusing rule saying the opposite, until nothing refuses. */
+/**
+ * Finds out what would have happened without a refusal: repeats the dry run with each refusing rule inverted in turn, until
+ * nothing refuses. Null if no rule refused.
+ */
 function otherwise(simulation: Simulation, what: Supposition, time: VirtualMs, rules: Rules, first: Foretold): Foresight['otherwise'] {
   let told = first;
   let turned = rules;
@@ -105,7 +114,7 @@ function otherwise(simulation: Simulation, what: Supposition, time: VirtualMs, r
   return told === first ? null : { asked: told.asked, notes: told.event.notes };
 }
 
-/** What goes with the process, by the simulation's own disk, and who could lead then, by the core's own elections. */
+/** Works out what a crash of node `id` would lose, by comparing its memory with its simulated disk, and who could lead afterwards. */
 function lossOf(simulation: Simulation, id: NodeId, { copy }: Foretold, rules: Rules): { loss: Loss; polls: readonly Poll[] } {
   const before = present(
     simulation.observed.find((each) => each.id === id),
@@ -118,7 +127,7 @@ function lossOf(simulation: Simulation, id: NodeId, { copy }: Foretold, rules: R
   const memory = before.node?.log ?? disk.log;
   let kept = Math.min(before.node?.durableIndex ?? 0, lastIndex(disk.log));
   const both = Math.min(lastIndex(memory), lastIndex(disk.log));
-  // What one of them has compacted was committed, so the other has the same.
+  // Compacted entries were committed, so memory and disk agree on them.
   const compacted = Math.max(memory.snapshotIndex, disk.log.snapshotIndex);
   while (kept < both && (kept < compacted || termAt(disk.log, kept + 1) === termAt(memory, kept + 1))) kept += 1;
   const beyond = (to: number): Loss['entries'] => (to > kept ? { from: kept + 1, to } : null);
@@ -139,25 +148,27 @@ function lossOf(simulation: Simulation, id: NodeId, { copy }: Foretold, rules: R
   };
 }
 
+/** Predicts who would lead the cluster in `copy`, and whether it could make progress. Holds trial elections if it has no working leader. */
 function future(copy: Simulation, rules: Rules): Pick<Loss, 'leader' | 'goesOn'> & { polls: readonly Poll[] } {
   const { leader, hindrance } = leadershipOf(ledNow(copy));
   const deposed = leader === null ? null : afterLaterTerm(copy, leader.id, rules);
   if (deposed !== null) return future(deposed, rules);
   if (leader !== null && hindrance === null) return { leader: leader.id, goesOn: true, polls: [] };
-  // By then nobody has heard a leader for long enough to go on refusing for that alone (T4.2.3).
+  // Hold the elections one maximum timeout later, when no node still refuses votes just because it recently heard from a leader
+  // (thesis §4.2.3).
   const state = copy.checkpoint();
   const up = state.slots.filter(({ status }) => status === 'up');
   const [, longest] = state.setup.cluster.options.electionTimeoutMs;
   const later = state.now + longest / Math.min(1, ...up.map(({ clockRate }) => clockRate));
-  // Who still thinks it leads asks for no votes.
+  // A node that still believes it is leader doesn't start an election.
   const polls = up.filter(({ node }) => node?.role !== 'leader').map(({ id }) => lastPollOf(copy.checkpoint(), id, later, rules));
   const goesOn = polls.some(({ wins }) => wins);
   return !goesOn && leader?.status === 'up' ? { leader: leader.id, goesOn, polls: [] } : { leader: null, goesOn, polls };
 }
 
 /**
- * The cluster when `leader` has heard of a later term and stepped down: from a message on its way, or from a node that is
- * there already and says so when it is sent something. Null: it hears of none. P5.1
+ * Returns the cluster after `leader` has learnt of a later term and stepped down (paper §5.1). It can learn of one from a message
+ * in flight, or from the reply of a reachable node that is already in that term. Null if it would not step down.
  */
 function afterLaterTerm(copy: Simulation, leader: NodeId, rules: Rules): Simulation | null {
   const {
@@ -190,7 +201,7 @@ function afterLaterTerm(copy: Simulation, leader: NodeId, rules: Rules): Simulat
   return null;
 }
 
-/** What a node in a later term answers to whatever `leader` sends. */
+/** Builds the rejection with which a node in the later term `term` would reply to `leader`. */
 function refusalOf(from: NodeId, term: Term, leader: Pick<RaftNode, 'id' | 'currentTerm'>): Message {
   return {
     type: 'AppendEntriesReply',
@@ -207,14 +218,17 @@ function refusalOf(from: NodeId, term: Term, leader: Pick<RaftNode, 'id' | 'curr
   };
 }
 
-// An election held by the core itself, on copies of the nodes: every message arrives at once, every write is done at once.
+// Trial elections run the core on copies of the nodes. Every message arrives instantly, and every disk write completes instantly.
 
-/** With the first election a candidate learns the latest term, in the second nobody has voted yet. */
+/**
+ * Maximum number of trial elections per candidate. The first teaches the candidate the latest term, and in the second no node has
+ * voted yet.
+ */
 const TRIES = 3;
 
 /**
- * What comes of it in the end if `candidate` alone goes on asking: that others are in a later term, or have voted in this
- * one, keeps it from winning once, and its log for ever. Spends the nodes of `state`.
+ * Returns the final outcome if `candidate` is the only node that keeps starting elections. A later term or an earlier vote at
+ * other nodes defeats it only once, whereas an outdated log defeats it every time. Mutates the nodes in `state`.
  */
 function lastPollOf(state: SimulationState, candidate: NodeId, at: VirtualMs, rules: Rules): Poll {
   let poll = pollOf(state, candidate, at, rules);
@@ -222,7 +236,7 @@ function lastPollOf(state: SimulationState, candidate: NodeId, at: VirtualMs, ru
   return poll;
 }
 
-/** `candidate`'s timer fires at `at`, once. Spends the nodes of `state`. */
+/** Holds one trial election, in which `candidate`'s election timer fires at virtual time `at`. Mutates the nodes in `state`. */
 function pollOf({ slots, network }: SimulationState, candidate: NodeId, at: VirtualMs, rules: Rules): Poll {
   const slotOf = (id: NodeId): Slot | undefined => slots.find((slot) => slot.id === id);
   const asked = new Set<NodeId>();
@@ -234,7 +248,7 @@ function pollOf({ slots, network }: SimulationState, candidate: NodeId, at: Virt
   const send = (messages: readonly Message[]): void => {
     for (const message of messages) {
       const { from, to } = message;
-      // What it sends once it leads belongs to no election.
+      // Ignore messages that aren't part of this election, such as those that the winner sends as leader.
       if ((from !== candidate && to !== candidate) || !message.type.includes('Vote')) continue;
       const arrives = slotOf(to)?.status === 'up' && !isCut(network, from, to);
       if (!arrives) unreached.add(from === candidate ? to : from);
@@ -245,7 +259,7 @@ function pollOf({ slots, network }: SimulationState, candidate: NodeId, at: Virt
     }
   };
   send(handle(own, { kind: 'campaign' }, at, rules));
-  // To the last answer: one of a later term ends what the others have begun.
+  // Process every reply, even after a majority: one from a later term still makes the candidate step down.
   for (let message = queue.shift(); message !== undefined; message = queue.shift()) {
     if (message.from === candidate) asked.add(message.to);
     send(handle(slotOf(message.to), { kind: 'message', message }, at, rules));
@@ -264,7 +278,10 @@ function pollOf({ slots, network }: SimulationState, candidate: NodeId, at: Virt
 
 type SupposedInput = { readonly kind: 'campaign' } | { readonly kind: 'message'; readonly message: Message };
 
-/** One input, its writes done at once; gives all that may leave then. A node that throws says nothing. */
+/**
+ * Feeds one input to a node, completes its disk writes immediately, and returns all the messages that it sends. A node that
+ * throws is marked as down.
+ */
 function handle(slot: Slot | undefined, input: SupposedInput, at: VirtualMs, rules: Rules): Message[] {
   if (slot?.status !== 'up' || slot.node === null) return [];
   const { node, clock } = slot;
@@ -287,9 +304,10 @@ function handle(slot: Slot | undefined, input: SupposedInput, at: VirtualMs, rul
   return sent;
 }
 
-// One event of the run once more, with a mistake of the zoo in it: the same moment with that rule off.
-
-/** What event `event` would have been with the bug of this name; null: just what it was. The run stays as it is. */
+/**
+ * Replays a single past event with the known bug named `bug` switched on, and returns the event that results. Null if the bug
+ * makes no difference. The run is not changed.
+ */
 export function eventWith(history: History, event: EventId, bug: string): TraceEvent | null {
   const { state } = history.checkpointBefore(({ eventCount }) => eventCount < event);
   const before = playedTo(state, history.commands, event - 1).state;

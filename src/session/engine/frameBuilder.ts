@@ -1,4 +1,5 @@
-// Knows what the page has seen, and says what is new.
+// Builds the updates that the engine sends to the page. It tracks what the page already has (node states, commands and a window
+// of events), so that each update contains only the changes.
 
 import type { Mutable } from '../../base/typeLevel.ts';
 import { findBug } from '../../bugs/zoo.ts';
@@ -24,23 +25,32 @@ import { nodeFrame } from './nodeFrame.ts';
 import { momentOf } from './prepare.ts';
 import { type ReplayedRun, segmentOf, type World } from './replay.ts';
 
-// Which events the page holds: a window without gaps around the cursor, moved with as little copying as possible.
-
-/** Wanted around the cursor when the window is made new, as long as they aren't too heavy. */
+/** How many events before and after the cursor a rebuilt window includes, as far as the memory limit allows. */
 const BEFORE = 4000;
 const AFTER = 1500;
-/** The window is made new when less than this is left on a side that has more; of a short window an eighth. */
+/**
+ * The window is moved or rebuilt when fewer than this many events remain between the cursor and an edge that has more events
+ * beyond it. A short window uses an eighth of its length instead.
+ */
 const MARGIN = 400;
 
+/**
+ * Tracks the contiguous range of events that the page holds around the cursor, and moves it while sending as few events as
+ * possible.
+ *
+ * The window is limited by weight, an estimate of memory use: a typical event weighs 1, and one that carries a long log weighs
+ * more. While the run plays, new events are appended and the oldest are dropped. After a jump outside the window it is rebuilt: a
+ * seek to event 50,000 sends events 46,000 to 51,500, unless they are too heavy.
+ */
 class EventWindow {
   #first: EventId = 1;
-  /** Of each event, oldest first; null: the page holds nothing of this run. */
+  /** The weight of each event in the window, oldest first. Null if the page holds no events of this run. */
   #weights: number[] | null = null;
   #weight = 0;
-  /** What comes next was too heavy. */
+  /** True if the window ends early because the following events were too heavy. */
   #endsEarly = false;
 
-  /** The page's events after this one are of a future that is no more. */
+  /** Drops the events after `event`, because a new branch has replaced them. */
   forgetAfter(event: EventId): void {
     if (this.#weights === null || event >= this.#last) return;
     this.#first = Math.min(this.#first, event + 1);
@@ -48,7 +58,10 @@ class EventWindow {
     this.#weight = sum(this.#weights);
   }
 
-  /** What to send so that the page sees the events around `cursor`; `made` leads up to that. Null: it has them. */
+  /**
+   * Returns the change that gives the page the events around `cursor`, or null if it already has them. `replayed` holds the
+   * events of the current replay, which need not be simulated again.
+   */
   moveTo(history: History, cursor: EventId, made: ReplayedRun | null): EventsDelta | null {
     const { endEvents } = history;
     if (this.#weights === null || !this.#covers(cursor, endEvents)) return this.#renew(history, cursor, made);
@@ -61,7 +74,7 @@ class EventWindow {
     return this.#delta({ keepTo: before, events, changes: changes.filter(({ event }) => event > before) });
   }
 
-  /** Of what was made, what the page is to hold. */
+  /** Trims newly loaded events to the window's bounds. */
   #delta({ keepTo, events, changes }: Omit<EventsDelta, 'keepFrom'>): EventsDelta {
     const isHeld = (event: EventId): boolean => event >= this.#first && event <= this.#last;
     return {
@@ -97,7 +110,7 @@ class EventWindow {
     return this.#delta({ keepTo: null, events, changes: changesFrom(changes, this.#first) });
   }
 
-  /** Those up to `cursor`, and of what comes after it as much as has a quarter of the room. */
+  /** Appends all events up to `cursor`, and later ones until those fill a quarter of the weight limit. */
   #add(events: readonly TraceEvent[], cursor: EventId): void {
     const weights = this.#weights ?? [];
     let ahead = sum(weights.slice(cursor + 1 - this.#first));
@@ -112,7 +125,7 @@ class EventWindow {
     }
   }
 
-  /** Until the rest isn't too heavy; the event at the cursor stays. */
+  /** Drops the oldest events until the window is within its weight limit. Never drops the event at the cursor. */
   #dropOldest(cursor: EventId): void {
     const weights = this.#weights ?? [];
     let gone = 0;
@@ -126,10 +139,11 @@ function sum(numbers: readonly number[]): number {
   return numbers.reduce((all, each) => all + each, 0);
 }
 
-/** More than this many messages are counted but not sent. */
+/** Maximum number of in-flight messages in a frame. Any beyond that are only counted. */
 const IN_FLIGHT_LIMIT = 1500;
 const REQUEST_LIMIT = 200;
 
+/** Computes each `EngineUpdate` as the difference between the current state and what was last sent to the page. */
 export class FrameBuilder {
   #nodes: (NodeFrame | null)[] = [];
   #window = new EventWindow();
@@ -140,11 +154,14 @@ export class FrameBuilder {
   #requestsChanged = true;
   #clientsChanged = true;
   #operations: OperationsFrame = noOperations;
-  /** The commands that the page holds; null: none of this branch. */
+  /** The commands that the page already has. Null if it has none for this branch. */
   #commands: readonly RecordedCommand[] | null = null;
   #marks: TraceMarks | null = null;
 
-  /** The next update says everything: another run or another moment is shown. `keepEvents`: the events are of the same run. */
+  /**
+   * Makes the next update a full one, after a jump to another moment or run. Pass `keepEvents` if the branch is the same, so that
+   * the page's events remain valid.
+   */
   reset(keepEvents: boolean): void {
     this.#eventCount = -1;
     this.#violations = -1;
@@ -159,19 +176,19 @@ export class FrameBuilder {
     this.#marks = null;
   }
 
-  /** The page's events after this one are of a future that is no more. */
+  /** Drops the page's events after `event`, because a new branch has replaced them. */
   forgetAfter(event: number): void {
     this.#window.forgetAfter(event);
   }
 
-  /** Hears of an event that the next update will show. */
+  /** Notes which parts of the frame `event` may have changed, so that the next update includes them. */
   heard(event: TraceEvent): void {
     if (event.kind === 'command') this.#conditionsChanged = true;
     if (event.replies.length > 0 || event.kind === 'command') this.#requestsChanged = true;
     if (event.replies.length > 0 || event.kind === 'command' || event.kind === 'client') this.#clientsChanged = true;
   }
 
-  /** What changed on the page since the update before. */
+  /** Returns everything that has changed since the previous update. */
   update(world: World, history: History, branches: readonly History[]): EngineUpdate {
     const { simulation } = world;
     const nodes = this.#nodeDeltas(world);
@@ -240,7 +257,7 @@ export class FrameBuilder {
     return before?.length === kept && commands.length === kept ? null : { kept, then: commands.slice(kept) };
   }
 
-  /** Writes the clients into `frame`; null: nothing of clients has changed. */
+  /** Writes the clients into `frame` and returns the change in their operations. Null if nothing changed. */
   #operationsDelta({ simulation }: World, frame: Partial<Mutable<Pick<Frame, 'clients'>>>): OperationsDelta | null {
     if (!this.#clientsChanged) return null;
     this.#clientsChanged = false;
@@ -251,7 +268,7 @@ export class FrameBuilder {
   }
 
   #nodeDeltas({ simulation }: World): (NodeDelta | null)[] {
-    // A moment before a node was added has fewer.
+    // After a seek to before a node was added, there are fewer nodes.
     this.#nodes.length = Math.min(this.#nodes.length, simulation.observed.length);
     return simulation.observed.map((observed, i) => {
       const before = this.#nodes[i] ?? null;
@@ -268,6 +285,7 @@ function branchInfo(history: History): BranchInfo {
   return { id, partedAt, partedAfter, endTime, endEvents, begunBy };
 }
 
+/** Returns the properties that these bugs are expected to violate. */
 function awaitedIn(bugs: readonly string[]): string[] {
   const broken = bugs.map((name) => findBug(name)?.breaks);
   return invariants.map(({ property }) => property).filter((property) => broken.includes(property));

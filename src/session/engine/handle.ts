@@ -1,4 +1,5 @@
-// One request of the page, answered by the engine. The worker around it is src/engineWorker.ts.
+// Dispatches the page's requests to the engine, and turns results and errors into replies. src/engineWorker.ts and
+// src/sandboxWorker.ts connect it to a worker's messages.
 
 import { assert, reportOf, unreachable } from '../../base/assert.ts';
 import type { Wording } from '../../scenarios/decodedScenario.ts';
@@ -15,13 +16,19 @@ import {
 import type { Engine } from './engine.ts';
 import { Cancelled, Refusal } from './longWork.ts';
 
-/** What scenarios' reasons read as is fetched when a document is opened. */
+/** Loads the messages for the scenario runner's reports. They are only needed once a scenario document is opened or checked. */
 export type FetchWording = () => Promise<Wording>;
 
-/** What only an engine in the sandbox is asked. The usual one does without that code. */
+/**
+ * Handles the requests that only a sandboxed engine supports, and returns null for all others. It is passed in so that the
+ * regular engine doesn't have to bundle that code.
+ */
 export type AnswerAboutCode = (call: EngineCall) => Promise<HeardAnswer> | null;
 
-/** Answers calls one after the other, in the order they come; `tell` is how the page hears, before the answer, how far a long one is. */
+/**
+ * Returns a function that handles the page's calls one at a time, in order of arrival. While a long call is running, its progress
+ * is reported through `sendProgress`.
+ */
 export function createHandler(
   engine: Engine,
   tell: (answer: EngineAnswer) => void,
@@ -115,30 +122,30 @@ async function openSecondRun(engine: Engine, { run, setup }: Extract<UpdateReque
   return { ...update, results, refused };
 }
 
-// What the engine doesn't need for the first picture comes in files of its own, so that the first run is there sooner. They are fetched
-// behind the first answer, before anybody asks: a run has to be saved even when the server is gone by then.
+// The modules below aren't needed for the first paint, so they are loaded lazily and the first run appears sooner. They are
+// prefetched after the first reply, because the user must be able to save a run even if the server has gone away by then.
 
-/** What reads and writes scenario documents. */
+/** Loads the module that opens and exports scenario documents. */
 function documents(): Promise<typeof import('./scenarioRun.ts')> {
   return import('./scenarioRun.ts');
 }
 
-/** What says whether a document could hold a command. */
+/** Loads the module that checks whether a scenario document can express a command. */
 export function telling(): Promise<typeof import('../../scenarios/tellable.ts')> {
   return import('../../scenarios/tellable.ts');
 }
 
-/** What says what would happen. */
+/** Loads the module for dry runs. */
 function foreseeing(): Promise<typeof import('./foreseeing.ts')> {
   return import('./foreseeing.ts');
 }
 
-/** What makes the second cluster of a comparison. */
+/** Loads the module that derives the second run of a comparison. */
 function deriving(): Promise<typeof import('./deriveSecondRun.ts')> {
   return import('./deriveSecondRun.ts');
 }
 
-/** Fetches all of it, and what the engine asks for by itself. */
+/** Prefetches the engine's lazily loaded modules, so that they are available if the server goes away. */
 export async function fetchLateCode(): Promise<void> {
   await Promise.all([documents(), telling(), foreseeing(), deriving(), import('./prepareKept.ts')]);
 }

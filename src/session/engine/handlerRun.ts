@@ -1,4 +1,7 @@
-/** What somebody's code did in an event of the run, found by playing up to that event again. The run stays as it is. */
+/**
+ * Finds out which lines of the user's code ran in a given event, by replaying a copy of the run up to that event and tracing the
+ * step. This file also dispatches the requests that only a sandboxed engine supports.
+ */
 import type { Pieces } from '../../base/pieces.ts';
 import { InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost.ts';
 import { programOf } from '../../hosts/nodeProgram.ts';
@@ -18,7 +21,7 @@ import type { History } from './history.ts';
 import { remake } from './remake.ts';
 import { progressOf } from './replay.ts';
 
-/** What an engine in the sandbox answers, and the usual one doesn't. */
+/** Returns the handler for the two requests that execute user code: remaking a run with new code, and tracing one of its handlers. */
 export function answerAboutCode(engine: Engine): AnswerAboutCode {
   return ({ call, request }) => {
     if (request.op === 'remake') return remake(engine, request).then((update) => ({ call, update }));
@@ -27,9 +30,9 @@ export function answerAboutCode(engine: Engine): AnswerAboutCode {
   };
 }
 
-/** How far from the event the same handler is looked for, in events. */
+/** Maximum distance, in events, at which to look for the previous and next call of the same handler. */
 const REACH = 10_000;
-/** A message may wait for the disk while so many events happen. */
+/** How many events to look back for the step that created a message, which may have waited for a disk write before it was sent. */
 const GATED_EVENTS = 1000;
 const EVENTS_OF_PIECE = 64;
 
@@ -53,13 +56,16 @@ function* handlerRun(history: History, of: HandlerQuestion): Pieces<WorkProgress
   return { event, trace, earlier, later: found.later ?? null };
 }
 
-/** A name that two steps share if the same handler has them at the same node. */
+/** Returns a key that two steps share if they call the same handler on the same node. */
 function handlerOf({ id, role }: RaftNode, input: NodeInput): string {
   const timer = role === 'leader' ? 'heartbeat' : 'campaign';
   return `${id} ${input.kind === 'message' ? input.message.type : input.kind === 'timer' ? timer : input.kind}`;
 }
 
-/** Up to event `end`, from one checkpoint back to the next. */
+/**
+ * Finds the last call of `handler` at or before event `end`. Searches backwards one checkpoint at a time, and gives up on
+ * reaching event `first`.
+ */
 function* lastRunOf(handler: string, history: History, end: EventId, first: EventId): Pieces<WorkProgress, EventId | null> {
   let last: EventId | null = null;
   const hear: StepListener = (at, memory, input) => {
@@ -73,7 +79,7 @@ function* lastRunOf(handler: string, history: History, end: EventId, first: Even
   return last;
 }
 
-/** The event in which a node decided to send this. A message that waited for the disk left in a later one. */
+/** Finds the event in which a node created this message. That is earlier than `sentBy` if the message had to wait for a disk write. */
 function* makerOf(history: History, { id, sentBy, copyOf }: Pick<Envelope, 'id' | 'sentBy' | 'copyOf'>): Pieces<WorkProgress, EventId> {
   const replay = new WatchedReplay(history, sentBy - GATED_EVENTS, () => undefined);
   let maker = sentBy;
@@ -86,10 +92,10 @@ function* makerOf(history: History, { id, sentBy, copyOf }: Pick<Envelope, 'id' 
 
 type StepListener = (event: EventId, before: RaftNode, input: NodeInput) => void;
 
-/** The run from the last checkpoint before an event, with a look at each step before it is done. */
+/** Replays the run from the last checkpoint before a given event, calling a listener before each node step. */
 class WatchedReplay {
   readonly simulation: Simulation;
-  /** How many events had happened at that checkpoint. */
+  /** The number of events at the checkpoint where the replay starts. */
   readonly from: EventId;
   readonly makers = new WeakMap<Message, EventId>();
   readonly #host: InlineHost;

@@ -1,7 +1,10 @@
-// What is kept of a run so that any moment of it can be shown again: the
-// commands, checkpoints to go on from, and the newest events. All other events
-// are made again from a checkpoint (replay.ts): holding them would cost
-// more time, in garbage collection, than the simulation itself.
+// Stores what is needed to show any moment of a run again: its commands, periodic checkpoints and its most recent events. All
+// other events are recomputed from a checkpoint (replay.ts), because retaining them would cost more time in garbage collection
+// than simulating them again.
+//
+// Checkpoints share memory. Logs and request lists mostly grow at the end, and most nodes hold the same entries, so these lists
+// are split into chunks of 128 items and equal chunks are stored once. For example, five nodes with the same 1,000 entries share
+// eight chunks, and the next checkpoint reuses the seven full ones.
 
 import type { Checker } from '../../checking/checker.ts';
 import type { RaftNode } from '../../raft/state.ts';
@@ -17,24 +20,21 @@ import type { NodeChange } from '../contract/foresight.ts';
 import { changesFrom, type RunSegment } from '../contract/runUpdates.ts';
 import type { FigureCounter } from './figureCounter.ts';
 
-// The state of a checkpoint, with its long lists in pieces. Logs and requests grow at their end, and every node holds the same entries:
-// what stands in one list stands in most others, there and in the checkpoints before, and is kept once.
-
 const PIECE = 128;
 
 type Dict = RaftNode['dict'];
 
-/** A list in pieces that may be shared. */
+/** A list split into chunks that other lists may share. */
 type ListPieces<T> = readonly (readonly T[])[];
 
-/** Knows the pieces of many lists. */
+/** Splits lists into chunks, and stores equal chunks only once across all of those lists. */
 export class SharedPieces {
-  /** By a piece's last item, so that it goes when its items go. */
+  /** Keyed weakly by a chunk's last item, so that a chunk is garbage-collected together with its items. */
   readonly #pieces = new WeakMap<object, readonly object[]>();
 
   /**
-   * `list` in pieces, each of which is one that is here already where there is an equal one; the same for all of them
-   * together, so equal lists are one. O(list), and what is new of it is copied.
+   * Splits `list` into chunks, reusing any existing chunk with identical items. The array of chunks is shared in the same way, so
+   * equal lists give the same array. Takes O(list) time and copies only the new chunks.
    */
   put<T extends object>(list: readonly T[]): ListPieces<T> {
     const pieces: (readonly T[])[] = [];
@@ -58,15 +58,16 @@ function isPieceOf<T extends object>(piece: readonly object[], list: readonly T[
   return true;
 }
 
-/** How much there is to copy in `state`: entries in logs and dicts, requests, commands. */
+/** Estimates the cost of copying `state`, as its number of log entries, dictionary keys, requests, operations and commands. */
 function sizeOf({ slots, requests, operations, commands }: SimulationState): number {
   const ofSlot = ({ node, disk }: Slot): number => disk.log.entries.length + (node === null ? 0 : node.log.entries.length + node.dict.size);
   return slots.reduce((sum, slot) => sum + ofSlot(slot), requests.length + operations.length + commands.length);
 }
 
 /**
- * Keeps `state`, which nobody else may use any more. What it gives is the whole state, as it was, to be copied before
- * anything of it is changed: where nodes have the same log or dict, it is one.
+ * Stores `state` compactly, sharing its lists through a chunk pool, and returns a function that rebuilds it. This takes ownership
+ * of `state` and mutates it. In the rebuilt state, nodes with equal logs or dictionaries share one object, so clone it before
+ * changing anything.
  */
 export function keepState(state: SimulationState, pieces: SharedPieces): () => SimulationState {
   const { slots } = state;
@@ -112,7 +113,7 @@ function shareDicts(slots: readonly Slot[]): void {
   }
 }
 
-/** In the same order, too: a snapshot's text has it. */
+/** Returns whether two dictionaries have the same entries in the same order. Order matters because it shows in a snapshot's text. */
 function isSame(a: Dict, b: Dict): boolean {
   if (a.size !== b.size) return false;
   const others = b.entries();
@@ -123,50 +124,63 @@ function isSame(a: Dict, b: Dict): boolean {
   return true;
 }
 
-/** Several times as fast as `flat`. */
+/** Concatenates the chunks. `concat` is several times faster than `flat`. */
 function joined<T>(pieces: ListPieces<T>): T[] {
   return ([] as T[]).concat(...pieces);
 }
 
-/** The least distance between checkpoints. */
+/** Minimum number of events between two checkpoints. */
 const CHECKPOINT_EVENTS = 4000;
-/** A checkpoint is copied whole, so they are further apart where there is more to copy. */
+/**
+ * Taking a checkpoint copies the whole state, so checkpoints of a large state are spaced out: at least one event per this many
+ * items copied.
+ */
 const ITEMS_PER_EVENT = 20;
-/** Above it every other one goes, and new ones come half as often: the way to any moment stays as short as to any other. */
+/**
+ * Above this many checkpoints, every second one is dropped and new ones are taken half as often. That keeps them evenly spread
+ * over the run.
+ */
 const CHECKPOINT_LIMIT = 256;
-/** The page is told of new events every frame, so few have to be at hand; what is held survives a garbage collection, and that costs. */
+/**
+ * Maximum number of recent events held in memory. Few are needed, since the page receives new events every frame, and retained
+ * events make garbage collection slower.
+ */
 const RECENT_LIMIT = 1000;
 
+/** A complete copy of a run's state after some event, from which the simulation can be resumed. */
 export interface Checkpoint {
   readonly time: VirtualMs;
   readonly eventCount: EventId;
   readonly state: SimulationState;
   readonly checker: Checker;
   readonly tally: FigureCounter;
-  /** Of the events up to here; null: more were known by then. */
+  /** The trace hashes of all events up to this checkpoint. Null if later events were already recorded when it was taken. */
   readonly marker: TraceMarker | null;
 }
 
-/** One run, or one branch of it. */
+/** The record of one branch of a run: its commands, checkpoints and most recent events. A run that was never branched has exactly one. */
 export class History {
   readonly id: number;
+  /** Virtual time at which this branch forked from its parent; 0 for the first branch. */
   readonly partedAt: VirtualMs;
+  /** Number of events that this branch shares with its parent. */
   partedAfter: EventId;
+  /** The command that started this branch. Null for the first branch, and for one that was started without a command. */
   readonly begunBy: RunCommand | null;
   commands: readonly RecordedCommand[] = [];
   endTime: VirtualMs = 0;
   endEvents: EventId = 0;
-  /** Oldest first; the first is the start of the run. */
+  /** Oldest first. The first checkpoint is the start of the run. */
   #checkpoints: Checkpoint[] = [];
-  /** From the last one to the next, in events. */
+  /** Number of events from the latest checkpoint to the next one. */
   #distance = CHECKPOINT_EVENTS;
   #leastDistance = CHECKPOINT_EVENTS;
   #pieces = new SharedPieces();
-  /** The newest events without a gap, up to endEvents. */
+  /** The most recent events, contiguous and ending at `endEvents`. */
   #recent: TraceEvent[] = [];
-  /** How each node stood before these, then what they changed. */
+  /** Each node's status, role and term before the recent events, followed by the changes that those events made. */
   #changes: readonly NodeChange[] = [];
-  /** Of all events as they happened. */
+  /** Hashes of this branch's events as they first happened, used to detect a replay that turns out differently. */
   marker = new TraceMarker();
 
   constructor(id: number, partedAt: VirtualMs, partedAfter: EventId, begunBy: RunCommand | null) {
@@ -176,14 +190,20 @@ export class History {
     this.begunBy = begunBy;
   }
 
-  /** Gives `simulation` a command now. Where time had run on without an event, it hasn't from here on. */
+  /**
+   * Gives `command` to `simulation` at its current time, and records it. Any idle time that had been played beyond this point is
+   * discarded.
+   */
   record(simulation: Simulation, command: RunCommand): void {
     this.endTime = simulation.now;
     simulation.command(command);
     this.commands = simulation.run().commands;
   }
 
-  /** A branch that shares everything up to the cursor of `simulation`; only the marks of that are still to be made. */
+  /**
+   * Returns a new branch that shares this one's history up to the current event of `simulation`. The caller must still rebuild
+   * its `marker`.
+   */
   branch(id: number, simulation: Simulation, begunBy: RunCommand | null): History {
     const { now, eventCount } = simulation;
     const twig = new History(id, now, eventCount, begunBy);
@@ -199,12 +219,12 @@ export class History {
     return twig;
   }
 
-  /** The nodes stand so before the first event. */
+  /** Sets each node's status, role and term before the first event. */
   begin(changes: readonly NodeChange[]): void {
     this.#changes = changes;
   }
 
-  /** Takes a new event in, and what it changed of how nodes stand; one that is known already (played again) changes nothing. */
+  /** Records a new event and the node changes that it caused. Does nothing for a replayed event that is already recorded. */
   add(event: TraceEvent, changes: readonly NodeChange[]): void {
     if (event.id <= this.endEvents) return;
     this.endEvents = event.id;
@@ -217,13 +237,13 @@ export class History {
     this.#changes = changesFrom(this.#changes, this.#recent[0]?.id ?? 0);
   }
 
-  /** Is it time for the next checkpoint? */
+  /** Returns whether a checkpoint is due after `eventCount` events. */
   wantsCheckpoint(eventCount: EventId): boolean {
     const last = this.#checkpoints.at(-1);
     return last === undefined || eventCount >= last.eventCount + this.#distance;
   }
 
-  /** Keeps a checkpoint, whose state nobody else may use. */
+  /** Stores a checkpoint and takes ownership of its state, which the caller must not use afterwards. */
   keep({ state, ...point }: Checkpoint): void {
     const size = sizeOf(state);
     const whole = keepState(state, this.#pieces);
@@ -240,19 +260,19 @@ export class History {
     this.#distance = Math.max(this.#leastDistance, size / ITEMS_PER_EVENT);
   }
 
-  /** The latest checkpoint from which `isWanted` can still be reached. */
+  /** Returns the latest checkpoint that satisfies `isWanted`, or the first checkpoint if none does. */
   checkpointBefore(isWanted: (checkpoint: Checkpoint) => boolean): Checkpoint {
     const found = this.#checkpoints.findLast(isWanted) ?? this.#checkpoints[0];
     if (found === undefined) throw new Error('a run has a checkpoint at its start');
     return found;
   }
 
-  /** No more than so many events have happened by virtual time `time`. */
+  /** Returns an upper bound on the number of events up to virtual time `time`. */
   eventsBy(time: VirtualMs): EventId {
     return this.#checkpoints.find((point) => point.time > time)?.eventCount ?? this.endEvents;
   }
 
-  /** Events at its end time since the last command; null: time has run on since the last event. */
+  /** The number of events at exactly `endTime` since the last command. Null if time has advanced since the last event. */
   get inLastInstant(): number | null {
     const commandAt = (this.commands.at(-1)?.afterEvents ?? -1) + 1;
     const before = this.#recent.findLastIndex(({ id, time }) => id <= commandAt || time !== this.endTime);
@@ -260,12 +280,12 @@ export class History {
     return last?.time === this.endTime ? this.#recent.length - 1 - before : null;
   }
 
-  /** The newest events as they were made, up to the end. */
+  /** The most recent events as they first happened, ending with the branch's last event. */
   get newest(): readonly TraceEvent[] {
     return this.#recent;
   }
 
-  /** Events with ids from..to, both included, if all of them are still at hand; else null. */
+  /** Returns the events with ids `from` to `to` inclusive, or null if some of them are no longer in memory. */
   recent(from: EventId, to: EventId): RunSegment | null {
     const first = this.#recent[0]?.id ?? this.endEvents + 1;
     if (from < first) return null;

@@ -1,4 +1,7 @@
-/** A scenario's world with its nodes on this thread: for the command line, for tests, and to find out what a scenario's commands are. */
+/**
+ * Sets up the environment in which a scenario runs (simulation, checkers and trace hash) with all nodes on this thread. It serves
+ * the command line, tests, and engine requests that need a separate copy of a run.
+ */
 import { createChecker } from '../../checking/checker.ts';
 import { beginInline, runOne } from '../../hosts/inline/inlineHost.ts';
 import type { ScenarioWorld } from '../../scenarios/world.ts';
@@ -8,15 +11,15 @@ import type { RunSetup } from '../../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 
 export interface InlineWorldOptions {
-  /** Hears of each event after the checkers have. */
+  /** Called for each event, after the checkers have seen it. */
   readonly listener?: EventListener;
-  /** Compare whole logs after every event. */
+  /** Makes the checkers compare entire logs after every event. */
   readonly thorough?: boolean;
-  /** What a recorded run does, each at its place. */
+  /** Recorded commands to replay, each at its original position in the run. */
   readonly commands?: readonly RecordedCommand[];
 }
 
-/** A world at time 0. */
+/** Creates a checked simulation at time 0, with all nodes on this thread, for the scenario runner to drive. */
 export function createInlineWorld(setup: RunSetup, options: InlineWorldOptions = {}): ScenarioWorld {
   const { listener, thorough = false, commands = [] } = options;
   const { simulation, host } = beginInline(setup, commands);

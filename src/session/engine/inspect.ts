@@ -1,4 +1,7 @@
-/** Answers the questions of contract/inspection.ts. Steps and checks use the scenario runner on a copy of the run, as `scenario` would. */
+/**
+ * Answers the queries that tests and other programs send to the engine (see contract/inspection.ts). Steps and expectations go
+ * through the scenario runner on a copy of the run, so they behave as they do in the `scenario` command.
+ */
 import type { Pieces } from '../../base/pieces.ts';
 import { InlineHost, restoreInline, runOne } from '../../hosts/inline/inlineHost.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
@@ -15,6 +18,7 @@ import { progressOf } from './replay.ts';
 
 type Work<T> = Pieces<WorkProgress, T>;
 
+/** Answers one query about the engine's run, without changing the run. */
 export async function inspect(engine: Engine, { of, given }: Inspection, words: () => Promise<Wording>): Promise<InspectionAnswer> {
   switch (of) {
     case 'plan':
@@ -39,7 +43,10 @@ function faultsOf({ simulation }: Engine): HiddenFaults {
   };
 }
 
-/** The copy has no recorded future: a step in the past starts a branch. */
+/**
+ * Runs a scenario step on a copy, and returns the commands that it amounts to. The copy omits the commands after the cursor,
+ * because a step in the past starts a new branch.
+ */
 function* plan({ simulation: shown, history }: Engine, step: Inspections['plan']['given']): Work<StepPlan> {
   const host = InlineHost.of(shown.setup.cluster);
   const simulation = restoreInline(shown.checkpoint(), host, history.commands.slice(0, shown.commandsDone));
@@ -75,7 +82,10 @@ function* audit(engine: Engine, document: string | null, wording: Wording): Work
   };
 }
 
-/** Runs the scenario with the cluster on show, whose code may have been changed since. Its reports count if the traces are the same. */
+/**
+ * Runs the scenario document with the current run's setup, whose user code may have changed since it was opened. Null if the
+ * resulting trace differs from the current run's, since the reports then don't apply.
+ */
 function* auditScenario(engine: Engine, document: string, wording: Wording): Work<RunAudit['scenario']> {
   const scenario = { ...decodeScenario(document), setup: engine.simulation.setup };
   const world = createInlineWorld(scenario.setup);
@@ -85,7 +95,7 @@ function* auditScenario(engine: Engine, document: string, wording: Wording): Wor
   const recorded = replayOf(engine);
   yield* playTo(recorded, Math.min(end, engine.history.endEvents));
   if (recorded.traceHash() !== state.traceHash) return null;
-  // A step that ended the run has no entry.
+  // A step that aborted the run has no entry in `stepEnds`.
   const next = [...stepEnds, end].findIndex((event) => event > engine.simulation.eventCount);
   return {
     steps: scenario.steps.length,
@@ -94,7 +104,7 @@ function* auditScenario(engine: Engine, document: string, wording: Wording): Wor
   };
 }
 
-/** The branch on show, before its first event. */
+/** Returns a fresh copy of the current branch, before its first event. */
 function replayOf({ simulation, history }: Engine): ScenarioWorld {
   return createInlineWorld(simulation.setup, { commands: history.commands });
 }

@@ -1,4 +1,4 @@
-/** A kept run as a document, without an engine: made again on this thread up to the moment that it stands at. */
+/** Exports a saved run as a scenario document without using an engine, so that it works even when the engine's worker is dead. */
 import { finish } from '../../base/pieces.ts';
 import { present } from '../../base/assert.ts';
 import { beginInline } from '../../hosts/inline/inlineHost.ts';
@@ -7,6 +7,7 @@ import { exportedRun } from '../../scenarios/export/exportedRun.ts';
 import type { KeptRun } from '../contract/engineProtocol.ts';
 import { replayPieces } from './replay.ts';
 
+/** Replays a saved run on this thread up to its cursor, and returns it as the text of a scenario document. */
 export function keptText({ setup, title, branches, branch, time, events }: KeptRun): string {
   const { commands } = present(
     branches.find(({ id }) => id === branch),

@@ -1,22 +1,28 @@
-// Long work of the engine, done in pieces: in between the worker's event loop
-// turns, which is where a cancel comes in, and the page hears how far it is.
+// Lets the engine's long operations report progress and be cancelled, and defines the errors with which an operation ends early.
+//
+// A worker can't receive a message while it is computing, so long work is done in slices of 50 ms. Between slices the worker
+// yields to its event loop, where a cancellation can arrive. Once a call has run for 400 ms, it also reports its progress to the
+// page about every 100 ms. Typical use, with a generator that yields its progress:
+//
+//   await work.runToEnd(replayResumably(simulation, host, bound)); // throws WorkCancelledError if cancelled
 
 import type { Pieces } from '../../base/pieces.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { Refused } from '../contract/refused.ts';
 
-/** How long a piece may take before the event loop has its turn. */
+/** Maximum time to compute before yielding to the event loop. */
 const PIECE_MS = 50;
-/** Nobody has to hear of what is done sooner than this. */
+/** Calls that finish within this time report no progress. */
 const QUIET_MS = 400;
-/** Between two words about how far it is. */
+/** Minimum time between two progress reports. */
 const WORD_MS = 100;
 
-/** Somebody called the work off: nothing has changed. */
+/** Thrown when the page cancels the current call. The run is left as it was before the call. */
 export class Cancelled extends Error {
   override readonly name = 'Cancelled';
 }
 
+/** Time-slices the engine's current call, reports its progress and aborts it when it is cancelled. */
 export class LongWork {
   readonly #clock: () => number;
   readonly #breathe: () => Promise<void>;
@@ -26,13 +32,19 @@ export class LongWork {
   #pauseAt = 0;
   #wordAt = 0;
 
-  /** `clock`: real milliseconds. `breathe`: lets the event loop turn. */
+  /**
+   * @param clock returns real time in ms
+   * @param yieldToEventLoop lets the worker receive messages, such as a cancellation
+   */
   constructor(clock: () => number, breathe: () => Promise<void>) {
     this.#clock = clock;
     this.#breathe = breathe;
   }
 
-  /** Does the work of one call, which `tell` hears about when it takes long. @throws Cancelled */
+  /**
+   * Runs `work` as the call with id `call`, reporting to `onProgress` if it takes long.
+   * @throws WorkCancelledError
+   */
   async of<T>(call: number, tell: (progress: WorkProgress) => void, work: () => Promise<T>): Promise<T> {
     this.#call = call;
     this.#tell = tell;
@@ -49,17 +61,20 @@ export class LongWork {
     }
   }
 
-  /** Calls off what a call asks for, also when it has not begun. */
+  /** Cancels the call with this id, even if it hasn't started yet. */
   cancel(call: number): void {
     this.#calledOff.add(call);
   }
 
-  /** Is it time for a pause? */
+  /** Returns whether the current time slice is used up. */
   isDue(): boolean {
     return this.#clock() >= this.#pauseAt;
   }
 
-  /** Lets the event loop turn. @throws Cancelled */
+  /**
+   * Reports progress if a report is due, and yields to the event loop.
+   * @throws WorkCancelledError
+   */
   async pause(progress: WorkProgress): Promise<void> {
     if (this.#clock() >= this.#wordAt) {
       this.#tell(progress);
@@ -70,7 +85,7 @@ export class LongWork {
     this.#stopIfCalledOff();
   }
 
-  /** After a pause, if it is time for one; false: somebody called it off, and what was done stays. */
+  /** Pauses if the time slice is used up. Returns false on cancellation instead of throwing, for callers that keep their partial result. */
   async goesOn(progress: () => WorkProgress): Promise<boolean> {
     if (!this.isDue()) return true;
     try {
@@ -82,7 +97,10 @@ export class LongWork {
     }
   }
 
-  /** All the pieces, with pauses. @throws Cancelled */
+  /**
+   * Runs a resumable computation to completion, pausing whenever a time slice is used up.
+   * @throws WorkCancelledError
+   */
   async all<T>(pieces: Pieces<WorkProgress, T>): Promise<T> {
     for (;;) {
       const next = pieces.next();
@@ -96,8 +114,7 @@ export class LongWork {
   }
 }
 
-// What was asked for can't be done, and nothing has changed.
-
+/** Thrown inside the engine when a request can't be carried out. The run is left unchanged, and `reason` is sent to the page. */
 export class Refusal extends Error {
   override readonly name = 'Refusal';
   readonly reason: Refused;

@@ -1,4 +1,7 @@
-/** A process that is lost is a crash that the run knows of: whatever is lost, and whenever, the run can be made again. */
+/**
+ * Tests that the death of a node's worker is recorded as a crash, so that the run stays reproducible whichever worker dies and
+ * whenever it does.
+ */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { present } from '../../base/assert.ts';
 import { createPrng, nextBelow } from '../../base/prng.ts';

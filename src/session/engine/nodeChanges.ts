@@ -1,4 +1,4 @@
-/** Sees from event to event how the nodes stand. */
+/** Detects changes in each node's status, role and term from one event to the next, and whether a leader has become unable to commit. */
 import type { NodeId } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
@@ -9,16 +9,16 @@ import { ledNow } from './figureCounter.ts';
 
 const NONE: readonly NodeChange[] = [];
 
-/** How the nodes stand now. */
+/** Returns every node's current status, role and term, as the baseline for later changes. */
 export function nodesNow(simulation: Simulation): NodeChange[] {
   const old = oldLeaders(simulation);
   return simulation.observed.map((node) => changeOf(node, old, simulation.eventCount));
 }
 
-/** Watches a simulation from here on. */
+/** Reports how each event of a simulation changes the nodes' status, role and term. */
 export class NodeChangeWatch {
   readonly #simulation: Simulation;
-  /** In the order of the cluster, which never changes. */
+  /** The last reported state of each node, in cluster order, which never changes. */
   readonly #stood: NodeChange[];
 
   constructor(simulation: Simulation) {
@@ -26,10 +26,10 @@ export class NodeChangeWatch {
     this.#stood = nodesNow(simulation);
   }
 
-  /** What `event`, which has just happened, changed of how nodes stand. */
+  /** Returns the node changes caused by the event that has just happened. */
   after({ id, node, kind, command, notes }: TraceEvent): readonly NodeChange[] {
     const { observed } = this.#simulation;
-    // Most events change nothing of it, so nothing is made for them.
+    // Most events change nothing, so return early without allocating.
     const touched = kind === 'command' && command?.type !== 'propose';
     const mayChange = touched || notes.some(({ what }) => what === 'configInForce' || what === 'configReverted');
     if (!mayChange && !this.#hasChanged(observed, node)) return NONE;

@@ -1,4 +1,5 @@
-// A node as the screen shows it, made from what is observed.
+// Converts a simulated node's state into the immutable `NodeFrame` that the UI displays, translating the node's local clock
+// readings into virtual time.
 
 import { rulesWith } from '../../bugs/registry.ts';
 import { configAt } from '../../raft/configAt.ts';
@@ -12,7 +13,10 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedNode } from '../../trace/event.ts';
 import type { ChangeFrame, IncomingFrame, NodeFrame, SnapshotFrame, TransferFrame } from '../contract/frame.ts';
 
-/** The node as the screen shows it, sharing what it can with `before`. A node that is down shows its disk. */
+/**
+ * Builds the display state of a node, reusing the unchanged parts of its previous frame `before`. A node that is down shows the
+ * contents of its disk.
+ */
 export function nodeFrame(simulation: Simulation, observed: ObservedNode, before: NodeFrame | null): NodeFrame {
   const { id, status, error, node, clockRate, slow } = observed;
   const timers = simulation.timersOf(id);
@@ -63,7 +67,7 @@ type StoredFacts = Pick<
   | 'configIndex'
 >;
 
-/** What the process remembers of what is stored; of a node that is down, the disk itself. */
+/** Returns the node's term, vote, log and configuration as it has them in memory, or from its disk if it is down. */
 function storedFacts(simulation: Simulation, observed: ObservedNode, before: NodeFrame | null): StoredFacts {
   const { node, disk } = observed;
   const log = node === null ? disk.log : node.log;
@@ -89,8 +93,8 @@ function storedFacts(simulation: Simulation, observed: ObservedNode, before: Nod
 }
 
 /**
- * Up to where the log is on the disk: what the node takes for that, unless a bug lets it overwrite an entry in place,
- * which it then believes to be there still.
+ * Returns the highest log index that is really on disk. Normally that is the node's own `durableIndex`, but a bug can overwrite
+ * an entry in place while the node still believes it to be durable.
  */
 function durableTo(
   { setup }: Simulation,
@@ -103,7 +107,10 @@ function durableTo(
   return index;
 }
 
-/** A disk's configuration is looked for in its log, unless that is the same as `before`, when it was down as well. P6 */
+/**
+ * Returns the configuration in force at the node (paper §6). For a node that is down this means searching its log, so the result
+ * from `before` is reused if the node was already down with the same log.
+ */
 function configOf({ setup }: Simulation, { node, disk }: ObservedNode, before: NodeFrame | null): ConfigInForce {
   if (node !== null) return { config: node.config, index: node.configIndex };
   if (before?.status === 'down') return { config: before.config, index: before.configIndex };
@@ -129,18 +136,16 @@ function sameEntries(before: readonly Entry[] | undefined, now: readonly Entry[]
   return now.every((entry, i) => entry === before[i]) ? before : null;
 }
 
-/** `before`, if it says the same; a node that is down (undefined) holds nothing. */
+/** Returns `before` if it has the same entries as `now`, otherwise null. A node that is down passes undefined, which counts as empty. */
 function sameMap<K, V>(before: ReadonlyMap<K, V> | undefined, now: ReadonlyMap<K, V> = new Map<K, V>()): ReadonlyMap<K, V> | null {
   if (before?.size !== now.size) return null;
   for (const [key, value] of now) if (before.get(key) !== value) return null;
   return before;
 }
 
-// What of a node takes some working out before the screen can show it.
-
 type Memory = ObservedNode['node'];
 
-/** A snapshot never changes, so it is read once. */
+/** Snapshots are immutable, so each is decoded only once. */
 const counted = new WeakMap<Snapshot, SnapshotFrame>();
 
 function snapshotFrame(snapshot: Snapshot | null): SnapshotFrame | null {
@@ -190,7 +195,7 @@ function changeFrame(simulation: Simulation, node: Memory): ChangeFrame | null {
   };
 }
 
-/** The lease that a read would be answered by (T6.4.1), and when the leader looks for its majority next (T6.2). */
+/** Returns the lease under which a leader would serve a read (thesis §6.4.1), and the time of its next CheckQuorum check (thesis §6.2). */
 function leaseOf(simulation: Simulation, node: Memory): Pick<NodeFrame, 'leaseSince' | 'leaseUntil' | 'quorumDeadline'> {
   const none = { leaseSince: null, leaseUntil: null, quorumDeadline: null };
   if (node?.role !== 'leader') return none;
@@ -199,7 +204,7 @@ function leaseOf(simulation: Simulation, node: Memory): Pick<NodeFrame, 'leaseSi
   const { checkQuorum, clockDriftBound, electionTimeoutMs } = node.options;
   const rules = rulesWith(simulation.setup.cluster.bugs);
   const mayRead = rules.mayServeReads(termAt(node.log, node.commitIndex) ?? 0, node.currentTerm);
-  // Nothing is changed by asking; a step is only how the core looks at a node.
+  // This doesn't modify the node. The step object is only needed because the core's functions take one.
   const since = checkQuorum && rules.keepsLease(node.leaseVoid) && mayRead ? leaseSince(beginStep(node as RaftNode, rules, 0)) : null;
   if (since === null) return { ...none, quorumDeadline: quorumAt };
   return {
@@ -209,7 +214,7 @@ function leaseOf(simulation: Simulation, node: Memory): Pick<NodeFrame, 'leaseSi
   };
 }
 
-/** When a deadline comes; null in manual mode, where clocks stand. */
+/** Converts a deadline on the node's clock to virtual time. Null in manual mode, where clocks don't advance by themselves. */
 function dueAt(simulation: Simulation, node: NonNullable<Memory>, local: number): number | null {
   return simulation.setup.network.mode === 'manual' ? null : simulation.virtualTimeOf(node.id, local);
 }

@@ -1,4 +1,4 @@
-// An engine and the page it answers, on one thread, for tests.
+// Test helpers that run an engine and a minimal page on one thread.
 
 import { present } from '../../base/assert.ts';
 import { finish, type Pieces } from '../../base/pieces.ts';
@@ -28,19 +28,21 @@ import { foresee } from './foreseeing.ts';
 import type { History } from './history.ts';
 import { replayPieces } from './replay.ts';
 
-// A host on this thread whose memory is a mirror, as with node workers: for tests in which steps are done ahead of their turn.
-
+/**
+ * A node host for tests that runs on this thread but, like the worker host, exposes only a mirrored copy of each node's memory.
+ * It can run steps ahead of their turn and simulate dying workers.
+ */
 export class MirrorHost implements NodeHost {
   readonly #nodes: InlineHost;
   readonly #mirrors = new Map<NodeId, RaftNode>();
   readonly #coming = new Map<NodeId, RaftNode[]>();
-  /** Processes that are gone, and why. */
+  /** Nodes whose process has died, with the reason. */
   readonly #lost = new Map<NodeId, string>();
-  /** Processes that can't come up any more, and why. */
+  /** Nodes whose process fails to start, with the reason. */
   readonly broken = new Map<NodeId, string>();
 
   constructor(cluster: Pick<ClusterSetup, 'bugs'> = { bugs: [] }) {
-    // As in a node's worker, the code comes with the node.
+    // As in a node worker, each node carries its own code.
     const core = programOf(cluster);
     const of = (code: NodeCode | undefined): NodeProgram => (code === undefined ? core : programOf({ ...cluster, code }));
     this.#nodes = new InlineHost({
@@ -49,7 +51,7 @@ export class MirrorHost implements NodeHost {
     });
   }
 
-  /** The process of `id` dies without a word: the next call fails. */
+  /** Kills the process of node `id` silently, so that the next call to it fails. */
   lose(id: NodeId, reason: string): void {
     this.#lost.set(id, reason);
   }
@@ -79,7 +81,7 @@ export class MirrorHost implements NodeHost {
     return inputs.slice(0, 1).map((input) => this.step(id, input));
   }
 
-  /** The processes that are up. */
+  /** The ids of the nodes whose process is running. */
   get running(): readonly NodeId[] {
     return [...this.#mirrors.keys()];
   }
@@ -112,7 +114,7 @@ export class MirrorHost implements NodeHost {
   }
 }
 
-/** Three nodes, latency 10–15 ms. */
+/** A test setup with three nodes and a latency of 10–15 ms. */
 export const trio: RunSetup = {
   seed: 3,
   cluster: freshCluster(3),
@@ -120,13 +122,13 @@ export const trio: RunSetup = {
   disk: defaultDisk,
 };
 
-/** What a page shows after the updates it was given. */
+/** An engine together with the cluster state that a page would build from its updates, for tests. */
 export class TestPage {
   host = new MirrorHost();
   #ticks = 0;
   readonly #here = new KnownRun();
   readonly #there = new KnownRun();
-  // Every look at the engine's clock takes an eighth of a millisecond, so that a budget ends.
+  // Each reading of the clock advances it by 1/8 ms, so that time budgets run out deterministically.
   readonly engine = new Engine(
     () => (this.host = new MirrorHost()),
     () => (this.#ticks += 0.125),
@@ -134,7 +136,7 @@ export class TestPage {
   state: ClusterState = { ...bootCluster, setup: trio };
 
   take(update: EngineUpdate): EngineUpdate {
-    // As if it came from another thread: nothing of the engine's is shared with the page.
+    // Clone the update as if it had crossed threads, so that page and engine share no objects.
     const copy = this.#there.hear(structuredClone(this.#here.tell(update)));
     this.state = { ...this.state, ...mergeUpdate(this.state, copy) };
     return copy;
@@ -144,12 +146,12 @@ export class TestPage {
     this.take(await this.engine.open({ setup }));
   }
 
-  /** Gives one command. */
+  /** Applies one command at virtual time `time`. */
   async command(command: RunCommand, time: VirtualMs): Promise<EngineUpdate> {
     return this.take(await this.engine.commands([{ command, time }]));
   }
 
-  /** What each would do at virtual time `time` of the moment that is shown. */
+  /** Dry-runs each input on the state at the cursor, at virtual time `time`. */
   foresee(what: readonly Supposition[], time: VirtualMs): (Foresight | null)[] {
     return what.map((each) => foresee(this.engine.simulation, each, time));
   }
@@ -158,7 +160,7 @@ export class TestPage {
     this.take(await this.engine.advance(until, Infinity));
   }
 
-  /** Makes the run again on one thread and compares the traces. */
+  /** Replays the run on one thread, and returns the hashes of both traces for comparison. */
   verify(): Verified {
     const { engine } = this;
     return finish(compareTraces(engine.played().setup, engine.history));
@@ -181,17 +183,19 @@ export class TestPage {
   }
 }
 
-// Proof that a run is a pure function of its seed, its cluster and its commands: what the workers made, made again on one thread.
-
+/**
+ * The hashes of a run's original trace and of its replay. They are equal if the run is a pure function of its seed, cluster and
+ * commands.
+ */
 export interface Verified {
-  /** Of the trace as the node workers made it: the mark of all events, and the hash of the newest, of which every word is at hand. */
+  /** Hashes of the original trace: a running hash of all events, then a full hash of the recent events that are still in memory. */
   readonly workers: string;
-  /** Of the same run, replayed on one thread. */
+  /** The same two hashes for the replay on one thread. */
   readonly inline: string;
   readonly events: EventId;
 }
 
-/** Looks at the whole history. */
+/** Replays an entire branch on this thread, and returns the hashes of the original and the replayed trace. */
 export function* compareTraces(setup: RunSetup, history: History): Pieces<WorkProgress, Verified> {
   const events = history.endEvents;
   const [marker, made, again] = [new TraceMarker(), createTraceHash(), createTraceHash()];

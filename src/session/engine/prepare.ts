@@ -1,4 +1,5 @@
-// Runs that are made on this thread before anything of them is shown, and brought to the moment that is wanted.
+// Builds runs on this thread before they are shown, so that the previous run stays on screen until the new one is complete. Also
+// advances a run to the moment that corresponds to one in another run with the same commands.
 
 import type { Pieces } from '../../base/pieces.ts';
 import { beginInline, type InlineHost } from '../../hosts/inline/inlineHost.ts';
@@ -15,22 +16,21 @@ import { History } from './history.ts';
 import { nodesNow } from './nodeChanges.ts';
 import { keepCheckpoint, replayPieces, watch, type World } from './replay.ts';
 
-/** What a command becomes that is given now: nothing comes between it and its event. */
+/** Returns the event id and request id that `command` will get if it is applied now. A command's event is always the very next one. */
 export function resultOf(simulation: Simulation, command: RunCommand): CommandResult {
   return { event: simulation.eventCount + 1, request: isRequest(command) ? simulation.requests.length + 1 : null };
 }
 
-// A run that is made on this thread before anything of it is shown: until it is there, the run before stays.
-
+/** The arguments of `Engine.open`: a setup and, optionally, recorded commands to replay. */
 export interface RunToOpen {
   readonly setup: RunSetup;
   readonly title?: string | null;
-  /** What these do is known future, up to `until`. */
+  /** Recorded commands. They are replayed up to `until` before the run is shown, so that the user can seek through their events. */
   readonly commands?: readonly RecordedCommand[];
   readonly until?: { readonly time: VirtualMs; readonly events: EventId } | null;
 }
 
-/** A run from its beginning, with the history that is being written down. */
+/** A run that is being simulated on this thread and recorded into `history`, but isn't shown yet. */
 export interface PreparedRun {
   readonly setup: RunSetup;
   readonly history: History;
@@ -38,7 +38,7 @@ export interface PreparedRun {
   readonly host: InlineHost;
 }
 
-/** A run at its beginning, or one branch of it. */
+/** Starts a run, or one branch of it, on this thread, and takes the checkpoint at its start. */
 export function prepare(setup: RunSetup, commands: readonly RecordedCommand[], history = new History(0, 0, 0, null)): PreparedRun {
   const { simulation, host } = beginInline(setup, commands);
   const world = watch(
@@ -53,38 +53,37 @@ export function prepare(setup: RunSetup, commands: readonly RecordedCommand[], h
   return { setup, history, world, host };
 }
 
-/** Plays a prepared run as far as it is known. */
+/** Plays a prepared run up to its recorded end `until`, which fills its history. */
 export function* playKnown(
   { world, host, history }: PreparedRun,
   until: { readonly time: VirtualMs; readonly events: EventId },
 ): Pieces<WorkProgress, void> {
   const { simulation } = world;
   yield* replayPieces(simulation, host, { events: until.events, time: Infinity });
-  // Another core may make more events than the one that recorded this, and come to the same commands later.
+  // A different version of the core may produce more events than the one that recorded the run, and so reach the same commands
+  // later. Continue by time until they have been applied.
   const carriedOut = history.commands.filter(({ afterEvents }) => afterEvents < until.events);
   if (simulation.commandsDone < carriedOut.length)
     yield* replayPieces(simulation, host, { events: Infinity, time: carriedOut.at(-1)?.time ?? 0 });
   history.endTime = Math.max(history.endTime, until.time);
 }
 
-// Bringing a run to a moment of another run that has had the same commands.
-
-/** A run that can be carried on by single events. */
+/** A run that can be advanced one event at a time. */
 export interface Walker {
   readonly simulation: Simulation;
   readonly tally: FigureCounter;
-  /** Carries out one event that is due by `until`; false when there is none. */
+  /** Executes the next event if it is due by `until`. Returns false if there is none. */
   readonly runOne: (until: VirtualMs) => boolean | Promise<boolean>;
 }
 
-/** Where a run stands. */
+/** Returns the run's current position in a form that also applies to another run with the same commands. */
 export function momentOf({ simulation, tally }: Omit<Walker, 'runOne'>): Moment {
   const { now, commandsDone } = simulation;
   const more = simulation.nextEventAt() === now;
   return { time: now, commands: commandsDone, events: more ? tally.inInstant(now) : null };
 }
 
-/** Can `moment` be reached by going on from here? */
+/** Returns whether `moment` can be reached by playing forwards from the run's current position. */
 export function isAhead({ simulation, tally }: Omit<Walker, 'runOne'>, moment: Moment): boolean {
   const { now, commandsDone } = simulation;
   if (now !== moment.time) return now < moment.time;
@@ -93,9 +92,13 @@ export function isAhead({ simulation, tally }: Omit<Walker, 'runOne'>, moment: M
 }
 
 /**
- * Goes on to `moment`: everything before its instant, then its commands, then
- * so many events more. Where this run has fewer events in that instant, it has
- * them all. `commands`: those recorded for this run.
+ * Advances a run to `moment`, which may come from another run with the same commands. `commands` are the commands recorded for
+ * this run.
+ *
+ * Event ids can't be compared between runs, so a moment consists of a time, a command count, and a count of events since the last
+ * command at that time. For `{ time: 50, commands: 2, events: 1 }` this executes all events before 50 ms, continues until two
+ * commands have been applied, and then executes one more event at 50 ms. If this run has fewer events at that time, it executes
+ * all of them.
  */
 export async function walkTo(walker: Walker, moment: Moment, commands: readonly RecordedCommand[]): Promise<void> {
   const { simulation, tally, runOne } = walker;

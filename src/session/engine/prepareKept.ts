@@ -1,4 +1,7 @@
-/** A kept run, every branch made again on this thread before anything of it is shown. */
+/**
+ * Replays every branch of a saved run on this thread before the run is shown, and detects whether it plays differently from when
+ * it was saved.
+ */
 import { present } from '../../base/assert.ts';
 import { partingOf, type Parting } from '../../trace/traceMarks.ts';
 import type { KeptRun } from '../contract/engineProtocol.ts';
@@ -6,15 +9,20 @@ import { History } from './history.ts';
 import { Cancelled, type LongWork, Refusal } from './longWork.ts';
 import { playKnown, prepare } from './prepare.ts';
 
+/** The replayed branches of a saved run, ready to be shown. */
 export interface PreparedBranches {
   readonly histories: History[];
-  /** The one that was on show. */
+  /** The branch that was being shown when the run was saved. */
   readonly shown: History;
-  /** Where that goes differently from how it was kept; null: nowhere, as far as anybody can tell. */
+  /** Where the replay of that branch diverges from the saved trace hashes. Null if no difference was detected. */
   readonly parting: Parting | null;
 }
 
-/** @throws Refusal when it can't be made: it may come from a link, or from before the core was changed */
+/**
+ * Replays all branches of a saved run.
+ * @throws RequestRefusedError if the run can't be reproduced, which can happen if it comes from a link or from an older version
+ * of the core
+ */
 export async function prepareKept({ setup, branches, branch }: KeptRun, work: LongWork): Promise<PreparedBranches> {
   try {
     const histories: History[] = [];

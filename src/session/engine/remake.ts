@@ -1,6 +1,11 @@
 /**
- * A run made again with other code. Other code makes other events, so a command can't keep its place among them. It keeps what it meant:
- * its moment, that it was for the leader, what kind of message it was about.
+ * Remakes a run: simulates it again from the start with different user code, keeping the user's commands.
+ *
+ * Different code produces different events, so a command can't keep its position among them. Each branch therefore goes through
+ * two passes. The first replays the old run and records what each command meant: its moment, whether it addressed the leader, and
+ * which kind of message it referred to. The second applies this plan to the new run. For example, "crash S2", given while S2 was
+ * leader, crashes whichever node leads at that time in the new run, and a later "restart S2" restarts that node. Commands that no
+ * longer apply are left out and reported.
  */
 import { present } from '../../base/assert.ts';
 import { runOne } from '../../hosts/inline/inlineHost.ts';
@@ -25,7 +30,10 @@ import { progressOf } from './replay.ts';
 
 type RemakeRequest = Extract<EngineRequest, { op: 'remake' }>;
 
-/** Every branch is made before anything of it is shown. @throws Refusal, Cancelled: then the engine has the run that it had */
+/**
+ * Remakes every branch of the run with the setup in `request`, and only then shows the result.
+ * @throws RequestRefusedError or WorkCancelledError, in which case the engine keeps its previous run
+ */
 export async function remake(engine: Engine, request: RemakeRequest): Promise<EngineUpdate> {
   const { run, setup } = request;
   const made: MadeBranch[] = [];
@@ -50,7 +58,7 @@ export async function remake(engine: Engine, request: RemakeRequest): Promise<En
   return { ...update, remade: { plans: made.map(({ plan }) => plan), branches } };
 }
 
-/** Plays the branch as it was up to its last command, to see what each meant. */
+/** Replays a branch with its old code up to its last command, and records what each command meant. */
 async function planOf(setup: RunSetup, { commands, partedAfter, partedAt }: KeptBranch, work: LongWork): Promise<BranchPlan> {
   const walker = inlineWalker(setup, work);
   const { simulation } = walker;
@@ -85,7 +93,7 @@ function leaderOf(simulation: Simulation): NodeId | null {
   return claimedBy(ledNow(simulation)).leader?.id ?? null;
 }
 
-/** Of the commands that people give to a node because it leads, the field that names it. */
+/** For each type of command that users typically aim at the leader, the field that names the target node. */
 const leaderFields: Partial<Record<RunCommand['type'], string>> = {
   propose: 'to',
   read: 'to',
@@ -102,18 +110,19 @@ function addresseeOf(command: RunCommand): unknown {
 
 interface MadeBranch {
   readonly history: History;
-  /** With what was left out this time. */
+  /** The plan, with the commands that this remake left out marked as such. */
   readonly plan: BranchPlan;
-  /** How many events have happened at the moment that is to be shown. */
+  /** The number of events at the moment that will be shown. */
   readonly cursor: number;
 }
 
 interface Landmarks {
-  /** Its commands are counted among those that the run on show has. */
+  /** The moment to show, or null if this branch isn't shown. Its command count refers to the run being shown, not to the plan. */
   readonly cursor: Moment | null;
   readonly inLastInstant: number | null;
 }
 
+/** Simulates one branch with the new setup, applying the planned commands. */
 async function carryOut(setup: RunSetup, branch: KeptBranch, plan: BranchPlan, marks: Landmarks, work: LongWork): Promise<MadeBranch> {
   const history = new History(branch.id, branch.partedAt, 0, branch.begunBy);
   const { world, host } = prepare(setup, [], history);
@@ -124,7 +133,7 @@ async function carryOut(setup: RunSetup, branch: KeptBranch, plan: BranchPlan, m
   };
   const walker: Walker = { simulation, tally, runOne: (until) => (work.isDue() ? pausing(until) : runOne(simulation, host, until)) };
   const goTo = async ({ time, events }: Pick<Moment, 'time' | 'events'>): Promise<number> => {
-    // Code that answers itself without end comes to a limit, and the run ends there.
+    // Code that keeps sending messages to itself reaches a simulation limit, and the run ends there.
     await unlessAtLimit(() => walkTo(walker, { time, events, commands: simulation.commandsDone }, []));
     return simulation.eventCount;
   };
@@ -152,19 +161,25 @@ async function carryOut(setup: RunSetup, branch: KeptBranch, plan: BranchPlan, m
   return { history, plan: { ...plan, commands: planned }, cursor };
 }
 
-/** The moment with its commands counted in the plan. Those that were left out last time are behind it, if their time has come. */
+/**
+ * Converts the command count of `moment` into an index into the plan. Commands that the previous remake left out count as passed
+ * if their time has been reached.
+ */
 function inPlan(moment: Moment, { commands }: BranchPlan): Moment {
   let given = 0;
   const next = commands.findIndex(({ leftOut, time }) => (leftOut === null ? (given += 1) > moment.commands : time > moment.time));
   return { ...moment, commands: next === -1 ? commands.length : next };
 }
 
-/** Says what each planned command is in the run that is being made. */
+/** Translates each planned command into the equivalent command for the new run. */
 class Aim {
   readonly #simulation: Simulation;
-  /** Where only some nodes run the code, these are meant by name, whoever leads. */
+  /** If only some nodes run the user's code, their ids. A crash or pause of one of these keeps its target, whoever leads. */
   readonly #own: readonly NodeId[];
-  /** Of a leader that was crashed or paused, the one that was in its place: that one comes back. */
+  /**
+   * Maps the original target of a crash or pause to the node that took its place, so that the matching restart or resume goes to
+   * that node.
+   */
   readonly #instead = new Map<NodeId, NodeId>();
 
   constructor(simulation: Simulation, { cluster }: RunSetup) {
@@ -173,7 +188,7 @@ class Aim {
   }
 
   of({ command, isForLeader, among }: PlannedCommand): RunCommand | NonNullable<PlannedCommand['leftOut']> {
-    // The new code is the code of the whole run, and a process that the old one lost hasn't been lost yet.
+    // The new code applies to the whole run, so drop changes of code, and also crashes recorded because a worker died under the old code.
     if (command.type === 'code' || (command.type === 'crash' && command.reason !== undefined)) return { kind: 'ofOldCode' };
     const carried = carryOver(this.#renamed(command, isForLeader), among, among.length === 0 ? [] : this.#simulation.inFlight());
     const refused: Refused | null = 'refused' in carried ? carried.refused : this.#simulation.whyNot(carried.command);

@@ -1,4 +1,4 @@
-/** Is an exported run, opened again, the run that it was? */
+/** Test helper that checks that exporting a run as a scenario and opening it again gives exactly the same run. */
 import { beginInline, runEvents } from '../../hosts/inline/inlineHost.ts';
 import { kindsOnly } from '../../scenarios/decodedScenario.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -11,11 +11,14 @@ import { Refusal } from './longWork.ts';
 import { openScenario, scenarioText } from './scenarioRun.ts';
 import { TestPage } from './page.testkit.ts';
 
-/** Both are played on by this much, so that what no screen shows has to be the same too. */
+/** Both runs are played on for this long, so that differences in state that no view shows come to light too. */
 const ONWARD_MS = 80;
 const ONWARD_BUDGET_MS = 20;
 
-/** The first difference between the run that `page` shows, up to its cursor, and its export; null: none. */
+/**
+ * Exports the run of `page` up to its cursor, opens the export on a new page, and describes the first difference between the two.
+ * Null if there is none.
+ */
 export async function differenceWhenReopened(page: TestPage): Promise<string | null> {
   const { frame } = page.state;
   const text = scenarioText(page.engine);
@@ -43,7 +46,7 @@ function eventsUpTo(page: TestPage, last: EventId): readonly TraceEvent[] {
   return page.state.events.filter(({ id }) => id <= last);
 }
 
-/** Event by event, as far as both pages still hold them. */
+/** Compares the events that both pages still hold, and describes the first difference. */
 function eventDifference(was: readonly TraceEvent[], is: readonly TraceEvent[]): string | null {
   const first = Math.max(was[0]?.id ?? 0, is[0]?.id ?? 0);
   const [before, now] = [was, is].map((events) => events.filter(({ id }) => id >= first).map((event) => JSON.stringify(event)));
@@ -52,7 +55,7 @@ function eventDifference(was: readonly TraceEvent[], is: readonly TraceEvent[]):
   return was.at(-1)?.id === is.at(-1)?.id ? null : `it had ${was.at(-1)?.id ?? 0} events and has ${is.at(-1)?.id ?? 0}`;
 }
 
-/** Its own trace as it came and made again on one thread; that of the reopened run, and of the run as it was recorded. */
+/** Compares trace hashes: the original run against its replay on one thread, then the original against the reopened run. */
 async function hashDifference(page: TestPage, again: TestPage): Promise<string | null> {
   const { workers, inline } = page.verify();
   if (workers !== inline) return `its own trace, made again, is another: ${workers} became ${inline}`;
@@ -86,7 +89,7 @@ const SAME: readonly (keyof Frame)[] = [
   'invariants',
   'figures',
 ];
-/** With a known future, what comes next may be one of its commands. */
+/** Fields that are only compared at the end of a run. Before the end, the next event may be a recorded command that the export omits. */
 const SAME_AT_END: readonly (keyof Frame)[] = ['nextEventAt', 'moment'];
 
 function frameDifference(was: Frame, is: Frame): string | null {
@@ -97,12 +100,12 @@ function frameDifference(was: Frame, is: Frame): string | null {
   return null;
 }
 
-/** JSON leaves out what is in a map. */
+/** Serialises a value including the contents of maps, which `JSON.stringify` would omit. */
 function asText(value: unknown): string {
   return JSON.stringify(value, (_, part: unknown) => (part instanceof Map ? [...(part as Map<unknown, unknown>)] : part));
 }
 
-/** The branch at hand, derived anew without any change, is what it was. */
+/** Checks that deriving a second run with an unchanged setup reproduces the current branch. */
 async function rerunDifference(page: TestPage): Promise<string | null> {
   const played = page.engine.played();
   const { commands, refused, endEvents } = await deriveSecondRun(played, played.setup, page.engine.work);
@@ -115,7 +118,7 @@ async function onwardDifference(page: TestPage, again: TestPage): Promise<string
   const after = page.state.frame.eventCount;
   for (const one of [page, again]) {
     const { time } = one.state.frame;
-    // The run that was exported may have a future; from here on it is another.
+    // The exported run may have recorded events after the cursor. A command starts a new branch without them.
     await one.command({ type: 'heal', links: null }, time);
     one.take(await one.engine.advance(time + ONWARD_MS, ONWARD_BUDGET_MS));
   }

@@ -1,4 +1,7 @@
-/** Windows of events: how the nodes stood all along, and no event made twice for one answer. */
+/**
+ * Tests the window of events that the page holds: it carries each node's state throughout, and no event is simulated twice for
+ * one reply.
+ */
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { Simulation } from '../../simulation/simulation.ts';
 import { fullOnly } from '../../testing/sweep.ts';

@@ -1,4 +1,5 @@
-// The past, made again on this thread: a moment, recorded events in pieces, or a whole segment.
+// Recomputes the past of a run on this thread, starting from a checkpoint: either the state at some moment or a range of events.
+// Also attaches the checker, the metrics counter and history recording to a simulation, whether live or replayed.
 
 import { present } from '../../base/assert.ts';
 import type { Pieces } from '../../base/pieces.ts';
@@ -17,11 +18,15 @@ import { FigureCounter } from './figureCounter.ts';
 import type { Checkpoint, History } from './history.ts';
 import { NodeChangeWatch, nodesNow } from './nodeChanges.ts';
 
+/** A monitored simulation of a past moment, with its nodes on this thread. */
 export interface Replay extends World {
   readonly host: InlineHost;
 }
 
-/** `earlier`: what led up to that moment, if it is at hand. */
+/**
+ * Restores a checkpoint on this thread as a replay. Pass the events that led up to it as `earlier` if they are available, so that
+ * they needn't be simulated again.
+ */
 export function replayFrom(
   { state, checker, tally }: Pick<Checkpoint, 'state' | 'checker' | 'tally'>,
   history: () => History,
@@ -35,17 +40,18 @@ export function replayFrom(
   return { ...watch(simulation, checker.clone(), history, heard, tally.clone(), made), host };
 }
 
-// Segments of the past: at hand, or made again from a checkpoint. No event is made twice for one answer.
-
-/** What a replay has made so far, from a checkpoint up to the moment it shows. */
+/** The events that a replay has produced, from its checkpoint up to its current moment. */
 export interface ReplayedRun {
   readonly simulation: Simulation;
   readonly events: TraceEvent[];
-  /** With how the nodes stood at the checkpoint. */
+  /** Each node's state at the checkpoint, followed by the changes since then. */
   readonly changes: NodeChange[];
 }
 
-/** Events with ids from..to, both included, as far as the run has been played. */
+/**
+ * Returns the events with ids `from` to `to` inclusive, as far as the run has been played. Takes them from the history's recent
+ * events or from `replayed` where possible, and simulates only the rest.
+ */
 export function segmentOf(history: History, from: EventId, to: EventId, made: ReplayedRun | null): RunSegment {
   const last = Math.min(to, history.endEvents);
   const recent = history.recent(from, last);
@@ -63,7 +69,7 @@ export function segmentOf(history: History, from: EventId, to: EventId, made: Re
   return [body, tail].reduce<RunSegment>((all, next) => join(all, next), head ?? { events: [], changes: [] });
 }
 
-/** The marks of a history so far, from the last checkpoint that has them. */
+/** Recomputes a branch's trace hashes up to its end, starting from the last checkpoint that has them. */
 export function markerUpTo(history: History): TraceMarker {
   const { marker, eventCount } = history.checkpointBefore((point) => point.marker !== null);
   const onward = present(marker, 'the marks of a run at its start').clone();
@@ -78,7 +84,7 @@ function join(all: RunSegment, next: RunSegment | null): RunSegment {
   return { events: [...all.events, ...next.events], changes };
 }
 
-/** Goes on from `state`, which is before `from`. */
+/** Simulates from `state`, which must precede event `from`, and returns the events `from` to `to`. */
 function replay(history: History, state: SimulationState, from: EventId, to: EventId): RunSegment {
   const host = InlineHost.of(state.setup.cluster);
   const simulation = restoreInline(state, host, history.commands);
@@ -93,17 +99,19 @@ function replay(history: History, state: SimulationState, from: EventId, to: Eve
   return { events, changes: changesFrom(changes, from) };
 }
 
-// A simulation with its checker, writing down into a history what happens.
-
+/** A simulation together with the checker and the metrics counter that process its events. */
 export interface World {
   readonly simulation: Simulation;
   readonly checker: Checker;
   readonly tally: FigureCounter;
-  /** Of a replay; null: what is new is in the history. */
+  /** The events replayed so far. Null for the live simulation, whose new events are in the history. */
   readonly made: ReplayedRun | null;
 }
 
-/** Watches `simulation`: every event is checked, kept in `history`, and told to `heard`; checkpoints are made on the way. */
+/**
+ * Subscribes to `simulation`, so that every event is checked, counted, recorded in `history` and passed to `onEvent`. Checkpoints
+ * are taken when they are due. A null `checker` creates a fresh one.
+ */
 export function watch(
   simulation: Simulation,
   checker: Checker | null,
@@ -129,7 +137,7 @@ export function watch(
   return world;
 }
 
-/** Keeps where `world` stands now, to go on from later. */
+/** Stores the simulation's current state in `history` as a checkpoint. */
 export function keepCheckpoint({ simulation, checker, tally }: World, history: History): void {
   history.keep({
     time: simulation.now,
@@ -141,21 +149,19 @@ export function keepCheckpoint({ simulation, checker, tally }: World, history: H
   });
 }
 
-// Playing recorded events again on this thread, in pieces.
-
-/** Between two looks at the clock: an event takes some microseconds. */
+/** Number of events to simulate between two chances to pause. An event takes a few microseconds. */
 const EVENTS_OF_PIECE = 64;
 
 /**
- * How far: so many events, or up to a virtual time; whichever comes first.
- * Infinity: no bound. Where nothing more is due by that time, it is that time then.
+ * The point at which a replay stops: after a total of `events` events or at virtual time `time`, whichever comes first. Infinity
+ * means no limit. If no further event is due by `time`, the clock advances to `time`.
  */
 export interface Bound {
   readonly events: EventId;
   readonly time: VirtualMs;
 }
 
-/** Goes on to `bound`, or to where the run became too large to go on. */
+/** Replays up to `bound`, yielding its progress regularly. Stops early, without an error, if the run reaches a simulation limit. */
 export function* replayPieces(simulation: Simulation, host: InlineHost, bound: Bound): Pieces<WorkProgress, void> {
   const from = { events: simulation.eventCount, time: simulation.now };
   try {
@@ -168,7 +174,7 @@ export function* replayPieces(simulation: Simulation, host: InlineHost, bound: B
   }
 }
 
-/** Where a run stands; nobody can say how far that is. */
+/** Returns a progress report with the simulation's event count and time, for work whose total length is unknown. */
 export function progressOf({ eventCount, now }: Simulation): WorkProgress {
   return { share: null, step: null, events: eventCount, time: now };
 }

@@ -1,4 +1,4 @@
-// Scenario documents in and out of the engine.
+// Opens scenario documents in the engine, and exports the engine's run as a scenario document or as a manual schedule.
 
 import { unreachable } from '../../base/assert.ts';
 import { runOne } from '../../hosts/inline/inlineHost.ts';
@@ -23,13 +23,13 @@ import { createInlineWorld } from './inlineWorld.ts';
 import { Refusal } from './longWork.ts';
 import { prepare, type PreparedRun } from './prepare.ts';
 
-/** At most this many of a scenario's remarks are shown. */
+/** Maximum number of problems with a scenario that are shown to the user. */
 const REMARK_LIMIT = 4;
 
 /**
- * Runs a document through on one thread, then shows it from its beginning.
- *
- * @throws Refusal with the path, what was expected and what was found; nothing has changed then
+ * Runs a scenario document to its end on this thread, then shows the resulting run from its start.
+ * @throws RequestRefusedError if the document is invalid, with the path, the expected value and the value found. The previous run
+ * stays open.
  */
 export async function openScenario(engine: Engine, text: string, wording: Wording): Promise<EngineUpdate> {
   const scenario = decode(text);
@@ -44,15 +44,15 @@ export async function openScenario(engine: Engine, text: string, wording: Wordin
   history.commands = run.commands;
   history.endTime = Math.max(history.endTime, simulation.now);
   const update = await engine.openPrepared(prepared, { title: scenario.name, known: true });
-  // A bug that is on is there to break what is expected; that shows when it is played.
+  // A scenario with a bug switched on is meant to miss its expectations, and playing it shows that, so don't report mismatches.
   const meant = scenario.setup.cluster.bugs.length > 0 ? reports.filter(({ kind }) => kind !== 'mismatch') : reports;
   const remarks = meant.flatMap((report) => remarksOf(report)).slice(0, REMARK_LIMIT);
   const opened: EngineRemark = { tone: 'info', fact: { kind: 'opened', name, events: simulation.eventCount } };
-  // What has a text shows that it is open.
+  // A scenario with narration visibly opens, so it needs no "opened" notice.
   return { ...update, story, remarks: hasText(story) ? remarks : [opened, ...remarks] };
 }
 
-/** The first violation of each property, in their order. */
+/** Returns the first violation of each property, in the original order. */
 function firstOfEach(violations: readonly Violation[]): Violation[] {
   return violations.filter(({ property }, i) => violations.findIndex((each) => each.property === property) === i);
 }
@@ -69,19 +69,21 @@ function scenarioWorld({ world: { simulation, checker }, host }: PreparedRun): S
   };
 }
 
-/** The run up to the cursor as a document that makes the same trace again. */
+/** Returns the run up to the cursor as the text of a scenario document that reproduces the same trace. */
 export function scenarioText(engine: Engine, told: ToldRun | null = null): string {
   return printScenario(exportScenario(engine.exported(), told));
 }
 
-/** A schedule has a step for nearly every event: beyond this nobody reads it. */
+/**
+ * Maximum length of a run that can be exported as a schedule. A schedule has a step for nearly every event, so a longer one would
+ * be unreadable.
+ */
 const SCHEDULE_EVENTS_MAX = 20_000;
 
 /**
- * The run up to the cursor by hand, or only what led to `event`. The writer of
- * schedules is fetched when it is asked for.
- *
- * @throws Refusal when the run is too long, or `event` isn't in it
+ * Returns the run up to the cursor as a schedule: a manual-mode scenario in which every delivery, timer and disk write is a step.
+ * If `event` is given, only the steps that led to that event are included. The schedule writer is loaded on demand.
+ * @throws RequestRefusedError if the run is too long, or if `event` lies after the cursor
  */
 export async function scheduleText(engine: Engine, event: EventId | null): Promise<string> {
   const exported = engine.exported();
@@ -123,22 +125,21 @@ function remarksOf(report: StepReport): EngineRemark[] {
   }
 }
 
-// Finds out, while a scenario is run through, at which moments its chapters end.
-
+/** Records the moment at which each chapter of a story ends, while its scenario is being run. */
 export class ChapterEnds {
   readonly #simulation: Simulation;
   readonly #chapters: readonly ChapterText[];
-  /** By the chapter's place; missing: not come to yet. */
+  /** Indexed by chapter. Undefined until that chapter's end has been reached. */
   readonly #ends: (StoryMoment | undefined)[] = [];
   #lastEventAt: VirtualMs = 0;
 
-  /** `simulation` stands at its beginning. */
+  /** `simulation` must be at its start. */
   constructor(simulation: Simulation, chapters: readonly ChapterText[]) {
     this.#simulation = simulation;
     this.#chapters = chapters;
     simulation.onEvent(({ id, time }) => {
       this.#lastEventAt = time;
-      // Whatever was to last until an earlier time ended before this event.
+      // A chapter whose end time has passed ended just before this event.
       for (const [i, { until }] of chapters.entries()) {
         if (until !== null && 'time' in until && toMicros(until.time) < time)
           this.#ends[i] ??= { event: id - 1, time: toMicros(until.time) };
@@ -146,20 +147,26 @@ export class ChapterEnds {
     });
   }
 
-  /** Step `step` is done, with all that was due by then. */
+  /** Ends the chapters that last until scenario step `step`. Call it once that step and all events due by then are complete. */
   afterStep = (step: number): void => {
     for (const [i, { until }] of this.#chapters.entries()) {
       if (until !== null && 'step' in until && until.step === step) this.#ends[i] = this.now();
     }
   };
 
-  /** Where the run stands. By hand time is that of the last event, since nothing runs on to a later one when it is shown again. */
+  /**
+   * Returns the run's current moment. In manual mode this uses the time of the last event, because playback never advances the
+   * clock beyond it.
+   */
   now(): StoryMoment {
     const { now, eventCount, setup } = this.#simulation;
     return { event: eventCount, time: setup.network.mode === 'manual' ? this.#lastEventAt : now };
   }
 
-  /** The chapters with their ends; what the run has not come to ends with it. None ends before the one before it. */
+  /**
+   * Returns the chapters with their end moments. A chapter whose end was never reached ends with the run, and no chapter ends
+   * before the previous one.
+   */
   chapters(): Chapter[] {
     const end = this.now();
     let before: StoryMoment = { event: 0, time: 0 };

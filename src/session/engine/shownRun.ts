@@ -1,4 +1,6 @@
-// The run on show, and the live nodes that carry it on.
+// Holds the two halves of the engine's state. `ShownRun` tracks the branch and moment being shown, and seeks by replaying from
+// checkpoints on this thread. `LiveNodes` runs the nodes on the host when the run plays forwards, and records a node worker's
+// death as a crash.
 
 import { present } from '../../base/assert.ts';
 import { finish } from '../../base/pieces.ts';
@@ -17,23 +19,27 @@ import { type Checkpoint, History } from './history.ts';
 import type { LongWork } from './longWork.ts';
 import { type Bound, markerUpTo, type Replay, type ReplayedRun, replayFrom, replayPieces, watch, type World } from './replay.ts';
 
-// The moment of a run that is shown, and the way to every other one that was played: in this branch or another, made again on this thread
-// from the last checkpoint before it.
-
-/** From here on a seek from the moment at hand may take so long that somebody calls it off, and wants to be back there. */
+/**
+ * A forward seek over more events than this may take long enough to be cancelled, so it works on a copy and the previous moment
+ * can be restored.
+ */
 const FAR_EVENTS = 5000;
 
+/**
+ * The branches of a run and the cursor, the moment being shown. Seeks to any recorded moment by replaying on this thread from the
+ * last checkpoint before it.
+ */
 export class ShownRun {
   readonly frames = new FrameBuilder();
   branches: readonly History[] = [];
-  /** Of the branch that is shown. */
+  /** The history of the branch being shown. */
   history: History = new History(0, 0, 0, null);
-  /** What the host's nodes are running. */
+  /** The simulation whose nodes run on the host. It is out of date while `replay` is set. */
   live: World | null = null;
-  /** A moment of the past that is shown instead. */
+  /** The replayed moment that is shown instead of the live simulation. Null while the run is live. */
   replay: Replay | null = null;
   lastHeard: TraceEvent | null = null;
-  /** Nodes that were added in some branch: where the run goes on before that, their processes have to end. */
+  /** Nodes that were added in any branch. Their processes must be stopped when the run resumes from a moment before they were added. */
   readonly added = new Set<NodeId>();
   readonly #work: LongWork;
 
@@ -41,18 +47,19 @@ export class ShownRun {
     this.#work = work;
   }
 
+  /** The simulation at the cursor, whether replayed or live. */
   get world(): World {
     return present(this.replay ?? this.live, 'a run');
   }
 
-  /** Hears of what happens at the moment that is shown. */
+  /** Listener for the events of the simulation being shown. */
   readonly heard = (event: TraceEvent): void => {
     this.lastHeard = event;
     if (event.command?.type === 'addNode') this.added.add(event.command.node);
     this.frames.heard(event);
   };
 
-  /** Another run; no moment of it is shown yet. */
+  /** Switches to another run. No moment is shown until the caller seeks to one. */
   begin(branches: readonly History[], shown: History): void {
     this.live = this.replay = null;
     this.branches = branches;
@@ -61,7 +68,7 @@ export class ShownRun {
     this.frames.reset(false);
   }
 
-  /** From the moment that is shown the run goes on as another branch. */
+  /** Starts a new branch at the cursor, and makes it the current one. */
   branch(begunBy: RunCommand | null): void {
     const { simulation } = this.world;
     const id = Math.max(...this.branches.map((branch) => branch.id)) + 1;
@@ -71,7 +78,10 @@ export class ShownRun {
     this.frames.forgetAfter(simulation.eventCount);
   }
 
-  /** Shows another branch, at its end. @throws Cancelled: then it is as it was */
+  /**
+   * Switches to another branch and shows its end.
+   * @throws WorkCancelledError, in which case the previous branch and moment are restored
+   */
   async switchTo(history: History): Promise<void> {
     const before = { history: this.history, live: this.live, replay: this.replay };
     this.history = history;
@@ -86,35 +96,35 @@ export class ShownRun {
     }
   }
 
-  /** Makes the moment of a checkpoint again on this thread, and shows it. */
+  /** Moves the cursor to the latest checkpoint that satisfies `isWanted`. */
   show(isWanted: Parameters<History['checkpointBefore']>[0]): void {
     this.#showAt(this.history.checkpointBefore(isWanted), null);
   }
 
-  /** `earlier`: what led up to that moment, if it is at hand. */
+  /** Starts a replay at `point`. `earlier` holds the events that led up to it, if they are available. */
   #showAt(point: Pick<Checkpoint, 'state' | 'checker' | 'tally'>, earlier: ReplayedRun | null): void {
     this.replay = replayFrom(point, () => this.history, this.heard, earlier);
     this.frames.reset(true);
   }
 
-  /** Shows the moment after event `event`, and of it virtual time `time`, as far as nothing else happens by then. */
+  /** Moves the cursor to just after `event`. Virtual time then advances to `time`, provided that no other event is due before it. */
   async seek(event: EventId, time: VirtualMs): Promise<void> {
     const at = this.replay?.simulation.eventCount;
     const point = this.history.checkpointBefore((candidate) => candidate.eventCount <= event);
-    // Where time has run on after that event, it stands before that again.
+    // Restart from the checkpoint even if the cursor is already at `event`, because time may have advanced since that event.
     const onward = at !== undefined && at < event && at >= point.eventCount;
     await this.#goTo(onward ? null : point, { events: event, time: Infinity }, event - (at ?? 0));
     this.runReplay({ events: event, time: Math.min(time, this.history.endTime) });
   }
 
-  /** Shows the moment after `event`, at `time`, all at once. */
+  /** Moves the cursor to just after `event` and to virtual time `time`, synchronously and without a chance to cancel. */
   standAt(event: EventId, time: VirtualMs): void {
     this.show((point) => point.eventCount <= event);
     this.runReplay({ events: event, time: Infinity });
     this.runReplay({ events: event, time });
   }
 
-  /** Shows virtual time `time`, as far as the run has been played. */
+  /** Moves the cursor to virtual time `time`, clamped to the part of the run that has been played. */
   seekTime(time: VirtualMs): Promise<void> {
     const until = Math.max(0, Math.min(time, this.history.endTime));
     const shown = this.replay?.simulation;
@@ -124,7 +134,10 @@ export class ShownRun {
     return this.#goTo(onward ? null : point, { events: this.history.endEvents, time: until }, most);
   }
 
-  /** On to `bound`, from a checkpoint or (null) from the moment that is shown; called off on the way, that moment stays. */
+  /**
+   * Replays to `bound` from the checkpoint `from`, or from the cursor if that is null. `events` estimates the distance. If the
+   * replay is cancelled, the cursor stays where it was.
+   */
   async #goTo(from: Checkpoint | null, bound: Bound, events: number): Promise<void> {
     const before = this.replay;
     const near = from === null && events <= FAR_EVENTS;
@@ -144,21 +157,22 @@ export class ShownRun {
     }
   }
 
-  /** A moment of the past is shown: on from there to `bound`, all at once. */
+  /** Advances the current replay to `bound` synchronously. The run must not be live. */
   runReplay(bound: Bound): void {
     const { simulation, host } = present(this.replay, 'a replay');
     finish(replayPieces(simulation, host, bound));
   }
 }
 
-// The nodes on the host, on which a run goes on: from the moment that is shown, which is handed to them. A process that is lost is a crash
-// of the run.
-
+/**
+ * Runs the nodes on the host, normally one worker each, so that the run can play forwards from the cursor. If a node's worker
+ * dies, that is recorded in the run as a crash.
+ */
 export class LiveNodes {
   readonly #makeHost: (bugs: readonly string[]) => NodeHost;
   readonly #shown: ShownRun;
   #host: NodeHost | null = null;
-  /** Processes that were lost, which the next update will say. */
+  /** Processes that have died since the last update, to be reported in the next one. */
   lost: LostProcess[] = [];
 
   constructor(makeHost: (bugs: readonly string[]) => NodeHost, shown: ShownRun) {
@@ -170,7 +184,10 @@ export class LiveNodes {
     return present(this.#host, 'a host');
   }
 
-  /** A host for another run, whose nodes go by these bugs. It may be the one before. */
+  /**
+   * Obtains a host for a new run whose nodes have these bugs. The factory may return the previous host; otherwise the previous
+   * one is disposed of.
+   */
   begin(bugs: readonly string[]): void {
     const before = this.#host;
     this.#host = this.#makeHost(bugs);
@@ -178,9 +195,9 @@ export class LiveNodes {
     this.lost = [];
   }
 
-  /** Processes that were lost while nothing was asked of them crash now. */
+  /** Records a crash for every node whose process died while it was idle. */
   crashLost(): void {
-    // Of a moment of the past no process is needed: they come up when the run goes on from there.
+    // A replay doesn't use the processes. They are started again when the run resumes.
     const loss = this.#shown.replay === null ? this.host.idleLoss() : null;
     if (loss === null) return;
     const { now: time, eventCount: events, commandsDone: commands } = this.#shown.world.simulation;
@@ -188,33 +205,37 @@ export class LiveNodes {
   }
 
   /**
-   * Goes back to before the event that never came to its end (its node's share of it is nowhere but in the lost process),
-   * and makes the crash what happened instead: a command, so that the run can be made again.
+   * Recovers from a process that died in the middle of an event. The event can't be completed, since the node's part of it was
+   * lost with the process. This rewinds to just before the event and records a crash command in its place, which keeps the run
+   * reproducible.
    */
   crashOf({ loss, stood }: EventLost): void {
     const commands = present(this.#shown.live, 'a run').simulation.run().commands.slice(0, stood.commands);
     this.#shown.live = null;
     if (stood.events >= this.#shown.history.endEvents) this.#shown.history.commands = commands;
     this.#shown.standAt(stood.events, stood.time);
-    // Others may have died meanwhile: the hand-over would replace them without a word.
+    // Crash any other nodes that died in the meantime too, or resuming would replace their processes silently.
     for (let next: ProcessLost | null = loss; next !== null; next = this.host.idleLoss()) this.#crash(next);
   }
 
-  /** The node crashes at the moment of the past that is shown. */
+  /** Records a crash of the node at the cursor, which must be in a replay. */
   #crash({ node, message: reason }: ProcessLost): void {
     const { simulation } = present(this.#shown.replay, 'a replay');
     const command: RunCommand = { type: 'crash', node, reason };
     const wasUp = simulation.whyNot(command) === null;
     this.host.stop(node);
     this.lost.push({ node, reason, wasUp });
-    // It was to be started, and is as down as before.
+    // The process failed while starting, so the node just stays down.
     if (!wasUp) return;
     if (simulation.eventCount < this.#shown.history.endEvents) this.#shown.branch(command);
     this.#shown.history.record(simulation, command);
     this.#shown.runReplay({ events: Infinity, time: simulation.now });
   }
 
-  /** Known future is shown on this thread; beyond it the run goes on. Gives why nothing more happens, or null. */
+  /**
+   * Advances by one event: by replaying it if it is already recorded, otherwise on the live nodes. Returns the reason if no event
+   * could happen, and null on success.
+   */
   async stepOne(): Promise<Refused | null> {
     const { eventCount } = this.#shown.world.simulation;
     if (eventCount < this.#shown.history.endEvents) {
@@ -228,7 +249,10 @@ export class LiveNodes {
     });
   }
 
-  /** Plays on to `until`; says why, when the run became too large to go on. */
+  /**
+   * Plays the live nodes until virtual time `until`, or until `shouldStop` returns true. Returns the simulation limit that
+   * stopped the run, or null.
+   */
   drive(simulation: Simulation, until: VirtualMs, enough: () => boolean): Promise<Refused | null> {
     return unlessAtLimit<Refused | null>(async () => {
       await drive(simulation, this.host, until, enough);
@@ -236,7 +260,7 @@ export class LiveNodes {
     });
   }
 
-  /** Hands the moment that is shown to the host's nodes, so that the run goes on from there. */
+  /** Makes the run live by transferring the state at the cursor to the host's nodes. Does nothing if it is already live. */
   async resume(): Promise<World> {
     const replay = this.#shown.replay;
     if (replay === null) return this.#shown.world;
@@ -248,7 +272,7 @@ export class LiveNodes {
     return this.#shown.live;
   }
 
-  /** Nodes whose process doesn't come up crash at this moment. */
+  /** Restores the replayed state on the host. A node whose process fails to start is recorded as crashed, and the restore is retried. */
   async #handOver({ simulation }: Replay): Promise<Simulation> {
     for (;;) {
       try {
