@@ -1,4 +1,7 @@
-/** "Would a shorter timeout do?": the question of the election timeout, filled in with what a cluster's logs show. */
+/**
+ * Prepares the election-timeout experiment with values taken from a real cluster's imported logs, to answer "Would a shorter
+ * timeout do?".
+ */
 import { questionDocuments } from '../../experiments/askLibrary.ts';
 import type { AskSettingName } from '../../experiments/askSettings.ts';
 import type { FlagSystem } from '../../experiments/systems.ts';
@@ -7,9 +10,9 @@ import type { Json } from '../../trace/scenario.ts';
 import { type Asking, askingOf, FIRST_QUESTION, type ValueOrigin } from './asking.ts';
 
 export interface LogQuestionWords {
-  /** Under the column of the cluster's own timeout. */
+  /** The label under the column for the cluster's current timeout. */
   readonly timeout: string;
-  /** What these logs can't tell. It stands first among what the model leaves out. */
+  /** A sentence about what these logs can't show. It comes first in the list of what the model leaves out. */
   readonly caveat: string;
 }
 
@@ -20,11 +23,15 @@ const SYSTEMS: Partial<Record<LoggedProgram, FlagSystem>> = {
   nomad: 'Nomad',
   tikv: 'TiKV',
 };
-/** A leader that was lost like this stood still for about a timeout at least, whatever the lines have measured. */
+/** A leader that was lost for one of these causes stalled for about an election timeout or longer, whatever durations the logs report. */
 const STALLING: ReadonlySet<LossCause> = new Set(['disk', 'cpu', 'stalled', 'blocked']);
-/** One data centre, and disks that are in order. */
+/** The values used where the logs say nothing: a single data centre with healthy disks. */
 const ASSUMED = { roundTripMs: 2, writeMs: [1, 10], stallMs: 100 } as const;
 
+/**
+ * Returns the election-timeout experiment with its fields filled in from a report on a cluster's logs. The cluster's own timeout
+ * becomes the baseline column.
+ */
 export function askOfLogs({ members, electionTimeout, changes, timing, program }: LeaderReport, words: LogQuestionWords): Asking {
   const usual = questionDocuments[FIRST_QUESTION] as { readonly vary: { readonly timeoutMs: number[] }; readonly leavesOut: string[] };
   const timeoutMs = Math.min(120_000, Math.max(1, Math.round(electionTimeout.ms)));
@@ -32,14 +39,14 @@ export function askOfLogs({ members, electionTimeout, changes, timing, program }
     ...usual,
     vary: { timeoutMs: [...new Set([...usual.vary.timeoutMs, timeoutMs])].sort((a, b) => a - b) },
     usual: { label: words.timeout, timeoutMs },
-    // The first of the usual ones says what a stall is, and so does the caveat.
+    // Replace the first built-in sentence: it explains what a stall is, and so does the caveat.
     leavesOut: [words.caveat, ...usual.leavesOut.slice(1)],
   };
   const asking = askingOf(document);
   const hasStalled = changes.some(({ cause, wanted }) => !wanted && STALLING.has(cause));
   const stallMs = Math.max(timing.longestStallMs ?? 0, hasStalled ? timeoutMs : 0);
   const logged: Partial<Record<AskSettingName, number | null>> = {
-    // Fewer than three are most likely the logs of some nodes only.
+    // If the logs name fewer than three members, they most likely cover only part of the cluster.
     nodes: members.length >= 3 ? members.length : null,
     roundTripMs: timing.quickestVoteMs,
     stallMs: stallMs > ASSUMED.stallMs ? stallMs : null,

@@ -1,4 +1,7 @@
-/** A question as somebody has filled it in: from an address, a file or a cluster's logs, and as an address again. */
+/**
+ * Represents an experiment together with the user's choices for it (field values, system and selected trial), and converts that
+ * to and from a URL hash.
+ */
 import { type AskPlan, planQuestion } from '../../experiments/askDots.ts';
 import { builtInQuestion, questionDocuments } from '../../experiments/askLibrary.ts';
 import { type AskQuestion, fittingValue, isPublished, readAskQuestion, readFieldValues } from '../../experiments/askQuestion.ts';
@@ -13,18 +16,22 @@ import { elements, trimmed } from '../links/version1.ts';
 import type { DotPlace } from './dotCalls.ts';
 
 export interface Asking {
-  /** The name of a question that comes with the page, or a question's whole document. */
+  /** The name of a built-in experiment, or the whole JSON document of a custom one. */
   readonly source: Json;
+  /** The definition that `source` names or contains. */
   readonly question: AskQuestion;
-  /** Of the fields that were changed. */
+  /** The values of the fields that were changed from their presets. */
   readonly values: AskValues;
-  /** Where each value is from, if a cluster's logs have filled the fields. What somebody has typed since isn't listed. */
+  /**
+   * Says for each field whether its value came from a cluster's logs or was assumed. Fields that the user has edited since aren't
+   * listed. Null if no logs were used.
+   */
   readonly origins: Partial<Record<AskSettingName, ValueOrigin>> | null;
-  /** The dot that somebody has chosen. */
+  /** The trial that the user has selected in the plot, if any. */
   readonly dot: DotPlace | null;
-  /** The reader's choice, or the one that wrote those logs. */
+  /** The real system to model: the user's choice, or the system that wrote the imported logs. */
   readonly system?: FlagSystem;
-  /** The reader's numbers from earlier questions, also those for which this one has no field. */
+  /** The user's values from earlier experiments, including settings for which this experiment has no field. */
   readonly carried?: Pick<Asking, 'values' | 'origins'>;
 }
 
@@ -33,7 +40,11 @@ export type ValueOrigin = (typeof valueOrigins)[number];
 
 export const FIRST_QUESTION = 'election-timeout';
 
-/** @throws ScenarioDefect: a document that is no question, or a name that none has */
+/**
+ * Returns the input for an experiment with all fields at their presets. `source` is the name of a built-in experiment or a JSON
+ * document.
+ * @throws `ScenarioDefect` for an unknown name or an invalid document
+ */
 export function askingOf(source: Json): Asking {
   const question =
     typeof source === 'string'
@@ -42,7 +53,10 @@ export function askingOf(source: Json): Asking {
   return { source, question, values: {}, origins: null, dot: null };
 }
 
-/** Another of the page's questions, with the numbers and the system that the reader has given so far. Published experiments keep their own. */
+/**
+ * Returns the input for the built-in experiment `id`, carrying over the field values and the system that the user has entered so
+ * far. An experiment that reproduces a publication keeps its own values, and doesn't pass them on.
+ */
 export function askingAfter(before: Asking, id: string): Asking {
   const { values: earlier = {}, origins: earlierOrigins = null } = before.carried ?? {};
   const own = isPublished(before.question) ? null : before;
@@ -58,15 +72,22 @@ export function askingAfter(before: Asking, id: string): Asking {
   return { ...next, values: Object.fromEntries(fitting), origins: origins.length === 0 ? null : Object.fromEntries(origins) };
 }
 
-/** @throws ScenarioDefect */
+/**
+ * Returns the input for the experiment that a lesson card refers to, with the card's field values.
+ * @throws `ScenarioDefect` for an unknown experiment or an invalid value
+ */
 export function askingOfCard({ question, values }: CardQuestion): Asking {
   const asking = askingOf(question);
   return { ...asking, values: readFieldValues(asking.question, { path: 'values', value: values }) };
 }
 
-/** More dots than this are for the command line: the page draws every one, several times a second. */
+/**
+ * The most trials that the page runs for one experiment, because it redraws all of them several times a second. The command line
+ * can run more.
+ */
 const PAGE_DOTS_MAX = 100_000;
 
+/** Plans the experiment, lowering its trials per column so that the total stays within `MAX_PAGE_TRIALS`. */
 export function planOf({ question, values, system }: Pick<Asking, 'question' | 'values' | 'system'>): AskPlan {
   const plan = planQuestion(question, values, system);
   const times = Math.min(question.times, Math.floor(PAGE_DOTS_MAX / plan.columns.length));
@@ -80,8 +101,11 @@ export function isAskAddress(hash: string): boolean {
 }
 
 /**
- * From the `#` on: `#ask=slow-nodes` for a question as it comes with the page, else a link. Version 1 of that holds
- * `[name or document, values, [column, number], fields from logs, assumed fields, system]`, and this file reads it for ever.
+ * Returns the URL hash for an experiment, including the `#`: a short one such as `#ask=slow-nodes` for an unchanged built-in
+ * experiment, otherwise a packed link.
+ *
+ * Version 1 of the link holds `[name or document, values, [column, number], fields from logs, assumed fields, system]`, and must
+ * always remain readable.
  */
 export function askAddress(asking: Asking): string {
   const { source, values, origins, dot } = asking;
@@ -89,7 +113,10 @@ export function askAddress(asking: Asking): string {
   return typeof source === 'string' && isPlain ? `#ask=${source}` : askLink(asking);
 }
 
-/** It holds every field, so it asks the same when a question's own values have changed. */
+/**
+ * Returns the URL hash of a packed link to an experiment. The link holds the value of every field, so it still opens the same
+ * experiment after the built-in presets have changed.
+ */
 export function askLink(asking: Asking): string {
   const { source, origins, dot } = asking;
   const named = valueOrigins.map((origin) => origins && Object.entries(origins).flatMap(([name, is]) => (is === origin ? [name] : [])));
@@ -97,7 +124,11 @@ export function askLink(asking: Asking): string {
   return packLink('q', trimmed([source, values, dot && [dot.column, dot.number], ...named, system], null));
 }
 
-/** @throws LinkDefect of a link; ScenarioDefect of a name that no question has */
+/**
+ * Parses a URL hash made by `experimentHash` or `experimentLink`.
+ * @throws `LinkDefect` for a malformed link
+ * @throws `ScenarioDefect` for an unknown experiment name
+ */
 export function readAskAddress(hash: string): Asking {
   const named = NAMED.exec(hash);
   return named === null ? unpackLink(hash, 'q', readAsking1) : askingOf(named[1] ?? FIRST_QUESTION);

@@ -1,13 +1,18 @@
-/** What the page asks of a thread that makes dots, and what it answers. */
+/** Defines the messages between the page and the workers that run an experiment's trials, and how a worker handles a request. */
 import { type AskDot, type AskPlan, type DotBatch, dotsOf, playDot, type PlayedDot } from '../../experiments/askDots.ts';
 
-/** A dot by its place. */
+/** Identifies a trial by its column index and its number within that column. */
 export type DotPlace = Pick<AskDot, 'column' | 'number'>;
 
+/** Asks a worker either to run a batch of trials, or to run one trial and return its recorded run for playback. */
 export type DotCall = { readonly plan: AskPlan } & ({ readonly batch: DotBatch } | { readonly play: DotPlace });
+/** A worker's reply: some finished trials of a batch (`isLast` ends the batch), or the one trial that was requested for playback. */
 export type DotAnswer = { readonly dots: readonly AskDot[]; readonly isLast: boolean } | { readonly played: PlayedDot };
 
-/** `isDue`: whether the page should get the dots that are made so far. */
+/**
+ * Runs the requested trials and yields the responses to send. `shouldFlush` is called after each trial of a batch; if it returns
+ * true, the trials that have finished so far are sent without waiting for the rest.
+ */
 export function* answerCall(call: DotCall, isDue: () => boolean): Generator<DotAnswer, void, undefined> {
   if ('play' in call) {
     yield { played: playDot(call.plan, call.play.column, call.play.number) };

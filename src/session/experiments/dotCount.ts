@@ -1,4 +1,4 @@
-/** Spreads a question's dots over threads, and fetches the run of one dot. */
+/** Runs an experiment's trials on a pool of Web Workers, and loads the recorded run of a single trial for playback. */
 import { type AskDot, type AskPlan, type DotBatch, dotBatches, type PlayedDot } from '../../experiments/askDots.ts';
 import '../page/channel/ownScripts.ts';
 import type { DotAnswer, DotCall, DotPlace } from './dotCalls.ts';
@@ -8,13 +8,14 @@ export interface DotThread {
   end(): void;
 }
 
+/** Starts a worker that runs trials. Tests pass their own implementation in place of a Web Worker. */
 export type StartDotThread = (hear: (answer: DotAnswer) => void, fail: (reason: string) => void) => DotThread;
 
 const startWorker: StartDotThread = (hear, fail) => {
   const worker = new Worker(new URL('./worker/dotWorker.ts', import.meta.url), { type: 'module', name: 'dots' });
   worker.onmessage = ({ data }: MessageEvent<DotAnswer>) => hear(data);
   worker.onerror = (event) => {
-    // It's told where the answer would stand, so it's no error of the page as well.
+    // The error is shown in place of the result, so stop it from also being reported as an uncaught error of the page.
     event.preventDefault();
     fail(event.message || 'the worker that makes them could not be loaded');
   };
@@ -27,23 +28,27 @@ const startWorker: StartDotThread = (hear, fail) => {
 
 const THREADS_MAX = 8;
 
-/** A core is left to the page, where there are enough. */
+/** Returns the number of workers to start. Leaves one CPU core for the page if there are more than two. */
 function usualThreads(): number {
   const cores = navigator.hardwareConcurrency || 2;
   return Math.min(THREADS_MAX, cores > 2 ? cores - 1 : cores);
 }
 
 export interface DotListener {
-  /** There are more dots, or all. */
+  /** Called when more trials have finished. `isComplete` is true once all have. */
   more(isComplete: boolean): void;
+  /** Called if a worker fails. The runner has already stopped. */
   failed(reason: string): void;
 }
 
-/** All dots of one plan. It can be stopped at any time, and goes on where it was. */
+/**
+ * Runs all trials of one plan in parallel and collects them. Each worker takes the next batch when it finishes one. The runner
+ * can be stopped at any time; starting it again continues with the unfinished batches.
+ */
 export class DotCount {
   readonly #plan: AskPlan;
   readonly #start: StartDotThread;
-  /** By number and column: a batch that was cut short is made again. */
+  /** Keyed by trial number and column, so that running an interrupted batch again adds no duplicates. */
   readonly #dots = new Map<number, AskDot>();
   readonly #open: Set<DotBatch>;
   #threads: DotThread[] = [];
@@ -54,7 +59,7 @@ export class DotCount {
     this.#open = new Set(dotBatches(plan));
   }
 
-  /** In no particular order. */
+  /** The trials that have finished so far, in no particular order. */
   get dots(): AskDot[] {
     return [...this.#dots.values()];
   }
@@ -94,12 +99,12 @@ export class DotCount {
   }
 }
 
-/** Makes the run of one dot at a time. Its thread stays warm for the next, until `end`. */
+/** Loads the recorded run of one trial at a time, by simulating the trial again in a worker. The worker is reused until `end` is called. */
 export class DotPlayer {
   #thread: DotThread | null = null;
   #waiting: { resolve(played: PlayedDot | null): void; reject(error: Error): void } | null = null;
 
-  /** Null: another dot was asked for meanwhile. */
+  /** Resolves to the trial with its run. Resolves to null if another trial is requested, or `end` is called, before it finishes. */
   play(plan: AskPlan, { column, number }: DotPlace): Promise<PlayedDot | null> {
     if (this.#waiting !== null) this.end();
     return new Promise((resolve, reject) => {

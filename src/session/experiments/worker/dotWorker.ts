@@ -1,7 +1,10 @@
-/** A thread that makes dots. It's ended from outside, so it never looks up from its work. */
+/**
+ * The entry point of the Web Worker that runs an experiment's trials. The page cancels work by terminating the worker, so the
+ * worker never pauses to check for messages.
+ */
 import { answerCall, type DotCall } from '../dotCalls.ts';
 
-/** Slow dots are sent on before their batch is whole. */
+/** Finished trials are sent at this interval, so that the page shows progress during a slow batch. */
 const TOLD_EVERY_MS = 100;
 
 self.onmessage = ({ data }: MessageEvent<DotCall>) => {
