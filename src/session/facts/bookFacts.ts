@@ -1,4 +1,5 @@
-// Raft's words and rules as the page explains them: the boxes of Figure 2, and whom a word is said of.
+// Data for the page's reference on Raft: the rules grouped as in Figure 2 of the paper, and the nodes to which a glossary term
+// currently applies.
 
 import { type Bug, bugZoo } from '../../bugs/zoo.ts';
 import { ruleBook, type RuleId } from '../../raft/ruleBook.ts';
@@ -8,7 +9,7 @@ import type { Frame, NodeFrame } from '../contract/frame.ts';
 import { isOldLeader } from './clusterFacts.ts';
 import { bookId } from './why/askedRules.ts';
 
-// The paper's page of rules, as its boxes have them; and what the book has besides.
+// The rules of Figure 2 of the Raft paper, grouped into its boxes.
 
 export const figure2 = [
   { box: 'keeps', rules: ['persistsFirst', 'voteAfterTermChange', 'appliesInOrder'] },
@@ -25,22 +26,20 @@ export type Figure2Rule = (typeof figure2)[number]['rules'][number];
 
 const inFigure2: ReadonlySet<RuleId> = new Set(figure2.flatMap(({ rules }) => rules));
 
-/** Rules of the book that some run of the page shows at work: those that can be seen. */
+/** The documented Raft rules for which the page has a run that demonstrates them. */
 export const seeable = (Object.keys(ruleBook) as RuleId[]).filter((rule) => rule in ruleRuns);
 
-/** Of these, what Figure 2 doesn't have: the rest of the paper, and the dissertation. */
+/** The rules with an example run that are not in Figure 2, but in the rest of the Raft paper or in the dissertation. */
 export const beyondFigure2: readonly RuleId[] = seeable.filter((rule) => !inFigure2.has(rule));
 
 export function isOfFigure2(rule: RuleId): rule is Figure2Rule {
   return inFigure2.has(rule);
 }
 
-/** The zoo's mistakes that are made of this rule. */
+/** Returns the known bugs that work by overriding this rule. */
 export function bugsOf(rule: RuleId): readonly Bug[] {
   return bugZoo.filter((bug) => bookId(bug.rule) === rule);
 }
-
-// Which nodes a word of the glossary is said of at a moment.
 
 type Is = (node: NodeFrame, frame: Frame) => boolean;
 
@@ -62,7 +61,10 @@ const said: Readonly<Record<string, Is>> = {
   lease: ({ leaseUntil }, { time }) => leaseUntil !== null && leaseUntil > time,
 };
 
-/** In cluster order; null: the word isn't about single nodes. */
+/**
+ * Returns the nodes that a glossary term such as `candidate` applies to in this frame, in cluster order. Null if the term does
+ * not describe individual nodes.
+ */
 export function nodesThatAre(term: string, frame: Frame): readonly NodeId[] | null {
   const is = said[term];
   return is === undefined ? null : frame.nodes.filter((node) => is(node, frame)).map(({ id }) => id);

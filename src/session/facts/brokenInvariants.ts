@@ -1,11 +1,11 @@
-/** Which of the broken invariants a moment is about. */
+/** Picks the invariant violation to show at the cursor, and decides whether playback should pause for a new one. */
 import type { Violation } from '../../trace/verdict.ts';
 import type { Frame } from '../contract/frame.ts';
 
 /**
- * Whether playing stops here: some property was found broken since `before`. In
- * a run whose future is known it goes on to the one that its bugs are there to
- * break, past those that break on the way.
+ * Returns whether playback should pause because a property has been violated since the frame `before`. Exception: while replaying
+ * a recorded run whose bugs are expected to violate certain properties, playback continues past other violations until one of
+ * those occurs.
  */
 export function stopsForViolation(before: Frame, frame: Frame): boolean {
   const broken = (of: Frame): string[] =>
@@ -18,7 +18,10 @@ export function stopsForViolation(before: Frame, frame: Frame): boolean {
   return !(toCome && frame.eventCount < frame.endEvents);
 }
 
-/** The violation that came last up to the cursor; of several in one event, the first of the list. */
+/**
+ * Returns the most recent violation up to the cursor, or null. Among violations in the same event, the first invariant in the
+ * list wins.
+ */
 export function latestViolation({ invariants }: Pick<Frame, 'invariants'>): Violation | null {
   let latest: Violation | null = null;
   for (const { violation } of invariants) {
@@ -27,7 +30,7 @@ export function latestViolation({ invariants }: Pick<Frame, 'invariants'>): Viol
   return latest;
 }
 
-/** The same, unless the event at the cursor is the one that broke it: that has a place of its own. */
+/** Like `latestViolation`, but returns null if the violation happened in the event at the cursor, which the page shows elsewhere. */
 export function earlierViolation(frame: Pick<Frame, 'invariants' | 'eventCount'>): Violation | null {
   const latest = latestViolation(frame);
   return latest?.event === frame.eventCount ? null : latest;

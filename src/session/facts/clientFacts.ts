@@ -1,4 +1,7 @@
-/** What each acting client is about at the cursor: whom it asks, what is on its way, and what went wrong. P8, T6.3 */
+/**
+ * Derives what each automatic client is doing at the cursor: which node it is talking to, which message is in flight, and whether
+ * something was lost or timed out (paper §8, dissertation §6.3).
+ */
 import { unreachable } from '../../base/assert.ts';
 import type { ClientId, NodeId } from '../../raft/types.ts';
 import type { ClientActor, ClientOperation, ClientStep } from '../../trace/client.ts';
@@ -6,44 +9,45 @@ import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/names.ts';
 import type { Frame } from '../contract/frame.ts';
 
-/** A request or an answer between a client and a node. Times in virtual ms. */
+/** A request or a reply travelling between a client and a node. `from` and `to` are its departure and arrival times in virtual ms. */
 export interface Journey {
   readonly what: 'request' | 'answer';
   readonly from: VirtualMs;
   readonly to: VirtualMs;
-  /** It doesn't arrive. */
+  /** True if the message will never arrive. */
   readonly lost: boolean;
-  /** Answers: whether it says that it is done. */
+  /** True for a reply that reports success. */
   readonly good: boolean;
 }
 
-/** What a client does now. `attempt` counts from 1. */
+/** The current activity of an automatic client. `attempt` counts from 1. */
 export type ClientDoing =
   | { readonly kind: 'begins' | 'done' | 'stopped' | 'sessionExpired' }
-  /** It rests, and asks `node` next; `late`: after waiting in vain. */
+  /** The client is waiting to retry at `node`. `late` means that its last attempt timed out. */
   | { readonly kind: 'next'; readonly node: NodeId; readonly late: boolean }
-  /** `redirected`: another node has sent it on to `node`. */
+  /** The client is sending a request. `redirected` means that another node referred it to `node`. */
   | { readonly kind: 'asks'; readonly node: NodeId; readonly attempt: number; readonly redirected: boolean }
   | { readonly kind: 'waits'; readonly node: NodeId; readonly attempt: number }
   | { readonly kind: 'requestLost' | 'answerLost'; readonly attempt: number }
   | { readonly kind: 'hears'; readonly node: NodeId; readonly good: boolean };
 
+/** The data needed to draw one automatic client. */
 export interface ClientView {
   readonly id: ClientId;
-  /** The operation that it is at, or was last; null: none yet. */
+  /** The client's current or most recent operation. Null before its first one. */
   readonly operation: ClientOperation | null;
-  /** The node that it asks now; null: it asks nobody. */
+  /** The node that the client is currently talking to, if any. */
   readonly asking: NodeId | null;
   readonly doing: ClientDoing;
-  /** `late`: no answer came in time; whether it was lost nobody knows. */
+  /** `late` means that no reply came in time; the client cannot know whether a message was lost. */
   readonly tone: 'plain' | 'done' | 'late' | 'lost';
   readonly journey: Journey | null;
 }
 
-/** So far back a client's last steps are looked for. */
+/** The number of events searched backwards for a client's last steps. */
 const LOOK_BACK = 3000;
 
-/** Every client that began, in that order. */
+/** Returns a view of every automatic client that has started, in starting order. */
 export function clientViews(frame: Frame, events: readonly TraceEvent[]): ClientView[] {
   if (frame.clients.length === 0) return [];
   return frame.clients.map((client) => clientView(client, frame, stepsBefore(client.id, frame, events)));
@@ -125,7 +129,7 @@ function requestOf({ request }: ClientActor, { requests }: Frame): RequestRecord
   return requests[request - (requests[0]?.id ?? 0)] ?? null;
 }
 
-/** The client's last two steps up to the cursor, the later first. */
+/** Returns the client's last two steps up to the cursor, newest first. */
 function stepsBefore(id: ClientId, { eventCount }: Frame, events: readonly TraceEvent[]): ClientStep[] {
   const found: ClientStep[] = [];
   const last = Math.min(events.length - 1, eventCount - (events[0]?.id ?? 1));

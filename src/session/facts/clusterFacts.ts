@@ -1,6 +1,10 @@
-// What the cluster as a whole knows, read off one frame: who leads, how far
-// the log is committed, and what will become of every entry. Facts are worked
-// out once per frame and kept with it, so that asking per cell is cheap.
+// Derives cluster-wide facts from one frame: who the leader is, how far the log is committed, and the status of each log entry.
+// The results are cached per frame, so that the UI can cheaply query them for every log cell.
+//
+// These facts take an outside observer's view, and can go beyond what any node knows. For example, if S1 has commitIndex 5 and S2
+// holds the same entry 5 with commitIndex 3, S2's entry is reported as committed. If S2's entry 5 had another term, it would be
+// reported as doomed. Such conclusions rely on Raft's guarantees, so they are weakened when a bug is switched on, user code runs
+// or an invariant has been violated.
 
 import type { Configuration, Entry, LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { ClusterState } from '../contract/cluster.ts';
@@ -9,96 +13,117 @@ import type { PageState } from '../contract/pageState.ts';
 import { claimedBy, type Counting, type Leadership, leadershipOf, majorityOf } from './whoLeads.ts';
 
 /**
- * What is true of one entry on one node.
- * `committed`: it is the committed entry of its index, whether or not this node knows.
- * `believed`: some node takes it for committed, and nothing is promised, since a bug is on or a property broken.
- * `durable`: on this node's disk, undecided. `memory`: a crash now would lose it.
- * `doomed`: the committed log has another entry there (or at an index before
- * it), so a leader will remove it, as long as the paper's rules hold. P5.3
+ * The status of one log entry on one node, as an outside observer sees it (paper §5.3).
+ * - `committed`: the entry is committed, whether or not this node knows.
+ * - `believed`: some node considers it committed, but Raft's guarantees do not apply to this run (see `raftGuaranteesApply`).
+ * - `durable`: it is on this node's disk, but not committed yet.
+ * - `memory`: it is only in memory, so a crash would lose it.
+ * - `doomed`: it conflicts with the committed log at this index or an earlier one, so a leader will remove it.
  */
 export type EntryFate = 'committed' | 'believed' | 'durable' | 'memory' | 'doomed';
 
-/** An entry’s fate, and whether a committed one is still missing on this node’s own disk. */
+/** An entry's status in the log view. `committedHere` means committed, but not yet on this node's own disk. */
 export type CellFate = EntryFate | 'committedHere';
 
-/** The node with this id; null if the cluster has none. */
+/** Returns the node with this id, or null if the cluster has none. */
 export function nodeOf(frame: Frame, id: NodeId): NodeFrame | null {
   return frame.nodes.find((node) => node.id === id) ?? null;
 }
 
-/** Is the way from one node to the other cut? */
+/** Returns whether the link is cut in the direction from `from` to `to`. */
 export function isCut(frame: Frame, from: NodeId, to: NodeId): boolean {
   return frame.cuts.some((cut) => cut.from === from && cut.to === to);
 }
 
-/** The last index of a node's log; 0 when it is empty. */
+/** Returns the last index of a node's log, or 0 if the log is empty. */
 export function lastLogIndex(node: NodeFrame): LogIndex {
   return node.snapshotIndex + node.entries.length;
 }
 
-/** The entry at `index`; null when the log ends before it or has compacted it away. */
+/** Returns the node's entry at `index`, or null if the log is shorter or the entry has been compacted. */
 export function entryAt(node: NodeFrame, index: LogIndex): Entry | null {
   return node.entries[index - node.snapshotIndex - 1] ?? null;
 }
 
-/** The term at `index`, the snapshot's last entry included; null when the node no longer or not yet has it. */
+/**
+ * Returns the term of the node's entry at `index`, which may be the snapshot's last entry. Null if the log is shorter or the
+ * entry has been compacted.
+ */
 export function termAt(node: NodeFrame, index: LogIndex): Term | null {
   if (index === node.snapshotIndex) return node.snapshotTerm;
   return entryAt(node, index)?.term ?? null;
 }
 
-/** Who leads, what keeps it from committing, and who only thinks it leads: whoLeads.ts says how that is decided. */
+/**
+ * Returns the frame's leader, what keeps it from committing, and any stale leaders. The result is cached; whoLeads.ts explains
+ * how it is decided.
+ */
 export function leadership(frame: Frame): Leadership<NodeFrame> {
   return factsOf(frame).leadership;
 }
 
-/** Who leads; null: no node does. It may be unable to commit: `leadership` says why. */
+/** Returns the leader of the latest term, or null if there is none. It may be unable to commit; `leadershipInFrame` gives the reason. */
 export function newestLeader(frame: Frame): NodeFrame | null {
   return leadership(frame).leader;
 }
 
-/** Who leads, the newest leader first: one node, or none; more only where Election Safety is broken. */
+/**
+ * Returns the current leader, followed by any other leaders of the same term. There is more than one only if Election Safety is
+ * violated.
+ */
 export function leadersOf(frame: Frame): readonly NodeFrame[] {
   const { leader, rivals } = leadership(frame);
   return leader === null ? [] : [leader, ...rivals];
 }
 
-/** Is there a leader that can’t commit, and is that told? While the page asks, it is for the reader to find out. */
+/** Returns whether there is a leader that cannot commit. Always false while a lesson hides conclusions. */
 export function isHindered(frame: Frame): boolean {
   return frame.asked !== true && leadership(frame).hindrance !== null;
 }
 
-/** The term that is spoken of: the leader’s, though others may be in a later one; without a leader the highest. */
+/**
+ * Returns the term to display for the cluster as a whole: the leader's term, even if other nodes are in a later one, or else the
+ * highest term.
+ */
 export function termOnShow(frame: Frame): Term {
   return newestLeader(frame)?.currentTerm ?? highestTerm(frame);
 }
 
-/** It thinks it leads, and can’t commit any more: it was replaced, or has no majority while others are in a later term. */
+/**
+ * Returns whether the node considers itself leader but can no longer commit, because it was replaced, or has lost its majority
+ * while others are in a later term.
+ */
 export function isOldLeader({ id }: NodeFrame, frame: Frame): boolean {
   return leadership(frame).old.has(id);
 }
 
-/** The highest term any node has seen, nodes that are down included. */
+/** Returns the highest term of any node, including nodes that are down. */
 export function highestTerm(frame: Frame): Term {
   return factsOf(frame).highestTerm;
 }
 
 /**
- * Up to where the log is committed: the highest commitIndex of any node, or
- * what was committed before every node that knew it crashed.
+ * Returns the highest committed index. This is the highest commitIndex of any node, or more if every node that knew of a later
+ * commit has crashed.
  */
 export function committedIndex(frame: Frame): LogIndex {
   return factsOf(frame).committedIndex;
 }
 
-/** Who takes the log for committed up to `committedIndex`, where that is no more than a belief; null: it is the truth, or nothing is. */
+/**
+ * Returns the live nodes whose commitIndex is `committedIndex`, for runs in which Raft's guarantees do not apply, so that the
+ * commit may be wrong. Null if the guarantees apply or nothing is committed.
+ */
 export function believersOf(frame: Frame): NodeId[] | null {
   const upTo = committedIndex(frame);
   if (upTo === 0 || isSound(frame)) return null;
   return frame.nodes.filter(({ commitIndex, status }) => status !== 'down' && commitIndex === upTo).map(({ id }) => id);
 }
 
-/** The term of the committed entry at `index`; null above committedIndex, or where every node has compacted it away. */
+/**
+ * Returns the term of the committed entry at `index`. Null if the index is not committed, or the nodes that know of the commit
+ * have all compacted it.
+ */
 export function committedTermAt(frame: Frame, index: LogIndex): Term | null {
   for (const { node, upTo } of factsOf(frame).witnesses) {
     if (upTo < index) return null;
@@ -108,7 +133,7 @@ export function committedTermAt(frame: Frame, index: LogIndex): Term | null {
   return null;
 }
 
-/** What becomes of the entry that `node` holds at `index`. An index the log doesn't reach counts as `memory`. */
+/** Returns the status of the entry that `node` holds at `index`. An index beyond the end of its log counts as `memory`. */
 export function entryFate(frame: Frame, node: NodeFrame, index: LogIndex): EntryFate {
   if (index <= node.snapshotIndex) return 'committed';
   const entry = entryAt(node, index);
@@ -118,26 +143,34 @@ export function entryFate(frame: Frame, node: NodeFrame, index: LogIndex): Entry
   return index > node.durableIndex ? 'memory' : 'durable';
 }
 
-/** Whether the paper's promises hold: by its rules, as long as no property is broken. */
+/** Returns whether Raft's guarantees can be assumed: no bug is switched on, no user code runs, and no invariant has been violated. */
 export function isSound({ bugs = [], hasCode, invariants }: Frame): boolean {
   return bugs.length === 0 && !hasCode && invariants.every(({ violation }) => violation === null);
 }
 
-/** Whether the page says what will become of an entry: where nothing is sound it can't, and while it asks it won't. */
+/**
+ * Returns whether the page may predict what will happen, for example to an entry. This requires that Raft's guarantees apply and
+ * that no lesson is hiding conclusions.
+ */
 export function foretells(frame: Frame): boolean {
   return frame.asked !== true && isSound(frame);
 }
 
 /**
- * The first index at which another entry is committed than the node has, so that a leader will remove it; Infinity when
- * none, or when nothing can be promised. That the newest leader has another one is no promise: it may fall before it
- * has replaced it, and this node be elected (P Figure 8).
+ * Returns the first index at which the node's log conflicts with the committed log, so that a leader will remove the entry.
+ * Infinity if there is none, or if `canPredictOutcome` is false.
+ *
+ * A conflict with the current leader's uncommitted entries does not count: that leader may fail before overwriting them, and this
+ * node may then be elected (paper, Figure 8).
  */
 export function doomedFrom(frame: Frame, node: NodeFrame): LogIndex {
   return foretells(frame) ? overruledFrom(frame, node) : Infinity;
 }
 
-/** The first index at which the node's log is at odds with the committed log, or with the newest leader's; Infinity: none. */
+/**
+ * Returns the first index at which the node's log conflicts with the committed log or with the current leader's log. Infinity if
+ * there is none.
+ */
 export function conflictFrom(frame: Frame, node: NodeFrame): LogIndex {
   const leader = newestLeader(frame);
   const withLeader = leader === null || leader === node ? Infinity : firstConflict(node.entries, leader.entries);
@@ -154,8 +187,8 @@ function overruledFrom(frame: Frame, node: NodeFrame): LogIndex {
 }
 
 /**
- * How many votes (or copies) make a decision: a majority of the voters. In a
- * joint configuration both halves need one of their own; this is the larger. P5.2, P6
+ * Returns the number of votes or copies that make a majority of the voters. A joint configuration needs a majority of both the
+ * old and the new voters; the larger of the two is returned (paper §5.2, §6).
  */
 export function votesNeeded(config: Configuration, counting: Counting = {}): number {
   const majority = (voters: readonly unknown[]) => majorityOf(voters.length, counting);
@@ -163,7 +196,7 @@ export function votesNeeded(config: Configuration, counting: Counting = {}): num
   return Math.max(majority(config.voters), majority(config.votersOutgoing));
 }
 
-/** A node whose log is the committed one up to an index. */
+/** A node whose log is known to equal the committed log up to index `upTo`. */
 interface Witness {
   readonly node: NodeFrame;
   readonly upTo: LogIndex;
@@ -173,9 +206,9 @@ interface ClusterFacts {
   readonly leadership: Leadership<NodeFrame>;
   readonly highestTerm: Term;
   readonly committedIndex: LogIndex;
-  /** Whom to ask for the committed log: those who reach furthest first, then the one that compacted least. */
+  /** The nodes from which the committed log can be read, sorted by the highest `upTo` and then by the least compaction. */
   readonly witnesses: readonly Witness[];
-  /** From where on another entry is committed than the node has. */
+  /** Caches, per node, the first index at which its log conflicts with the committed log. */
   readonly overruled: Map<NodeFrame, LogIndex>;
 }
 
@@ -206,7 +239,10 @@ function factsOf(frame: Frame): ClusterFacts {
   return facts;
 }
 
-/** A log with the highest entry ever committed has everything committed before it as well (Log Matching, P5.3). */
+/**
+ * Returns the highest index ever committed if the node holds that entry, and otherwise 0. By Log Matching, the node then holds
+ * all earlier committed entries too (paper §5.3).
+ */
 function everCommittedIn(frame: Frame, node: NodeFrame): LogIndex {
   const ever = frame.committedEver;
   return ever !== null && termAt(node, ever.index) === ever.term ? ever.index : 0;
@@ -216,14 +252,17 @@ function isCommittedEntry(frame: Frame, node: NodeFrame, entry: Entry): boolean 
   if (entry.index > committedIndex(frame)) return false;
   const term = committedTermAt(frame, entry.index);
   if (term !== null) return term === entry.term;
-  // Everybody who knows has compacted it away. Where a snapshot ends in an entry
-  // that this log has too, everything before agrees as well (Log Matching, P5.3).
+  // Every node that knows of the commit has compacted this entry. If this log contains the last entry of such a snapshot, all
+  // earlier entries match as well (Log Matching, paper §5.3).
   const witness = factsOf(frame).witnesses[0]?.node;
   if (node.commitIndex >= entry.index || witness === undefined) return true;
   return termAt(node, witness.snapshotIndex) === witness.snapshotTerm;
 }
 
-/** Only a witness that reaches further back than those before it can tell more than they do. */
+/**
+ * Returns the first index at which `node` conflicts with the committed log, or Infinity. A source is consulted only if it has
+ * compacted less than the earlier ones, because otherwise it adds no information.
+ */
 function conflictWithCommitted(witnesses: readonly Witness[], node: NodeFrame): LogIndex {
   let from = Infinity;
   let reachesBackTo = Infinity;
@@ -241,16 +280,16 @@ function conflictWithCommitted(witnesses: readonly Witness[], node: NodeFrame): 
   return from;
 }
 
-/** False when the node holds another entry where the witness's snapshot ends. */
+/** Returns false if the node holds a different entry at the index where the witness's snapshot ends. */
 function agreesAt(node: NodeFrame, witness: NodeFrame): boolean {
   const term = termAt(node, witness.snapshotIndex);
   return term === null || term === witness.snapshotTerm;
 }
 
-// Logs change seldom compared with frames; a pair of unchanged logs is compared once.
+// Logs change much less often than frames, so each pair of logs is compared only once.
 const conflicts = new WeakMap<readonly Entry[], WeakMap<readonly Entry[], LogIndex>>();
 
-/** The first index at which both logs have an entry and the terms differ; Infinity when they agree. */
+/** Returns the first index at which both logs have an entry and the terms differ, or Infinity if there is none. */
 function firstConflict(a: readonly Entry[], b: readonly Entry[]): LogIndex {
   if (a === b) return Infinity;
   let known = conflicts.get(a);
@@ -274,18 +313,18 @@ function findConflict(a: readonly Entry[], b: readonly Entry[]): LogIndex {
 }
 
 /**
- * Whether there is anything to play: virtual time that runs by itself, or, in
- * manual mode, what was recorded after the cursor or is due without anybody's hand.
+ * Returns whether playback can advance. It always can in timed mode. In manual mode, an event must be recorded after the cursor
+ * or be due without a command.
  */
 export function canPlay({ frame }: Pick<ClusterState, 'frame'>): boolean {
   return frame.network.mode === 'timed' || frame.nextEventAt !== null || frame.eventCount < frame.endEvents;
 }
 
-/** What the browser's tab says of the page. */
+/** The cluster status that is shown in the title of the browser tab. */
 export type DocumentTitle =
   | { readonly is: 'starting' | 'stopped' }
   | { readonly is: 'violated'; readonly property: string }
-  /** `hindered`: it can’t commit. */
+  /** `hindered` means that the leader cannot commit. */
   | { readonly is: 'leads'; readonly leaders: readonly NodeId[]; readonly term: Term; readonly hindered: boolean }
   | { readonly is: 'leaderless'; readonly term: Term };
 

@@ -1,35 +1,45 @@
-/** Which terms have a colour. A term gets one with its leader, and keeps it until seven more terms have had a leader. */
+/**
+ * Assigns display colours to Raft terms. A term gets one of seven colours when its leader is elected, and keeps it until seven
+ * more terms have had a leader.
+ */
 import type { Term } from '../../raft/types.ts';
 import type { ClusterSetup } from '../../trace/run.ts';
 
 export const COLOURS = 7;
 
+/** Records which term holds each colour. Colours are handed out round-robin. */
 export interface ColouredTerms {
-  /** By colour, the term that has it; 0: the colour is free. */
+  /** For each colour, the term that has it, or 0 if it is free. */
   readonly terms: readonly Term[];
-  /** The colour of the next leader's term. */
+  /** The colour that the next term with a leader will get. */
   readonly next: number;
 }
 
 export const noColouredTerms: ColouredTerms = { terms: Array.from({ length: COLOURS }, () => 0), next: 0 };
 
-/** After a leader was elected in `term`. */
+/** Gives `term` the next colour, because a leader was elected in it. Returns `before` if the term already has a colour. */
 export function withLeader(before: ColouredTerms, term: Term): ColouredTerms {
   if (term < 1 || before.terms.includes(term)) return before;
   return { terms: before.terms.with(before.next, term), next: (before.next + 1) % COLOURS };
 }
 
-/** For terms that had leaders, where the order of their elections isn't known. */
+/** Assigns colours to terms in ascending order, for when the order of their elections is unknown. */
 export function colouredByNumber(led: readonly Term[]): ColouredTerms {
   return [...new Set(led)].sort((a, b) => a - b).reduce(withLeader, noColouredTerms);
 }
 
-/** Before the first event. Only leaders write entries, so the terms of prepared logs had one. */
+/**
+ * Returns the colours before a run's first event. Terms in the initial logs get a colour, because only a leader can have written
+ * those entries.
+ */
 export function colouredAtStart({ nodes }: ClusterSetup): ColouredTerms {
   return colouredByNumber(nodes.flatMap(({ log }) => log.map(({ term }) => term)));
 }
 
-/** Of two clusters the first decides. Terms that had a leader only in the second take the free colours that the first will need last. */
+/**
+ * Merges the term colours of two compared clusters, so that a term has the same colour in both. The first cluster takes
+ * precedence. Terms that had a leader only in the second get the free colours that the first will need last.
+ */
 export function colouredForBoth(first: readonly Term[], second: readonly Term[]): Term[] {
   const free = first.filter((term) => term === 0).length;
   const own = second.filter((term) => term > 0 && !first.includes(term)).sort((a, b) => a - b);

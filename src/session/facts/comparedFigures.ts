@@ -1,4 +1,4 @@
-// Two clusters side by side in figures, row by row.
+// Builds the table of metrics for a side-by-side comparison of two clusters, and finds the settings in which they differ.
 
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { RunSetup } from '../../trace/run.ts';
@@ -6,15 +6,15 @@ import type { Frame } from '../contract/frame.ts';
 import { committedIndex, highestTerm, isHindered, leadersOf, termOnShow } from './clusterFacts.ts';
 import { differingOptions, type OptionEntry } from './optionBook.ts';
 
-/** What is counted, in the order of the table. */
+/** Identifies a row of the comparison table. The ids are listed in table order. */
 export type FigureId = 'term' | 'leader' | 'elections' | 'leaders' | 'leaderless' | 'messages' | 'refusals' | 'rollbacks' | 'committed';
 
 export type FigureValue =
   | { readonly kind: 'count'; readonly count: number }
-  /** Virtual time, in whole ms. */
+  /** A duration in whole virtual ms. */
   | { readonly kind: 'ms'; readonly ms: number }
   | { readonly kind: 'term'; readonly term: Term }
-  /** `hindered`: it can’t commit. Several lead only where a property is broken. */
+  /** `hindered` means that the leader cannot commit. There are several leaders only if Election Safety is violated. */
   | { readonly kind: 'leader'; readonly leaders: readonly NodeId[]; readonly term: Term; readonly hindered: boolean }
   | { readonly kind: 'nobody' };
 
@@ -44,12 +44,12 @@ const figures: Readonly<Record<FigureId, (frame: Frame) => FigureValue>> = {
 
 const ids = Object.keys(figures) as FigureId[];
 
-/** One cluster's figures as a key: the same key, the same table. */
+/** Serialises one cluster's metrics into a string that changes exactly when they do, so that the table is re-rendered only then. */
 export function figuresKey(frame: Frame): string {
   return JSON.stringify(ids.map((id) => figures[id](frame)));
 }
 
-/** Every figure of both, in one order. */
+/** Returns the rows of the comparison table: every metric for both clusters, and whether the values differ. */
 export function comparedFigures(a: Frame, b: Frame): ComparedFigure[] {
   return ids.map((id) => {
     const [left, right] = [figures[id](a), figures[id](b)];
@@ -57,7 +57,10 @@ export function comparedFigures(a: Frame, b: Frame): ComparedFigure[] {
   });
 }
 
-/** What is compared: of a leader who it is and whether it can commit, whatever its term. */
+/**
+ * Reduces a metric to the value that decides whether two clusters differ. Leaders are compared by id and ability to commit,
+ * ignoring the term.
+ */
 function measure(value: FigureValue): number | string | null {
   switch (value.kind) {
     case 'count':
@@ -73,13 +76,13 @@ function measure(value: FigureValue): number | string | null {
   }
 }
 
-// In what the two sides of a comparison differ.
+// The settings in which the two clusters of a comparison differ.
 
 export interface Differences {
   readonly options: readonly OptionEntry[];
-  /** They don't have the same bugs. */
+  /** True if they have different bugs switched on. */
   readonly bugs: boolean;
-  /** Somebody's code runs on other nodes. */
+  /** True if they run user code on different sets of nodes. */
   readonly code: boolean;
 }
 

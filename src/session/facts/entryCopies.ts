@@ -1,4 +1,4 @@
-// Copies and votes, counted against the majority that is needed. P5.2, P5.3, P6
+// Counts votes and the copies of log entries against the majority that is required (paper §5.2, §5.3, §6).
 
 import type { Configuration, LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
@@ -6,15 +6,18 @@ import { committedIndex, committedTermAt, lastLogIndex, newestLeader, termAt } f
 import { clusterConfig, type Half, halvesOf } from './members/memberFacts.ts';
 import type { Counting } from './whoLeads.ts';
 
-// How many copies of an entry there are: as the leader knows, and as the disks are. P5.3, P5.4.2
+// Counting the copies of an entry (paper §5.3, §5.4.2).
 
-/** `leader`: what the newest leader knows by matchIndex. `disks`: what is really durable, known to nobody. */
+/**
+ * Selects how an entry's copies are counted: by the current leader's matchIndex values (`leader`), or by what is really on the
+ * nodes' disks (`disks`), which no node knows.
+ */
 export type CopiesView = 'leader' | 'disks';
 
 /**
- * For every voter, in cluster order, whether it counts as a copy of the entry
- * at `index`: the committed one, or else the newest leader's, or else the one
- * of the highest term. Without a leader the view `leader` counts nobody.
+ * Returns, for each voter in cluster order, whether it counts as holding the entry at `index`. If logs disagree there, the entry
+ * meant is the committed one, else the leader's, else the one with the highest term. With `leader` as the source and no leader,
+ * every element is false.
  */
 export function copiesAt(frame: Frame, index: LogIndex, view: CopiesView): boolean[] {
   if (view === 'leader') {
@@ -25,26 +28,35 @@ export function copiesAt(frame: Frame, index: LogIndex, view: CopiesView): boole
   return votersOf(frame).map((node) => holdsDurably(node, index, term));
 }
 
-/** The nodes that vote, in cluster order, by the configuration that the cluster goes by, both halves of a joint one. */
+/**
+ * Returns the voters of the cluster's current configuration, in cluster order. For a joint configuration these are both the old
+ * and the new voters.
+ */
 export function votersOf(frame: Frame): NodeFrame[] {
   const { config } = clusterConfig(frame);
   const voters = new Set<NodeId>([...config.voters, ...config.votersOutgoing]);
   return frame.nodes.filter((node) => voters.has(node.id));
 }
 
-/** What the entry after the commit line still lacks, in the words of the picture. */
+/** Describes what is still needed before the next log entry can be committed. */
 export type CommitNeed =
   | { readonly kind: 'none' }
-  /** That is for somebody to find out. */
+  /** A lesson is hiding conclusions, so the reason is not given. */
   | { readonly kind: 'asked' }
-  /** Nobody leads, so nothing can commit. */
+  /** There is no leader, so nothing can be committed. */
   | { readonly kind: 'leader' }
-  /** So many more copies; none on disks: the leader has yet to hear of them. `of`: a later entry, for which older ones wait. */
+  /**
+   * `missing` more copies are needed. If that is 0 when counting disks, only the acknowledgements are outstanding. `of` is set if
+   * the copies are those of a later entry, for which entries from older terms are waiting.
+   */
   | { readonly kind: 'copies'; readonly missing: number; readonly of?: LogIndex }
-  /** Old terms are never committed by counting: first an entry of this term must be. P5.4.2 */
+  /**
+   * An entry of the leader's current term must be committed first, because entries from older terms are never committed by
+   * counting copies (paper §5.4.2).
+   */
   | { readonly kind: 'ownTerm'; readonly term: Term };
 
-/** What is missing until the newest leader can move the commit line, as it knows or as the disks are. */
+/** Works out what the current leader still needs to advance the commit index. `view` selects how copies are counted. */
 export function commitNeed(frame: Frame, view: CopiesView): CommitNeed {
   const commit = committedIndex(frame);
   const leader = newestLeader(frame);
@@ -58,14 +70,17 @@ export function commitNeed(frame: Frame, view: CopiesView): CommitNeed {
   }
   const copies = copiesAt(frame, next, view);
   const holders = votersOf(frame).filter((_, i) => copies[i]);
-  // Each half of a joint configuration needs a majority of its own. P6
+  // In a joint configuration, the old and the new voters each need their own majority (paper §6).
   const missing = halvesOf(leader.config, frame).map(
     ({ voters, majority }) => majority - holders.filter(({ id }) => voters.includes(id)).length,
   );
   return { kind: 'copies', missing: Math.max(0, ...missing), ...(next > commit + 1 ? { of: next } : {}) };
 }
 
-/** The first index above `commit` with an entry of the leader's own term; terms never fall along a log, so the last tells whether there is one. */
+/**
+ * Returns the first index above `commit` whose entry has the leader's current term, or null. Terms never decrease along a log, so
+ * the last entry shows whether there is one.
+ */
 function firstOwnEntry(leader: NodeFrame, commit: LogIndex): LogIndex | null {
   const last = lastLogIndex(leader);
   if (last <= commit || termAt(leader, last) !== leader.currentTerm) return null;
@@ -78,7 +93,10 @@ function knownMatch(leader: NodeFrame, id: NodeId): LogIndex {
   return id === leader.id ? leader.durableIndex : (leader.progress[id]?.matchIndex ?? 0);
 }
 
-/** The term of the entry that counts at `index`; null where nobody has one. */
+/**
+ * Returns the term of the entry at `index` whose copies are counted: the committed entry, else the leader's, else the one with
+ * the highest term. Null if no node has an entry there.
+ */
 function leadingTermAt(frame: Frame, index: LogIndex): Term | null {
   const committed = committedTermAt(frame, index);
   if (committed !== null) return committed;
@@ -93,27 +111,28 @@ function leadingTermAt(frame: Frame, index: LogIndex): Term | null {
   return highest;
 }
 
-/** A snapshot holds every committed entry below its end. */
+/** Returns whether the node has this entry on disk. Entries covered by its snapshot count as held. */
 function holdsDurably(node: NodeFrame, index: LogIndex, term: Term | null): boolean {
   if (index <= node.snapshotIndex) return true;
   return term !== null && index <= node.durableIndex && termAt(node, index) === term;
 }
 
-// Who agrees, counted against what is needed: one majority, or one of each half of a joint configuration. P5.2, P6
+// Counting votes (paper §5.2, §6).
 
-/** A half of the configuration (or the whole), and how many of its voters agree. */
+/** A set of voters that needs its own majority, with the number of them (`have`) that agree. */
 export interface HalfCount extends Half {
   readonly have: number;
 }
 
+/** The result of counting votes or acknowledgements in a configuration. */
 export interface VoteCount {
-  /** The old half first. */
+  /** One count for a normal configuration. For a joint configuration, the old voters and then the new. */
   readonly halves: readonly HalfCount[];
-  /** Every half has its majority. */
+  /** True if every set of voters has a majority. */
   readonly reached: boolean;
 }
 
-/** Counts the voters of `config` that agree. */
+/** Counts the voters of `config` for which `agrees` is true, and reports whether they form a quorum. */
 export function countVotes(config: Configuration, agrees: (voter: NodeId) => boolean, counting: Counting = {}): VoteCount {
   const halves = halvesOf(config, counting).map((half) => ({ ...half, have: half.voters.filter(agrees).length }));
   return { halves, reached: halves.every(({ have, majority }) => have >= majority) };

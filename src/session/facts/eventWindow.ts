@@ -1,23 +1,27 @@
-// Finding events in the window around the cursor, and from them how a client's request stands.
+// Searches the event window, which is the range of events around the cursor that the page holds in memory. Also summarises client requests.
 
 import type { Note, NoteKind, NoteValues } from '../../raft/notes.ts';
 import type { LogIndex, NodeId } from '../../raft/types.ts';
 import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 
-/** How far back a search goes: beyond, an answer would be history and not a reason for what is on screen. */
+/** The number of events that a search looks through. Events further away are unlikely to explain what is on screen. */
 const SEARCH_EVENTS = 4000;
 
+/** A range of a run's events with consecutive ids, oldest first. */
 export type Events = readonly TraceEvent[];
 
-/** The event with this id; null when it lies outside the window. */
+/** Returns the event with this id, or null if it lies outside the window. */
 export function eventAt(events: Events, id: EventId | null): TraceEvent | null {
   const first = events[0];
   if (id === null || first === undefined) return null;
   return events[id - first.id] ?? null;
 }
 
-/** The newest event up to `until` (inclusive), not before the time `since`, that `wanted` accepts; null when none of the last few thousand does. */
+/**
+ * Returns the newest event that matches `predicate`, searching backwards from event `until` (inclusive). Returns null on reaching
+ * an event before the time `since`, or after `MAX_SEARCHED_EVENTS`.
+ */
 export function findBack(
   events: Events,
   until: EventId,
@@ -35,7 +39,7 @@ export function findBack(
   return null;
 }
 
-/** The first event after `after` that `wanted` accepts, in the future that is already known. */
+/** Returns the first recorded event after `after` that matches `predicate`. Null if none of the next `MAX_SEARCHED_EVENTS` does. */
 export function findAhead(events: Events, after: EventId, wanted: (event: TraceEvent) => boolean): TraceEvent | null {
   const first = events[0];
   if (first === undefined) return null;
@@ -47,7 +51,7 @@ export function findAhead(events: Events, after: EventId, wanted: (event: TraceE
   return null;
 }
 
-/** The first note of one kind in `event`; null when it has none. */
+/** Returns the event's first note of the given kind, or null. A note records a decision that a node made. */
 export function noteOf<K extends NoteKind>(
   event: TraceEvent,
   what: K,
@@ -56,7 +60,7 @@ export function noteOf<K extends NoteKind>(
   return (found as { rule: Note['rule']; values: NoteValues[K] } | undefined) ?? null;
 }
 
-/** The newest event of `node` with a note of this kind that `fits`. */
+/** Returns the newest event of `node`, up to event `until`, whose first note of kind `what` matches `predicate`. */
 export function lastNote<K extends NoteKind>(
   events: Events,
   until: EventId,
@@ -71,13 +75,13 @@ export function lastNote<K extends NoteKind>(
   });
 }
 
-// How a client's request stands, and where the leader put it.
+// The state of a client request, as the UI displays it.
 
 export interface RequestStory {
   readonly state: 'waiting' | 'done' | 'refused' | 'unknown';
-  /** Virtual time from asking to answer; null while it waits. */
+  /** The virtual time from request to reply, or null while the request is pending. */
   readonly tookMs: VirtualMs | null;
-  /** Whom the refusing node named, if the request can go there. */
+  /** The leader to retry at, if the request was refused by a node that named another node as leader. */
   readonly redirect: NodeId | null;
 }
 
@@ -92,9 +96,8 @@ export function requestStory({ status, to, leader, submittedAt, resolvedAt }: Re
 }
 
 /**
- * The log index a leader gave the request, by the note of the event that took
- * it. Null when the node was not leading, took it only later (it was paused),
- * or when that event is no longer among `events`.
+ * Returns the log index at which a leader appended the request. Null if the node was not the leader, handled the request only
+ * later because it was paused, or if that event is no longer in `events`.
  */
 export function requestIndex(request: RequestRecord, events: readonly TraceEvent[]): LogIndex | null {
   for (let i = firstEventAt(events, request.submittedAt); i < events.length; i += 1) {

@@ -1,14 +1,17 @@
-/** Frames for tests: say only what the test is about. */
+/**
+ * Builders for `Frame` and `NodeFrame` objects in tests. They fill in defaults, so that a test states only the fields that matter
+ * to it.
+ */
 import type { Command, Configuration, Entry, NodeId, Term } from '../../raft/types.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
 import { emptyFrame } from '../contract/pageState.ts';
 
-/** Entries from `after + 1` on, one per term given, with commands where given (no-ops elsewhere). */
+/** Builds one entry per term in `terms`, starting at index `after + 1`. Entries without a command in `commands` are no-ops. */
 export function entriesOf(terms: readonly Term[], after = 0, commands: readonly Command[] = []): Entry[] {
   return terms.map((term, i) => ({ index: after + 1 + i, term, command: commands[i] ?? null }));
 }
 
-/** Voters S1…Sn. */
+/** Builds a configuration with the voters S1…Sn. */
 export function votersOf(size: number): Configuration {
   return { voters: namesOf(size), votersOutgoing: [], learners: [] };
 }
@@ -17,7 +20,7 @@ function namesOf(size: number): NodeId[] {
   return Array.from({ length: size }, (_, i) => `S${i + 1}`);
 }
 
-/** A follower that is up; its log is durable to the end unless the test says otherwise. */
+/** Builds a node frame. By default, the node is a running follower whose whole log is on disk. */
 export function nodeFrame(id: NodeId, is: Partial<NodeFrame> = {}): NodeFrame {
   const entries = is.entries ?? [];
   return {
@@ -62,7 +65,7 @@ export function nodeFrame(id: NodeId, is: Partial<NodeFrame> = {}): NodeFrame {
   };
 }
 
-/** A quiet frame of these nodes. */
+/** Builds a frame with these nodes. By default it has no messages, requests or cut links. */
 export function frameOf(nodes: readonly NodeFrame[], is: Partial<Frame> = {}): Frame {
   return { ...emptyFrame, nodes, ...is };
 }

@@ -1,4 +1,4 @@
-/** The logs as they were at any moment that the page has the events of, for a sheet of paper. */
+/** Reconstructs the nodes' logs at any event of a run by replaying its disk writes, for the printable handout. */
 import type { Entry, LogIndex, NodeId, Term } from '../../raft/types.ts';
 import { applyWrite, preparedDisk } from '../../simulation/clock.ts';
 import type { EventId } from '../../trace/names.ts';
@@ -6,14 +6,14 @@ import type { NodeChange } from '../contract/foresight.ts';
 import { colouredAtStart, withLeader } from './colouredTerms.ts';
 import type { TimelineSource } from './timeline/timelineData.ts';
 
-/** What a node has on its disk. */
+/** One node's state and on-disk log, as printed on the handout. */
 export interface PrintedLog extends Omit<NodeChange, 'event'> {
-  /** Everything up to here is in its snapshot; 0: it has none. */
+  /** The last index covered by the node's snapshot, or 0 if it has none. */
   readonly compacted: LogIndex;
   readonly entries: readonly (Pick<Entry, 'index' | 'term'> & { readonly committed: boolean })[];
 }
 
-/** After event `until`; null: the run began before the events that are at hand. */
+/** Returns every node's on-disk log just after event `until`. Null if `events` does not reach back to the start of the run. */
 export function logsAt(
   { events, changes, setup }: Pick<TimelineSource, 'events' | 'changes' | 'setup'>,
   until: EventId,
@@ -29,7 +29,7 @@ export function logsAt(
     for (const note of notes) if (note.what === 'commitAdvanced') commit = Math.max(commit, note.values.to);
     const disk = kind === 'disk' && node !== null ? disks.get(node) : undefined;
     if (disk === undefined || cause === null || cause > id) continue;
-    // An event may write several times; each write is done by itself.
+    // One event can request several writes, each of which completes in its own disk event.
     const at = written.get(cause) ?? 0;
     written.set(cause, at + 1);
     const write = events[cause - 1]?.persist[at];
@@ -54,13 +54,16 @@ export function logsAt(
   }));
 }
 
-/** By colour, the term that had it after event `until`. */
+/** Returns, for each colour, the term that had it just after event `until`. */
 export function colouredAt({ changes, setup }: Pick<TimelineSource, 'changes' | 'setup'>, until: EventId): readonly Term[] {
   const led = changes.filter(({ event, role }) => event <= until && role === 'leader').map(({ term }) => term);
   return [...new Set(led)].reduce(withLeader, colouredAtStart(setup.cluster)).terms;
 }
 
-/** Of each index up to `commit`, the term that most disks have there: a committed entry is on a majority of them. */
+/**
+ * Finds the term of the committed entry at each index up to `commit`. It is the term that most disks have there, because a
+ * committed entry is on a majority of them.
+ */
 function committedTerms(logs: readonly (readonly Entry[])[], commit: LogIndex): Map<LogIndex, Term> {
   const copies = new Map<string, number>();
   const found = new Map<LogIndex, Term>();

@@ -1,19 +1,22 @@
-/** What the pill says about the invariants. */
+/** Summarises the status of all invariants for the small badge (the pill) that shows whether Raft's properties hold. */
 import type { InvariantStatus } from '../contract/frame.ts';
 
 export interface PillStatus {
-  /** `stuck`: every invariant holds, and yet nobody leads though somebody could. `undecided`: a check gave up. */
+  /** `stuck`: all invariants hold, but no leader is elected although one could be. `undecided`: a check gave up. */
   readonly state: 'checking' | 'holds' | 'violated' | 'stuck' | 'undecided';
-  /** Of the paper's five properties (Figure 3): how many hold, of how many. */
+  /** How many of the five properties in the paper's Figure 3 hold. `of` is their total. */
   readonly holding: number;
   readonly of: number;
-  /** The first violated one, the paper's five before the others. */
+  /** The name of the first violated property, with those of Figure 3 sorted first. */
   readonly first: string | null;
-  /** How many more are violated. */
+  /** The number of violated properties besides `first`. */
   readonly more: number;
 }
 
-/** Any invariant that is violated or undecided shows, although only the five of Figure 3 are counted. */
+/**
+ * Summarises the invariants for the status badge. Only the five properties of the paper's Figure 3 are counted, but any violated
+ * or undecided invariant affects `state`.
+ */
 export function pillStatus(invariants: readonly InvariantStatus[], isStuck: boolean): PillStatus {
   const five = invariants.filter((invariant) => invariant.figure3);
   const violated = invariants

@@ -1,4 +1,5 @@
-// The nodes' logs and dicts side by side: what contradicts, what only lags, and how many may still fail.
+// Compares the nodes' logs and key-value state machines (dicts) with each other, to tell conflicts from mere lag. Also computes
+// how many more node failures the cluster can tolerate.
 
 import type { DictValue, LogIndex, NodeId } from '../../raft/types.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
@@ -17,30 +18,35 @@ import {
 import { votersOf } from './entryCopies.ts';
 import { clusterConfig, halvesOf } from './members/memberFacts.ts';
 
-// Entries that another log contradicts, as runs of neighbouring rows: what the note beside the log matrix says.
+// A block of log entries that conflict with the committed log or the leader's log. It spans adjacent rows of the log matrix,
+// which shows one explanation beside each block.
 
 export interface DoomedRun {
-  /** Rows of the first and last node, counted in cluster order from 0. */
+  /** The rows of the first and last node, as zero-based positions in cluster order. */
   readonly fromRow: number;
   readonly toRow: number;
-  /** The first doomed index, and the last one of any of these nodes. */
+  /** `from` is the first conflicting index, and `to` the last index in any of these nodes' logs. */
   readonly from: LogIndex;
   readonly to: LogIndex;
-  /** Voters with the first doomed entry in their log, of so many. */
+  /** The number of voters that hold the first conflicting entry, out of `voters`. */
   readonly copies: number;
   readonly voters: number;
   /**
-   * `never`: another entry is committed there and these are too few.
-   * `many`: a majority held them, and still another entry is committed (P5.4.2, Figure 8).
-   * `leader`: nothing is committed there yet, and this leader has other entries, which replace them if they arrive.
-   * `believed`: a bug is on or a property broken, so nothing is promised; `believers` take another entry there for committed.
+   * Why the entries are expected to be removed.
+   * - `never`: a different entry is committed there, and this one is on a minority of voters.
+   * - `many`: a different entry is committed there, although this one is on a majority (paper §5.4.2, Figure 8).
+   * - `leader`: nothing is committed there yet, but the leader's entries will overwrite these if they arrive.
+   * - `believed`: Raft's guarantees do not apply to this run, and `believers` consider a different entry committed.
    */
   readonly why: 'never' | 'many' | 'leader' | 'believed';
   readonly believers: readonly NodeId[];
   readonly leader: NodeId | null;
 }
 
-/** The runs, top to bottom. Neighbours belong together when the same entry is the first they will lose. */
+/**
+ * Returns the blocks of conflicting entries from top to bottom. Adjacent nodes share a block if their first conflicting entry is
+ * the same. Empty while a lesson hides conclusions.
+ */
 export function doomedRuns(frame: Frame): DoomedRun[] {
   const runs: DoomedRun[] = [];
   if (frame.asked === true) return runs;
@@ -64,7 +70,10 @@ function sameEntry(frame: Frame, run: DoomedRun, node: NodeFrame, from: LogIndex
   return run.from === from && other !== undefined && termOf(other, from) === termOf(node, from);
 }
 
-/** Null: another log differs, but neither the newest leader's nor one of a node that goes by its entry. */
+/**
+ * Explains the node's conflict at index `from`. Null if the conflict is neither with the leader's log nor with a node that
+ * considers its own entry committed.
+ */
 function judge(
   frame: Frame,
   node: NodeFrame,
@@ -85,7 +94,7 @@ function judge(
   return { ...about, why: many ? 'many' : 'never', believers: [] };
 }
 
-/** Who goes by another entry at `index` as committed. */
+/** Returns the nodes that consider `index` committed but have a different entry there than `node`. */
 function believersOfOthers(frame: Frame, node: NodeFrame, index: LogIndex): NodeId[] {
   return frame.nodes.filter((each) => each.commitIndex >= index && termAt(each, index) !== termOf(node, index)).map(({ id }) => id);
 }
@@ -94,37 +103,41 @@ function termOf(node: NodeFrame, index: LogIndex): number | null {
   return entryAt(node, index)?.term ?? null;
 }
 
-// The dicts of all nodes side by side, and whether a difference is a delay or a mistake.
+// Comparing the dicts of all nodes.
 
-/** What a node's dict can say: it runs, or its memory is gone. */
+/** One node's column in the table of key-value state machines. A node that is down has lost its dict. */
 export interface DictColumn {
   readonly node: NodeId;
   readonly down: boolean;
   readonly applied: LogIndex;
-  /** Applied entries fewer than the node that has applied most. */
+  /** How many entries this node has applied fewer than the most advanced running node. */
   readonly behind: number;
   readonly dict: ReadonlyMap<string, DictValue>;
-  /** Some value differs from that of a node with the same lastApplied: State Machine Safety is broken. P5.4.3 */
+  /** True if a value differs from that of a node with the same lastApplied, which violates State Machine Safety (paper §5.4.3). */
   readonly wrong: boolean;
 }
 
+/** The key-value state machines of all nodes, with one row per key and one column per node. */
 export interface DictTable {
   /** The union of all keys, sorted. */
   readonly keys: readonly string[];
-  /** In cluster order. */
+  /** One column per node, in cluster order. */
   readonly columns: readonly DictColumn[];
-  /** The column whose dict the others are compared with; null when every node is down. */
+  /** The most up-to-date column, with which the others are compared. Null if every node is down. */
   readonly newest: DictColumn | null;
-  /** Keys on which two nodes with the same lastApplied differ. */
+  /** The keys on which two nodes with the same lastApplied differ. */
   readonly conflicts: ReadonlySet<string>;
-  /** A lesson asks: what the dicts are to each other isn't said. */
+  /** True while a lesson hides conclusions, in which case no conflicts or summary are reported. */
   readonly asked: boolean;
 }
 
-/** How one value stands: as in the newest dict; older; or against a node that has applied as much. */
+/**
+ * Compares one value with the most up-to-date dict. `older` means that the node lags behind, and `wrong` that it disagrees with a
+ * node that has applied the same number of entries.
+ */
 export type DictMark = 'same' | 'older' | 'wrong';
 
-/** Builds the table. `before` saves sorting again when the keys are the same. */
+/** Builds the table of all nodes' dicts. Pass the previous table as `before` to avoid sorting an unchanged set of keys again. */
 export function dictTable(nodes: readonly NodeFrame[], before: DictTable | null = null, asked = false): DictTable {
   const running = nodes.filter((node) => node.status !== 'down');
   const most = Math.max(0, ...running.map((node) => node.lastApplied));
@@ -147,7 +160,7 @@ export function dictMark(table: DictTable, column: DictColumn, key: string): Dic
   return sameValue(column.dict.get(key), table.newest.dict.get(key)) ? 'same' : 'older';
 }
 
-/** What the dicts are to each other. `agree`: all that run are the same; `all`: and so every node's is. */
+/** A one-line verdict on the dicts. `agree` means that all running nodes have the same data; `all` is set if no node is down. */
 export type DictSummary =
   | { readonly kind: 'nothing' }
   | { readonly kind: 'wrong' | 'behind'; readonly nodes: readonly NodeId[] }
@@ -165,7 +178,7 @@ export function dictSummary(table: DictTable): DictSummary {
   return { kind: 'agree', all: running.length === table.columns.length };
 }
 
-/** A value for the eye: text as it is, a list as `[a, b]`; undefined is `–`. */
+/** Formats a dict value for display: a string as it is, a list as `[a, b]`, and a missing value as `–`. */
 export function formatDictValue(value: DictValue | undefined): string {
   if (value === undefined) return '–';
   return typeof value === 'string' ? value : `[${value.join(', ')}]`;
@@ -211,12 +224,12 @@ function unionOfKeys(running: readonly NodeFrame[], before: DictTable | null): r
   return [...keys].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
 }
 
-// How many more nodes may fail. P5.1, P6
-
 /**
- * So many more nodes may fail, whichever they are, and a majority that can talk to each other is left: it elects a
- * leader and commits. Negative: none is left now. Null: it depends on which ones, since links are cut so that some
- * reach nodes that others don't. Learners don't count, and of a joint configuration both halves need their majority.
+ * Returns how many more nodes may fail, whichever they are, while still leaving a connected majority that can elect a leader and
+ * commit. Learners do not count, and a joint configuration needs both of its majorities (paper §5.1, §6).
+ *
+ * The result is negative if there is no such majority now. It is null if the cut links do not divide the nodes into disjoint
+ * groups, because the answer then depends on which nodes fail.
  */
 export function spareNodes(frame: Frame): number | null {
   const { config } = clusterConfig(frame);
@@ -224,7 +237,7 @@ export function spareNodes(frame: Frame): number | null {
   const up = frame.nodes.filter(({ id, status }) => status === 'up' && voters.has(id)).map(({ id }) => id);
   const reach = up.map((id) => up.filter((other) => other === id || (!isCut(frame, id, other) && !isCut(frame, other, id))));
   const groups = new Set(reach.map((group) => group.join(' ')));
-  // Each in one group alone: everybody in it reaches the same ones.
+  // The groups must be disjoint: all nodes in a group must reach the same nodes.
   if (reach.some((group) => group.some((id) => reach[up.indexOf(id)]?.join(' ') !== group.join(' ')))) return null;
   const halves = halvesOf(config, frame);
   const spare = [...groups].map((group) => {

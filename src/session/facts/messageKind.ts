@@ -1,7 +1,13 @@
-/** What a message is for a reader, finer than its type. */
+/**
+ * Classifies Raft messages for display, more finely than by their type: for example, a heartbeat is distinguished from an
+ * AppendEntries with entries.
+ */
 import type { Message } from '../../raft/messages.ts';
 
-/** `pre…`: asked beforehand, not real yet (T9.6). `snapshot` comes whole, `chunk` is a part of one. */
+/**
+ * The display category of a message. The `pre…` kinds belong to pre-vote (dissertation §9.6). `snapshot` is a whole snapshot in
+ * one message, and `chunk` is part of one.
+ */
 export type MessageKind =
   | 'request'
   | 'granted'
@@ -40,5 +46,5 @@ export function messageKind(message: Message): MessageKind {
   }
 }
 
-/** What the key of glyphs explains. */
+/** A symbol in the legend of message icons: a message kind, or a lost message. */
 export type LegendMark = MessageKind | 'lost';

@@ -1,11 +1,7 @@
-/**
- * The options of a cluster, once: the new-run dialog shows them as fields, the
- * comparison as what two clusters can differ in. Sections are in the rule
- * book's notation (P: the paper, T: the dissertation).
- */
+/** Lists the configurable Raft options in one table, which both the new-run dialog and the comparison of two clusters use. */
 import type { RaftOptions } from '../../raft/types.ts';
 
-/** The options whose type is exactly `V`. */
+/** The keys of `RaftOptions` whose type is exactly `V`. */
 type KeysOf<V> = {
   [K in keyof RaftOptions]: [RaftOptions[K], V] extends [V, RaftOptions[K]] ? K : never;
 }[keyof RaftOptions];
@@ -13,34 +9,34 @@ export type SwitchKey = KeysOf<boolean>;
 export type CountKey = KeysOf<number | null>;
 
 interface InBook {
-  /** Where it stands. */
+  /** Where the option is described: `P5.3` is section 5.3 of the Raft paper, and `T9.6` is section 9.6 of the dissertation. */
   readonly section: string;
 }
 
-/** On or off. */
+/** Describes an option that is on or off. */
 export interface SwitchOption extends InBook {
   readonly kind: 'switch';
   readonly key: SwitchKey;
 }
 
-/** A whole number, or none. */
+/** Describes an option whose value is an integer or null. */
 export interface CountOption extends InBook {
   readonly kind: 'count';
   readonly key: CountKey;
-  /** What it means when there is no number. */
+  /** The meaning of null. */
   readonly none: 'noLimit' | 'never';
-  /** What it counts, when its name doesn't say so. */
+  /** The unit, if the option's name does not make it clear. */
   readonly unit: 'entries' | 'characters' | null;
 }
 
-/** One of a few. */
+/** Describes an option with a fixed list of values. */
 export interface ChoiceOption extends InBook {
   readonly kind: 'choice';
   readonly key: 'membership';
   readonly choices: readonly RaftOptions['membership'][];
 }
 
-/** A share, told in percent. */
+/** Describes an option whose value is a fraction, displayed as a percentage. */
 export interface ShareOption extends InBook {
   readonly kind: 'share';
   readonly key: 'clockDriftBound';
@@ -48,7 +44,7 @@ export interface ShareOption extends InBook {
 
 export type OptionEntry = SwitchOption | CountOption | ChoiceOption | ShareOption;
 
-/** Every option but the timings, in the order in which they are shown. */
+/** All Raft options except the timings, in display order. */
 export const optionBook: readonly OptionEntry[] = [
   { kind: 'switch', key: 'preVote', section: 'T9.6' },
   { kind: 'switch', key: 'checkQuorum', section: 'T6.2, T4.2.3' },
@@ -65,7 +61,7 @@ export const optionBook: readonly OptionEntry[] = [
   { kind: 'share', key: 'clockDriftBound', section: 'T6.4.1' },
 ];
 
-/** The options in which two clusters differ, in the book's order. */
+/** Returns the options in which two clusters differ, in display order. */
 export function differingOptions(a: RaftOptions, b: RaftOptions): OptionEntry[] {
   return optionBook.filter(({ key }) => a[key] !== b[key]);
 }

@@ -1,12 +1,18 @@
-/** Who reaches whom, as groups: read off the cuts, and made for the usual experiments. */
+/**
+ * Represents a network partition as groups of nodes. Derives the groups from the cut links, and builds common partitions such as
+ * an isolated node.
+ */
 import type { NodeId } from '../../raft/types.ts';
 import type { LinkEnd } from '../../trace/command.ts';
 import { type Counting, majorityOf } from './whoLeads.ts';
 
-/** A group's number for every node, from 0 on. */
+/** Maps each node to the zero-based number of its partition group. */
 export type Assignment = Readonly<Record<NodeId, number>>;
 
-/** The assignment that the present cuts amount to: nodes that reach each other, over others too, share a group. */
+/**
+ * Groups the nodes into the connected components that remain after `cuts`. Two nodes are connected unless their link is cut in
+ * both directions.
+ */
 export function assignmentOf(nodes: readonly NodeId[], cuts: readonly LinkEnd[]): Assignment {
   const cut = new Set(cuts.map(({ from, to }) => `${from}>${to}`));
   const groups: Record<NodeId, number> = {};
@@ -26,7 +32,7 @@ export function assignmentOf(nodes: readonly NodeId[], cuts: readonly LinkEnd[])
   return groups;
 }
 
-/** The groups in order, without empty ones, for the partition command. */
+/** Converts an assignment into the list of groups that the `partition` command takes, ordered by group number and without empty groups. */
 export function groupsOf(nodes: readonly NodeId[], assignment: Assignment): NodeId[][] {
   const groups = new Map<number, NodeId[]>();
   for (const node of nodes) {
@@ -36,14 +42,14 @@ export function groupsOf(nodes: readonly NodeId[], assignment: Assignment): Node
   return [...groups.entries()].sort(([a], [b]) => a - b).map(([, members]) => members);
 }
 
-/** `center` alone in its group, everybody else together. */
+/** Returns a partition with `center` alone in one group and all other nodes in another. */
 export function isolated(nodes: readonly NodeId[], center: NodeId): Assignment {
   return Object.fromEntries(nodes.map((node) => [node, node === center ? 1 : 0]));
 }
 
 /**
- * Splits the cluster around the leader: its side gets a majority or a minority
- * of the voters, filled up in cluster order after the leader.
+ * Splits the cluster in two, so that the leader's side has a majority or a minority of the voters. That side is filled with the
+ * voters that follow the leader in cluster order.
  */
 export function splitAround(
   nodes: readonly NodeId[],
@@ -52,7 +58,7 @@ export function splitAround(
   voters: readonly NodeId[] = nodes,
 ): Assignment {
   const majority = Math.floor(voters.length / 2) + 1;
-  // The most voters that are still no majority. A cluster of one or two has no such side but the leader alone.
+  // The minority side gets as many voters as possible. In a cluster of one or two, it is just the leader.
   const wanted = side === 'majority' ? majority : Math.max(1, voters.length - majority);
   const start = Math.max(0, voters.indexOf(leader));
   const around = [...voters.slice(start), ...voters.slice(0, start)];
@@ -60,7 +66,7 @@ export function splitAround(
   return Object.fromEntries(nodes.map((node) => [node, chosen.has(node) ? 0 : 1]));
 }
 
-/** How many voters a group has, against the majority that any decision needs. */
+/** Counts the voters among a partition group's members, and reports whether they are a majority. */
 export function groupWeight(
   members: readonly NodeId[],
   voters: readonly NodeId[],

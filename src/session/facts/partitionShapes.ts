@@ -1,28 +1,33 @@
-/** Cuts that are asked for often, each made in one go: how the cluster falls apart, as commands. */
+/** Defines the preset network partitions that the user can apply in one step, and turns each into commands for the current cluster. */
 import type { NodeId } from '../../raft/types.ts';
 import type { LinkEnd, RunCommand } from '../../trace/command.ts';
 import type { Frame } from '../contract/frame.ts';
 import { newestLeader } from './clusterFacts.ts';
 
 /**
- * `halves`, `third`: the smaller side has the leader. `ring`: everybody reaches two neighbours only. `bridge`: two
- * sides that one node reaches both. `deafLeader`: the leader is heard, and hears nobody.
+ * The preset network partitions.
+ * - `halves`, `third`: half or a third of the nodes are split off, with the leader on the smaller side.
+ * - `leaderAlone`: the leader is isolated.
+ * - `ring`: each node reaches only its two neighbours.
+ * - `bridge`: two sides that cannot reach each other, and one node that reaches both.
+ * - `deafLeader`: the leader can send but receives nothing.
  */
 export const partitionShapes = ['halves', 'third', 'leaderAlone', 'ring', 'bridge', 'deafLeader'] as const;
 export type PartitionShape = (typeof partitionShapes)[number];
 
-/** What a shape would do now. */
+/** The commands that would create a preset partition in the current cluster. */
 export interface ShapedCut {
   readonly shape: PartitionShape;
-  /** In order; they replace every earlier cut. */
+  /** The commands in order. Together they replace all earlier cuts. */
   readonly commands: readonly RunCommand[];
-  /** How many nodes each side has; the ring and the deaf leader have no sides. */
+  /** The number of nodes on each side. Empty for `ring` and `deafLeader`, which have no sides. */
   readonly sides: readonly number[];
 }
 
-/** Why a shape can't be had: nobody leads, or there are too few nodes. */
+/** Why a preset partition is unavailable: there is no leader, or there are too few nodes. */
 export type NoShape = 'nobodyLeads' | 'tooFew';
 
+/** Returns the commands that create the preset partition `shape` in this frame's cluster, or the reason why it is unavailable. */
 export function shapedCut(frame: Frame, shape: PartitionShape): ShapedCut | NoShape {
   const nodes = frame.nodes.map(({ id }) => id);
   const leader = newestLeader(frame)?.id ?? null;
@@ -73,7 +78,7 @@ function cutting(frame: Frame, shape: PartitionShape, links: readonly LinkEnd[],
   return { shape, commands: [...heal, { type: 'cut', links }], sides };
 }
 
-/** `size` nodes from `first` on, in cluster order, and the others. */
+/** Returns two groups: `size` nodes starting at `first` in cluster order (wrapping around), and the rest. */
 function sided(nodes: readonly NodeId[], first: NodeId | null, size: number): NodeId[][] {
   const start = first === null ? 0 : nodes.indexOf(first);
   const around = [...nodes.slice(start), ...nodes.slice(0, start)];

@@ -1,4 +1,5 @@
-// What became of a message, and of each try of an operation; and what its client will be told. P8
+// Uses recorded events to follow client requests and Raft messages: the attempts of each client operation, the reply that a
+// pending request will get, and the current status of a message (paper §8).
 
 import type { ClientReply } from '../../raft/contract.ts';
 import type { ReplyReason } from '../../raft/notes.ts';
@@ -11,22 +12,22 @@ import type { Frame } from '../contract/frame.ts';
 import { type Events, findAhead, findBack, requestIndex } from './eventWindow.ts';
 import { doomedRuns } from './logFacts.ts';
 
-// The tries of one operation: every request that was sent for it, and what became of each. P8, T6.3
+// One attempt at a client operation: the request that was sent, and its outcome (paper §8, dissertation §6.3).
 
 export interface RequestAttempt {
-  /** From 1. */
+  /** The attempt number, starting at 1. */
   readonly attempt: number;
   readonly node: NodeId;
   readonly sentAt: VirtualMs;
   readonly sentBy: EventId;
-  /** When that was known to the client; null: it still waits. */
+  /** When the client learned the outcome, or null if it is still waiting. */
   readonly endedAt: VirtualMs | null;
   readonly outcome: 'waits' | 'lost' | 'ok' | 'redirect' | 'refused' | 'unknown' | 'timesOut';
-  /** What the node said, in one clause; null: nothing, or that it is done. */
+  /** The reason that the node gave. Null if it gave none, as on success. */
   readonly reason: ReplyReason | null;
 }
 
-/** Tries by operation, oldest first, as far as `events` reach back and up to event `until`. */
+/** Collects the attempts of each operation, oldest first, from the events in `events` up to event `until`. */
 export function attemptsOf(
   operations: readonly ClientOperation[],
   events: readonly TraceEvent[],
@@ -68,17 +69,23 @@ function endOf(last: RequestAttempt, { did, reply, node }: ClientStep): Pick<Req
   return { outcome: leader !== null && leader !== node ? 'redirect' : 'refused', reason };
 }
 
-// What a client that waits for its answer will be told. P8
+// A prediction of the reply to a pending client request (paper §8).
 
 export type ClientAnswer =
-  /** The run's future is known, and has it. */
+  /** The reply is in the run's recorded future, in event `event`. */
   | { readonly kind: 'comes'; readonly status: ClientReply['status']; readonly event: EventId }
-  /** Another entry is committed at `index` or before it, so this one never will be. The node doesn't know that. */
+  /**
+   * The request's entry will never be committed, because a different entry is committed at or before `index`. The node does not
+   * know this yet.
+   */
   | { readonly kind: 'doomed'; readonly node: NodeId; readonly index: LogIndex }
-  /** It hangs on whether the node applies entry `index` while it still leads. */
+  /** The outcome depends on whether the node applies entry `index` while it is still the leader. */
   | { readonly kind: 'open'; readonly node: NodeId; readonly index: LogIndex };
 
-/** Null: it has its answer, what it asked has no place in the log, or that is what a lesson asks. */
+/**
+ * Predicts the reply to a pending request. Null if the request is not pending, if a lesson is hiding conclusions, or if neither a
+ * recorded reply nor a log entry is found for it.
+ */
 export function answerAhead(request: RequestRecord, { events, frame }: Pick<ClusterState, 'events' | 'frame'>): ClientAnswer | null {
   if (request.status !== 'pending' || frame.asked === true) return null;
   const event = findAhead(events, frame.eventCount, ({ replies }) => replies.some((each) => each.request === request.id));
@@ -88,7 +95,7 @@ export function answerAhead(request: RequestRecord, { events, frame }: Pick<Clus
   return index === null ? null : { kind: isDoomed(frame, request.to, index) ? 'doomed' : 'open', node: request.to, index };
 }
 
-/** As the logs say it, so the two can't disagree. */
+/** Uses the same analysis as the log view, so that the two cannot disagree. */
 function isDoomed(frame: ClusterState['frame'], node: NodeId, index: LogIndex): boolean {
   const row = frame.nodes.findIndex(({ id }) => id === node);
   return doomedRuns(frame).some(
@@ -96,14 +103,17 @@ function isDoomed(frame: ClusterState['frame'], node: NodeId, index: LogIndex): 
   );
 }
 
-/** The requests that wait for entry `index` of `node`. */
+/** Returns the pending client requests that `node` appended at `index`. */
 export function askersOf(node: NodeId, index: LogIndex, { events, frame }: Pick<ClusterState, 'events' | 'frame'>): RequestRecord[] {
   return frame.requests.filter((request) => request.status === 'pending' && request.to === node && requestIndex(request, events) === index);
 }
 
-// What has become of a message, as the events tell it.
+// Following a single message.
 
-/** Where a message is at the cursor. */
+/**
+ * Where a message is at the cursor. `inbox` means that it is queued at a paused node, and `removed` that a command took it off
+ * the network.
+ */
 export type MessageFate =
   | { readonly kind: 'inFlight' }
   | { readonly kind: 'notSent' }
@@ -112,25 +122,25 @@ export type MessageFate =
   | { readonly kind: 'inbox'; readonly event: TraceEvent }
   | { readonly kind: 'delivered'; readonly event: TraceEvent };
 
-/** The envelope with this id, from the frame or from the events that sent it; null when neither knows it any more. */
+/** Finds the message with this id among those in flight or in the event window. Null if it is in neither. */
 export function findEnvelope(frame: Frame, events: Events, id: MessageId): Envelope | null {
   const flying = frame.inFlight.find((envelope) => envelope.id === id);
   if (flying !== undefined) return flying;
   const carries = (event: TraceEvent): boolean => event.message?.id === id || event.sent.some((envelope) => envelope.id === id);
   const event = findBack(events, frame.eventCount, carries) ?? findAhead(events, frame.eventCount, carries);
   if (event === null) return null;
-  // A delay takes the message off and puts it back with another arrival: what was sent last holds.
+  // Delaying a message removes it and sends it again with a new arrival time, so prefer the copy in `sent`.
   return event.sent.find((envelope) => envelope.id === id) ?? event.message;
 }
 
-/** What has become of the message at the cursor. */
+/** Returns the status of a message at the cursor, with the event that decided it, if any. */
 export function fateOf(frame: Frame, events: Events, envelope: Envelope): MessageFate {
   if (frame.inFlight.some((each) => each.id === envelope.id)) return { kind: 'inFlight' };
   if (envelope.sentBy > frame.eventCount) return { kind: 'notSent' };
   const event = findBack(events, frame.eventCount, (each) => each.message?.id === envelope.id || each.removed.includes(envelope.id));
   if (event === null) return envelope.lost === null ? { kind: 'inFlight' } : { kind: 'lost', event };
   if (event.removed.includes(envelope.id)) {
-    // A delayed or held message is taken off and put back under its own name.
+    // A delayed or held message is removed and sent again under the same id.
     const again = event.sent.some((each) => each.id === envelope.id);
     return again ? { kind: 'inFlight' } : { kind: 'removed', event };
   }

@@ -1,9 +1,12 @@
-/** A whole run as a small picture: its timeline as a few paths, which take their colours from the page's theme. */
+/**
+ * Draws a thumbnail of a whole run: its timeline reduced to a few SVG paths. The paths carry no colours, so that the page's theme
+ * can supply them.
+ */
 import type { Term } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { LaneSegment, Timeline, TimelineMessage } from './timeline/timelineData.ts';
 
-/** What is drawn, the lowest first. Form is role, and each has one width and one opacity. */
+/** The layers of a run's thumbnail, from bottom to top. Each node role has its own layer, and each layer has one line width and opacity. */
 export const sketchMarks = [
   'routine',
   'message',
@@ -21,31 +24,31 @@ export const sketchMarks = [
 ] as const;
 export type SketchMark = (typeof sketchMarks)[number];
 
-/** All marks of one sort and term, as the data of an SVG path. Term 0 has no colour. */
+/** The SVG path data for all marks of one layer and one term. Term 0 is drawn without a term colour. */
 export type SketchPath = readonly [mark: SketchMark, term: Term, path: string];
 
-/** What is known of a run before it is opened. */
+/** The duration and thumbnail that are shown for a run before it is opened. */
 export interface SketchedRun {
-  /** How long its story takes. */
+  /** The estimated time to play and read the run's story. */
   readonly minutes: number;
   readonly paths: readonly SketchPath[];
 }
 
-/** Units of a picture, four of which are a px at its usual size. */
+/** The size of a thumbnail in SVG units. At the usual display size, four units are one pixel. */
 export const sketchSize = { width: 480, height: 224 } as const;
 
-/** Which part of the picture a run has: one of two clusters has half of it. */
+/** The vertical band of the thumbnail that a run occupies. In a comparison, each cluster gets half of the height. */
 export interface SketchPlace {
   readonly top: number;
   readonly height: number;
 }
 
-/** With more messages than this a run is told by its lanes alone. */
+/** If a run has more messages than this, its thumbnail omits them all. */
 const MESSAGES_MOST = 300;
 const HATCH_STEP = 14;
 const LEADER = 20;
 
-/** Sketches `timeline` from where it is known to `end`, a position on its axis. */
+/** Draws `timeline` as thumbnail paths, from its start to the axis position `end`. */
 export function sketchOf(timeline: Timeline, end: number, { top, height }: SketchPlace): SketchPath[] {
   const { lanes, axis, start } = timeline;
   const margin = height / 8;
@@ -105,7 +108,7 @@ function drawSegment(paths: Paths, { role, term, paused, old }: LaneSegment, { f
   else paths.add(role, term, line);
 }
 
-/** A bar that no longer counts. */
+/** Returns the path of a hatched bar, which marks a stale leader. */
 function hatched(from: number, to: number, y: number, half: number): string {
   const lines = [`M${from} ${y - half}H${to}V${y + half}H${from}z`];
   for (let at = from; at + 2 * half <= to; at += HATCH_STEP) lines.push(`M${at} ${y + half}l${2 * half}-${2 * half}`);
@@ -115,7 +118,7 @@ function hatched(from: number, to: number, y: number, half: number): string {
 class Paths {
   readonly #pieces = new Map<string, { mark: SketchMark; term: Term; pieces: Set<string> }>();
 
-  /** What would be drawn twice at one place is drawn once. */
+  /** Adds a path fragment. Duplicates are drawn only once. */
   add(mark: SketchMark, term: Term, piece: string): void {
     const key = `${mark} ${term}`;
     const known = this.#pieces.get(key) ?? { mark, term, pieces: new Set() };

@@ -1,4 +1,4 @@
-// Nodes and messages as the stage draws them: everything their glyphs and labels need, and nothing else.
+// Derives from a frame the data needed to draw nodes and label messages on the stage, which is the animated diagram of the cluster.
 
 import type { InstallSnapshot, Message } from '../../raft/messages.ts';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
@@ -11,58 +11,62 @@ import { countVotes, type VoteCount } from './entryCopies.ts';
 import { clusterConfig, type Membership, membershipIn } from './members/memberFacts.ts';
 import { messageKind, type MessageKind } from './messageKind.ts';
 
+/** Selects the shape with which a node is drawn: its Raft role, or that it is a stale leader or has crashed. */
 export type NodeForm = 'follower' | 'preCandidate' | 'candidate' | 'leader' | 'oldLeader' | 'learner' | 'crashed';
 
+/** One of a node's newest log entries, drawn as a small square at the node. */
 export interface LogSquare {
   readonly index: LogIndex;
   readonly term: Term;
   readonly fate: EntryFate;
 }
 
+/** One voter's reply to a candidate or pre-candidate. */
 export interface VotePip {
   readonly voter: NodeId;
-  /** null: no answer yet. */
+  /** Null if the voter has not replied yet. */
   readonly granted: boolean | null;
 }
 
-/** What a node is about. `at`: when its timer fires, in virtual time; null: it is off. */
+/** The activity that a node's status label describes. `at` is the virtual time at which its timer fires, or null if the timer is off. */
 export type NodeDoing =
   | { readonly kind: 'crashed' | 'stopped' | 'paused' }
-  /** Paused by its own slowness. */
+  /** The node is paused by a stall, because it was made slow. */
   | ({ readonly kind: 'stalled' } & Stall)
-  /** It gets one `through` that index; `share` of it is there, null: unknown of how much. */
+  /** The node is receiving a snapshot up to index `through`. `share` is the fraction received, or null if the total size is unknown. */
   | { readonly kind: 'snapshot'; readonly through: LogIndex; readonly share: number | null }
   | { readonly kind: 'transfer'; readonly target: NodeId }
   | { readonly kind: 'catchUp'; readonly round: number }
   | { readonly kind: 'heartbeat'; readonly at: VirtualMs | null }
-  /** `first`: nobody leads, and it is the next to ask for votes if nothing comes before. */
+  /** `first` is true if there is no leader and this node's election timer will be the next to fire. */
   | { readonly kind: 'timeout'; readonly at: VirtualMs | null; readonly first: boolean }
-  /** An old leader: who leads now; null: that one is gone as well. */
+  /** A stale leader that was replaced. `by` is the current leader, or null if there is none. */
   | { readonly kind: 'replaced'; readonly by: NodeId | null }
-  /** An old leader that nobody has replaced yet. */
+  /** A stale leader that has not been replaced yet. */
   | { readonly kind: 'powerless' }
-  /** `tally` null: that many were given, and what that is worth isn’t said. */
+  /** `given` votes have been granted. `tally` is null while a lesson hides whether they are enough. */
   | { readonly kind: 'votes' | 'preVotes'; readonly given: number; readonly tally: VoteCount | null }
-  /** A learner, and one that has a vote and hasn't heard of it. */
+  /** A learner (`listens`), or a learner that does not yet know that it was promoted to voter (`votesUntold`). */
   | { readonly kind: 'listens' | 'votesUntold' }
-  /** A follower in no configuration, and one that hasn't heard of its part in it. */
+  /** A follower that is in no configuration (`outside`), or does not yet know that its membership changed (`untold`). */
   | { readonly kind: 'outside' | 'untold' };
 
+/** The data needed to draw one node on the stage. */
 export interface NodeView {
   readonly id: NodeId;
   readonly form: NodeForm;
   readonly membership: Membership;
   readonly paused: boolean;
   readonly term: Term;
-  /** Down by an error of its own. */
+  /** True if the node is down because it threw an error. */
   readonly stopped: boolean;
   readonly clockRate: number;
   readonly slow: boolean;
   readonly doing: NodeDoing;
-  /** The election timer's arc. `frozenAt`: the node was paused then, and its arc stands still. */
+  /** The election timer, drawn as an arc. `frozenAt` is the time at which the node was paused, which freezes the arc. */
   readonly timer: { readonly at: VirtualMs; readonly frozenAt: VirtualMs | null } | null;
   readonly pips: readonly VotePip[];
-  /** The term of the snapshot that the squares begin with; null: entries only. */
+  /** The snapshot's term, if a snapshot is drawn before the squares. Otherwise null. */
   readonly compacted: Term | null;
   readonly squares: readonly LogSquare[];
   readonly lastIndex: LogIndex;
@@ -70,7 +74,7 @@ export interface NodeView {
 
 const SQUARES = 6;
 
-/** `pausedAt`: since when the node is paused, if it is. */
+/** Builds the data for drawing one node. `pausedAt` is the time at which the node was paused, if it is paused. */
 export function nodeView(frame: Frame, node: NodeFrame, pausedAt: VirtualMs | null): NodeView {
   const form = formOf(frame, node);
   const membership = membershipIn(clusterConfig(frame).config, node.id);
@@ -128,7 +132,7 @@ function isFirst(frame: Frame, { electionAt }: NodeFrame): boolean {
   return frame.nodes.every((other) => other.status !== 'up' || other.electionAt === null || other.electionAt >= electionAt);
 }
 
-/** What a node is busy with besides its role; null: nothing. */
+/** Returns the node's snapshot transfer, leadership transfer or catch-up, or null if none is in progress. */
 function workOf({ incoming, transfer, change, role }: NodeFrame): NodeDoing | null {
   if (incoming !== null) {
     const { bytes, total, lastIncludedIndex } = incoming;
@@ -160,14 +164,14 @@ function squaresOf(frame: Frame, node: NodeFrame): LogSquare[] {
 }
 
 /**
- * How much of a full circle is left of the election timer at `now`, 0…1. One
- * circle for all nodes, so that the shortest arc is the next candidate’s.
+ * Returns the remaining time of an election timer at `now`, as a fraction (0…1) of a full circle. All nodes use the same
+ * `circleMs`, so the shortest arc belongs to the next candidate.
  */
 export function timerShare({ at, frozenAt }: NonNullable<NodeView['timer']>, now: VirtualMs, circleMs: VirtualMs): number {
   return Math.min(1, Math.max(0, (at - (frozenAt ?? now)) / circleMs));
 }
 
-/** Since when `node` is paused, by the newest such command among the events that have happened. */
+/** Returns the time of the latest `pause` command for `node` up to event `eventCount`, or null if `events` has none. */
 export function pausedSince(node: NodeId, events: readonly TraceEvent[], eventCount: number): VirtualMs | null {
   const first = events[0]?.id ?? 1;
   for (let i = Math.min(events.length, eventCount - first + 1) - 1; i >= 0; i -= 1) {
@@ -177,13 +181,13 @@ export function pausedSince(node: NodeId, events: readonly TraceEvent[], eventCo
   return null;
 }
 
-// What there is to tell beside a message on its way.
+// Labels for messages in flight.
 
-/** Of what a message says, that which matters to its receiver. */
+/** The part of a message that matters most to its receiver, for the message's label. */
 export type MessageDetail =
   | { readonly kind: 'aboutTerm' | 'carriesTerm'; readonly term: Term }
   | { readonly kind: 'chunk'; readonly message: InstallSnapshot }
-  /** The follower's log and the leader's differ at `at`. */
+  /** The follower's log does not match the leader's at index `at`. */
   | { readonly kind: 'noMatch'; readonly at: LogIndex };
 
 export interface MessageLabelFacts {
@@ -191,23 +195,26 @@ export interface MessageLabelFacts {
   readonly detail: MessageDetail | null;
 }
 
-/** With more than this on their way, or more than so many of them answers, only the selected message is labelled. */
+/** If more messages than this are in flight, or more decisive ones than the second limit, only the selected message is labelled. */
 const CALM = 12;
 const CALM_ANSWERS = 3;
 
-/** Whether there is room beside the messages for words. */
+/** Returns whether few enough messages are in flight for their labels to fit on the stage. */
 export function isCalm({ inFlight, inFlightCount }: Pick<Frame, 'inFlight' | 'inFlightCount'>): boolean {
   return inFlightCount <= CALM && inFlight.filter(({ message }) => decides(message)).length <= CALM_ANSWERS;
 }
 
 const deciding: ReadonlySet<MessageKind> = new Set(['granted', 'denied', 'preGranted', 'preDenied', 'refusal', 'timeoutNow']);
 
-/** Answers that decide something. */
+/** Returns whether the message is a vote reply, a rejected AppendEntries or a TimeoutNow. */
 function decides(message: Message): boolean {
   return deciding.has(messageKind(message));
 }
 
-/** What is told beside a message: while it is calm beside what decides, always beside the selected one. */
+/**
+ * Returns the content of a message's label, or null for no label. The selected message always has one. Vote replies, rejections
+ * and TimeoutNow have one if `hasRoom` is true.
+ */
 export function messageLabel(frame: Frame, message: Message, selected: boolean, calm: boolean): MessageLabelFacts | null {
   if (!selected && !(calm && decides(message))) return null;
   return { message, detail: selected || messageKind(message) === 'refusal' ? detailOf(frame, message) : null };

@@ -1,4 +1,7 @@
-/** Nobody leads, although somebody could: what a bug of liveness looks like, which breaks no invariant. P5.2 */
+/**
+ * Detects a cluster that has had no leader for a long time although some node could win an election. This is the symptom of a
+ * liveness bug, which no safety invariant catches (paper §5.2).
+ */
 import type { NodeId, RaftOptions } from '../../raft/types.ts';
 import { isUpToDate } from '../../raft/upToDate.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
@@ -7,21 +10,25 @@ import { lastLogIndex, termAt } from './clusterFacts.ts';
 import { canReach, isUp } from './whoLeads.ts';
 import { countVotes } from './entryCopies.ts';
 
-/** Split votes cost a healthy cluster an election timeout each; as many as this in a row it doesn't lose. */
+/** A split vote costs one election timeout, and a healthy cluster is not expected to have this many in a row. */
 const TIMEOUTS_LEAST = 8;
 
+/** Describes a cluster that fails to elect a leader although it could. */
 export interface Stuck {
-  /** For how many of the longest election timeouts, rounded down. */
+  /** The time without a leader, in whole multiples of the longest election timeout. */
   readonly timeouts: number;
-  /** Who could win: it reaches a majority whose logs are no newer than its own. */
+  /** The nodes that could win, because they reach a majority whose logs are no newer than their own. */
   readonly could: readonly NodeId[];
 }
 
-/** null: somebody leads, or hasn't had the time, or nobody could. */
+/**
+ * Detects that the cluster should have elected a leader by now. Returns null if it has a leader, has not had enough time, or has
+ * no node that could win, and also if the network is manual, lossy or too slow.
+ */
 export function stuck(frame: Frame, { electionTimeoutMs: [shortest, longest] }: RaftOptions): Stuck | null {
   const since = frame.leaderlessSince ?? null;
   const { mode, loss, latencyMs } = frame.network;
-  // An election needs a message there and one back within the shortest timeout; where that can't be, no rule helps.
+  // An election needs a reliable round trip within the shortest timeout. Without one, even a correct Raft may fail to elect a leader.
   if (since === null || mode === 'manual' || loss > 0 || 2 * latencyMs[1] >= shortest) return null;
   const timeouts = Math.floor((frame.time - since) / longest);
   if (timeouts < TIMEOUTS_LEAST) return null;
@@ -37,7 +44,7 @@ function couldWin(frame: Frame, node: NodeFrame): boolean {
   return countVotes(config, (voter) => votes.includes(voter), frame).reached;
 }
 
-/** Would the paper's rule let `voter` vote for `candidate`? P5.4.1 */
+/** Returns whether the paper's log comparison allows `voter` to vote for `candidate` (§5.4.1). */
 function isNoNewer(voter: NodeFrame, candidate: NodeFrame): boolean {
   const [mine, theirs] = [lastLogIndex(candidate), lastLogIndex(voter)];
   return isUpToDate(termAt(candidate, mine) ?? 0, mine, termAt(voter, theirs) ?? 0, theirs);

@@ -1,64 +1,76 @@
-// Who leads: the one answer that every view gives.
+// Decides which node counts as the cluster's leader. Every view uses this module, so that views cannot disagree.
 //
-// A leader that reaches a majority and hasn't been replaced leads. That some other node is in a higher term changes
-// nothing: it may ask for votes for ever and not win. A majority counts as long as it can still follow the leader: each
-// of them is up, both ways to it are open, and it is in no later term, in which it would refuse whatever the leader sends.
-// So it is read off a moment alone, and a moment of the past says the same as when it was live.
+// A leader can commit as long as a majority of voters can still follow it. A voter can follow if it is up, its link to the leader
+// works in both directions, and it is not in a later term (in which it would reject the leader's messages).
+//
+// A higher term elsewhere does not by itself depose a leader. For example, if S1 leads term 2 with S2, and the isolated S3 has
+// reached term 9 by timing out repeatedly, S1 is still the leader. If S2 also moves to term 9, S1 has lost its majority and is
+// stale.
+//
+// The decision uses only the state at one moment, so a past moment gives the same answer as it did live.
 
 import { allVoters, otherMembers } from '../../raft/quorum.ts';
 import type { Configuration, NodeId, Role, Term } from '../../raft/types.ts';
 import type { LinkEnd } from '../../trace/command.ts';
 
-/** What counts of a node here. */
+/** The fields of a node that are needed to decide who the leader is. */
 export interface Ranked extends Reachable {
   readonly role: Role;
   readonly currentTerm: Term;
 }
 
+/** The cluster state from which the leader is decided. A `Frame` satisfies this type. */
 export interface LedCluster<N extends Ranked = Ranked> extends Connected<N> {
-  /** The highest term in which a leader has been elected so far; absent: that of those who are here. */
+  /** The highest term in which a leader has been elected so far. If absent, only the current leaders' terms are considered. */
   readonly ledTerm?: Term;
 }
 
 /**
- * Why a leader can't commit. `paused`: its process stands still. `reach`: too few voters are up and can talk to it.
- * `terms`: a majority has gone on to a later term.
+ * Why a leader cannot commit.
+ * - `paused`: its process is paused.
+ * - `reach`: too few voters are up and connected to it.
+ * - `terms`: it reaches a majority, but too many of those voters are in a later term.
  */
 export type Hindrance = 'paused' | 'reach' | 'terms';
 
+/** The cluster's leader at one moment, and every other node that considers itself leader. */
 export interface Leadership<N extends Ranked = Ranked> {
-  /** Of the latest term that has a leader; null: no node leads, or only leaders are left that were replaced since. */
+  /** The leader with the highest term. Null if there is none, or if all remaining leaders have been replaced. */
   readonly leader: N | null;
-  /** Null: it can commit, or there is no leader. */
+  /** Why `leader` cannot commit. Null if it can, or if there is no leader. */
   readonly hindrance: Hindrance | null;
-  /** Others that lead the very same term, which no rule of the paper allows. P5.2 */
+  /** Other leaders of the same term as `leader`, which violates Election Safety (paper §5.2). */
   readonly rivals: readonly N[];
-  /** Those who still think they lead, and were replaced. */
+  /** Nodes that still consider themselves leader although a leader was elected in a later term. */
   readonly replaced: readonly N[];
-  /** Leaders that can't commit any more: replaced, or without a majority while others are in a later term. */
+  /** The stale leaders, which can no longer commit: they were replaced, or have lost their majority while others are in a later term. */
   readonly old: ReadonlySet<NodeId>;
 }
 
-/** Who leads by their own account, and nothing of what they can do: that may be what somebody is asked. */
+/**
+ * Returns the self-declared leader with the highest term, without analysing whether it can commit. Used while a lesson hides
+ * conclusions, because that may be the lesson's question.
+ */
 export function claimedBy<N extends Ranked>({ nodes }: LedCluster<N>): Leadership<N> {
   const leaders = nodes.filter(({ role, status }) => role === 'leader' && status !== 'down');
   const leader = leaders.reduce<N | null>((best, node) => (best === null || node.currentTerm > best.currentTerm ? node : best), null);
   return { leader, hindrance: null, rivals: [], replaced: [], old: new Set() };
 }
 
+/** Decides who the leader is, whether it can commit, and which other leaders are stale. */
 export function leadershipOf<N extends Ranked>(moment: LedCluster<N>): Leadership<N> {
   const leaders = moment.nodes.filter(({ role, status }) => role === 'leader' && status !== 'down');
   const [first, ...others] = leaders;
   if (first === undefined) return { leader: null, hindrance: null, rivals: [], replaced: [], old: new Set() };
   const newest = others.reduce((best, node) => (node.currentTerm > best.currentTerm ? node : best), first);
   const highest = Math.max(...moment.nodes.map(({ currentTerm }) => currentTerm));
-  // With a bug on, fewer may be enough, so that one that was replaced can commit as well.
+  // A bug can shrink the quorum, so that a replaced leader can still commit. Such a leader does not count as stale.
   const old = leaders.filter(
     (each) => each.currentTerm < newest.currentTerm && !isMajority(moment, each.config, followersOf(moment, each)),
   );
   const follows = isMajority(moment, newest.config, followersOf(moment, newest));
   if (!follows && highest > newest.currentTerm) old.push(newest);
-  // Whoever replaced it is gone already.
+  // A leader was elected in a later term, but has since crashed or stepped down.
   const isReplaced = !follows && (moment.ledTerm ?? 0) > newest.currentTerm;
   const current = isReplaced ? [] : leaders.filter(({ currentTerm }) => currentTerm === newest.currentTerm);
   return {
@@ -70,7 +82,10 @@ export function leadershipOf<N extends Ranked>(moment: LedCluster<N>): Leadershi
   };
 }
 
-/** Voters that `leader` has with it, itself among them: they can talk to it, and are in no later term. A pause of its own changes nothing. */
+/**
+ * Returns the voters that can follow `leader`, including itself: they can exchange messages with it and are not in a later term.
+ * Whether the leader itself is paused is ignored.
+ */
 export function followersOf<N extends Ranked>(moment: LedCluster<N>, leader: N): NodeId[] {
   const voters = new Set(allVoters(leader.config));
   return [leader, ...peersOf(moment, leader)]
@@ -84,20 +99,20 @@ function hindranceOf<N extends Ranked>(moment: LedCluster<N>, leader: N, follows
   return isMajority(moment, leader.config, [leader.id, ...peersOf(moment, leader).map(({ id }) => id)]) ? 'terms' : 'reach';
 }
 
-// Who is up, and whom a node can talk to: what every sentence about a leader or a candidate depends on.
+// Connectivity and quorums.
 
-/** What counts of a node here. */
+/** The fields of a node that are needed to decide which peers it can reach. */
 export interface Reachable {
   readonly id: NodeId;
   readonly status: 'up' | 'paused' | 'down';
   readonly config: Configuration;
 }
 
-/** Nodes, and the network between them. */
+/** A set of nodes and the links between them that are cut. A `Frame` satisfies this type. */
 export interface Connected<N extends Reachable = Reachable> {
   readonly nodes: readonly N[];
   readonly cuts: readonly LinkEnd[];
-  /** How many of so many voters are enough for these nodes, by the number of voters; absent: more than half, as in the paper. */
+  /** The quorum size that these nodes use, indexed by the number of voters. If absent, it is more than half, as in the paper. */
   readonly enough?: readonly number[];
 }
 
@@ -105,7 +120,7 @@ export function isUp({ status }: Pick<Reachable, 'status'>): boolean {
   return status === 'up';
 }
 
-/** Members that a node can exchange messages with: both ways are open, and they are up to answer. */
+/** Returns the members of the node's configuration that are up and connected to it in both directions. */
 export function peersOf<N extends Reachable>({ nodes, cuts }: Connected<N>, node: N): N[] {
   const members = new Set(otherMembers(node.config, node.id));
   const apart = new Set<NodeId>();
@@ -116,22 +131,28 @@ export function peersOf<N extends Reachable>({ nodes, cuts }: Connected<N>, node
   return nodes.filter((peer) => members.has(peer.id) && isUp(peer) && !apart.has(peer.id));
 }
 
-/** What says how these nodes count; a frame is one. */
+/**
+ * The quorum sizes that a cluster's nodes use, which a bug can change. A `Frame` satisfies this type, and `{}` selects the
+ * paper's majorities.
+ */
 export type Counting = Pick<Connected, 'enough'>;
 
-/** How many of so many voters these nodes take for a majority. P5.2 */
+/** Returns how many out of `voters` voters these nodes treat as a majority (paper §5.2). */
 export function majorityOf(voters: number, { enough }: Counting): number {
   return enough?.[voters] ?? Math.floor(voters / 2) + 1;
 }
 
-/** Are these nodes a majority of the configuration, of each half while it is joint? P5.2, P6 */
+/**
+ * Returns whether `ids` form a majority of the configuration. A joint configuration requires a majority of both the old and the
+ * new voters (paper §5.2, §6).
+ */
 export function isMajority(counting: Counting, { voters, votersOutgoing }: Configuration, ids: Iterable<NodeId>): boolean {
   const counted = new Set(ids);
   const holds = (half: readonly NodeId[]) => half.filter((voter) => counted.has(voter)).length >= majorityOf(half.length, counting);
   return holds(voters) && (votersOutgoing.length === 0 || holds(votersOutgoing));
 }
 
-/** Whom a node can exchange messages with now, and whether they and it are a majority of its voters. */
+/** Returns the peers with which a node can exchange messages, and whether the node and those peers form a majority of its voters. */
 export function canReach<N extends Reachable>(
   connected: Connected<N>,
   node: N,

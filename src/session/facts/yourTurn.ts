@@ -1,4 +1,4 @@
-/** What the calm page offers at a moment: three things to do, and one question worth asking. */
+/** Chooses the suggestions that the default layout shows at the current moment: up to three actions to try, and one "why?" question. */
 import type { NodeId } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { Selection } from '../contract/cluster.ts';
@@ -9,14 +9,17 @@ import { plainLog } from './headline/leaderFacts.ts';
 import { candidatesAfter, canWin } from './headline/electionFacts.ts';
 import { shapedCut } from './partitionShapes.ts';
 
-/** `command` null: it needs a leader, and there is none. */
+/** An action that the page suggests to the user. `command` is null if the action needs a leader and there is none. */
 export type TurnOffer = { readonly command: RunCommand | null } & (
   | { readonly kind: 'write'; readonly key: string; readonly value: string }
   | { readonly kind: 'crash' | 'restart'; readonly node: NodeId | null }
   | { readonly kind: 'cut' | 'heal' }
 );
 
-/** Always in this order. What undoes a fault takes that fault's place. */
+/**
+ * Returns the suggested actions in a fixed order: write a value, crash the leader, partition the network. While a fault is
+ * active, its repair (restart or heal) takes its place.
+ */
 export function turnOffers(frame: Frame): TurnOffer[] {
   const leader = newestLeader(frame)?.id ?? null;
   const down = frame.nodes.find(({ status }) => status === 'down')?.id;
@@ -32,7 +35,10 @@ export function turnOffers(frame: Frame): TurnOffer[] {
   return typeof halves === 'string' ? offers : [...offers, { kind: 'cut', command: halves.commands[0] ?? null }];
 }
 
-/** The key that the reader wrote last, and the next number: no two writes look alike in the logs. */
+/**
+ * Returns the key that the user wrote last and the next higher number as its value, so that successive writes look different in
+ * the logs.
+ */
 function nextWrite({ requests, operations }: Frame): readonly [key: string, value: string] {
   const automatic = requestsOfClients(operations);
   const writes = requests.flatMap((request) =>
@@ -45,16 +51,20 @@ function nextWrite({ requests, operations }: Frame): readonly [key: string, valu
   return [key, String(Math.max(0, ...numbers) + 1)];
 }
 
+/** A "why?" question that the page suggests, and the node or entry that it is about. */
 export interface OfferedQuestion {
-  /** As `questionOf` names it. */
+  /** The question's key, as returned by `questionKeyOf`. */
   readonly kind: 'thinksItLeads' | 'notElected' | 'waits' | 'committed' | 'leads' | 'down';
   readonly about: Extract<Selection, { readonly kind: 'node' | 'entry' }>;
-  /** A candidate that can't win. */
+  /** True if the question is about a candidate that cannot win. */
   readonly hopeless?: boolean;
   readonly write?: { readonly key: string; readonly value: string };
 }
 
-/** About the oddest thing on the stage; null: nothing is odd, and no node leads. */
+/**
+ * Suggests a question about the most surprising thing in the cluster, such as a stale leader or a candidate. Null if there is no
+ * running leader and nothing else to ask about.
+ */
 export function offeredQuestion(frame: Frame): OfferedQuestion | null {
   const { leader, replaced, old } = leadership(frame);
   const of = ({ id }: { id: NodeId }) => ({ kind: 'node', node: id }) as const;

@@ -1,4 +1,9 @@
-// The lab's view of a node: its console as `tail -f` showed it, and its three files.
+// Builds two text views of a node: a console like the output of `tail -f` on its process, and its three state files (`.log`,
+// `.storage` and `.state_machine`).
+//
+// A console gets a line when the node changes role, appends, commits or applies entries, or changes its belief about who the
+// leader is. Lines are derived from events; only the entries' commands are looked up in the frame's logs. The lines are data,
+// which the i18n layer puts into words.
 
 import type { Note, NoteOf } from '../../../raft/notes.ts';
 import type { Command, DictValue, Entry, LogIndex, NodeId, Term } from '../../../raft/types.ts';
@@ -7,9 +12,7 @@ import type { EventId, VirtualMs } from '../../../trace/names.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { entryAt } from '../clusterFacts.ts';
 
-// One console per node, as the lab's `tail -f` showed it: a line for what the node became, wrote, committed and applied, and one whenever
-// its belief about the leader changes. Read from events alone; entries' commands are looked up in the logs of the frame. What a line reads
-// as is `words`' matter.
+// One line of a node's console.
 
 export interface ConsoleLine {
   readonly event: EventId;
@@ -18,17 +21,21 @@ export interface ConsoleLine {
   readonly tone: ConsoleTone;
 }
 
-/** `leader`: who leads, in this node's belief. `role`: what it became. `bad`: crash or loss. `data`: log and dict. */
+/**
+ * The style of a console line: `leader` for the node's belief about who leads, `role` for a role change, `bad` for a crash or an
+ * error, and `data` for changes to the log or dict.
+ */
 export type ConsoleTone = 'leader' | 'role' | 'bad' | 'data' | 'plain';
 
+/** The content of a console line, before it is put into words. */
 export type ConsoleFact =
   | { readonly kind: 'leader'; readonly leader: NodeId | null }
   | { readonly kind: 'process'; readonly did: 'crashes' | 'restarts' | 'isAdded' | 'pauses' | 'resumes' }
   | { readonly kind: 'failed'; readonly error: string }
-  /** The window of events begins in the middle of the run. */
+  /** Marks that earlier lines are missing, because the event window starts in the middle of the run. */
   | { readonly kind: 'begins' }
   | { readonly kind: 'election'; readonly note: NoteOf<'electionStarted'>; readonly because: 'timeout' | 'preVote' | 'transfer' }
-  /** Entries `from`…`to` were appended or applied; the first few commands, as far as they are known. */
+  /** Entries `from`…`to` were appended or applied. `commands` has the first few of their commands, where known. */
   | {
       readonly kind: 'entries';
       readonly did: 'append' | 'apply';
@@ -39,21 +46,24 @@ export type ConsoleFact =
     }
   | { readonly kind: 'note'; readonly note: Note };
 
-/** Whom a node believes to lead; undefined: nothing has been heard of that yet. */
+/**
+ * The node that a given node believes to be the leader. Null if it believes there is none, and undefined if it has not learned
+ * anything yet.
+ */
 export type Belief = NodeId | null | undefined;
 
-/** Stands for a belief from before the events that are at hand; no node is called that. */
+/** A placeholder for a belief formed before the event window starts. No node has the empty string as its id. */
 const OUT_OF_REACH: Belief = '';
 
-/** Finds an entry in some log, for its command. */
+/** Looks up a node's log entry, so that a console line can show its command. */
 export type EntryLookup = (node: NodeId, index: LogIndex) => Entry | null;
 
 type ToneAndFact = readonly [tone: ConsoleTone, says: ConsoleFact];
 
-/** Of many entries at once so many commands are shown. */
+/** The number of commands that one console line shows when many entries are appended or applied together. */
 const MOST_COMMANDS = 4;
 
-/** The lines that `event` adds to its node's console, and what the node believes afterwards. */
+/** Returns the lines that `event` adds to its node's console, and the node's believed leader afterwards. */
 function linesOf(event: TraceEvent, before: Belief, lookup: EntryLookup): { lines: ConsoleLine[]; belief: Belief } {
   const { node } = event;
   if (node === null) return { lines: [], belief: before };
@@ -69,7 +79,7 @@ function linesOf(event: TraceEvent, before: Belief, lookup: EntryLookup): { line
     const line = noteLine(event, note, lookup);
     if (line !== null) said.push(line);
   }
-  // Before anybody is known to lead, nobody leading is no news.
+  // "No leader" is worth a line only if the node had a belief before.
   const news = belief !== before && belief !== undefined && (belief !== null || before !== undefined);
   if (news) said.push(['leader', { kind: 'leader', leader: belief ?? null }]);
   const lines = said.map(([tone, says]) => ({ event: event.id, time: event.time, says, tone }));
@@ -92,10 +102,10 @@ function believes(note: Note, node: NodeId, before: Belief): Belief {
   }
 }
 
-/** What happened to the process itself. */
+/** Returns the line for a crash, error, restart, addition, pause or resumption of the node's process, or null. */
 function processLine(event: TraceEvent): ToneAndFact | null {
   if (event.error !== null) return ['bad', { kind: 'failed', error: event.error }];
-  // A process doesn't notice that it stalls, and would write two lines for every write if it did.
+  // A real process would not log its own stalls, and they would add two lines for every write.
   if (event.refused !== undefined || event.stall !== undefined) return null;
   switch (event.command?.type) {
     case 'crash':
@@ -139,7 +149,7 @@ function noteLine(event: TraceEvent, note: Note, lookup: EntryLookup): ToneAndFa
   }
 }
 
-/** Notes that have a line of their own; any other follows from one of these. */
+/** The notes that get a console line, with their tones. Other notes are implied by one of these. */
 const tones: Partial<Record<Note['what'], ConsoleTone>> = {
   becameLeader: 'role',
   voteGranted: 'plain',
@@ -185,7 +195,7 @@ const tones: Partial<Record<Note['what'], ConsoleTone>> = {
   requestLost: 'plain',
 };
 
-/** What an election begins with. */
+/** Returns what triggered the election that starts in this event. */
 function whyElection(event: TraceEvent): 'timeout' | 'preVote' | 'transfer' {
   const type = event.message?.message.type;
   return type === 'PreVoteReply' ? 'preVote' : type === 'TimeoutNow' ? 'transfer' : 'timeout';
@@ -206,19 +216,20 @@ function entries(
   return { kind: 'entries', did, from, to, commands, more: to - from >= MOST_COMMANDS };
 }
 
-// Keeps the consoles up to date while the run goes on: reads only the events that are new.
+// Incremental reading: during playback, only new events are turned into lines.
 
-/** Most lines that one console keeps: what a person scrolls through, not an archive. */
+/** The number of lines that one node's console keeps. Older lines are dropped. */
 export const CONSOLE_LINES = 1500;
 
 export type Consoles = ReadonlyMap<NodeId, readonly ConsoleLine[]>;
 
+/** Turns events into console lines incrementally, remembering what it has already read. */
 export interface ConsoleReader {
-  /** The consoles as they stand at the frame's cursor. Arrays of nodes without news stay the same objects. */
+  /** Returns all consoles at the frame's cursor. A node without new lines keeps the same array object. */
   read(events: readonly TraceEvent[], frame: Frame): Consoles;
 }
 
-/** A reader with an empty memory. */
+/** Creates a `ConsoleReader` that has not read any events yet. */
 export function createConsoleReader(): ConsoleReader {
   let lines = new Map<NodeId, readonly ConsoleLine[]>();
   let beliefs = new Map<NodeId, Belief>();
@@ -242,7 +253,7 @@ export function createConsoleReader(): ConsoleReader {
   };
 }
 
-/** Is what was read so far the beginning of what there is now? Not after going back, nor on another branch, nor after a gap. */
+/** Returns whether the existing lines can be extended from `events`. They cannot after a backward seek, a branch switch or a gap. */
 function continues(events: readonly TraceEvent[], last: TraceEvent | null, eventCount: EventId): boolean {
   const first = events[0];
   if (last === null || first === undefined) return last === null;
@@ -279,9 +290,8 @@ function extend(
 }
 
 /**
- * Where the window begins in the middle of a run, each console says that it
- * does. A belief that no event of the window has changed is the one the node
- * has now, so it can be told from the start.
+ * Prepends a marker to each console, for an event window that starts in the middle of the run. If no event in the window changed
+ * a node's believed leader, its current belief held all along and is shown first.
  */
 function withBeginning(
   lines: ReadonlyMap<NodeId, readonly ConsoleLine[]>,
@@ -301,7 +311,10 @@ function withBeginning(
   return whole;
 }
 
-/** An entry in the node's own log, else in any other (what is applied is the same everywhere). */
+/**
+ * Looks an entry up in the node's own log, or else in the log of any node that has committed that index, since committed entries
+ * are the same everywhere.
+ */
 function lookupIn(frame: Frame): EntryLookup {
   return (id, index) => {
     const own = frame.nodes.find((node) => node.id === id);
@@ -310,31 +323,34 @@ function lookupIn(frame: Frame): EntryLookup {
   };
 }
 
-// The three files the lab told its readers to open, as each node's disk and memory have them now.
+// The three files through which the page shows a node's state: its log, its term and vote, and its state machine.
 
 export type FileName = '.log' | '.storage' | '.state_machine';
 
-/** One file: what a crash would leave, and what it would take. */
+/** The contents of one of a node's state files, divided into lines that would survive a crash and lines that would not. */
 export interface NodeFile {
   readonly name: FileName;
-  /** Name for a download: `S1.log`. */
+  /** The file name for a download, such as `S1.log`. */
   readonly fileName: string;
-  /** Lines that are on the disk. */
+  /** The lines that are on disk. */
   readonly durable: readonly string[];
-  /** Lines that are in memory only. */
+  /** The lines that exist only in memory. */
   readonly volatile: readonly string[];
-  /** Why there is nothing, or what lies outside of the file; null when there is nothing to say. */
+  /** An explanation of why the file is empty or what it leaves out. Null if none is needed. */
   readonly remark: FileRemark | null;
 }
 
-/** `snapshot`: whether there is one that the dict is made from as well. */
+/**
+ * An explanation shown with a node's state file. For the dict, `snapshot` says whether it is built from a snapshot as well as
+ * from the log.
+ */
 export type FileRemark =
   | { readonly kind: 'snapshot'; readonly upTo: LogIndex }
   | { readonly kind: 'noEntries' }
   | { readonly kind: 'dictDown'; readonly node: NodeId; readonly snapshot: boolean }
   | { readonly kind: 'dict'; readonly lastApplied: LogIndex; readonly snapshot: boolean };
 
-/** The file of `node`; a node that is down shows what its disk has. */
+/** Builds one of a node's state files. For a node that is down, it has the contents of the disk. */
 export function fileOf(node: NodeFrame, name: FileName): NodeFile {
   switch (name) {
     case '.log':
@@ -346,14 +362,17 @@ export function fileOf(node: NodeFrame, name: FileName): NodeFile {
   }
 }
 
-/** The text to copy or download: the durable part, and the rest under the line `notOnDisk`. The dict stays plain JSON. */
+/**
+ * Formats a state file for copying or downloading: the durable lines, then the separator line `notOnDisk`, then the lines in
+ * memory. The state machine gets no separator, so that it stays valid JSON.
+ */
 export function fileText(file: NodeFile, notOnDisk: string): string {
   if (file.name === '.state_machine') return file.volatile.map((line) => `${line}\n`).join('');
   const rest = file.volatile.length === 0 ? [] : [notOnDisk, ...file.volatile];
   return [...file.durable, ...rest].map((line) => `${line}\n`).join('');
 }
 
-// A log of ten thousand entries is turned into text once, not once per frame.
+// Cached, so that a log of ten thousand entries is not formatted again for every frame.
 const logLines = new WeakMap<readonly Entry[], readonly string[]>();
 
 function linesOfLog(entries: readonly Entry[]): readonly string[] {
@@ -391,7 +410,7 @@ function storageFile(node: NodeFrame): NodeFile {
   };
 }
 
-/** The dict lives in memory: after a crash it is made again from the log (P Figure 2, lastApplied is volatile). */
+/** The dict exists only in memory, and is rebuilt from the log after a crash (lastApplied is volatile in the paper's Figure 2). */
 function stateMachineFile(node: NodeFrame): NodeFile {
   const lines = node.status === 'down' ? [] : linesOfDict(node.dict);
   const snapshot = node.snapshotIndex > 0;

@@ -1,4 +1,5 @@
-// Elections as a headline needs them: who is there to vote, who asks, and what will come of it.
+// Derives the facts about elections for the headline above the cluster diagram: who is available to vote, who is a candidate, and
+// whether a candidate can win or depose the leader.
 
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
@@ -7,9 +8,9 @@ import { countVotes, type VoteCount } from '../entryCopies.ts';
 import { membershipIn } from '../members/memberFacts.ts';
 import { isMajority, isUp, peersOf } from '../whoLeads.ts';
 
-// Who is up and who isn’t, and whose timer fires first: what sentences over the stage depend on.
+// Node availability and election timers.
 
-/** How many voters are up and running. */
+/** Counts the running nodes that are voters according to their own configuration. */
 export function votersUp(frame: Frame): number {
   return frame.nodes.filter((node) => isUp(node) && isVoter(node)).length;
 }
@@ -19,7 +20,7 @@ function isVoter(node: NodeFrame): boolean {
   return voters.includes(node.id) || votersOutgoing.includes(node.id);
 }
 
-/** The follower (or candidate) whose election timer is the next to fire; null: none runs. `except` are not asked. */
+/** Returns the running non-leader whose election timer fires next, ignoring the nodes in `except`. Null if no such timer is running. */
 export function firstToTimeOut(frame: Frame, except: ReadonlySet<NodeId> = new Set()): NodeFrame | null {
   let first: NodeFrame | null = null;
   for (const node of frame.nodes) {
@@ -29,7 +30,7 @@ export function firstToTimeOut(frame: Frame, except: ReadonlySet<NodeId> = new S
   return first;
 }
 
-/** Who is down and who is paused. */
+/** The nodes that are down and the nodes that are paused. */
 export interface Absent {
   readonly down: readonly NodeId[];
   readonly paused: readonly NodeId[];
@@ -40,26 +41,30 @@ export function absentOf(nodes: readonly NodeFrame[]): Absent {
   return { down: of('down'), paused: of('paused') };
 }
 
-// An election under way: who asks for votes, how many each has, and whether it can still win. P5.2
+// A candidate and the number of votes that it has received (paper §5.2).
 
 export interface CandidateFacts {
   readonly node: NodeId;
-  /** Votes heard, its own once that is on its disk. */
+  /** Votes granted so far. The candidate's own vote counts once it is on disk. */
   readonly votes: number;
 }
 
+/** The state of an election in progress. */
 export interface Vote {
   readonly term: Term;
   readonly candidates: readonly CandidateFacts[];
-  /** Votes that make a leader. */
+  /** The number of votes needed to win. */
   readonly needed: number;
-  /** No candidate can reach a majority any more. */
+  /** True if no candidate can reach a majority any more. */
   readonly split: boolean;
-  /** The one candidate's votes where two majorities have to agree. P6 */
+  /** The votes among the old and the new voters, if there is a single candidate in a joint configuration (paper §6). Otherwise null. */
   readonly joint: VoteCount | null;
 }
 
-/** Those who ask for votes in this term; `candidates` has at least one of them. */
+/**
+ * Counts the votes of the candidates in `term`.
+ * @throws if `candidates` is empty
+ */
 export function voteOf(frame: Frame, candidates: readonly NodeFrame[], term: Term): Vote {
   const [first, ...others] = candidates;
   if (first === undefined) throw new Error('a vote has a candidate');
@@ -73,12 +78,15 @@ export function voteOf(frame: Frame, candidates: readonly NodeFrame[], term: Ter
   };
 }
 
-/** Who asks for votes in a term later than `after`. */
+/** Returns the running candidates whose term is higher than `after`. */
 export function candidatesAfter(frame: Frame, after: Term): NodeFrame[] {
   return frame.nodes.filter((node) => isUp(node) && node.role === 'candidate' && node.currentTerm > after);
 }
 
-/** Is a majority left from which a candidate has a vote, will get one that is on its way, or can ask for one? */
+/**
+ * Returns whether the candidate might still reach a majority, counting votes already granted, granted votes in flight, and all
+ * peers that it can reach.
+ */
 export function canWin(frame: Frame, candidate: NodeFrame): boolean {
   const { id, currentTerm, config } = candidate;
   const coming = frame.inFlight.flatMap(({ message }) =>
@@ -89,7 +97,7 @@ export function canWin(frame: Frame, candidate: NodeFrame): boolean {
   return isMajority(frame, config, [id, ...grants(candidate), ...coming, ...peersOf(frame, candidate).map((peer) => peer.id)]);
 }
 
-/** No candidate can reach a majority any more, every voter having voted. */
+/** Returns whether the vote is split: no candidate would have a majority even with all remaining votes. */
 function isSplit(frame: Frame, candidates: readonly NodeFrame[]): boolean {
   const config = candidates[0]?.config;
   if (config === undefined || candidates.length < 2 || config.votersOutgoing.length > 0) return false;
@@ -102,16 +110,16 @@ function grants(candidate: NodeFrame): NodeId[] {
   return Object.keys(candidate.votes).filter((voter) => candidate.votes[voter] === true);
 }
 
-// Nodes in a later term than the leader: who asks for votes there, and what will come of it. P5.1
+// Describes the nodes that are in a later term than the leader, and whether they are holding an election (paper §5.1).
 
 export type Challenge =
-  /** They ask, and too few can hear them. */
+  /** There are candidates, but none of them reaches enough voters to win. */
   | { readonly kind: 'hopeless'; readonly candidates: readonly NodeId[]; readonly term: Term }
   | { readonly kind: 'vote'; readonly vote: Vote }
-  /** Nobody asks just now. */
+  /** Some nodes are in a later term, but none is a candidate at the moment. */
   | { readonly kind: 'ahead'; readonly nodes: readonly NodeId[]; readonly term: Term };
 
-/** Null: no node that is up is in a later term. */
+/** Describes the running nodes that are in a later term than `leader`. Null if there are none. */
 export function challengeOf(frame: Frame, leader: NodeFrame): Challenge | null {
   const ahead = aheadOf(frame, leader);
   if (ahead.length === 0) return null;
@@ -124,17 +132,20 @@ export function challengeOf(frame: Frame, leader: NodeFrame): Challenge | null {
   return { kind: 'hopeless', term, candidates: candidates.map(({ id }) => id) };
 }
 
-/** By whom a leader will be made to step down. */
+/** A prediction that the higher term of node `by` will force `leader` to step down. */
 export interface Deposing {
   readonly leader: NodeId;
   readonly by: NodeId;
-  /** Whom that node reaches as long as the network is cut; null: nothing is in its way. */
+  /** If cut links keep that term from reaching the leader for now, the peers that `by` can reach. Otherwise null. */
   readonly behindCut: readonly NodeId[] | null;
 }
 
 /**
- * Whose later term ends this leader's, though it wins nothing. A member answers the leader's heartbeat with its term. A
- * candidate asks for votes, which nodes with CheckQuorum pass over as long as they hear a leader. Null: it isn't certain.
+ * Finds a node whose later term will force `leader` to step down, even if that node wins no election. Null if no such outcome is
+ * certain.
+ *
+ * The term can reach the leader in two ways. A member replies to the leader's heartbeat with its term. A candidate also sends its
+ * term in RequestVote, but with CheckQuorum, nodes ignore that while they hear from a leader.
  */
 export function deposingOf(frame: Frame, leader: NodeFrame, checkQuorum: boolean): Deposing | null {
   if (!foretells(frame)) return null;

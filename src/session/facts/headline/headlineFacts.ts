@@ -1,4 +1,7 @@
-/** What matters most at a moment: who leads, who tries to, what is odd about it. Facts only; `words` makes the sentences. */
+/**
+ * Chooses the most important thing to say about a cluster at one moment, such as who leads or who is campaigning, for the
+ * headline above the cluster diagram. The result is data, which the i18n layer puts into words.
+ */
 import { allVoters } from '../../../raft/quorum.ts';
 import type { NodeId, RaftOptions, Term } from '../../../raft/types.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
@@ -23,9 +26,10 @@ import {
 } from './electionFacts.ts';
 import { askersIn, leaderDetail, leaderTask, type LeaderDetail, type LeaderTask } from './leaderFacts.ts';
 
+/** The content of the headline, with one variant for each situation that a cluster can be in. */
 export type HeadlineFacts =
   | { readonly kind: 'starting' }
-  /** Somebody is asked what will come of it: who leads by their own account, and nothing that follows. */
+  /** A lesson is hiding conclusions, so only the self-declared leaders and the unavailable nodes are listed. */
   | {
       readonly kind: 'asked';
       readonly leaders: readonly LedOnce[];
@@ -33,18 +37,18 @@ export type HeadlineFacts =
       readonly axis: TimelineAxis;
       readonly at: number;
     }
-  /** `violated`: some property has been violated in this run. */
+  /** No leader is elected although one could be. `violated` is true if a property has been violated in this run. */
   | ({ readonly kind: 'stuck'; readonly violated: boolean } & Stuck)
-  /** `sound`: Raft's guarantees apply, because no bug is on, no user code runs and no property is violated. */
+  /** `sound` is true if Raft's guarantees apply: no bug is on, no user code runs and no property is violated. */
   | { readonly kind: 'everybodyDown'; readonly sound: boolean }
   | {
       readonly kind: 'leads';
       readonly leader: NodeId;
-      /** Others that lead the same term. */
+      /** Other leaders of the same term. */
       readonly rivals: readonly NodeId[];
       readonly term: Term;
       readonly hindrance: Hindrance | null;
-      /** How many of the voters the leader has with it, where others are in a later term and change nothing of that. */
+      /** How many voters follow the leader. Set only if some nodes are in a later term but the leader can still commit. */
       readonly followed: { readonly by: number; readonly of: number } | null;
       readonly replaced: readonly LedOnce[];
       readonly challenge: Challenge | null;
@@ -53,7 +57,7 @@ export type HeadlineFacts =
     }
   | ({ readonly kind: 'election'; readonly detail: ElectionDetail } & Vote)
   | { readonly kind: 'tooFewUp'; readonly up: number; readonly voters: number; readonly needed: number }
-  /** Nobody leads, but somebody asks whether it could win. T9.6 */
+  /** There is no leader, and the pre-candidates in `askers` are holding a pre-vote (dissertation §9.6). */
   | {
       readonly kind: 'asking';
       readonly term: Term;
@@ -62,7 +66,10 @@ export type HeadlineFacts =
       readonly promised: VoteCount;
       readonly replaced: readonly LedOnce[];
     }
-  /** Before anything has happened: whose timer fires first, and when. `voters` besides it; `preVote`: it asks first whether it could win. */
+  /**
+   * No event has happened yet, and the election timer of `node` will fire first, at time `at`. `voters` counts the other voters,
+   * and `preVote` says whether it will start with a pre-vote.
+   */
   | {
       readonly kind: 'beginning';
       readonly node: NodeId;
@@ -73,29 +80,30 @@ export type HeadlineFacts =
     }
   | { readonly kind: 'quiet'; readonly term: Term; readonly replaced: readonly LedOnce[]; readonly detail: QuietDetail };
 
-/** It thinks it leads this term. */
+/** A node that considers itself the leader of `term`. */
 export interface LedOnce {
   readonly node: NodeId;
   readonly term: Term;
-  /** And can commit, though another was elected since: only with a bug on. */
+  /** True if it can still commit although a newer leader was elected. This is possible only with a bug switched on. */
   readonly commits?: boolean;
 }
 
 export interface ElectionDetail {
-  /** Whose timer fires next, after a split vote. */
+  /** After a split vote, the node whose election timer fires next. */
   readonly next: NodeId | null;
   readonly absent: Absent;
-  /** The one candidate, if it can’t win. */
+  /** The only candidate, if it cannot win. */
   readonly hopeless: NodeId | null;
   readonly replaced: readonly LedOnce[];
 }
 
+/** Extra information for the headline when there is neither a leader nor an election. */
 export type QuietDetail =
-  /** `recorded`: what was done next is known. */
+  /** The run is in manual mode. `recorded` is true if it has recorded events after the cursor. */
   | { readonly kind: 'manual'; readonly inFlight: number; readonly recorded: boolean }
   | { readonly kind: 'timed'; readonly absent: Absent; readonly next: NextTimeout | null };
 
-/** What the caption over the stage is about at this moment, in a run with these options. */
+/** Chooses the content of the headline for this frame, in a run with these Raft options. */
 export function headlineFacts(frame: Frame, options: RaftOptions): HeadlineFacts {
   if (frame.asked !== true) return factsOfMoment(frame, options);
   const manual = frame.network.mode === 'manual';
@@ -166,7 +174,7 @@ function election(frame: Frame, candidates: readonly NodeFrame[], term: Term): H
   };
 }
 
-/** `first`: nothing else is known to come before, such as what somebody did here when the run was recorded. */
+/** The next election timeout. `first` is false if something else, such as a recorded command, is known to come before it. */
 interface NextTimeout {
   readonly node: NodeId;
   readonly term: Term;
@@ -180,7 +188,10 @@ function nextTimeout(frame: Frame, term: Term): NextTimeout | null {
   return { node: node.id, term: Math.max(term, node.currentTerm) + 1, first };
 }
 
-/** Null: something has happened, or something else comes first. */
+/**
+ * Returns the headline for a run before its first event. Null if an event has happened, or the first event will not be an
+ * election timeout.
+ */
 function beginning(frame: Frame, term: Term, { preVote }: RaftOptions): HeadlineFacts | null {
   const next = firstToTimeOut(frame);
   if (frame.eventCount > 0 || next === null || next.electionAt === null || next.electionAt !== frame.nextEventAt) return null;

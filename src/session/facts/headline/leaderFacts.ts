@@ -1,4 +1,5 @@
-// What there is to say of a leader: what keeps it from leading, what it is busy with, how its log stands.
+// Derives the details about a leader for the headline above the cluster diagram: what keeps it from committing, what else it is
+// doing, and how far its log is replicated.
 
 import type { Configuration, LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
@@ -8,10 +9,16 @@ import { membershipIn } from '../members/memberFacts.ts';
 import { canReach, isUp } from '../whoLeads.ts';
 import { type Absent, absentOf, candidatesAfter, type Deposing, deposingOf, firstToTimeOut } from './electionFacts.ts';
 
-/** A task beside leading. T3.10, P6, T4.2.1, T9.6 */
+/**
+ * Something in progress at the leader besides replication: a leadership transfer, a joint configuration, new voters catching up,
+ * or (`asked`) a pre-vote by other nodes. See paper §6 and dissertation §3.10, §4.2.1 and §9.6.
+ */
 export type LeaderTask =
   | { readonly kind: 'transfer'; readonly target: NodeId; readonly told: boolean }
-  /** `until`: the entry that has to commit; null: the configuration that follows isn't appended yet. */
+  /**
+   * `until` is the index of the joint entry, which must commit first. Null if it has committed but the final configuration is not
+   * appended yet.
+   */
   | { readonly kind: 'joint'; readonly config: Configuration; readonly until: LogIndex | null }
   | {
       readonly kind: 'catchUp';
@@ -20,39 +27,45 @@ export type LeaderTask =
     }
   | { readonly kind: 'asked'; readonly askers: readonly NodeId[] };
 
-/** A leader of an earlier term, and why it can do no harm. */
+/**
+ * A leader from an earlier term, and its situation. `told` means that a reply with a later term is on its way to it from `by`;
+ * the `reaches…` variants say whether it is connected to a majority.
+ */
 export type OldLeader = { readonly node: NodeId; readonly term: Term } & (
   | { readonly because: 'told'; readonly by: NodeId }
-  /** It does harm: with a bug on, it has followers enough. */
+  /** It can still commit, because a bug lets it form a quorum. */
   | { readonly because: 'commits' }
   | { readonly because: 'paused' | 'reachesMajority' }
   | { readonly because: 'reachesFew'; readonly peers: readonly NodeId[] }
 );
 
+/** Summarises how far the leader's log has been replicated and committed. */
 export type LogState =
   | { readonly kind: 'ownTerm'; readonly term: Term }
-  /** `waiting` entries up to `last` need so many more copies; none: the leader has yet to hear of them. */
+  /** `waiting` entries up to index `last` need `missing` more copies. If that is 0, the leader is only waiting for acknowledgements. */
   | { readonly kind: 'copies'; readonly last: LogIndex; readonly waiting: number; readonly missing: number }
   | { readonly kind: 'empty' }
-  /** With a bug on, or a property broken, nothing more is known than who goes by what. */
+  /** Raft's guarantees do not apply to this run, so it is only known that the nodes in `by` consider the log committed up to `commit`. */
   | { readonly kind: 'believed'; readonly commit: LogIndex; readonly by: readonly NodeId[]; readonly everybody: boolean }
   | { readonly kind: 'behind'; readonly commit: LogIndex; readonly nodes: readonly NodeId[] }
-  /** `outsiders`: nodes are up that aren't in the configuration, and so get nothing. */
+  /** Every running member has the whole committed log. `outsiders` is true if some running nodes are not members and so receive nothing. */
   | { readonly kind: 'whole'; readonly commit: LogIndex; readonly outsiders: boolean };
 
+/** The followers to which the leader is sending a snapshot, with the progress if there is only one. */
 export type SnapshotState =
   | { readonly kind: 'several'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'one'; readonly node: NodeId; readonly through: LogIndex; readonly bytes: number; readonly total: number | null };
 
+/** The headline's detail about the leader. */
 export type LeaderDetail =
-  /** Somebody in a later term will make it step down. */
+  /** A node in a later term will force the leader to step down. */
   | ({ readonly kind: 'deposed' } & Deposing)
   | { readonly kind: 'paused'; readonly leader: NodeId; readonly next: NodeId | null }
   | {
       readonly kind: 'noMajority';
       readonly leader: NodeId;
       readonly peers: readonly NodeId[];
-      /** In a joint configuration, the halves without a majority. P6 */
+      /** In a joint configuration, the sets of voters in which the leader lacks a majority (paper §6). */
       readonly short: readonly HalfCount[];
       readonly checkQuorum: boolean;
       readonly next: NodeId | null;
@@ -67,10 +80,14 @@ export type LeaderDetail =
       readonly log: LogState;
     };
 
+/**
+ * Chooses the most important detail about the leader. In order of priority: it is paused, it lacks a majority, stale leaders
+ * exist, it is about to be deposed, it has another activity, or else the state of its log.
+ */
 export function leaderDetail(frame: Frame, leader: NodeFrame, checkQuorum: boolean): LeaderDetail {
   const { hindrance, replaced } = leadership(frame);
   const { peers } = canReach(frame, leader);
-  // A slow leader may be back before any timer runs out.
+  // A stalled leader may resume before any election timer fires, so no successor is predicted.
   const isStalled = Boolean(leader.slow?.stall);
   if (hindrance === 'paused') return { kind: 'paused', leader: leader.id, next: isStalled ? null : (firstToTimeOut(frame)?.id ?? null) };
   if (hindrance === 'reach') {
@@ -100,7 +117,7 @@ export function leaderDetail(frame: Frame, leader: NodeFrame, checkQuorum: boole
   };
 }
 
-/** What a reader should know of the leader beside that it leads; null: nothing. */
+/** Returns the leadership transfer, configuration change or pre-vote that is in progress, or null if there is none. */
 export function leaderTask(frame: Frame, leader: NodeFrame): LeaderTask | null {
   const { transfer, change, config, configIndex, commitIndex } = leader;
   if (transfer !== null) return { kind: 'transfer', target: transfer.target, told: transfer.told };
@@ -115,7 +132,7 @@ export function leaderTask(frame: Frame, leader: NodeFrame): LeaderTask | null {
   return askers.length === 0 ? null : { kind: 'asked', askers };
 }
 
-/** Nodes that ask whether they could win, at the cursor. T9.6 */
+/** Returns the running nodes that are holding a pre-vote (dissertation §9.6). */
 export function askersIn(frame: Frame): NodeFrame[] {
   return frame.nodes.filter((node) => isUp(node) && node.role === 'preCandidate');
 }
@@ -136,7 +153,7 @@ function shortHalves(frame: Frame, { id, config }: NodeFrame, peers: readonly No
   return halves.filter(({ have, majority }) => have < majority);
 }
 
-/** Who gets a snapshot, and how much of it is there; null: nobody does. P7 */
+/** Reports which followers are receiving a snapshot from the leader. Null if none is (paper §7). */
 function snapshotState(frame: Frame, leader: NodeFrame): SnapshotState | null {
   const receivers = frame.nodes.filter((node) => {
     const known = leader.progress[node.id];
@@ -157,7 +174,7 @@ function snapshotState(frame: Frame, leader: NodeFrame): SnapshotState | null {
 
 function logState(frame: Frame, leader: NodeFrame): LogState {
   const commit = committedIndex(frame);
-  // Where rules are broken, equal terms don't make equal entries.
+  // Without Raft's guarantees, entries with the same term may differ, so use the leader's count rather than comparing disks.
   const need = commitNeed(frame, isSound(frame) ? 'disks' : 'leader');
   if (need.kind === 'ownTerm') return { kind: 'ownTerm', term: need.term };
   if (need.kind === 'copies') {
@@ -174,17 +191,20 @@ function logState(frame: Frame, leader: NodeFrame): LogState {
     : { kind: 'whole', commit, outsiders: frame.nodes.some((node) => isUp(node) && !isMember(leader, node)) };
 }
 
-/** Is the node in the leader's configuration, in whichever part? Who isn't is neither behind nor missed. */
+/** Returns whether the node is a voter or learner in the leader's configuration. Other nodes are not reported as behind or unavailable. */
 function isMember(leader: NodeFrame, node: NodeFrame): boolean {
   return membershipIn(leader.config, node.id) !== 'outside';
 }
 
-// A leader's log as a beginner cares about it: what has happened to the last value that was written.
+// A summary of the leader's log for beginners: the status of the last value that was written.
 
 export type PlainLog =
-  /** The log has no command yet. */
+  /** The leader's log has no command yet. */
   | { readonly kind: 'elected' }
-  /** `copying`: `needed` of the `voters` have to save it. `inherited`: it's committed, and an earlier leader took it. */
+  /**
+   * `copying`: the entry is not committed until `needed` of the `voters` have stored it. `inherited`: it is committed, and comes
+   * from an earlier leader's term.
+   */
   | {
       readonly kind: 'copying' | 'committed' | 'inherited';
       readonly index: LogIndex;
@@ -194,7 +214,10 @@ export type PlainLog =
       readonly voters: number;
     };
 
-/** Null: it isn't as simple as that. */
+/**
+ * Returns the status of the last write in the leader's log. Null if a simple summary would not be accurate, for example without a
+ * leader, with a bug switched on, in a joint configuration, or if the last command is not a `set`.
+ */
 export function plainLog(frame: Frame): PlainLog | null {
   const leader = newestLeader(frame);
   if (leader === null || !isSound(frame)) return null;
@@ -207,6 +230,6 @@ export function plainLog(frame: Frame): PlainLog | null {
   const [key, value] = last.command.set;
   const write = { index: last.index, key, value, voters, needed: votesNeeded(config, frame) };
   if (last.index <= committedIndex(frame)) return { kind: last.term === currentTerm ? 'committed' : 'inherited', ...write };
-  // Copies alone don't commit an entry from an earlier term. P5.4.2
+  // An entry from an earlier term is not committed by counting copies (paper §5.4.2).
   return last.term === currentTerm ? { kind: 'copying', ...write } : null;
 }

@@ -1,4 +1,5 @@
-// Who is in the cluster, what can be done to a node's place in it, and what that will do. P6, T4
+// Derives cluster membership from a frame, previews the effects of a configuration change, and builds the commands for the
+// membership menus (paper §6, dissertation chapter 4).
 
 import type { Configuration, LogIndex, NodeId, RaftOptions } from '../../../raft/types.ts';
 import type { RunCommand } from '../../../trace/command.ts';
@@ -7,12 +8,9 @@ import type { MemberObstacle } from '../../contract/refused.ts';
 import { newestLeader } from '../clusterFacts.ts';
 import { type Counting, majorityOf } from '../whoLeads.ts';
 
-// Who is in the cluster, read off one frame. P6, T4
-
 /**
- * What a configuration makes of a node. `joining` and `leaving`: it votes in
- * one half of a joint configuration only, the new or the old one. `outside`: in
- * no part of it, so nobody sends to it and nobody counts it.
+ * A node's status in a configuration. In a joint configuration, a `joining` node is only among the new voters and a `leaving`
+ * node only among the old. An `outside` node is not a member, so it is neither replicated to nor counted.
  */
 export type Membership = 'voter' | 'learner' | 'joining' | 'leaving' | 'outside';
 
@@ -24,7 +22,7 @@ export function membershipIn({ voters, votersOutgoing, learners }: Configuration
   return isOld ? 'leaving' : learners.includes(id) ? 'learner' : 'outside';
 }
 
-/** A configuration in force, and whether its entry is committed. */
+/** A configuration that is in effect, with the index of its log entry and whether that entry is committed. */
 export interface ActiveConfiguration {
   readonly config: Configuration;
   readonly index: LogIndex;
@@ -33,13 +31,16 @@ export interface ActiveConfiguration {
 
 const EMPTY: Configuration = { voters: [], votersOutgoing: [], learners: [] };
 
-/** The configuration by which the cluster goes: the newest leader's, or without one the latest that any node has. */
+/**
+ * Returns the configuration to display for the whole cluster: the current leader's or, without a leader, the one with the highest
+ * index. Nodes that are down are considered only if all are down.
+ */
 export function clusterConfig(frame: Frame): ActiveConfiguration {
   const node = newestLeader(frame) ?? latestHolder(frame.nodes);
   return node === null ? { config: EMPTY, index: 0, committed: true } : configOf(node);
 }
 
-/** The configuration that one node goes by. */
+/** Returns the configuration that one node is using. */
 export function configOf({ config, configIndex, commitIndex }: NodeFrame): ActiveConfiguration {
   return { config, index: configIndex, committed: configIndex <= commitIndex };
 }
@@ -50,14 +51,17 @@ function latestHolder(nodes: readonly NodeFrame[]): NodeFrame | null {
   return asked.reduce<NodeFrame | null>((latest, node) => (latest === null || node.configIndex > latest.configIndex ? node : latest), null);
 }
 
-/** One half of a configuration and the majority it needs; one for a plain configuration, two for a joint one (P6), the old first. */
+/**
+ * A set of voters that needs its own majority. A normal configuration has one such set, and a joint configuration has an old and
+ * a new one (paper §6).
+ */
 export interface Half {
   readonly name: 'voters' | 'old half' | 'new half';
   readonly voters: readonly NodeId[];
   readonly majority: number;
 }
 
-/** `counting`: whose majorities; without it, the paper's. */
+/** Returns the sets of voters that each need a majority, the old set first. `quorumSizes` defaults to the paper's majorities. */
 export function halvesOf(
   { voters, votersOutgoing }: Pick<Configuration, 'voters' | 'votersOutgoing'>,
   counting: Counting = {},
@@ -66,7 +70,7 @@ export function halvesOf(
   return votersOutgoing.length === 0 ? [half('voters', voters)] : [half('old half', votersOutgoing), half('new half', voters)];
 }
 
-/** The name that the next node gets: `S6` in a cluster of five. */
+/** Returns an unused name for a new node, such as `S6` in a cluster of five. */
 export function nextNodeName(nodes: readonly Pick<NodeFrame, 'id'>[]): NodeId {
   const taken = new Set(nodes.map(({ id }) => id));
   let number = nodes.length + 1;
@@ -74,9 +78,9 @@ export function nextNodeName(nodes: readonly Pick<NodeFrame, 'id'>[]): NodeId {
   return `S${number}`;
 }
 
-// What a change of members will do, told before it is proposed. P6, T4
+// Previewing a configuration change before it is proposed.
 
-/** A node's place in the configuration that is wanted. */
+/** The role that a node should have in a requested configuration. */
 export type Seat = 'voter' | 'learner' | 'out';
 export type Seats = Readonly<Record<NodeId, Seat>>;
 
@@ -85,12 +89,12 @@ export interface TargetMembers {
   readonly learners: readonly NodeId[];
 }
 
-/** Where everybody sits now; of a joint configuration, where it leads to. */
+/** Returns each node's role in a configuration. For a joint configuration, this is the role in the new configuration. */
 export function seatsOf(nodes: readonly NodeId[], { voters, learners }: Configuration): Seats {
   return Object.fromEntries(nodes.map((id) => [id, voters.includes(id) ? 'voter' : learners.includes(id) ? 'learner' : 'out']));
 }
 
-/** The lists that a change names, in cluster order. */
+/** Converts the nodes' roles into the lists of voters and learners that a `change` command takes, in cluster order. */
 export function targetOf(nodes: readonly NodeId[], seats: Seats): TargetMembers {
   return {
     voters: nodes.filter((id) => seats[id] === 'voter'),
@@ -98,27 +102,33 @@ export function targetOf(nodes: readonly NodeId[], seats: Seats): TargetMembers 
   };
 }
 
-/** What will happen. `steps`: the majorities that it takes until the end, one after the other. */
+/**
+ * A preview of a configuration change. `steps` lists, for each configuration entry that must commit, the sets of voters whose
+ * majorities it needs.
+ */
 export type Plan =
   | { readonly kind: 'none'; readonly steps: readonly [] }
-  /** Any leader will refuse it. */
+  /** Any leader would refuse the change. */
   | { readonly kind: 'refused'; readonly because: Forbidden; readonly steps: readonly [] }
-  /** Nobody wins or loses a vote. */
+  /** Only learners change; the voters stay the same. */
   | { readonly kind: 'learners'; readonly steps: readonly (readonly Half[])[] }
   | { readonly kind: 'single' | 'joint'; readonly consequences: Consequences; readonly steps: readonly (readonly Half[])[] };
 
-/** Why no leader takes a change: nobody would vote (P6); without joint consensus, more than one voter comes or goes (T4.1). */
+/**
+ * Why a configuration change is invalid: it leaves no voters (paper §6), or it adds or removes several voters without joint
+ * consensus (dissertation §4.1).
+ */
 export type Forbidden = { readonly is: 'noVoter' } | { readonly is: 'severalVoters'; readonly moved: readonly NodeId[] };
 
-/** What comes with a change of voters. */
+/** The side effects of changing the set of voters. */
 export interface Consequences {
-  /** Those that have to catch up first. T4.2.1 */
+  /** The new voters, which must first catch up with the leader's log (dissertation §4.2.1). */
   readonly catchUp: readonly NodeId[];
-  /** The leader, when it has no place in the new configuration; null: it has. T4.2.2 */
+  /** The leader, if it is not among the new voters and must therefore step down. Otherwise null (dissertation §4.2.2). */
   readonly stepsDown: NodeId | null;
 }
 
-/** What will happen when the leader of `config` is asked for `target`. */
+/** Previews what will happen if the leader is asked to change the configuration from `config` to `target`. */
 export function planOf(config: Configuration, target: TargetMembers, membership: RaftOptions['membership'], leader: NodeId | null): Plan {
   const moved = difference(config.voters, target.voters);
   const final = halvesOf({ voters: target.voters, votersOutgoing: [] });
@@ -139,12 +149,13 @@ export function planOf(config: Configuration, target: TargetMembers, membership:
   return { kind: 'joint', consequences, steps: [both, final] };
 }
 
-/** Who is in one of the lists only. */
+/** Returns the nodes that are in exactly one of the two lists. */
 export function difference(before: readonly NodeId[], after: readonly NodeId[]): NodeId[] {
   return [...before.filter((id) => !after.includes(id)), ...after.filter((id) => !before.includes(id))];
 }
 
-// What can be done to a node's place in the cluster, as commands: the same for menus, buttons and keys.
+// A menu action that changes a node's membership, makes it the leader or compacts its log. It has either the command to issue or
+// the reason why it is unavailable.
 
 export type MemberAction = { readonly id: 'learner' | 'voter' | 'remove' | 'transfer' | 'snapshot' } & (
   | { readonly command: RunCommand; readonly reason: null }
@@ -153,7 +164,7 @@ export type MemberAction = { readonly id: 'learner' | 'voter' | 'remove' | 'tran
 
 const alreadyIs: Record<Seat, MemberObstacle> = { voter: 'isVoter', learner: 'isLearner', out: 'isOut' };
 
-/** The change that gives one node another place, through the leader of now, or why not. */
+/** Returns the command that asks the current leader to give node `id` this role, or the reason why that is not possible. */
 export function changeOf(frame: Frame, id: NodeId, seat: Seat): Extract<RunCommand, { type: 'change' }> | MemberObstacle {
   const leader = newestLeader(frame);
   if (leader === null) return 'nobodyLeads';
@@ -163,7 +174,7 @@ export function changeOf(frame: Frame, id: NodeId, seat: Seat): Extract<RunComma
   return { type: 'change', via: leader.id, ...targetOf(nodes, { ...seats, [id]: seat }) };
 }
 
-/** Everything that can be done about a node's membership, leadership and snapshot, in the order of menus. */
+/** Returns the membership, leadership transfer and snapshot actions for a node, in menu order. */
 export function memberActionsOf(frame: Frame, node: NodeFrame): readonly MemberAction[] {
   const { id } = node;
   const leader = newestLeader(frame);
@@ -177,7 +188,7 @@ export function memberActionsOf(frame: Frame, node: NodeFrame): readonly MemberA
   return actions;
 }
 
-/** To whom a leader can hand over, those with the most of its log first. T3.10 */
+/** Returns the voters to which the leader could transfer leadership, the most up-to-date first (dissertation §3.10). */
 export function successorsOf(
   frame: Frame,
   leader: NodeFrame,

@@ -1,9 +1,12 @@
-/** Why a request was refused: what its node said, and where the rule stands that made it say so. */
+/**
+ * Describes why a node refused a client request: the reason that it gave, and the section of the Raft paper or dissertation that
+ * has the deciding rule.
+ */
 import { ruleBook } from '../../../raft/ruleBook.ts';
 import type { RequestRecord, TraceEvent } from '../../../trace/event.ts';
 import type { RequestRefusal } from '../../contract/refused.ts';
 
-/** The refusal of a request; `events` are those at hand, oldest first. */
+/** Describes a refused request, searching `events` (oldest first) for the rule that refused it. */
 export function refusalOf(request: RequestRecord, events: readonly TraceEvent[]): RequestRefusal {
   return { node: request.to, reason: request.reason, section: sectionOf(request, events) };
 }

@@ -1,23 +1,26 @@
-/** Where a story's chapters lie on the timeline. */
+/** Computes where the chapters of a story (a narrated run) lie on the timeline. */
 import type { StoryMoment } from '../../../trace/scenario.ts';
 import type { ClusterState } from '../../contract/cluster.ts';
 import { axisOf, positionOf } from '../timeline/timelineData.ts';
 import { placeIn, rowsOf } from './storyFacts.ts';
 
 export interface ChapterSpan {
-  /** `a`, `b`, … */
+  /** The chapter's letter: `a`, `b`, … */
   readonly letter: string;
   readonly name: string;
-  /** On the timeline's axis. */
+  /** The start and end as positions on the timeline's axis. */
   readonly from: number;
   readonly to: number;
-  /** Where it ends, and who asks for it is led. */
+  /** The moment at which the chapter ends. Selecting the chapter moves the cursor there. */
   readonly until: StoryMoment;
-  /** The moment on show is in it. */
+  /** True if the cursor is in this chapter. */
   readonly current: boolean;
 }
 
-/** The chapters that the run on show has: all of the story's, or those before somebody acted. */
+/**
+ * Returns the timeline range of each chapter. If the user has branched off the story, the chapters end at the fork. Empty if the
+ * run's setup was changed.
+ */
 export function chapterSpans(state: Pick<ClusterState, 'story' | 'frame' | 'setup'>): ChapterSpan[] {
   const { story, frame } = state;
   if (story === null || story.changed) return [];

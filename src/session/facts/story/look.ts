@@ -1,4 +1,4 @@
-/** What a text points at, as a selection. */
+/** Converts a story's reference to a node, log entry or link into a `Selection`, so that the page can highlight it. */
 import type { StoryPointer } from '../../../trace/scenario.ts';
 import type { Selection } from '../../contract/cluster.ts';
 

@@ -1,4 +1,5 @@
-// What the rail shows of a story at the moment on show.
+// Derives what the side panel shows for a story (a narrated run): its rows and the cursor's position among them. Also chooses
+// playback speeds and estimates how long a story takes.
 
 import type { RunSetup } from '../../../trace/run.ts';
 import type { Chapter, StoryMoment, StoryText } from '../../../trace/scenario.ts';
@@ -7,27 +8,30 @@ import type { Frame, RunStory } from '../../contract/frame.ts';
 import { SPEED_MAX, SPEED_MIN } from '../../contract/pageState.ts';
 import { isPast, isReached, isTold } from './storyMoments.ts';
 
-/** `a`, `b`, … as the paper's figures have them; a violation has its event's number instead. */
+/** One row in a story's outline: a chapter, lettered `a`, `b`, … like the parts of the paper's figures, or a violation. */
 export type StoryRow =
   | { readonly kind: 'chapter'; readonly letter: string; readonly chapter: Chapter; readonly at: StoryMoment }
   | { readonly kind: 'violation'; readonly violation: Violation; readonly at: StoryMoment };
 
-/** Where the run on show stands. */
+/** The position of the cursor relative to the story. */
 export type StoryPlace =
   /** Before the first event. */
   | { readonly is: 'begin' }
-  /** In this row's chapter, its end included; where none is told, at this violation or after it. */
+  /** In this row's chapter, including its last moment. In a story without chapters, at or after this row's violation. */
   | { readonly is: 'in'; readonly row: StoryRow }
-  /** On the way, where nothing is told yet. */
+  /** In a story without chapters, after the start but before the first violation. */
   | { readonly is: 'between' }
-  /** After all that is told. */
+  /** After the end of the narration. */
   | { readonly is: 'over' }
-  /** Somebody has acted: another run, which parted from the story at this moment, in this chapter. */
+  /** The user issued a command, which branched off the story at this moment, in the chapter `left`. */
   | ({ readonly is: 'off'; readonly left: StoryRow | null } & StoryMoment)
-  /** The run was made again with something changed. */
+  /** The run was rebuilt with a different setup, so the story no longer applies. */
   | { readonly is: 'changed' };
 
-/** The story's moments in the order in which they come; what a chapter shows comes before its end. */
+/**
+ * Returns the story's chapters and violations in event order. A chapter is sorted by its end, so a violation precedes the chapter
+ * that contains it.
+ */
 export function rowsOf({ chapters, violations }: RunStory): readonly StoryRow[] {
   const told = chapters.map((chapter, i): StoryRow => ({
     kind: 'chapter',
@@ -43,7 +47,7 @@ export function rowsOf({ chapters, violations }: RunStory): readonly StoryRow[] 
   return [...broken, ...told].sort((a, b) => a.at.event - b.at.event);
 }
 
-/** `rows`: the story's, for who has them already. */
+/** Locates the cursor within a story. Pass `rows` to avoid computing `storyRows` again. */
 export function placeIn(
   story: RunStory,
   frame: Pick<Frame, 'eventCount' | 'time' | 'branch' | 'branches'>,
@@ -63,12 +67,12 @@ export function placeIn(
   return behind === undefined ? { is: 'between' } : { is: 'in', row: behind };
 }
 
-/** The chapter that goes on there, or ends. */
+/** Returns the chapter that contains this moment or ends at it, or null. */
 function chapterAt(rows: readonly StoryRow[], frame: Pick<Frame, 'eventCount' | 'time'>): StoryRow | null {
   return rows.find((row) => row.kind === 'chapter' && !isPast(frame, row.at)) ?? null;
 }
 
-/** The row whose moment comes next, and the last that is behind. Null: there is none. */
+/** Returns the first row that the cursor has not reached and the last row that it has passed. Each is null if there is none. */
 export function neighbours(
   rows: readonly StoryRow[],
   frame: Pick<Frame, 'eventCount' | 'time'>,
@@ -79,18 +83,21 @@ export function neighbours(
   };
 }
 
-// How fast a run is best watched.
+// Playback speeds.
 
-/** An election timeout is watched for so long, in real ms: time enough to see whose runs out first. */
+/** At the default speed, an average election timeout takes this many real ms, long enough to see whose timer fires first. */
 const TIMEOUT_WATCHED_MS = 4000;
-/** By hand events follow each other at a pace; this one lets each be seen. */
+/** The default speed in manual mode, slow enough to see each event. */
 const BY_HAND = 1 / 10;
-/** Without virtual time an event takes as long as this many virtual ms, a usual latency, would at that speed. */
+/** In manual mode, where virtual time does not advance, each event is displayed as if it took this many virtual ms (a typical latency). */
 const EVENT_MS = 30;
-/** And yet for as many real ms as it takes to see it, and for no more than one waits for. */
+/** The limits, in real ms, for how long one event is displayed in manual mode. */
 const SHOWN_MS = { least: 200, most: 2000 };
 
-/** Virtual seconds a second at which an election can be followed: a round number, or one over a round number. */
+/**
+ * Returns a playback speed, in virtual seconds per real second, at which an election is easy to follow. It is a round number or
+ * the reciprocal of one.
+ */
 export function suitableSpeed({ cluster, network }: RunSetup): number {
   if (network.mode === 'manual') return BY_HAND;
   const [low, high] = cluster.options.electionTimeoutMs;
@@ -99,17 +106,15 @@ export function suitableSpeed({ cluster, network }: RunSetup): number {
   return Math.min(SPEED_MAX, Math.max(SPEED_MIN, round));
 }
 
-/** Real ms for which an event is on the screen where virtual time stands still. */
+/** Returns how many real ms each event is displayed at this speed in manual mode, where virtual time does not advance. */
 export function eventStaysMs(speed: number): number {
   return speed === Infinity ? 0 : Math.min(SHOWN_MS.most, Math.max(SHOWN_MS.least, EVENT_MS / speed));
 }
 
-// How long a story takes who plays it through and reads its text.
-
-/** Unhurried, with an eye on the stage. */
+/** A relaxed reading speed that leaves time to watch the animation. */
 const WORDS_PER_MINUTE = 180;
 
-/** Whole minutes, at the speed at which the run opens. `end`: where it ends. */
+/** Estimates the whole minutes needed to play a story up to `end` at its initial speed and to read its text. At least 1. */
 export function minutesOf(setup: RunSetup, { speed, chapters, ending }: StoryText, end: StoryMoment): number {
   const at = speed ?? suitableSpeed(setup);
   const playingMs = setup.network.mode === 'manual' ? end.event * eventStaysMs(at) : end.time / at;

@@ -1,66 +1,77 @@
-/** Where a run stands in its story, and where playing stops. */
+/**
+ * Compares the cursor with the moments of a story (a narrated run), to decide where playback stops and whether a lesson's answer
+ * must still be hidden.
+ */
 import type { StoryMoment, ToldRun } from '../../../trace/scenario.ts';
 import type { Frame, RunStory } from '../../contract/frame.ts';
 import type { ClusterState } from '../../contract/cluster.ts';
 import { latestViolation, stopsForViolation } from '../brokenInvariants.ts';
 
-/** What says where a run stands. */
+/** The fields of a frame that locate the cursor. */
 type FramePosition = Pick<Frame, 'eventCount' | 'time'> & Partial<Pick<Frame, 'nextEventAt'>>;
 
 /**
- * Whether the run has got to `moment`. A story that an earlier version saved may name a moment that this run doesn't have, because
- * another event comes before that time. The run then can't get closer than the event, and that counts as reached.
+ * Returns whether the cursor is at or after `moment`.
+ *
+ * A story saved by an earlier version may name a moment that this run does not have, because another event now comes before that
+ * time. The cursor then cannot get closer than the moment's event, so that counts as reached.
  */
 export function isReached({ eventCount, time, nextEventAt }: FramePosition, moment: StoryMoment): boolean {
   return eventCount > moment.event || (eventCount === moment.event && (time >= moment.time || (nextEventAt ?? Infinity) < moment.time));
 }
 
-/** The run has gone on from there. */
+/** Returns whether the cursor is strictly after `moment`. */
 export function isPast({ eventCount, time }: FramePosition, moment: StoryMoment): boolean {
   return eventCount > moment.event || (eventCount === moment.event && time > moment.time);
 }
 
-/** The run on show is the one that is told: nothing was changed in it, and nobody has acted in its past. */
+/** Returns whether the displayed run is still the one that the story narrates: its setup is unchanged and the user has not branched off. */
 export function isTold(story: RunStory, { branch }: Pick<Frame, 'branch'>): boolean {
   return !story.changed && branch === 0;
 }
 
-/** It has more to say than its name. */
+/** Returns whether the story has anything to show besides its name: a description, chapters, violations or an ending. */
 export function hasText({ description, chapters, violations, ending }: RunStory): boolean {
   return description !== null || chapters.length > 0 || violations.length > 0 || ending !== null;
 }
 
-/** A lesson asks what comes next, and nobody has gone on to see. */
+/** Returns whether a lesson is asking for a prediction and the user has not yet played past the question. */
 export function isAsked({ story, frame }: { readonly story: RunStory | null; readonly frame: FramePosition }): boolean {
   return story?.lesson?.asks === true && !isPast(frame, story.end);
 }
 
-/** What came of a lesson's question is under way: the picture is before what the text speaks of. */
+/** Returns whether the run shows the outcome of a lesson's question and the cursor has not reached its end yet. */
 export function playsOutcome({ story, frame }: { readonly story: RunStory | null; readonly frame: Frame }): boolean {
   return story?.lesson?.outcome === true && isTold(story, frame) && !isReached(frame, story.end);
 }
 
-/** The answer to a lesson's question isn't told yet, so the page draws no conclusion that would tell it. */
+/**
+ * Returns whether the answer to a lesson's question has yet to be revealed. Until then, the page must not show conclusions that
+ * would give it away.
+ */
 export function isUntold(state: { readonly story: RunStory | null; readonly frame: Frame }): boolean {
   return isAsked(state) || (playsOutcome(state) && state.story?.lesson?.told !== true);
 }
 
-/** There is a text to be read beside the stage. */
+/** Returns whether the run has narration to display beside the cluster diagram. */
 export function tellsStory({ story }: Pick<ClusterState, 'story'>): boolean {
   return story !== null && hasText(story);
 }
 
-/** The run is a step of a lesson. */
+/** Returns whether the run is a step of a lesson. */
 export function showsLesson({ story }: Pick<ClusterState, 'story'>): boolean {
   return story?.lesson !== undefined;
 }
 
-/** The run is homework. */
+/** Returns whether the run is a homework task or an answer to one. */
 export function showsTask({ story }: Pick<ClusterState, 'story'>): boolean {
   return story?.task !== undefined;
 }
 
-/** What is told of the run up to the moment on show; null: nothing, or of another run. */
+/**
+ * Returns the story's narration without the chapters and ending that lie after the cursor. Null if the run has no story or has
+ * departed from it.
+ */
 export function toldSoFar({ story, frame }: Pick<ClusterState, 'story' | 'frame'>): ToldRun | null {
   if (story === null || !isTold(story, frame)) return null;
   const { description, cites, level, speed, ending } = story;
@@ -68,15 +79,19 @@ export function toldSoFar({ story, frame }: Pick<ClusterState, 'story' | 'frame'
   return { description, cites, level, speed, chapters, ending: isReached(frame, story.end) ? ending : null };
 }
 
-/** The next moment at which playing stops by itself: where a chapter ends, or the story. Null: none is ahead. */
+/**
+ * Returns the next moment at which playback stops automatically, which is the end of a chapter or of the story. Null if none lies
+ * ahead.
+ */
 export function nextStop({ story, frame }: Pick<ClusterState, 'story' | 'frame'>): StoryMoment | null {
   if (story === null || !isTold(story, frame)) return null;
   return [...story.chapters.map(({ until }) => until), story.end].find((moment) => !isReached(frame, moment)) ?? null;
 }
 
 /**
- * Where playing stops of what has happened since `before`; null: it goes on.
- * More may have happened until the page heard of it; that is the known future then.
+ * Returns the moment at which playback should have stopped between `before` and `frame`: the end of a chapter or of the story, or
+ * a violation. Null if playback continues. The engine may already have passed that moment; the extra events then become the
+ * recorded future.
  */
 export function stoppedAt(before: Pick<ClusterState, 'story' | 'frame'>, frame: Frame): StoryMoment | null {
   const stop = nextStop(before);
@@ -86,7 +101,7 @@ export function stoppedAt(before: Pick<ClusterState, 'story' | 'frame'>, frame: 
   return told !== null && told.event < violation.event ? told : violation;
 }
 
-/** No story, lesson or task stands beside the run. */
+/** Returns whether the run has no story, lesson or homework task attached. */
 export function isFreePlay(state: Pick<ClusterState, 'story'>): boolean {
   return !tellsStory(state) && !showsLesson(state) && !showsTask(state);
 }

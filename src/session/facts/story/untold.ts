@@ -1,4 +1,7 @@
-/** A story without a text, for runs that something else speaks of: a lesson, a task. */
+/**
+ * Creates a `RunStory` without narration, for runs such as lesson steps and homework tasks, which need only a name, an end and a
+ * playback speed.
+ */
 import type { StoryMoment } from '../../../trace/scenario.ts';
 import type { RunStory } from '../../contract/frame.ts';
 

@@ -1,4 +1,4 @@
-/** Events and how their nodes stand from then on, for tests of the timeline. */
+/** Builders for timeline tests: short descriptions of events, and the node states that result from them. */
 import { note } from '../../../raft/notes.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { RunCommand } from '../../../trace/command.ts';
@@ -10,13 +10,13 @@ import { frameOf, nodeFrame, votersOf } from '../frame.testkit.ts';
 import type { Timeline, TimelineSource } from './timelineData.ts';
 import { TimelineBuilder } from './timelineBuilder.ts';
 
-/** An event, and how its node stands from then on. */
+/** The fields of a node's state that an event changes. */
 type Stands = Partial<NodeSummary & Pick<NodeChange, 'old'>>;
 type Made = Partial<TraceEvent> & { readonly stands?: Stands };
 
 const standing = new WeakMap<TraceEvent, Stands>();
 
-/** Numbers the events from `first` on. */
+/** Builds trace events from short descriptions, with ids counting up from `first`. */
 export function list(events: readonly Made[], first = 1): TraceEvent[] {
   return events.map(({ stands, ...event }, i) => {
     const made = traceEvent({ id: first + i, ...event });
@@ -25,7 +25,7 @@ export function list(events: readonly Made[], first = 1): TraceEvent[] {
   });
 }
 
-/** As the engine tells it: how the nodes stood before the first event, then what changed. */
+/** Builds the node changes as the engine would report them: each node's state before the first event, followed by every change. */
 function changesOf(events: readonly TraceEvent[], cluster: ClusterSetup, before: Record<NodeId, Stands>): NodeChange[] {
   const start = (events[0]?.id ?? 1) - 1;
   const now = new Map<NodeId, NodeSummary & Pick<NodeChange, 'old'>>(
@@ -96,7 +96,7 @@ export const does = (command: RunCommand, time: number, is: Made = {}): Made => 
   ...is,
 });
 
-/** A lane as `role term from–to`. */
+/** Formats each segment of the lane at index `at` as `role term from–to`. */
 export function lane(timeline: Timeline, at: number): string[] {
   return (timeline.segments[at] ?? []).map(({ role, term, from, to, old, paused }) =>
     [role, term, `${from}–${to ?? ''}`, old ? 'old' : '', paused ? 'paused' : ''].filter((word) => word !== '').join(' '),

@@ -1,4 +1,11 @@
-// Makes the timeline's data from events as they come: lanes, flags and messages.
+// Builds the data for the timeline diagram (one lane per node, messages between lanes, and marks for commands and elections) from
+// a run's events.
+//
+// During playback the page's event window grows at its end and is trimmed at its start, up to once per frame. Rebuilding the
+// timeline each time would repeat most of the work, so `TimelineBuilder` remembers the last event that it processed and handles
+// only the newer ones. For example, if the window changes from events 1–500 to events 1–503, it processes three events and
+// extends its lists in place. It starts again only if that last event is no longer in the window (after a distant seek or a
+// branch switch), if the run is a different one, or if a node was added.
 
 import type { Note } from '../../../raft/notes.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
@@ -27,15 +34,18 @@ import {
   wasRefused,
 } from './timelineData.ts';
 
-// What a flag tells.
+// Marks for commands.
 
-/** Whether `event` is a request of an automatic client, or a slow node's stall: nobody did it, so no flag. */
+/**
+ * Returns whether `event` is an automatic client's request or a slow node's stall. The user did not issue these, so they get no
+ * command mark.
+ */
 function isAutomatic({ command, cause, stall }: TraceEvent): boolean {
-  // What a person does has no cause among the events.
+  // A command that the user issued has no causing event.
   return stall !== undefined || (cause !== null && (command?.type === 'propose' || command?.type === 'read'));
 }
 
-/** What is done to one message, write or timer. */
+/** The commands that act on a single message, disk write or timer. */
 const touching: ReadonlySet<CommandType> = new Set([
   'deliver',
   'drop',
@@ -53,16 +63,19 @@ function isTouch(type: CommandType): boolean {
   return touching.has(type);
 }
 
-/** A request to a paused node is an event twice: when it is given, and when the node goes on and hears of it. */
+/**
+ * A request to a paused node produces two events: one when it is issued, and one when the node resumes and handles it. This class
+ * recognises the second, so that the command is marked only once.
+ */
 class Sights {
   readonly #waiting = new Map<NodeId, number>();
 
-  /** The process is gone, and its inbox with it. */
+  /** Forgets the node's queued requests, which are lost when it crashes. */
   forget(node: NodeId): void {
     this.#waiting.delete(node);
   }
 
-  /** Whether `event` is the first sight of its command, given how its node stood before. */
+  /** Returns whether `event` is the first occurrence of its command. `status` is the node's status before the event. */
   isFirst({ node, command }: TraceEvent, status: NodeSummary['status'] | null): boolean {
     if (node === null || command === null) return true;
     if (!['propose', 'read', 'change', 'transfer'].includes(command.type)) return true;
@@ -73,7 +86,7 @@ class Sights {
   }
 }
 
-/** What a flag shows of its event, which is one of a command. */
+/** Returns the fields of a `CommandMark` that depend on the command's target. */
 function flagFacts(event: TraceEvent, leader: NodeId | null): Pick<FlagMark, 'toLeader' | 'link'> {
   const { command, message } = event;
   const byHand = command !== null && 'message' in command && message !== null;
@@ -83,18 +96,19 @@ function flagFacts(event: TraceEvent, leader: NodeId | null): Pick<FlagMark, 'to
   };
 }
 
-// Makes the timeline from the events that the page holds, and goes on where it stopped when events were added. It starts anew only when
-// the window was replaced: after a far seek, on another branch, in another run.
-
-/** Older than the window is forgotten in lumps of at least this many events. */
+/** Data from before the event window is discarded once the window's start has moved by this many events. */
 const FORGET_EVENTS = 1000;
 
+/** Keeps a `Timeline` up to date with the page's event window, processing only new events where possible. */
 export class TimelineBuilder {
   #made: Making | null = null;
   #source: TimelineEvents | null = null;
   #revision = 0;
 
-  /** The timeline of `source`. The same object with longer lists when events were only added. */
+  /**
+   * Returns the timeline for `source`. If events were only appended, the result is the previous object with longer lists and a
+   * new `revision`.
+   */
   update(source: TimelineEvents): Timeline {
     const made = this.#made;
     const before = this.#source;
@@ -133,7 +147,7 @@ class Making implements Timeline {
   revision = 0;
   readonly #messages: MessageList;
   readonly #laneOf: ReadonlyMap<NodeId, number>;
-  /** How each lane's node stands by now; null: it isn't there yet. */
+  /** The current state of each lane's node. Null for a node that has not been added yet. */
   readonly #stands: (NodeChange | null)[];
   readonly #sights = new Sights();
   #firstId = 0;
@@ -159,18 +173,18 @@ class Making implements Timeline {
     return this.#messages.all;
   }
 
-  /** Whether the events hold everything that was taken in last, so that only new ones follow. */
+  /** Returns whether the timeline can be extended from these events, which must still contain the last event that it processed. */
   goesOn({ events, changes }: TimelineEvents): boolean {
     const first = events[0];
     const last = this.#last;
     if (first === undefined) return last === null;
     if (last !== null && events[last.id - first.id] !== last) return false;
     if (last === null && first.id !== 1) return false;
-    // A node more is a lane more, and lanes are made at the beginning.
+    // A new node needs a new lane, and lanes are created only in the constructor.
     return changes.every(({ node }) => this.#laneOf.has(node));
   }
 
-  /** Takes in what is new; false when nothing is. */
+  /** Processes the events that are new. Returns false if there are none. */
   goOn({ events, changes }: TimelineEvents): boolean {
     const first = events[0];
     if (first === undefined) return false;
@@ -235,7 +249,7 @@ class Making implements Timeline {
     marks.push({ at, command, ...flagFacts(event, this.#leader()), refused: wasRefused(event), event: event.id });
   }
 
-  /** The leader of the highest term among those who lead. */
+  /** Returns the leader with the highest term, or null. */
   #leader(): NodeId | null {
     let leader: NodeId | null = null;
     let term = -1;
@@ -257,12 +271,15 @@ class Making implements Timeline {
     const segments = this.segments[lane];
     const last = segments?.at(-1);
     if (last === undefined || last.to !== null) return;
-    // Several changes at one moment: only the last of them lasts.
+    // If several changes happen at the same position, only the last one gets a segment.
     if (last.from === at) segments?.pop();
     else last.to = at;
   }
 
-  /** The leader's term, as long as nobody was elected for a later one; else the highest. */
+  /**
+   * Records the cluster's term at this position: the leader's term unless a leader was elected in a later one, and otherwise the
+   * highest term.
+   */
   #markTerm(at: number): void {
     const leads = this.#stands.flatMap((stands) => (stands?.role === 'leader' && stands.status !== 'down' ? [stands.term] : []));
     const led = Math.max(0, ...leads);
@@ -292,9 +309,7 @@ class Making implements Timeline {
   }
 }
 
-// Which reasons are marks of their own on a lane. P6, P7, T3.10, T9.6
-
-/** What `note` puts on its node's lane; null: nothing. */
+/** Returns the lane mark for a note about a pre-vote, snapshot, configuration change or leadership transfer. Null for any other note. */
 function milestoneOf(note: Note): Pick<MilestoneMark, 'kind' | 'index'> | null {
   switch (note.what) {
     case 'preVoteStarted':
@@ -313,12 +328,16 @@ function milestoneOf(note: Note): Pick<MilestoneMark, 'kind' | 'index'> | null {
   }
 }
 
-// The messages of the timeline, from sending to whatever becomes of them.
+// Messages on the timeline.
 
-/** By ordinals a lost message has no arrival: it is drawn as if it took this many events. */
+/** On the event axis a lost message has no arrival, so it is drawn as if it took this many events. */
 const LOST_EVENTS = 3;
 
-/** A heartbeat carries no entries; a snapshot’s chunks stand for some; the answers to one are routine too, a refusal never is. */
+/**
+ * Classifies a message for the timeline's filters. `sender` is the event that sent it, which shows whether a successful reply
+ * acknowledges a heartbeat or entries. Snapshot chunks count as entries, and a rejection is always a `refusal`, even in reply to
+ * a heartbeat.
+ */
 export function sortOf({ message }: Envelope, sender: TraceEvent | null): MessageSort {
   switch (message.type) {
     case 'RequestVote':
@@ -352,14 +371,14 @@ class MessageList {
     this.#laneOf = laneOf;
   }
 
-  /** Takes in what `event` did to messages. */
+  /** Records the messages that `event` removed, sent or received. */
   take(event: TraceEvent): void {
     for (const id of event.removed) this.#remove(id, event);
     for (const envelope of event.sent) this.#send(envelope, event);
     if (event.message !== null && event.kind !== 'command') this.#arrive(event.message, event);
   }
 
-  /** Forgets what ended before `start`. */
+  /** Discards the messages that ended before `start`. */
   forgetBefore(start: number): void {
     this.all = this.all.filter(({ to, endEvent }) => to === null || endEvent === null || to >= start);
   }
@@ -367,7 +386,7 @@ class MessageList {
   #send(envelope: Envelope, event: TraceEvent): void {
     const known = this.#open.get(envelope.id);
     if (known !== undefined) {
-      // Delayed, held or handed over by hand: the same message with another arrival.
+      // The message was delayed, held or delivered manually, so only its arrival changes.
       known.to = this.#arrival(envelope);
       known.end = envelope.deliverAt === null ? 'waiting' : 'flying';
       known.share = 1;
@@ -405,7 +424,7 @@ class MessageList {
   }
 
   #arrive(envelope: Envelope, event: TraceEvent): void {
-    // Sent before the window begins: it is known from its arrival only.
+    // A message that was sent before the window starts is first seen when it arrives.
     const known = this.#open.get(envelope.id) ?? this.#add({ ...envelope, lost: null }, null, this.#earlier(envelope));
     if (known === null) return;
     if (known.end !== 'inbox') known.to = positionOf(this.#axis, event);

@@ -1,4 +1,5 @@
-// What there is to tell about a place of the timeline: what it is, what it came from and what it leads to.
+// Derives what the timeline shows on interaction: the causal path of the selected event or message, the content of tooltips, and
+// a summary for screen readers.
 
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
@@ -9,45 +10,48 @@ import { eventAt, type Events } from '../eventWindow.ts';
 import type { ChapterSpan } from '../story/chapterSpans.ts';
 import { type FlagMark, type LaneSegment, positionOf, type Timeline, type TimelineAxis, type TimelineMessage } from './timelineData.ts';
 
+/** An event on the causal path, placed by lane and axis position. */
 export interface CausePoint {
   readonly at: number;
   readonly lane: number;
-  /** null: it has not happened as far as is known. */
+  /** Null for an expected arrival that has not been simulated yet. */
   readonly event: EventId | null;
   readonly selected: boolean;
 }
 
+/** A line on the causal path: a message between lanes, or a step along one lane. */
 export interface CauseEdge {
   readonly fromAt: number;
   readonly fromLane: number;
   readonly toAt: number;
   readonly toLane: number;
-  /** null: along one lane, from an event of a node to a later one. */
+  /** Null for an edge between two events of the same node. */
   readonly message: MessageId | null;
   readonly selected: boolean;
-  /** Of the way between the ends that was gone: a lost message stops before. */
+  /** The fraction of the edge to draw. It is below 1 for a message that was lost or dropped on the way. */
   readonly share: number;
 }
 
+/** The points and lines that the timeline highlights to show what caused the selection and what it led to. */
 export interface CausePath {
   readonly points: readonly CausePoint[];
   readonly edges: readonly CauseEdge[];
-  /** The command it all began with, or the selected one; its flag is marked. */
+  /** The command events on the path, whose marks are highlighted: the command that started it, or the selected one. */
   readonly flags: readonly EventId[];
 }
 
 const NOTHING: CausePath = { points: [], edges: [], flags: [] };
-/** A longer chain would fill the picture and explain nothing. */
+/** A longer chain would clutter the diagram without explaining more. */
 const MOST_STEPS = 16;
-/** Where a message that the network loses is drawn to end. */
+/** The fraction of its path that is drawn for a message that the network loses. */
 export const LOST_SHARE = 0.55;
 
-/** How much of its way a message is drawn. */
+/** Returns the fraction of a message's path to draw: 1, unless it was lost or dropped on the way. */
 export function shareOf(message: TimelineMessage): number {
   return message.end === 'lost' ? LOST_SHARE : message.end === 'dropped' ? message.share : 1;
 }
 
-/** The path of the selection; empty when it is neither a message nor an event of the window. */
+/** Builds the causal path of the selected message or event. It is empty for other selections, and for anything outside the event window. */
 export function causePath(timeline: Timeline, events: Events, selection: Selection | null): CausePath {
   if (selection?.kind === 'message') {
     const message = timeline.messages.find(({ envelope }) => envelope.id === selection.message);
@@ -94,7 +98,7 @@ class Path {
     });
   }
 
-  /** Nothing when the two are on different lanes: a message links those. */
+  /** Adds an edge between two events of the same node. Does nothing for events of different nodes, which a message connects instead. */
   addStay(earlier: TraceEvent, later: TraceEvent): void {
     const lane = this.laneOf(later);
     if (lane === null || lane !== this.laneOf(earlier)) return;
@@ -131,7 +135,7 @@ function ofEvent(timeline: Timeline, events: Events, event: TraceEvent): CausePa
   return path;
 }
 
-/** Back to what nothing else made happen at once: a timer that fired, or somebody's command. */
+/** Adds `last` and its chain of causes, back to a timer or a command. */
 function goBack(path: Path, timeline: Timeline, events: Events, last: TraceEvent, selected: boolean): void {
   path.addEvent(last, selected);
   let event = last;
@@ -143,7 +147,7 @@ function goBack(path: Path, timeline: Timeline, events: Events, last: TraceEvent
       if (message !== undefined) path.addMessage(message, false);
     }
     const cause = eventAt(events, event.cause);
-    // A cause that isn't older would be a fault of the trace, and must not hang the page.
+    // Guards against a malformed trace: a cause that is not older than its effect could create a loop.
     if (cause === null || cause.id >= event.id) return;
     path.addStay(cause, event);
     path.addEvent(cause, false);
@@ -151,41 +155,42 @@ function goBack(path: Path, timeline: Timeline, events: Events, last: TraceEvent
   }
 }
 
-// What there is to tell about a place of the timeline, and about the whole of it.
+// Tooltips and the text summary.
 
-/** What of the picture a pointer is on. */
+/** The element of the timeline that the pointer is over. */
 export type Pointed =
   | { readonly kind: 'event'; readonly event: EventId }
   | { readonly kind: 'message'; readonly message: TimelineMessage }
   | { readonly kind: 'violation'; readonly violation: Violation }
   | { readonly kind: 'chapter'; readonly chapter: ChapterSpan }
-  /** On a lane: nothing to select, but something to tell. */
+  /** A lane, which has a tooltip but cannot be selected. */
   | { readonly kind: 'lane'; readonly lane: number; readonly segment: LaneSegment | null };
 
-/** How a node stands at a place of its lane. */
+/** A node's state at one position on its timeline lane. */
 export type LaneState =
   | { readonly kind: 'down' }
-  /** It is added to the cluster later. */
+  /** The node is added to the cluster later. */
   | { readonly kind: 'notYet' }
   | {
       readonly kind: 'up';
       readonly segment: LaneSegment;
-      /** Nobody has begun an election yet. */
+      /** True if no election has started yet. */
       readonly untouched: boolean;
-      /** It leads, and another leader was elected since. */
+      /** True for a stale leader if a newer leader has been elected. */
       readonly replaced: boolean;
     };
 
+/** The content of a tooltip on the timeline, before it is put into words. */
 export type TipFacts = { readonly axis: TimelineAxis } & (
   | { readonly kind: 'event'; readonly event: TraceEvent }
-  /** `endEvent`: in which it arrived or was lost; null: not known. */
+  /** `endEvent` is the event in which the message arrived or was lost, or null if that is unknown. */
   | { readonly kind: 'message'; readonly message: TimelineMessage; readonly endEvent: TraceEvent | null }
   | { readonly kind: 'violation'; readonly violation: Violation }
   | { readonly kind: 'chapter'; readonly chapter: ChapterSpan }
   | { readonly kind: 'lane'; readonly at: number; readonly node: NodeId; readonly state: LaneState }
 );
 
-/** What to tell at the place `at`; null: of an event that is no longer at hand. */
+/** Returns the tooltip content for `target` at axis position `at`. Null for an event that is no longer in the window. */
 export function tipFacts(timeline: Timeline, events: Events, pointed: Pointed, at: number): TipFacts | null {
   const { axis } = timeline;
   switch (pointed.kind) {
@@ -220,12 +225,13 @@ function laneStateOf(timeline: Timeline, lane: number, segment: LaneSegment | nu
   return { kind: 'up', segment, untouched, replaced };
 }
 
+/** The content of the timeline's text alternative for screen readers. */
 export interface SummaryFacts {
   readonly axis: TimelineAxis;
   readonly cursor: number;
-  /** Every node that is in the cluster by then. */
+  /** Every node that exists at the cursor. */
   readonly nodes: readonly { readonly node: NodeId; readonly state: LaneState }[];
-  /** The last few of each up to the cursor. */
+  /** The last few elections, commits and commands up to the cursor. */
   readonly elections: readonly { readonly node: NodeId; readonly term: Term; readonly at: number }[];
   readonly commits: readonly { readonly node: NodeId; readonly to: number; readonly at: number }[];
   readonly flags: readonly FlagMark[];
@@ -233,7 +239,7 @@ export interface SummaryFacts {
 
 const TOLD = 8;
 
-/** The picture for those who don't see it; what lies ahead of `cursor` is not told. */
+/** Summarises the timeline for screen readers. Anything after `cursor` is left out. */
 export function summaryFacts(timeline: Timeline, cursor: number): SummaryFacts {
   const past = <T extends { readonly at: number }>(marks: readonly T[]): T[] => marks.filter(({ at }) => at <= cursor).slice(-TOLD);
   const nodeOf = (lane: number): NodeId => timeline.lanes[lane] ?? '';

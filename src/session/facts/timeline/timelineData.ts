@@ -1,8 +1,8 @@
 /**
- * The timeline as data: what each lane shows from when to when, the messages
- * between lanes, and the marks upon them. No pixels here. Positions (`at`,
- * `from`, `to`, …) lie on one axis: virtual ms in a timed run, event ordinals in
- * a manual one, where time stands still.
+ * Defines the data model of the timeline diagram: one lane per node, the messages between lanes, and marks on them.
+ *
+ * Positions (`at`, `from`, `to`, …) are values on the timeline's axis, not pixels. The axis measures virtual ms in a timed run,
+ * and event numbers in a manual run, where time does not advance by itself.
  */
 import type { LogIndex, NodeId, Role, Term } from '../../../raft/types.ts';
 import type { LinkEnd, RunCommand } from '../../../trace/command.ts';
@@ -12,49 +12,53 @@ import type { ClusterState } from '../../contract/cluster.ts';
 
 export type TimelineAxis = 'time' | 'events';
 
-/** A stretch of one node's life in which it has one role and one term. A node that is down has none. */
+/** A period in which one node has the same role and term. A node has no segment while it is down. */
 export interface LaneSegment {
   readonly lane: number;
   readonly role: Role;
   readonly term: Term;
   readonly paused: boolean;
   readonly from: number;
-  /** null: it lasts to the end of what is known. */
+  /** Null if the segment lasts to the end of the known events. */
   to: number | null;
-  /** It leads, and can’t commit any more. */
+  /** True for a stale leader, which can no longer commit. */
   readonly old: boolean;
 }
 
-/** What a message is for a reader who may hide the routine. */
+/** The category of a message on the timeline, by which the user can hide routine traffic such as heartbeats. */
 export type MessageSort = 'vote' | 'entries' | 'heartbeat' | 'ack' | 'heartbeatAck' | 'refusal';
 
 /**
- * `flying`: on its way at the end of what is known. `lost`: it never arrives,
- * the network lost it. `lostOnArrival`: nobody was there to take it.
- * `dropped`: taken off by hand. `waiting`: until somebody delivers it.
+ * How a message on the timeline ends.
+ * - `flying`: it is still in flight after the last known event.
+ * - `inbox`: it is queued at a paused node.
+ * - `lost`: the network lost it.
+ * - `lostOnArrival`: when it was due, its receiver was down or its link was cut.
+ * - `dropped`: a command took it off the network.
+ * - `waiting`: it stays in flight until a command delivers it.
  */
 export type MessageEnd = 'flying' | 'delivered' | 'inbox' | 'lost' | 'lostOnArrival' | 'dropped' | 'waiting';
 
 export interface TimelineMessage {
   readonly envelope: Envelope;
   readonly sort: MessageSort;
-  /** Lanes of sender and receiver. */
+  /** The lanes of the sender and the receiver. */
   readonly fromLane: number;
   readonly toLane: number;
-  /** The sender's term when it sent. */
+  /** The sender's term at the time of sending. */
   readonly term: Term;
   readonly sentBy: EventId;
   readonly from: number;
-  /** When it arrives, or would; null: unknown. */
+  /** The actual or scheduled arrival, or null if it is unknown. */
   to: number | null;
   end: MessageEnd;
-  /** Of the way, when `dropped`: how far it came, 0…1. */
+  /** For a `dropped` message, the fraction of its path (0…1) that it had travelled. */
   share: number;
-  /** The event in which it arrived, was lost or was dropped; null: not yet. */
+  /** The event in which the message arrived, was lost or was dropped. Null if that has not happened yet. */
   endEvent: EventId | null;
 }
 
-/** A process starts, stops or stands still. `start`: under a new name; `stopped` is a crash by an error of its own. */
+/** Marks a change to a node's process. `start` means that a new node was added, and `stopped` that the node crashed because of an error. */
 export interface StatusMark {
   readonly kind: 'start' | 'crash' | 'stopped' | 'restart' | 'pause' | 'resume';
   readonly lane: number;
@@ -62,7 +66,7 @@ export interface StatusMark {
   readonly event: EventId;
 }
 
-/** A node became a candidate. */
+/** Marks the moment at which a node became a candidate. */
 export interface ElectionMark {
   readonly lane: number;
   readonly at: number;
@@ -70,7 +74,7 @@ export interface ElectionMark {
   readonly event: EventId;
 }
 
-/** A leader found entries after `from` and up to `to` committed. */
+/** Marks the moment at which a leader advanced its commit index from `from` to `to`. */
 export interface CommitMark {
   readonly lane: number;
   readonly at: number;
@@ -81,100 +85,103 @@ export interface CommitMark {
 }
 
 /**
- * Something of a node's own that a reader looks for. `snapshot`: it compacted its log, `installed`: it took a snapshot
- * over, both up to `index`. `config`, `joint`: that configuration is in force here from now on.
+ * Marks a less common step of a node.
+ * - `preVote`: it started a pre-vote.
+ * - `snapshot`, `installed`: it took its own snapshot, or installed the leader's, up to `index`.
+ * - `config`, `joint`: a normal or joint configuration took effect on it.
+ * - `handover`: it sent TimeoutNow to transfer leadership.
  */
 export interface MilestoneMark {
   readonly kind: 'preVote' | 'snapshot' | 'installed' | 'config' | 'joint' | 'handover';
   readonly lane: number;
   readonly at: number;
-  /** The node's term then. */
+  /** The node's term at that moment. */
   readonly term: Term;
   readonly index: LogIndex | null;
   readonly event: EventId;
 }
 
-/** What somebody did. */
+/** Marks a command from the user or a scenario, such as a crash or a write. The timeline draws it as a flag. */
 export interface FlagMark {
   readonly at: number;
   readonly command: RunCommand;
-  /** A client's request to the leader of then, as usual. */
+  /** True for a client write that was sent to the leader of that moment, which is the usual case. */
   readonly toLeader: boolean;
-  /** The way of the message that was touched by hand; null: it is about no message, or one that nobody knows. */
+  /** The sender and receiver of the message that the command targets. Null if it targets none, or the message is unknown. */
   readonly link: LinkEnd | null;
-  /** It could not be carried out. */
+  /** True if the command could not be carried out. */
   readonly refused: boolean;
   readonly event: EventId;
 }
 
-/** An election timer that runs while nothing has happened yet: where it fires if nothing comes before. */
+/** A node's election timer before the run's first event. `at` is when it will fire unless something resets it. */
 export interface ArmedTimer {
   readonly lane: number;
   readonly at: number;
-  /** It is the one that fires first. */
+  /** True for the timer that fires first. */
   readonly first: boolean;
 }
 
-/** From here on this is the term that is spoken of: the leader’s, or without one the highest. */
+/** Marks the position from which the cluster's displayed term is `term`: the leader's term, or without a leader the highest. */
 export interface TermMark {
   readonly at: number;
   readonly term: Term;
 }
 
-/** The whole picture. Its lists grow in place; `revision` tells that they did. */
+/** All data for the timeline diagram. Its lists are extended in place, so use `revision` to detect changes. */
 export interface Timeline {
   readonly axis: TimelineAxis;
   readonly lanes: readonly NodeId[];
-  /** One list per lane, each in order of time. */
+  /** One list per lane, each in time order. */
   readonly segments: readonly (readonly LaneSegment[])[];
-  /** In the order in which they became known, which is nearly the order of sending. */
+  /** The messages in the order in which they were first seen, which is nearly the order of sending. */
   readonly messages: readonly TimelineMessage[];
   readonly status: readonly StatusMark[];
   readonly elections: readonly ElectionMark[];
   readonly commits: readonly CommitMark[];
   readonly milestones: readonly MilestoneMark[];
   readonly flags: readonly FlagMark[];
-  /** What somebody did to single messages, writes and timers where all of it is done by hand: too many for flags. */
+  /** In manual mode, the commands that act on a single message, disk write or timer. There are too many to draw as flags. */
   readonly touches: readonly FlagMark[];
   readonly terms: readonly TermMark[];
-  /** Where the events in the window begin. */
+  /** The axis position at which the event window starts. */
   readonly start: number;
-  /** The last event in the window. */
+  /** The axis position of the last event in the window. */
   readonly lastEvent: number;
   readonly revision: number;
 }
 
 export type TimelineSource = Pick<ClusterState, 'events' | 'changes' | 'frame' | 'setup'>;
 
-/** As much of it as lanes and marks are made from. */
+/** The part of a cluster's state from which lanes and marks are built. */
 export type TimelineEvents = Omit<TimelineSource, 'frame'> & { readonly frame: { readonly nodes: readonly { readonly id: NodeId }[] } };
 
-/** Which axis suits a run. */
+/** Returns the timeline's axis for a run: event numbers in manual mode, and otherwise virtual time. */
 export function axisOf(source: Pick<TimelineSource, 'setup'>): TimelineAxis {
   return source.setup.network.mode === 'manual' ? 'events' : 'time';
 }
 
-/** Where an event stands on the axis. */
+/** Returns an event's position on the timeline's axis. */
 export function positionOf(axis: TimelineAxis, event: { readonly id: EventId; readonly time: VirtualMs }): number {
   return axis === 'time' ? event.time : event.id;
 }
 
-/** Where the cursor stands, given the clock's time. */
+/** Returns the cursor's position on the timeline's axis. `now` is the playback clock's time. */
 export function cursorOf(source: TimelineSource, now: VirtualMs): number {
   return axisOf(source) === 'time' ? now : source.frame.eventCount;
 }
 
-/** How far the run is known. */
+/** Returns the axis position up to which the run has been simulated. */
 export function knownEndOf(source: TimelineSource): number {
   return axisOf(source) === 'time' ? source.frame.endTime : source.frame.endEvents;
 }
 
-/** A command that was recorded but could not be carried out: it did nothing. */
+/** Returns whether the event is a recorded command that could not be carried out, and so had no effect. */
 export function wasRefused(event: TraceEvent): boolean {
   return event.refused !== undefined;
 }
 
-/** What happens to the node's process in its event; null: it goes on. */
+/** Returns how the event changes its node's process (start, crash, pause and so on), or null if it does not. */
 export function statusChange(event: TraceEvent): StatusMark['kind'] | null {
   if (stoppedByError(event)) return 'stopped';
   if (wasRefused(event) || event.command === null) return null;
@@ -183,17 +190,17 @@ export function statusChange(event: TraceEvent): StatusMark['kind'] | null {
   return type === 'crash' || type === 'restart' || type === 'pause' || type === 'resume' ? type : null;
 }
 
-/** Every node that the window knows of: those of the start, those at the cursor, those that are added in it. */
+/** Returns the nodes that need a lane: the initial nodes, those at the cursor, and those added within the event window. */
 export function lanesOf({ setup, changes, frame }: TimelineEvents): NodeId[] {
   return [...new Set([...setup.cluster.nodes, ...frame.nodes].map(({ id }) => id).concat(changes.map(({ node }) => node)))];
 }
 
-/** The node threw, or its process died without anybody asking for it: it is down from this event on. */
+/** Returns whether the node went down in this event because it threw or its process died, rather than by a deliberate crash. */
 function stoppedByError({ command, error, node }: TraceEvent): boolean {
   return node !== null && (error !== null || (command?.type === 'crash' && command.reason !== undefined));
 }
 
-/** Where the nodes' election timers fire, before anything has happened; afterwards nobody looks that far ahead. */
+/** Returns the nodes' pending election timers, for a timed run that has no events yet. Otherwise the list is empty. */
 export function armedTimers({ frame, setup }: Pick<TimelineSource, 'frame' | 'setup'>): ArmedTimer[] {
   if (frame.endEvents > 0 || setup.network.mode === 'manual') return [];
   const fires = frame.nodes.flatMap(({ electionAt }, lane) => (electionAt === null ? [] : [{ lane, at: electionAt }]));

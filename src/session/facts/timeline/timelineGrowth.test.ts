@@ -1,4 +1,4 @@
-/** The timeline of a cluster that grows and whose members change, against what the nodes themselves say. */
+/** Checks the timeline against the nodes' real state in a cluster that gains nodes and changes its membership. */
 import { expect, it } from 'vitest';
 import { TestPage } from '../../engine/page.testkit.ts';
 import { TimelineBuilder } from './timelineBuilder.ts';

@@ -1,4 +1,7 @@
-/** The timeline says of real runs what the nodes themselves say, whole or from a window in the middle. */
+/**
+ * Checks that the timeline of a simulated run matches the nodes' real state, whether it is built from the whole run or from a
+ * window in the middle.
+ */
 import { describe, expect, it } from 'vitest';
 import { beginInline, runOne } from '../../../hosts/inline/inlineHost.ts';
 import type { Role, Term } from '../../../raft/types.ts';

@@ -1,4 +1,7 @@
-/** How each rule of the core reads when it was asked: the numbers that it compared. One entry a rule. */
+/**
+ * Turns the Raft rule calls recorded in a dry run into checks for an explanation. A table says, for each rule, which compared
+ * values to display, such as `3 ≥ 3`.
+ */
 import type { RuleCall } from '../../../raft/foresee.ts';
 import type { Message } from '../../../raft/messages.ts';
 import type { NoteKind, NoteValues } from '../../../raft/notes.ts';
@@ -8,7 +11,10 @@ import type { Foresight } from '../../contract/foresight.ts';
 import { noteOf } from '../eventWindow.ts';
 import { order, type Check, type Compared, type RuleCheck, type Value } from './check.ts';
 
-/** What it compared; null: nothing worth a line. The foresight has what the arguments don't tell. */
+/**
+ * Extracts the value to display for one rule call, or null if the call is not worth a line. The dry run supplies context that the
+ * arguments lack.
+ */
 type Reading<R extends keyof Rules> = (args: Parameters<Rules[R]>, says: ReturnType<Rules[R]>, foresight: Foresight) => Value | null;
 
 const readings: { readonly [R in keyof Rules]: Reading<R> } = {
@@ -34,7 +40,7 @@ const readings: { readonly [R in keyof Rules]: Reading<R> } = {
   },
   resetsElectionTimer: (_, says) => ({ told: says ? 'restarts' : 'runsOn' }),
   hardStateWrites: ([state], says) => (says.length === 1 && says[0] === state ? null : { writes: says }),
-  // Asked by the disk, when a process starts.
+  // These two rules are evaluated when a process starts from its disk, not during a step.
   recover: () => null,
   commitAtStart: () => null,
   matchesPrevious: ([haveTerm, prevLogTerm], _, foresight) => {
@@ -83,7 +89,10 @@ const readings: { readonly [R in keyof Rules]: Reading<R> } = {
   isRepeated: ([seq, lastSeq], says) => (says ? order(seq, lastSeq) : null),
 };
 
-/** A rule that was asked, as a check; null: it has nothing to say here. */
+/**
+ * Converts a recorded rule call into a check. If a bug made the rule's result differ from the paper's, the check includes the
+ * paper's result. Null if there is nothing to show.
+ */
 export function readAsked({ rule, args, says }: RuleCall, state: RuleCheck['state'], foresight: Foresight): Check | null {
   const read = readings[rule] as (args: unknown, says: unknown, foresight: Foresight) => Value | null;
   const paper = (paperRules[rule] as (...given: readonly unknown[]) => unknown)(...args);
@@ -97,12 +106,12 @@ function asText(answer: unknown): string {
   return JSON.stringify(answer instanceof Map ? [...answer] : answer);
 }
 
-/** Under which name the book has a rule of the core. */
+/** Maps a rule function to the id under which it is documented. Two functions share the id `persistsFirst`; all others keep their name. */
 export function bookId(rule: keyof Rules): RuleId {
   return rule === 'hardStateWrites' || rule === 'recover' ? 'persistsFirst' : rule;
 }
 
-/** `3 ≥ 3`, `0 ms < 150 ms`. */
+/** Builds a comparison such as `3 ≥ 3` or `0 ms < 150 ms`. */
 function atLeast<Q extends number | { readonly ms: number }>(have: Q, needed: Q): Compared {
   const number = (quantity: Q) => (typeof quantity === 'number' ? quantity : quantity.ms);
   return { left: have, is: number(have) >= number(needed) ? '≥' : '<', right: needed };
@@ -112,7 +121,7 @@ function change(from: number, to: number): Compared {
   return { left: from, is: '→', right: to };
 }
 
-/** `t2 = t2`, `18: t4 ≠ t2`. */
+/** Builds a comparison of terms such as `t2 = t2` or, with an index, `18: t4 ≠ t2`. */
 function sameTerm(a: number | null, b: number, at?: number): Compared {
   const compared: Compared = { left: a === null ? null : { term: a }, is: a === b ? '=' : '≠', right: { term: b } };
   return at === undefined ? compared : { ...compared, at };
@@ -127,7 +136,7 @@ function messageOf<T extends Message['type']>({ event }: Foresight, type: T): Ex
   return message?.type === type ? (message as Extract<Message, { type: T }>) : null;
 }
 
-/** The values of the first note of this kind; null: none. */
+/** Returns the values of the dry run's first note of this kind, or null. */
 function valuesOf<K extends NoteKind>({ event }: Foresight, what: K): NoteValues[K] | null {
   return noteOf(event, what)?.values ?? null;
 }

@@ -1,4 +1,4 @@
-// What led to an event, and what is still under way.
+// Builds the chains of causes that "why?" explanations show, and works out which messages in flight will still arrive.
 
 import type { Message } from '../../../raft/messages.ts';
 import type { Note } from '../../../raft/notes.ts';
@@ -10,21 +10,24 @@ import { eventAt, type Events, findBack } from '../eventWindow.ts';
 import { halvesOf } from '../members/memberFacts.ts';
 import type { CauseLink, EventQuestions, Why } from './whyQuestions.ts';
 
-/** An event as an answer: what it did, or what `only` says of it, and its causes. Its sentence names the rule that decided. */
+/**
+ * Builds the explanation of a recorded event, with its chain of causes. It has no checks, because the event's own sentence names
+ * the deciding rule. `only` restricts that sentence to one note.
+ */
 export function whyEvent(events: Events, event: TraceEvent, asks: EventQuestions['event']['asks'] = 'why', only?: Note): Why {
   const about = { kind: 'event', asks, event, ...(only === undefined ? null : { only }) } as const;
   return { about, checks: [], remarks: [], chain: chainOf(events, event), unsure: null };
 }
 
-// The chain of causes: each event names the one without which it would not be.
+// Chains of causes. Each event records the event that caused it.
 
-/** Most lines of a chain: what fits beside its answer. */
+/** The number of links that fit beside an explanation. */
 const CHAIN_LINES = 6;
 
 /**
- * How `event` came about, oldest first, the event itself last and marked `now`.
- * It goes back to what nothing else made happen at once: a timer that fired or
- * somebody's command. Messages get a line of their own for the time they left.
+ * Returns the last `lines` links of the chain of causes that led to `event`, oldest first. The event itself comes last, with the
+ * state `now`. The chain goes back to a timer or a command, and the sending of a message is a link of its own. For example: S1's
+ * timer fires, S1 sends RequestVote, S2 grants its vote.
  */
 export function chainOf(events: Events, event: TraceEvent | null, lines = CHAIN_LINES): CauseLink[] {
   const links: CauseLink[] = [];
@@ -38,10 +41,10 @@ export function chainOf(events: Events, event: TraceEvent | null, lines = CHAIN_
   return links.slice(-lines);
 }
 
-/** The event that brought `event` about; null: it isn't at hand. */
+/** Returns the event that caused `event`, or null if there is none in the event window. */
 export function causeOf(events: Events, event: TraceEvent): TraceEvent | null {
   const cause = eventAt(events, event.cause);
-  // A cause that isn't older would be a fault of the trace, and must not hang the page.
+  // Guards against a malformed trace: a cause that is not older than its effect could make callers loop for ever.
   return cause === null || cause.id >= event.id ? null : cause;
 }
 
@@ -49,21 +52,24 @@ export function happened(event: TraceEvent, state: CauseLink['state']): CauseLin
   return { kind: 'event', state, time: event.time, event };
 }
 
-/** A message leaves. */
+/** Builds the link in a chain of causes for the sending of a message. */
 export function sent(envelope: Envelope, state: CauseLink['state'] = 'past'): CauseLink {
   return { kind: 'sent', state, time: envelope.sentAt, envelope };
 }
 
-/** Messages under way that matter and will arrive, the next first. */
+/** Builds chain links for the next `limit` arrivals of messages that match `predicate`, earliest first. */
 export function coming(frame: Frame, matters: (message: Message) => boolean, most = 3): Extract<CauseLink, { kind: 'arrives' }>[] {
   return arriving(frame, matters)
     .slice(0, most)
     .map((envelope) => ({ kind: 'arrives', state: 'expected', time: envelope.deliverAt, envelope }));
 }
 
-// Messages on their way, as far as they will arrive: a cut link loses what is on it, and so does a node that is down.
+// Messages in flight, and what they can still achieve.
 
-/** The next to arrive first. */
+/**
+ * Returns the messages in flight that match `predicate` and can still arrive, earliest first. A message cannot arrive if it is
+ * lost, its link is cut or its receiver is down.
+ */
 export function arriving(frame: Frame, matters: (message: Message) => boolean): Envelope[] {
   return frame.inFlight
     .filter(
@@ -73,7 +79,7 @@ export function arriving(frame: Frame, matters: (message: Message) => boolean): 
     .sort((a, b) => (a.deliverAt ?? Infinity) - (b.deliverAt ?? Infinity));
 }
 
-/** Has `node` got such a message that it hasn't handled yet? It waited while the node was paused. */
+/** Returns whether a message that matches `predicate` arrived while `node` was paused and is still queued there. */
 export function waitsInInbox(frame: Frame, events: Events, node: NodeId, matters: (message: Message) => boolean): boolean {
   const last = (fits: (event: Events[number]) => boolean) =>
     findBack(events, frame.eventCount, (event) => event.node === node && fits(event));
@@ -87,17 +93,17 @@ export function waitsInInbox(frame: Frame, events: Events, node: NodeId, matters
   );
 }
 
-/** Can both hear each other, and are both up? */
+/** Returns whether both nodes are up and their link works in both directions. */
 export function canTalk(frame: Frame, a: NodeId, b: NodeId): boolean {
   return nodeOf(frame, a)?.status === 'up' && nodeOf(frame, b)?.status === 'up' && !isCut(frame, a, b) && !isCut(frame, b, a);
 }
 
-/** Does the message tell `leader` that its sender holds the entry at `index`? */
+/** Returns whether the message is a reply that confirms to `leader` that its sender holds the entry at `index`. */
 export function acknowledges(message: Message, leader: NodeFrame, index: LogIndex): boolean {
   return acknowledged(message, leader) >= index;
 }
 
-/** Up to where the message tells `leader` that its sender holds its log. */
+/** Returns the index up to which the message acknowledges the log of `leader`, or 0 if it acknowledges nothing in the leader's term. */
 function acknowledged(message: Message, { id, currentTerm }: NodeFrame): LogIndex {
   if (message.to !== id) return 0;
   if (message.type === 'AppendEntriesReply') return message.success && message.forTerm === currentTerm ? message.matchIndex : 0;
@@ -105,8 +111,9 @@ function acknowledged(message: Message, { id, currentTerm }: NodeFrame): LogInde
 }
 
 /**
- * Up to where `leader` may still commit: by what is acknowledged, by answers on their way or waiting for a disk, and by
- * nodes that can still follow it. Null: nothing more. P5.4.2
+ * Returns the highest index that `leader` could still commit, or null if it can commit nothing more. This counts acknowledgements
+ * that it has received, those in flight or waiting for a disk write, and voters that can still follow it. The entry must be from
+ * the leader's own term (paper §5.4.2).
  */
 export function mayStillCommit(frame: Frame, leader: NodeFrame): LogIndex | null {
   const last = lastLogIndex(leader);
@@ -128,7 +135,7 @@ function heldBy(frame: Frame, leader: NodeFrame, voter: NodeFrame): LogIndex {
   return Math.max(known, waitingForDisk(frame, leader, voter), ...told);
 }
 
-/** What `voter` has taken of `leader`, and acknowledges once it is on its disk. */
+/** Returns the index up to which `voter` will acknowledge the leader's log once its pending disk write completes, or 0. */
 function waitingForDisk(frame: Frame, leader: NodeFrame, voter: NodeFrame): LogIndex {
   const last = lastLogIndex(voter);
   if (voter.status === 'down' || isCut(frame, voter.id, leader.id) || (last === voter.durableIndex && voter.diskTerm === voter.currentTerm))

@@ -1,4 +1,7 @@
-/** What was looked at for an answer: rules by their ids with what they compared, and named facts beside them. */
+/**
+ * Defines the checks that are listed under a "why?" explanation: the Raft rules that were evaluated, with the values that they
+ * compared, and supporting facts.
+ */
 import type { Note } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleBook.ts';
 import type { HardState } from '../../../raft/rules.ts';
@@ -7,22 +10,25 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import type { VoteCount } from '../entryCopies.ts';
 
-/** One rule that was looked at, or one fact beside it. */
+/** One line of evidence in an explanation: a Raft rule that was evaluated, or a supporting fact. */
 export type Check = RuleCheck | FactCheck;
 
 export interface RuleCheck {
-  /** `commits`: both halves of Figure 2's last rule for leaders, which the book has apart. */
+  /**
+   * The rule's id. `commits` stands for both conditions of the leader's commit rule in Figure 2 (a majority, and the current
+   * term), which are documented as separate rules.
+   */
   readonly rule: RuleId | 'commits';
-  /** `decides`: it settled the matter. `passes`: it did not stand in the way. `moot`: never reached. */
+  /** `decides`: this rule determined the outcome. `passes`: it raised no objection. `moot`: it was never reached. */
   readonly state: 'decides' | 'passes' | 'moot';
   readonly value: Value | null;
-  /** Under a bug: what the paper's rule says instead. */
+  /** The result under the paper's rule, if a bug made this rule's result differ. */
   readonly paper?: { readonly says: boolean | Value | null };
 }
 
 export interface FactCheck {
   readonly fact: FactName;
-  /** What `fact` is of, where its name says so. */
+  /** The node or log index that the fact refers to, for facts that need one. */
   readonly of?: NodeId | LogIndex;
   readonly value: Value;
 }
@@ -50,18 +56,21 @@ export type FactName =
   | 'unread'
   | 'leadsThen';
 
-/** What a check shows at its side. */
+/** The value displayed beside a check. */
 export type Value =
   | Quantity
   | Compared
   | VoteCount
   | { readonly told: StatedFact }
-  /** What the note itself compares. */
+  /** The comparison that is recorded in this note. */
   | { readonly note: Note; readonly event: TraceEvent }
-  /** null: nothing. */
+  /** The range of entries to delete, or null if there are none. */
   | { readonly deletes: { readonly from: LogIndex; readonly to: LogIndex } | null };
 
-/** null: none. `at` of a term: the index where it stands. */
+/**
+ * A single displayed value, such as one side of a comparison. Null is displayed as none. For a term, `at` is the log index of the
+ * entry that has it.
+ */
 export type Quantity =
   | number
   | null
@@ -74,14 +83,16 @@ export type Quantity =
   | { readonly config: Configuration }
   | { readonly writes: readonly HardState[] };
 
+/** Two values with the relation between them, such as `2 < 4`. The sign `→` means a change from `left` to `right`. */
 export interface Compared {
   readonly left: Quantity;
   readonly is: '<' | '=' | '>' | '≤' | '≥' | '≠' | '→';
   readonly right: Quantity;
-  /** The index at which both stand. */
+  /** The log index to which both values refer. */
   readonly at?: LogIndex;
 }
 
+/** Identifies a fixed phrase that a check displays in place of numbers. */
 export type StatedFact =
   | 'restarts'
   | 'runsOn'
@@ -95,17 +106,17 @@ export type StatedFact =
   | 'joint'
   | 'handingOver';
 
-/** A rule of the book as a check. */
+/** Builds a check for a Raft rule. */
 export function rule(id: RuleCheck['rule'], state: RuleCheck['state'], value: Value | null = null): Check {
   return { rule: id, state, value };
 }
 
-/** A named value. */
+/** Builds a check for a named supporting fact. */
 export function fact(name: FactName, value: Value, of?: NodeId | LogIndex): Check {
   return of === undefined ? { fact: name, value } : { fact: name, value, of };
 }
 
-/** `2 < 4`, `4 = 4`, `5 > 4`. */
+/** Compares two numbers for display, as in `2 < 4`, `4 = 4` or `5 > 4`. */
 export function order(left: number, right: number): Compared {
   return { left, is: left < right ? '<' : left > right ? '>' : '=', right };
 }

@@ -1,4 +1,5 @@
-// A cluster by hand, for tests of what would happen: the engine answers, as on the page.
+// Fixtures for testing "why?" explanations: a manual-mode cluster that uses the real engine for dry runs, and a five-node example
+// with a stale leader.
 
 import type { Message } from '../../../raft/messages.ts';
 import type { Progress } from '../../../raft/state.ts';
@@ -14,10 +15,11 @@ import { entriesOf, frameOf, nodeFrame, votersOf } from '../frame.testkit.ts';
 import { whyWhatIf } from './whatIf.ts';
 import type { SupposedStep, Why } from './whyQuestions.ts';
 
+/** A manual-mode cluster on a real engine, which a test drives message by message. */
 export class Stage {
   readonly page = new TestPage();
 
-  /** Manual mode; `nodes` say how S1, S2, … stand, `log` in terms. */
+  /** Creates the cluster. `nodes` has the initial state of S1, S2, …, with each `log` given as a list of terms. */
   static async of(
     nodes: readonly (Partial<Omit<PreparedNode, 'log'>> & { readonly log?: readonly Term[] })[],
     options: Partial<RaftOptions> = {},
@@ -52,19 +54,19 @@ export class Stage {
     );
   }
 
-  /** Delivers what is under way of this kind. */
+  /** Delivers every message in flight that has this type and these fields. */
   async delivers(type: Message['type'], is: Partial<Message> = {}): Promise<void> {
     for (const { id } of this.flying(type, is)) await this.does({ type: 'deliver', message: id });
   }
 
-  /** `id` campaigns and gets the votes of `voters`. */
+  /** Makes `id` start an election and receive the votes of `voters`. */
   async elects(id: NodeId, voters: readonly NodeId[]): Promise<void> {
     await this.does({ type: 'campaign', node: id });
     for (const to of voters) await this.delivers('RequestVote', { to });
     for (const from of voters) await this.delivers('RequestVoteReply', { from });
   }
 
-  /** What `message` would do if it arrived now. */
+  /** Explains what `message` would do if it arrived now. */
   hears(message: Message): Why {
     return this.#foresees({ kind: 'message', envelope: envelopeOf(message), from: 'network' });
   }
@@ -80,7 +82,7 @@ export class Stage {
   }
 }
 
-// The cluster of the DESIGN pictures, played: S5 leads term 4, S3 and S4 are still in term 2, x←7 is at 19 and waits.
+// The example cluster, simulated: S5 leads term 4, S3 and S4 are still in term 2, and the write x = 7 at index 19 is not committed yet.
 
 const first: readonly Term[] = [...Array<Term>(13).fill(1), 2, 2];
 const majority = { log: [...first, 3, 3] };
@@ -95,7 +97,8 @@ export async function playedPictured(options: Partial<RaftOptions> = {}, bugs: r
   return stage;
 }
 
-// The cluster of the DESIGN pictures for tests: S5 leads term 4, S3 still leads term 2 with S4, x←7 is at 19 and waits.
+// The example cluster as a hand-built frame: S5 leads term 4, S3 still leads term 2 with S4, and the write x = 7 at index 19 is
+// not committed yet.
 
 const set = (key: string, value: string): Command => ({ set: [key, value] });
 const settled = { snapshotIndex: 12, snapshotTerm: 1, config: votersOf(5) } as const;
@@ -103,7 +106,7 @@ const majorityTerms = [1, 2, 2, 3, 3, 4];
 const commands = [set('x', '3'), null, set('y', '5'), null, set('y', '8'), null, set('x', '7')];
 const old = [set('x', '3'), null, set('y', '5'), set('x', '9'), set('z', '1'), set('y', '0')];
 
-/** A leader's knowledge of one peer. */
+/** Builds a leader's replication progress for one peer. */
 export function progressOf(nextIndex: number, matchIndex: number): Progress {
   return {
     nextIndex,
@@ -120,7 +123,7 @@ export function progressOf(nextIndex: number, matchIndex: number): Progress {
   };
 }
 
-/** The five nodes; `change` adds to one of them. */
+/** Builds the frame of the five-node example cluster. `change` overrides fields of individual nodes, by node id. */
 export function pictured(change: Record<string, Partial<NodeFrame>> = {}, is: Partial<Frame> = {}): Frame {
   const node = (id: string, own: Partial<NodeFrame>): NodeFrame => nodeFrame(id, { ...settled, ...own, ...change[id] });
   const current = { currentTerm: 4, leaderId: 'S5', votedFor: 'S5', commitIndex: 18 } as const;
@@ -139,7 +142,7 @@ export function pictured(change: Record<string, Partial<NodeFrame>> = {}, is: Pa
   return frameOf(nodes, { time: 12_480, eventCount: 1000, ...is });
 }
 
-/** Cuts both directions between two groups. */
+/** Returns the cuts that separate two groups of nodes in both directions. */
 export function cutBetween(a: readonly string[], b: readonly string[]): Frame['cuts'] {
   return a.flatMap((from) =>
     b.flatMap((to) => [

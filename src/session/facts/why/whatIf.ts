@@ -1,4 +1,5 @@
-// What if a node crashed, started again, timed out, or heard a message now?
+// Explains what would happen if a node crashed, restarted, timed out or received a message now. The engine dry-runs the step, and
+// this module turns the result into an `Explanation`.
 
 import type { Note } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleBook.ts';
@@ -13,27 +14,30 @@ import { readAsked } from './askedRules.ts';
 import { type Check, fact, type FactName, type Quantity, rule } from './check.ts';
 import type { CauseLink, Remark, SupposedStep, Unsure, Why, WhyQuestion } from './whyQuestions.ts';
 
-/** What can happen to a node, as it stands, out of the blue. */
+/** Returns the hypothetical steps that make sense for a node, given its status and role. */
 export function supposableSteps({ status, role }: NodeFrame): readonly SupposedStep[] {
   if (status === 'down') return ['restart'];
   if (status === 'paused' || role === 'learner') return ['crash', 'hear'];
   return ['crash', role === 'leader' ? 'heartbeat' : 'campaign', 'hear'];
 }
 
-/** Messages on their way to a node, the next to arrive first; those that wait to be delivered by hand come last. */
+/** Returns the messages in flight to a node, earliest arrival first. Messages that wait for manual delivery come last. */
 export function messagesTo({ inFlight }: Frame, id: NodeId): readonly Envelope[] {
   return inFlight
     .filter(({ message }) => message.to === id)
     .sort((a, b) => (a.deliverAt ?? Infinity) - (b.deliverAt ?? Infinity) || a.id - b.id);
 }
 
-/** The question for the engine; `message` is what would be heard. null: there is nothing to hear. */
+/**
+ * Builds the dry-run input for a hypothetical step. For the step `hear`, `message` is the message to deliver, and the result is
+ * null without one.
+ */
 export function supposing(node: NodeId, step: SupposedStep, message: Envelope | null): Supposition | null {
   if (step !== 'hear') return { kind: 'command', command: { type: step, node } };
   return message === null ? null : { kind: 'message', envelope: message, from: 'network' };
 }
 
-/** The engine's answer. */
+/** Turns the result of a dry run into an explanation. */
 export function whyWhatIf(frame: Frame, foresight: Foresight): Why {
   const { event, paper, loss } = foresight;
   const step = event.command === null ? 'hear' : (event.command.type as Exclude<SupposedStep, 'hear'>);
@@ -42,13 +46,13 @@ export function whyWhatIf(frame: Frame, foresight: Foresight): Why {
   return answer(frame, { kind: 'whatIf', step, foresight: told }, checks, [], [remarkOf(frame, told)]);
 }
 
-/** A timer that would be made to fire is told as one that fires. */
+/** Presents a forced election or heartbeat as an ordinary timer event. */
 function byItself(event: TraceEvent): TraceEvent {
   const fires = event.command?.type === 'campaign' || event.command?.type === 'heartbeat';
   return fires ? { ...event, kind: 'timer', command: null } : event;
 }
 
-/** What a crash takes, besides what of the node would be another. P Figure 2 */
+/** Returns the checks that list what a crash would lose, apart from the changes to the node's own fields (paper, Figure 2). */
 function lossesOf({ event }: Foresight, { entries, unsent, leader }: Loss): Check[] {
   const unknown = event.replies.filter(({ status }) => status === 'unknown').length;
   const some = (name: FactName, count: number): Check[] => (count === 0 ? [] : [fact(name, count)]);
@@ -61,7 +65,7 @@ function lossesOf({ event }: Foresight, { entries, unsent, leader }: Loss): Chec
   ];
 }
 
-/** An answer that holds as far as the paper's rules do in this run. */
+/** Builds an `Explanation`, and records in it whether Raft's guarantees apply to this run. */
 export function answer(
   frame: Frame,
   about: WhyQuestion,
@@ -77,9 +81,12 @@ function unsureOf({ bugs = [], hasCode, invariants }: Frame): Unsure | null {
   return invariants.some(({ violation }) => violation !== null) ? 'broken' : hasCode ? 'code' : null;
 }
 
-// What would happen, as an answer: the rules in the order in which the node asks them, and what they would change.
+// Turning a dry run into checks.
 
-/** The rules that the node would go through; behind a refusal, those that it then doesn't come to. */
+/**
+ * Returns one check for each Raft rule that the node evaluated in a dry run, in order. If it rejected the input, the rules that
+ * it therefore skipped follow, with the state `moot`.
+ */
 export function ladderOf(foresight: Foresight): Check[] {
   const { event, asked, otherwise } = foresight;
   const note = decidingNote(event);
@@ -91,7 +98,7 @@ export function ladderOf(foresight: Foresight): Check[] {
   }
   if (note !== null && decider !== null && !read.has(decider)) read.set(decider, rule(note.rule, 'decides', { note, event }));
   const last = [...read].at(-1);
-  // Nothing was worth a note: the rule that was asked last settled that.
+  // The node recorded no deciding note, so the last rule that it evaluated counts as the deciding one.
   if (note === null && last !== undefined) read.set(last[0], { ...last[1], state: 'decides' });
   for (const each of otherwise?.asked ?? []) {
     const check = read.has(each.rule) || each.rule === 'resetsElectionTimer' ? null : readAsked(each, 'moot', foresight);
@@ -100,18 +107,21 @@ export function ladderOf(foresight: Foresight): Check[] {
   return [...read.values()];
 }
 
-/** The note whose rule settles the matter: an election that somebody asks for isn't begun by a timer. */
+/**
+ * Returns the note whose rule decided the outcome. An election that TimeoutNow or a pre-vote triggers is attributed to that rule,
+ * not to the timer.
+ */
 function decidingNote({ notes }: TraceEvent): Note | null {
   return notes.find(({ what }) => what === 'timeoutNowTaken') ?? notes.find(({ what }) => what === 'preVoteCounted') ?? leadingNote(notes);
 }
 
 function deciderOf(note: Note): RuleId {
-  // Votes are counted by one rule, and what they come to is decided by another.
+  // One rule counts a vote, but the quorum rule decides the outcome.
   if (note.what === 'voteCounted') return 'quorumSize';
   return note.what === 'timeoutNowIgnored' && note.values.messageTerm < note.values.currentTerm ? 'isStale' : note.rule;
 }
 
-/** What of the node would be another: `currentTerm 2 → 4`. */
+/** Returns one check for each field of the node that the dry run changes, such as `currentTerm 2 → 4`. */
 export function changesOf({ before, after }: Foresight): Check[] {
   const change = (name: FactName, of: (node: typeof before) => Quantity): Check[] => {
     const [left, right] = [of(before), of(after)];
@@ -126,7 +136,10 @@ export function changesOf({ before, after }: Foresight): Check[] {
   ];
 }
 
-/** What else is to be told of it. */
+/**
+ * Builds the closing remark for a dry run's explanation. It counts the committed entries that would have been truncated if the
+ * node had not rejected the input.
+ */
 export function remarkOf(frame: Frame, foresight: Foresight): Remark {
   const { event, otherwise } = foresight;
   const cut = otherwise?.notes.find((note) => note.what === 'truncated');

@@ -1,4 +1,4 @@
-// Why an entry is committed, isn't yet, or never will be. P5.3, P5.4.2
+// Explains why a log entry is committed, is not committed yet, or never will be (paper §5.3, §5.4.2).
 
 import { rulesWith } from '../../../bugs/registry.ts';
 import type { Message } from '../../../raft/messages.ts';
@@ -30,15 +30,18 @@ import { fact, order, rule } from './check.ts';
 import { answer } from './whatIf.ts';
 import type { CauseLink, Copies, CopyState, OfEntry, StuckHalf, Why } from './whyQuestions.ts';
 
-/** What one node has where an entry stands. */
+/** Describes what one node holds at the index of a given log entry. */
 export interface EntryPlace {
   readonly node: NodeId;
-  /** `disk` and `memory`: it holds this very entry; `snapshot`: compacted; `other`: another term's; `none`: its log ends before. */
+  /**
+   * `disk` or `memory`: the same entry. `snapshot`: the index is compacted. `other`: an entry from another term. `none`: the log
+   * is shorter.
+   */
   readonly holds: 'disk' | 'memory' | 'snapshot' | 'other' | 'none';
   readonly term: Term | null;
 }
 
-/** Where the entry that `node` holds at `index` is to be found, in cluster order. */
+/** Reports, for every node in cluster order, whether it has the entry that `node` holds at `index`. */
 export function placesOf(frame: Frame, node: NodeFrame, index: LogIndex): EntryPlace[] {
   const own = termAt(node, index);
   return frame.nodes.map((each) => {
@@ -52,7 +55,7 @@ export function placesOf(frame: Frame, node: NodeFrame, index: LogIndex): EntryP
   });
 }
 
-/** What becomes of the entry that `node` holds at `index`, and why; null when it holds none there. */
+/** Explains the status of the entry that `node` holds at `index`. Null if the index is outside its log. */
 export function whyEntry(frame: Frame, events: Events, node: NodeFrame, index: LogIndex): Why | null {
   if (index > lastLogIndex(node) || index < 1) return null;
   const entry = entryAt(node, index);
@@ -66,7 +69,7 @@ function whyThere(frame: Frame, events: Events, node: NodeFrame, entry: OfEntry)
   const { index } = entry;
   const fate = entryFate(frame, node, index);
   const leader = newestLeader(frame);
-  // With a bug on, or a property broken, no rule says what becomes of an entry that is at odds with another.
+  // Without Raft's guarantees, the outcome for a conflicting entry cannot be predicted.
   const atOdds = leader === null || conflictFrom(frame, node) <= index;
   if (fate === 'believed' || (!foretells(frame) && atOdds)) return whyUnsure(frame, node, entry);
   if (fate === 'committed') return whyCommitted(frame, events, node, entry);
@@ -77,7 +80,7 @@ function whyThere(frame: Frame, events: Events, node: NodeFrame, entry: OfEntry)
   return whyNotCommitted(frame, events, leader, entry);
 }
 
-/** Only what each node goes by. */
+/** Makes no prediction, and reports only which nodes consider this entry, or another one at its index, committed. */
 function whyUnsure(frame: Frame, node: NodeFrame, entry: OfEntry): Why {
   const places = placesOf(frame, node, entry.index);
   const onDisk = places.filter(({ holds }) => holds === 'disk' || holds === 'snapshot').length;
@@ -88,7 +91,7 @@ function whyUnsure(frame: Frame, node: NodeFrame, entry: OfEntry): Why {
   ]);
 }
 
-/** Why the leader has not committed the entry: copies, and the term of what it may count. */
+/** Explains why the leader has not committed the entry yet: it has too few copies, or is from an earlier term. */
 function whyNotCommitted(frame: Frame, events: Events, leader: NodeFrame, entry: OfEntry): Why {
   const { index } = entry;
   const { currentTerm: leaderTerm } = leader;
@@ -116,7 +119,7 @@ function whyNotCommitted(frame: Frame, events: Events, leader: NodeFrame, entry:
   );
 }
 
-/** From the client's request to the commit that is to be expected. */
+/** Builds the chain from the client's request to the expected commit. */
 function commitChain(frame: Frame, events: Events, leader: NodeFrame, index: LogIndex): CauseLink[] {
   const { id } = leader;
   const next = coming(
@@ -132,7 +135,7 @@ function commitChain(frame: Frame, events: Events, leader: NodeFrame, index: Log
   return [...chainOf(events, bornIn(frame, events, leader, index), 3), ...expected];
 }
 
-/** The event in which the node appended the entry as a leader. */
+/** Returns the event in which `node`, as leader, appended the entry. */
 function bornIn(frame: Frame, events: Events, node: NodeFrame, index: LogIndex): TraceEvent | null {
   return lastNote(events, frame.eventCount, node.id, 'proposed', (values) => values.index === index && values.term === termAt(node, index));
 }
@@ -149,7 +152,7 @@ function whyCommitted(frame: Frame, events: Events, node: NodeFrame, entry: OfEn
     holds === 'disk' || (holds === 'snapshot' && nodeOf(frame, id)?.snapshotDurable === true);
   const onDisk = placesOf(frame, node, index).filter(isOnDisk);
   const holders = allVoters(config).filter((voter) => onDisk.some((place) => place.node === voter));
-  // A later leader that doesn't know yet commits it once more; the first time counts.
+  // A later leader that does not know of the commit commits the entry again, so look for the first commit.
   const first = findAhead(events, 0, (each) => commits(each, index) && noteOf(each, 'commitAdvanced')?.values.copies !== null);
   const event = first === null || first.id > frame.eventCount ? null : first;
   const then = event === null ? null : (noteOf(event, 'commitAdvanced')?.values ?? null);
@@ -168,7 +171,7 @@ function whyCommitted(frame: Frame, events: Events, node: NodeFrame, entry: OfEn
   );
 }
 
-/** Why a later leader removes the entry, and all after it. */
+/** Explains why a leader will remove this entry and all later ones. */
 function whyDoomed(frame: Frame, events: Events, node: NodeFrame, entry: OfEntry): Why {
   const { index } = entry;
   const from = Math.min(doomedFrom(frame, node), index);
@@ -195,7 +198,7 @@ function whyDoomed(frame: Frame, events: Events, node: NodeFrame, entry: OfEntry
   );
 }
 
-/** Nobody leads, or whoever leads hasn't got it. */
+/** Explains an uncommitted entry when there is no leader, or the leader does not have the entry. */
 function whyUndecided(frame: Frame, node: NodeFrame, entry: OfEntry, leader: NodeFrame | null): Why {
   const { index } = entry;
   const holders = placesOf(frame, node, index).flatMap(({ node: id, holds }) => (holds === 'disk' || holds === 'memory' ? [id] : []));
@@ -216,7 +219,10 @@ function whyUndecided(frame: Frame, node: NodeFrame, entry: OfEntry, leader: Nod
   );
 }
 
-/** The entry of a node that is worth a question: the first that will be overwritten, else the first that waits; null: none is. */
+/**
+ * Picks the node's entry that is most worth explaining: the first that will be overwritten, or else the first uncommitted one,
+ * preferring entries with a command. Null if there is none.
+ */
 export function entryToAsk(frame: Frame, node: NodeFrame): LogIndex | null {
   const doomed = doomedFrom(frame, node);
   if (doomed !== Infinity) return doomed;
@@ -225,7 +231,8 @@ export function entryToAsk(frame: Frame, node: NodeFrame): LogIndex | null {
   return (waiting.find(({ command }) => command !== null) ?? waiting[0])?.index ?? null;
 }
 
-// What an entry's command adds to its story: members that are in force, a client's retry, a read. P6, T6.3, T6.4
+// Extra checks and remarks that depend on the entry's command: a configuration, a client's retry or a read (paper §6,
+// dissertation §6.3, §6.4).
 
 type More = Pick<Why, 'checks' | 'remarks'>;
 
@@ -246,7 +253,10 @@ function aboutMembers(frame: Frame, node: NodeFrame, index: LogIndex): More {
   return { checks: [...own, fact('inForceOn', { nodes })], remarks: nodes.length === 0 ? [] : [{ kind: 'inForce', nodes }] };
 }
 
-/** What a client's session makes of the command, by the rules of these nodes. T6.3 */
+/**
+ * Reports whether the command repeats an earlier one from the same client, and whether this run's rules would apply it again
+ * (dissertation §6.3).
+ */
 function aboutSession({ bugs = [] }: Frame, { entries }: NodeFrame, index: LogIndex, client: ClientId, seq: number): More {
   let [latest, had]: [LogIndex, number] = [0, 0];
   for (const { index: at, command } of entries) {
@@ -263,9 +273,9 @@ function aboutSession({ bugs = [] }: Frame, { entries }: NodeFrame, index: LogIn
   };
 }
 
-// Where one entry stands on its way to a majority, seen from the leader that replicates it. P5.3, P5.4.2
+// The replication of one entry, from the leader's point of view (paper §5.3, §5.4.2).
 
-/** The copies of the entry that `leader` holds at `index`, one state per voter. */
+/** Reports, for each voter, how far the leader's entry at `index` has been replicated to it, and counts the acknowledged copies. */
 export function copiesOf(frame: Frame, events: Events, leader: NodeFrame, index: LogIndex): Copies {
   const voters = [...new Set([...leader.config.voters, ...leader.config.votersOutgoing])];
   const states = new Map(voters.map((voter) => [voter, copyState(frame, events, leader, voter, index)]));
@@ -273,10 +283,10 @@ export function copiesOf(frame: Frame, events: Events, leader: NodeFrame, index:
 }
 
 function copyState(frame: Frame, events: Events, leader: NodeFrame, voter: NodeId, index: LogIndex): CopyState {
-  // Paused, it doesn’t know how far its own disk has got.
+  // A paused leader does not learn that its own disk write has completed.
   if (voter === leader.id) return leader.durableIndex >= index ? 'counted' : leader.status === 'paused' ? 'paused' : 'writing';
   if ((leader.progress[voter]?.matchIndex ?? 0) >= index) return 'counted';
-  // What is on its way counts, whatever has become of its sender since.
+  // An acknowledgement in flight counts even if its sender has crashed since.
   const says = (message: Message) => message.from === voter && acknowledges(message, leader, index);
   if (arriving(frame, says).length > 0 || waitsInInbox(frame, events, leader.id, says)) return 'answering';
   const peer = nodeOf(frame, voter);
@@ -291,12 +301,12 @@ function copyState(frame: Frame, events: Events, leader: NodeFrame, voter: NodeI
     : 'missing';
 }
 
-/** Does the message bring the entry at `index`? */
+/** Returns whether the message is an AppendEntries that contains the entry at `index`. */
 export function carries(message: Message, index: LogIndex): boolean {
   return message.type === 'AppendEntries' && message.entries.some((entry) => entry.index === index);
 }
 
-/** The half of the voters in which too few can answer; null: each has a majority. */
+/** Returns a set of voters in which too few can acknowledge the entry to form a majority. Null if every set can reach one. */
 function stuckAt({ states, tally }: Copies): StuckHalf | null {
   const canAnswer = (voter: NodeId): boolean => !['down', 'paused', 'cut', 'beyond'].includes(states.get(voter) ?? 'down');
   const halves = tally.halves.map(({ name, voters, majority }) => ({

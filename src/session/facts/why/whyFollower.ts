@@ -1,4 +1,5 @@
-// Whom a follower hears and what it lacks; and why nobody leads. P5.2, P5.3, P5.4.1, P7
+// Explains the state of a follower or learner: why it follows the leader or not, why it is behind, and why there is no leader.
+// Also explains nodes that are paused or down (paper §5.2, §5.3, §5.4.1, §7).
 
 import { rulesWith } from '../../../bugs/registry.ts';
 import { allVoters } from '../../../raft/quorum.ts';
@@ -17,7 +18,7 @@ import { answer } from './whatIf.ts';
 import { carries } from './whyEntry.ts';
 import type { CauseLink, Deaf, Lack, NodeQuestions, Short, Why } from './whyQuestions.ts';
 
-/** Of a node to which leaders send. */
+/** Explains a follower's or learner's relation to the leader: it follows, does not hear the leader, is behind, or there is no leader. */
 export function whyListening(frame: Frame, events: Events, node: NodeFrame): Why {
   const leader = newestLeader(frame);
   if (leader === null) return whyNobodyLeads(frame, events, node);
@@ -30,7 +31,7 @@ export function whyListening(frame: Frame, events: Events, node: NodeFrame): Why
   return node.commitIndex < committedIndex(frame) ? whyBehind(frame, node, leader) : whyFollowing(frame, events, node, leader);
 }
 
-/** Why `node` doesn't hear `leader`; null: it does. */
+/** Returns why `node` does not follow `leader`, or null if it does. */
 function deafTo(frame: Frame, leader: NodeFrame, node: NodeFrame): Deaf | null {
   if (node.currentTerm > leader.currentTerm) return 'beyond';
   if (isCut(frame, leader.id, node.id)) return 'cut';
@@ -78,7 +79,7 @@ function whyNotFollowing(frame: Frame, node: NodeFrame, leader: NodeFrame, becau
   );
 }
 
-/** It has applied less than is committed. */
+/** Explains why a follower's commitIndex is behind the cluster's. */
 function whyBehind(frame: Frame, node: NodeFrame, leader: NodeFrame): Why {
   const { id, commitIndex } = node;
   const known = leader.progress[id];
@@ -101,7 +102,10 @@ function whyBehind(frame: Frame, node: NodeFrame, leader: NodeFrame): Why {
   );
 }
 
-/** Compared with its leader's log, which has all that is committed (P5.4); where a property is broken it may not. */
+/**
+ * Works out what the follower lacks by comparing its log with the leader's. The leader has every committed entry (paper §5.4),
+ * unless a property has been violated.
+ */
 function lackOf(frame: Frame, node: NodeFrame, leader: NodeFrame): Lack {
   const committed = committedIndex(frame);
   const last = lastLogIndex(node);
@@ -114,7 +118,7 @@ function lackOf(frame: Frame, node: NodeFrame, leader: NodeFrame): Lack {
   return { of: 'entries', from: last + 1, state: sendingOf(frame, leader, node, last + 1) };
 }
 
-/** How the entry at `index` gets from `leader` to `node`. */
+/** Reports how far the leader is with getting the entry at `index` to `node`. */
 function sendingOf(frame: Frame, leader: NodeFrame, node: NodeFrame, index: LogIndex): Extract<Lack, { of: 'entries' }>['state'] {
   if (arriving(frame, (message) => message.from === leader.id && message.to === node.id && carries(message, index)).length > 0)
     return 'coming';
@@ -125,7 +129,7 @@ function sendingOf(frame: Frame, leader: NodeFrame, node: NodeFrame, index: LogI
   return (known?.nextIndex ?? 0) > index ? 'believed' : 'next';
 }
 
-/** It needs what the leader has compacted away; null when it doesn't. */
+/** Explains why a node is receiving a snapshot: it needs entries that the leader has compacted. Null if it is not receiving one. */
 export function whySnapshot(frame: Frame, events: Events, node: NodeFrame): Why | null {
   const leader = newestLeader(frame);
   const known = leader?.progress[node.id];
@@ -149,9 +153,12 @@ export function whySnapshot(frame: Frame, events: Events, node: NodeFrame): Why 
   );
 }
 
-// Why nobody leads, and why a node isn't up. P5.2, P5.4.1
+// Explanations for a cluster without a leader, and for a node that is not running.
 
-/** Whom `node` reaches if it stands for election now, itself included, and who of them finds its log new enough. P5.4.1 */
+/**
+ * Returns the voters that `node` would reach in an election now, including itself, and those of them that would find its log up
+ * to date (paper §5.4.1).
+ */
 function wouldVoteFor(frame: Frame, node: NodeFrame): { readonly reached: readonly NodeId[]; readonly willing: readonly NodeId[] } {
   const { voters, votersOutgoing } = node.config;
   const lastTerm = (of: NodeFrame) => termAt(of, lastLogIndex(of)) ?? 0;
@@ -164,26 +171,29 @@ function wouldVoteFor(frame: Frame, node: NodeFrame): { readonly reached: readon
   return { reached: reached.map(({ id }) => id), willing: willing.map(({ id }) => id) };
 }
 
-/** What keeps `node` from winning an election now; null: nothing that can be seen. */
+/** Returns what would keep `node` from winning an election now, or null if neither connectivity nor its log would. */
 function shortOf(frame: Frame, node: NodeFrame): Short | null {
   const { reached, willing } = wouldVoteFor(frame, node);
   const enough = (ids: readonly NodeId[]) => countVotes(node.config, (voter) => ids.includes(voter)).reached;
   return enough(willing) ? null : enough(reached) ? 'log' : 'reach';
 }
 
-/** The same as numbers beside an answer. */
+/** Returns the checks that show how many voters the node reaches, and how many would vote for it. */
 function reachedBy(frame: Frame, node: NodeFrame): Check[] {
   const { reached, willing } = wouldVoteFor(frame, node);
   const count = (ids: readonly NodeId[]) => countVotes(node.config, (voter) => ids.includes(voter));
   return [fact('reached', count(reached), node.id), fact('wouldVote', count(willing), node.id)];
 }
 
-/** Its election timer, where its firing starts an election. `unlessHeard`: a leader may keep it from firing. */
+/**
+ * Returns a chain link for the node's next election timeout, if that would start an election. `unlessHeard` means that a leader's
+ * message may still reset the timer.
+ */
 function campaigns({ id, electionAt, timerRunsFreely }: NodeFrame, unlessHeard: boolean): CauseLink[] {
   return electionAt === null || timerRunsFreely ? [] : [{ kind: 'campaigns', state: 'expected', time: electionAt, node: id, unlessHeard }];
 }
 
-/** Nobody leads: who tries, whose timer is next, and whether this node could win. */
+/** Explains why there is no leader: who is a candidate, whose timer fires next, and whether this node could win. */
 function whyNobodyLeads(frame: Frame, events: Events, node: NodeFrame): Why {
   const { id } = node;
   const short = shortOf(frame, node);
@@ -213,7 +223,7 @@ function lastLeader(frame: Frame, events: Events): NodeQuestions['nobodyLeads'][
   return { node: event.node, term, down: nodeOf(frame, event.node)?.status === 'down' };
 }
 
-/** It is paused, has crashed, or has stopped by itself. */
+/** Explains a node that is paused, was crashed, or stopped because of an error. */
 export function whyNotUp(frame: Frame, events: Events, node: NodeFrame): Why {
   const { id, error } = node;
   const disk = { term: node.diskTerm, votedFor: node.diskVotedFor, last: lastLogIndex(node) };

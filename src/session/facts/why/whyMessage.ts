@@ -1,4 +1,4 @@
-/** Why a message says what it says, and what it will do where it goes. */
+/** Explains a selected message: why it is a rejection, what it will do on arrival, what it did, or how it was lost. */
 import type { Note, NoteKind } from '../../../raft/notes.ts';
 import type { Supposition } from '../../../simulation/suppose.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
@@ -11,15 +11,18 @@ import { answer, changesOf, ladderOf, remarkOf } from './whatIf.ts';
 import { causeOf, chainOf, happened, sent, whyEvent } from './chain.ts';
 import type { CauseLink, Why } from './whyQuestions.ts';
 
-/** What has to be foreseen so that a message can be explained. */
+/** The dry runs that `explainMessage` needs for a message that has not been handled yet. */
 export interface MessageForesight {
-  /** Its arrival now; null: it can't arrive. */
+  /** The result of delivering the message now. Null if it cannot be delivered. */
   readonly arrival: Foresight | null;
-  /** For an answer that refuses: what it refuses, heard once more now. */
+  /** If the message is a rejection: the result of handling the rejected request again now. Otherwise null. */
   readonly again: Foresight | null;
 }
 
-/** What to ask the engine about a message, in the order of `MessageForesight`; none: it has been decided. */
+/**
+ * Returns the inputs to dry-run for `explainMessage`, in the order of the fields of `MessageDryRuns`. Empty if the message has
+ * already been delivered, lost or removed.
+ */
 export function toForesee(events: Events, envelope: Envelope, fate: MessageFate): readonly Supposition[] {
   if (fate.kind !== 'inFlight' && fate.kind !== 'inbox' && fate.kind !== 'notSent') return NOTHING;
   const refused = refusalBehind(events, envelope)?.event.message ?? null;
@@ -30,10 +33,9 @@ export function toForesee(events: Events, envelope: Envelope, fate: MessageFate)
 const NOTHING: readonly Supposition[] = [];
 
 /**
- * The answer for one message. A refusal asks why it was refused, with the rules
- * as the refusing node went through them; anything else under way asks what
- * it will do on arrival; what has arrived tells what it did. null: it can't be
- * foreseen.
+ * Explains one message. For a rejection that has not arrived yet, the explanation shows the rules that led its sender to reject.
+ * For any other such message, it shows what the message will do on arrival. For a delivered message, it shows what happened. Null
+ * if a dry run is needed but unavailable.
  */
 export function whyMessage(
   frame: Frame,
@@ -58,7 +60,7 @@ export function whyMessage(
 }
 
 interface RefusalNote {
-  /** The step in which its sender refused. */
+  /** The event in which the sender decided to reject. */
   readonly event: TraceEvent;
   readonly note: Note;
 }
@@ -70,7 +72,10 @@ function refusalIn(event: TraceEvent): RefusalNote | null {
   return note === undefined ? null : { event, note };
 }
 
-/** Where it was decided to refuse what `envelope` answers; null: it refuses nothing. */
+/**
+ * Finds the event and note in which the request that `envelope` replies to was rejected. Null if the message is not a rejection,
+ * or that event is outside the window.
+ */
 function refusalBehind(events: Events, { message, sentBy }: Envelope): RefusalNote | null {
   const refuses =
     (message.type === 'AppendEntriesReply' && !message.success) ||
@@ -78,7 +83,7 @@ function refusalBehind(events: Events, { message, sentBy }: Envelope): RefusalNo
     (message.type === 'PreVoteReply' && !message.voteGranted) ||
     (message.type === 'InstallSnapshotReply' && !message.installed);
   let event = refuses ? eventAt(events, sentBy) : null;
-  // It left when a write was done: the step before the write decided.
+  // The reply was sent when a disk write completed; the decision was made in the step that requested the write.
   while (event?.kind === 'disk') event = causeOf(events, event);
   return event === null ? null : refusalIn(event);
 }
@@ -87,8 +92,8 @@ function whyRefused(frame: Frame, events: Events, envelope: Envelope, arrival: F
   const refusal = refusalBehind(events, envelope);
   if (refusal === null) return null;
   const { event, note } = refusal;
-  // Where the node would refuse for the very same reason now, the rules around that one can be told as well;
-  // where it has changed since, the recorded reason stands alone.
+  // If the node would reject for the same reason now, the dry run also shows the other rules that it evaluates. If its state has
+  // changed since, only the recorded reason is shown.
   const agrees = again !== null && isSame(refusalIn(again.event)?.note, note);
   return answer(
     frame,
@@ -99,7 +104,7 @@ function whyRefused(frame: Frame, events: Events, envelope: Envelope, arrival: F
   );
 }
 
-/** The same rule, and the same numbers but for how long ago a leader was heard. */
+/** Returns whether two notes have the same rule and values, ignoring the time since a leader was last heard. */
 function isSame(a: Note | undefined, b: Note): boolean {
   const told = (note: Note) => JSON.stringify({ ...note, values: { ...note.values, heardMsAgo: null } });
   return a !== undefined && told(a) === told(b);
@@ -119,7 +124,7 @@ function withArrival(envelope: Envelope, chain: readonly CauseLink[], { event }:
   return [...upTo(chain), { kind: 'foreseen', state: 'expected', time: envelope.deliverAt, event }];
 }
 
-/** Only the last of them is now. */
+/** Marks every link except the last as `past`. */
 function upTo(chain: readonly CauseLink[]): CauseLink[] {
   return chain.map((link, i) => (i < chain.length - 1 ? { ...link, state: 'past' } : link));
 }

@@ -1,4 +1,5 @@
-// The questions that a reader may have about one node now, and why it stands for election or leads.
+// Chooses the "why?" questions that apply to a node at the cursor, and builds the explanations for leaders, candidates and
+// membership changes.
 
 import type { Message } from '../../../raft/messages.ts';
 import type { Note, NoteKind } from '../../../raft/notes.ts';
@@ -18,15 +19,18 @@ import { copiesOf, entryToAsk, whyEntry } from './whyEntry.ts';
 import { whyListening, whyNotUp, whySnapshot } from './whyFollower.ts';
 import type { CauseLink, Missing, NodeQuestions, Why } from './whyQuestions.ts';
 
-/** How long a refusal or a lost leadership stays the first thing to ask about, in virtual ms. */
+/** For this many virtual ms, a rejection or a step-down remains a prominent question about a node. */
 const FRESH_MS = 250;
 
-/** Tells one question from the others about a node, whatever its answer. */
+/**
+ * Returns a key for the question that an explanation answers. It distinguishes the questions about one node, and stays the same
+ * when the answer changes.
+ */
 export function questionOf({ about }: Why): string {
   return about.kind === 'event' ? about.asks : about.kind;
 }
 
-/** With their answers, the likeliest first; there is always one. */
+/** Returns the explanations that apply to a node, with the most likely question first. There is always at least one. */
 export function whysOf(frame: Frame, events: Events, node: NodeFrame): readonly [Why, ...Why[]] {
   if (node.status !== 'up') return [whyNotUp(frame, events, node)];
   const [first, ...rest] = [...ofRole(frame, events, node)].filter((why) => why !== null);
@@ -56,7 +60,7 @@ function ofRole(frame: Frame, events: Events, node: NodeFrame): readonly (Why | 
     case 'learner': {
       const doomed = doomedFrom(frame, node) !== Infinity;
       const voteless = whyNoVoter(frame, events, node);
-      // Who is in no configuration is sent nothing, so it has nobody to follow.
+      // A node outside the configuration receives nothing, so it follows no leader.
       const listening = voteless === null || voteless.about.kind === 'catchesUp' ? whyListening(frame, events, node) : null;
       const decided = [whySnapshot(frame, events, node), freshDecision(frame, events, node), doomed ? entry : null, voteless];
       return [...decided, listening, doomed ? null : entry, whyVoted(frame, events, node)];
@@ -64,7 +68,7 @@ function ofRole(frame: Frame, events: Events, node: NodeFrame): readonly (Why | 
   }
 }
 
-/** Why it gave its vote of this term to another node; null: it hasn't, or that isn't at hand. */
+/** Explains why the node voted for another node in its current term. Null if it did not, or that event is outside the window. */
 function whyVoted(frame: Frame, events: Events, { id, votedFor, currentTerm }: NodeFrame): Why | null {
   if (votedFor === null || votedFor === id) return null;
   const event = lastNote(
@@ -87,7 +91,7 @@ function whyVoted(frame: Frame, events: Events, { id, votedFor, currentTerm }: N
 const refusals: ReadonlySet<NoteKind> = new Set(['voteRefused', 'appendRefused', 'preVoteRefused', 'voteIgnored', 'chunkRefused']);
 const acceptances: ReadonlySet<NoteKind> = new Set(['appended', 'heartbeatAccepted', 'voteGranted', 'chunkTaken']);
 
-/** A follower that has just stepped down or refused: that is what one wants to know. */
+/** Explains a follower's step-down or rejection within the last `RECENT_DECISION_MS`. Null if there was none. */
 function freshDecision(frame: Frame, events: Events, node: NodeFrame): Why | null {
   const latest = (fits: (event: TraceEvent) => boolean) =>
     findBack(events, frame.eventCount, (event) => event.node === node.id && fits(event), frame.time - FRESH_MS);
@@ -96,7 +100,7 @@ function freshDecision(frame: Frame, events: Events, node: NodeFrame): Why | nul
   const isRefusal = ({ what }: Note) => refusals.has(what);
   const refused = latest(({ notes }) => notes.some(isRefusal));
   if (refused === null) return null;
-  // Once it has accepted something of the same node, the refusal is no longer the point.
+  // The rejection is no longer relevant once the node has accepted something from the same sender.
   const from = refused.message?.message.from;
   const since = latest(
     ({ id, message, notes }) => id > refused.id && message?.message.from === from && notes.some(({ what }) => acceptances.has(what)),
@@ -110,9 +114,9 @@ function isStepDown({ what, values }: Note): boolean {
   return what === 'quorumLost' || (what === 'steppedDown' && (values.from === 'leader' || values.from === 'candidate'));
 }
 
-// Why a node has no vote, or votes twice over: learners, newcomers, the removed, and joint configurations. P6, T4
+// Explanations about membership: joint configurations, and nodes that are joining or were removed (paper §6, dissertation chapter 4).
 
-/** A leader in the middle of a change: two majorities. P6 */
+/** Explains why a leader in a joint configuration needs two majorities (paper §6). */
 function whyJoint(frame: Frame, events: Events, leader: NodeFrame): Why {
   const { id, config, configIndex: index, commitIndex } = leader;
   const { tally } = copiesOf(frame, events, leader, index);
@@ -125,7 +129,7 @@ function whyJoint(frame: Frame, events: Events, leader: NodeFrame): Why {
   );
 }
 
-/** New voters that don't vote yet; null when the leader waits for none. T4.2.1 */
+/** Explains why new voters must catch up before they get a vote. Null if the leader is not waiting for any (dissertation §4.2.1). */
 function whyCatchingUp(frame: Frame, events: Events, leader: NodeFrame): Why | null {
   const { change, config } = leader;
   if (change === null || change.catchUp === null) return null;
@@ -148,7 +152,7 @@ function whyCatchingUp(frame: Frame, events: Events, leader: NodeFrame): Why | n
   );
 }
 
-/** A node without a vote, or with one that it has lost; null when it votes or learns. */
+/** Explains a node that is still catching up to become a voter, has not been added, or was removed. Null for any other voter or learner. */
 function whyNoVoter(frame: Frame, events: Events, node: NodeFrame): Why | null {
   const { id } = node;
   const leader = newestLeader(frame);
@@ -180,7 +184,10 @@ function whyNoVoter(frame: Frame, events: Events, node: NodeFrame): Why | null {
   return answer(frame, { kind: 'removed', node: id, index, campaigns }, checks, inForceSince(frame, events, id, node.configIndex));
 }
 
-/** The entry of `holder` that took `id` out of the configuration; null: it lies in the snapshot; `never`: `id` was in none. */
+/**
+ * Returns the index of the entry in the log of `holder` that removed `id` from the configuration. Null if that entry has been
+ * compacted, and `never` if `id` was never a member.
+ */
 function removedWith(frame: Frame, events: Events, holder: NodeFrame, id: NodeId): LogIndex | null | 'never' {
   const changes = holder.entries.flatMap(({ index, command }) =>
     command !== null && 'config' in command ? [{ index, config: command.config }] : [],
@@ -208,9 +215,9 @@ function inForceSince(frame: Frame, events: Events, node: NodeId, index: LogInde
   );
 }
 
-// Why a node that stands for election doesn't lead yet, or asks first whether it could win. P5.2, T9.6
+// Explanations for candidates and pre-candidates (paper §5.2, dissertation §9.6).
 
-/** A candidate, and what its votes are waiting for. */
+/** Explains why a candidate has not won yet, and which votes are missing. */
 function whyNotElected(frame: Frame, events: Events, node: NodeFrame): Why {
   const { id, currentTerm: term } = node;
   const tally = votesOf(node);
@@ -228,7 +235,7 @@ function ownVoteOf(frame: Frame, events: Events, { id, votes, currentTerm }: Nod
   return lastNote(events, frame.eventCount, id, 'ownVoteWaits', ({ term }) => term === currentTerm) === null ? 'isWritten' : 'isPromised';
 }
 
-/** A node that asks whether it could win, and doesn't campaign yet. T9.6 */
+/** Explains why a node is holding a pre-vote and has not started an election yet (dissertation §9.6). */
 function whyAsking(frame: Frame, events: Events, node: NodeFrame): Why {
   const { id, currentTerm: term } = node;
   const tally = votesOf(node);
@@ -245,7 +252,7 @@ function votesOf({ config, votes }: NodeFrame): VoteCount {
   return countVotes(config, (voter) => votes[voter] === true);
 }
 
-/** Does the message ask `voter` for what `asker` needs now? */
+/** Returns whether the message is the RequestVote or PreVote that `requester` sent to `voter` in its current round. */
 function isRequest(message: Message, { id, role, currentTerm, preVoteRound }: NodeFrame, voter: NodeId): boolean {
   if (message.from !== id || message.to !== voter) return false;
   if (role === 'candidate') return message.type === 'RequestVote' && message.term === currentTerm;
@@ -258,7 +265,10 @@ function isAnswer(message: Message, { id, role, currentTerm, preVoteRound }: Nod
   return message.type === 'PreVoteReply' && message.forTerm === currentTerm + 1 && message.round === preVoteRound;
 }
 
-/** Who hasn't said yes, by the reason; each reason once. Nobody has been asked before the own vote is on disk. */
+/**
+ * Groups the voters that have not granted their vote by the reason. Voters that have not been asked yet are left out; requests
+ * are sent only once the candidate's own vote is on disk.
+ */
 function missingVotes(frame: Frame, events: Events, asker: NodeFrame): Missing[] {
   const groups = new Map<Missing['because'], NodeId[]>();
   for (const voter of allVoters(asker.config)) {
@@ -269,7 +279,7 @@ function missingVotes(frame: Frame, events: Events, asker: NodeFrame): Missing[]
   return [...groups].map(([because, nodes]) => ({ because, nodes }));
 }
 
-/** Null: it hasn't been asked yet. */
+/** Returns why no reply from `voter` has been received, or null if the request has not been sent yet. */
 function whyNoAnswer(frame: Frame, events: Events, asker: NodeFrame, voter: NodeId): Missing['because'] | null {
   const { status } = nodeOf(frame, voter) ?? { status: 'down' };
   const last = (fits: (event: Events[number]) => boolean) => findBack(events, frame.eventCount, fits);
@@ -282,7 +292,7 @@ function whyNoAnswer(frame: Frame, events: Events, asker: NodeFrame, voter: Node
     ({ kind, message }) => (kind === 'deliver' || kind === 'inbox') && message !== null && isRequest(message.message, asker, voter),
   );
   if (came === null) return last(({ sent }) => sent.some(({ message }) => isRequest(message, asker, voter))) === null ? null : 'lost';
-  // It waited while the node was paused, and is handled at once.
+  // The request was queued while the voter was paused, and is about to be handled.
   if (came.kind === 'inbox') return 'asked';
   if (noteOf(came, 'voteIgnored') !== null || noteOf(came, 'preVoteDropped') !== null) return 'ignores';
   const gone = last(
@@ -292,7 +302,7 @@ function whyNoAnswer(frame: Frame, events: Events, asker: NodeFrame, voter: Node
   return gone === null ? 'writing' : 'lost';
 }
 
-// Why a node leads, still thinks that it leads, or hands over. P5.2, T3.10
+// Explanations for leaders: current, stale, or transferring leadership (paper §5.2, dissertation §3.10).
 
 function whyLeading(frame: Frame, events: Events, node: NodeFrame): Why {
   const { id, currentTerm: term } = node;
@@ -324,7 +334,7 @@ function whyLeading(frame: Frame, events: Events, node: NodeFrame): Why {
   );
 }
 
-/** A leader whose time is over and who hasn't heard. */
+/** Explains why a stale leader still considers itself leader. */
 function whyOldLeader(frame: Frame, events: Events, node: NodeFrame): Why {
   const { id, currentTerm: term, config } = node;
   const newerTerm = highestTerm(frame);
@@ -351,7 +361,7 @@ function whyOldLeader(frame: Frame, events: Events, node: NodeFrame): Why {
       commits: mayStillCommit(frame, node),
     },
     [rule('stepsDown', 'decides', order(newerTerm, term)), fact('reached', reached, id), fact('notBeyond', believers)],
-    // A pre-vote is about a term in which nobody is yet.
+    // A pre-vote carries a term that no node has entered yet, so it does not make the leader step down.
     coming(frame, (message) => message.to === id && message.term > term && !message.type.startsWith('PreVote'), 2).map((link) => ({
       ...link,
       brings: link.envelope.message.term,
@@ -359,7 +369,7 @@ function whyOldLeader(frame: Frame, events: Events, node: NodeFrame): Why {
   );
 }
 
-/** A leader that takes no commands, since it hands over. T3.10 */
+/** Explains why a leader accepts no commands while it transfers leadership (dissertation §3.10). */
 function whyHandingOver(frame: Frame, events: Events, leader: NodeFrame, { target, told, until }: TransferFrame): Why {
   const { id } = leader;
   const last = lastLogIndex(leader);

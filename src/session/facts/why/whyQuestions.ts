@@ -1,4 +1,5 @@
-// What can be asked. Each kind is one question, and its values are what the answer tells.
+// Defines the "why?" questions that the user can ask about a node, log entry or event, and the data in their answers. The other
+// modules in this folder build these `Explanation`s, and the i18n layer puts them into words.
 
 import type { Note } from '../../../raft/notes.ts';
 import type { Command, Configuration, Entry, LogIndex, NodeId, Term } from '../../../raft/types.ts';
@@ -9,16 +10,24 @@ import type { VoteCount } from '../entryCopies.ts';
 import type { Half } from '../members/memberFacts.ts';
 import type { Check } from './check.ts';
 
+/** The question of kind `K`, with the data for its answer. */
 export type WhyQuestionOf<K extends keyof WhyQuestions> = { readonly kind: K } & Readonly<WhyQuestions[K]>;
 
 export type WhyQuestion = { [K in keyof WhyQuestions]: WhyQuestionOf<K> }[keyof WhyQuestions];
 
+/** Maps every kind of "why?" question to the data for its answer. */
 export interface WhyQuestions extends NodeQuestions, MemberQuestions, EntryQuestions, EventQuestions {}
 
+/** Maps each question about a node's role or status to the data for its answer. */
 export interface NodeQuestions {
   /**
-   * `votes` null: its election isn't at hand. `followers`: who hears it. `timed`: election timers run. `latest`: no node has won a later election. `enough`: it
-   * reaches as many voters as these nodes take for a majority. `committed`: all of its log is, up to there; null: something waits.
+   * Why is this node the leader?
+   * - `votes`: the votes that it won, or null if its election is outside the event window.
+   * - `followers`: the nodes that hear it.
+   * - `timed`: election timers are running.
+   * - `latest`: no node has won a later election.
+   * - `enough`: it reaches a quorum, by the quorum size that these nodes use.
+   * - `committed`: its last index if its whole log is committed, and otherwise null.
    */
   leads: {
     node: NodeId;
@@ -32,9 +41,11 @@ export interface NodeQuestions {
     committed: LogIndex | null;
   };
   /**
-   * It hasn't heard that its time is over. `successor`: who leads now; null: nobody does. `later`: who is in a later term.
-   * `passedOver`: whose request for votes told it of a later term, and didn't count. `commits`: up to where it may still
-   * commit, by what was acknowledged before; null: nothing more.
+   * Why does this stale leader still consider itself leader?
+   * - `successor`: the current leader, if there is one.
+   * - `later`: the nodes that are in a later term.
+   * - `passedOver`: a candidate whose RequestVote from a later term it ignored.
+   * - `commits`: the highest index that it could still commit, or null if it can commit nothing more.
    */
   thinksItLeads: {
     node: NodeId;
@@ -45,18 +56,21 @@ export interface NodeQuestions {
     commits: LogIndex | null;
   };
   notElected: { node: NodeId; term: Term; tally: VoteCount; missing: readonly Missing[]; ownVote: 'counts' | 'isWritten' | 'isPromised' };
-  /** It asks first whether it could win `term`. T9.6 */
+  /** Why is this node holding a pre-vote for `term` (dissertation §9.6)? */
   asks: { node: NodeId; term: Term; tally: VoteCount; missing: readonly Missing[] };
   handsOver: { node: NodeId; target: NodeId; told: boolean; match: LogIndex; last: LogIndex };
-  /** `timed`: election timers run. */
+  /** Why does this node follow `leader`? `timed` is true if election timers are running. */
   follows: { node: NodeId; leader: NodeId; term: Term; timed: boolean; timerRunsFreely?: true };
-  /** `promoted`: its leader counts it as a voter already. */
+  /** Why is this node a learner? `promoted` is true if its leader already counts it as a voter. */
   learns: { node: NodeId; leader: NodeId; promoted: boolean };
-  /** Somebody leads, and this node doesn't hear it. */
+  /**
+   * Why does this node not follow the current leader? `next` is its next election timeout, and `short` is why it could not win
+   * that election.
+   */
   notFollowing: { node: NodeId; term: Term; leader: NodeId; leaderTerm: Term; because: Deaf; next: VirtualMs | null; short: Short | null };
-  /** It follows, and has applied less than is committed. */
+  /** Why has this follower applied less than is committed? */
   behind: { node: NodeId; leader: NodeId; applied: LogIndex; committed: LogIndex; lack: Lack; rollbacks: number };
-  /** `has`: what is there of the snapshot, in characters. P7 */
+  /** Why is this node receiving a snapshot? `has` is the part received so far, in characters (paper §7). */
   getsSnapshot: {
     node: NodeId;
     leader: NodeId;
@@ -64,7 +78,10 @@ export interface NodeQuestions {
     compacted: LogIndex;
     has: Readonly<{ bytes: number; total: number | null }> | null;
   };
-  /** `last`: who led last, as far as that is at hand. `asks`: who stands for election now; `next`: whose timer fires first. */
+  /**
+   * Why is there no leader? `last` is the previous leader, if its election is in the event window. `asks` lists the current
+   * candidates, and `next` is the election timer that fires first.
+   */
   nobodyLeads: {
     node: NodeId;
     last: Readonly<{ node: NodeId; term: Term; down: boolean }> | null;
@@ -73,35 +90,56 @@ export interface NodeQuestions {
     short: Short | null;
   };
   paused: { node: NodeId };
-  /** `error`: it stopped by itself. `recovers`: a restart finds what is on its disk; only a bug loses that. `up`: so many of the voters are. `majority`: some node reaches one. */
+  /**
+   * Why is this node down, and what follows from that?
+   * - `error`: the error that stopped it, if any.
+   * - `recovers`: a restart restores its disk's contents. This is false only with a bug switched on.
+   * - `up`: how many of the `voters` are running.
+   * - `majority`: some running node reaches a majority.
+   */
   down: { node: NodeId; error: string | null; disk: DiskContents; recovers: boolean; up: number; voters: number; majority: boolean };
 }
 
-/** Nodes that have gone on to a later term. `up`: those that aren't down. */
+/** The highest term in the cluster, and (`up`) the nodes that are in a later term than a stale leader and are not down. */
 export interface Beyond {
   readonly term: Term;
   readonly up: readonly NodeId[];
 }
 
-/** What a crash leaves. P Figure 2 */
+/** The persistent state that survives a node's crash (paper, Figure 2). */
 export interface DiskContents {
   readonly term: Term;
   readonly votedFor: NodeId | null;
-  /** Where its log ends. */
+  /** The last index of the log. */
   readonly last: LogIndex;
 }
 
-/** What keeps a node from winning: it reaches too few voters, or too many have a newer log. P5.2, P5.4.1 */
+/**
+ * Why a node cannot win an election: it reaches too few voters (`reach`), or too many of them have a newer log (`log`). See paper
+ * §5.2 and §5.4.1.
+ */
 export type Short = 'reach' | 'log';
 
-/** `beyond`: this node is in a later term and refuses that leader. `untold`: no message of that leader has arrived. `another`: it follows another leader of the same term, which no rule allows. */
+/**
+ * Why a node does not follow the current leader.
+ * - `cut`: the link from the leader is cut.
+ * - `paused`: the leader is paused.
+ * - `beyond`: the node is in a later term, and rejects the leader.
+ * - `untold`: no message from the leader has arrived yet.
+ * - `another`: it follows another leader of the same term, which violates Election Safety.
+ */
 export type Deaf = 'cut' | 'paused' | 'beyond' | 'untold' | 'another';
 
 /**
- * What a follower lacks of the committed log. `word`: nothing but that it is committed; `leaderKnows`: nor does its leader.
- * `other`: from `from` on it has other entries than its leader, up to `to`. `nothing`: its leader hasn't got them either, which no rule allows. `entries`: its log ends before `from`; they are on their way,
- * or the leader looks for where both logs agree, sends them next, has them in its snapshot only, or thinks that they are there.
- * `lost`: they were there and acknowledged, which the leader relies on; no rule lets them go.
+ * Describes what a follower is missing from the committed log.
+ * - `word`: it has the entries, but does not know that they are committed. `leaderKnows` says whether the leader does.
+ * - `nothing`: the leader lacks them too, which violates Leader Completeness.
+ * - `other`: its entries `from`…`to` conflict with the leader's log.
+ * - `entries`: its log ends before `from`.
+ *
+ * For `entries`, `state` says that they are in flight (`coming`), or that the leader is probing for a match (`searched`), will
+ * send them next (`next`), has them only in its snapshot (`compacted`) or assumes that they have arrived (`believed`). `lost`
+ * means that the follower acknowledged them and then lost them, which correct Raft never does.
  */
 export type Lack =
   | { readonly of: 'word'; readonly leaderKnows: boolean }
@@ -110,40 +148,55 @@ export type Lack =
   | { readonly of: 'entries'; readonly from: LogIndex; readonly state: 'coming' | 'searched' | 'next' | 'compacted' | 'believed' | 'lost' };
 
 /**
- * Whose votes are missing, and why. `no`: refused. `asked`: the request is on its way. `writing`: the voter's disk isn't
- * done. `answering`: the answer is on its way. `ignores`: it hears a leader, so it doesn't answer (T4.2.3). `lost`: the
- * request or the answer was, and nobody asks twice in a term.
+ * A group of voters whose votes a candidate is missing for the same reason.
+ * - `no`: they refused.
+ * - `asked`: the request is in flight.
+ * - `writing`: they are still writing to disk.
+ * - `answering`: the reply is in flight.
+ * - `ignores`: they hear a leader, and so ignore the request (dissertation §4.2.3).
+ * - `lost`: the request or reply was lost, and requests are not repeated within a term.
+ * - `down`, `paused`, `cut`: they are unavailable or unreachable.
  */
 export interface Missing {
   readonly because: 'no' | 'asked' | 'writing' | 'answering' | 'ignores' | 'lost' | 'down' | 'paused' | 'cut';
   readonly nodes: readonly NodeId[];
 }
 
-/** P6, T4 */
+/** Maps each question about cluster membership to the data for its answer (paper §6, dissertation chapter 4). */
 export interface MemberQuestions {
-  /** `tally`: of the copies of its entry; null: that is committed. */
+  /**
+   * Why does this leader need two majorities? `tally` counts the copies of the joint configuration's entry, and is null once that
+   * is committed.
+   */
   joint: { node: NodeId; index: LogIndex; config: Configuration; tally: VoteCount | null };
   catchesUp: { joining: readonly Readonly<{ node: NodeId; match: LogIndex }>[]; round: number; target: LogIndex };
-  /** In no configuration yet. */
+  /** The node has not been added to any configuration yet. */
   new: { node: NodeId };
-  /** `index`: the entry that took it out; null: that is compacted away. `campaigns`: it doesn't know yet that this is committed, and its election timer runs (T4.2.2). */
+  /**
+   * The node was removed by the entry at `index` (null if compacted). `campaigns` is true if it does not know yet that the
+   * removal is committed, so its election timer still runs (dissertation §4.2.2).
+   */
   removed: { node: NodeId; index: LogIndex | null; campaigns: boolean };
-  /** Its own log has a configuration with it, at `index`, and the leader goes by another one. */
+  /** The node's own log has a configuration that includes it, at `index`, but the leader uses a different one. */
   mistaken: { node: NodeId; index: LogIndex; leader: NodeId | null };
-  /** Removed with the entry at `index`, which hasn't reached it. `sends`: the leader that still sends to it; null: none does. */
+  /** The node was removed by the entry at `index`, which it has not received. `sends` is the leader, if that still replicates to it. */
   notTold: { node: NodeId; index: LogIndex | null; sends: NodeId | null; campaigns: boolean };
 }
 
-/** The entry at `index` of `node`. */
+/** The log entry that an explanation is about: the one that `node` holds at `index`. */
 export interface OfEntry {
   readonly node: NodeId;
   readonly index: LogIndex;
   readonly command: Command;
 }
 
+/** Maps each question about a log entry to the data for its answer. */
 export interface EntryQuestions {
   compacted: { node: NodeId; index: LogIndex; through: LogIndex };
-  /** `older`: it is of an older term than its leader's, so copies alone don't commit it. P5.4.2. `paused`: the leader is. */
+  /**
+   * Why is the entry not committed yet? `older` is set if it is from an earlier term than the leader's, so that copies alone do
+   * not commit it (paper §5.4.2). `paused` refers to the leader.
+   */
   waits: OfEntry & {
     leader: NodeId;
     copies: Copies;
@@ -151,94 +204,120 @@ export interface EntryQuestions {
     paused: boolean;
     stuck: StuckHalf | null;
   };
-  /** `majority`: so many make one, and the holders are one; null: they were, and members have changed since. `commitIndex`: this node's own, where it doesn't know yet. `together`: who committed it in one step with later entries, up to where. */
+  /**
+   * Why is the entry committed?
+   * - `majority`: the size of a majority, or null if `holders` are no longer one because the membership has changed.
+   * - `commitIndex`: this node's commitIndex, if it does not know of the commit yet.
+   * - `together`: set if leader `by` committed the entry in one step with later entries, up to index `to`.
+   */
   committed: OfEntry & {
     holders: readonly NodeId[];
     majority: number | null;
     commitIndex: LogIndex | null;
     together: Readonly<{ by: NodeId; to: LogIndex }> | null;
   };
-  /** From `from` on its log, of term `mine` there, is at odds with what is committed, of term `theirs`. `by`: the leader that has that. */
+  /**
+   * Why will the entry be removed? At index `from`, the node's log has term `mine`, but the committed log has term `theirs`. `by`
+   * is the leader, if it has that committed entry.
+   */
   doomed: OfEntry & { from: LogIndex; last: LogIndex; mine: Term; theirs: Term | null; by: NodeId | null };
-  /** `holders`: who has it, on disk or not yet. `everyone`: every voter. `another`: the leader has another entry there; else its log ends before. */
+  /**
+   * The entry may still be committed or removed, because no current leader has it. `holders` have it on disk or in memory, and
+   * `everyone` is true if all voters do. `another` is true if the leader has a different entry there, and false if its log is
+   * shorter.
+   */
   undecided: OfEntry & {
     holders: readonly NodeId[];
     majority: boolean;
     everyone: boolean;
     leader: Readonly<{ node: NodeId; term: Term; another: boolean }> | null;
   };
-  /** What is committed there is compacted wherever it was known, so nobody can compare. */
+  /** The committed entry at this index has been compacted on every node that knew it, so it cannot be compared with this one. */
   outrun: OfEntry & { committed: LogIndex };
-  /** Nothing can be promised: only who takes it, or another entry there, for committed. */
+  /**
+   * No prediction is possible. `same` lists the nodes that consider this entry committed, and `other` those that consider a
+   * different one committed.
+   */
   unsure: OfEntry & { same: readonly NodeId[]; other: readonly NodeId[] };
 }
 
 /**
- * What stands between one voter and a copy that counts. `counted`: the leader knows of it. `answering`: its answer is on
- * the way. `unheard`: it is on that disk, and no answer says so yet. `writing`: in that node's memory. `inFlight`: on the
- * network. The rest: why not even that. `beyond`: that node is in a later term and refuses. `missing`: it hasn't got it yet.
+ * How far a leader's entry has been replicated to one voter.
+ * - `counted`: the leader knows that the voter has it.
+ * - `answering`: the acknowledgement is in flight.
+ * - `unheard`: it is on the voter's disk, but no acknowledgement is in flight.
+ * - `writing`: it is in the voter's memory only.
+ * - `inFlight`: it is on its way to the voter.
+ * - `beyond`: the voter is in a later term, and rejects the leader.
+ * - `down`, `paused`, `cut`: the voter is unavailable or unreachable.
+ * - `missing`: none of these; the voter does not have it yet.
  */
 export type CopyState = 'counted' | 'answering' | 'unheard' | 'writing' | 'inFlight' | 'beyond' | 'down' | 'paused' | 'cut' | 'missing';
 
+/** The replication state of one entry on every voter. */
 export interface Copies {
   readonly states: ReadonlyMap<NodeId, CopyState>;
-  /** Whose copies the leader counts, in each half of a joint configuration. P6 */
+  /** The copies that the leader counts, separately for the old and new voters of a joint configuration (paper §6). */
   readonly tally: VoteCount;
 }
 
-/** A half of the voters in which too few can answer. */
+/** A set of voters in which too few can reply to form a majority. `left` of its `voters` can. */
 export interface StuckHalf {
   readonly half: Half['name'];
   readonly left: number;
   readonly voters: number;
 }
 
+/** Maps each question about a real or hypothetical event to the data for its answer. */
 export interface EventQuestions {
-  /** What an event did is told by its own sentence. `only`: by this note of it. */
+  /** A recorded event, which is explained by its own sentence. `only` restricts that sentence to one of its notes. */
   event: { asks: 'why' | 'did' | 'where' | 'stepDown' | 'refuse' | 'ignore' | 'vote'; event: TraceEvent; only?: Note };
-  /** `lacks`: what its receiver hasn’t got of the entries that it carried. */
+  /** A lost message. `lacks` lists the entries in it that its receiver does not have. */
   lost: { envelope: Envelope; event: TraceEvent | null; lacks: readonly Entry[] };
-  /** A message under way, if it arrived now. */
+  /** The result of delivering a message in flight now. */
   arrives: { foresight: Foresight };
   whatIf: { step: SupposedStep; foresight: Foresight };
 }
 
-/** What may happen to a node. */
+/** A hypothetical step that the user can ask about for a node. `hear` means that it receives a message. */
 export type SupposedStep = 'crash' | 'restart' | 'campaign' | 'heartbeat' | 'hear';
 
-// Answers to "why?" as facts: what is asked with all that its answer tells, what was checked, and how it came about.
-
-/** One question a reader would ask, and its answer. */
+/** The answer to one "why?" question, as data: the question with its values, the rules that were checked, and the chain of causes. */
 export interface Why {
   readonly about: WhyQuestion;
   readonly checks: readonly Check[];
-  /** What follows from it, besides what `about` tells itself. */
+  /** Further consequences, beyond what `about` states. */
   readonly remarks: readonly Remark[];
-  /** Oldest first. */
+  /** The chain of causes, oldest first. */
   readonly chain: readonly CauseLink[];
-  /** Why no rule can be relied on; null: the paper's promises hold. */
+  /** Why Raft's guarantees cannot be assumed in this run, or null if they can. */
   readonly unsure: Unsure | null;
 }
 
+/** Why Raft's guarantees cannot be assumed: a bug is switched on, an invariant has been violated (`broken`), or user code runs. */
 export type Unsure = 'bug' | 'broken' | 'code';
 
+/** An additional statement at the end of an explanation. */
 export type Remark =
   | { readonly kind: 'inForce'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'read' }
-  /** An earlier entry has the same command of the client, or with `later` its command of that number. `again`: a bug applies it all the same. T6.3 */
+  /**
+   * The entry repeats a client's command: the entry at `index` has the same sequence number, or the higher number `later`.
+   * `again` is true if a bug applies it anyway (dissertation §6.3).
+   */
   | { readonly kind: 'repeats'; readonly client: string; readonly index: LogIndex; readonly later: number | null; readonly again: boolean }
-  /** `spared`: committed entries that would be gone without the refusal. */
+  /** `spared` counts the committed entries that would be truncated if the node did not reject the input. */
   | { readonly kind: 'foreseen'; readonly foresight: Foresight; readonly spared: number };
 
-/** One line of the chain of causes. `expected` has not happened at the cursor. */
+/** One step in an explanation's chain of causes. An `expected` step lies after the cursor. */
 export type CauseLink = { readonly state: 'past' | 'now' | 'expected'; readonly time: VirtualMs | null } & (
   | { readonly kind: 'event'; readonly event: TraceEvent }
   | { readonly kind: 'sent'; readonly envelope: Envelope }
-  /** `brings`: a later term than its receiver knows, where that is the point. */
+  /** `brings` is the message's term, where it matters that this is higher than the receiver's. */
   | { readonly kind: 'arrives'; readonly envelope: Envelope; readonly brings?: Term }
-  /** What the core says would happen: no event of the run. */
+  /** An event predicted by a dry run, which is not part of the run. */
   | { readonly kind: 'foreseen'; readonly event: TraceEvent }
   | { readonly kind: 'lostOnItsWay' }
-  /** `unlessHeard`: a message of the leader keeps it from that. */
+  /** The node will start an election. `unlessHeard` means that a message from the leader would prevent this. */
   | { readonly kind: 'campaigns'; readonly node: NodeId; readonly unlessHeard: boolean }
 );
