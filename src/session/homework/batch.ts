@@ -1,4 +1,5 @@
-// Many answers at once: read as teachers collect them, and judged beside each other.
+// Grades a whole class's answers to a homework task that is solved by acting on a cluster. Extracts the answer links from pasted
+// text or a CSV export, grades each one, and flags answers that may have been copied.
 
 import { dsvFormat } from 'd3';
 import { present } from '../../base/assert.ts';
@@ -11,37 +12,46 @@ import { judge, type TaskVerdict, textOf } from './judgeAnswer.ts';
 import type { HomeworkAnswer, Task } from './task.ts';
 import { readAnswer, readTask } from './taskLinks.ts';
 
+/** One student's submission with its verdict, as a row of the results table. */
 export interface Judged {
   readonly row: number;
-  /** In the table, else in the link; null: in neither. */
+  /** The student's name from the table, or else from the link. Null if neither has one. */
   readonly name: string | null;
   readonly verdict: TaskVerdict | NoVerdict;
   readonly answer: HomeworkAnswer | null;
-  /** From its `#` on. */
+  /** The answer's link, as a URL fragment starting with `#`. */
   readonly link: string | null;
-  /** The link has another name than the table. */
+  /** The name in the link, if it differs from the name in the table. */
   readonly linkNames: string | null;
-  /** Somebody before did the same actions; `times`: at the very same times. */
+  /** Set if an earlier student (`as`) performed the same actions. `times` is true if the times were identical too. */
   readonly same: { readonly as: string; readonly times: boolean } | null;
-  /** `same` is more than two students would easily do by themselves. */
+  /** True if the similarity in `same` is unlikely to be a coincidence. */
   readonly mayBeCopied: boolean;
-  /** The row that counts in this one's place; absent: this one counts. */
+  /** The row that is counted in place of this one. Absent if this row is counted. */
   readonly duplicateOf?: Duplicate;
 }
 
+/** Why a submission cannot be graded. */
 export type NoVerdict =
-  /** `trouble`: null of a text that is no link to an answer. */
+  /** `trouble` is the link's error, or null if the text is not a link to this kind of answer. */
   | { readonly kind: 'unreadable'; readonly trouble: LinkTrouble | null }
-  /** The table has nothing there. */
+  /** The student's cell in the table is empty. */
   | { readonly kind: 'missing' };
 
+/** The graded answers of a class. */
 export interface Batch {
-  /** The one that was set: given, or found in the text, else the one that most answers are to. Null: there is none. */
+  /**
+   * The task that the answers are graded against: the given one, else one linked in the text, else the one that most answers
+   * refer to. Null if there is none.
+   */
   readonly task: Task | null;
   readonly rows: readonly Judged[];
 }
 
-/** Yields how many answers were judged. */
+/**
+ * Grades all answers found in `text`, against the task `given` if there is one. Yields its progress before each answer, so that
+ * the caller can pause or cancel.
+ */
 export function* judgeAll(text: string, given: Task | null): Pieces<{ readonly done: number; readonly of: number }, Batch> {
   const { handed, tasks } = findAnswers(text);
   const read = handed.map(readHanded);
@@ -57,7 +67,7 @@ export function* judgeAll(text: string, given: Task | null): Pieces<{ readonly d
   return { task, rows: markDuplicates(rows) };
 }
 
-/** The totals of a class, for the page and the command. Each row that counts stands for one student. */
+/** Counts a class's results by outcome, for the page and the command line. Each student is counted once. */
 export function totalsOf({ rows }: Batch): Record<'students' | 'passed' | 'notYet' | 'invalid' | 'notCounted', number> {
   const kinds = rows.filter(isCounted).map(({ verdict }) => verdict.kind);
   const passed = kinds.filter((kind) => kind === 'passed').length;
@@ -68,7 +78,7 @@ export function totalsOf({ rows }: Batch): Record<'students' | 'passed' | 'notYe
 type Likeness = Pick<Judged, 'same' | 'mayBeCopied'>;
 
 const LIKE_NOBODY: Likeness = { same: null, mayBeCopied: false };
-/** Fewer actions, such as a crash and a restart, are often the one obvious solution. */
+/** Identical answers with fewer actions, such as a crash and a restart, are often just the obvious solution. */
 const COPIED_ACTIONS_MIN = 3;
 
 type ReadRow = Omit<Judged, 'verdict' | 'answer' | keyof Likeness> &
@@ -98,7 +108,7 @@ function judgeOne(
   const found = judge(answer, task);
   const verdict = found.kind === 'otherSeed' ? { ...found, of: ownerOf(answer, task, all) } : found;
   const judged = { ...row, verdict, ...LIKE_NOBODY };
-  // What doesn’t count is nobody’s solution.
+  // Invalid answers take no part in the comparison for copying.
   return 'actions' in verdict ? { ...judged, ...sameAs(judged, answer, task, before) } : judged;
 }
 
@@ -122,14 +132,14 @@ function commonest(tasks: readonly Task[]): Task | null {
   return [...alike.values()].sort((a, b) => b.length - a.length)[0]?.[0] ?? null;
 }
 
-/** Who of the others has this answer's seed. */
+/** Returns the name of another student whose seed this answer uses, or null. */
 function ownerOf({ name, run }: HomeworkAnswer, task: Task, others: readonly HomeworkAnswer[]): string | null {
   const { seed } = run.run.setup;
   if (seed === task.start.run.setup.seed) return null;
   return others.find((other) => nameKey(other.name) !== nameKey(name) && isSeedOf(task, other.name, seed))?.name ?? null;
 }
 
-/** The first who did the same; remembers what this one did. */
+/** Finds the first earlier answer with the same actions, and records this answer's actions in `before`. */
 function sameAs(judged: Judged, { run }: HomeworkAnswer, task: Task, before: Map<string, Judged>): Likeness {
   const begins = beginningWith(task, run.run.setup.seed);
   const own = run.run.branches[0]?.commands.slice(begins?.commands.length) ?? [];
@@ -139,7 +149,7 @@ function sameAs(judged: Judged, { run }: HomeworkAnswer, task: Task, before: Map
   const atTimes = before.get(withTimes);
   const first = atTimes ?? before.get(alone);
   for (const key of [withTimes, alone]) if (!before.has(key)) before.set(key, judged);
-  // Who hands in twice does as before.
+  // A student who submits twice has not copied.
   if (first === undefined || first.name === null || nameKey(first.name) === nameKey(judged.name ?? '')) return LIKE_NOBODY;
   const times = atTimes !== undefined;
   // A task opens paused, so everybody who acts before pressing Play acts at the same time. Links round times to a microsecond.
@@ -147,23 +157,23 @@ function sameAs(judged: Judged, { run }: HomeworkAnswer, task: Task, before: Map
   return { same: { as: first.name, times }, mayBeCopied: (times && hasChosenTime) || own.length >= COPIED_ACTIONS_MIN };
 }
 
-// Answers as teachers collect them: links in lines, or a table with a column of them, as a course's own system saves it.
+// Parsing submissions as teachers collect them: links in plain text, or a table exported from a course system with a column of links.
 
-/** One that was handed in, or should have been. */
+/** One student's submission in the pasted text or table, which may be empty or unreadable. */
 export interface Handed {
-  /** Of the text, from 1. */
+  /** The line or row number in the text, starting at 1. */
   readonly row: number;
-  /** As the table has it; null: it has no names. */
+  /** The student's name in the table, or null if the table has none. */
   readonly name: string | null;
-  /** From its `#` on; null: what stands there is no answer. */
+  /** The answer's link as a URL fragment starting with `#`. Null if the row has no answer link. */
   readonly link: string | null;
-  /** Nothing stands there. */
+  /** True if the answer's cell is blank. */
   readonly empty: boolean;
 }
 
 export interface FoundAnswers {
   readonly handed: readonly Handed[];
-  /** Links of tasks, which may stand anywhere. */
+  /** The task links found anywhere in the text. */
   readonly tasks: readonly string[];
 }
 
@@ -171,12 +181,12 @@ const LINK = /#v\d{1,6}\.([a-z]+)\.[\w-]*/g;
 const WHOLE_NAME = /^(full |student |display |your )?name( of student)?$|^student$|^who$/i;
 const FIRST_NAME = /^(first|given) ?name$/i;
 const LAST_NAME = /^(last|sur|family) ?name$/i;
-/** Characters in which the separator shows. */
+/** The number of characters that are examined to guess a table's separator. */
 const TRIED = 100_000;
 
-/** Finds the answers in `text`, whatever it is. */
+/** Finds the answer links and task links in any text. Accepts plain lines, and tables separated by commas, semicolons, tabs or pipes. */
 export function findAnswers(text: string): FoundAnswers {
-  // Mail programs that look at links first write them so.
+  // Mail programs that scan links rewrite their `#` as `%23`.
   const plain = text
     .normalize()
     .replace(/^\uFEFF/, '')
@@ -196,7 +206,7 @@ export function findAnswers(text: string): FoundAnswers {
   return { handed, tasks };
 }
 
-/** `rows` as a table for other programs. What a spreadsheet would take for a formula is text there. */
+/** Formats `rows` as CSV. Text that a spreadsheet would interpret as a formula is prefixed with an apostrophe. */
 export function tableText(rows: readonly (readonly (string | number | null)[])[]): string {
   return `${dsvFormat(',').formatRows(rows.map((row) => row.map((cell) => (typeof cell === 'number' ? String(cell) : harmless(cell ?? '')))))}\n`;
 }
@@ -205,12 +215,12 @@ function harmless(text: string): string {
   return /^\s*[=+\-@\t\r]/.test(text) ? `'${text}` : text;
 }
 
-/** Answers or tasks, be they about a run or a Raft to write. */
+/** Returns the answer links (`a`) or the task links (`t`) in `text`, including those of coding homework. */
 function linksIn(text: string, kind: 'a' | 't'): string[] {
   return [...text.matchAll(LINK)].flatMap(([link, of]) => (of === kind || of === (kind === 'a' ? 'c' : 'w') ? [link] : []));
 }
 
-/** By the separator that Excel's first line names, else by the one that most rows have. */
+/** Splits `text` into cells, using the separator in Excel's `sep=` line, or else the one that occurs in most rows. */
 function rowsOf(text: string): string[][] {
   const named = /^"?sep=([,;\t|])/i.exec(text)?.[1];
   const tried = ['\t', ';', ',', '|'].map((separator) => {
@@ -227,7 +237,10 @@ function widthOf(rows: readonly (readonly string[])[]): number {
   return rows.reduce((most, { length }) => Math.max(most, length), 0);
 }
 
-/** A title may stand above the heads, and students without an answer below them. -1: the table begins with an answer. */
+/**
+ * Returns the index of the header row, or -1 if the table starts with an answer. A title may precede the header, and students
+ * without an answer may follow it.
+ */
 function rowOfHeads(rows: readonly (readonly string[])[], links: number): number {
   const above = rows.slice(
     0,
@@ -240,7 +253,7 @@ function rowOfHeads(rows: readonly (readonly string[])[], links: number): number
   return [above.findIndex(hasNames), above.findIndex(isFilled)].find((at) => at >= 0) ?? Math.min(0, above.length - 1);
 }
 
-/** The column with most answers; null: it is no table. */
+/** Returns the column with the most answer links, or null if the text is not a table of answers. */
 function columnOfLinks(rows: readonly (readonly string[])[]): number | null {
   const counts = Array.from({ length: widthOf(rows) }, () => 0);
   if (counts.length < 2) return null;
@@ -250,7 +263,10 @@ function columnOfLinks(rows: readonly (readonly string[])[]): number | null {
   return most === 0 ? null : counts.lastIndexOf(most);
 }
 
-/** A table without heads has names where it has one other column. */
+/**
+ * Returns a function that reads the student's name from a row. If no header identifies a name column and the table has two
+ * columns, the one without the links is used.
+ */
 function nameReader(
   head: readonly string[] | null,
   rows: readonly (readonly string[])[],
@@ -262,7 +278,7 @@ function nameReader(
   const columns = whole >= 0 ? [whole] : [named(FIRST_NAME), named(LAST_NAME)].filter((column) => column >= 0);
   const [only] = columns.length === 0 && width === 2 ? [1 - links] : [];
   const from = only === undefined ? columns : [only];
-  // A row may have nothing but its link.
+  // A row may consist of its link alone, which must not be taken for a name.
   return (row) =>
     from
       .map((column) => row[column] ?? '')
@@ -271,7 +287,10 @@ function nameReader(
       .trim() || null;
 }
 
-/** Every line with a link is an answer; one that has the look of a link and is none is told, all others are talk. */
+/**
+ * Treats each answer link in plain text as a submission. A line with some other link, except a task link, is reported as
+ * unreadable. All other lines are ignored.
+ */
 function lines(text: string): Handed[] {
   return text.split(/\r?\n/).flatMap((line, i): Handed[] => {
     const links = linksIn(line, 'a');

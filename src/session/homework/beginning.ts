@@ -1,6 +1,11 @@
-// Where a task begins for whom. With seeds of their own, the run is made again up to its moment with a seed from the
-// name, until one is found with which the cluster stands as the teacher saw it: the same roles, terms and logs. From
-// there on timers and messages take other times, so an answer that depends on exact timing is hard to copy.
+// Computes the state in which a homework task starts for each student, and turns tasks and answers into runs that the page can
+// open.
+//
+// A task can give each student a different seed, so that an answer that depends on exact timing is hard to copy. Every student
+// must still start from the situation that the teacher prepared. So seeds are derived from the student's name and tried in turn:
+// the teacher's commands are replayed with each one until a seed leads to the same roles, terms and logs. For example, if S2
+// leads term 1 in the teacher's run, a seed with which S3 wins is skipped. If no seed fits, the student gets the teacher's seed.
+// From the start onwards, timers and latencies differ between students.
 
 import { present } from '../../base/assert.ts';
 import { createHash, hashDigest, hashText } from '../../base/hash.ts';
@@ -14,21 +19,22 @@ import type { TaskMark } from '../contract/frame.ts';
 import { untold } from '../facts/story/untold.ts';
 import { forbiddenCommands, type HeldRun, type HomeworkAnswer, type Task } from './task.ts';
 
+/** The run up to the moment at which a student takes over. */
 export interface TaskBeginning {
   readonly setup: RunSetup;
   readonly commands: readonly RecordedCommand[];
   readonly time: VirtualMs;
-  /** By then. */
+  /** The number of events up to that moment. */
   readonly events: EventId;
 }
 
-/** A task may begin so many events into its run. */
+/** The maximum number of events that a run may have before a homework task starts. */
 export const BEGINNING_EVENTS_MAX = 100_000;
-/** Events that may be played in search of a seed, and seeds that are tried: a fraction of a second. */
+/** These two limits keep the search for a student's seed to a fraction of a second. */
 const SEARCHED_EVENTS = 10_000;
 const SEEDS_MOST = 40;
 
-/** Where the task begins for `name`; null: its start is too long to be a task's. */
+/** Returns the start of the task for the student called `name`. Null if the teacher's run is too long to be the start of a task. */
 export function beginningFor(task: Task, name: string): TaskBeginning | null {
   if (task.ownSeeds) {
     for (let nth = 0; nth < seedsTried(task); nth += 1) {
@@ -39,7 +45,10 @@ export function beginningFor(task: Task, name: string): TaskBeginning | null {
   return beginningWith(task, task.start.run.setup.seed);
 }
 
-/** Where it begins with this seed; null: it doesn't stand there as it should. */
+/**
+ * Returns the start of the task with this seed. Null if the seed does not lead to the same roles, terms and logs as in the
+ * teacher's run.
+ */
 export function beginningWith(task: Task, seed: number): TaskBeginning | null {
   const meant = playedTo(task, task.start.run.setup.seed);
   if (meant === null || seed === task.start.run.setup.seed) return meant?.beginning ?? null;
@@ -47,13 +56,13 @@ export function beginningWith(task: Task, seed: number): TaskBeginning | null {
   return other?.stands === meant.stands ? other.beginning : null;
 }
 
-/** Is this a seed that the task has for `name`? */
+/** Returns whether `seed` is one that the task may assign to the student called `name`. */
 export function isSeedOf(task: Task, name: string, seed: number): boolean {
   if (seed === task.start.run.setup.seed) return !task.ownSeeds || beginningFor(task, name)?.setup.seed === seed;
   return task.ownSeeds && Array.from({ length: seedsTried(task) }, (_, nth) => seedOf(task, name, nth)).includes(seed);
 }
 
-/** The same name, however it was typed. */
+/** Normalises a student's name for comparison, ignoring case, extra white space and Unicode variants. */
 export function nameKey(name: string): string {
   return name.normalize('NFKC').trim().replace(/\s+/g, ' ').toLowerCase();
 }
@@ -62,7 +71,10 @@ function seedsTried({ start }: Task): number {
   return Math.min(SEEDS_MOST, Math.ceil(SEARCHED_EVENTS / Math.max(1, start.run.events)));
 }
 
-/** Made from what no later version of links writes otherwise. */
+/**
+ * Derives the student's `nth` candidate seed. It hashes only values that do not depend on the link format, so that later versions
+ * derive the same seeds.
+ */
 function seedOf({ title, text, start: { run } }: Task, name: string, nth: number): number {
   const hash = createHash();
   for (const part of [title, text, String(run.setup.seed), String(Math.round(run.time * 1000)), nameKey(name), String(nth)])
@@ -72,11 +84,11 @@ function seedOf({ title, text, start: { run } }: Task, name: string, nth: number
 
 interface PlayedBeginning {
   readonly beginning: TaskBeginning;
-  /** What has to be the same for all. */
+  /** The roles, terms and logs as a string, which must be the same for every student. */
   readonly stands: string;
 }
 
-/** By seed. A batch asks for each more than once. */
+/** Caches the simulated starts of each task by seed, because grading a class needs each one several times. */
 const known = new WeakMap<Task, Map<number, PlayedBeginning | null>>();
 
 function playedTo(task: Task, seed: number): PlayedBeginning | null {
@@ -87,14 +99,17 @@ function playedTo(task: Task, seed: number): PlayedBeginning | null {
   return played;
 }
 
-/** With the task's own seed the run as it was; with another the same commands at the same times, as far as they can be given. */
+/**
+ * Simulates the run up to the task's start. With the teacher's seed this is an exact replay. With another seed, the same commands
+ * are issued at the same times; the result is null if one of them is impossible.
+ */
 function play({ start: { run } }: Task, seed: number): PlayedBeginning | null {
   if (run.events > BEGINNING_EVENTS_MAX) return null;
   const recorded = run.branches[0]?.commands ?? [];
   const asItWas = seed === run.setup.seed;
   const setup = { ...run.setup, seed };
   const { simulation, host } = beginInline(setup, asItWas ? recorded : []);
-  // What begins alike has about as many events; a link may say anything.
+  // A run that reaches the same state has a similar number of events. The limit is needed because a link is untrusted input.
   const most = asItWas ? run.events : 2 * run.events + 1000;
   const playTo = (time: VirtualMs): void => {
     while (simulation.eventCount < most && runOne(simulation, host, time));
@@ -102,7 +117,7 @@ function play({ start: { run } }: Task, seed: number): PlayedBeginning | null {
   try {
     for (const { time, command } of asItWas ? [] : recorded) {
       playTo(time);
-      // A message has no number of its own in another run.
+      // A message id has no meaning in a run with another seed.
       if ('message' in command || simulation.whyNot(command) !== null) return null;
       commandNow(simulation, host, command);
     }
@@ -122,9 +137,12 @@ function play({ start: { run } }: Task, seed: number): PlayedBeginning | null {
   };
 }
 
-// Tasks and answers as runs that the page can open.
+// Converting tasks and answers to runs that the page can open.
 
-/** Where the task begins for `name` (null: as it was set); null: it can't be begun. */
+/**
+ * Builds the run on which the student called `name` works. If `name` is null, it has the teacher's seed. Null if the task's start
+ * cannot be simulated.
+ */
 export function keptTask(task: Task, link: string, name: string | null): KeptRun | null {
   const begins = beginningFor(name === null ? { ...task, ownSeeds: false } : task, name ?? '');
   if (begins === null) return null;
@@ -140,7 +158,7 @@ export function keptTask(task: Task, link: string, name: string | null): KeptRun
   };
 }
 
-/** What was handed in, at the moment at which it was. */
+/** Builds the run for reviewing a submitted answer, positioned at the moment of submission. */
 export function keptAnswer({ task, name, run: { run } }: HomeworkAnswer, taskLink: string, answer: string): KeptRun {
   const { time, events, branches } = task.start.run;
   return { ...run, ...marked(task, { time, events, commands: branches[0]?.commands ?? [] }, { link: taskLink, name, answer }) };
@@ -154,7 +172,10 @@ function marked(
   return { title, story: { ...untold(title, { event, time }, null), task: { ...mark, begins: { event, commands: commands.length } } } };
 }
 
-/** The run without its other branches, up to the moment on show: `commands` were given by then. */
+/**
+ * Cuts a run off at its cursor, and drops its other branches and its story. `commands` is the number of commands issued up to the
+ * cursor.
+ */
 export function endedNow({ run, made }: HeldRun, commands: number): HeldRun {
   const { time, events } = run;
   const shown = present(

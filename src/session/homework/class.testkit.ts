@@ -1,4 +1,4 @@
-/** A class for tests: a task, and students who do it as a page would. */
+/** Fixtures for homework tests: a sample task, and simulated students who solve it through a real engine. */
 import { present } from '../../base/assert.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
@@ -10,7 +10,7 @@ import { endedNow, keptTask } from './beginning.ts';
 import { actionKinds, type HeldRun, type HomeworkAnswer, type Task } from './task.ts';
 import { writeAnswer, writeTask } from './taskLinks.ts';
 
-/** A page on which homework is done. */
+/** A test page on which a teacher prepares a homework task, or a student solves one. */
 export class Desk extends TestPage {
   readonly #keeper = new RunKeeper();
 
@@ -20,27 +20,27 @@ export class Desk extends TestPage {
     return taken;
   }
 
-  /** As the page hands it in. */
+  /** The run up to the cursor, as the page would submit it. */
   get run(): HeldRun {
     const { frame, events } = this.state;
     const run = present(this.#keeper.kept({ frame, story: null }, frame.time), 'a run');
     return endedNow({ run, made: { core: RUN_VERSION, seen: seenOf(frame, events) } }, frame.moment.commands);
   }
 
-  /** Opens the task for `name`. */
+  /** Opens the task for the student called `name`. */
   static async begin(task: Task, name: string): Promise<Desk> {
     const desk = new Desk();
     desk.take(await desk.engine.reopen(present(keptTask(task, writeTask(task), name), 'its beginning')));
     return desk;
   }
 
-  /** Gives a command now. */
+  /** Issues a command at the current time. */
   async act(command: RunCommand): Promise<void> {
     await this.command(command, this.state.frame.time);
   }
 }
 
-/** Three nodes, one leads; the task is to have another one lead. */
+/** Builds a task on a three-node cluster, whose goal is that the leader is down and another node leads. */
 export async function makeTask(change: Partial<Task> = {}): Promise<Task> {
   const desk = new Desk();
   await desk.open();
@@ -61,7 +61,7 @@ export async function makeTask(change: Partial<Task> = {}): Promise<Task> {
   };
 }
 
-/** What `name` hands in after crashing the leader, `waits` ms after the beginning. */
+/** Builds the answer of a student who crashes the leader `waits` virtual ms after the task's start. */
 export async function answerOf(task: Task, name: string, waits = 0): Promise<HomeworkAnswer> {
   const desk = await Desk.begin(task, name);
   if (waits > 0) await desk.play(desk.state.frame.time + waits);

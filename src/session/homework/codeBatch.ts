@@ -1,4 +1,4 @@
-/** Many answers that are code, read and compared with each other. None of them runs here. */
+/** Parses a whole class's answers to a coding task, and flags identical code. No code is executed here; codeGrading.ts does that. */
 import { bareCode, solutionOfStage } from '../../grader/course/stepTexts.ts';
 import { kindOf } from '../links/link.ts';
 import { LinkDefect } from '../links/linkContents.ts';
@@ -8,33 +8,38 @@ import { type CodeGrade, type GradingTerms, NOT_JUDGED } from './codeGrade.ts';
 import { type CodeAnswer, type CodeTask, readCodeAnswer, readCodeTask } from './codeHomework.ts';
 import { type Duplicate, isCounted } from './duplicates.ts';
 
+/** One student's code submission with its grade, as a row of the results table. */
 export interface CodeRow {
   readonly row: number;
-  /** In the table, else in the link; null: in neither. */
+  /** The student's name from the table, or else from the link. Null if neither has one. */
   readonly name: string | null;
-  /** From its `#` on. */
+  /** The answer's link, as a URL fragment starting with `#`. */
   readonly link: string | null;
-  /** Null: there is none to judge. */
+  /** Null if the row has no readable code answer. */
   readonly answer: CodeAnswer | null;
   readonly verdict: CodeGrade | NoVerdict | { readonly kind: 'notRun' } | { readonly kind: 'otherTask'; readonly title: string | null };
-  /** The link has another name than the table. */
+  /** The name in the link, if it differs from the name in the table. */
   readonly linkNames: string | null;
-  /** But for comments and white space, the code is the course's solution, or that of somebody before. */
+  /**
+   * Set if, ignoring comments and white space, the code equals that of the earlier student `as`, or (if `as` is null) the
+   * course's solution.
+   */
   readonly same: { readonly as: string | null } | null;
-  /** The row that counts in this one's place. It depends on the grades, so `markDuplicates` sets it when rows are shown. */
+  /** The row that is counted in place of this one. This depends on the grades, so `markDuplicates` sets it when the rows are displayed. */
   readonly duplicateOf?: Duplicate;
 }
 
+/** The answers of a class to one coding task. */
 export interface CodeBatch {
   readonly task: CodeTask;
   readonly rows: readonly CodeRow[];
-  /** Of the rows' grades. Absent: none has run. */
+  /** The seed and version with which the rows were graded. Absent if grading has not started. */
   readonly terms?: GradingTerms;
 }
 
 /**
- * The answers in `text`, none of which has run yet. The task is the given one, else the one linked in the text, else the one with most
- * answers. Null: this isn't about a Raft to write.
+ * Parses the code answers in `text` into ungraded rows. The task is the given one, else one linked in the text, else the one that
+ * most answers refer to. Null if the text is not about a coding task.
  */
 export function codeBatchOf(text: string, given: CodeTask | null): CodeBatch | null {
   const { handed, tasks } = findAnswers(text);
@@ -59,7 +64,7 @@ export function codeBatchOf(text: string, given: CodeTask | null): CodeBatch | n
     const bare = bareCode(answer.code);
     const as = first.get(bare);
     if (as === undefined) first.set(bare, name);
-    // A student who hands in twice has copied from nobody.
+    // A student who submits twice has not copied.
     return as === undefined || (as !== null && nameKey(as) === nameKey(name ?? '')) ? row : { ...row, same: { as } };
   };
   return { task, rows: rows.map(compared) };
@@ -67,7 +72,10 @@ export function codeBatchOf(text: string, given: CodeTask | null): CodeBatch | n
 
 type CodeTotal = 'students' | 'passed' | 'notYet' | 'notJudged' | 'invalid' | 'notCounted';
 
-/** The totals of a class, for the page and the command. `rows` have their duplicates marked, and each that counts is one student. */
+/**
+ * Counts a class's results by outcome, for the page and the command line. `rows` must have been through `markDuplicates`, so that
+ * each student is counted once.
+ */
 export function codeTotalsOf(rows: readonly CodeRow[]): Record<CodeTotal, number> {
   const kinds = rows.filter(isCounted).map(({ verdict }) => verdict.kind);
   const count = (...wanted: readonly string[]): number => kinds.filter((kind) => wanted.includes(kind)).length;

@@ -1,25 +1,25 @@
-/** The grade of an answer that is code, as data. codeGrading.ts makes it. */
+/** Defines the grade of an answer to a coding task. codeGrading.ts computes it. */
 import type { CodeResult } from './codeHomework.ts';
 
 export type CodeGrade =
-  /** `needsSeed`: it passes with the editor's seed, and fails with the teacher's. */
+  /** `needsSeed` means that the code passes with the editor's seed but fails with the teacher's. */
   | (CodeResult & { readonly needsSeed?: true })
   | { readonly kind: 'outOfMemory' }
-  /** The page died while this answer ran. */
+  /** The page was closed or crashed while this answer was running. */
   | { readonly kind: 'interrupted' }
-  /** A thread died, or the grader refused its lines. */
+  /** A worker died, or the grader rejected the output of the code's worker. */
   | { readonly kind: 'gradingFailed'; readonly error: string };
 
-/** These say nothing about the answer: they may come from the machine. */
+/** The kinds of grade that say nothing about the answer, because a slow or failing machine can cause them. */
 export const NOT_JUDGED: readonly string[] = ['stuck', 'interrupted', 'gradingFailed'] satisfies CodeGrade['kind'][];
 
-/** With these, a grade can be made again. */
+/** The random seed and the program version used for grading. With the same two, a grade can be reproduced. */
 export interface GradingTerms {
   readonly seed: number;
   readonly version: string;
 }
 
-/** Null: it isn't a seed. */
+/** Parses a seed of up to 15 decimal digits. Null if the text is anything else. */
 export function readSeed(text: string): number | null {
   return /^\d{1,15}$/.test(text.trim()) ? Number(text) : null;
 }

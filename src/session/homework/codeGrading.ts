@@ -1,6 +1,13 @@
 /**
- * Grades one answer, on the page and on the command line alike. It starts two fresh threads, one for the code and one for the grader
- * (src/grader/grading), passes the lines from one to the other, and ends both.
+ * Grades one answer to a coding task, both on the page and on the command line.
+ *
+ * The student's code must not be able to influence its own grade, so each attempt starts two fresh threads. The `answer` thread
+ * runs the code and writes what its nodes do as batches of JSON lines. The `grader` thread never loads the code, and checks those
+ * lines as data (see src/grader/grading). This module passes the batches from one to the other, enforces the deadlines, and
+ * terminates both threads.
+ *
+ * The tests run first with the seed of the student's editor and, if they pass, again with the teacher's seed. An inconclusive
+ * attempt, such as a timeout, is repeated once with longer deadlines.
  */
 import type { AnswerOrder, GraderOrder, GraderReport } from '../../grader/grading/gradingProtocol.ts';
 import type { JudgeRequest } from '../../grader/testVerdict.ts';
@@ -13,24 +20,29 @@ export function drawSeed(): number {
   return drawn;
 }
 
+/** Identifies a grading thread: `answer` runs the student's code, and `grader` checks its output. */
 export type GradingRole = 'answer' | 'grader';
 
 export interface GradingOptions {
-  /** The thread replies to each order with `{ reply }` or `{ error }`. */
+  /** Starts a thread, which must reply to each message with `{ reply }` or `{ error }`. */
   readonly start: (role: GradingRole, listener: ThreadListener) => SandboxThread;
   readonly seed: number;
-  /** How long a thread may take for one batch in the first try. */
+  /** How many ms a thread may take for one batch in the first attempt. */
   readonly patienceMs?: number | undefined;
   readonly signal?: AbortSignal;
 }
 
+/** The default time that a grading thread may take for one batch of output. */
 export const PATIENCE_MS = 15_000;
-/** A whole try may take this many times the patience. */
+/** A whole attempt may take this many times the timeout for one batch. */
 const TRY_FACTOR = 20;
-/** The second try has this many times the first one's time. */
+/** The second attempt's timeouts are this many times those of the first. */
 const RETRY_FACTOR = 3;
 
-/** Never rejects. Null: `signal` has aborted. Grade one answer at a time, so that a second try has the machine to itself. */
+/**
+ * Runs a task's tests against a student's code, and returns the grade. Never rejects; resolves to null if `signal` aborts. Grade
+ * one answer at a time, so that a second attempt has the machine to itself.
+ */
 export async function gradeAnswer(task: CodeTask, code: string, options: GradingOptions): Promise<CodeGrade | null> {
   const { patienceMs = PATIENCE_MS } = options;
   const grade = await tryOnce(task, code, options, patienceMs);
@@ -52,7 +64,7 @@ function tryOnce(task: CodeTask, code: string, { start, seed, signal }: GradingO
       const timer = setTimeout(() => end({ kind: 'stuck' }), ms);
       return () => clearTimeout(timer);
     };
-    /** Starts a thread, and returns the way to ask it. Once the try has ended, no question settles. */
+    /** Starts a thread, and returns a function that sends it a request. Requests never settle once the attempt has ended. */
     const connect = (role: GradingRole): ((order: unknown) => Promise<unknown>) => {
       let owed: { readonly settle: (reply: unknown) => void; readonly cancel: () => void } | null = null;
       const thread = start(role, {
@@ -69,7 +81,7 @@ function tryOnce(task: CodeTask, code: string, { start, seed, signal }: GradingO
           else if (role === 'answer' && /out of memory/i.test(death.error)) end({ kind: 'outOfMemory' });
           else fail(death.error);
         },
-        // The deadlines here take the place of the thread's own watch, which allows only a few seconds.
+        // Disables the thread's own watchdog, which allows only a few seconds. The deadlines in this function replace it.
         owes: () => false,
       });
       cleanUps.push(() => {
@@ -88,7 +100,7 @@ function tryOnce(task: CodeTask, code: string, { start, seed, signal }: GradingO
     cleanUps.push(() => signal?.removeEventListener('abort', abort), deadline(TRY_FACTOR * patienceMs));
     const grade = async (): Promise<CodeGrade> => {
       const threads = { answer: connect('answer'), grader: connect('grader') } as GradingThreads;
-      // An answer that fails in the student's editor must not pass by a lucky seed.
+      // An answer that fails in the student's editor must not pass because of a lucky seed.
       const known = await gradeWith(threads, task, requestOfTask(task, code));
       if (known.kind !== 'passed') return known;
       const drawn = await gradeWith(threads, task, { ...requestOfTask(task, code), seed });
@@ -103,7 +115,7 @@ interface GradingThreads {
   grader(order: GraderOrder): Promise<GraderReport | null>;
 }
 
-/** One pass through the tests. The code's thread writes the next batch while the grader reads one. */
+/** Runs the tests once. The code's thread produces the next batch while the grader checks the previous one. */
 async function gradeWith({ answer, grader }: GradingThreads, { stage }: CodeTask, request: JudgeRequest): Promise<CodeGrade> {
   let [batch] = await Promise.all([answer(request), grader(request)]);
   for (;;) {
@@ -114,7 +126,7 @@ async function gradeWith({ answer, grader }: GradingThreads, { stage }: CodeTask
     batch = await next;
     if (report === null) continue;
     const result = resultOf(stage, request.code.text, report.verdicts);
-    // The declaration may stand in the text, and be undone when the text runs.
+    // The source can declare that it saves its own state and then undo that at run time, so check what the grader observed.
     return result.kind === 'passed' && stage === 'disk' && !report.traits.savesByHand ? { kind: 'evades', stage } : result;
   }
 }

@@ -1,6 +1,9 @@
 /**
- * Homework that is a Raft to write. In version 1 of links a task is `[title, text, stage]`, and an answer is `[task, name, lines of
- * code]`. An answer holds no verdict: whoever opens it has the code judged again.
+ * Defines coding homework, in which the student implements Raft or a part of it: tasks, answers, their links, and how test
+ * verdicts add up to a result.
+ *
+ * In version 1 of the link format, a task is `[title, text, stage]` and an answer is `[task, name, lines of code]`. An answer
+ * contains no grade; whoever opens it grades the code again.
  */
 import { savesByHand } from '../../grader/course/stepTexts.ts';
 import { type JudgedStage, judgedStages } from '../../grader/testList.ts';
@@ -13,9 +16,9 @@ import { NAME_MAX, TEXT_MAX, TITLE_MAX } from './task.ts';
 
 export interface CodeTask {
   readonly title: string;
-  /** What there is to do, in the teacher's words. */
+  /** The teacher's instructions. */
   readonly text: string;
-  /** The last stage stands for the whole Raft. */
+  /** The part of the Write Raft course to implement. The last part means a complete Raft. */
   readonly stage: JudgedStage;
 }
 
@@ -44,12 +47,18 @@ export function writeCodeAnswer({ task, name, code }: CodeAnswer): string {
   return packLink('c', [taskList(task), name, code.split('\n')]);
 }
 
-/** @throws LinkDefect */
+/**
+ * Parses the URL fragment of a coding task's link.
+ * @throws LinkError
+ */
 export function readCodeTask(hash: string): CodeTask {
   return unpackLink(hash, 'w', taskIn);
 }
 
-/** @throws LinkDefect */
+/**
+ * Parses the URL fragment of a link to a student's code.
+ * @throws LinkError
+ */
 export function readCodeAnswer(hash: string): CodeAnswer {
   return unpackLink(hash, 'c', (place) => {
     const { at } = elements(place, 'an answer', 3);
@@ -57,13 +66,17 @@ export function readCodeAnswer(hash: string): CodeAnswer {
   });
 }
 
-/** All nodes run an answer's code. */
+/** Builds the request that runs the task's tests with `source` on every node. */
 export function requestOfTask({ stage }: CodeTask, text: string): JudgeRequest {
   return { code: { text }, ...(stage !== 'holdOut' && { stages: [stage] }) };
 }
 
+/** The result of running the tests for one part of the course against user code. */
 export type CodeResult =
-  /** `first`: the first test that doesn't pass. `skipped` and `leftOut`, as in `TestTally`, aren't among `of`. Older saved grades lack them. */
+  /**
+   * `first` is the first failed test, or else the first that did not pass. `of` excludes the tests counted in `skipped` and
+   * `leftOut` (see `TestTally`); older saved grades lack those two fields.
+   */
   | {
       readonly kind: 'passed' | 'notYet';
       readonly passed: number;
@@ -72,12 +85,12 @@ export type CodeResult =
       readonly skipped?: number;
       readonly leftOut?: number;
     }
-  /** The stage's tests would pass without the work: the page saves for the node, or there are no snapshots to test. */
+  /** The code avoids the task, so passing would mean nothing: it leaves persistence to the page, or takes no snapshots. */
   | { readonly kind: 'evades'; readonly stage: 'disk' | 'snapshots' }
-  /** The code didn't come back, and was ended. */
+  /** The code hung and was terminated. */
   | { readonly kind: 'stuck' };
 
-/** What the verdicts on a text come to, in the course and in homework. */
+/** Combines the verdicts of individual tests into one result. Both the course and homework use it. */
 export function resultOf(stage: JudgedStage, text: string, verdicts: readonly TestVerdict[]): CodeResult {
   const asked = verdicts.filter(({ status }) => status !== 'skipped');
   if (stage === 'disk' && !savesByHand(text)) return { kind: 'evades', stage };

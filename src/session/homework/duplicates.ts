@@ -1,27 +1,31 @@
-/** Finds the rows of a class's results that must not be counted, because their student or their answer is counted in another row. */
+/** Finds the rows in a class's results that must not be counted, because their student or their answer is counted in another row. */
 import { nameKey } from './beginning.ts';
 
-/** What this needs of a row, whether its answer is a run or code. */
+/** The fields of a results row that duplicate detection needs. Rows for run answers and for code answers both have them. */
 export interface ResultRow {
   readonly row: number;
   readonly name: string | null;
   readonly link: string | null;
-  /** The name in the link, if the table has another. */
+  /** The name in the link, if it differs from the name in the table. */
   readonly linkNames: string | null;
   readonly verdict: { readonly kind: string };
-  /** The row that counts in this one's place. Set by `markDuplicates`; absent: this one counts. */
+  /** The row that is counted in place of this one. Set by `markDuplicates`, and absent if this row is counted. */
   readonly duplicateOf?: Duplicate;
 }
 
-/** `answer`: the other row has the same link. `student`: it has the same name, and another link or none. */
+/**
+ * Points from a duplicate row to the row that is counted instead. `same` is `answer` if both have the same link, and `student` if
+ * only the name is the same.
+ */
 export interface Duplicate {
   readonly row: number;
   readonly same: 'answer' | 'student';
 }
 
 /**
- * Each link counts once, and each student once. Of the rows with one link, that of the student whom the link names counts. Of a
- * student's rows, a passing one counts, else one that was graded. Between equals it is the first.
+ * Sets `duplicateOf` on rows so that each link and each student is counted once. Among rows with the same link, the one whose
+ * student is named in the link counts. Among a student's rows, a passing one is preferred, then a graded one. Ties go to the
+ * first row.
  */
 export function markDuplicates<Row extends ResultRow>(rows: readonly Row[]): Row[] {
   const byLink = bestOfEach(
@@ -39,12 +43,12 @@ export function markDuplicates<Row extends ResultRow>(rows: readonly Row[]): Row
   });
 }
 
-/** Whether a row from `markDuplicates` counts. */
+/** Returns whether a row from `markDuplicates` is counted in the totals. */
 export function isCounted({ duplicateOf }: ResultRow): boolean {
   return duplicateOf === undefined;
 }
 
-/** Whether the verdict of one row can decide that the other counts. */
+/** Returns whether two rows have the same student name, in which case the verdict of one can decide whether the other is counted. */
 export function isSameStudent(a: ResultRow, b: ResultRow): boolean {
   return a.name !== null && b.name !== null && nameKey(a.name) === nameKey(b.name);
 }
@@ -55,7 +59,7 @@ function merit({ verdict, link }: ResultRow): number {
   return link === null ? 0 : 1;
 }
 
-/** For each row, the first row with the highest score among those with the same key. A row without a key stands alone. */
+/** Maps each row to the first row with the highest score among those with the same key. A row without a key maps to itself. */
 function bestOfEach<Row>(rows: readonly Row[], keyOf: (row: Row) => string | null, score: (row: Row) => number): Map<Row, Row> {
   const best = new Map<string | Row, Row>();
   for (const row of rows) {

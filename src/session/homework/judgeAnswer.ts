@@ -1,4 +1,12 @@
-/** Whether an answer does what its task asks: its commands are played again, and the goals are asked after every event. */
+/**
+ * Grades a student's answer to a homework task that is solved by acting on a cluster.
+ *
+ * The answer is a link containing a run, and nothing that it claims is trusted. First, its task, seed and starting state must
+ * match those assigned to the student. Then its commands are replayed, and after every event the allowed actions, the limits and
+ * the goals are checked. The answer passes as soon as all goals hold at the same time. For example, with the goals "S1 is down"
+ * and "there is one leader", crashing the leader S1 passes at the event in which its successor is elected, whatever happens
+ * afterwards.
+ */
 import { createChecker } from '../../checking/checker.ts';
 import { beginInline, type InlineHost, runEvents, runOne } from '../../hosts/inline/inlineHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';
@@ -13,60 +21,64 @@ import { BEGINNING_EVENTS_MAX, beginningWith, isSeedOf } from './beginning.ts';
 import { type ActionKind, actionOf, type HeldRun, type HomeworkAnswer, isMet, type Task, type TaskGoal } from './task.ts';
 import { writeTask1 } from './taskLinks.ts';
 
-/** How far an answer got. */
+/** A student's progress on a task at the moment when grading stopped. */
 export interface Reached {
   readonly goals: readonly GoalReached[];
-  /** What was done by then. */
+  /** The number of actions performed so far. */
   readonly actions: number;
-  /** Virtual time since the task began. */
+  /** The virtual time since the start of the task. */
   readonly ms: VirtualMs;
 }
 
+/** Whether one goal of a task holds when grading stops, and when it first did. */
 export interface GoalReached {
   readonly goal: TaskGoal;
   readonly holds: boolean;
-  /** When it first held; null: never. */
+  /** When the goal first held, or null if it never did. */
   readonly first: { readonly event: EventId; readonly ms: VirtualMs } | null;
 }
 
 export type TaskVerdict =
-  /** All goals held at once, as soon as this. */
+  /** All goals held at the same time. The progress is that of the first such moment. */
   | ({ readonly kind: 'passed' } & Reached)
-  /** At its end. */
+  /** The answer ended before all goals held at the same time. */
   | ({ readonly kind: 'notYet' } & Reached)
-  /** More than the task allows, before it was done. */
+  /** The answer exceeded the task's limit `most` on actions or time before reaching the goals. */
   | ({ readonly kind: 'overLimit'; readonly of: 'actions' | 'time'; readonly most: number } & Reached)
-  /** `number`: of the action, from 1. */
+  /** The answer uses a forbidden action. `number` is its position among the actions, starting at 1. */
   | { readonly kind: 'notAllowed'; readonly number: number; readonly action: ActionKind }
   | { readonly kind: 'otherTask'; readonly title: string }
-  /** `of`: whose seed it is; null: nobody’s who is known. */
+  /** The seed is not this student's. `of` is the student to whom it belongs, if known. */
   | { readonly kind: 'otherSeed'; readonly of: string | null }
-  /** What comes before the task was changed, or the cluster. */
+  /** The cluster's setup, or the run before the task's start, was altered. */
   | { readonly kind: 'otherStart' }
-  /** Made by another core, with which the run goes on differently. */
+  /** The answer was made with another version of the simulation, and replays differently in this one. */
   | { readonly kind: 'otherCore'; readonly core: number }
-  /** It has more events than are looked at. */
+  /** The answer has more events than the grader replays. */
   | { readonly kind: 'tooLong'; readonly most: number };
 
-/** Events of an answer that are looked at. */
+/** The maximum number of events after the task's start. */
 const EVENTS_MOST = 200_000;
 
 const texts = new WeakMap<Task, string>();
 
-/** The same for equal tasks alone. */
+/** Serialises a task into a string that is equal only for equal tasks. The result is cached. */
 export function textOf(task: Task): string {
   const text = texts.get(task) ?? JSON.stringify(writeTask1(task));
   texts.set(task, text);
   return text;
 }
 
-/** `asked`: the task that was set. An answer brings its own, which may be another. */
+/**
+ * Replays an answer and returns its verdict. `assigned` is the task that the teacher set, which may differ from the one in the
+ * answer's link.
+ */
 export function judge({ task, name, run }: HomeworkAnswer, asked: Task = task): TaskVerdict {
   if (textOf(task) !== textOf(asked)) return { kind: 'otherTask', title: task.title };
   const { setup, branches, events } = run.run;
   const [{ commands = [], endEvents = 0 } = {}] = branches;
   const { core } = run.made;
-  // If this core doesn't begin the task as the student's did, another seed or start is no fault of the student's.
+  // If this version simulates the start differently from the student's version, a wrong seed or start is not the student's fault.
   const refused = (verdict: TaskVerdict): TaskVerdict =>
     core !== RUN_VERSION && beginsDifferently(asked, run) ? { kind: 'otherCore', core } : verdict;
   if (!isSeedOf(asked, name, setup.seed)) return refused({ kind: 'otherSeed', of: null });
@@ -80,13 +92,16 @@ export function judge({ task, name, run }: HomeworkAnswer, asked: Task = task): 
   return new Judging(asked, run).verdict(begins.events, begins.time, before.length);
 }
 
-/** Whether the task's start or the answer plays differently than it did. Another cluster, or a run beyond the limits, isn't played. */
+/**
+ * Returns whether the task's start or the answer replays differently in this version. Returns false without replaying if the
+ * setups differ, and skips runs that exceed the event limits.
+ */
 function beginsDifferently({ start }: Task, answer: HeldRun): boolean {
   if (JSON.stringify({ ...answer.run.setup, seed: 0 }) !== JSON.stringify({ ...start.run.setup, seed: 0 })) return false;
   return [start, answer].some((held) => held.run.events <= BEGINNING_EVENTS_MAX + EVENTS_MOST && !playsAlike(held));
 }
 
-/** Another core may play the same run differently. */
+/** Replays the run and compares its newest events with the hash in its link, because another version may simulate it differently. */
 function playsAlike({ run: { setup, branches, events: eventCount }, made: { seen } }: HeldRun): boolean {
   const events: TraceEvent[] = [];
   const { simulation, host } = beginInline(setup, branches[0]?.commands);
@@ -114,7 +129,7 @@ class Judging {
     this.#look = new NodeWatch(simulation);
     this.#goals = task.goals.map((goal) => ({ goal, holds: false, first: null }));
     this.#broken = () => [];
-    // Nobody else needs the checkers.
+    // Only `broken` goals need the invariant checker.
     if (task.goals.some(({ kind }) => kind === 'broken')) {
       const checker = createChecker(run.setup.cluster, simulation.observed, { thorough: false });
       simulation.onEvent((event, observed) => checker.afterEvent(event, observed, simulation.requests));
@@ -146,7 +161,7 @@ class Judging {
     }
   }
 
-  /** Gives whether it got there. */
+  /** Replays until the run has this many events. Returns false if it ends or hits a limit first. */
   #playTo(events: EventId): boolean {
     try {
       while (this.#simulation.eventCount < events) if (!runOne(this.#simulation, this.#host, Infinity)) return false;
@@ -157,7 +172,7 @@ class Judging {
     }
   }
 
-  /** Do all goals hold now? */
+  /** Updates the goals' progress, and returns whether all of them hold now. */
   #ask(ms: VirtualMs): boolean {
     const broken = this.#broken();
     if (this.#look.again() || broken.length > 0) {
@@ -175,7 +190,10 @@ class Judging {
   }
 }
 
-/** The nodes as goals see them. Most events change nothing of that, so little is made for them. */
+/**
+ * Keeps the node frames on which goals are evaluated. Most events change nothing that a goal can test, so a frame is rebuilt only
+ * when needed.
+ */
 class NodeWatch {
   readonly #simulation: Simulation;
   readonly #stood: (readonly unknown[])[] = [];
@@ -185,7 +203,7 @@ class NodeWatch {
     this.#simulation = simulation;
   }
 
-  /** Gives whether something has changed since the last look. */
+  /** Rebuilds the frames of the nodes that have changed, and returns whether there were any. */
   again(): boolean {
     let changed = false;
     this.#simulation.observed.forEach((observed, i) => {
@@ -200,7 +218,10 @@ class NodeWatch {
   }
 }
 
-/** A log that was cut and grew again ends with another entry; a dict changes only as entries or a snapshot are applied. */
+/**
+ * Returns values that change whenever a goal's result could. The last entry reveals a log that was truncated and regrown, and the
+ * dict changes only when entries or a snapshot are applied.
+ */
 function standing({ status, node, disk }: ObservedNode): readonly unknown[] {
   const { currentTerm, log } = node ?? disk;
   return [status, node?.role, currentTerm, node?.commitIndex, node?.lastApplied, log.snapshotIndex, log.entries.length, log.entries.at(-1)];

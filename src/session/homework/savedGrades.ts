@@ -1,11 +1,11 @@
-/** The grades of the class that is being graded on the page, saved after each answer: a tab that dies loses none of them. */
+/** Saves a class's code grades in the browser after each answer, so that none is lost if the tab crashes during grading. */
 import type { TextStorage } from '../page/storage/deviceStorage.ts';
 import type { CodeBatch, CodeRow } from './codeBatch.ts';
 import type { CodeGrade, GradingTerms } from './codeGrade.ts';
 
 interface SavedGrades {
   readonly terms: GradingTerms;
-  /** By the answer's link, which holds the task and the code. */
+  /** The grades by the answer's link, which contains both the task and the code. */
   readonly grades: Readonly<Record<string, CodeGrade>>;
 }
 
@@ -22,8 +22,8 @@ const GRADES: Readonly<Record<CodeGrade['kind'], true>> = {
 const isGrade = (verdict: CodeRow['verdict'] | undefined): verdict is CodeGrade => Object.hasOwn(GRADES, verdict?.kind ?? '');
 
 /**
- * `running`: the row that is about to run. It's saved as interrupted, which is what stays if the tab dies. Returns whether the
- * browser has taken it.
+ * Saves the batch's grades, and returns false if the browser could not store them. `running` is the row that is about to be
+ * graded. It is saved as `interrupted`, which remains its grade if the tab crashes.
  */
 export function saveGrades(storage: TextStorage, { rows, terms }: CodeBatch, running: CodeRow | null): boolean {
   if (terms === undefined) return true;
@@ -33,7 +33,7 @@ export function saveGrades(storage: TextStorage, { rows, terms }: CodeBatch, run
   return storage.write(JSON.stringify({ terms, grades } satisfies SavedGrades));
 }
 
-/** A batch that has just been read, with the grades that were saved for its answers. */
+/** Restores the saved grades of a freshly parsed batch. Returns the batch unchanged if none of its answers has a saved grade. */
 export function withSavedGrades(storage: TextStorage, batch: CodeBatch): CodeBatch {
   try {
     const { terms, grades } = JSON.parse(storage.read() ?? '') as SavedGrades;
@@ -44,12 +44,12 @@ export function withSavedGrades(storage: TextStorage, batch: CodeBatch): CodeBat
     const fits = Number.isSafeInteger(terms.seed) && typeof terms.version === 'string' && rows.some(({ verdict }) => isGrade(verdict));
     return fits ? { ...batch, rows, terms } : batch;
   } catch {
-    // Nothing was saved, or it's damaged.
+    // Nothing was saved, or the saved data is damaged.
     return batch;
   }
 }
 
-/** The batch as it's to be graded under `terms`. Grades from another seed or version don't stay. */
+/** Sets the seed and version with which the batch is to be graded. If they differ from the batch's current ones, all grades are reset. */
 export function underTerms(batch: CodeBatch, terms: GradingTerms): CodeBatch {
   if (batch.terms?.seed === terms.seed && batch.terms.version === terms.version) return batch;
   return { ...batch, terms, rows: batch.rows.map((row) => (isGrade(row.verdict) ? { ...row, verdict: { kind: 'notRun' } } : row)) };

@@ -1,4 +1,5 @@
-// Homework as data: what a teacher can ask of a run, and what came of it.
+// Defines homework tasks that a student solves by acting on a cluster: the starting run, the allowed actions and the goals. Tasks
+// and answers are exchanged as links, without a server.
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { ExpectedValue, Goal, LessonCondition, MeasuredNumber } from '../../scenarios/lesson/lessonDocument.ts';
@@ -9,27 +10,29 @@ import { holds, type SeenMoment } from '../lessons/holds.ts';
 import { type GoalNow, goalNow } from '../lessons/practice.ts';
 import type { LinkContents } from '../links/linkContents.ts';
 
-// Homework as data: what a teacher asks of a run, and what came of it. Both travel as links; no server knows of them.
-
-/** A run with one branch, at a moment, and the core that made it. */
+/** The run inside a task or an answer: a single branch with a cursor position, and the simulation version that produced it. */
 export type HeldRun = Pick<LinkContents, 'run' | 'made'>;
 
+/** A homework task: starting from `start`, reach all `goals` using only the `allowed` actions. */
 export interface Task {
   readonly title: string;
-  /** What there is to do, in the teacher's words. */
+  /** The teacher's instructions. */
   readonly text: string;
-  /** Ends where the task begins. */
+  /** The run that the teacher prepared. The student takes over at its end. */
   readonly start: HeldRun;
   readonly allowed: readonly ActionKind[];
-  /** It is done when all hold at once. */
+  /** The task is solved when all of these hold at the same time. */
   readonly goals: readonly TaskGoal[];
-  /** Most actions, and most virtual time since it began; null: as much as it takes. */
+  /** The maximum number of actions, and the maximum virtual time after the start. Null means no limit. */
   readonly most: { readonly actions: number | null; readonly ms: VirtualMs | null };
-  /** Everybody gets another seed, made from the name, and with it a cluster that begins alike and goes on differently. */
+  /**
+   * If true, each student gets a seed derived from their name. The cluster starts in the same state for all, but its timing
+   * differs afterwards.
+   */
   readonly ownSeeds: boolean;
 }
 
-/** It holds its task, so that its link alone can be judged. */
+/** A student's answer to a task. It includes the task, so that its link can be graded by itself. */
 export interface HomeworkAnswer {
   readonly task: Task;
   readonly name: string;
@@ -41,7 +44,7 @@ export const TEXT_MAX = 1000;
 export const NAME_MAX = 80;
 export const GOALS_MAX = 5;
 
-/** What may be used is said in a few words, so commands that serve one purpose go together. */
+/** The kinds of action that a homework task can allow. Each covers a group of related commands, which keeps the list short. */
 export const actionKinds = [
   'request',
   'crash',
@@ -90,12 +93,15 @@ const kindsOfCommands: Readonly<Record<CommandType, ActionKind>> = {
   advance: 'conditions',
 };
 
-/** What somebody did with this command; null: nobody gave it, a process has died by itself. */
+/**
+ * Returns the kind of student action that a command counts as. Null for a crash that was recorded because a node's process died,
+ * which no student issued.
+ */
 export function actionOf(command: RunCommand): ActionKind | null {
   return command.type === 'crash' && command.reason !== undefined ? null : kindsOfCommands[command.type];
 }
 
-/** The types of command that belong to none of the task's allowed actions. */
+/** Returns the command types that the task does not allow. */
 export function forbiddenCommands({ allowed }: Pick<Task, 'allowed'>): readonly string[] {
   return Object.entries(kindsOfCommands).flatMap(([type, kind]) => (allowed.includes(kind) ? [] : [type]));
 }
@@ -104,26 +110,27 @@ export function actionsIn(commands: readonly RecordedCommand[]): readonly Action
   return commands.map(({ command }) => actionOf(command)).filter((action) => action !== null);
 }
 
-// What can be asked for: predicates over a moment, each as a condition of a lesson. Their sentences are in i18n/en/homeworkWords.ts.
+// A condition on the cluster that a student must bring about. `goalToCondition` translates it into a lesson condition, and
+// `i18n/en/homeworkWords.ts` puts it into words.
 
 export type TaskGoal =
   | { readonly kind: 'leader'; readonly node: NodeId }
-  /** So many nodes are leader at once. */
+  /** Exactly `count` nodes are leader at the same time. */
   | { readonly kind: 'leaders'; readonly count: number }
   | { readonly kind: 'down'; readonly node: NodeId }
   /** Some node is in this term or a later one. */
   | { readonly kind: 'term'; readonly term: Term }
-  /** The node's commitIndex is this or more. */
+  /** The node's commitIndex is at least `index`. */
   | { readonly kind: 'committed'; readonly node: NodeId; readonly index: LogIndex }
-  /** Every node's is. */
+  /** Every node's commitIndex is at least `index`. */
   | { readonly kind: 'committedByAll'; readonly index: LogIndex }
-  /** The node holds this entry. */
+  /** The node holds the entry with this index and term. */
   | { readonly kind: 'entry'; readonly node: NodeId; readonly index: LogIndex; readonly term: Term }
-  /** No node holds it. */
+  /** No node holds the entry with this index and term. */
   | { readonly kind: 'gone'; readonly index: LogIndex; readonly term: Term }
-  /** The node has applied this. */
+  /** The node's state machine has this value for `key`. */
   | { readonly kind: 'value'; readonly node: NodeId; readonly key: string; readonly value: string }
-  /** The property was violated. */
+  /** The property has been violated. */
   | { readonly kind: 'broken'; readonly property: string };
 
 export function conditionOf(goal: TaskGoal): LessonCondition {
@@ -152,7 +159,7 @@ export function conditionOf(goal: TaskGoal): LessonCondition {
   }
 }
 
-/** Of a node that isn't there nothing holds: it may have been added later. */
+/** Returns false if the goal names a node that has not been added to the cluster yet. Such a goal does not hold. */
 function isThere(goal: TaskGoal, { nodes }: SeenMoment): boolean {
   return !('node' in goal) || nodes.some(({ id }) => id === goal.node);
 }
@@ -161,7 +168,7 @@ export function isMet(goal: TaskGoal, seen: SeenMoment): boolean {
   return isThere(goal, seen) && holds(conditionOf(goal), seen);
 }
 
-/** The goal as a checklist shows it, called `text`. */
+/** Evaluates a goal for the student's checklist, where it is labelled `text`. */
 export function taskGoalNow(goal: TaskGoal, text: string, seen: SeenMoment): GoalNow {
   if (!isThere(goal, seen)) return { text, reached: false, figures: null };
   return goalNow({ text, when: conditionOf(goal), figures: figuresOf(goal) }, seen);
@@ -179,27 +186,28 @@ function figuresOf(goal: TaskGoal): Goal['figures'] {
   }
 }
 
+/** The goals that a teacher can choose from when creating a task. Those in `now` hold at the current moment. */
 export interface OfferedGoals {
   readonly now: readonly TaskGoal[];
-  /** What could come of this moment. */
+  /** Goals that do not hold yet. */
   readonly notYet: readonly TaskGoal[];
 }
 
-/** Keys of a dict that are offered, the first ones. */
+/** Goals are suggested only for this many keys of each node's dict. */
 const KEYS = 4;
-/** A condition means something else by these. */
+/** The keys that act as operators in lesson conditions, and therefore cannot be used as a dict key in a goal. */
 export const OPERATORS: readonly string[] = ['least', 'most', 'not', 'in'];
 
-/** A moment, and what most goals are about. */
+/** The current state, with the values from which goals are suggested. */
 interface Offering extends Pick<SeenMoment, 'nodes' | 'broken'> {
   readonly term: Term;
-  /** commitIndex of the node that is furthest, and of the one that is furthest behind. */
+  /** The highest and the lowest commitIndex of any node. */
   readonly highest: LogIndex;
   readonly lowest: LogIndex;
   readonly last: { readonly index: LogIndex; readonly term: Term } | null;
 }
 
-/** Of each kind what may be asked for, from the commonest on. */
+/** Generates the suggested goals of each kind, with the most commonly used kinds first. */
 const offers: { readonly [K in TaskGoal['kind']]: (of: Offering) => readonly Extract<TaskGoal, { readonly kind: K }>[] } = {
   leader: ({ nodes }) => nodes.map(({ id }) => ({ kind: 'leader', node: id })),
   leaders: () => [0, 1, 2].map((count) => ({ kind: 'leaders', count })),
@@ -223,12 +231,12 @@ const offers: { readonly [K in TaskGoal['kind']]: (of: Offering) => readonly Ext
   broken: ({ broken }) => broken.map((property) => ({ kind: 'broken', property })),
 };
 
-/** Each once, without the place before the first. */
+/** Removes duplicates and index 0, which has no entry. */
 function places(...indexes: readonly LogIndex[]): readonly LogIndex[] {
   return [...new Set(indexes)].filter((index) => index > 0);
 }
 
-/** What can be asked for at this moment: what holds, and what doesn't. */
+/** Suggests goals for a new task from the cluster's current state, divided into those that hold already and those that do not. */
 export function offeredGoals(seen: SeenMoment): OfferedGoals {
   const { nodes } = seen;
   const committed = nodes.map(({ commitIndex }) => commitIndex);
@@ -239,7 +247,7 @@ export function offeredGoals(seen: SeenMoment): OfferedGoals {
   return { now, notYet: all.filter((goal) => !now.includes(goal)) };
 }
 
-/** The last entry of the longest log. */
+/** Returns the last entry of the longest log, or null if all logs are empty. */
 function newestEntry(nodes: readonly NodeFrame[]): { readonly index: LogIndex; readonly term: Term } | null {
   const entries = nodes.flatMap((node) => node.entries.slice(-1));
   const [newest] = entries.sort((a, b) => b.index - a.index || b.term - a.term);

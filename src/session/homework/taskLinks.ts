@@ -1,4 +1,4 @@
-// Tasks and answers as the part of an address from its `#` on.
+// Encodes homework tasks and their answers as URL fragments, and parses and validates such links.
 
 import { invariants } from '../../checking/invariants.ts';
 import {
@@ -37,22 +37,31 @@ export function writeAnswer(answer: HomeworkAnswer): string {
   return packLink('a', writeAnswer1(answer));
 }
 
-/** @throws LinkDefect */
+/**
+ * Parses the URL fragment of a homework task's link.
+ * @throws LinkError
+ */
 export function readTask(hash: string): Task {
   return unpackLink(hash, 't', readTask1);
 }
 
-/** @throws LinkDefect */
+/**
+ * Parses the URL fragment of a link to a student's answer.
+ * @throws LinkError
+ */
 export function readAnswer(hash: string): HomeworkAnswer {
   return unpackLink(hash, 'a', readAnswer1);
 }
 
-// Tasks and answers in version 1 of links, as JSON: `[title, text, start, allowed, goals, most actions, most microseconds, own seeds]` and
-// `[task, name, run]`, where what is missing at the end is null. Runs are as in links/version1.ts. This file reads them for ever.
+// Version 1 of the link format, which must stay readable for ever. Trailing nulls are omitted, and runs are encoded as in
+// links/version1.ts.
+//
+//   task:   [title, text, start, allowed, goals, max actions, max microseconds, per-student seeds]
+//   answer: [task, name, run]
 
 const COUNT = { low: 1, high: COUNT_MAX };
 
-/** What stands after a goal's kind. */
+/** For each kind of goal, the fields that follow the kind in its encoded array. */
 const goalFields = {
   leader: ['node'],
   leaders: ['count'],
@@ -67,12 +76,13 @@ const goalFields = {
 } as const satisfies { readonly [K in TaskGoal['kind']]: readonly (keyof Extract<TaskGoal, { readonly kind: K }>)[] };
 const goalKinds = Object.keys(goalFields) as TaskGoal['kind'][];
 
+/** Encodes a task as the JSON array of version 1 of the link format. */
 export function writeTask1({ title, text, start, allowed, goals, most, ownSeeds }: Task): readonly unknown[] {
   const micros = most.ms === null ? null : Math.round(most.ms * 1000);
   return trimmed([title, text, writeRun(start), allowed, goals.map(writeGoal), most.actions, micros, ownSeeds ? 1 : null], null);
 }
 
-/** @throws ScenarioDefect whose path names the part */
+/** @throws `ScenarioDefect` with the path of the invalid part */
 function readTask1(place: DocumentValue): Task {
   const { at } = elements(place, 'a task', 8);
   const start = readRun(at(2, 'start'));
@@ -98,7 +108,7 @@ function writeAnswer1({ task, name, run }: HomeworkAnswer): readonly unknown[] {
   return [writeTask1(task), name, writeRun(run)];
 }
 
-/** @throws ScenarioDefect whose path names the part */
+/** @throws `ScenarioDefect` with the path of the invalid part */
 function readAnswer1(place: DocumentValue): HomeworkAnswer {
   const { at } = elements(place, 'an answer', 3);
   return { task: readTask1(at(0, 'task')), name: readFilled(at(1, 'name'), 'a name', NAME_MAX), run: readRun(at(2, 'run')) };
