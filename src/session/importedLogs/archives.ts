@@ -1,4 +1,7 @@
-/** Opens what logs come packed in: gzip, zip, tar, one inside another, and exports that are one JSON document. */
+/**
+ * Unpacks the files that users import logs from: gzip, zip and tar archives, including nested ones. It also converts exports that
+ * aren't line-based, such as a single JSON document, to one record per line.
+ */
 import { Gunzip, unzipSync } from 'fflate';
 import { ARCHIVE_LIMITS, archiveKind, type ArchiveLimit, limitMark } from '../../importers/archiveKind.ts';
 import { historyLines, isHistoryOnOneLine } from '../../importers/formats/jepsen.ts';
@@ -13,7 +16,7 @@ export interface NamedFile<Content extends Sliced = Sliced> {
   readonly blob: Content;
 }
 
-/** What may still be unpacked. */
+/** The remaining budget of bytes and files for one unpacking. */
 interface UnpackingRoom {
   bytes: number;
   files: number;
@@ -28,18 +31,21 @@ class LimitExceeded extends Error {
   }
 }
 
-/** A longer text can't be parsed at once. */
+/** An export that is larger than this many bytes can't be parsed in one piece. */
 const EXPORT_MAX = 400e6;
 
-/** What file managers and version control leave in folders. */
+/** Returns whether a path is metadata that file managers or version control leave in folders, such as `.DS_Store` or `.git`. */
 export function isLitter(path: string): boolean {
   return /(?:^|\/)(?:__MACOSX|\.git|\.DS_Store|Thumbs\.db|\._[^/]*)(?:\/|$)/.test(path);
 }
 
 /**
- * The files inside the archives, named by their paths, and all other files as they are, but for lines that end with CR alone.
- * An archive that couldn't be opened in full stays in the list behind what came out of it, so that the reader names it.
- * One that unpacks to too much gives nothing: what came out before the limit is more than may be read, and ends at an arbitrary line.
+ * Replaces each archive with the files inside it, which are named by their paths. Other files are returned as they are, except
+ * that CR-only line breaks become LF, and JSON exports become one record per line.
+ *
+ * An archive that couldn't be fully unpacked stays in the list after its extracted files, so that the importer warns about it.
+ * One that exceeds the byte limit gives no files at all: the part before the limit would be too large to read, and would end at
+ * an arbitrary line.
  */
 export function unpack<Content extends Sliced>(
   files: readonly NamedFile<Content>[],
@@ -77,12 +83,15 @@ async function unpackWithin<Content extends Sliced>(
   return all;
 }
 
-/** The page shows each file's size, so there the archive stays behind the mark. A Blob refers to its parts and doesn't copy them. */
+/**
+ * Puts a limit marker in front of an archive. The archive itself is kept, because the page shows each file's size. This is cheap,
+ * since a Blob refers to its parts without copying them.
+ */
 function markedWith(limit: ArchiveLimit, { name, blob }: NamedFile): NamedFile<Blob> {
   return { name, blob: new Blob([limitMark(limit), ...(blob instanceof Blob ? [blob] : [])]) };
 }
 
-/** An editor may have added an LF at the very end. */
+/** Returns whether lines end with CR alone. A final LF is ignored, since an editor may have added it. */
 function endsLinesWithCr(head: Uint8Array): boolean {
   const text = textOf(head).trimEnd();
   return text.includes('\r') && !text.includes('\n');
@@ -90,7 +99,7 @@ function endsLinesWithCr(head: Uint8Array): boolean {
 
 const CONVERTED_PIECE = 1 << 22;
 
-/** The same lines in UTF-8, each with an LF at its end. */
+/** Converts a file to UTF-8 with LF line breaks. */
 async function withLineFeeds({ name, blob }: NamedFile, head: Uint8Array): Promise<NamedFile<Blob>> {
   const decoder = new TextDecoder(encodingOf(head));
   const parts: Blob[] = [];
@@ -115,10 +124,13 @@ function spend(room: UnpackingRoom, bytes: number, files: number): void {
   room.files -= files;
 }
 
-/** Small enough that the page draws in between, and that one piece can't fill the memory. */
+/**
+ * The number of compressed bytes per step. It is small enough that the page can draw between steps, and that one step can't
+ * exhaust memory.
+ */
 const PACKED_PIECE = 1 << 16;
 
-/** Of a file that was cut, what comes before the cut is kept. */
+/** Decompresses a gzip file. If the file is truncated, the data before the cut is kept. */
 async function gunzip({ name, blob }: NamedFile, room: UnpackingRoom, inside: NamedFile<Blob>[]): Promise<void> {
   const parts: Blob[] = [];
   const stream = new Gunzip((part) => {
@@ -146,7 +158,10 @@ async function unzip({ name, blob }: NamedFile, room: UnpackingRoom, inside: Nam
 
 const TAR_BLOCK = 512;
 
-/** A block with name, size and kind stands before each file. A long name is an entry of its own before that. */
+/**
+ * Extracts a tar archive. Each file is preceded by a header block with its name, size and type. A long name is stored as an extra
+ * entry before that.
+ */
 async function untar({ name, blob }: NamedFile, room: UnpackingRoom, inside: NamedFile<Blob>[]): Promise<void> {
   let longName: string | undefined;
   for (let at = 0; at < blob.size;) {
@@ -154,7 +169,7 @@ async function untar({ name, blob }: NamedFile, room: UnpackingRoom, inside: Nam
     if (head[0] === 0) return;
     const field = (from: number, length: number): string => beforeZero(head.subarray(from, from + length));
     const [size, kind] = [Number.parseInt(field(124, 12), 8), field(156, 1)];
-    // A size that reaches past the end means a cut archive, not a large one.
+    // A size that reaches past the end means that the archive is truncated, not that it is too large.
     spend(room, Math.min(size, blob.size - at), 1);
     const bytes = await bytesOf(blob, at + TAR_BLOCK, at + TAR_BLOCK + size);
     const folder = field(257, 6) === 'ustar' ? field(345, 155) : '';

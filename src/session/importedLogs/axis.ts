@@ -1,19 +1,22 @@
-/** Where the events of a foreign trace stand on an axis. */
+/** Computes the position of each event of an imported trace on the time axis that the page draws. */
 import type { ForeignTrace } from '../../importers/foreignTrace.ts';
 
 export interface TimeAxis {
-  /** `order`: not every event has a time, or the files' times can't be compared, so the axis counts events. */
+  /** `order` means that the axis counts events, because some event has no time or the files' times can't be compared. */
   readonly of: 'time' | 'order';
-  /** For each event: ms, or its number. */
+  /** The position of each event: a time in ms, or the event's index. */
   readonly at: Float64Array;
-  /** Within a stretch of so many ms places are order, not time. */
+  /** The precision of the timestamps in ms. Within an interval of this length, positions show only the order of events. */
   readonly resolution: number;
 }
 
-/** Finer differences are none on a picture. */
+/** The finest resolution in ms. Smaller differences wouldn't be visible. */
 const FINEST = 0.001;
 
-/** Events whose clock can't tell them apart stand side by side in their order. */
+/**
+ * Builds the axis for a trace. Events whose timestamps fall into the same interval of `resolution` are spread evenly across it,
+ * in order.
+ */
 export function axisOf({ events, files }: Pick<ForeignTrace, 'events' | 'files'>): TimeAxis {
   const told = files.filter(({ told: lines }) => lines > 0);
   const isTimed = new Set(told.map(({ clock }) => clock)).size === 1 && events.every(({ time }) => time !== null);

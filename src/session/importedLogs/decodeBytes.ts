@@ -1,25 +1,32 @@
-/** Bytes of a file as text. */
+/** Decodes the bytes of users' files to text, and cleans up pasted source code. */
 import { type Decode, encodingOf } from '../../importers/lines.ts';
 import type { Encoding } from '../../importers/foreignTrace.ts';
 
 const decoders: Partial<Record<Encoding, TextDecoder>> = {};
 
-/** Some versions of Node take Windows-1252 for Latin-1, which has no ’ and no €, unless it comes as a stream. */
+/**
+ * Decodes bytes in the given encoding. Windows-1252 is decoded in streaming mode, because some versions of Node otherwise treat
+ * it as Latin-1, which lacks ’ and €.
+ */
 export const decodeBytes: Decode = (bytes, encoding) =>
   (decoders[encoding] ??= new TextDecoder(encoding)).decode(bytes, { stream: encoding === 'windows-1252' });
 
-/** The text of a whole file, in whichever encoding a spreadsheet or a shell has saved it. */
+/** Decodes a whole file after detecting its encoding, since spreadsheets and shells don't always save UTF-8. */
 export function textOf(bytes: Uint8Array): string {
   return decodeBytes(bytes, encodingOf(bytes, bytes.length));
 }
 
-/** Code as editors and assistants hand it over: without a byte order mark, carriage returns, or a Markdown fence around all of it. */
+/**
+ * Cleans up source code from an editor or an AI assistant: removes a byte order mark, converts line breaks to LF, and removes a
+ * Markdown fence around the whole text.
+ */
 export function plainCode(given: string): string {
   const text = given.replace(/^\uFEFF/, '').replaceAll(/\r\n?/g, '\n');
   const [, , fenced] = /^(`{3,}|~{3,})[^\n]*\n([^]*\n)\1$/.exec(text.trim()) ?? [];
   return fenced ?? text;
 }
 
+/** Reads a file as text, detecting its encoding. */
 export async function fileText(file: Blob): Promise<string> {
   return textOf(new Uint8Array(await file.arrayBuffer()));
 }

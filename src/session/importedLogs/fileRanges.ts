@@ -1,48 +1,56 @@
-/** Parts of files that are too large to be read whole. Looks into them where it has to, and holds no more than a piece at a time. */
+/**
+ * Selects a part of log files that are too large to read whole. It converts a range of times or line numbers to a byte range in
+ * each file, and suggests a range that fits the limits.
+ *
+ * A time is found by binary search on the byte offset: the search reads a little at the middle of the file, takes the first
+ * timestamp there, and continues in one half. Line numbers come from counting line breaks in chunks of 4 MB. No more than a chunk
+ * of a file is held in memory at a time.
+ */
 import { LINES_MAX, widthOf } from '../../importers/lines.ts';
 import { clockOf, type LogMs, type Stamp, timeIn } from '../../importers/stamps.ts';
 import type { Encoding } from '../../importers/foreignTrace.ts';
 import { decodeBytes } from './decodeBytes.ts';
 
-/** More of all files together isn't read. */
+/** The maximum number of bytes and lines to read, for all files of an import together. */
 export interface ReadingLimits {
   readonly bytes: number;
   readonly lines: number;
 }
 export const readable: ReadingLimits = { bytes: 1e9, lines: LINES_MAX };
 
-/** Both ends are read too. Lines are those of every file. */
+/** An inclusive range of times or line numbers that selects a part of the logs. A range of lines applies to every file. */
 export interface LogRange {
   readonly of: 'time' | 'line';
   readonly from: number;
   readonly to: number;
 }
 
-/** What is to be read of a file: bytes from `from` up to `to`. */
+/** The part of one file to read, from byte offset `from` up to but excluding `to`. */
 export interface FileRange {
   readonly from: number;
   readonly to: number;
-  /** The number of its first line. */
+  /** The number of the part's first line. */
   readonly firstLine: number;
   readonly lines: number;
 }
 
-/** What there is, and of that what may be read at once. */
+/** The result when logs are too large to read: their size, their full range, and a smaller range that would fit. */
 export interface TooMuch {
   readonly bytes: number;
   readonly lines: number;
-  /** All that could be chosen. */
+  /** The full range of the logs. */
   readonly whole: LogRange;
-  /** The end of the logs, as much as may be read. */
+  /** The suggested range: as much of the end of the logs as the limits allow. */
   readonly offered: LogRange;
 }
 
-/** What is asked of a file, so that one of gigabytes needn't be held: a browser's `Blob` is one. */
+/** A file that can be read in slices, so that gigabytes needn't be held in memory. A browser's `Blob` satisfies this interface. */
 export interface Sliced {
   readonly size: number;
   slice(from?: number, to?: number): Pick<Blob, 'arrayBuffer'>;
 }
 
+/** A log file with the information that is needed to search it by time or line number without reading all of it. */
 export interface LargeFile {
   readonly blob: Sliced;
   readonly encoding: Encoding;
@@ -50,14 +58,14 @@ export interface LargeFile {
   readonly isNewestFirst?: boolean;
 }
 
-/** Even, so that no character of UTF-16 is cut in two. */
+/** The number of bytes per chunk. It is even, so that no UTF-16 code unit is split. */
 const PIECE = 1 << 22;
-/** What is looked at around one place. */
+/** The number of bytes to read when probing one position. */
 const NEAR = 1 << 16;
-/** Lines near a limit are of unlike length: what is offered stays below it. */
+/** The suggested range uses only this fraction of the limits, because lines vary in length. */
 const SURE = 0.9;
 
-/** A time of a range as somebody may write it; `timeIn` reads it. */
+/** Formats a log time as a user would type it for one end of a range. `parseTimestamp` reads it back. */
 export function textOfTime(ms: LogMs): string {
   const clock = clockOf(ms);
   if (clock === 'run') return String(ms);
@@ -72,14 +80,14 @@ export function textOfTime(ms: LogMs): string {
 }
 
 /**
- * A part as somebody has written its ends: times where the logs have them, else numbers of lines, as `whole` says. A time
- * without a date is one of the logs' day, if they are of one. null: it is none, or its end comes before it begins.
+ * Parses the two ends of a range that the user typed. They are times or line numbers, depending on `whole.of`. A time without a
+ * date is accepted if the logs cover a single day. Returns null if an end is invalid, or if the range ends before it starts.
  */
 export function rangeIn(whole: LogRange, from: string, to: string): LogRange | null {
   const [first, last] = [from, to].map((text) =>
     whole.of === 'time' ? timeWithin(whole, text) : { ms: /^\s*[1-9]\d*\s*$/.test(text) ? Number(text) : NaN, resolution: 1 },
   ) as [Stamp, Stamp];
-  // Who gives a second means all of it.
+  // An end that is given in whole seconds includes all of that second.
   const end = last.ms + last.resolution - 1;
   return first.ms <= end ? { of: whole.of, from: first.ms, to: end } : null;
 }
@@ -94,19 +102,23 @@ function timeWithin(whole: LogRange, text: string): Stamp {
   return { ms: clock === 'day' && wanted !== 'run' && first === last ? first + (ms % DAY_MS) : NaN, resolution };
 }
 
-/** All that could be chosen. */
+/** Returns the range that covers all of the logs: times if all files have comparable timestamps, else line numbers. */
 export async function wholeOf(files: readonly LargeFile[]): Promise<LogRange> {
   return (await rangesOf(files, wholeParts(files, await Promise.all(files.map(Breaks.count))), 1)).whole;
 }
 
-/** null: all of it may be read whole. @param range null: nobody has been asked yet */
+/**
+ * Returns the part of each file that lies in `range`, or an `OversizedLogs` if those parts exceed the limits. Returns null if no
+ * range is given and the whole files fit.
+ * @param range null if the user hasn't chosen a range
+ */
 export async function partsOf(
   files: readonly LargeFile[],
   range: LogRange | null,
   limits: ReadingLimits = readable,
 ): Promise<readonly FileRange[] | TooMuch | null> {
   const size = files.reduce((sum, { blob }) => sum + blob.size, 0);
-  // A line has a byte at least.
+  // Each line has at least one byte, so small files fit without counting their lines.
   if (range === null && size <= Math.min(limits.bytes, limits.lines)) return null;
   const counts = await Promise.all(files.map(Breaks.count));
   const all = wholeParts(files, counts);
@@ -153,7 +165,7 @@ async function partOf(file: LargeFile, breaks: Breaks, range: LogRange): Promise
     const end = Math.max(firstLine, Math.min(range.to, breaks.lines) + 1);
     return { from: await breaks.placeOf(firstLine), to: await breaks.placeOf(end), firstLine, lines: end - firstLine };
   }
-  // A time means all of its millisecond.
+  // The end of the range includes all of its millisecond.
   const ends = [await firstFrom(file, range.from), await firstFrom(file, Math.floor(range.to) + 1)];
   const [from = 0, end = 0] = file.isNewestFirst === true ? ends.toReversed() : ends;
   const to = Math.max(from, end);
@@ -161,7 +173,10 @@ async function partOf(file: LargeFile, breaks: Breaks, range: LogRange): Promise
   return { from, to, firstLine, lines: (await breaks.lineAt(to)) - firstLine };
 }
 
-/** Where the times of the lines pass `ms`; the size of the file: they never do. Times are taken to be in order. */
+/**
+ * Returns the byte offset at which the timestamps cross `ms`, or the file's size if they never do. Assumes that the timestamps
+ * are sorted.
+ */
 async function firstFrom(file: LargeFile, ms: LogMs): Promise<number> {
   let [low, high] = [0, file.blob.size];
   while (low < high) {
@@ -173,10 +188,10 @@ async function firstFrom(file: LargeFile, ms: LogMs): Promise<number> {
   return (await lineWithTime(file, low))?.at ?? file.blob.size;
 }
 
-/** Lines that are looked at in search of a time. */
+/** The maximum number of lines to search for a timestamp. */
 const LOOKED_AT = 10_000;
 
-/** The first line with a time that begins at `from` or later; null: there is none near. */
+/** Returns the first line with a timestamp that starts at or after offset `from`, or null if there is none nearby. */
 async function lineWithTime(file: LargeFile, from: number): Promise<{ readonly at: number; readonly ms: LogMs } | null> {
   let looked = 0;
   for await (const { at, text } of linesFrom(file, from)) {
@@ -194,13 +209,13 @@ async function lastTime(file: LargeFile): Promise<LogMs | undefined> {
   return last;
 }
 
-/** Lines that begin at `from` or later, and where, in bytes. Those that are too long to be any log's are passed over. */
+/** Yields the lines that start at or after offset `from`, with their byte offsets. Skips lines that are too long to be log lines. */
 async function* linesFrom(
   { blob, encoding }: LargeFile,
   from: number,
 ): AsyncGenerator<{ readonly at: number; readonly text: string }, void, undefined> {
   const width = widthOf(encoding);
-  // One character before: a line break there says that a line begins at `from`.
+  // Start one character early, to see whether a line starts exactly at `from`.
   let isInside = from > 0;
   let at = from + (from % width) - (isInside ? width : 0);
   let length = NEAR;
@@ -229,10 +244,13 @@ function textOf(bytes: Uint8Array, encoding: Encoding): string {
   return decodeBytes(bytes, encoding).trimEnd();
 }
 
-/** How many lines there are, and where: known at the beginning of every piece, and looked up between. */
+/**
+ * Converts between line numbers and byte offsets. It stores the line count at the start of each chunk, and scans within a chunk
+ * on demand.
+ */
 class Breaks {
   readonly #file: LargeFile;
-  /** Line breaks before each piece. */
+  /** The number of line breaks before each chunk. */
   readonly #before: readonly number[];
   readonly lines: number;
 
@@ -253,14 +271,14 @@ class Breaks {
     this.lines = lines;
   }
 
-  /** The number of the line that begins at a place; of the end the one after the last. */
+  /** Returns the number of the line that starts at a byte offset. The end of the file gives the last line's number plus one. */
   async lineAt(place: number): Promise<number> {
     if (place === this.#file.blob.size) return this.lines + 1;
     const piece = Math.floor(place / PIECE);
     return (this.#before[piece] ?? 0) + breaksIn(await bytesOf(this.#file.blob, piece * PIECE, place), this.#file.encoding) + 1;
   }
 
-  /** Where a line begins; of the one after the last: the end. */
+  /** Returns the byte offset at which a line starts, or the file's size if the line is past the end. */
   async placeOf(line: number): Promise<number> {
     if (line > this.lines) return this.#file.blob.size;
     if (line <= 1) return 0;
@@ -272,6 +290,7 @@ class Breaks {
   }
 }
 
+/** Reads a range of bytes from a file. The default is the whole file. */
 export async function bytesOf(blob: Sliced, from?: number, to?: number): Promise<Uint8Array<ArrayBuffer>> {
   return new Uint8Array(await blob.slice(from, to).arrayBuffer());
 }
@@ -282,7 +301,10 @@ function breaksIn(bytes: Uint8Array, encoding: Encoding): number {
   return count;
 }
 
-/** The end of the first line break from `from` on, which is the beginning of a character; -1: there is none. */
+/**
+ * Returns the offset just after the first line break at or after `from`, or -1 if there is none. `from` must be on a character
+ * boundary.
+ */
 function breakFrom(bytes: Uint8Array, from: number, encoding: Encoding): number {
   if (widthOf(encoding) === 1) return bytes.indexOf(LF, from) + 1 || -1;
   const [place, other] = encoding === 'utf-16le' ? [0, 1] : [1, -1];

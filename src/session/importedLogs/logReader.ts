@@ -1,4 +1,9 @@
-// Has other systems' logs read in a worker of its own, which is ended afterwards, or when an expression doesn't come to an end.
+// Runs the import of logs in a Web Worker, and defines the messages between the page and that worker. Each request gets a new
+// worker, which is terminated afterwards.
+//
+// A user's regular expression can take practically forever on a line, and only terminating the worker stops it. So while an
+// expression is in use, the worker reports progress after every block of lines, and a watchdog terminates it after 2 s without a
+// report. A second worker then repeats the unfinished block line by line, to find the line to name in the error.
 
 import { BEAT_MS, Pulse } from '../../hosts/worker/pulse.ts';
 import type { CheckVerdict } from '../../importers/checks/checkVerdict.ts';
@@ -11,31 +16,38 @@ import type { LogRange, TooMuch } from './fileRanges.ts';
 import type { ToldStory } from './played/electionsFromLogs.ts';
 import type { Followed } from './played/follow.ts';
 
+/** The result of reading logs in the worker: the parsed logs, or the reason why they weren't read. */
 export type ReadingOutcome =
   | { readonly kind: 'read'; readonly logs: ReadLogs }
   | { readonly kind: 'tooMuch'; readonly tooMuch: TooMuch }
-  /** An expression took too long, and was ended at this line. */
+  /** The user's regular expression took too long, and was stopped at this line. */
   | { readonly kind: 'slow'; readonly file: number; readonly line: number };
 
+/** A running import of logs, which can be cancelled. */
 export interface LogReading {
-  /** Never comes when it was cancelled. @throws Error, how the worker died */
+  /** Rejects with an Error if the worker crashes. Never settles if the job is cancelled. */
   readonly done: Promise<ReadingOutcome>;
   cancel(): void;
 }
 
+/** The files to import, the user's choice of format for each, and the range to read (null for everything). */
 export interface ReadingRequest {
   readonly files: readonly File[];
   readonly choices: readonly ReadingChoice[];
   readonly range: LogRange | null;
 }
 
-/** @param tell hears what each file is taken for, and which share of each is read */
+/**
+ * Starts importing and checking log files in a new worker.
+ * @param onProgress receives first the detected format of each file, and then repeatedly the fraction of each file that has been
+ * read
+ */
 export function readLogs(
   { files, choices, range }: ReadingRequest,
   tell: (told: { readonly signs: ReadLogs['signs'] } | { readonly done: readonly number[] }) => void,
 ): LogReading {
   let parts: Extract<ReaderAnswer, { readonly kind: 'begins' }>['parts'] = [];
-  /** Up to where lines are read. */
+  /** The position up to which lines have been read. */
   let at = { file: 0, bytes: 0, line: 0 };
   const beginOf = (file: number): typeof at =>
     parts[file]?.size === 0 ? beginOf(file + 1) : { file, bytes: 0, line: (parts[file]?.firstLine ?? 1) - 1 };
@@ -52,9 +64,9 @@ export function readLogs(
         return watch.begin(() => {
           const { file, bytes, line } = at;
           const from = (parts[file]?.from ?? 0) + bytes;
-          // The last piece that was begun, once more and line by line.
+          // Repeat the unfinished block line by line, to find the slow line.
           naming = tryExpression(files[file]?.slice(from, from + NAMED_BYTES) ?? new Blob(), choices[file]?.expression ?? '');
-          // Slow in all its lines and in none of them: then the first is named.
+          // If the block is slow as a whole but no single line is, report its first line.
           const first = { slowAt: 1 };
           void naming.done
             .catch(() => first)
@@ -63,7 +75,7 @@ export function readLogs(
       case 'progress':
         at = answer.bytes === parts[answer.file]?.size ? beginOf(answer.file + 1) : answer;
         watch.renew();
-        // Only lines are read by an expression; what comes after them may take its time.
+        // The expression is used only while lines are read, so the later work needs no time limit.
         if (answer.file === files.length) watch.end();
         return tell({ done: parts.map(({ size }, i) => (i < at.file ? 1 : i > at.file ? 0 : at.bytes / size)) });
       case 'tooMuch':
@@ -80,16 +92,17 @@ export function readLogs(
   };
 }
 
-/** Lines that no expression should be long at; a piece that is read at once is smaller. */
+/** The number of bytes to search for the slow line. It is larger than a block that the importer reads at once. */
 const NAMED_BYTES = 1 << 21;
 
+/** A running preview of a user's regular expression, which can be cancelled. */
 export interface Trying {
-  /** `slowAt`: it didn't come to an end, and was at this line of the text. */
+  /** Resolves to `slowAt`, a line number in the text, if the expression had to be stopped on that line. */
   readonly done: Promise<ExpressionTrial | { readonly slowAt: number }>;
   cancel(): void;
 }
 
-/** Tries an expression, which has no fault, on a text of at most some thousand lines. */
+/** Starts testing a valid regular expression in a new worker, on a text of at most a few thousand lines. */
 export function tryExpression(text: Blob, expression: string): Trying {
   let at = 0;
   return begin<TrialAnswer, ExpressionTrial | { readonly slowAt: number }>(
@@ -102,7 +115,7 @@ export function tryExpression(text: Blob, expression: string): Trying {
   );
 }
 
-/** Has our nodes follow what logs tell. @throws Error, how the worker died */
+/** Replays the elections from imported logs on simulated nodes, in a new worker. Rejects with an Error if the worker crashes. */
 export function followLogs(story: ToldStory): Promise<Followed> {
   return begin<FollowedAnswer, Followed>({ kind: 'follow', story }, ({ followed }, { resolve }) => resolve(followed)).done;
 }
@@ -129,7 +142,7 @@ function begin<A, T>(call: ReaderCall, hear: (answer: A, hands: Hands<T>) => voi
     };
     worker.onmessage = ({ data }: MessageEvent<A>) => hear(data, hands);
     worker.onerror = (event) => {
-      // It is told here, so it is no error of the page as well.
+      // The error is reported through the promise, so it shouldn't also surface as an uncaught error on the page.
       event.preventDefault();
       end();
       reject(new Error(event.message || 'the worker that reads logs could not be loaded'));
@@ -139,10 +152,10 @@ function begin<A, T>(call: ReaderCall, hear: (answer: A, hands: Hands<T>) => voi
   return { done, cancel: end };
 }
 
-/** So many beats a piece of work may take: 2 s. */
+/** The worker may go this many watchdog ticks without progress, which is 2 s. */
 const BEATS_MAX = 4;
 
-/** Ends work that doesn't get on. Only time counts in which this thread had its own. */
+/** Stops work that makes no progress. Time in which this thread itself wasn't running doesn't count. */
 class Watchdog {
   readonly #stop: () => void;
   #timer: ReturnType<typeof setInterval> | undefined;
@@ -172,59 +185,64 @@ class Watchdog {
   }
 }
 
-// What the page and the worker that reads other systems' logs say to each other.
+// The messages between the page and the worker.
 
-/** How somebody wants a file to be read; empty: as what it is taken for. */
+/** The user's choice of how to parse one file. If it is empty, the format is detected. */
 export interface ReadingChoice {
   readonly format?: FormatId;
-  /** Instead of a format. */
+  /** A regular expression to use instead of a format. */
   readonly expression?: string;
 }
 
+/** The single request that the page sends to a log worker. */
 export type ReaderCall =
-  /** Files to be read, in the order of their names. */
+  /** Import these files, which are sorted by name. */
   | { readonly kind: 'read'; readonly files: readonly File[]; readonly choices: readonly ReadingChoice[]; readonly range: LogRange | null }
-  /** Lines on which an expression is tried. */
+  /** Preview a regular expression on these lines. */
   | { readonly kind: 'try'; readonly text: Blob; readonly expression: string }
-  /** What was read, to be followed by nodes of ours. */
+  /** Replay these elections on simulated nodes. */
   | { readonly kind: 'follow'; readonly story: ToldStory };
 
+/** A message from the log worker while it handles a `read` request. */
 export type ReaderAnswer =
-  /** What each file was taken for; null: for nothing that is known. */
+  /** `signs` has the detected format of each file, or null if it is unknown. */
   | { readonly kind: 'recognised'; readonly signs: readonly (Recognised | null)[] }
-  /** What is read of each file, in bytes. From here on a piece of work is a stretch of lines. */
+  /** Parsing starts. `parts` has the byte range to be read from each file. */
   | { readonly kind: 'begins'; readonly parts: readonly { readonly from: number; readonly size: number; readonly firstLine: number }[] }
-  /** Bytes of one file that are read, up to and with `line`; files before it are done. */
+  /** This many bytes of the file have been read, up to and including `line`. All earlier files are finished. */
   | { readonly kind: 'progress'; readonly file: number; readonly bytes: number; readonly line: number }
-  /** Nothing was read. */
+  /** The logs are too large, and nothing was read. */
   | { readonly kind: 'tooMuch'; readonly tooMuch: TooMuch }
   | { readonly kind: 'read'; readonly logs: ReadLogs };
 
+/** A message from the log worker while it previews a regular expression. */
 export type TrialAnswer =
-  /** This line comes next. */
+  /** `line` is sent before each line is matched, so that the page knows where a slow expression got stuck. */
   { readonly kind: 'line'; readonly line: number } | { readonly kind: 'tried'; readonly trial: ExpressionTrial };
 
+/** The log worker's reply to a `follow` request. */
 export interface FollowedAnswer {
   readonly followed: Followed;
 }
 
-/** What an expression finds in some lines. */
+/** The result of testing a user's regular expression on some lines. */
 export interface ExpressionTrial {
   readonly lines: number;
-  /** Lines that tell something. */
+  /** The number of lines from which the expression extracted an event. */
   readonly told: number;
-  /** The first ones. */
+  /** The first few lines, with the expression's matches in each. */
   readonly shown: readonly { readonly text: string; readonly finds: readonly ExpressionFind[] }[];
 }
 
-/** Logs as the worker has read them. */
+/** Everything that the worker produces from a set of log files: the trace, the verdicts and the data for displaying them. */
 export interface ReadLogs {
   readonly trace: ForeignTrace;
   readonly verdicts: readonly CheckVerdict[];
+  /** The detected format of each file. Null if it is unknown. */
   readonly signs: readonly (Recognised | null)[];
-  /** Of each file. */
+  /** The bytes that were read from each file. */
   readonly texts: readonly Uint8Array[];
   readonly axis: TimeAxis;
-  /** For each event the term of its node after it; -1: unknown. */
+  /** For each event, its node's term after the event, or -1 if that is unknown. */
   readonly terms: Int32Array;
 }

@@ -1,4 +1,5 @@
-// Other systems' logs, once they are read: lines, what each tells, and what was known by then.
+// Gives the page access to imported logs: the text of each line, its events and violations, and each node's known state at that
+// point. It also has text search, and helpers that shorten lines for display.
 
 import type { Pieces } from '../../base/pieces.ts';
 import { linesOf } from '../../importers/checks/checkVerdict.ts';
@@ -11,13 +12,14 @@ import { unwrap } from '../../importers/wrappers/unwrap.ts';
 import { decodeBytes } from './decodeBytes.ts';
 import type { ReadLogs } from './logReader.ts';
 
+/** Indexes the result of an import, for navigating between log lines, events and node states. */
 export class ForeignLogs {
   readonly read: ReadLogs;
-  /** For each file its events, in the order of its lines. */
+  /** For each file, the indexes of its events in line order. */
   readonly eventsOf: readonly Int32Array[];
-  /** The same in the order in which they happened. */
+  /** For each file, the indexes of its events in the order in which they happened. */
   readonly #happened: readonly Int32Array[];
-  /** For each file the lines that tell something, ascending. */
+  /** For each file, the numbers of the lines that have an event or a client operation, in ascending order. */
   readonly #told: readonly Int32Array[];
   readonly #violated: ReadonlyMap<string, LineOfViolation>;
   #known: { readonly nodes: KnownNode[]; count: number };
@@ -41,7 +43,7 @@ export class ForeignLogs {
     return Math.max(0, (this.read.trace.files[file]?.lineStarts.length ?? 1) - 1);
   }
 
-  /** The number of the first line that was read. */
+  /** Returns the number of the first line that was read from a file. */
   firstLine(file: number): number {
     return this.read.trace.files[file]?.firstLine ?? 1;
   }
@@ -50,24 +52,25 @@ export class ForeignLogs {
     return this.firstLine(file) + this.lineCount(file) - 1;
   }
 
-  /** As it stands in the file. */
+  /** Returns the raw text of a line. */
   text({ file, line }: LineRef): string {
     const [info, bytes] = [this.read.trace.files[file], this.read.texts[file]];
     return info === undefined || bytes === undefined ? '' : textOf(info, bytes, line, decodeBytes);
   }
 
-  /** The first event that the line tells of; null: none. */
+  /** Returns the index of a line's first event, or null if it has none. */
   eventAt({ file, line }: LineRef): number | null {
     const events = this.eventsOf[file];
     const at = events?.[this.#firstFrom(file, line)];
     return at !== undefined && this.event(at)?.line === line ? at : null;
   }
 
+  /** Returns the numbers of a file's lines that have an event or a client operation, in ascending order. */
   toldLines(file: number): Int32Array {
     return this.#told[file] ?? new Int32Array();
   }
 
-  /** How many lines before `line` tell something. */
+  /** Returns how many lines before `line` have an event or a client operation. */
   toldBefore(file: number, line: number): number {
     return countBelow(this.toldLines(file), line, (each) => each);
   }
@@ -76,24 +79,24 @@ export class ForeignLogs {
     return this.toldLines(file)[this.toldBefore(file, line)] === line;
   }
 
-  /** What a violation has to do with the line: it is broken there, or rests on it; null: nothing. */
+  /** Returns `breaks` if the line violates a rule, `supports` if it is a part of the evidence for a violation, and otherwise null. */
   violationAt({ file, line }: LineRef): LineOfViolation | null {
     return this.#violated.get(`${file} ${line}`) ?? null;
   }
 
-  /** null: unknown. */
+  /** Returns the term of an event's node after that event, or null if it is unknown. */
   termAt(event: number | null): number | null {
     const term = this.read.terms[event ?? -1] ?? -1;
     return term < 0 ? null : term;
   }
 
-  /** The message that a line is about: the one that came, or the first that left. */
+  /** Returns the message that an event is mainly about: the first one that it sends, or else the one that it receives. */
   messageOf({ receives, sends }: ForeignEvent): ForeignMessage | null {
-    // A node that decides on a request tells of its answer.
+    // A line that handles a request is about the reply.
     return this.read.trace.messages[sends[0] ?? receives ?? -1] ?? null;
   }
 
-  /** The line of another file that was the last to tell something by then; its first if none had. */
+  /** Returns the line of `file` that corresponds in time to `place`: its last line with an event by then, or else its first line. */
   placeIn(file: number, place: LineRef): LineRef {
     if (file === place.file) return place;
     const events = this.#happened[file] ?? new Int32Array();
@@ -101,17 +104,20 @@ export class ForeignLogs {
     return { file, line: this.event(events[before - 1] ?? null)?.line ?? this.firstLine(file) };
   }
 
-  /** The last event up to and with the line: in the order of all files, what is known at the line goes up to there. -1: none. */
+  /**
+   * Returns the index of the file's last event at or before this line, or -1 if there is none. Pass it to `knownAt` for the state
+   * at the line.
+   */
   momentAt({ file, line }: LineRef): number {
     return this.eventsOf[file]?.[this.#firstFrom(file, line + 1) - 1] ?? -1;
   }
 
-  /** The event next to a line, in the order of all files; null: there is none. */
+  /** Returns the previous or next event from a line, in the merged order of all files. Returns null if there is none. */
   nextTo(place: LineRef, step: -1 | 1): number | null {
     const at = this.eventAt(place);
     const from = at ?? this.momentAt(place) + (step < 0 ? 1 : 0);
     const line = this.event(at);
-    // Several events of one line are one step.
+    // All events of one line count as a single step.
     for (let next = from + step; ; next += step) {
       const event = this.event(next);
       if (event === null) return null;
@@ -119,7 +125,7 @@ export class ForeignLogs {
     }
   }
 
-  /** What is known of every lane once event `moment` has been read. */
+  /** Returns the known state of each lane's node after the event with index `moment`. */
   knownAt(moment: number): readonly Known[] {
     if (moment + 1 < this.#known.count) this.#known = this.#nothing();
     const { nodes } = this.#known;
@@ -143,13 +149,13 @@ export class ForeignLogs {
     return { nodes: this.read.trace.lanes.map(() => new KnownNode()), count: 0 };
   }
 
-  /** Among a file's events, the place of the first at `line` or later. */
+  /** Returns the position in `eventsOf[file]` of the first event at or after `line`. */
   #firstFrom(file: number, line: number): number {
     return countBelow(this.eventsOf[file] ?? new Int32Array(), line, (event) => this.event(event)?.line ?? 0);
   }
 }
 
-/** How many of an ascending list are below `limit`. */
+/** Returns the number of elements of a sorted list whose value is below `limit`. */
 function countBelow(list: Int32Array, limit: number, valueOf: (each: number) => number): number {
   let low = 0;
   let high = list.length;
@@ -171,7 +177,10 @@ function toldLines({ files, events, operations }: ForeignTrace): Int32Array[] {
 
 type LineOfViolation = 'breaks' | 'supports';
 
-/** Of those violations that were kept. An answer that no order explains is broken by itself, two votes by each other. */
+/**
+ * Marks the lines of all stored violations. For linearizability, only the last line breaks the rule, and the others support it.
+ * For any other violation, such as two votes, all its lines break the rule.
+ */
 function violatedLines({ trace, verdicts }: Pick<ReadLogs, 'trace' | 'verdicts'>): Map<string, LineOfViolation> {
   const lines = new Map<string, LineOfViolation>();
   for (const found of verdicts.flatMap((verdict) => (verdict.result === 'violated' ? verdict.found : []))) {
@@ -184,7 +193,7 @@ function violatedLines({ trace, verdicts }: Pick<ReadLogs, 'trace' | 'verdicts'>
   return lines;
 }
 
-/** For each event the term of its node after it; -1: unknown. */
+/** Returns, for each event, its node's term after the event, or -1 if that is unknown. */
 export function termsOf({ lanes, events }: ForeignTrace): Int32Array {
   const nodes = lanes.map(() => new KnownNode());
   return Int32Array.from(events, (event) => {
@@ -194,7 +203,10 @@ export function termsOf({ lanes, events }: ForeignTrace): Int32Array {
   });
 }
 
-/** The terms that are known to have had a leader, each with the first event that shows it. `terms`: from termsOf. */
+/**
+ * Returns the terms that are known to have had a leader, each with the first event that shows it.
+ * @param terms the result of `termsAfterEvents`
+ */
 export function ledTermsOf({ events }: ForeignTrace, terms: Int32Array): { term: number; event: number }[] {
   const first = new Map<number, number>();
   events.forEach(({ says }, event) => {
@@ -204,12 +216,13 @@ export function ledTermsOf({ events }: ForeignTrace, terms: Int32Array): { term:
   return [...first].map(([term, event]) => ({ term, event }));
 }
 
-// Finds text in logs, line by line from a place on, through all files and round to where it began.
-
-/** Lines between two pieces. */
+/** The number of lines between two yields. */
 const PIECE = 5000;
 
-/** `wanted`: any of these, in any case. null: it stands nowhere. */
+/**
+ * Finds the next line after `from` (or before it, if `step` is -1) that contains any of the `wanted` strings, ignoring case. The
+ * search continues through all files and wraps around. Returns null if no line matches.
+ */
 export function* findLine(logs: ForeignLogs, wanted: readonly string[], from: LineRef, step: -1 | 1): Pieces<null, LineRef | null> {
   const needles = wanted.map((text) => text.toLowerCase());
   const count = logs.read.trace.files.length;
@@ -229,13 +242,16 @@ export function* findLine(logs: ForeignLogs, wanted: readonly string[], from: Li
   return null;
 }
 
-// What a line says, without its wrapper, time, level and source, for where those are shown beside it.
-
+/** Matches the timestamp, level and source at the start of a text line. */
 const PREAMBLE =
   /^\s*(?:raft|\[)?\d{4}[-/]\d\d[-/]\d\d[ T][\d:.]+(?:Z| ?[+-]\d\d:?\d\d)?\]?\s+(?:[A-Z] \| |[A-Z]+: |\[[A-Z]+\] +)?(?:[a-z][\w./]*: )?/;
 const SAYS_NOTHING = /^@|^(?:level|ts|caller|logger|msg|local-member-id|cluster-id|stream-\w+-type|round-tripper-name|rtt|stacktrace)$/;
 const GIST_MAX = 260;
 
+/**
+ * Returns a line's message without its wrapper, timestamp, level and source, shortened if it is long. It is for views that show
+ * those details separately.
+ */
 export function lineGist(line: string): string {
   const { text } = unwrap(line);
   const fields = text.startsWith('{') ? parseFields(text) : null;
@@ -244,11 +260,14 @@ export function lineGist(line: string): string {
     SAYS_NOTHING.test(key) ? [] : `${key}=${nameOf(value) ?? JSON.stringify(value)}`,
   );
   const gist = typeof message === 'string' ? [message, ...rest].join(' ') : text.replace(PREAMBLE, '');
-  // The error comes last, so the middle is left out.
+  // Omit the middle, because the error text comes last.
   return gist.length <= GIST_MAX ? gist : `${gist.slice(0, GIST_MAX / 2)} … ${gist.slice(-GIST_MAX / 2)}`;
 }
 
-/** A line of JSON has its message far to the right, so it's shown as time and gist. Other lines stay as they are. */
+/**
+ * Reformats a JSON log line as its time, writer and message, because the message would otherwise be far to the right. Other lines
+ * are returned unchanged.
+ */
 export function readableLine(line: string): string {
   if (!line.includes('{"')) return line;
   const time = /\d\d:\d\d:\d\d(?:\.\d{3})?/.exec(line)?.[0];

@@ -1,26 +1,28 @@
-/** What clients asked and heard, one history for each thing that they asked about. */
+/** Groups the client operations of imported logs into one history per file and key, and prepares those histories for display. */
 import type { FalseHistory } from '../../importers/checks/checkVerdict.ts';
 import type { ForeignOperation } from '../../importers/foreignTrace.ts';
 import type { LineRef } from '../../importers/stamps.ts';
 import type { ReadLogs } from './logReader.ts';
 
+/** A client operation from imported logs, with its index. */
 export interface ReportedOperation extends ForeignOperation {
-  /** Its place in the trace. */
+  /** The operation's index in the trace's `operations`. */
   readonly id: number;
 }
 
+/** The client operations on one key in one imported file, and the linearizability violation among them, if any. */
 export interface ReportedHistory {
   readonly file: number;
-  /** Empty where there is only one thing. */
+  /** Empty if the history has a single register. */
   readonly key: string;
-  /** In the order of asking. */
+  /** In the order of invocation. */
   readonly operations: readonly ReportedOperation[];
-  /** null: nothing shows it to be false. */
+  /** The linearizability violation. Null if none was found. */
   readonly found: FalseHistory | null;
   readonly lastLine: number;
 }
 
-/** False ones first. */
+/** Groups the trace's client operations by file and key. Histories that aren't linearizable come first. */
 export function historiesOf({ trace, verdicts }: Pick<ReadLogs, 'trace' | 'verdicts'>): ReportedHistory[] {
   const groups = new Map<string, ReportedOperation[]>();
   trace.operations.forEach((operation, id) => {
@@ -46,7 +48,7 @@ export function historiesOf({ trace, verdicts }: Pick<ReadLogs, 'trace' | 'verdi
   return histories.toSorted((a, b) => Number(b.found !== null) - Number(a.found !== null));
 }
 
-/** The history that a line belongs to; else the first. */
+/** Returns the history that has an operation on this line, or else the first history of the line's file, or else the first of all. */
 export function historyAt(histories: readonly ReportedHistory[], place: LineRef): ReportedHistory | null {
   return (
     histories.find((history) => history.operations.some((operation) => isOf(operation, place))) ??
@@ -56,23 +58,23 @@ export function historyAt(histories: readonly ReportedHistory[], place: LineRef)
   );
 }
 
-/** Whether the line asks or answers it. */
+/** Returns whether a line is the operation's invocation or its response. */
 export function isOf({ asked, answered }: ForeignOperation, { file, line }: LineRef): boolean {
   return asked.file === file && (asked.line === line || answered?.line === line);
 }
 
-/** `refused`: it changed nothing; a compare-and-set that found another value is one of them. */
+/** Returns the outcome to display. A compare-and-set that found another value changed nothing, so it counts as `refused`. */
 export function outcomeOf({ outcome, answer }: ForeignOperation): ForeignOperation['outcome'] {
   return outcome === 'ok' && answer === false ? 'refused' : outcome;
 }
 
-/** Clients by name, numbers as numbers. */
+/** Returns the distinct clients of these operations, sorted by name with numbers in numeric order. */
 export function clientsOf(operations: readonly ForeignOperation[]): string[] {
   const order = new Intl.Collator('en', { numeric: true });
   return [...new Set(operations.map(({ client }) => client))].sort(order.compare);
 }
 
-/** Stretches of lines over which the register could hold the same values. */
+/** Merges consecutive lines over which the register could hold the same set of values into spans. */
 export function heldSpans({
   held,
   line,

@@ -1,4 +1,5 @@
-// Files on their way into one trace: what each is taken for, and which part of it is read. The page and the command line do it alike.
+// Prepares files for `importLogs`: detects each file's format and loads the selected range of its bytes. The page and the command
+// line share this code. It also previews a user's regular expression.
 
 import { finish } from '../../base/pieces.ts';
 import { archiveKind } from '../../importers/archiveKind.ts';
@@ -11,26 +12,31 @@ import { decodeBytes } from './decodeBytes.ts';
 import { bytesOf, type FileRange, type LargeFile, type LogRange, partsOf, readable, type Sliced, type TooMuch } from './fileRanges.ts';
 import type { ExpressionTrial, ReadingChoice } from './logReader.ts';
 
-/** A file whose beginning was looked at. */
+/** A log file whose format, encoding and layout have been detected, but which hasn't been loaded yet. */
 export interface LookedAt extends LargeFile {
   readonly name: string;
   readonly head: readonly string[];
+  /** The detected format. Null if it is unknown. */
   readonly sign: Recognised | null;
   readonly choice: ReadingChoice;
   readonly expression: LineExpression | undefined;
-  /** The first bytes of an archive that wasn't opened. They are enough to report it, whatever its size and whichever part is chosen. */
+  /**
+   * The first bytes of an archive that wasn't unpacked. They are enough for the warning, whatever the archive's size and the
+   * selected range.
+   */
   readonly archive: Uint8Array | null;
 }
 
-/** Bytes in which most logs have given their format away. */
+/** Most logs reveal their format within this many bytes. */
 const FIRST_LOOK = 1 << 20;
 
+/** Detects a file's format, encoding and layout. It reads only the start of the file, and more only if the format isn't found there. */
 export async function lookAt(name: string, file: Sliced, choice: ReadingChoice): Promise<LookedAt> {
   const bytes = await bytesOf(file, 0, FIRST_LOOK);
   const archive = archiveKind(bytes) === null ? null : bytes;
   const blob = archive === null ? file : new Blob();
   let sign = recognise(bytes, decodeBytes);
-  // Raft may be quiet for days while the program around it writes.
+  // Keep looking further in, since Raft may be silent for days while the rest of the program logs.
   const most = choice.expression === undefined && choice.format === undefined ? Math.min(blob.size, readable.bytes) : 0;
   for (let seen = FIRST_LOOK; sign === null && seen < most; seen *= 32) sign = recognise(await bytesOf(blob, 0, 32 * seen), decodeBytes);
   const expression = choice.expression === undefined ? undefined : new LineExpression(choice.expression);
@@ -51,13 +57,17 @@ export async function lookAt(name: string, file: Sliced, choice: ReadingChoice):
   };
 }
 
+/** The loaded bytes of each file, ready for `importLogs`. */
 export interface Taken {
   readonly sources: readonly ForeignSource[];
-  /** null: all of each. */
+  /** The range that was loaded from each file. Null if the files were loaded whole. */
   readonly parts: readonly FileRange[] | null;
 }
 
-/** @param range null: nobody has chosen a part */
+/**
+ * Loads the selected range of each file into memory, or returns an `OversizedLogs` if that would exceed the limits.
+ * @param range null if the user hasn't chosen a range
+ */
 export async function take(files: readonly LookedAt[], range: LogRange | null): Promise<Taken | TooMuch> {
   const parts = await partsOf(files, range);
   if (parts !== null && 'offered' in parts) return parts;
@@ -66,19 +76,21 @@ export async function take(files: readonly LookedAt[], range: LogRange | null): 
     bytes: archive ?? (await bytesOf(blob, parts?.[i]?.from, parts?.[i]?.to)),
     head,
     expression,
-    // A part may begin without any line that gives it away.
+    // Pass on the detected format, since a part of the file may have no line that identifies it.
     format: parts === null ? choice.format : (choice.format ?? sign?.format),
     firstLine: parts?.[i]?.firstLine,
   }));
   return { sources: await Promise.all(sources), parts };
 }
 
-// What an expression finds in the first lines of a text, before all of it is read.
-
+/** Limits on the number and length of the sample lines in the preview of a regular expression. */
 const SHOWN_LINES = 40;
 const SHOWN_LENGTH = 400;
 
-/** @param begin hears of every line before it is read: the expression may never come back from it */
+/**
+ * Applies a user's regular expression to each line of `bytes`, and returns counts and sample matches.
+ * @param onLine is called before each line is matched, so that the line is known if the expression hangs
+ */
 export function tryLines(bytes: Uint8Array, source: string, begin: (line: number) => void): ExpressionTrial {
   const expression = new LineExpression(source);
   const shown: ExpressionTrial['shown'][number][] = [];

@@ -1,64 +1,76 @@
 /**
- * What the logs of another system tell of its elections, so that a run here can follow them: term by term who stood, who won,
- * who was down and who didn't hear of it. What no line says outright is told apart as a guess.
+ * Extracts the sequence of elections from imported logs, so that the simulator can replay them. For each term it finds the
+ * candidates, the winner, the nodes that were down, and the nodes that didn't hear of the term. Facts that no line states
+ * directly are inferred, and kept distinguishable from logged ones.
  */
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { ForeignTrace, Lane, Life } from '../../../importers/foreignTrace.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import type { TimeAxis } from '../axis.ts';
 
-/** A node by its place in `ToldStory.nodes`. */
+/** A node's index in `LoggedElectionHistory.nodes`. */
 export type NodeNumber = number;
 
+/** One term's election as imported logs show it. */
 export interface ToldElection {
   readonly term: Term;
-  /** The winner first. */
+  /** The winner, if there is one, comes first. */
   readonly candidates: readonly NodeNumber[];
   readonly hasWinner: boolean;
-  /** The event that says so, or in which the first of them stood. */
+  /** The index of the event that shows the win, or else the first candidacy. */
   readonly at: number;
-  /** The leader before has asked the winner to stand. */
+  /** True if the previous leader transferred leadership to the winner. */
   readonly isHandedOver: boolean;
   readonly down: readonly Down[];
-  /** Those that heard nothing of this term, or only later. */
+  /**
+   * The nodes that heard of this term late or not at all. `heard` is the event at which they did, or null if not before the next
+   * election.
+   */
   readonly unheard: readonly { readonly node: NodeNumber; readonly heard: number | null }[];
-  /** Entries that clients wrote in this term, as far as lines tell. */
+  /** The number of entries that clients wrote in this term, as far as the logs show. */
   readonly written: number;
 }
 
-/** A node that was down when the term began. */
+/** A node that was down when an election started. */
 export interface Down {
   readonly node: NodeNumber;
-  /** How its process ended; `file`: no line of it follows, and nobody heard of it again. */
+  /**
+   * How its process ended. `file` means that its log ends and no other node hears from it again. `unborn` means that it hadn't
+   * started yet.
+   */
   readonly end: Life['end'] | 'unborn';
-  /** Where it started again within this term. */
+  /** The index of the event at which it started again. Null if it didn't within this term. */
   readonly back: number | null;
 }
 
+/** The elections of one cluster in imported logs, in the form in which they are replayed. */
 export interface ToldStory {
   readonly nodes: readonly NodeId[];
-  /** By term. */
+  /** Sorted by term. */
   readonly elections: readonly ToldElection[];
-  /** Elections that are left out: more than can be told. */
+  /** The number of earlier elections that were omitted because there are too many. `after` is the same for later ones. */
   readonly before: number;
   readonly after: number;
-  /** Two nodes lead this term, which no correct Raft does; later ones aren't told. */
+  /** A term with two leaders, which no correct Raft allows. The history ends before it. */
   readonly twoLeaders: { readonly term: Term; readonly at: number } | null;
 }
 
-/** A story has no more chapters than somebody would read. */
+/** The maximum number of elections to replay. Nobody would read a story with more chapters. */
 const ELECTIONS_MAX = 20;
-/** Who hears of a leader later than this was cut off. A heartbeat takes a tenth of it. */
+/** A node that hears of a leader later than this is assumed to have been partitioned. A heartbeat interval is a tenth of it. */
 const LATE_MS = 1000;
 
 interface LogsRead {
   readonly trace: ForeignTrace;
-  /** For each event the term of its node after it; -1: unknown. */
+  /** For each event, its node's term after the event, or -1 if that is unknown. */
   readonly terms: Int32Array;
   readonly axis: TimeAxis;
 }
 
-/** @param moment the story is of the elections around this event. null: no line says who stood. */
+/**
+ * Extracts the elections of one cluster. Returns null if the logs show no candidate and no leader.
+ * @param moment an event index; if there are too many elections, those leading up to this event are kept
+ */
 export function toldStory({ trace, terms, axis }: LogsRead, cluster: number, moment: number): ToldStory | null {
   const logs = new ClusterLogs(trace, terms, axis.of === 'time', cluster);
   const all = logs.terms();
@@ -78,23 +90,23 @@ export function toldStory({ trace, terms, axis }: LogsRead, cluster: number, mom
   };
 }
 
-/** Who stood in one term, and who led it, each since which event. */
+/** The candidates (`stood`) and the leaders (`led`) of one term, each with the event that first shows it. */
 interface TermReport {
   readonly term: Term;
   readonly stood: ReadonlyMap<NodeNumber, number>;
   readonly led: ReadonlyMap<NodeNumber, number>;
   readonly began: number;
-  /** It was won; or else it began. */
+  /** The event that shows the win, or else the one that started the election. */
   readonly at: number;
 }
 
-/** Of a long name its end, which differs sooner. */
+/** Converts a name to a valid node id. A long name keeps its end, where names are more likely to differ. */
 function nameOf(called: string): NodeId {
   const name = called.replace(/\p{C}/gu, '').trim();
   return name.length > NODE_ID_MAX ? `…${name.slice(1 - NODE_ID_MAX).trim()}` : name;
 }
 
-/** One cluster's part of the logs. */
+/** Answers questions about the elections of one cluster in an imported trace. */
 class ClusterLogs {
   readonly #trace: ForeignTrace;
   readonly #terms: Int32Array;
@@ -102,14 +114,14 @@ class ClusterLogs {
   readonly #resolution: number;
   readonly #ids: NodeId[];
   readonly #numbers: ReadonlyMap<NodeId, NodeNumber>;
-  /** For each node its lane; none: no file is its own. */
+  /** Each node's lane. Undefined if the node's own log wasn't imported. */
   readonly #lanes: readonly (Lane | undefined)[];
   readonly #events: readonly number[];
-  /** For each node the last event of each of its lives. */
+  /** For each node, the last event of each of its process lifetimes. */
   readonly #lastOfLife: readonly (readonly number[])[];
-  /** The highest index at which lines know an entry of each term; term 0: before the first. */
+  /** By term: the highest log index that is known to have that term. Term 0 stands for the empty start of the log. */
   readonly #ends = new Map<Term, number>();
-  /** For each node when another heard of it last. */
+  /** For each node, the last event at which another node received a message from it. */
   readonly #lastHeard: readonly number[];
 
   constructor(trace: ForeignTrace, terms: Int32Array, isTimed: boolean, cluster: number) {
@@ -150,7 +162,10 @@ class ClusterLogs {
     this.#lastHeard = this.#ids.map((id) => lastHeard.get(id) ?? -1);
   }
 
-  /** As the logs’ files are called, or the nodes in them, if that may be a name here and tells them apart. */
+  /**
+   * Returns the node names for the simulation: the lanes' labels, or else the logged ids, provided that they are valid and
+   * distinct. The fallback is S1, S2 and so on.
+   */
   names(): NodeId[] {
     const called = [this.#ids.map((id, i) => this.#lanes[i]?.label ?? id), this.#ids].map((names) => names.map(nameOf));
     return (
@@ -159,7 +174,7 @@ class ClusterLogs {
     );
   }
 
-  /** By term. */
+  /** Returns the candidates and leaders of each term, sorted by term. */
   terms(): TermReport[] {
     const found = new Map<Term, { stood: Map<NodeNumber, number>; led: Map<NodeNumber, number> }>();
     const add = (what: 'stood' | 'led', term: Term, node: NodeNumber, at: number): void => {
@@ -172,7 +187,7 @@ class ClusterLogs {
         if (term !== null && (role === 'candidate' || role === 'leader')) add(role === 'leader' ? 'led' : 'stood', term, node, from);
       }
     });
-    // Whose own file ends too soon, or isn't there, may be the leader in the eyes of others.
+    // A leader whose own log is missing or ends too early can still be known from its followers.
     for (const i of this.#events) {
       const { leader } = this.#trace.events[i]?.says ?? {};
       if (typeof leader !== 'string') continue;
@@ -187,7 +202,7 @@ class ClusterLogs {
       .toSorted((a, b) => a.term - b.term);
   }
 
-  /** @param until where the next election begins */
+  /** @param until the event at which the next election starts */
   election({ term, stood, led, began, at }: TermReport, until: number): ToldElection {
     const candidates = [...new Set([...led.keys(), ...stood.keys()])];
     const others = this.#ids.flatMap((_, node) => (candidates.includes(node) ? [] : [node]));
@@ -205,14 +220,14 @@ class ClusterLogs {
     };
   }
 
-  /** How many entries of a term lines know of, but for the one that a leader begins with. */
+  /** Returns the number of known entries in a term, not counting the no-op with which a leader starts. */
   #written(term: Term): number {
     let before = -1;
     for (const [other, last] of this.#ends) if (other < term) before = Math.max(before, last);
     return before < 0 ? 0 : Math.max(0, (this.#ends.get(term) ?? 0) - before - 1);
   }
 
-  /** Whether the winner was told to stand at once. */
+  /** Returns whether the winner received TimeoutNow just before the election. */
   #isAsked(winner: NodeNumber, began: number): boolean {
     return this.#trace.messages.some(
       ({ type, to, received }) =>
@@ -224,25 +239,25 @@ class ClusterLogs {
     );
   }
 
-  /** null: it was up, or nobody knows. */
+  /** Returns how a node was down during an election, or null if it was up or that is unknown. */
   #downAt(node: NodeNumber, { began, at, until }: { readonly began: number; readonly at: number; readonly until: number }): Down | null {
     const lives = this.#lanes[node]?.lives ?? [];
     const lastOf = (life: number): number => this.#lastOfLife[node]?.[life] ?? -1;
     const isOver = ({ until: end }: Life, life: number): boolean =>
       lastOf(life) < began && (!this.#isTimed || end.time === null || end.time < this.#timeOf(began));
-    // Who just has no line yet may be up. Whole seconds tell nothing of what happened within one.
+    // A node that merely has no line yet may be up. Also, whole-second timestamps can't order events within a second.
     const isAhead = ({ from }: Life): boolean =>
       from > at && this.#trace.events[from]?.kind === 'start' && this.#timeOf(from) - this.#timeOf(at) >= this.#resolution;
     if (lives.length === 0 || lives.some((life, i) => !isOver(life, i) && !isAhead(life))) return null;
     const before = lives.findLastIndex((life) => !isAhead(life));
     const end = lives[before]?.end ?? 'unborn';
-    // Its lines end, but it goes on, or may do so without a word.
+    // Its log ends, but others still hear from it, or it may be running without logging.
     if (end === 'file' && ((this.#lastHeard[node] ?? -1) > began || !this.#writesAsFollower(node))) return null;
     const next = lives[before + 1]?.from ?? Infinity;
     return { node, end, back: next < until ? next : null };
   }
 
-  /** null: it heard of the term as soon as others, or nobody knows. */
+  /** Returns when a node heard of a term, if that was late or never. Returns null if it heard in time or that is unknown. */
   #unheard(node: NodeNumber, term: Term, at: number, until: number): ToldElection['unheard'][number] | null {
     const spans = this.#lanes[node]?.spans ?? [];
     if (!this.#writesAsFollower(node) || spans.some((span) => span.term === null)) return null;
@@ -251,7 +266,7 @@ class ClusterLogs {
     return this.#isTimed && this.#timeOf(heard) - this.#timeOf(at) > LATE_MS + this.#resolution ? { node, heard } : null;
   }
 
-  /** Some programs write nothing when they follow: then silence means nothing. */
+  /** Returns whether a node ever logs being a follower. Some programs don't, and their silence then proves nothing. */
   #writesAsFollower(node: NodeNumber): boolean {
     return this.#lanes[node]?.spans.some(({ role }) => role === 'follower') === true;
   }

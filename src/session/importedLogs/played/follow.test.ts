@@ -1,4 +1,5 @@
-// Our nodes follow other systems' logs: the same leaders in the same order, or a reason and the line from which they don't.
+// Tests replaying the elections from imported logs. The simulation must elect the same leaders in the same order, or report why
+// and from which line it deviates.
 import { expect, it } from 'vitest';
 import { readSamples, readTexts } from '../../../importers/read.testkit.ts';
 import type { ForeignTrace } from '../../../importers/foreignTrace.ts';

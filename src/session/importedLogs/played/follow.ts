@@ -1,7 +1,10 @@
 /**
- * A scenario in which our nodes follow what logs tell: the same nodes stand in the same terms, the same win, and who was down
- * or cut off there is so here. Our core decides every vote, so each election is looked at when it is over: from the first on that
- * came out otherwise, nothing is followed.
+ * Builds a scenario that replays the elections from imported logs on simulated nodes. The same nodes campaign in the same terms,
+ * and nodes that were down or partitioned in the logs are crashed or partitioned here too.
+ *
+ * The scenario only sets up each election. The playground's own Raft decides every vote, so the result can differ from the logs.
+ * The scenario is therefore run, and each result is compared with the logs. For example, if the logged winner of the third
+ * election gets no majority here, the scenario is rebuilt with only the first two, and the reason is reported.
  */
 import { finish } from '../../../base/pieces.ts';
 import { lastIndex, lastTerm } from '../../../raft/log.ts';
@@ -16,36 +19,40 @@ import { SCENARIO_VERSION, type ScenarioDocument, type StepDocument } from '../.
 import { createInlineWorld } from '../../engine/inlineWorld.ts';
 import type { NodeNumber, ToldElection, ToldStory } from './electionsFromLogs.ts';
 
+/** A scenario that replays logged elections, with the positions of those elections in it. */
 export interface Followed {
-  /** Without any text. */
+  /** The scenario, without any narration. */
   readonly document: ScenarioDocument;
-  /** For each election that is followed the step with which it is over, writes and returns included. */
+  /** For each replayed election, the number of steps after which it is over, including its writes and the return of absent nodes. */
   readonly ends: readonly number[];
-  /** For each election when its votes are in, and nothing has followed yet. */
+  /** For each election, a time at which its votes have arrived and nothing else has happened yet. */
   readonly counted: readonly VirtualMs[];
   /**
-   * For each election those who led and had given up by themselves, as CheckQuorum has it. A leader of the paper leads on until
-   * it hears of a later term, so here they restart, which leaves them with the same term and log.
+   * For each election, the candidates that were still leaders here, but had stepped down by themselves in the logs, as with
+   * CheckQuorum. In the paper's Raft a leader continues until it sees a higher term, so they are restarted instead, which keeps
+   * their term and log.
    */
   readonly resigned: readonly (readonly NodeNumber[])[];
-  /** Of the entries of a term so many are written here at most. */
+  /** The maximum number of entries that the scenario writes per term. */
   readonly writes: number;
-  /** Why the next one isn't; null: all that the story has are followed. */
+  /** The reason why the next election couldn't be replayed. Null if all elections were. */
   readonly stopped: Deviation | null;
 }
 
+/** The reason why a logged election can't be reproduced in the simulation. */
 export type Deviation =
-  /** Too few are up and in reach, or others are members than it seems. */
+  /** Too few nodes are up and reachable, or the real membership differs from what the logs suggest. */
   | 'noMajority'
-  /** Somebody whose vote was needed has the longer log. */
+  /** A node whose vote was needed has a more up-to-date log. */
   | 'refused'
-  /** Its term is past that one. */
+  /** A candidate has already reached the election's term. */
   | 'laterTerm'
-  /** No line tells of so many terms before it. */
+  /** The logs skip too many terms before this election. */
   | 'gap'
-  /** Somebody wins who didn't. */
+  /** A candidate wins an election that had no winner in the logs. */
   | 'wins';
 
+/** Returns a scenario that replays the logged elections, up to the first one that the simulation can't reproduce. */
 export function followed(story: ToldStory): Followed {
   let count = story.elections.length;
   let stopped: Followed['stopped'] = null;
@@ -58,22 +65,25 @@ export function followed(story: ToldStory): Followed {
   }
 }
 
-/** Virtual ms: to see what has changed; for the votes to be asked for, and to come; for an entry to be everywhere; for a heartbeat to reach who is back. */
+/**
+ * The waits in virtual ms: `change` to show a crash or partition, `asked` for vote requests to arrive, `counted` for the votes to
+ * return, `written` for an entry to replicate, and `back` for a heartbeat to reach a returning node.
+ */
 const WAITS = { change: 60, asked: 15, counted: 65, written: 40, back: 160 } as const;
-/** So long before the next step an election is over. */
+/** An election is over at least this long before the next step. */
 const SEEN_MS = 20;
-/** As etcd has it. */
+/** The same as etcd's default. */
 const HEARTBEAT_MS = 100;
 const LATENCY_MS = 10;
-/** In terms of which nothing is told a candidate stands again and again, up to so many times. */
+/** A candidate reaches its logged term by campaigning once for each skipped term, up to this many times. */
 const GAP_MAX = 50;
-/** More entries of a term show nothing new. */
+/** Writing more entries per term would show nothing new. */
 const WRITTEN_MAX = 3;
 
 interface WrittenScenario extends Pick<Followed, 'document' | 'ends' | 'counted' | 'resigned'> {
-  /** For each election the step after which its votes are counted. */
+  /** For each election, the step after which its result is checked. */
   readonly checks: readonly number[];
-  /** The first election that can't even begin. */
+  /** The first election that couldn't even be set up. */
   readonly unwritten: Deviating | null;
 }
 
@@ -94,7 +104,7 @@ function written(story: ToldStory, count: number): WrittenScenario {
     }
   }
   const { steps, checks, ends, counted, resigned } = writer;
-  // While the story lasts, nobody's timer runs out but those that it tells of.
+  // Make the election timeout longer than the scenario, so that only the logged elections happen.
   const timeout = 500 * Math.ceil(writer.time / 500 + 1);
   const before = (story.elections[0]?.term ?? 1) - 1;
   const document: ScenarioDocument = {
@@ -121,7 +131,7 @@ class ScenarioWriter {
   readonly #terms: Term[];
   #down = new Set<NodeNumber>();
   #cut = new Set<NodeNumber>();
-  /** Who takes itself for the leader. */
+  /** The nodes that consider themselves leader. */
   readonly #leaders = new Set<NodeNumber>();
 
   constructor({ nodes, elections }: ToldStory) {
@@ -129,7 +139,7 @@ class ScenarioWriter {
     this.#terms = nodes.map(() => (elections[0]?.term ?? 1) - 1);
   }
 
-  /** Gives why nobody can stand in this term as it is told; null: it is written. */
+  /** Appends the steps for one election. Returns null on success, or the reason why its candidates can't campaign in that term. */
   election({ term, candidates, hasWinner, isHandedOver, down, unheard, written }: ToldElection): Deviation | null {
     const from = this.steps.length;
     this.#turn(new Set(down.map(({ node }) => node)));
@@ -172,7 +182,7 @@ class ScenarioWriter {
     return null;
   }
 
-  /** Crashes and restarts until just these are down. */
+  /** Crashes and restarts nodes so that exactly these are down. */
   #turn(down: Set<NodeNumber>): void {
     for (const node of this.#down) if (!down.has(node)) this.steps.push({ restart: this.#id(node) });
     for (const node of down) {
@@ -182,7 +192,7 @@ class ScenarioWriter {
     this.#down = down;
   }
 
-  /** Cuts these off from the others. */
+  /** Partitions exactly these nodes from the others. */
   #separate(cut: Set<NodeNumber>): void {
     if (cut.size === this.#cut.size && [...cut].every((node) => this.#cut.has(node))) return;
     const groups = [false, true].map((isCut) => this.#ids.filter((_, node) => cut.has(node) === isCut));
@@ -194,7 +204,10 @@ class ScenarioWriter {
     return !this.#down.has(node) && !this.#cut.has(node);
   }
 
-  /** @param leader the only one who leads on */
+  /**
+   * Notes that all reachable nodes have moved to `term`.
+   * @param leader the only reachable node that remains leader
+   */
   #hear(term: Term, leader?: NodeNumber): void {
     this.#terms.forEach((_, node) => {
       if (!this.#isInReach(node)) return;
@@ -217,7 +230,7 @@ class ScenarioWriter {
   }
 }
 
-/** Plays it, and holds every election against the story. */
+/** Runs the scenario, and returns the first election whose result differs from the logs, or null if none does. */
 function firstDeviation(document: ScenarioDocument, story: ToldStory, checks: readonly number[]): Deviating | null {
   const scenario = decodeScenario(JSON.stringify(document));
   const world = createInlineWorld(scenario.setup);

@@ -1,4 +1,7 @@
-/** The worker that reads other systems' logs: one call, then it is ended. */
+/**
+ * The entry point of the Web Worker that imports logs, previews a regular expression or replays elections. It handles one
+ * request, after which the page terminates it.
+ */
 import type { Pieces } from '../../../base/pieces.ts';
 import { judgeForeign } from '../../../importers/checks/checkForeign.ts';
 import { type ReadProgress, readForeign } from '../../../importers/read.ts';
@@ -8,11 +11,11 @@ import type { FollowedAnswer, ReaderAnswer, ReaderCall, TrialAnswer } from '../l
 import { lookAt, take, tryLines } from '../sources.ts';
 import { termsOf } from '../logs.ts';
 
-/** So often the page hears how far it is, in real ms. */
+/** The interval between two progress messages, in real ms. */
 const TOLD_EVERY = 60;
 
 self.onmessage = ({ data: call }: MessageEvent<ReaderCall>) => {
-  // The page hears of errors, but not of promises that are broken.
+  // The page receives a worker's errors but not its unhandled rejections, so report those as errors.
   (call.kind === 'try' ? tryOn(call) : call.kind === 'follow' ? follow(call) : read(call)).catch(reportError);
 };
 
@@ -21,7 +24,7 @@ async function tryOn({ text, expression }: Extract<ReaderCall, { readonly kind: 
   say({ kind: 'tried', trial });
 }
 
-/** With it come our nodes, which few logs need. */
+/** Imports the replay code on demand, because it includes the simulator, which few imports need. */
 async function follow({ story }: Extract<ReaderCall, { readonly kind: 'follow' }>): Promise<void> {
   const { followed } = await import('../played/follow.ts');
   say({ followed: followed(story) });
@@ -53,7 +56,10 @@ function say(answer: ReaderAnswer | TrialAnswer | FollowedAnswer, given: Transfe
   self.postMessage(answer, given);
 }
 
-/** All of it; `tell` hears of it now and then, or of every piece: who watches over an expression has to know where it was. */
+/**
+ * Runs a resumable computation to its end, and calls `onProgress` at intervals. With `reportsEveryStep` it reports every step,
+ * because the watchdog for a regular expression must know where the work stopped.
+ */
 function told<P extends ReadProgress | number, T>(pieces: Pieces<P, T>, ofEvery: boolean, tell: (progress: P) => void): T {
   let last = performance.now();
   for (;;) {
