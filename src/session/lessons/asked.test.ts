@@ -1,4 +1,7 @@
-/** The page is quiet while a lesson asks: it would answer Figure 8 by itself in seven places. */
+/**
+ * Checks that the page hides its conclusions while a lesson asks for a prediction. Otherwise it would give away the answer to the
+ * Figure 8 question in seven places.
+ */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { course } from '../../scenarios/course.ts';
 import { sampleOf } from '../../testing/sweep.ts';

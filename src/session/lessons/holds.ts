@@ -1,4 +1,4 @@
-// Whether what a lesson says of a moment is so, and the numbers that it reads there.
+// Evaluates the conditions and numeric expressions of lesson documents against the state of a run. Homework goals use the same conditions.
 
 import { present } from '../../base/assert.ts';
 import type {
@@ -13,16 +13,17 @@ import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { ClusterState } from '../contract/cluster.ts';
 import type { NodeFrame } from '../contract/frame.ts';
 
-/** A moment, and what has happened since the step began. */
+/** The data on which a lesson's condition is evaluated: the nodes at one moment, and the events since the lesson's step began. */
 export interface SeenMoment {
   readonly nodes: readonly NodeFrame[];
   readonly events: readonly TraceEvent[];
-  /** Of the whole run. */
+  /** The client requests of the whole run, not only of this step. */
   readonly requests: readonly RequestRecord[];
-  /** Properties that were violated. */
+  /** The names of the properties that have been violated. */
   readonly broken: readonly string[];
 }
 
+/** Returns whether every clause of a lesson's condition is true. */
 export function holds(condition: LessonCondition, seen: SeenMoment): boolean {
   return condition.every((clause) => clauseHolds(clause, seen));
 }
@@ -48,6 +49,7 @@ function clauseHolds(clause: ConditionClause, seen: SeenMoment): boolean {
   }
 }
 
+/** Evaluates a lesson's numeric expression: a constant, a node's field, or a count of matching nodes, requests or events. */
 export function read(reading: MeasuredNumber, seen: SeenMoment): number {
   switch (reading.is) {
     case 'number':
@@ -61,13 +63,13 @@ export function read(reading: MeasuredNumber, seen: SeenMoment): number {
     case 'field': {
       let value: unknown = sightIn(seen, reading.node);
       for (const key of reading.path) value = fieldOf(value, key);
-      // Of what isn't there, such as the entry at an index, there is none.
+      // A missing value, such as an entry beyond the end of the log, counts as 0.
       return typeof value === 'number' ? value : 0;
     }
   }
 }
 
-/** Ids of the nodes that are like this. */
+/** Returns the ids of the nodes whose fields match `facts`. */
 export function nodesLike(facts: ExpectedValue, { nodes }: Pick<SeenMoment, 'nodes'>): string[] {
   return nodes.filter((node) => fits(facts, sightOf(node))).map(({ id }) => id);
 }
@@ -76,7 +78,10 @@ export function eventsLike(pattern: EventPattern, { events }: Pick<SeenMoment, '
   return events.filter((event) => valuesOf(event, pattern) !== null);
 }
 
-/** What the event says of itself where it is like this: the fields of its note, of its command, of its message, and its time. Null: it isn't. */
+/**
+ * Matches an event against a lesson's pattern. Returns the event's time merged with the fields of its message, command and
+ * matching note, or null if it does not match.
+ */
 export function valuesOf(event: TraceEvent, { node, note, command, message, with: wanted }: EventPattern): object | null {
   if (node !== null && !fits(node, event.node)) return null;
   if (command !== null && event.command?.type !== command) return null;
@@ -84,7 +89,7 @@ export function valuesOf(event: TraceEvent, { node, note, command, message, with
   if (message !== null && handled?.type !== message) return null;
   const notes = note === null ? [null] : event.notes.filter(({ what }) => what === note);
   for (const each of notes) {
-    // As objects, no more: a spread would make a type of every message with every command with every note.
+    // Typed as plain objects, because a spread would make TypeScript compute every combination of message, command and note.
     const told: readonly object[] = [{ time: event.time }, handled ?? {}, event.command ?? {}, each?.values ?? {}];
     const values = Object.assign({}, ...told) as object;
     if (fits(wanted, values)) return values;
@@ -92,7 +97,12 @@ export function valuesOf(event: TraceEvent, { node, note, command, message, with
   return null;
 }
 
-/** Is `actual` what was wanted? See ExpectedValue. */
+/**
+ * Returns whether `actual` matches the pattern `expected`. Primitives must be equal, arrays match element by element, and objects
+ * match on the keys that the pattern names. The keys `least`, `most`, `not` and `in` are operators:
+ *
+ *   matchesExpected({ term: { least: 2 } }, { term: 3, role: 'leader' }) // → true
+ */
 export function fits(wanted: ExpectedValue, actual: unknown): boolean {
   if (Array.isArray(wanted)) {
     const all = wanted as readonly ExpectedValue[];
@@ -122,11 +132,10 @@ function fieldOf(value: unknown, key: string): unknown {
     : undefined;
 }
 
-// What a lesson's conditions see of a node.
-
-/** An unchanged node is the same object from frame to frame, and so is this. */
+/** An unchanged node is the same object from frame to frame, so its fields can be cached by identity. */
 const sights = new WeakMap<NodeFrame, NodeSight>();
 
+/** Returns a node's state under the field names that lesson conditions use. */
 export function sightOf(node: NodeFrame): NodeSight {
   const known = sights.get(node);
   if (known !== undefined) return known;
@@ -163,9 +172,10 @@ function make(node: NodeFrame): NodeSight {
   };
 }
 
-// The page's moment as a lesson's conditions see it.
-
-/** With what has happened since the lesson's step or the task began. */
+/**
+ * Builds the context for evaluating conditions at the cursor. It includes only the events since the lesson's step or the homework
+ * task began.
+ */
 export function seenOn({ frame, events, story }: Pick<ClusterState, 'frame' | 'events' | 'story'>): SeenMoment {
   const begun = (story?.lesson ?? story?.task)?.begins.event ?? 0;
   const { nodes, requests, invariants, judged = invariants, eventCount } = frame;

@@ -1,4 +1,5 @@
-// What a prediction's answer is, found by running on; and what a lesson points out afterwards.
+// Computes the correct answer to a lesson's prediction question by simulating the run, and the feedback and evidence that are
+// shown afterwards.
 
 import type { Entry, NodeId } from '../../raft/types.ts';
 import type {
@@ -17,14 +18,14 @@ import { eventAt } from '../facts/eventWindow.ts';
 import { eventsLike, holds, nodesLike, read, type SeenMoment, valuesOf } from './holds.ts';
 import { lessonSegment } from './lessonRun.ts';
 
-/** An answer, given or right. */
+/** An answer to a lesson's prediction question: either the user's or the correct one. */
 export type LessonAnswer =
   | { readonly by: 'choice'; readonly option: number }
-  /** Null: nobody. */
+  /** `node` is null for the answer "nobody". */
   | { readonly by: 'node'; readonly node: string | null }
   | { readonly by: 'numbers' | 'drawing'; readonly numbers: readonly number[] };
 
-/** The right one. */
+/** Computes the correct answer to a prediction step by simulating its run up to the step's end. */
 export function answerOf({ run, at, until, asks }: PredictStep): LessonAnswer {
   const seen = lessonSegment(run, at, until);
   switch (asks.by) {
@@ -39,7 +40,7 @@ export function answerOf({ run, at, until, asks }: PredictStep): LessonAnswer {
   }
 }
 
-/** Places of the options that hold; a lesson's test sees to it that it is one. */
+/** Returns the indexes of the multiple-choice options whose condition holds. The lessons' tests ensure that there is exactly one. */
 export function rightOf(options: readonly Option[], seen: SeenMoment): number[] {
   return options.flatMap(({ when }, i) => (holds(when, seen) ? [i] : []));
 }
@@ -48,7 +49,7 @@ export function sameAnswer(a: LessonAnswer, b: LessonAnswer): boolean {
   return JSON.stringify(a) === JSON.stringify(b);
 }
 
-/** What this answer hears. */
+/** Returns the lesson's feedback text for the user's `answer`. `right` is the correct answer. */
 export function heardBy({ asks }: PredictStep, answer: LessonAnswer, right: LessonAnswer): string {
   if (asks.by === 'choice') return answer.by === 'choice' ? (asks.options[answer.option]?.because ?? '') : '';
   if (asks.by === 'node') return answer.by === 'node' ? (asks.reasons[answer.node ?? 'nobody'] ?? '') : '';
@@ -65,24 +66,27 @@ function numberOf({ value, of }: AskedNumber, seen: SeenMoment): number {
   return read(value, of === null ? seen : lessonSegment(of.run, of.at, of.until));
 }
 
-/** A rule where it decided, with what it compared. */
+/** A Raft rule that a lesson points out after a prediction, with the event that it decided and the values that it compared. */
 export interface DecidedRule extends Pick<DecidingRule, 'names' | 'so' | 'cites'> {
-  /** Its place among the rules of the reveal, from 1. */
+  /** The rule's position in the reveal step, starting at 1. */
   readonly number: number;
   readonly event: EventId;
   readonly time: VirtualMs;
   readonly node: NodeId | null;
-  /** Null: nobody, or nothing. */
+  /** The left operand. Null stands for no node or no value. */
   readonly left: Side;
   readonly sign: Sign;
   readonly right: Side;
-  /** Which of the two are terms. */
+  /** Whether each operand is a Raft term. */
   readonly terms: readonly [left: boolean, right: boolean];
 }
 
 type Side = string | number | null;
 
-/** The rules of a reveal, each at the first event that is like it. @throws Error where none is, or it compares otherwise */
+/**
+ * Finds, for each rule of a reveal step, the first matching event and the values that the rule compared there.
+ * @throws Error if no event matches, or the comparison that the lesson states is false
+ */
 export function decidedRules({ run, at, until, rules }: RevealStep): DecidedRule[] {
   const seen = lessonSegment(run, at, until);
   return rules.map(({ event: pattern, compares, names, so, cites }, i) => {
@@ -113,7 +117,7 @@ export function decidedRules({ run, at, until, rules }: RevealStep): DecidedRule
   });
 }
 
-/** By what it is called: `entryTerm`, `lastTerm`, `entries.2`. */
+/** Infers from its name whether an operand is a Raft term, as with `entryTerm`, `lastTerm` or `entries.2`. */
 function isTerm(compared: string | MeasuredNumber): boolean {
   return /term$|^entries/i.test(typeof compared === 'string' ? compared : compared.is === 'field' ? compared.path.join('.') : '');
 }
@@ -124,7 +128,7 @@ function isSo(a: Side, sign: Sign, b: Side): boolean {
   return { '<': left < right, '>': left > right, '≤': left <= right, '≥': left >= right }[sign];
 }
 
-// What a lesson says of events, where it is so of the run on the page.
+// An event that a lesson refers to.
 
 interface LessonMoment {
   readonly event: EventId;
@@ -132,7 +136,10 @@ interface LessonMoment {
   readonly node: NodeId | null;
 }
 
-/** Those whose event has come about here as it did in the lesson: somebody may have acted before it. */
+/**
+ * Filters the moments that a lesson refers to, keeping those whose event has the same time and node in the displayed run. The
+ * runs can differ if the user has issued commands.
+ */
 export function momentsIn<T extends LessonMoment>(moments: readonly T[], events: readonly TraceEvent[]): readonly T[] {
   return moments.filter((moment) => {
     const event = eventAt(events, moment.event);
@@ -140,18 +147,16 @@ export function momentsIn<T extends LessonMoment>(moments: readonly T[], events:
   });
 }
 
-// What a reveal's stretch took out of the logs.
-
-/** An entry that stood in a log when the stretch began. */
+/** A log entry that existed at the start of a lesson's reveal step and was truncated during it. */
 export interface RemovedEntry {
   readonly node: NodeId;
   readonly entry: Entry;
-  /** What deleted it, and when. */
+  /** The event that removed the entry, and its time. */
   readonly event: EventId;
   readonly time: VirtualMs;
 }
 
-/** In the order in which they went. */
+/** Returns the entries that are truncated from the nodes' logs during a reveal step, in the order of their removal. */
 export function removedEntries({ run, at, until }: RevealStep): RemovedEntry[] {
   const { nodes } = lessonSegment(run, at, at);
   const gone = new Map<string, RemovedEntry>();

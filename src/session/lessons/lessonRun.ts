@@ -1,4 +1,5 @@
-// A lesson's run, made on this thread: any moment of it, and what would come of acting there.
+// Simulates parts of a lesson's run on the calling thread, to evaluate the lesson's conditions and to turn a step into a run that
+// the page can open.
 
 import { finish } from '../../base/pieces.ts';
 import type { CourseLesson } from '../../scenarios/course.ts';
@@ -14,22 +15,22 @@ import { nodeFrame } from '../engine/nodeFrame.ts';
 import { untold } from '../facts/story/untold.ts';
 import type { SeenMoment } from './holds.ts';
 
-/** A segment of a run: where it begins, where it has come to, and all that decides it. */
+/** A simulated part of a lesson's run: its events, the state at its end, and all commands needed to replay it. */
 export interface LessonSegment extends SeenMoment {
   readonly commands: readonly RecordedCommand[];
-  /** Events by its beginning, and by its end. */
+  /** The run's event counts at the start and at the end of the segment. */
   readonly from: EventId;
   readonly to: EventId;
   readonly time: VirtualMs;
-  /** Commands by its beginning. */
+  /** The number of commands issued before the segment starts. */
   readonly begun: number;
-  /** Steps that had nothing to do, or failed. */
+  /** The number of extra steps that failed or had nothing to do. */
   readonly idle: number;
 }
 
 const runs = new WeakMap<Scenario, readonly RecordedCommand[]>();
 
-/** All that the document does, each at its place. */
+/** Returns the commands that the whole scenario issues, with their positions in the run. The result is cached. */
 function commandsOf(scenario: Scenario): readonly RecordedCommand[] {
   const known = runs.get(scenario);
   if (known !== undefined) return known;
@@ -39,12 +40,15 @@ function commandsOf(scenario: Scenario): readonly RecordedCommand[] {
   return commands;
 }
 
-/** The run from `from` to `until`. Of each of the two moments: all that has happened by then, and nothing that is done by hand at that very time. */
+/**
+ * Simulates the scenario up to `until`, and returns the segment that starts at `from`. Each of the two moments comes after the
+ * events that are due at that time, but before any command issued at exactly that time.
+ */
 export function lessonSegment(scenario: Scenario, from: VirtualMs, until: VirtualMs): LessonSegment {
   return play(scenario, from, until, []);
 }
 
-/** What comes of doing this at `at`, where nothing else is done. */
+/** Simulates the scenario up to time `at`, then carries out `steps` in place of the rest of the scenario. */
 export function acted(scenario: Scenario, at: VirtualMs, steps: readonly ScenarioStep[]): LessonSegment {
   return play(scenario, at, at, steps);
 }
@@ -55,7 +59,7 @@ function play(scenario: Scenario, from: VirtualMs, until: VirtualMs, steps: read
   const world = createInlineWorld(scenario.setup, { commands, listener: (event) => events.push(event) });
   const { simulation } = world;
   runTo(world, from);
-  // What is done by hand at that very time comes after it.
+  // Commands issued at exactly `from` belong to the segment.
   const begun = events.findIndex(({ kind, time }) => kind === 'command' && time >= from);
   const first = begun === -1 ? events.length : begun;
   runTo(world, until);
@@ -78,25 +82,33 @@ function runTo({ runOne }: ScenarioWorld, time: VirtualMs): void {
   while (runOne(time));
 }
 
-// A step of a lesson as a run that the page can open: it stands where the step begins, and playing stops where it ends.
+// Opening a lesson's step as a run.
 
-/** How long a stretch takes to watch, in real ms, when its lesson says nothing else. */
+/** How many real ms a step takes to play, unless the lesson sets a speed. */
 const WATCHED_MS = 6000;
-/** The same of what came of a question: round speeds make it 2 to 5 seconds. */
+/** The same for the outcome of a question. After the speed is rounded, this gives 2 to 5 seconds. */
 const OUTCOME_MS = 3700;
 
-/** `asks`: nothing that follows from the moment is shown. `outcome`: what came of that question. */
+/**
+ * How a lesson's step is displayed. `asks` poses a question and hides conclusions, `outcome` plays the result of that question,
+ * and `plain` does neither.
+ */
 export type StepShown = 'asks' | 'outcome' | 'plain';
 
+/** The arguments of `lessonStepToSavedRun`. `at` is the index of the step in the lesson. */
 export interface OpenedStep {
   readonly lesson: CourseLesson;
   readonly at: number;
   readonly segment: LessonSegment;
   readonly shown: StepShown;
-  /** It stands where the step ends. */
+  /** If true, the run opens at the end of the step instead of its start. */
   readonly ended?: boolean;
 }
 
+/**
+ * Builds the run that the page opens for a lesson's step. The run ends where the step ends, so that the timeline cannot reveal
+ * what comes next.
+ */
 export function keptStep({ lesson: { id, name, steps }, at, segment, shown, ended = false }: OpenedStep): KeptRun {
   const step = steps[at];
   if (step === undefined) throw new RangeError(`lesson ${id} has no step ${at + 1}`);
@@ -115,7 +127,10 @@ export function keptStep({ lesson: { id, name, steps }, at, segment, shown, ende
   };
 }
 
-/** A round speed, or one over a round number, that shows the stretch in about `watchedMs`; null: nothing is played. */
+/**
+ * Returns a speed (a round number or its reciprocal) at which the segment plays in about `watchedMs`. Null if the segment has no
+ * duration.
+ */
 function speedFor(segmentMs: VirtualMs, watchedMs: number): number | null {
   if (segmentMs <= 0) return null;
   const speed = segmentMs / watchedMs;

@@ -1,4 +1,4 @@
-// What a step needs on the page: its parts, its goals, and the picture of what they still want.
+// Supports the hands-on steps of lessons: evaluates their goals, previews the unmet ones, and decides which parts of the UI a step needs.
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { ScenarioStep } from '../../scenarios/decodedScenario.ts';
@@ -18,12 +18,12 @@ import type { CommandType } from '../../trace/command.ts';
 import { fits, holds, read, type SeenMoment, sightOf } from './holds.ts';
 import { acted, lessonSegment } from './lessonRun.ts';
 
-// Goals that are reached by hand.
+// The current status of one goal, as shown in the checklist of a lesson or a homework task.
 
 export interface GoalNow {
   readonly text: string;
   readonly reached: boolean;
-  /** What it compares, with the numbers of this moment; null: nothing. */
+  /** The current values that the goal compares, such as "2 of 3". Null if the goal shows no numbers. */
   readonly figures: { readonly left: number; readonly sign: Sign | 'of'; readonly right: number } | null;
 }
 
@@ -37,11 +37,12 @@ export function goalNow({ text, when, figures }: Goal, seen: SeenMoment): GoalNo
   };
 }
 
+/** Returns whether a hands-on step is complete: its `done` condition holds or, if it has none, all its goals do. */
 export function isDone({ goals, done }: DoStep, seen: SeenMoment): boolean {
   return done === null ? goals.every(({ when }) => holds(when, seen)) : holds(done, seen);
 }
 
-/** The fewest actions that are known to do it. */
+/** Returns the number of actions in the step's shortest known solution. Waiting does not count as an action. */
 export function fewestActions({ solve, ways }: DoStep): number {
   return Math.min(...[solve, ...ways].map(actionsIn));
 }
@@ -55,19 +56,20 @@ function signOf(left: number, right: number): Sign {
   return left < right ? '<' : '>';
 }
 
-// What a goal wants and isn't so yet, as far as there is a picture of it: drawn where it would be.
+// The desired state of an unmet goal, which the page draws as a placeholder where it would appear: for example, an entry that a
+// node should have.
 
 export type GoalGhost =
   | { readonly is: 'leader' | 'down'; readonly node: NodeId }
-  /** Null: of whichever term. */
+  /** `term` is null if the goal does not require one particular term. */
   | { readonly is: 'entry'; readonly node: NodeId; readonly index: LogIndex; readonly term: Term | null }
-  /** All up to here is committed. */
+  /** The log should be committed up to `index`. */
   | { readonly is: 'committed'; readonly index: LogIndex };
 
-/** More goals at once would hide the cluster that they are about. */
+/** Previewing more goals at once would obscure the cluster. */
 const GOALS_MOST = 2;
 
-/** Of the first goals that aren't reached and have a picture. */
+/** Returns the previews for the first unmet goals that can be drawn, at most `MAX_PREVIEWED_GOALS` of them. */
 export function ghostsOf(goals: readonly LessonCondition[], seen: SeenMoment): readonly GoalGhost[] {
   const drawn = new Map<string, GoalGhost>();
   let count = 0;
@@ -81,9 +83,9 @@ export function ghostsOf(goals: readonly LessonCondition[], seen: SeenMoment): r
   return [...drawn.values()];
 }
 
-/** None of a goal that is reached, and none of what may be reached in several ways: a picture would choose one. */
+/** Returns no previews for a goal that is met, or for a clause with alternatives, where a preview would have to pick one. */
 function ghostsOfGoal(goal: LessonCondition, seen: SeenMoment): readonly GoalGhost[] {
-  // What is asked of a node can be looked up only where there is one.
+  // A condition on a node can be evaluated only if the node exists.
   if (goal.some((clause) => clause.is === 'node' && seen.nodes.every(({ id }) => id !== clause.node))) return [];
   return holds(goal, seen) ? [] : goal.flatMap((clause) => ghostsOfClause(clause, seen));
 }
@@ -94,7 +96,7 @@ function ghostsOfClause(clause: ConditionClause, seen: SeenMoment): readonly Goa
       return [...nodeGhosts(clause.node, clause.facts, seen), ...commitGhosts(clause.facts, 'commitIndex', seen)];
     case 'every':
       return [...seen.nodes.flatMap(({ id }) => nodeGhosts(id, clause.facts, seen)), ...commitGhosts(clause.facts, 'commitIndex', seen)];
-    // Which nodes these are is for the reader to find out; where the commit line stands is all nodes' matter.
+    // The user has to work out which nodes to use. Only the commit index, which concerns all nodes, is previewed.
     case 'count':
       return fits(clause.nodes, 0) ? [] : commitGhosts(clause.facts, 'commitIndex', seen);
     case 'did':
@@ -121,7 +123,7 @@ function nodeGhosts(id: NodeId, facts: ExpectedValue, { nodes }: SeenMoment): re
   for (const [place, wanted] of Object.entries(wantedOf(facts, 'entries') ?? {})) {
     const index = Number(place);
     const ofTerm = typeof wanted === 'number' ? wanted : null;
-    // Another term than some, or none at all, has no picture.
+    // Skip entries that are compacted or already match, and conditions that cannot be drawn, such as "not term 2" or "no entry".
     if (
       index <= snapshotIndex ||
       fits(wanted as ExpectedValue, entries[index]) ||
@@ -133,7 +135,7 @@ function nodeGhosts(id: NodeId, facts: ExpectedValue, { nodes }: SeenMoment): re
   return ghosts;
 }
 
-/** Where the commit line is wanted, unless somebody has it there. */
+/** Previews the commit index that the goal requires, unless some node has already reached it. */
 function commitGhosts(facts: ExpectedValue, field: string, { nodes }: SeenMoment): readonly GoalGhost[] {
   const index = leastOf(wantedOf(facts, field));
   return index === null || nodes.some(({ commitIndex }) => commitIndex >= index) ? [] : [{ is: 'committed', index }];
@@ -145,30 +147,31 @@ function wantedOf(facts: ExpectedValue, field: string): ExpectedValue | undefine
     : undefined;
 }
 
-/** `{"least": 2}` as a number; null: it is something else. */
+/** Returns the number in a pattern such as `{"least": 2}`, or null if the pattern has no lower bound. */
 function leastOf(wanted: ExpectedValue | undefined): number | null {
   const least = wanted === undefined ? undefined : wantedOf(wanted, 'least');
   return typeof least === 'number' ? least : null;
 }
 
-// What a lesson's step needs on the page beside stage and text. It follows from what the step says and from the ways that solve it.
+// The parts of the UI that a lesson's step needs besides the cluster diagram and the text.
 
 export interface StepNeeds {
-  /** What is open beside the stage; null: nothing. */
+  /** The panel to open beside the diagram, if any. */
   readonly side: SidePanel | null;
-  /** Each node's data, under the logs. */
+  /** Whether to show each node's key-value data under the logs. */
   readonly data: boolean;
-  /** The reader acts on nodes and messages, and lets time run. */
+  /** Whether the user can act on nodes and messages, and let time run. */
   readonly acts: boolean;
-  /** The form that sends writes and reads. */
+  /** Whether to show the form that sends writes and reads. */
   readonly client: boolean;
-  /** The tools for cuts, latency and members. */
+  /** Whether to show the tools for partitions, latency and membership. */
   readonly tools: boolean;
 }
 
 const BY_CLIENT: readonly CommandType[] = ['propose', 'read', 'startClient', 'stopClient'];
 const BY_TOOLS: readonly CommandType[] = ['partition', 'cut', 'heal', 'network', 'disk', 'addNode', 'change'];
 
+/** Infers which parts of the UI the step at index `at` needs, from keywords in its text and from the commands in its solution. */
 export function stepNeeds({ steps }: Lesson, at: number): StepNeeds {
   const step = steps[at];
   if (step === undefined) throw new RangeError(`the lesson has no step ${at + 1}`);
@@ -188,7 +191,10 @@ export function stepNeeds({ steps }: Lesson, at: number): StepNeeds {
   };
 }
 
-/** A question shares its picture with the step that leads up to it and the one that answers it, so that nothing moves between them. */
+/**
+ * Groups a question with the step that leads up to it and the step that reveals its answer, and returns the question's index for
+ * all three. They share one layout, so that nothing moves between them.
+ */
 function sceneOf(steps: readonly LessonStep[], at: number): number {
   const [step, next] = [steps[at], steps[at + 1]];
   if (step?.kind === 'reveal') return at - 1;
@@ -200,13 +206,13 @@ function commandsThatSolve({ run, at, solve }: DoStep): CommandType[] {
   return commands.slice(begun).map(({ command }) => command.type);
 }
 
-/** Empty logs show nothing, whatever is said of them. */
+/** Returns whether any node has log entries in this step. The logs are not worth showing while they are all empty. */
 function hasEntries(step: LessonStep): boolean {
   const { nodes } = lessonSegment(step.run, step.at, 'until' in step ? step.until : step.at);
   return nodes.some(({ entries, snapshotIndex }) => entries.length + snapshotIndex > 0);
 }
 
-/** What every reader of the step sees: not what one answer alone hears. */
+/** Returns the step's texts that every user sees, without the feedback for particular answers. */
 function textsOf(step: LessonStep): string[] {
   switch (step.kind) {
     case 'predict':
