@@ -1,5 +1,13 @@
-// What an address can hold: `#v1.r.` (the version of what follows, and its kind: a run), four characters that tell
-// whether the rest came whole, and the rest. Each version has a reader of its own, for ever; only the newest is written.
+// Encodes and decodes share links, which hold a whole run, homework task or experiment in the URL fragment, so that no server is
+// needed. A link looks like this:
+//
+//   #v1.r.<checksum><payload>
+//
+// `v1` is the format version, and `r` is the kind of content (here a run). The payload is JSON, deflated with a preset dictionary
+// and encoded as base64url. The checksum is four characters long; together with the result of inflating, it lets the page tell a
+// truncated link from an altered one.
+//
+// Only the newest version is written, but every version must stay readable for ever.
 
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import { fromBase64Url, toBase64Url } from '../../base/base64url.ts';
@@ -13,42 +21,51 @@ import { readVersion1, writeVersion1 } from './version1.ts';
 const NEWEST = 1;
 const SHAPE = /^#v(\d{1,6})\.([a-z]+)\.([\s\S]*)$/;
 
-/** A run; a task, and an answer to one; a Raft to write, and the code that answers it; a question with its numbers. */
+/**
+ * The kinds of link: `r` a run, `t` a homework task, `a` its answer, `w` a coding task, `c` the code that answers it, and `q` an
+ * experiment.
+ */
 const linkKinds = ['r', 't', 'a', 'w', 'c', 'q'] as const;
 export type LinkKind = (typeof linkKinds)[number];
 
-/** Does this part of an address, from its `#` on, say that it holds something? */
+/** Returns whether a URL fragment (including its `#`) has the form of a share link. The payload is not validated. */
 export function isLink(hash: string): boolean {
   return SHAPE.test(hash);
 }
 
-/** What it says that it holds; null: nothing that this page knows. */
+/** Returns the kind of content that a link declares, or null if it is not a link or the kind is unknown. */
 export function kindOf(hash: string): LinkKind | null {
   const kind = SHAPE.exec(hash)?.[2];
   return linkKinds.find((known) => known === kind) ?? null;
 }
 
-/** The part of an address from its `#` on. */
+/** Encodes a run as a URL fragment starting with `#`. */
 export function writeLink(link: LinkContents): string {
   return packLink('r', writeVersion1(link));
 }
 
-/** @throws LinkDefect naming the part that is wrong */
+/**
+ * Decodes the URL fragment of a link to a run.
+ * @throws LinkError if the link is damaged or invalid
+ */
 export function readLink(hash: string): LinkContents {
   return unpackLink(hash, 'r', readVersion1);
 }
 
-/** What is written in the newest version, as an address holds it. */
+/** Compresses `contents` into a URL fragment of the given kind, in the newest format version. */
 export function packLink(kind: LinkKind, contents: readonly unknown[]): string {
   return `#v${NEWEST}.${kind}.${squeeze(JSON.stringify(contents))}`;
 }
 
-/** @throws LinkDefect: it isn't whole, of another kind, or `contents` can't read it */
+/**
+ * Decompresses a link of the kind `wanted`, and passes its JSON to the parser `contents`.
+ * @throws LinkError if the link is damaged, has another kind or version, or is rejected by the parser
+ */
 export function unpackLink<T>(hash: string, wanted: LinkKind, contents: (place: DocumentValue) => T): T {
   const [, version, kind, payload] = SHAPE.exec(hash) ?? [];
   if (payload === undefined) throw new LinkDefect({ kind: 'noRun' });
   if (Number(version) !== NEWEST || kind !== wanted) throw new LinkDefect({ kind: 'newer', version: `v${version}.${kind}` });
-  // Chats and mails take what follows a link for a part of it.
+  // Chat and mail programs often include the punctuation after a link in the link.
   const text = unsqueeze(payload.replace(/[\s.,;:!?)>\]'"”’]+$/, ''));
   try {
     return contents({ path: 'link', value: parseJson(text) });
@@ -59,8 +76,8 @@ export function unpackLink<T>(hash: string, wanted: LinkKind, contents: (place: 
 }
 
 /**
- * What runs say most, the commonest last: deflate refers to it instead of saying it again. A link can only be read with
- * the very text that it was written with, so this never changes.
+ * The preset dictionary for deflate: the text that is most common in runs, with the most frequent last. A link can be decoded
+ * only with the exact dictionary that encoded it, so this must never change.
  */
 const dictionary = [
   '"electionTimeoutMs":[1000,2000],"maxSessions":1,"clockDriftBound":0.1,"snapshotChunkBytes":null,"maxEntriesPerAppend":1,"maxInflightAppends":1,"probeWithEntries":false,"membership":"single","fastBacktracking":false,"noOpOnElection":false,"snapshotThreshold":10,"checkQuorum":true,"preVote":true,"heartbeatMs":50}},"learners":["S4"],"bugs":["',
@@ -77,36 +94,41 @@ const dictionary = [
   '[4,"",{"seed":1,"cluster":{"nodes":["S1","S2","S3"]},"network":{"mode":"manual"}},[[[[0,0,{"campaign":"S1"}],[0,1,{"deliver":{"id":1}}],[0,2,{"deliver":{"id":1}}],',
 ].join('');
 
-// Text in as few characters as an address can hold: deflated with a dictionary that knows our words, then base64url.
+// Compression of the payload.
 
-/** Most characters of a link that are looked at. */
+/** Longer payloads are rejected without being decoded. */
 const SQUEEZED_MAX = 200_000;
-/** Most bytes that a link may hold: some 20,000 commands. */
+/** The limit for a link's decompressed size, enough for about 20,000 commands. */
 const TEXT_MAX = 1_000_000;
-/** Characters before the rest that say whether it came whole. */
+/** The number of checksum characters before the payload. */
 const SUM = 4;
 
 const known = strToU8(dictionary);
 /**
- * With it, code costs only what differs from the Raft that the editor begins with. Deflate counts back from a dictionary's
- * end, so this one also reads all that was written with the short one.
+ * The dictionary for links with user code. It starts with the editor's initial Raft source, so that a link pays only for the
+ * differences. Deflate measures distances from the dictionary's end, so this one also decodes links that were written with the
+ * short dictionary.
  */
 const knownWithCode = strToU8(`"code":{"text":${JSON.stringify(WHOLE_RAFT.split('\n'))}}${dictionary}`);
-/** Reading needs room for the largest, and reads one at a time. */
+/** The output buffer for inflating. It must fit the largest link, so it is allocated on first use and then reused. */
 let room: Uint8Array | null = null;
 
+/** Deflates `text`, encodes it as base64url and prepends a checksum. */
 export function squeeze(text: string): string {
-  // A link without code stays readable for a page that knows no code.
+  // Links without code use the short dictionary, so that versions of the page without user code can still read them.
   const words = text.includes('"text":[') ? knownWithCode : known;
   return sealed(toBase64Url(deflateSync(strToU8(text), { level: 9, dictionary: words })));
 }
 
-/** With what says that it is whole. */
+/** Prepends the four-character checksum by which a damaged link is detected. */
 export function sealed(body: string): string {
   return sumOf(body) + body;
 }
 
-/** What `squeeze` was given. @throws LinkDefect */
+/**
+ * Verifies and decompresses a payload from `compressPayload`.
+ * @throws LinkError if it is truncated, altered or too large
+ */
 export function unsqueeze(squeezed: string): string {
   if (squeezed.length > SQUEEZED_MAX) throw new LinkDefect({ kind: 'tooLarge', most: SQUEEZED_MAX });
   const body = squeezed.slice(SUM);
@@ -118,9 +140,9 @@ export function unsqueeze(squeezed: string): string {
   return strFromU8(bytes);
 }
 
-/** Null: nothing that was ever deflated. */
+/** Decodes and inflates a payload. Returns 'ends early' if it is truncated, and null if it is not deflate data. */
 function inflated(body: string): Uint8Array | 'ends early' | null {
-  // So many characters are no whole number of bytes.
+  // Valid base64 never has a length of 4n + 1, so drop the last character of such a truncated payload.
   const bytes = fromBase64Url(body.length % 4 === 1 ? body.slice(0, -1) : body);
   if (bytes === null) return null;
   if (bytes.length === 0) return 'ends early';
@@ -132,7 +154,7 @@ function inflated(body: string): Uint8Array | 'ends early' | null {
   }
 }
 
-/** 24 bits. */
+/** Returns 24 bits of the body's hash as four base64url characters. */
 function sumOf(body: string): string {
   const hash = createHash();
   hashText(hash, body);

@@ -1,4 +1,5 @@
-// What a link holds, what its author saw, and why one can't be opened.
+// Defines the contents of a link to a run, the errors from opening a link, and the fingerprint that detects when a shared run
+// replays differently than it did for its author.
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -9,20 +10,21 @@ import type { Frame } from '../contract/frame.ts';
 import { newestLeader, termOnShow } from '../facts/clusterFacts.ts';
 import type { KeptView } from '../page/opening.ts';
 
-/** Why a link can't be opened, as data; its sentences are in i18n/en/shareWords.ts. */
+/** Why a link cannot be opened. `i18n/en/shareWords.ts` has the message for each reason. */
 export type LinkTrouble =
-  /** There is none in the address. */
+  /** The URL contains no link payload. */
   | { readonly kind: 'noRun' }
-  /** Written by a later version of the page. */
+  /** The link has a version or kind that was not expected, so it presumably comes from a newer version of the page. */
   | { readonly kind: 'newer'; readonly version: string }
-  /** Its end is missing. */
+  /** The end of the link is missing. */
   | { readonly kind: 'cutOff' }
-  /** Something in it is not as it was written. */
+  /** The checksum or the compressed data is wrong. */
   | { readonly kind: 'altered' }
   | { readonly kind: 'tooLarge'; readonly most: number }
-  /** It says what no run can be; `defect` has the part, what was expected and what was found. */
+  /** The link decodes, but its contents are invalid. `defect` names the part, what was expected and what was found. */
   | { readonly kind: 'impossible'; readonly defect: string };
 
+/** Thrown when a share link cannot be opened. */
 export class LinkDefect extends Error {
   override readonly name = 'LinkDefect';
 
@@ -31,56 +33,58 @@ export class LinkDefect extends Error {
   }
 }
 
-// What a link holds.
+// The contents of a link to a run.
 
 export interface LinkContents {
-  /** With its branches, at the moment that was on show. Its story isn't held: `told` says where it is. */
+  /** The run with its branches and cursor position. Its story is not included; `told` refers to that. */
   readonly run: KeptRun;
   readonly made: LinkOrigin;
-  /** Null: however the page is. */
+  /** The view settings to restore, or null to leave the page's view as it is. */
   readonly view: LinkView | null;
-  /** The run that comes with the page whose story this one has or had, such as `scenario/figure-7`; null: it has none. */
+  /** The name of the built-in run that supplies this run's story, such as `scenario/figure-7`. Null if it has no story. */
   readonly told: string | null;
 }
 
-/** By which core a link was made, and what that came to. */
+/** Records which version of the simulation made a link, and the state that the run reached there. */
 export interface LinkOrigin {
-  /** The RUN_VERSION of that core. */
+  /** The `RUN_VERSION` of the simulation that made the link. */
   readonly core: number;
-  /** Of the run at its moment; null: the link names none. */
+  /** The fingerprint of the run at its cursor, or null if the link has none. */
   readonly seen: AuthorView | null;
 }
 
-/** What its author saw. */
+/** A summary of the state that a link's author saw. Comparing it after replay shows whether the recipient sees the same run. */
 export interface AuthorView {
-  /** Of the newest events by then (see linkContents.ts). */
+  /** A hash of the newest events up to the cursor, from `hashRecentEvents`. */
   readonly mark: string;
   readonly term: Term;
   readonly commitIndex: LogIndex;
   readonly leader: NodeId | null;
 }
 
+/** The view settings that a link restores, such as the playback speed and the selection. */
 export interface LinkView extends KeptView {
-  /** The panel on show beside the stage, by its id. */
+  /** The id of the open side panel, if any. */
   readonly panel: string | null;
 }
 
-// What is seen of a run at its moment, so that whoever opens its link can be told whether he sees the same.
+// Computing the fingerprint.
 
 /**
- * The page always has so many events before its moment. A core that plays a run differently at all draws other random
- * numbers from there on, so the newest events tell it as well as the whole trace would.
+ * The page always holds at least this many events before its cursor. Once a replay diverges, it draws different random numbers
+ * from then on, so the newest events reveal this as well as the whole trace would.
  */
 const EVENTS = 100;
-/** Hexadecimal digits. */
+/** The number of hexadecimal digits of the hash that a link holds. */
 const DIGITS = 6;
 
+/** Computes the fingerprint of the displayed run at its cursor. */
 export function seenOf(frame: Frame, events: readonly TraceEvent[]): AuthorView {
   const commitIndex = Math.max(0, ...frame.nodes.map((node) => node.commitIndex));
   return { mark: markOf(frame.eventCount, events), term: termOnShow(frame), commitIndex, leader: newestLeader(frame)?.id ?? null };
 }
 
-/** The mark of the newest of these events, up to the one numbered `eventCount`. */
+/** Returns a short hash of the last `HASHED_EVENTS` events up to and including event `eventCount`. */
 export function markOf(eventCount: EventId, events: readonly TraceEvent[]): string {
   const hash = createTraceHash();
   for (const event of events) if (event.id > eventCount - EVENTS && event.id <= eventCount) hashEvent(hash, event);

@@ -1,19 +1,19 @@
 /**
- * A run inside of its picture: a PNG file has it as a text of its own, an SVG one in its metadata. What rides is the part
- * of an address that a link has (see links/link.ts), so links have the only reader. Many programs leave texts out when
- * they send or convert a picture; then it is only a picture.
+ * Embeds a run's share link in an exported image, and extracts it again. A PNG holds the link's URL fragment in a text chunk, and
+ * an SVG in its metadata; links/link.ts decodes it like any other link. Many programs strip such text when they send or convert
+ * an image, which then no longer contains the run.
  */
 import { strFromU8, strToU8, unzlibSync } from 'fflate';
 import { xmlText } from '../../base/xmlText.ts';
 
 const SIGNATURE = Uint8Array.of(137, 80, 78, 71, 13, 10, 26, 10);
-/** Of our text, in a PNG file. */
+/** The keyword of the PNG text chunk that holds the run. */
 const KEYWORD = 'Raft Playground run';
-/** Signature, and the header with its 13 bytes: texts may stand right behind. */
+/** The length of the PNG signature and the IHDR chunk, after which text chunks may be inserted. */
 const AFTER_HEADER = 33;
-/** Length, name and checksum of a part. */
+/** The bytes that each chunk needs for its length, type and CRC. */
 const AROUND = 12;
-/** Most bytes that a text is unpacked to; a link is shorter. */
+/** The limit for an inflated text chunk. Every valid link is shorter. */
 const TEXT_MAX = 300_000;
 const TEXTS: ReadonlySet<string> = new Set(['iTXt', 'tEXt', 'zTXt']);
 const RUN = /#v\d{1,6}\.[a-z]{1,20}\.[\w-]+/;
@@ -22,7 +22,7 @@ export function isPng(bytes: Uint8Array): boolean {
   return SIGNATURE.every((byte, i) => bytes[i] === byte);
 }
 
-/** `png` with a run in it, and what the picture shows in words. `run`: a link’s address from its `#` on. */
+/** Returns a copy of `png` with two text chunks added: `run`, which is a link's URL fragment, and a description of the image. */
 export function withRun(png: Uint8Array, run: string, description: string): Uint8Array<ArrayBuffer> {
   const parts = [
     png.subarray(0, AFTER_HEADER),
@@ -39,13 +39,16 @@ export function withRun(png: Uint8Array, run: string, description: string): Uint
   return whole;
 }
 
-/** The run in a picture, as an address from its `#` on; null: it holds none. Takes any bytes, and part of a file too. */
+/**
+ * Returns the URL fragment of the run that is embedded in a PNG or SVG file, or null if there is none. Accepts arbitrary bytes,
+ * including a partial file.
+ */
 export function runIn(picture: Uint8Array): string | null {
   const text = isPng(picture) ? pngText(picture) : strFromU8(picture, true);
   return RUN.exec(text)?.[0] ?? null;
 }
 
-/** An uncompressed iTXt part. */
+/** Builds an uncompressed iTXt chunk. */
 function textPart(keyword: string, text: string): Uint8Array {
   const data = strToU8(`iTXt${keyword}\0\0\0\0\0${text}`);
   const part = new Uint8Array(data.length + 8);
@@ -56,7 +59,7 @@ function textPart(keyword: string, text: string): Uint8Array {
   return part;
 }
 
-/** CRC-32, as PNG has it. */
+/** Computes the CRC-32 that ends a PNG chunk. */
 function checksum(bytes: Uint8Array): number {
   let crc = ~0;
   for (const byte of bytes) {
@@ -77,7 +80,10 @@ function pngText(png: Uint8Array): string {
   return '';
 }
 
-/** Our text, in whichever of the three forms a program has written it anew; null: it is something else. */
+/**
+ * Returns the chunk's text if it has the run's keyword, and otherwise null. All three types of text chunk are accepted, because
+ * image programs may rewrite one as another.
+ */
 function textOf(part: string, data: Uint8Array): string | null {
   if (!TEXTS.has(part)) return null;
   const end = data.indexOf(0);

@@ -1,4 +1,4 @@
-// Runs as a page keeps them, for tests of links.
+// Fixtures for link tests: builds realistic runs on a real engine, and checks that a run survives being encoded as a link and reopened.
 
 import { createPrng, nextBelow, type Prng } from '../../base/prng.ts';
 import { comparisons } from '../../scenarios/comparisons.ts';
@@ -15,10 +15,10 @@ import { firstRun } from '../page/opening.ts';
 import { readLink, writeLink } from './link.ts';
 import { type LinkContents, seenOf } from './linkContents.ts';
 
-/** All that the repository has. */
+/** Every built-in scenario: the library, the known bugs and the comparisons. */
 export const documents = [...library, ...zooScenarios, ...comparisons];
 
-/** A page that keeps its run. */
+/** A test page that records its run, so that it can produce a share link. */
 export class KeepingPage extends TestPage {
   readonly #keeper = new RunKeeper();
 
@@ -28,12 +28,12 @@ export class KeepingPage extends TestPage {
     return taken;
   }
 
-  /** As Share would write it. */
+  /** The link contents that the Share action would produce now. */
   get link(): LinkContents {
     const { frame, events, selection } = this.state;
     const run = this.#keeper.kept({ frame, story: null }, frame.time);
     if (run === null) throw new Error('no run was opened');
-    // A link has no room for the marks of what it did.
+    // Links do not include the trace hashes of branches.
     const branches = run.branches.map(({ marks: _, ...branch }) => branch);
     return {
       run: { ...run, branches },
@@ -44,7 +44,7 @@ export class KeepingPage extends TestPage {
   }
 }
 
-/** The run of a scenario document, at its end. */
+/** Plays a scenario document to its end, and returns the contents of a link to that run. */
 export async function linkOf(text: string): Promise<LinkContents> {
   const page = new KeepingPage();
   page.take(await openScenario(page.engine, text, kindsOnly));
@@ -52,7 +52,7 @@ export async function linkOf(text: string): Promise<LinkContents> {
   return page.link;
 }
 
-/** Of a lecture: 60 actions in a quarter of an hour at 1/20×, one of them in the past. */
+/** Returns the link contents for a simulated lecture: 60 actions over 15 minutes at 1/20 speed, one of which starts a branch. */
 export async function linkOfLesson(): Promise<LinkContents> {
   const page = new KeepingPage();
   await page.open(firstRun);
@@ -61,14 +61,14 @@ export async function linkOfLesson(): Promise<LinkContents> {
   const acts = 60;
   for (let act = 1; act <= acts; act += 1) {
     await page.play((lastsMs * (act - nextBelow(prng, 1000) / 1000)) / acts);
-    // Somebody goes back once, half-way through.
+    // The lecturer goes back in time once, half-way through.
     if (act === acts / 2) page.take(await page.engine.seekEvent(page.state.frame.eventCount - 40));
     await page.command(nextAct(page, prng, act), page.state.frame.time);
   }
   return page.link;
 }
 
-/** What somebody who shows a cluster does to it. */
+/** Picks a typical action for a demonstration: a write, crash, restart, dropped message, partition or heal. */
 function nextAct({ state: { frame } }: KeepingPage, prng: Prng, act: number): RunCommand {
   const node = frame.nodes[nextBelow(prng, frame.nodes.length)]?.id ?? 'S1';
   const down = frame.nodes.find(({ status }) => status === 'down');
@@ -89,9 +89,7 @@ function nextAct({ state: { frame } }: KeepingPage, prng: Prng, act: number): Ru
   return { type: 'propose', to: node, command: { set: [['x', 'y', 'answer'][act % 3] ?? 'x', `${act * 7}`] } };
 }
 
-// Is a run that went through a link the run that it was?
-
-/** The first difference between the run that `page` shows, with its branches, and what its link opens; null: none. */
+/** Encodes the page's run as a link, reopens it, and describes the first difference from the original. Null if there is none. */
 export async function differenceWhenLinked(page: KeepingPage): Promise<string | null> {
   const { link } = page;
   const written = writeLink(link);
@@ -108,7 +106,7 @@ export async function differenceWhenLinked(page: KeepingPage): Promise<string | 
 
 const AROUND = 100;
 
-/** Where one text is no longer the other; null: nowhere. */
+/** Shows both texts around their first difference. Null if they are equal. */
 function textDifference(was: string, is: string): string | null {
   if (was === is) return null;
   const at = Array.from(was).findIndex((character, i) => character !== is[i]);

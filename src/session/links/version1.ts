@@ -1,6 +1,10 @@
-// Version 1 of what a link holds, as JSON: `[core, title, setup, branches, moment, view, told]`, where what is missing at
-// the end is null. Setup and commands are as in a scenario document, so one reader says what is wrong with either. This
-// file reads links for ever: a later version gets one of its own.
+// Version 1 of the JSON inside a link to a run. To keep links short, objects are written as positional arrays, and trailing nulls
+// are omitted:
+//
+//   [simulation version, title, setup, branches, cursor position, view, story name]
+//
+// The setup and the commands use the scenario format, so the same parser validates both. This version must stay readable for
+// ever: new fields may be appended, but an incompatible change needs a new version in its own file.
 
 import { allOf } from '../../base/typeLevel.ts';
 import type { NodeId } from '../../raft/types.ts';
@@ -43,7 +47,10 @@ export function writeVersion1({ run, made, view, told }: LinkContents): readonly
   );
 }
 
-/** @throws ScenarioDefect whose path names the part */
+/**
+ * Parses and validates the JSON of a version 1 link to a run.
+ * @throws `ScenarioDefect` with the path of the invalid part
+ */
 export function readVersion1(place: DocumentValue): LinkContents {
   const { at } = elements(place, 'a run', 7);
   const setup = readSetup(readFields(at(2, 'setup'), SETUP_KEYS));
@@ -82,27 +89,31 @@ function readSeen({ at }: Elements, ids: readonly NodeId[]): AuthorView | null {
   }));
 }
 
-// Objects as lists, in version 1 of links: each part has a place, and what is missing at the end says nothing.
+// Helpers for positional arrays.
 
-/** Without the elements at the end that say no more than `nothing`. */
+/** Drops the trailing elements that are null, an empty array or `defaultValue`. The reader restores them as defaults. */
 export function trimmed(values: readonly unknown[], nothing: unknown): readonly unknown[] {
   const last = values.findLastIndex((value) => value !== null && value !== nothing && !(Array.isArray(value) && value.length === 0));
   return values.slice(0, last + 1);
 }
 
+/** Reads the elements of a positional array in a link. */
 export interface Elements {
-  /** The element at `index`, called `path` in what is said of it; `missing`: what it is when it isn't there. */
+  /** Returns the element at `index`, labelled `path` for error messages. An absent element has the value `missing`, or else null. */
   at(index: number, path: string, missing?: number): DocumentValue;
 }
 
+/**
+ * Checks that `place` is null or an array of at most `maxLength` elements, and returns a reader for them. `what` names the array
+ * in error messages.
+ */
 export function elements(place: DocumentValue, what: string, most: number): Elements {
   const list = place.value === null ? [] : readList(place, what, most);
   return { at: (index, path, missing) => ({ path, value: list[index]?.value ?? missing ?? null }) };
 }
 
-// How a run is looked at, in version 1 of links.
+// The view settings: `[speed, panel, selection, comparison]`.
 
-/** Most characters of a panel's id. */
 const PANEL_MAX = 40;
 const SELECTIONS = allOf<Selection['kind']>({ node: true, message: true, entry: true, event: true, link: true });
 
@@ -120,7 +131,7 @@ function readView(place: DocumentValue, ids: readonly NodeId[]): LinkView {
   };
 }
 
-/** Slower than 1 as −n for 1/n: a twentieth is −20, and a third has no decimals. 0: as fast as it can. */
+/** Encodes a speed of 1/n as −n, so that 1/20 is −20 and 1/3 needs no decimals. 0 means as fast as possible. */
 function writeSpeed(speed: number | null): number {
   if (speed === null) return 0;
   return speed >= 1 ? speed : -Number((1 / speed).toPrecision(12));
@@ -142,7 +153,7 @@ function readChange(place: DocumentValue): SetupChange {
   };
 }
 
-/** `["event", 12]`, `["entry", "S1", 3]`. */
+/** Encodes a selection as, for example, `["event", 12]` or `["entry", "S1", 3]`. */
 function writeSelection(selection: Selection): readonly unknown[] {
   switch (selection.kind) {
     case 'node':
@@ -177,9 +188,9 @@ function readSelection(place: DocumentValue, ids: readonly NodeId[]): Selection 
   }
 }
 
-// A command as a step of the scenario format, in version 1 of links.
+// Commands, which are encoded as steps of the scenario format.
 
-/** `message`: the one from which a message's number is counted. */
+/** Parses one command. `message` is the id to which the command's relative message id is added. */
 function readCommand(place: DocumentValue, message: MessageId, context: StepContext): RunCommand {
   const step = readStep({ ...place, value: countedFrom(message, place.value) }, context);
   if (step.kind === 'command') return step.command;
@@ -189,7 +200,7 @@ function readCommand(place: DocumentValue, message: MessageId, context: StepCont
   return action === 'delay' ? { type: action, message: about, byMs } : { type: action, message: about };
 }
 
-/** The step with the number that a message has in its run. */
+/** Converts the relative message id in a step, if it has one, to an absolute id. */
 function countedFrom(message: MessageId, step: Json | undefined): Json | undefined {
   if (!isObject(step)) return step;
   return Object.fromEntries(
@@ -204,20 +215,22 @@ function isObject(value: Json | undefined): value is { readonly [key: string]: J
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-// The branches of a run, in version 1 of links. Each is its commands and its end; one that parted from another names that and how many
-// commands they share. Times are in microseconds and, as the numbers of events and messages, counted from the command before: so what a
-// run does again and again is the same text.
+// Branches. Each is encoded as its commands and its end. A later branch also names an earlier one and the number of leading
+// commands that they share, so that those are written only once.
+//
+// Times (in microseconds), event counts and message ids are relative to the previous command. Repeated actions therefore produce
+// identical text, which compresses well. For example, commands at 100, 200 and 300 ms are each written with the time 100000.
 
-/** More than anybody can tell apart. */
+/** Far more branches than a user could tell apart. */
 const BRANCHES_MAX = 1000;
 const MICROS = { low: 0, high: COUNT_MAX * 1000 };
 const EVENTS = { low: 0, high: EVENTS_MAX };
 
-/** How far a run has got after a command. */
+/** The position after a command, relative to which the next command is encoded. */
 interface Stand {
   readonly micros: number;
   readonly events: EventId;
-  /** That a command was about last. */
+  /** The id of the last message that a command targeted. */
   readonly message: MessageId;
 }
 
@@ -229,7 +242,7 @@ function standAfter(commands: readonly RecordedCommand[]): Stand {
   return commands.reduce(follow, { micros: 0, events: 0, message: 0 });
 }
 
-/** The nodes that are there after these commands. */
+/** Returns the ids of the initial nodes, and of the nodes that these commands add. */
 export function idsAfter({ cluster }: RunSetup, commands: readonly RecordedCommand[]): NodeId[] {
   const added = commands.flatMap(({ command }) => (command.type === 'addNode' ? [command.node] : []));
   return [...cluster.nodes.map(({ id }) => id), ...added];
@@ -290,7 +303,7 @@ function readBranch(place: DocumentValue, setup: RunSetup, others: readonly Kept
     stand = follow(stand, recorded);
   }
   const endTime = (stand.micros + readInteger({ ...micros, path: `${name}, end` }, 'microseconds', MICROS)) / 1000;
-  // Nothing may have happened yet of its last command.
+  // The value is -1 if the event of the branch's last command has not happened yet.
   const endEvents =
     stand.events + readInteger({ ...events, path: `${name}, end` }, 'a number of events', { low: -1, high: EVENTS_MAX - stand.events });
   const own = id === 0 ? null : (commands[shared] ?? { time: endTime, afterEvents: endEvents, command: null });
