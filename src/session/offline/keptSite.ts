@@ -1,22 +1,25 @@
-/** The page's end of the service worker: whether this browser has the whole site, and whether a newer version of it waits. */
+/**
+ * The page's side of offline support. Registers the service worker, and tracks whether the site is cached and whether a newer
+ * version is waiting.
+ */
 import { createStore } from 'zustand/vanilla';
 import { cachesOf, TAKE_OVER } from './siteCopy.ts';
 
 const SCRIPT = 'serviceWorker.js';
 
 export interface KeptSite {
-  /** The page works without a connection. */
+  /** True if the whole site is cached, so that the page works without a connection. */
   readonly whole: boolean;
-  /** Than that of the open page; `takeNewer` opens it. */
+  /** True if a newer version than the open page is available. `reloadWithNewVersion` switches to it. */
   readonly newer: boolean;
 }
 
 export const keptSite = createStore<KeptSite>(() => ({ whole: false, newer: false }));
 
-/** Has the browser keep the site, and look for a newer version whenever somebody comes back to the page. */
+/** Registers the service worker that caches the site, and checks for a newer version whenever the tab becomes visible. */
 export async function keepSite(): Promise<void> {
   const { serviceWorker } = navigator;
-  /** Of the open page's version; null: this is a first visit. */
+  /** The service worker of the open page's version. Null on a first visit. */
   let own = serviceWorker.controller;
   const registration = await serviceWorker.register(SCRIPT);
   const look = (): void => {
@@ -37,7 +40,10 @@ export async function keepSite(): Promise<void> {
   look();
 }
 
-/** Takes away what an earlier version has left at an address where the browser is to keep nothing. */
+/**
+ * Unregisters the site's service worker and deletes its caches. Used at addresses where nothing should be cached but an earlier
+ * version may have left a copy.
+ */
 export async function forgetSite(): Promise<void> {
   const registration = await navigator.serviceWorker.getRegistration();
   if (registration?.active?.scriptURL === new URL(SCRIPT, document.baseURI).href) await registration.unregister();
@@ -45,7 +51,10 @@ export async function forgetSite(): Promise<void> {
   for (const name of await caches.keys()) if (name.startsWith(own)) await caches.delete(name);
 }
 
-/** Loads the page again, in the newer version. Other tabs stay in theirs until they are loaded again. */
+/**
+ * Activates the waiting service worker and reloads the page in the newer version. Other tabs keep their version until they are
+ * reloaded.
+ */
 export async function takeNewer(): Promise<void> {
   const { serviceWorker } = navigator;
   const waiting = (await serviceWorker.getRegistration())?.waiting ?? null;
