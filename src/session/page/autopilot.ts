@@ -1,6 +1,6 @@
 /**
- * Makes trouble by itself: writes, crashes, pauses and cuts at a chosen pace, and mends them again. All of it is
- * commands like any other, so the run stays one that can be exported, replayed and asked.
+ * The autopilot issues random client writes, crashes, freezes and partitions at a chosen pace, and repairs the faults again. It
+ * uses only ordinary commands, so the run can be exported, replayed and inspected like any other.
  */
 import { createPrng, nextBelow, nextUnit, type Prng } from '../../base/prng.ts';
 import type { RunCommand } from '../../trace/command.ts';
@@ -10,15 +10,18 @@ import type { AutopilotPace } from '../contract/pageState.ts';
 import { newestLeader, votesNeeded } from '../facts/clusterFacts.ts';
 import { partitionShapes, shapedCut } from '../facts/partitionShapes.ts';
 
-/** Trouble comes about every so many election timeouts. */
+/** For each pace, the mean time between two autopilot actions, in election timeouts. */
 export const autopilotPaces: Readonly<Record<AutopilotPace, number>> = { calm: 10, lively: 4, wild: 1.5 };
 
-/** One thing that could be done now, and how likely it is against the others. */
+/** A possible action and its relative probability. */
 type WeightedAction = readonly [weight: number, make: () => readonly RunCommand[]];
 
 const KEYS = ['x', 'y', 'z'] as const;
 
-/** What to do next, `number` being how often it has acted. Most of the time a majority is left alone to go on. */
+/**
+ * Picks a random write, fault or repair that suits the cluster's current state. It usually leaves a majority running.
+ * `actionCount` is the number of actions so far, and is used as the value to write.
+ */
 export function nextTrouble(frame: Frame, prng: Prng, number: number): readonly RunCommand[] {
   const up = frame.nodes.filter(({ status }) => status === 'up');
   const paused = frame.nodes.filter(({ status }) => status === 'paused');
@@ -59,20 +62,23 @@ function chosen(prng: Prng, choices: readonly WeightedAction[]): readonly RunCom
   return [];
 }
 
-/** Decides when: told each moment that is shown, it gives what to do then. */
+/** Decides when to issue the next random write, fault or repair. Call `commandsFor` with every frame that is shown. */
 export class Autopilot {
   readonly #prng: Prng;
   readonly #meanMs: number;
   #due: VirtualMs | null = null;
   #count = 0;
 
-  /** `electionTimeoutMs`: the longest of the cluster, by which paces are told. */
+  /** @param electionTimeoutMs the cluster's longest election timeout, which is the unit of the pace */
   constructor(seed: number, pace: AutopilotPace, electionTimeoutMs: number) {
     this.#prng = createPrng(seed);
     this.#meanMs = autopilotPaces[pace] * electionTimeoutMs;
   }
 
-  /** Nothing while a future that is known is played again: acting there would leave it. */
+  /**
+   * Returns the commands to issue at this frame, usually none. Returns none while recorded events are being replayed, because a
+   * command there would start a new branch.
+   */
   at(frame: Frame): readonly RunCommand[] {
     if (frame.eventCount < frame.endEvents) return [];
     if (this.#due === null || this.#due > frame.time + 5 * this.#meanMs) this.#due = frame.time + this.#wait();

@@ -1,4 +1,4 @@
-/** What a page needs of a browser, on one thread, for tests. */
+/** Test doubles for what a page needs from the browser (engine workers, animation frames and a timer), all running on one thread. */
 import { kindsOnly, type Wording } from '../../scenarios/decodedScenario.ts';
 import type { EngineAnswer, EngineCall, EngineCancel, EngineLine, EnginePing } from '../contract/engineProtocol.ts';
 import { Engine } from '../engine/engine.ts';
@@ -8,17 +8,17 @@ import { MirrorHost } from '../engine/page.testkit.ts';
 import { FrameLoop } from './frameLoop.ts';
 import type { PageParts } from './playgroundPage.ts';
 
-/** Of the time before a test holds the timers. */
+/** The real `setTimeout`, captured before a test installs fake timers. */
 const realTimeout = setTimeout;
 
-/** Calls that the engines have yet to answer. */
+/** Number of calls that the engines have not answered yet. */
 let outstanding = 0;
 
-/** The engines have answered, and what waited for that has gone on. */
+/** Resolves once all test engines have answered their calls, and the promises that were waiting for them have run. */
 export async function settled(): Promise<void> {
   for (let quiet = 0; quiet < 40; quiet += 1) {
     await Promise.resolve();
-    // An engine that fetches code has to be let: no chain of promises brings it.
+    // An engine that is importing a module needs a turn of the event loop. Awaiting promises isn't enough.
     while (outstanding > 0) {
       await turn();
       quiet = 0;
@@ -26,24 +26,27 @@ export async function settled(): Promise<void> {
   }
 }
 
-/** The event loop turns once. */
+/** Waits for one turn of the event loop. */
 function turn(): Promise<void> {
   return new Promise((resolve) => void realTimeout(resolve, 0));
 }
 
-/** An engine on this thread, and the calls it got. */
+/**
+ * Stands in for an engine's worker in tests. It runs a real engine on this thread, records the calls that it receives, and can
+ * simulate a busy, stuck or dead worker.
+ */
 export class TestLine implements EngineLine {
   readonly calls: EngineCall[] = [];
   closed = false;
   #dead = false;
-  /** How long a look at the engine's clock takes; a little, so that its budget ends. */
+  /** How far each reading advances the engine's clock, in ms, so that time budgets run out. */
   tickMs = 0.1;
   #ticks = 0;
   host = new MirrorHost();
   wording: Wording = kindsOnly;
-  /** Its thread does something without end: nothing is answered. */
+  /** Simulates an endless loop: neither calls nor pings are answered. */
   stuck = false;
-  /** Its thread has much to do, and comes round to pings only. */
+  /** Simulates a busy worker: only pings are answered. */
   busy = false;
   #engine = new Engine(
     (bugs) => (this.host = new MirrorHost({ bugs })),
@@ -90,7 +93,7 @@ export class TestLine implements EngineLine {
     this.closed = true;
   }
 
-  /** A process dies while nothing is asked of it. */
+  /** Simulates the death of an idle node's process. */
   lose(node: string, reason: string): void {
     this.host.lose(node, reason);
     this.#heard({ lost: true });
@@ -102,13 +105,13 @@ export class TestLine implements EngineLine {
   }
 }
 
-/** A browser that draws a frame when told to, and engines on this thread. */
+/** A fake browser for testing a page. It draws a frame only on request, and runs engines on this thread. */
 export class Bench implements PageParts {
   /** The page's first engine. */
   readonly line = new TestLine();
-  /** Every engine that was started, oldest first: the page's, then those of second clusters and those that replaced others. */
+  /** Every engine that was started, oldest first: the page's first one, then those for comparisons and replacements. */
   readonly lines: TestLine[] = [];
-  /** One beat of the page's timer. */
+  /** Fires the page's watchdog timer once. */
   beat: (inTime?: boolean) => void = () => undefined;
   #now = 0;
   #waiting: ((realMs: number) => void) | null = null;
@@ -123,7 +126,7 @@ export class Bench implements PageParts {
     },
   });
 
-  /** Those of second clusters, oldest first. */
+  /** All engines except the first, oldest first. */
   get others(): readonly TestLine[] {
     return this.lines.slice(1);
   }
@@ -148,7 +151,7 @@ export class Bench implements PageParts {
     this.line.die(reason);
   }
 
-  /** Draws one frame, `ms` after the last, and lets the engines answer what they were asked. */
+  /** Draws one frame `ms` after the previous one, and waits for the engines to answer. */
   async frame(ms = 16): Promise<void> {
     this.#now += ms;
     const callback = this.#waiting;

@@ -1,4 +1,4 @@
-// The page on what the browser gives: workers, frames, a timer.
+// Creates a `Page` that is wired to the real browser: Web Workers for the engine, animation frames, and a watchdog timer.
 
 import { BEAT_MS, Pulse } from '../../hosts/worker/pulse.ts';
 import type { EngineAnswer, EngineLine } from '../contract/engineProtocol.ts';
@@ -9,7 +9,7 @@ import { browserIdle, LATER_SCRIPTS_MS } from './idle.ts';
 import { openFirst, type Source } from './opening.ts';
 import { createPageWith } from './playgroundPage.ts';
 
-/** A page with its workers, and no run yet. */
+/** Creates a page with a running engine worker and no run yet. */
 export function browserPage(): Page {
   return createPageWith({
     engine: workerLine,
@@ -24,20 +24,21 @@ export function browserPage(): Page {
   });
 }
 
-/** The same with the run that it opens with: of the first source that has one. */
+/** Creates a page and opens its initial run, taken from the first of `sources` that has one. Autosave starts once that run is open. */
 export function createPage(sources: readonly Source[]): Page {
   const page = browserPage();
   void openFirst(page, sources).then(async () => {
-    // From now on what is done is kept; the first picture doesn't wait for it.
+    // Start autosaving when the browser is idle, so that it doesn't delay the first paint.
     await browserIdle(LATER_SCRIPTS_MS);
     (await import('./storage/keeping.ts')).keepingOf(page);
   });
   return page;
 }
 
-// The page's line to the network worker, which it starts.
-
-/** Starts a network worker of its own. @throws Error, a sentence for the user, where the browser can't */
+/**
+ * Starts a network worker and returns the connection to it.
+ * @throws Error with a message for the user if the browser doesn't support module workers
+ */
 function workerLine(): EngineLine {
   const thread = engineThread();
   if (thread === null) {

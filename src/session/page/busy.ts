@@ -1,11 +1,13 @@
-/** What the page waits for, counted: it is idle when it waits for nothing. */
+/** Counts the operations that the page is waiting for, in `PageState.pending`. The page is idle when the count is zero. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { PageState } from '../contract/pageState.ts';
 
+/** Increments or decrements the page's count of pending operations. */
 export function busy(store: StoreApi<PageState>, change: 1 | -1): void {
   store.setState(({ pending }) => ({ pending: pending + change }));
 }
 
+/** Runs `work`, and counts the page as busy until it has finished. */
 export async function whileBusy<T>(store: StoreApi<PageState>, work: () => Promise<T>): Promise<T> {
   busy(store, 1);
   try {

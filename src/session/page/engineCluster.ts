@@ -1,4 +1,5 @@
-// What the clusters of a page have in common: an engine whose updates go into a store, and questions that change nothing.
+// Implements what the first and the second cluster of a page have in common: merging an engine's updates into the cluster's
+// store, and sending it read-only queries.
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Supposition } from '../../simulation/suppose.ts';
@@ -20,6 +21,7 @@ import { isAsked, isUntold, playsOutcome, stoppedAt, toldSoFar } from '../facts/
 import { whileBusy } from './busy.ts';
 import type { EngineClient } from './channel/engineClient.ts';
 
+/** Base class for a `Cluster` whose state comes from an engine. */
 export abstract class EngineCluster implements Cluster {
   readonly store: StoreApi<ClusterState>;
   protected readonly page: Page;
@@ -36,7 +38,7 @@ export abstract class EngineCluster implements Cluster {
   foresee(what: readonly Supposition[]): Promise<readonly (Foresight | null)[]> {
     const { store, clock } = this.page;
     const ask = (): Promise<readonly (Foresight | null)[]> => this.engine.foreseen(what, clock.now());
-    // While time moves the page isn't idle anyway, and every frame asks.
+    // Don't count the query as pending during playback: the page isn't idle then anyway, and every frame sends one.
     return store.getState().playing ? ask() : whileBusy(store, ask);
   }
 
@@ -63,7 +65,7 @@ export abstract class EngineCluster implements Cluster {
     this.store.setState({ selection });
   }
 
-  /** Who asks about the event at the playhead asks about the next one, once another is there. */
+  /** If the event at the cursor was selected and the cursor has moved while paused, selects the event at the new cursor. */
   #askOn({ selection, frame }: ClusterState): void {
     const { eventCount } = this.store.getState().frame;
     if (
@@ -77,8 +79,8 @@ export abstract class EngineCluster implements Cluster {
   }
 
   /**
-   * Shows what has changed. Gives where playing stops by itself, and then has: a property was found broken, or a
-   * chapter of the story ends. Null: it goes on.
+   * Applies an update to the store. Pauses playback if a property has just been violated or a story's chapter has ended, and
+   * returns the moment of that stop. Null if playback continues.
    */
   protected show(update: EngineUpdate): StoryMoment | null {
     const before = this.store.getState();
@@ -90,9 +92,7 @@ export abstract class EngineCluster implements Cluster {
   }
 }
 
-// Puts what the engine says has changed into the state that the page shows.
-
-/** What updates change of a cluster on show. */
+/** The part of a cluster's state that engine updates can change. */
 type ShownCluster = RunSegment & {
   readonly setup: RunSetup;
   readonly openedAs?: RunSetup;
@@ -101,7 +101,7 @@ type ShownCluster = RunSegment & {
   readonly frame: Frame;
 };
 
-/** The fields that `update` changes. What didn't change keeps its identity. */
+/** Returns the fields of the cluster's state that `update` changes, with their new values. Unchanged parts keep their object identity. */
 export function mergeUpdate(state: ShownCluster, update: EngineUpdate): Partial<ShownCluster> {
   const another = update.setup !== undefined;
   const before = another ? emptyFrame : state.frame;
@@ -129,7 +129,7 @@ export function mergeUpdate(state: ShownCluster, update: EngineUpdate): Partial<
   };
 }
 
-/** Once the picture of a lesson's outcome has got to its end, that stays told, wherever somebody goes in the run. */
+/** Marks a lesson's outcome as revealed once playback has reached its end. It then stays revealed wherever the user seeks. */
 function toldBy(frame: Frame, story: RunStory | null): RunStory | null {
   const mark = story?.lesson;
   if (story === null || mark?.outcome !== true || mark.told === true || playsOutcome({ story, frame })) return story;
@@ -137,8 +137,8 @@ function toldBy(frame: Frame, story: RunStory | null): RunStory | null {
 }
 
 /**
- * Without what was judged of the run, so that no view can show it: a lesson's question isn't answered yet. While it `waits` for
- * the answer, these are nodes like any others.
+ * Removes the checkers' verdicts from the frame, so that no view can give away the answer to a lesson's question. While the
+ * question is still open (`awaitsAnswer`), the enabled bugs are hidden too.
  */
 function quiet(frame: Frame, waits: boolean): Frame {
   const { invariants: judged } = frame;

@@ -1,4 +1,7 @@
-/** An engine that is silent or dead: what the page says, and what it can still do. Beats of the page's timer are handed in. */
+/**
+ * Tests what the page reports, and what it can still do, when its engine is unresponsive or dead. The tests fire the page's
+ * watchdog timer themselves.
+ */
 
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Page } from '../contract/page.ts';

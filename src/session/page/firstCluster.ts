@@ -1,4 +1,5 @@
-// The cluster that is always there. Its engine decides the run: commands go to it, and a second cluster follows what it did.
+// Implements the page's main cluster, which always exists. Its engine owns the run: all commands go to it, and the second cluster
+// of a comparison only follows. This file also batches commands and supervises that engine.
 
 import type { StoreApi } from 'zustand/vanilla';
 import { reportOf } from '../../base/assert.ts';
@@ -33,31 +34,32 @@ import {
 import type { CodePort, CodeRuns } from './code/codeRuns.ts';
 import { EngineCluster } from './engineCluster.ts';
 
-/** What it needs of its page besides what everybody can ask of it. */
+/** The callbacks that the first cluster needs from its page, beyond the public `Page` interface. */
 export interface FirstPort {
-  /** Starts an engine. */
+  /** Starts a new engine and returns the connection to it. */
   readonly start: () => EngineLine;
   readonly thread: CodePort['thread'];
   readonly takesLong: EngineEvents['takesLong'];
-  /** Has the engine do this, and shows it; says why, if it is refused. */
+  /** Sends a request to the engine and shows the result, or notifies the user if it is refused. */
   show(request: UpdateRequest): void;
-  /** Pauses and shows another moment; of several wishes only the newest counts. */
+  /** Pauses and moves the cursor. If several seeks are waiting, only the newest is performed. */
   seek(request: UpdateRequest): void;
-  /** Says what went wrong, if it is the user’s to know. */
+  /** Notifies the user of `error` if it is a refusal or a cancellation. */
   say(error: unknown): void;
-  /** The clock shows this time at once. */
+  /** Sets the playback clock to `time` immediately. */
   jump(time: VirtualMs): void;
-  /** Another run is about to be shown. */
+  /** Called just before another run replaces the current one. */
   replaced(): void;
-  /** `request` was done, and is on show; `before` is the frame before it. */
+  /** Called once the result of `request` is shown, so that a second cluster can follow. `before` is the previous frame. */
   followed(request: UpdateRequest, before: Frame, update: EngineUpdate): Promise<void>;
 }
 
+/** The page's main cluster. It sends requests and commands to its engine and shows the updates that come back. */
 export class FirstCluster extends EngineCluster {
   readonly #port: FirstPort;
   readonly #care: EngineCare;
   readonly #commands: CommandQueue;
-  /** From the first run with code on; until it is fetched, requests wait for it. */
+  /** Null until the first run with user code. While its module is loading this is a promise, and requests wait for it. */
   #code: CodeRuns | Promise<CodeRuns> | null = null;
 
   constructor(page: Page, state: ClusterState, port: FirstPort) {
@@ -70,7 +72,7 @@ export class FirstCluster extends EngineCluster {
     });
   }
 
-  /** Whatever it is asked now comes after the commands that were given. */
+  /** The engine's client. Reading it flushes the queued commands, so that later requests come after them. */
   get engine(): EngineClient {
     this.#commands.flush();
     return this.#care.engine;
@@ -94,7 +96,11 @@ export class FirstCluster extends EngineCluster {
     return kept === null ? super.exportScenario() : (await import('../engine/keptText.ts')).keptText(kept);
   }
 
-  /** Shows what the engine has done. `alone`: a second cluster doesn't follow. @throws RefusedError, CancelledError, EngineFailure, EngineGone */
+  /**
+   * Sends a request to the engine and shows the resulting update. With `withoutSecond`, the second cluster of a comparison
+   * doesn't follow.
+   * @throws RefusedError, CancelledError, EngineFailure or EngineClosedError
+   */
   async ask(request: UpdateRequest, alone = false): Promise<EngineUpdate> {
     try {
       const update = await this.#update(request);
@@ -119,6 +125,7 @@ export class FirstCluster extends EngineCluster {
     return code === null || code instanceof Promise ? this.code().then((runs) => runs.update(request)) : code.update(request);
   }
 
+  /** Returns the manager of runs with user code, loading its module on first use. */
   async code(): Promise<CodeRuns> {
     this.#code ??= import('./code/codeRuns.ts').then(
       async ({ CodeRuns }) => {
@@ -144,33 +151,33 @@ export class FirstCluster extends EngineCluster {
     return this.#code;
   }
 
-  /** Starts an engine that can play this run, too. */
+  /** Starts another engine that can play the current run: a sandboxed one if the run has user code. */
   startBeside(): EngineLine {
     return this.#code === null || this.#code instanceof Promise ? this.#port.start() : this.#code.startBeside();
   }
 
-  /** Opens a kept run. @throws as `ask` does; nothing has changed then */
+  /** Opens a saved run. Throws the same errors as `sendRequest`, in which case nothing has changed. */
   async reopen(run: KeptRun): Promise<void> {
     await this.ask({ op: 'reopen', run });
     this.#care.opened(run);
   }
 
-  /** The engine is silent or dead, and nobody has said yet what to do. */
+  /** True if the engine is silent or dead, and the user hasn't yet chosen what to do about it. */
   get isTroubled(): boolean {
     return this.#care.isTroubled;
   }
 
-  /** The run as the page keeps it; null: none was opened yet. */
+  /** Returns the current run in its saved form, without asking the engine. Null if no run has been opened yet. */
   kept(): KeptRun | null {
     return this.#care.kept(this.store.getState(), this.page.clock.now());
   }
 
-  /** Ends the engine, whatever it is doing; the fresh one has no run yet. */
+  /** Terminates the engine, whatever it is doing, and starts a new one without a run. */
   replaceEngine(): void {
     this.#care.replace();
   }
 
-  /** One beat of the page's timer. */
+  /** Forwards one beat of the page's watchdog timer to the engine's client. */
   beat(inTime: boolean): void {
     this.#care.engine.beat(inTime);
   }
@@ -179,7 +186,7 @@ export class FirstCluster extends EngineCluster {
     this.#care.engine.wait();
   }
 
-  /** While all of them are refused, time goes on from where it is. */
+  /** Sends a batch of commands to the engine. If all of them are refused, the playback clock is left where it is. */
   async #give(given: readonly GivenCommand[]): Promise<readonly (CommandResult | null)[]> {
     try {
       const { results = [], refusals = [] } = await this.ask({ op: 'commands', given });
@@ -193,20 +200,22 @@ export class FirstCluster extends EngineCluster {
 
   #take(update: EngineUpdate): void {
     const stop = this.show(update);
-    // More may have happened until the page heard of it; that is the known future then.
+    // The engine may have played past the stop before the page learnt of it. Seek back; the later events stay recorded.
     if (stop !== null && stop.event < this.store.getState().frame.eventCount) this.seekEvent(stop.event, stop.time);
     this.#care.take(update, this.store.getState().frame.branch);
     tell(this.page, update);
   }
 }
 
-/** A wrong yes costs a fetch. After a wrong no the usual engine refuses the run, since it can run no code. */
+/**
+ * Cheaply guesses whether a request contains user code. A false positive only costs loading a module. After a false negative the
+ * regular engine, which can't run code, refuses the run.
+ */
 function mayHaveCode(request: UpdateRequest): boolean {
   return /"code\\?"|\\u006/.test(JSON.stringify(request));
 }
 
-// What an update of the first cluster has to say besides what it shows, as messages to the user.
-
+/** Shows notices for the remarks, refused commands, dead node workers and new branch that an update reports. */
 function tell(page: Page, { remarks = [], refusals = [], lost = [], left }: EngineUpdate): void {
   for (const { tone, fact } of remarks) page.notify(tone, fact);
   const kind = page.store.getState().second === null ? 'refused' : 'refusedByA';
@@ -229,7 +238,7 @@ function tell(page: Page, { remarks = [], refusals = [], lost = [], left }: Engi
 
 function tellLost(page: Page, { node, reason, wasUp }: LostProcess): void {
   if (!wasUp) {
-    // Going on would only try again.
+    // Pause, because playing on would only try to start the process again.
     page.pause();
     page.notify('bad', { kind: 'processNotStarted', node, reason });
     return;
@@ -246,13 +255,11 @@ function tellLost(page: Page, { node, reason, wasUp }: LostProcess): void {
   );
 }
 
-// Commands given faster than the engine answers go to it together. Each answer is drawn, so a thousand given one by one would be drawn a
-// thousand times.
-
+/** The callbacks through which the command queue sends its batches and reports that it is busy. */
 export interface CommandPort {
-  /** Has the engine carry these out, in order. Gives what each became; none when that failed. Never rejects. */
+  /** Sends commands to the engine in order and returns their results, or an empty list on failure. Never rejects. */
   send(given: readonly GivenCommand[]): Promise<readonly (CommandResult | null)[]>;
-  /** Commands are given (1) or all of them are answered (-1). */
+  /** Called with 1 when the queue becomes busy, and with -1 once all commands are answered. */
   busy(change: 1 | -1): void;
 }
 
@@ -261,6 +268,10 @@ interface QueuedCommand {
   readonly answer: (result: CommandResult | null) => void;
 }
 
+/**
+ * Batches commands that are issued faster than the engine answers. Every answer is rendered, so 1,000 commands sent one by one
+ * would cause 1,000 renders.
+ */
 class CommandQueue {
   readonly #port: CommandPort;
   #waiting: QueuedCommand[] = [];
@@ -270,7 +281,7 @@ class CommandQueue {
     this.#port = port;
   }
 
-  /** Goes with the others given in this turn, or while those before are under way. */
+  /** Queues a command. It is sent together with the others that are issued in the same task, or while an earlier batch is in flight. */
   add(given: GivenCommand): Promise<CommandResult | null> {
     return new Promise((answer) => {
       this.#waiting.push({ given, answer });
@@ -280,7 +291,7 @@ class CommandQueue {
     });
   }
 
-  /** Sends what waits: what is asked next was asked after it. */
+  /** Sends the queued commands immediately, so that they reach the engine before any later request. */
   flush(): void {
     if (this.#waiting.length === 0) return;
     const sent = this.#waiting;
@@ -296,8 +307,10 @@ class CommandQueue {
   }
 }
 
-// Looks after the page's engine: keeps what decides its run, says when it is silent or dead, replaces it by a fresh one.
-
+/**
+ * Supervises the first cluster's engine. It records everything needed to reproduce the run, reports when the engine is silent or
+ * dead, and can replace it with a new one.
+ */
 export class EngineCare {
   readonly #store: StoreApi<PageState>;
   #start: () => EngineLine;
@@ -306,7 +319,10 @@ export class EngineCare {
   readonly #keeper = new RunKeeper();
   #engine: EngineClient;
 
-  /** `takesLong`: see EngineEvents. `idleLoss`: the engine says that a process was lost that nothing was asked of. */
+  /**
+   * @param onLongCall see `EngineEvents`
+   * @param onIdleLoss called when the engine reports that an idle node's process has died
+   */
   constructor(store: StoreApi<PageState>, start: () => EngineLine, takesLong: EngineEvents['takesLong'], idleLoss: () => void) {
     this.#store = store;
     this.#start = start;
@@ -319,38 +335,44 @@ export class EngineCare {
     return this.#engine;
   }
 
-  /** It is silent or dead, and nobody has said yet what to do. */
+  /** True if the engine is silent or dead, and the user hasn't yet chosen what to do about it. */
   get isTroubled(): boolean {
     return this.#store.getState().trouble !== null;
   }
 
-  /** Takes in an update; `branch` is the one that is shown now. */
+  /** Records the setup and commands in an update. `branch` is the branch being shown after it. */
   take(update: EngineUpdate, branch: number): void {
     this.#keeper.take(update, branch);
   }
 
-  /** The engine has opened this kept run. */
+  /** Records the commands of all branches of a saved run that the engine has just opened. */
   opened(run: KeptCommandsOfRun): void {
     this.#keeper.opened(run);
   }
 
-  /** The run with all its branches, after the event that is shown and at virtual time `now`; null: no run was opened yet. */
+  /**
+   * Returns the run with all its branches, positioned after the event being shown and at virtual time `now`. Null if no run has
+   * been opened yet.
+   */
   kept(shown: Pick<ClusterState, 'frame' | 'story'>, now: VirtualMs): KeptRun | null {
     return this.#keeper.kept(shown, now);
   }
 
   died(reason: string): void {
-    // With no run there is nothing to go back to.
+    // Before the first run is open there is nothing to recover, so the whole page fails.
     const isUp = this.#store.getState().phase === 'ready';
     this.#store.setState({ playing: false, ...(isUp ? { trouble: { is: 'died', reason } } : { phase: 'failed', failure: reason }) });
   }
 
-  /** Ends the engine, whatever it is doing, and starts another, which has no run yet. */
+  /** Terminates the engine, whatever it is doing, and starts a new one without a run. */
   replace(): void {
     this.use(this.beside(this.#start()), this.#start);
   }
 
-  /** Ends the engine, and goes on with this one. `start` starts another of its kind. */
+  /**
+   * Terminates the current engine and continues with `engine`. `start` is used for any later replacement, and must start the same
+   * kind of engine.
+   */
   use(engine: EngineClient, start: () => EngineLine): void {
     this.#engine.close();
     this.#engine = engine;
@@ -358,7 +380,7 @@ export class EngineCare {
     this.#store.setState({ trouble: null });
   }
 
-  /** Another engine, which may come to be used. */
+  /** Creates a supervised client for an engine, without making it the current one. */
   beside(line: EngineLine): EngineClient {
     return createEngineClient(line, {
       silent: (beats) => {

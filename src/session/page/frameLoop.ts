@@ -1,37 +1,38 @@
 /**
- * The page's only requestAnimationFrame. A frame has three phases: first time
- * moves, then elements change, then canvases are drawn, so that nothing draws
- * what is about to change. A callback is called once; with none waiting there
- * are no frames. Screen refreshes that come too soon after the last frame are
- * skipped (framePacing.ts).
+ * Schedules all of the page's per-frame work through a single `requestAnimationFrame` loop.
+ *
+ * A frame has three phases: `move` advances virtual time, `dom` updates elements, and `paint` draws canvases. This order ensures
+ * that nothing is drawn from state that is about to change. Each callback runs once, and no frames are requested while none is
+ * waiting. Screen refreshes that come too soon after the previous frame are skipped (see framePacing.ts).
  */
 import { FRAME_MS, isFrameDue } from './framePacing.ts';
 
 export const framePhases = ['move', 'dom', 'paint'] as const;
 export type FramePhase = (typeof framePhases)[number];
 
-/** What was spent in one frame, in real ms. */
+/** The real time spent in each phase of one frame, in ms. */
 export interface FrameTiming extends Readonly<Record<FramePhase, number>> {
-  /** When it began. */
+  /** When the frame began, in real ms. */
   readonly at: number;
 }
 
-/** What the browser gives; tests hand in their own. */
+/** The browser functions that the frame loop depends on. Tests supply fakes. */
 export interface FrameBrowser {
   request(callback: (realMs: number) => void): void;
-  /** Real ms. */
+  /** Returns real time in ms. */
   now(): number;
-  /** Hears what a callback throws; the others are called all the same. */
+  /** Reports an error thrown by a callback. The remaining callbacks still run. */
   report(thrown: unknown): void;
 }
 
-/** How many frames back timings are kept: half a minute. */
+/** Number of frames whose timings are retained: half a minute at 60 frames a second. */
 const KEPT = 1800;
 
 interface FrameJob {
   run: ((realMs: number) => void) | null;
 }
 
+/** Runs one-off callbacks in the phases of the next animation frame, and records how long each phase takes. */
 export class FrameLoop {
   readonly #browser: FrameBrowser;
   readonly #waiting: Record<FramePhase, FrameJob[]> = { move: [], dom: [], paint: [] };
@@ -40,9 +41,9 @@ export class FrameLoop {
   #requested = false;
   #holds = 0;
   #lastFrameAt = -Infinity;
-  /** How long after the last frame the next one is wanted: the shortest wish of the callbacks that wait. */
+  /** The interval from the previous frame to the next one: the shortest that any waiting callback asked for. */
   #frameMs = Infinity;
-  /** The phase under way, by number; between frames, after all of them. */
+  /** Index of the phase that is running. Between frames it is one past the last phase. */
   #phase: number = framePhases.length;
 
   constructor(browser: FrameBrowser) {
@@ -50,8 +51,9 @@ export class FrameLoop {
   }
 
   /**
-   * Calls back in that phase: of this frame if the phase is still to come, else of the next. That one comes `frameMs` after the last,
-   * or sooner if another callback wants it. Gives the way to take it back.
+   * Schedules `callback` for `phase` of the current frame if that phase is still to come, otherwise of the next frame. The next
+   * frame comes `frameMs` after the previous one, or sooner if another callback asks for that. Returns a function that cancels
+   * the callback.
    */
   onFrame(phase: FramePhase, callback: (realMs: number) => void, frameMs = FRAME_MS.fast): () => void {
     const waiting: FrameJob = { run: callback };
@@ -65,13 +67,13 @@ export class FrameLoop {
     };
   }
 
-  /** 1: no frame is asked for until as many holds are taken back by -1. */
+  /** Suspends (1) or resumes (-1) requesting frames. Calls nest: frames resume once every hold has been released. */
   hold(change: 1 | -1): void {
     this.#holds += change;
     if (this.#frameMs < Infinity) this.#request();
   }
 
-  /** The newest frames that had something to do, oldest first. */
+  /** The timings of the most recent frames, oldest first. */
   get timings(): readonly FrameTiming[] {
     const next = this.#frames % KEPT;
     return this.#frames <= KEPT ? [...this.#timings] : [...this.#timings.slice(next), ...this.#timings.slice(0, next)];
@@ -85,7 +87,7 @@ export class FrameLoop {
 
   #frame = (realMs: number): void => {
     this.#requested = false;
-    // Sleeping on a timer would save nothing: Chromium answers a late request with the refresh that was to be skipped.
+    // Sleeping on a timer would save nothing: Chromium answers a late request with the very refresh that was to be skipped.
     if (!isFrameDue(realMs - this.#lastFrameAt, this.#frameMs)) return this.#request();
     this.#lastFrameAt = realMs;
     this.#frameMs = Infinity;
@@ -114,7 +116,7 @@ export class FrameLoop {
   }
 }
 
-/** The page's. */
+/** The page's single frame loop, driven by `requestAnimationFrame`. */
 export const frameLoop = new FrameLoop({
   request: (callback) => {
     requestAnimationFrame(callback);
@@ -123,17 +125,18 @@ export const frameLoop = new FrameLoop({
   report: (thrown) => reportError(thrown),
 });
 
-/** Calls back when what was just asked for has been drawn. */
+/** Runs `callback` after the pending changes have been drawn, in the frame that follows the next paint phase. */
 export function afterFrame(callback: () => void): void {
   frameLoop.onFrame('paint', () => frameLoop.onFrame('dom', callback));
 }
 
-/** Does something at most once a frame, with the newest argument. */
+/** A throttled function that runs at most once per frame, with the most recent argument. */
 export interface OncePerFrame<T> {
   (value: T): void;
   cancel(): void;
 }
 
+/** Throttles `run` to at most one call per frame, made in `phase` with the most recent argument. */
 export function oncePerFrame<T>(loop: FrameLoop, phase: FramePhase, run: (value: T) => void): OncePerFrame<T> {
   let newest: T;
   let takeBack: (() => void) | null = null;

@@ -1,39 +1,45 @@
-// How often the page draws. Each frame costs style, layout, paint and compositing, so it draws no more often than the eye needs.
-// All times here are real ms, taken from the timestamps that requestAnimationFrame passes.
+// Decides how often the page draws. Every frame costs style, layout, paint and compositing, so the page draws no more often than
+// smooth motion requires. All times in this file are real ms, taken from the timestamps of `requestAnimationFrame`.
 
-/** The time between two frames: at most 60 a second, and 30 while nothing moves fast. */
+/** The time between two frames: 60 frames a second at most, and 30 while nothing moves fast. */
 export const FRAME_MS = { fast: 1000 / 60, slow: 1000 / 30 };
 
-/** Some browsers round their timestamps to whole ms, so a screen refresh may seem to come this much too early. */
+/** Some browsers round their timestamps to whole ms, so a screen refresh may appear to come this much too early. */
 const SLACK_MS = 1.5;
-/** A mark that moves in steps of up to this many px seems to glide. */
+/** Motion still looks smooth in steps of up to this many px. */
 const SMOOTH_PX = 3;
-/** Slow marks, such as timer arcs, are updated every `marks` ms; the slowest, and numbers that count up or down, every `text` ms. */
+/**
+ * Update intervals for slow views: `marks` for slowly moving shapes such as timer arcs, and `text` for the slowest shapes and for
+ * counters.
+ */
 const TICK_MS = { marks: 50, text: 100 };
 
 /**
- * Whether to draw at a screen refresh that comes `sinceMs` after the last drawn one. No remainder is carried over, so frames are
- * always the same number of refreshes apart and motion doesn't judder: a 144 Hz screen gets every third refresh, 48 a second.
- * A clock that stands still or goes back never holds a frame up.
+ * Returns whether to draw at a screen refresh that comes `sinceMs` after the last frame drawn. No remainder is carried over, so
+ * frames are always the same number of refreshes apart and motion doesn't judder: a 144 Hz screen gets every third refresh, 48 a
+ * second. A clock that stops or goes backwards never delays a frame.
  */
 export function isFrameDue(sinceMs: number, frameMs: number): boolean {
   return sinceMs <= 0 || sinceMs >= frameMs - SLACK_MS;
 }
 
-/** Whether 30 frames a second are enough when the fastest mark moves at this speed. */
+/** Returns whether 30 frames a second look smooth when the fastest shape on screen moves at `pxPerMs`. */
 export function isSlow(pxPerMs: number): boolean {
   return pxPerMs * FRAME_MS.slow <= SMOOTH_PX;
 }
 
-/** Decides which views are updated in a frame. Slow views share their frames, so that the frames between have little to paint. */
+/**
+ * Decides which views to update in each frame. Slow views are all updated in the same frames, every 50 or 100 ms, so that the
+ * frames in between have little to paint.
+ */
 export class Ticks {
   #frameAt = -Infinity;
   #marksAt = -Infinity;
   #textAt = -Infinity;
 
-  /** Begins a frame. The result says whether a view that moves at a speed is updated in it; speed 0 is text. */
+  /** Starts a frame, and returns a predicate that says whether a view moving at a given speed should be updated in it. Text has speed 0. */
   next(realMs: number): (pxPerMs: number) => boolean {
-    // A tick comes now if it would be late at the next chance, which is expected after the same gap as the last one.
+    // Update now if waiting for the next opportunity would be too late, assuming that it comes after the same gap as the last one.
     const isLastChance = (tickAt: number, chanceAt: number, everyMs: number): boolean =>
       Math.abs(2 * realMs - tickAt - chanceAt) > everyMs + SLACK_MS;
     const marks = isLastChance(this.#marksAt, this.#frameAt, TICK_MS.marks);

@@ -1,9 +1,14 @@
-/** Resolves when the browser has nothing else to do, after `withinMs` at the latest. WebKit doesn't say when it is idle, so there it waits that long. */
+/** Defers non-urgent work, such as loading more scripts, until the browser is idle. */
+
+/**
+ * Resolves when the browser is idle, or after `withinMs` at the latest. WebKit has no `requestIdleCallback`, so there it always
+ * waits the full time.
+ */
 export function browserIdle(withinMs: number): Promise<unknown> {
   return new Promise((done) =>
     'requestIdleCallback' in window ? requestIdleCallback(done, { timeout: withinMs }) : setTimeout(done, withinMs),
   );
 }
 
-/** How long later scripts wait at most, so that the first picture and the first click come before them. */
+/** The longest time for which non-urgent scripts are deferred, so that the first paint and the first click come before them. */
 export const LATER_SCRIPTS_MS = 250;

@@ -1,4 +1,4 @@
-/** A run that one page kept, opened on another. */
+/** Tests that a run saved by one page opens identically on another. */
 import { beforeEach, expect, it } from 'vitest';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 import { trio } from '../engine/page.testkit.ts';

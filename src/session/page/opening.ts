@@ -1,4 +1,5 @@
-// What a page opens with: what the first source has that has something, else the first run.
+// Chooses the run that a page opens with: the one from the URL or the previous visit if there is one, otherwise a default. Also
+// captures and restores a run together with its view settings.
 
 import { freshCluster, type RunSetup } from '../../trace/run.ts';
 import type { ClusterState, Selection } from '../contract/cluster.ts';
@@ -9,36 +10,36 @@ import { emptyFrame } from '../contract/pageState.ts';
 import type { Failure } from '../contract/refused.ts';
 
 /**
- * A place where somebody may have left a run to begin with, such as the page's address. Opens it and gives true; false:
- * nothing is there, or it can't be opened, and the page says why. The engine starts meanwhile. A source that has nothing
- * knows that without waiting for anything.
+ * A possible source of the page's initial run, such as the URL. It opens its run and resolves to true. It resolves to false if it
+ * has no run, or if the run can't be opened and the user has been told why. A source without a run must find that out without
+ * waiting for anything.
  */
 export type Source = (page: Page) => Promise<boolean>;
 
-/** `sources` by their rank: one that comes later is asked only when those before have nothing. */
+/** Opens the page's initial run from the first of `sources` that has one, falling back to the run for first visits. */
 export async function openFirst(page: Page, sources: readonly Source[]): Promise<void> {
   for (const source of sources) {
-    // Whatever goes wrong there, a page has a run.
+    // Ignore errors from a source: the page must end up with some run.
     const isOpen = await source(page).catch(() => false);
-    // A run's code may have failed to start. And while it waited for a click, the reader may have opened something else.
+    // Go by the page's state too: the run's user code may have failed to start, or the user may have opened something else while
+    // it was waiting for consent.
     const { phase, pending } = page.store.getState();
     if (phase === 'ready' || (isOpen && (phase === 'failed' || pending > 0))) return;
   }
   await page.newRun(firstRun);
 }
 
-// The run that a newcomer sees: five nodes, timing that the eye can follow.
-
+/** The setup that a first-time visitor sees: five nodes, with timing slow enough to follow by eye. */
 export const firstRun: RunSetup = {
-  // One candidate, and a leader 55 virtual ms after the first timeout: about a second on the screen.
+  // This seed gives a single candidate, which wins 55 virtual ms after the first timeout. That is about a second on screen.
   seed: 103,
   cluster: freshCluster(5),
   network: { mode: 'timed', latencyMs: [20, 40], loss: 0, duplicate: 0, reorder: true },
-  // Slow enough that an entry is seen in memory before it is on disk.
+  // Slow enough that an entry is visibly in memory before it is on disk.
   disk: { fsyncMs: [2, 6] },
 };
 
-/** The page's cluster before its workers are up. */
+/** The placeholder state of the first cluster until the engine has opened a run. */
 export const bootCluster: ClusterState = {
   setup: firstRun,
   title: null,
@@ -50,35 +51,38 @@ export const bootCluster: ClusterState = {
   derived: null,
 };
 
-// How a run is looked at: kept with it, and so again when it is opened.
-
+/** The view settings that are saved with a run and restored when it is reopened. */
 export interface KeptView {
   readonly selection: Selection | null;
-  /** Null: as fast as it can, which no file can say. */
+  /** The playback speed. Null stands for unlimited speed, because JSON can't represent Infinity. */
   readonly speed: number | null;
-  /** What is different in the second cluster; null: there is none. */
+  /** How the second cluster of a comparison differs from the first. Null if there is no comparison. */
   readonly compared: SetupChange | null;
 }
 
-/** A run that was left behind, to be opened again as it was looked at: by undo, by Back, from those that the browser keeps. */
+/** A run together with its view settings, so that undo, the Back button or the list of saved runs can restore it as the user left it. */
 export interface LeftRun {
   readonly run: KeptRun;
   readonly view: KeptView;
 }
 
-/** The run on show, as it would be left now; null: there is none yet. */
+/** Captures the current run and its view settings. Null if no run is open yet. */
 export function runOnShow(page: Page): LeftRun | null {
   const run = page.kept();
   return run === null ? null : { run, view: viewOf(page) };
 }
 
-/** Gives why it can't be opened; then the page stays as it is. */
+/**
+ * Opens a run and restores its view settings. Returns null on success, or else the reason for the failure, in which case the page
+ * is unchanged.
+ */
 export async function openLeft(page: Page, { run, view }: LeftRun): Promise<Failure | null> {
   const failure = await page.openKept(run);
   if (failure === null) await showView(page, view);
   return failure;
 }
 
+/** Captures the page's current selection, speed and comparison. */
 export function viewOf({ store, first }: Page): KeptView {
   const { speed, second } = store.getState();
   return {
@@ -88,6 +92,7 @@ export function viewOf({ store, first }: Page): KeptView {
   };
 }
 
+/** Applies a saved speed, comparison and selection to the page. */
 export async function showView(page: Page, { selection, speed, compared }: KeptView): Promise<void> {
   page.setSpeed(speed ?? Infinity);
   if (compared !== null) await page.compare(compared);

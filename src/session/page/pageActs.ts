@@ -1,4 +1,4 @@
-// Trouble at one click: crashing the leader, and switching the autopilot on and off.
+// Implements the one-click ways to inject faults: crashing the leader, and switching the autopilot on and off.
 
 import type { VirtualMs } from '../../trace/names.ts';
 import type { Cluster } from '../contract/cluster.ts';
@@ -8,7 +8,10 @@ import type { AutopilotPace } from '../contract/pageState.ts';
 import { newestLeader } from '../facts/clusterFacts.ts';
 import type { Autopilot } from './autopilot.ts';
 
-/** Crashes the newest leader of `cluster`; says so if there is none, or if another leads the second one. */
+/**
+ * Crashes the leader with the highest term in `cluster`. Notifies the user if there is none, or if that node isn't the leader in
+ * the second cluster of a comparison.
+ */
 export function crashLeader(page: Page, cluster: Cluster): void {
   const leaderOf = (of: Cluster): string | null => newestLeader(of.store.getState().frame)?.id ?? null;
   const { second } = page.store.getState();
@@ -23,12 +26,11 @@ export function crashLeader(page: Page, cluster: Cluster): void {
   if (leader !== crashed) page.notify('info', { kind: 'crashesFollowerInB', crashed, leader });
 }
 
-// Lets the autopilot at the first cluster: shows it every moment while time plays, and gives the commands it comes up with.
-
+/** Connects the autopilot to the first cluster: passes it every frame during playback, and issues the commands that it returns. */
 export class Pilot {
   readonly #page: Page;
   #autopilot: Autopilot | null = null;
-  /** What it was shown last: a selection, say, is no new moment. */
+  /** The last frame passed to the autopilot. Store changes that keep the frame, such as a new selection, are ignored. */
   #seen: Frame | null = null;
 
   constructor(page: Page) {
@@ -40,7 +42,10 @@ export class Pilot {
     });
   }
 
-  /** Null: off. Turned on again later, it makes other trouble. */
+  /**
+   * Sets the autopilot's pace, or switches it off for null. Its seed depends on the event count, so switching it on again later
+   * gives different faults.
+   */
   set(pace: AutopilotPace | null): void {
     const { setup, frame } = this.#page.first.store.getState();
     this.#autopilot = null;
@@ -48,7 +53,7 @@ export class Pilot {
     if (pace !== null) void this.#start(pace, setup.seed + frame.eventCount, setup.cluster.options.electionTimeoutMs[1]);
   }
 
-  /** Its file is fetched when somebody wants trouble. */
+  /** Loads the autopilot's module on demand, and starts it unless the pace has changed meanwhile. */
   async #start(pace: AutopilotPace, seed: number, longestTimeoutMs: VirtualMs): Promise<void> {
     const { Autopilot } = await import('./autopilot.ts');
     if (this.#page.store.getState().autopilot === pace) this.#autopilot = new Autopilot(seed, pace, longestTimeoutMs);

@@ -1,10 +1,11 @@
-/** Short messages to the user, and what their buttons do. */
+/** Manages the page's notices: short messages to the user, each with an optional action button. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Notice, NoticeAction, PageState } from '../contract/pageState.ts';
 
-/** More than this many at once and the oldest goes. */
+/** Maximum number of notices shown at once. The oldest is dropped first. */
 const LIMIT = 5;
 
+/** Adds and removes the notices in the page's store, and holds the callbacks of their buttons. */
 export class Notices {
   readonly #store: StoreApi<PageState>;
   readonly #actions = new Map<number, () => void>();
@@ -14,7 +15,7 @@ export class Notices {
     this.#store = store;
   }
 
-  /** Shows a notice; the same is not shown twice at once. */
+  /** Shows a notice, replacing any existing notice with the same message. */
   add(tone: Notice['tone'], told: Notice['told'], action: NoticeAction | null): void {
     this.#lastId += 1;
     const id = this.#lastId;
@@ -26,7 +27,7 @@ export class Notices {
     }));
   }
 
-  /** Another run is shown, and what was said of the one before is over. */
+  /** Removes all notices. Called when another run is opened, since they were about the previous one. */
   clear(): void {
     this.#actions.clear();
     this.#store.setState({ notices: [] });
@@ -37,7 +38,7 @@ export class Notices {
     this.#store.setState(({ notices }) => ({ notices: notices.filter((notice) => notice.id !== id) }));
   }
 
-  /** Does what the notice's button says, and closes it. */
+  /** Closes a notice and runs the action of its button. */
   act(id: number): void {
     const run = this.#actions.get(id);
     this.remove(id);

@@ -1,5 +1,9 @@
-// The playback clock. Between two events virtual time runs on here by itself;
-// the engine is asked only when the next event is due, and never twice at once.
+// The playback clock, which advances virtual time once per animation frame.
+//
+// Between two events nothing changes except the positions of messages and timers, so the clock advances without involving the
+// engine. It calls the engine only when the next event is due, and never has more than one call in flight. For example, at speed
+// 1/20 a 16 ms frame adds 0.8 virtual ms, so an event 8 ms ahead causes one engine call after ten frames. In manual mode virtual
+// time stands still, and events are shown one by one at a steady pace.
 
 import type { VirtualMs } from '../../trace/names.ts';
 import type { PlaybackClock } from '../contract/page.ts';
@@ -7,29 +11,31 @@ import { eventStaysMs } from '../facts/story/storyFacts.ts';
 import { type FrameLoop, oncePerFrame, type OncePerFrame } from './frameLoop.ts';
 import { FRAME_MS, isSlow, Ticks } from './framePacing.ts';
 
-// Whether the speed that was asked for is held: looked at once a second, while time plays.
-
-/** Real ms between two looks. */
+/** The interval, in real ms, over which the actual speed is measured. */
 const LOOK_MS = 1000;
-/** Less than this share of what was asked for isn't held; a little less is nobody's trouble. */
+/** Playback counts as too slow below this fraction of the requested speed. A smaller shortfall isn't worth reporting. */
 const HELD = 0.8;
-/** After a longer gap between frames the page wasn't looked at, and nothing is held against it. */
+/** A gap between frames longer than this means that the tab was hidden, so the measurement starts again. */
 const AWAY_MS = 1000;
 
+/** Measures the actual playback speed once a second, to detect when the engine can't keep up with the requested speed. */
 export class HeldSpeed {
   #speed = 0;
   #realMs = 0;
   #from: VirtualMs = 0;
   #reached: number | null = null;
 
-  /** Time begins to play, or jumps. */
+  /** Starts a new measurement at virtual time `now`. */
   restart(now: VirtualMs): void {
     this.#realMs = 0;
     this.#from = now;
     this.#reached = null;
   }
 
-  /** So many real ms at `speed` have led to `now`. Gives the speed that is reached instead; null: it is held. */
+  /**
+   * Adds a frame that took `realMs` at the requested `speed` and ended at virtual time `now`. Returns the actual speed if it
+   * falls short, otherwise null.
+   */
   add(realMs: number, speed: number, now: VirtualMs): number | null {
     if (speed !== this.#speed || realMs > AWAY_MS) {
       this.#speed = speed;
@@ -40,44 +46,45 @@ export class HeldSpeed {
     if (this.#realMs < LOOK_MS) return this.#reached;
     const reached = Math.max(0, now - this.#from) / this.#realMs;
     this.restart(now);
-    // Nothing can be asked of "as fast as it can", nor of workers that are starting.
+    // Unlimited speed has no target to miss, and zero progress means that the workers are still starting.
     this.#reached = speed !== Infinity && reached > 0 && reached < speed * HELD ? reached : null;
     return this.#reached;
   }
 }
 
-/** How much of a frame's 16 ms the engine may use. */
+/** How much of a 16 ms frame the engine may use. */
 const BUDGET_MS = 11;
-/** A tab that was in the background goes on from where it was, not from where it would be. */
+/** Longer gaps between frames are capped at this, so that a tab that was in the background resumes where it was. */
 const LONGEST_FRAME_MS = 100;
 
+/** The callbacks through which the playback clock reads the page's state and drives the engine. */
 export interface PlaybackPort {
   /**
-   * Whether time runs, how fast, and when the next event is due (null: never by
-   * itself). `timeless`: virtual time stands still, and events follow one another
-   * at a pace instead.
+   * Returns whether playback is on, its speed, and when the next event is due (null if none is scheduled). `timeless` is true in
+   * manual mode, where virtual time stands still and events are shown at a steady pace instead.
    */
   state(): {
     readonly playing: boolean;
     readonly speed: number;
     readonly nextEventAt: VirtualMs | null;
     readonly timeless: boolean;
-    /** Another moment was asked for and isn't there yet: time goes on from that one. */
+    /** True while a seek is in progress. The clock waits, and continues from the seek's target. */
     readonly seeks: boolean;
   };
-  /** Has the engine go on to `until`; gives the virtual time it got to. Rejects when it can't. */
+  /** Asks the engine to play until virtual time `until`, and resolves to the time that it reached. Rejects if the engine can't advance. */
   advance(until: VirtualMs, budgetMs: number): Promise<VirtualMs>;
-  /** Has the engine show the next event. Rejects when there is none. */
+  /** Asks the engine to show the next event, and resolves to its time. Rejects if there is none. */
   step(): Promise<VirtualMs>;
-  /** The speed that is reached where the one that was asked for can't be held; null: it is. */
+  /** Reports the actual speed when playback can't keep up with the requested one, and null when it can. */
   reached(speed: number | null): void;
 }
 
+/** The page's virtual clock. It advances time during playback and notifies the views that animate with it. */
 export class Playback implements PlaybackClock {
   readonly #port: PlaybackPort;
   readonly #frames: FrameLoop;
   readonly #tell: OncePerFrame<null>;
-  /** Each listener with its pace. */
+  /** Maps each listener to a function that returns the speed of what it draws, in px per virtual ms. */
   readonly #listeners = new Map<(now: VirtualMs) => void, () => number | undefined>();
   readonly #ticks = new Ticks();
   #now: VirtualMs = 0;
@@ -85,7 +92,7 @@ export class Playback implements PlaybackClock {
   #asked = false;
   #running = false;
   #shownFor = 0;
-  /** Virtual ms per real ms; null while time doesn't flow: paused, or played event by event. */
+  /** The current speed in virtual ms per real ms. Null while paused and in manual mode. */
   #flow: number | null = null;
   readonly #held = new HeldSpeed();
 
@@ -113,13 +120,13 @@ export class Playback implements PlaybackClock {
     };
   }
 
-  /** Shows another moment at once. */
+  /** Sets the clock to `time`, and notifies the listeners in the next frame. */
   jump(time: VirtualMs): void {
     this.#now = time;
     this.#tell(null);
   }
 
-  /** Lets time run while the port says that it plays. */
+  /** Starts advancing time, and continues until the delegate reports that playback is paused. */
   run(): void {
     if (this.#running) return;
     this.#running = true;
@@ -133,7 +140,7 @@ export class Playback implements PlaybackClock {
     this.#flow = playing && !timeless ? speed : null;
     if (!playing) {
       this.#running = false;
-      // Listeners that were left out of the last frames get the exact time.
+      // Give the exact final time to listeners that were skipped in the last few frames.
       this.#tell(null);
       this.#port.reached(null);
       return;
@@ -159,7 +166,7 @@ export class Playback implements PlaybackClock {
     this.#ask(this.#port.advance(wanted, BUDGET_MS));
   }
 
-  /** The next event, when the one before has been on the screen for long enough. */
+  /** In manual mode, requests the next event once the current one has been on screen for long enough. */
   #pace(elapsedMs: number, speed: number): void {
     this.#shownFor += elapsedMs;
     if (this.#shownFor < eventStaysMs(speed)) return;

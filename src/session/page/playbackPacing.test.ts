@@ -1,4 +1,4 @@
-// The page's clock on screens of several refresh rates: how often it draws, and that this changes nothing in the run.
+// Tests the playback clock on screens with different refresh rates: how often it draws, and that the rate doesn't affect the run.
 
 import { expect, it } from 'vitest';
 import type { Page } from '../contract/page.ts';

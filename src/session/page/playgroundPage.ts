@@ -1,4 +1,7 @@
-/** The imperative shell around the clusters: one store, one clock, and what the user can do. */
+/**
+ * Implements the `Page` interface. It owns the page's store, the playback clock and the clusters, and turns user actions (play,
+ * step, seek, open, compare, undo) into engine requests.
+ */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { NodeId } from '../../raft/types.ts';
 import type { VirtualMs } from '../../trace/names.ts';
@@ -32,21 +35,21 @@ import { Pilot } from './pageActs.ts';
 import { Playback } from './playback.ts';
 import { Undo } from './undo.ts';
 
-/** Between two pieces of a long way the engine hears what else is asked of it, in real ms. */
+/** Real-time budget for each engine call during a long fast-forward. Other requests can be served between two such calls. */
 const PIECE_MS = 200;
 
-/** What a page needs of the browser; tests hand in their own. */
+/** The browser services that a page depends on. Tests supply fakes. */
 export interface PageParts {
-  /** Starts an engine. */
+  /** Starts a new engine and returns the connection to it. */
   readonly engine: () => EngineLine;
-  /** Starts a worker in the sandbox. Left out: in the browser's. */
+  /** Starts a sandboxed worker. Defaults to the browser's real sandbox. */
   readonly thread?: FirstPort['thread'];
   readonly frames: FrameLoop;
-  /** Calls back at every beat; `inTime`: it came when it should, on a page that is looked at. */
+  /** Subscribes to the watchdog timer that detects a silent engine. `inTime` is false if a beat came late or the page is hidden. */
   readonly beats: (beat: (inTime: boolean) => void) => void;
 }
 
-/** A page on these parts, with no run yet. */
+/** Creates a page with the given dependencies and no run yet. */
 export function createPageWith(parts: PageParts): Page {
   return new PlaygroundPage(parts);
 }
@@ -62,9 +65,9 @@ class PlaygroundPage implements Page {
   readonly #notices = new Notices(this.store);
   readonly #long = new LongCalls(this.store);
   readonly #reruns = new Reruns();
-  /** While a seek is under way, only the newest of those that are wished for waits. */
+  /** While a seek is in progress, only the most recently requested one waits for its turn. */
   readonly #seeks = new Latest<UpdateRequest, boolean>((request) => this.#show(request));
-  /** The newest stretch that the engine was asked to play. */
+  /** The most recent `advance` request to the engine. */
   #advancing: Promise<unknown> = Promise.resolve();
 
   constructor({ engine, thread, frames, beats }: PageParts) {
@@ -103,7 +106,7 @@ class PlaygroundPage implements Page {
       say: (error) => this.#say(error),
       jump: (time) => this.clock.jump(time),
       replaced: () => {
-        // Until there is a run, what was said is about what was to be opened.
+        // Before the first run, any notices are about the attempt to open it, so keep them.
         if (this.store.getState().phase === 'boot') return;
         for (const watcher of this.#watchers) watcher.leaves();
         this.endComparison();
@@ -130,11 +133,11 @@ class PlaygroundPage implements Page {
   pause(): void {
     if (!this.store.getState().playing) return;
     this.store.setState({ playing: false });
-    // Time has run on here since the last event; the engine has to know, or that time would be gone from the run.
+    // The clock has advanced since the last event. Tell the engine, or that idle time would be missing from the run.
     const now = this.clock.now();
     const { time, nextEventAt } = this.first.store.getState().frame;
     if (now > time && now < (nextEventAt ?? Infinity)) this.#advancing = this.#advance(now, Infinity);
-    // A frame that is under way still comes, so the page isn't idle before it has.
+    // A request in flight will still deliver a frame, so count the page as busy until it has.
     busy(this.store, 1);
     const landed = (): void => busy(this.store, -1);
     this.#advancing.then(landed, landed);
@@ -174,7 +177,7 @@ class PlaygroundPage implements Page {
   async playTo(time: VirtualMs): Promise<boolean> {
     this.pause();
     this.#leaveUndone();
-    // Time goes in whole microseconds, so it may stop a hair before.
+    // Virtual time is in whole microseconds, so it may stop just short of the target. Stop when there is no more progress.
     for (let before = -1; this.#time < time && this.#time > before;) {
       before = this.#time;
       if (!(await this.#show({ op: 'advance', until: time, budgetMs: PIECE_MS }))) return false;
@@ -202,7 +205,7 @@ class PlaygroundPage implements Page {
 
   seekEnd(): void {
     const { eventCount, endEvents, endTime } = this.first.store.getState().frame;
-    // While it plays, the clock is past the newest moment that the engine knows.
+    // During playback the clock is ahead of the latest moment that the engine knows.
     if (eventCount === endEvents && this.clock.now() >= endTime && !this.#seeks.isBusy) this.pause();
     else this.first.seekEvent(Infinity, Infinity);
   }
@@ -352,12 +355,12 @@ class PlaygroundPage implements Page {
     this.#notices.act(id);
   }
 
-  /** Of the moment that is shown. */
+  /** The virtual time of the frame being shown. */
   get #time(): VirtualMs {
     return this.first.store.getState().frame.time;
   }
 
-  /** A run that isn't made of the one before is shown now. */
+  /** Resets selection and speed after opening a run that isn't derived from the previous one. */
   #opened(): void {
     this.#reruns.forget();
     this.first.select(null);
@@ -376,7 +379,10 @@ class PlaygroundPage implements Page {
     this.#seeks.want(request);
   }
 
-  /** Asks and shows at once; says why if it is refused, and of which document. Gives whether it was done. */
+  /**
+   * Sends a request and shows the result. If it is refused, notifies the user, naming `document` if one is given. Returns whether
+   * it succeeded.
+   */
   #show(request: UpdateRequest, document: string | null = null): Promise<boolean> {
     return this.#shown(() => this.first.ask(request), document);
   }
@@ -397,7 +403,7 @@ class PlaygroundPage implements Page {
   #say(error: unknown, document: string | null = null): void {
     if (error instanceof RefusedError) {
       const { reason } = error;
-      // That nothing was found is an answer.
+      // Finding no matching event is information, not an error.
       this.notify(
         reason.kind === 'noneAhead' ? 'info' : 'bad',
         document === null ? { kind: 'refused', reason } : { kind: 'documentRefused', document, reason },
@@ -406,11 +412,12 @@ class PlaygroundPage implements Page {
     if (error instanceof CancelledError) this.notify('info', { kind: 'cancelled' });
   }
 
+  /** If an undone action lies ahead of the cursor, starts a new branch so that playing doesn't repeat it. */
   #leaveUndone(): void {
     if (this.#undo.isAhead) void this.#show({ op: 'part' });
   }
 
-  /** The earlier next event of the two clusters happens; of one cluster, its next. */
+  /** Advances by one event. In a comparison, steps whichever cluster has the earlier next event. */
   #stepAny(): Promise<unknown> {
     return this.#comparison.next?.stepFirst() ?? this.first.ask({ op: 'step', node: null });
   }
@@ -418,7 +425,7 @@ class PlaygroundPage implements Page {
   #advance(wanted: VirtualMs, budgetMs: number): Promise<unknown> {
     const stop = nextStop(this.first.store.getState());
     const until = Math.min(wanted, stop?.time ?? Infinity);
-    // With nothing left to do, the first cluster can't tell how far "as fast as it can" is.
+    // If the first cluster has no more events, it can't determine how far unlimited speed should go, so the second cluster goes first.
     const idle = until === Infinity && this.first.store.getState().frame.nextEventAt === null;
     const second = idle ? this.#comparison.next : null;
     return (
@@ -426,20 +433,20 @@ class PlaygroundPage implements Page {
     );
   }
 
-  /** When time has to wait for an engine: at the next event, or where the story stops. */
+  /** Returns the virtual time at which the clock must next call an engine: the next event, or the story's next stop. */
   #nextEventAt(): VirtualMs | null {
     const next = this.#comparison.nextEventAt;
     const stop = nextStop(this.first.store.getState());
     return stop === null ? next : Math.min(next ?? Infinity, stop.time);
   }
 
-  /** Is there anything left to play, in either cluster? */
+  /** Returns whether either cluster has anything left to play. */
   #canPlay(): boolean {
     const { second } = this.store.getState();
     return canPlay(this.first.store.getState()) || (second !== null && canPlay(second.store.getState()));
   }
 
-  /** Ends the engine, whatever it is doing; the fresh one has no run yet. */
+  /** Terminates the engine, whatever it is doing, and starts a new one without a run. */
   #replaceEngine(): void {
     this.endComparison();
     this.#seeks.forget();

@@ -1,6 +1,9 @@
 /**
- * Takes back what the user did, and brings it back: by going to the moment before it, and to where it was taken back.
- * Before the first act of a run, what was done is that it was opened.
+ * Implements undo and redo by moving the cursor; nothing is ever deleted from the run.
+ *
+ * Undo seeks to the moment just before the user's last command, and redo returns to where the user was. If the user plays on
+ * after an undo, the page starts a new branch without the undone command. When a run has no commands left to undo, its opening is
+ * undone instead: the previous run is reopened.
  */
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
@@ -10,21 +13,22 @@ import { type LeftRun, openLeft, runOnShow } from './opening.ts';
 
 interface Undone {
   readonly act: UserAction;
-  /** Where the user was. */
+  /** The cursor position before the undo, to which redo returns. */
   readonly from: BranchMoment;
 }
 
-/** More runs than this are found among those that are kept. */
+/** Maximum number of previous runs that undo can reopen. Older ones can still be found among the saved runs. */
 const LEFT_MOST = 10;
 
+/** The page's undo and redo stacks, for commands within a run and for switches between runs. */
 export class Undo implements RunWatcher {
   readonly #page: Page;
-  /** The newest last. */
+  /** The undone actions, most recently undone last. */
   #undone: Undone[] = [];
-  /** Runs that were open before this one, and those from which somebody went back; the nearest last. */
+  /** Runs that undo can reopen (`#previousRuns`) and that redo can reopen (`#nextRuns`). In both lists the nearest comes last. */
   #before: LeftRun[] = [];
   #after: LeftRun[] = [];
-  /** How many commands the run had to which somebody went back. */
+  /** The command count of the run that undo or redo last reopened. A different count means that the user has acted since. */
   #commands = 0;
   #returning = false;
 
@@ -59,7 +63,7 @@ export class Undo implements RunWatcher {
     } else this.#page.notify('info', { kind: 'nothingToRedo' });
   }
 
-  /** What was undone here lies ahead and would happen again: who plays on wants the run without it. */
+  /** True if an undone action lies just ahead of the cursor, so that playing would repeat it. The page must start a new branch first. */
   get isAhead(): boolean {
     const run = this.#page.kept();
     const last = this.#undone.at(-1);
@@ -76,7 +80,7 @@ export class Undo implements RunWatcher {
     this.#after = [];
   }
 
-  /** What `work` opens was open already, so that nothing is to be undone. */
+  /** Runs `work`, which reopens a run that was open before, without recording that as an undoable switch of runs. */
   async returning<T>(work: () => Promise<T>): Promise<T> {
     this.#returning = true;
     try {
@@ -86,7 +90,7 @@ export class Undo implements RunWatcher {
     }
   }
 
-  /** Opens the nearest of `from`; the run on show is the nearest of `to` then. */
+  /** Opens the last run of `from`, and moves the current run onto `to`. */
   async #swap(from: LeftRun[], to: LeftRun[]): Promise<void> {
     const [there, here] = [from.at(-1), runOnShow(this.#page)];
     if (there === undefined || here === null || this.#returning) return;
@@ -101,7 +105,7 @@ export class Undo implements RunWatcher {
     this.#page.notify('info', { kind: 'backIn', title: there.run.title });
   }
 
-  /** Nobody has acted since, nor played on to where the act is done again. */
+  /** Returns whether the last undo can still be redone: the user has neither issued a command since, nor played past the undone action. */
   #isFresh({ branch, events }: KeptRun): boolean {
     const before = this.#undone.at(-1)?.act.before;
     return before?.branch === branch && events <= before.events;
@@ -121,22 +125,21 @@ function commandsOf({ branches }: KeptRun): number {
   return branches.reduce((sum, { commands }) => sum + commands.length, 0);
 }
 
-// What the user did, as steps that can be taken back: recorded commands, and a cut with the healing that made way for it.
-
-/** A moment of one branch. */
+/** A cursor position within one branch. */
 interface BranchMoment {
   readonly branch: number;
   readonly events: EventId;
   readonly time: VirtualMs;
 }
 
+/** One undoable step: a recorded command, or a partition together with the heal that preceded it. */
 interface UserAction {
   readonly commands: readonly RecordedCommand[];
-  /** The moment before it, where what would have happened without it lies ahead, if that was ever played. */
+  /** The moment just before the action. If the action started a branch, this is in the parent branch, whose original events lie ahead. */
   readonly before: BranchMoment;
 }
 
-/** The last act before the moment that is shown; null: nobody has done anything yet. What a story's run does was no act. */
+/** Returns the user's last action before the cursor, or null if there is none. Commands that belong to a story's scenario don't count. */
 function lastUserAction({ branches, branch, events, story }: Pick<KeptRun, 'branches' | 'branch' | 'events' | 'story'>): UserAction | null {
   const shown = branches.find(({ id }) => id === branch);
   const told = new Set(
@@ -155,13 +158,13 @@ function lastUserAction({ branches, branch, events, story }: Pick<KeptRun, 'bran
 
 const textOf = (recorded: RecordedCommand): string => JSON.stringify(recorded);
 
-/** Cuts in one click replace those before: that is two commands. */
+/** Returns whether two commands form a one-click partition, which first heals all links and then cuts the new ones. */
 function madeWay(healed: RecordedCommand, { command, time, afterEvents }: RecordedCommand): boolean {
   const all = healed.command.type === 'heal' && healed.command.links === null;
   return all && command.type === 'cut' && healed.time === time && healed.afterEvents + 1 === afterEvents;
 }
 
-/** Whether `branch` parted from `other`, or might have: until then both are the same. */
+/** Returns whether `other` could be the parent of `branch`: it is older, continues past the fork, and has the same commands before it. */
 function hasPast(other: KeptBranch, branch: KeptBranch): boolean {
   const past = ({ commands }: KeptBranch): string => JSON.stringify(commands.filter(({ afterEvents }) => afterEvents < branch.partedAfter));
   return other.id < branch.id && other.endEvents > branch.partedAfter && past(other) === past(branch);

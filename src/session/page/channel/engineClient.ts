@@ -1,4 +1,6 @@
-// The page's end of the line to the network worker: a call is a promise.
+// The page's client for an engine in a worker. It turns each request into a promise, converts failure replies into errors, and
+// detects an engine that has stopped responding. The file also has helpers that queue requests, track long calls and record the
+// run on the page.
 
 import type { StoreApi } from 'zustand/vanilla';
 import type { Supposition } from '../../../simulation/suppose.ts';
@@ -27,7 +29,7 @@ import type { HandlerQuestion, HandlerRun } from '../../contract/pageCode.ts';
 import type { PageState } from '../../contract/pageState.ts';
 import type { Failure, Refused } from '../../contract/refused.ts';
 
-/** What was asked for can't be done, and nothing has changed. */
+/** Thrown on the page when a request is refused. The run is unchanged. */
 export class RefusedError extends Error {
   override readonly name = 'RefusedError';
   readonly reason: Refused;
@@ -38,13 +40,13 @@ export class RefusedError extends Error {
   }
 }
 
-/** What is to be said of anything that was thrown. */
+/** Converts any thrown value into a reason that can be shown to the user. */
 export function failureOf(error: unknown): Failure {
   if (error instanceof RefusedError) return error.reason;
   return error instanceof Error ? error.message : String(error);
 }
 
-/** The engine is broken or its worker died; the message says how, the report also where. */
+/** Thrown when the engine fails unexpectedly or its worker dies. `report` is the full error report, and `message` is its first line. */
 export class EngineFailure extends Error {
   override readonly name = 'EngineFailure';
   readonly report: string;
@@ -55,61 +57,70 @@ export class EngineFailure extends Error {
   }
 }
 
-/** It was called off; nothing has changed. */
+/** Thrown on the page when a call was cancelled. The run is unchanged. */
 export class CancelledError extends Error {
   override readonly name = 'CancelledError';
 }
 
-/** Something that takes long: what was asked for, how far it is, and the way to call it off. */
+/** An engine call that is taking long: its operation, its progress, and a way to cancel it. */
 export interface LongCall {
   readonly op: EngineRequest['op'];
   readonly progress: WorkProgress;
   cancel(): void;
 }
 
-/** The page has ended the engine that was asked. */
+/** Thrown for calls to an engine that the page has terminated. */
 export class EngineGone extends Error {
   override readonly name = 'EngineGone';
 }
 
-/** An engine that owes an answer and gives no sign of life for so many beats of the page's timer is said to be silent. */
+/** An engine is reported as silent if it has a call pending and sends nothing for this many beats of the watchdog timer (5 seconds). */
 export const SILENT_BEATS = 10;
 
-/** What an engine is heard of besides its answers. */
+/** Callbacks for what an engine's client reports besides the replies to calls. */
 export interface EngineEvents {
-  /** It has been silent for so many beats; or is heard again (null). */
+  /** Called with the number of beats when the engine becomes silent, and with null when it responds again. */
   silent(beats: number | null): void;
   died(reason: string): void;
-  /** An idle process was lost: the request `tend` is due. */
+  /** Called when an idle node's process has died. The page must then send the `tend` request, which records the crash. */
   lost(): void;
-  /** Of a call that takes long; null: that is over. */
+  /** Called with each progress report of a long call, and with null when that call ends. */
   takesLong(call: LongCall | null): void;
 }
 
+/** A promise-based interface to an engine in another thread. */
 export interface EngineClient {
-  /** @throws RefusedError, CancelledError, EngineFailure */
+  /**
+   * Sends a request that changes the run or the cursor, and resolves to the resulting update.
+   * @throws RefusedError, CancelledError or EngineFailure
+   */
   update(request: UpdateRequest): Promise<EngineUpdate>;
-  /** The run up to the cursor, and what is told of it, as a scenario document. */
+  /** Returns the run up to the cursor, with the given narration, as the text of a scenario document. */
   exported(told: ToldRun | null): Promise<string>;
-  /** The same by hand; with `event` only what led to it. @throws RefusedError, EngineFailure */
+  /**
+   * Returns the run up to the cursor as a manual-mode schedule. If `event` is given, only the steps that led to it are included.
+   * @throws RefusedError or EngineFailure
+   */
   schedule(event: EventId | null): Promise<string>;
-  /** The branch at hand, its known future included. */
+  /** Returns the current branch, including what is recorded after the cursor. */
   played(): Promise<PlayedRun>;
-  /** What each would do at virtual time `time` of the moment that is shown; null: it can't happen there. */
+  /** Dry-runs each input on the state at the cursor, at virtual time `time`. An entry is null if that input is impossible there. */
   foreseen(what: readonly Supposition[], time: VirtualMs): Promise<readonly (Foresight | null)[]>;
-  /** What event `event` would have been with this bug of the zoo; null: just what it was. */
+  /** Returns what `event` would have been with the known bug `bug` switched on. Null if the bug makes no difference. */
   eventWith(event: EventId, bug: string): Promise<TraceEvent | null>;
+  /** Returns the lines of user code that ran in an event, or that created a message. Null if none ran. */
   handlerRun(of: HandlerQuestion): Promise<HandlerRun | null>;
+  /** Sends a query from a test or another program that controls the page. */
   inspect(question: Inspection): Promise<InspectionAnswer>;
-  /** One beat of the page's timer (BEAT_MS); `inTime`: it came when it should, on a page that is looked at. */
+  /** Counts one beat of the page's watchdog timer (`BEAT_MS`). `inTime` is false if the beat came late or the page is hidden. */
   beat(inTime: boolean): void;
-  /** Waits on, twice as long as before. */
+  /** Clears the silent state, and doubles the time before the engine is reported as silent again. */
   wait(): void;
-  /** Ends the engine; whoever waits for it hears EngineGone. */
+  /** Terminates the engine. Pending and later calls reject with `EngineClosedError`. */
   close(): void;
 }
 
-/** Calls over `line`, each answered once. */
+/** Creates a client that sends numbered calls over `line` and matches each reply to its call. */
 export function createEngineClient(line: EngineLine, events: EngineEvents): EngineClient {
   const waiting = new Map<number, { op: EngineRequest['op']; resolve: (answer: HeardAnswer) => void; reject: (failure: Error) => void }>();
   const known = new KnownRun();
@@ -174,14 +185,14 @@ export function createEngineClient(line: EngineLine, events: EngineEvents): Engi
   };
 }
 
-/** What an answer tells instead of what was asked for; null: it tells that. */
+/** Returns the error that a reply represents, or null if the call succeeded. */
 function failureIn(answer: HeardAnswer): Error | null {
   if ('cancelled' in answer) return new CancelledError('It was cancelled.');
   if ('refused' in answer) return new RefusedError(answer.refused);
   return 'failed' in answer ? new EngineFailure(answer.failed) : null;
 }
 
-/** What the engine is asked, each with the part of the answer that belongs to it. */
+/** Builds the client's request methods, each of which extracts its result from the reply. */
 function questions(ask: (request: EngineRequest) => Promise<HeardAnswer>): Omit<EngineClient, 'beat' | 'wait' | 'close'> {
   const pick = picker(ask);
   return {
@@ -196,7 +207,7 @@ function questions(ask: (request: EngineRequest) => Promise<HeardAnswer>): Omit<
   };
 }
 
-/** Asks, and takes the one part of the answer that belongs to the request. */
+/** Returns a function that sends a request and extracts the field `key` from the reply. */
 function picker(ask: (request: EngineRequest) => Promise<HeardAnswer>) {
   return async <K extends 'update' | 'exported' | 'played' | 'foreseen' | 'other' | 'ran' | 'inspected'>(
     request: EngineRequest,
@@ -209,9 +220,9 @@ function picker(ask: (request: EngineRequest) => Promise<HeardAnswer>) {
 }
 
 /**
- * Long work is no death: an engine whose thread comes round to it answers a
- * ping, and whatever it says counts. Beats that came late say nothing (see
- * hosts/worker/pulse.ts): then the page had no time itself.
+ * Creates the watchdog that reports a silent engine. Long work doesn't count as silence: the engine answers pings whenever it
+ * yields, and any message resets the count. A late beat resets it too, because then the page itself was starved (see
+ * hosts/worker/pulse.ts).
  */
 function watchSilence(line: EngineLine, events: EngineEvents) {
   let quiet = 0;
@@ -242,29 +253,33 @@ function watchSilence(line: EngineLine, events: EngineEvents) {
   };
 }
 
-/** Asks one question at a time. Of those that come while one is under way only the newest is asked: the others are out of date. */
+/**
+ * Runs one asynchronous request at a time. Of the requests submitted while one is running, only the newest is run next; the
+ * others are dropped as outdated.
+ */
 export class Latest<Q, A> {
   readonly #ask: (question: Q) => Promise<A>;
   readonly #answered: (question: Q, answer: A) => void;
   #busy = false;
   #next: { readonly question: Q } | null = null;
 
-  /** A question that fails has no answer. */
+  /** @param onResult called with each result, but not for a request that fails */
   constructor(ask: (question: Q) => Promise<A>, answered: (question: Q, answer: A) => void = () => undefined) {
     this.#ask = ask;
     this.#answered = answered;
   }
 
-  /** A question is under way. */
+  /** True while a request is running. */
   get isBusy(): boolean {
     return this.#busy;
   }
 
-  /** What waits isn't asked any more. */
+  /** Drops the waiting request, if there is one. */
   forget(): void {
     this.#next = null;
   }
 
+  /** Runs this request now if the queue is idle. Otherwise it replaces the waiting request. */
   want(question: Q): void {
     this.#next = { question };
     if (!this.#busy) void this.#goOn();
@@ -278,15 +293,14 @@ export class Latest<Q, A> {
       try {
         this.#answered(question, await this.#ask(question));
       } catch {
-        // The page says by itself that its engine is gone.
+        // Ignore the failure: the page reports a dead engine by other means.
       }
     }
     this.#busy = false;
   }
 }
 
-// What the engine has been at for long, for the page to show, and the way to call it off.
-
+/** Publishes the progress of a long engine call in the page's store, and lets the user cancel it. */
 export class LongCalls {
   readonly #store: StoreApi<PageState>;
   #call: LongCall | null = null;
@@ -295,7 +309,7 @@ export class LongCalls {
     this.#store = store;
   }
 
-  /** An engine is at something that takes long; null: that is over. */
+  /** Stores the latest progress of a long call, or clears it for null. */
   readonly hear = (call: LongCall | null): void => {
     this.#call = call;
     this.#store.setState(({ work }) => ({
@@ -309,19 +323,21 @@ export class LongCalls {
   }
 }
 
-// What the page keeps of its run, beyond the engine's life: all that decides it.
-
 type KeptCommands = Pick<KeptBranch, 'commands' | 'marks'>;
 const NOTHING: KeptCommands = { commands: [] };
 
+/**
+ * Records on the page everything that determines the run (its setup and each branch's commands), so that the run can be saved or
+ * restored even if the engine dies.
+ */
 export class RunKeeper {
   #setup: RunSetup | null = null;
   #title: string | null = null;
-  /** Of the branch that was shown last. */
+  /** The commands of the branch that was shown last. */
   #commands: readonly RecordedCommand[] = [];
   readonly #branches = new Map<number, KeptCommands>();
 
-  /** Takes in what the engine says; `branch` is the one that it shows now. */
+  /** Records the setup, title and commands in an update. `branch` is the branch being shown after it. */
   take({ setup, title, commands, marks }: EngineUpdate, branch: number): void {
     if (setup !== undefined) {
       this.#setup = setup;
@@ -333,13 +349,13 @@ export class RunKeeper {
     this.#branches.set(branch, { ...this.#branches.get(branch), commands: this.#commands, ...(marks && { marks }) });
   }
 
-  /** `run` was opened: of the branches that aren't shown, no update tells this. */
+  /** Records the commands of all branches of a run that has just been opened. Updates only cover the branch being shown. */
   opened({ branches }: KeptCommandsOfRun): void {
     for (const { id, commands, marks } of branches)
       this.#branches.set(id, { commands, ...(marks && { marks }), ...this.#branches.get(id) });
   }
 
-  /** The run with all its branches, after the event that is shown; null: no run was opened yet. */
+  /** Returns the run with all its branches, positioned after the event being shown. Null if no run has been opened yet. */
   kept({ frame, story }: Pick<ClusterState, 'frame' | 'story'>, time: VirtualMs): KeptRun | null {
     if (this.#setup === null) return null;
     const { branches, branch, eventCount: events } = frame;

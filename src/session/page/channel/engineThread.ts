@@ -1,9 +1,13 @@
-// The thread of the network worker. Its start takes as long as all the rest of the page's, so the first one begins with this
-// module, which the built page loads before its own code (tools/chunks.mjs).
+// Starts the network worker, in which the engine runs. The worker takes as long to start as the whole rest of the page, so the
+// first one is started as soon as this module is evaluated. The built page loads this module ahead of its main script
+// (tools/chunks.mjs).
 
 import './ownScripts.ts';
 
-/** Whether this browser runs modules in workers. One that doesn't takes a module for a script, and fails in its own words. */
+/**
+ * Returns whether this browser supports module workers. One that doesn't would run the module as a classic script and fail with
+ * an obscure error.
+ */
 function hasModuleWorkers(): boolean {
   let asked = false;
   const options = {
@@ -13,33 +17,40 @@ function hasModuleWorkers(): boolean {
     },
   };
   try {
-    // Options are read before the address is, and there is no such address: no worker starts.
+    // The options are read before the URL is parsed, and this URL is invalid, so no worker starts.
     new Worker('http://[', options);
   } catch {
-    // As meant.
+    // The invalid URL is expected to throw.
   }
   return asked;
 }
 
+/** A running network worker. */
 export interface EngineThread {
   readonly worker: Worker;
-  /** What it died of, if it does. */
+  /** Resolves to the error message if the worker fails. Otherwise it never settles. */
   readonly death: Promise<string>;
 }
 
-/** A window with a teacher's notes has no run. */
+/** The window with a presenter's notes shows no run, so it needs no worker. */
 const isNotes = new URLSearchParams(globalThis.location?.search).has('notes');
 
 let waiting: EngineThread | null = isNotes ? null : beginAhead();
 
-/** A thread for one engine; null where the browser can't run any. */
+/**
+ * Returns a worker for one engine: the pre-started one on the first call, and a new one after that. Null if the browser has no
+ * module workers.
+ */
 export function engineThread(): EngineThread | null {
   const thread = waiting;
   waiting = null;
   return thread ?? (hasModuleWorkers() ? begin() : null);
 }
 
-/** Where that fails the page is told when it asks, since by then it can say so. */
+/**
+ * Starts the first worker early. A failure is ignored here: it recurs when the page asks for a worker, and by then the page can
+ * display it.
+ */
 function beginAhead(): EngineThread | null {
   try {
     return hasModuleWorkers() ? begin() : null;
@@ -52,7 +63,7 @@ function begin(): EngineThread {
   const worker = new Worker(new URL('../../../engineWorker.ts', import.meta.url), { type: 'module', name: 'network' });
   const death = new Promise<string>((dies) => {
     worker.onerror = (event) => {
-      // It is told here, so it is no error of the page as well.
+      // The error is reported through `death`, so don't let it surface as an uncaught error of the page too.
       event.preventDefault();
       dies(event.message || 'the network worker could not be loaded');
     };

@@ -1,4 +1,7 @@
-/** Runs with code on a page whose engines are all on this thread. What only a browser can show is in e2e/sandbox.spec.ts. */
+/**
+ * Tests runs with user code on a page whose engines all run on this thread. Behaviour that needs a real browser is tested in
+ * e2e/sandbox.spec.ts.
+ */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { present } from '../../../base/assert.ts';
 import { allowCode } from '../../../hosts/nodeProgram.ts';

@@ -1,6 +1,14 @@
 /**
- * Runs with code, on the page. Once one was asked for, every request of the first cluster comes through here: code waits for consent, a
- * run with code gets an engine in the sandbox and any other the usual one, and an engine whose code got stuck is replaced.
+ * Manages runs with user code on the page. Once such a run has been requested, every request of the first cluster passes through
+ * here. This module has three jobs:
+ *
+ * - Consent: a request with untrusted code is held until the user agrees to run it.
+ * - Choice of engine: a run with user code gets a sandboxed engine, and any other run gets the regular one. To switch, the
+ *   request goes to a new engine, which replaces the old one only if it succeeds. Other requests wait meanwhile.
+ * - Recovery: if user code gets stuck, its engine is terminated and the run is reopened in a new one.
+ *
+ * For example, a link with a stranger's code first shows a prompt. After the user's click a sandboxed engine opens the run, and
+ * only then is the regular engine closed.
  */
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import type { RunCommand } from '../../../trace/command.ts';
@@ -15,7 +23,7 @@ import { CancelledError, type EngineClient, EngineGone, RefusedError } from '../
 import { consent, openTabs } from './consent.ts';
 import { Remakes } from './remakes.ts';
 
-/** The first cluster's engine, and the way to exchange it: see EngineCare in firstCluster.ts. */
+/** The part of `EngineSupervisor` (firstCluster.ts) that is needed to use and replace the first cluster's engine. */
 interface FirstEngine {
   readonly engine: EngineClient;
   readonly isTroubled: boolean;
@@ -25,37 +33,41 @@ interface FirstEngine {
   died(reason: string): void;
 }
 
-/** What is needed of the first cluster. */
+/** The callbacks and objects that `UserCodeRuns` needs from the first cluster. */
 export interface CodePort {
   readonly page: Page;
   readonly care: FirstEngine;
-  /** Starts the usual engine. */
+  /** Starts a regular engine, outside the sandbox. */
   readonly plain: () => EngineLine;
-  /** Tests hand in their own. */
+  /** Starts a sandboxed worker. Only tests set this. */
   readonly thread?: StartThread | undefined;
-  /** Sends the commands that wait. */
+  /** Sends the queued commands to the engine. */
   flush(): void;
-  /** Shows what has become of the run on show. Nobody hears that another was opened. */
+  /** Shows an update of the current run, without telling the page's run watchers that another run was opened. */
   show(update: EngineUpdate, request: UpdateRequest): Promise<void>;
 }
 
-/** The page asks these by itself, again and again. */
+/** Queries that the page sends automatically and repeatedly, without a user action. */
 const questions: readonly EngineRequest['op'][] = ['foresee', 'eventWith', 'handlerRun'];
 
+/**
+ * Routes the first cluster's requests to a regular or a sandboxed engine, asks for consent to run untrusted code, and recovers
+ * from code that gets stuck.
+ */
 export class CodeRuns implements PageCode {
-  /** Consent has to know the other tabs before it's asked. */
+  /** Must be awaited first, because consent checks depend on knowing which other tabs are open. */
   static readonly ready = openTabs.ready;
   readonly #port: CodePort;
   readonly #remakes: Remakes;
-  /** Of the engine that has the run; null: that is the usual one. */
+  /** The connection to the sandboxed engine that has the run. Null if the regular engine has it. */
   #line: SandboxLine | null = null;
-  /** Of the newest engine that was started in the sandbox for the first cluster. */
+  /** The connection to the first cluster's most recently started sandboxed engine, which may not have the run yet. */
   #newest: SandboxLine | null = null;
-  /** Questions in which this code got stuck. Asking them again would end one engine after the other. */
+  /** Queries in which the current code got stuck. They are blocked, since repeating them would kill one engine after another. */
   readonly #barred = new Set<EngineRequest['op']>();
-  /** While the run changes its engine or its code, requests wait for this. */
+  /** Pending while the run is switching its engine or code. Other requests wait for it. */
   #change: Promise<unknown> | null = null;
-  /** Counts texts and runs, so that a remake knows whether it is still wanted. */
+  /** Incremented for each new source and each opened run, so that a remake can tell whether it has been superseded. */
   #turn = 0;
   #endHold: ((end: 'run' | 'drop', after?: Promise<unknown>) => void) | null = null;
 
@@ -69,12 +81,15 @@ export class CodeRuns implements PageCode {
     });
   }
 
-  /** Starts an engine that can play the run on show, as a second cluster needs it. */
+  /** Starts another engine that can play the current run, for the second cluster of a comparison. */
   startBeside(): EngineLine {
     return this.#line === null ? this.#port.plain() : sandboxLine(this.#port.thread ?? sandboxThread, () => undefined);
   }
 
-  /** In place of the engine's own `update`. @throws RefusedError, CancelledError, EngineFailure, EngineGone */
+  /**
+   * Sends a request like `EngineClient.update`, after obtaining consent and switching engines if the request needs that.
+   * @throws RefusedError, CancelledError, EngineFailure or EngineClosedError
+   */
   update(request: UpdateRequest): Promise<EngineUpdate> {
     const codes = codesIn(request);
     const opens = ['open', 'scenario', 'twin', 'reopen'].includes(request.op);
@@ -86,7 +101,8 @@ export class CodeRuns implements PageCode {
     };
     const held = codes.filter(({ text }) => consent.whyHeld(text) !== null);
     const done = held.length === 0 ? go() : this.#hold(held).then(go);
-    // Whoever asked for the older one hears of it afterwards, so that a page without a run doesn't open its first one meanwhile.
+    // Reject the previously held request only after this one has settled. Otherwise a page without a run would open its default
+    // run in the meantime.
     older?.('drop', done);
     return done;
   }
@@ -122,7 +138,7 @@ export class CodeRuns implements PageCode {
     const { page, care } = this.#port;
     if (!isWanted()) return 'overtaken';
     if (page.kept() === null) return 'failed';
-    // What the engine was asked before is on show by then.
+    // Replies come in order, so after this one all earlier requests have been shown.
     const played = care.isTroubled ? null : await care.engine.played();
     const run = page.kept();
     if (run === null || !isWanted()) return 'overtaken';
@@ -130,7 +146,7 @@ export class CodeRuns implements PageCode {
     const moves = this.#line === null || care.isTroubled;
     const update = await (moves ? this.#move(request, true) : care.engine.update(request));
     this.#barred.clear();
-    // A second cluster whose engine can't run code begins again.
+    // When the run moves to a new sandboxed engine, restart the comparison, since its second engine may not be able to run user code.
     const compared = moves ? page.store.getState().second?.store.getState().derived?.change : undefined;
     if (compared !== undefined) page.endComparison();
     await this.#remakes.show(update, () => this.#showWhole(update, request, update.remade));
@@ -150,13 +166,13 @@ export class CodeRuns implements PageCode {
     });
   }
 
-  /** Commands with code. A run that has none refuses them. */
+  /** Sends commands that contain user code. A run without user code refuses them. */
   #give(request: UpdateRequest): Promise<EngineUpdate> {
     this.#barred.clear();
     return this.#inTurn(() => this.#port.care.engine.update(request));
   }
 
-  /** The run on show, as it is, in a fresh engine of the sandbox. */
+  /** Reopens the current run, unchanged, in a new sandboxed engine. */
   async #reopen(): Promise<void> {
     const run = this.#port.page.kept();
     if (run === null) return;
@@ -164,14 +180,14 @@ export class CodeRuns implements PageCode {
     await this.#showWhole({ ...(await this.#move(request, true)), remarks: [] }, request, run);
   }
 
-  /** An update has the commands of one branch; `all` has those of the others. */
+  /** Shows an update as the same run. An update carries the commands of one branch only, so those of the others are recorded from `all`. */
   #showWhole(update: EngineUpdate, request: UpdateRequest, all: KeptCommandsOfRun | undefined): Promise<void> {
     const shown = this.#port.show({ ...update, isSameRun: true }, request);
     if (all !== undefined) this.#port.care.opened(all);
     return shown;
   }
 
-  /** Has a fresh engine do this. If it can, it takes the place of the one before; if not, nothing has changed. */
+  /** Sends `request` to a new engine. If it succeeds, that engine replaces the current one. If it fails, nothing changes. */
   async #move(request: UpdateRequest, sandboxed: boolean): Promise<EngineUpdate> {
     const { care, plain } = this.#port;
     const line = sandboxed ? this.#startInSandbox() : null;
@@ -196,17 +212,23 @@ export class CodeRuns implements PageCode {
     return line;
   }
 
-  /** What was asked is refused, and the run comes back in a fresh engine. That is tried once: after it the reader decides. */
+  /**
+   * Handles the death of the sandboxed engine during request `op`: that request is refused, and the run is reopened in a new
+   * engine. If reopening fails too, the user decides what to do.
+   */
   #died(death: ThreadDeath, op: EngineRequest['op'] | null): void {
     const { page, care } = this.#port;
     const giveUp = (): void => care.died(death.is === 'failed' ? death.error : 'its code did not come back, and was ended');
-    // Nobody asked for anything, so the same would happen again.
+    // No request caused the death, so a new engine would die in the same way.
     if (op === null) return giveUp();
     if (questions.includes(op)) this.#barred.add(op);
     return void whileBusy(page.store, () => this.#alone(() => this.#reopen())).catch(giveUp);
   }
 
-  /** Waits for the reader. @throws RefusedError when the code isn't to run */
+  /**
+   * Asks the user for consent to run `codes`, and resolves when it is given.
+   * @throws RefusedError if the user declines, or another request supersedes this one
+   */
   #hold(codes: readonly ClusterCode[]): Promise<void> {
     const { page } = this.#port;
     return new Promise((resolve, reject) => {
@@ -228,12 +250,12 @@ export class CodeRuns implements PageCode {
     });
   }
 
-  /** At once, unless the run is changing: requests keep their order. */
+  /** Runs `work` immediately, or after the pending switch of engine or code, so that requests stay in order. */
   #inTurn<T>(work: () => Promise<T>): Promise<T> {
     return this.#change === null ? work() : this.#change.then(() => this.#inTurn(work));
   }
 
-  /** Nothing else is asked of the engine until `work` is done. */
+  /** Runs `work` while holding back all other requests to the engine. */
   #alone<T>(work: () => Promise<T>): Promise<T> {
     return this.#inTurn(() => {
       const done = work();
@@ -246,7 +268,7 @@ export class CodeRuns implements PageCode {
   }
 }
 
-/** All code that would run, each text once. */
+/** Returns all user code that `request` would run, without duplicates. */
 function codesIn(request: UpdateRequest): ClusterCode[] {
   const all = codesOf(request);
   return all.filter(({ text }, at) => all.findIndex((other) => other.text === text) === at);
@@ -269,7 +291,10 @@ function codesOfRun(setup: RunSetup | null, commands: readonly { readonly comman
   return setup?.cluster.code === undefined ? later : [setup.cluster.code, ...later];
 }
 
-/** A document that can't be read goes to the usual engine, which runs no code and says what is wrong. */
+/**
+ * Returns the user code in a scenario document. An unreadable document counts as having none, so it goes to the regular engine,
+ * which runs no code and reports the error.
+ */
 function codesOfDocument(text: string): ClusterCode[] {
   try {
     const { setup, steps } = decodeScenario(text);

@@ -1,22 +1,30 @@
 /**
- * Which texts may run without a click: the reader's own, those that come with the page, and those that the reader has let run. The sandbox
- * is what keeps code harmless. Consent only keeps a stranger's link from using the reader's machine unasked.
+ * Decides which user code may run without asking first: code that the user wrote, code that ships with the page, and code that
+ * the user has approved. Safety comes from the sandbox; consent only stops a stranger's link from using the machine unasked.
+ *
+ * This module also guards against code that crashes the tab, which would crash it again after every reload. Before a source runs,
+ * a `hash:tab` record is written to local storage. It is removed after 10 seconds, or when the page closes normally. A record
+ * whose tab is no longer open therefore indicates a crash, and that source needs the user's approval again.
  */
 import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
 import { deviceStorage, type TextStorage } from '../storage/deviceStorage.ts';
 import { type OpenTabs, watchTabs } from './openTabs.ts';
 
-/** An evening of typing makes some hundreds. An older text only asks again. */
+/**
+ * Maximum number of source hashes to remember. An evening of typing produces a few hundred, and a forgotten source merely prompts
+ * again.
+ */
 const REMEMBERED = 2000;
-/** Code that takes the whole tab down, by filling its memory, does so within this time. */
+/** How long a source stays on probation. Code that crashes the tab by exhausting its memory does so within this time. */
 const TRIAL_MS = 10_000;
 
+/** Tracks, by hash, which sources of user code are trusted and which were running when a tab crashed. */
 export class Consent {
   readonly #device: TextStorage;
-  /** `mark:tab` for each text that is on trial in a tab. The note of a tab that isn't open any more shows that it crashed. */
+  /** Holds a `hash:tab` record for each source on probation in any tab. A record whose tab is no longer open means that the tab crashed. */
   readonly #trials: TextStorage;
   readonly #tabs: OpenTabs;
-  /** For pages that can keep nothing, such as embedded ones. */
+  /** An in-memory copy of the trusted hashes, for pages without storage such as embedded ones. */
   readonly #trusted = new Set<string>();
   readonly #onTrial = new Set<string>();
   readonly #blamed = new Set<string>();
@@ -27,6 +35,7 @@ export class Consent {
     this.#tabs = tabs;
   }
 
+  /** Remembers `source` as trusted on this device, and puts it on probation because it is about to run. */
   trust(text: string): void {
     const mark = markOf(text);
     if (!this.#trusted.has(mark)) {
@@ -36,14 +45,17 @@ export class Consent {
     this.runs(text);
   }
 
-  /** The reader's click, which holds for a text that was stopped, too. */
+  /** Records the user's explicit approval of `source`. Unlike `trust`, this also clears its crash records. */
   allow(text: string): void {
     const start = `${markOf(text)}:`;
     this.#write((note) => !note.startsWith(start));
     this.trust(text);
   }
 
-  /** Why the text has to wait for a click; null: it may run. */
+  /**
+   * Returns why `source` needs the user's approval: 'foreign' if it isn't trusted, or 'stopped' if it was running when a tab
+   * crashed. Null if it may run.
+   */
   whyHeld(text: string): 'foreign' | 'stopped' | null {
     const mark = markOf(text);
     const tabs = listIn(this.#trials).flatMap((note) => (note.startsWith(`${mark}:`) ? [note.slice(mark.length + 1)] : []));
@@ -51,7 +63,7 @@ export class Consent {
     return this.#trusted.has(mark) || listIn(this.#device).includes(mark) ? null : 'foreign';
   }
 
-  /** The text is about to run. If the tab dies of it, no tab may run it again unasked. */
+  /** Puts `source` on probation just before it runs. If the tab crashes in that time, no tab will run it again without asking. */
   runs(text: string): void {
     const mark = markOf(text);
     if (this.#onTrial.has(mark)) return;
@@ -63,19 +75,19 @@ export class Consent {
     }, TRIAL_MS);
   }
 
-  /** The page couldn't draw the run of this text, and after a reload it would fail again. */
+  /** Records that the page failed to render a run with `source`, so that a reload asks before running it again. */
   blame(text: string): void {
     this.#blamed.add(markOf(text));
     this.#write();
   }
 
-  /** The page goes in good order. */
+  /** Ends all probations, because the page is closing normally. */
   leaves(): void {
     this.#onTrial.clear();
     this.#write();
   }
 
-  /** Replaces this tab's notes, and keeps those of other tabs that `keeps` accepts. */
+  /** Rewrites this tab's records, and retains those of other tabs that `keeps` accepts. */
   #write(keeps: (note: string) => boolean = () => true): void {
     const end = `:${this.#tabs.own}`;
     const others = listIn(this.#trials).filter((note) => !note.endsWith(end) && keeps(note));
@@ -88,31 +100,39 @@ function listIn(storage: TextStorage): string[] {
   return storage.read()?.match(/\S+/g) ?? [];
 }
 
+/** Returns the hash by which a source is remembered. */
 export function markOf(text: string): string {
   const hash = createHash();
   hashText(hash, text);
   return hashDigest(hash);
 }
 
+/** Tracks which tabs of this site are open, as seen from this tab. */
 export const openTabs = watchTabs();
 const trials = deviceStorage('codeOnTrial');
 trials.hear(() => void openTabs.refresh());
 
-/** Until `openTabs.ready`, a text that is on trial in another open tab counts as stopped. */
+/**
+ * The page's consent registry. Until `openTabs.ready` resolves, a source on probation in another open tab is mistaken for one
+ * that crashed.
+ */
 export const consent = new Consent(deviceStorage('trustedCode'), trials, openTabs);
 if (typeof window !== 'undefined') window.addEventListener('pagehide', () => consent.leaves());
 
-/** Only for what the reader wrote or clicked for, and for texts of the page. Remembered on this device. */
+/** Marks a source as trusted on this device. Use it only for code that the user wrote or approved, or that ships with the page. */
 export function trustCode(text: string): void {
   consent.trust(text);
 }
 
-/** False also for a trusted text that took the tab down, until the reader lets it run again. */
+/**
+ * Returns whether a source may run without asking. False even for a trusted source that crashed a tab, until the user approves it
+ * again.
+ */
 export function isTrusted(text: string): boolean {
   return consent.whyHeld(text) === null;
 }
 
-/** It was running when a tab crashed. A run with it asks the reader first. */
+/** Returns whether a source was running when a tab crashed. A run with it asks the user first. */
 export function isStopped(text: string): boolean {
   return consent.whyHeld(text) === 'stopped';
 }

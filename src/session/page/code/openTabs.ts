@@ -1,16 +1,20 @@
 /**
- * Which tabs of this site are open. Each holds a Web Lock under its own name, and the browser releases that however the tab ends,
- * also in a crash. Without Web Locks (a site served over plain HTTP), no other tab counts as open.
+ * Tracks which tabs of this site are open. Each tab holds a Web Lock named after its id, and the browser releases that lock
+ * however the tab ends, even in a crash. Without Web Locks (on a site served over plain HTTP), no other tab counts as open.
  */
 const PREFIX = 'raft-playground.tab.';
 
+/** Says which tabs of this site are currently open. */
 export interface OpenTabs {
-  /** This tab's name, without white space or colon. A reload makes a new one. */
+  /** This tab's random id, which contains no white space or colon. A reload generates a new one. */
   readonly own: string;
   isOpen(tab: string): boolean;
 }
 
-/** `ready` settles once the tabs that were open at the start are known. `refresh` looks for newer ones. */
+/**
+ * Registers this tab and starts tracking the others. `ready` resolves once the tabs that are already open are known, and
+ * `refresh` looks for tabs opened since.
+ */
 export function watchTabs(): OpenTabs & { readonly ready: Promise<void>; refresh(): Promise<void> } {
   const own = Math.random().toString(36).slice(2);
   const open = new Set([own]);

@@ -1,6 +1,9 @@
 /**
- * What the page holds on to from one text to the next. Half-typed code is wrong code: commands don't fit it, and the selected event may not
- * happen in it. So each text starts from what the reader did and chose, and not from what the text before has left of that.
+ * Preserves the user's commands and selection while a run is remade for each edit of their code.
+ *
+ * Half-typed code is usually wrong, so some commands won't apply to it and the selected event may not occur. If each remake
+ * started from the previous one's result, they would be lost for good. Each remake therefore starts from what the user originally
+ * did and selected.
  */
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import type { ClusterCode } from '../../../trace/run.ts';
@@ -10,25 +13,27 @@ import type { NoticeFact } from '../../contract/notice.ts';
 import type { Page } from '../../contract/page.ts';
 import type { BranchPlan } from '../../contract/pageCode.ts';
 
+/** The state carried from one remake of a run to the next: the plan of the user's commands, and their selection. */
 export class Remakes {
   readonly #page: Page;
-  /** Of the last remake, and the commands that came of them. Other commands mean that the reader has acted since. */
+  /** The plans of the last remake, and the commands that resulted as JSON. Different commands mean that the user has acted since. */
   #last: { readonly plans: readonly BranchPlan[]; readonly commands: string } | null = null;
-  /** What the reader selected, and what stands for it in the run on show. */
+  /** The event or message that the user selected, and its counterpart in the current run. */
   #chosen: { readonly thing: Numbered; readonly shown: Selection | null } | null = null;
-  /** What the last notice said. */
+  /** The commands that were last reported as left out, as JSON. */
   #told = '';
 
   constructor(page: Page) {
     this.#page = page;
   }
 
-  /** Another run is shown. */
+  /** Resets the state when another run is opened. */
   forget(): void {
     this.#last = this.#chosen = null;
     this.#told = '';
   }
 
+  /** Builds the engine request that remakes `run` with `code`, or with the built-in Raft if `code` is null. */
   request(run: KeptRun, code: ClusterCode | null, endInInstant: number | null): UpdateRequest {
     const { code: _old, ...cluster } = run.setup.cluster;
     const { moment } = this.#page.first.store.getState().frame;
@@ -37,13 +42,13 @@ export class Remakes {
       run: { ...run, story: run.story === null ? null : { ...run.story, changed: true } },
       setup: { ...run.setup, cluster: code === null ? cluster : { ...cluster, code } },
       plans: this.#last?.commands === commandsOf(run) ? this.#last.plans : null,
-      // While it plays, the clock is past the newest moment that the engine knows.
+      // During playback the clock is ahead of the latest moment that the engine knows.
       moment: run.time > moment.time ? { ...moment, time: run.time, events: null } : moment,
       endInInstant,
     };
   }
 
-  /** Has `take` put the update on show, and selects in it what was selected before. */
+  /** Calls `applyUpdate` to show the remade run, then selects the counterpart of what was selected before. */
   async show({ remade }: EngineUpdate, take: () => Promise<void>): Promise<void> {
     const { store } = this.#page.first;
     const before = store.getState();
@@ -60,7 +65,10 @@ export class Remakes {
     await taken;
   }
 
-  /** One notice for what was left out, which goes when all fits again. What went wrong with the code before is over. */
+  /**
+   * Shows a single notice about the commands that were left out, and removes it once they all apply again. Also dismisses errors
+   * caused by the previous code.
+   */
   #tell(plan: BranchPlan | undefined): void {
     const left = (plan?.commands ?? []).flatMap(({ command, leftOut: reason }) =>
       reason === null || reason.kind === 'ofOldCode' ? [] : [{ command, reason }],
@@ -84,7 +92,7 @@ function commandsOf({ branches }: KeptRun): string {
   return JSON.stringify(branches.map(({ commands }) => commands));
 }
 
-/** What is selected by its number, which another run gives to something else. */
+/** A selected event or message. These are selected by id, and the same id means something else in a remade run. */
 type Numbered = { readonly event: TraceEvent } | { readonly envelope: Envelope };
 
 function envelopesIn({ events, frame }: ClusterState): Envelope[] {
@@ -99,7 +107,7 @@ function selectedIn(state: ClusterState): Numbered | null {
   return envelope === undefined ? null : { envelope };
 }
 
-/** The nearest in time of those that are alike; null: this run has nothing like it. */
+/** Finds the event or message of the same kind that is closest in time to `item`. Null if the run has nothing similar. */
 function counterpartIn(state: ClusterState, thing: Numbered): Selection | null {
   if ('event' in thing) {
     const event = nearest(state.events, thing.event, eventLikeness, ({ time }) => time);
@@ -122,6 +130,6 @@ function nearest<T extends { readonly id: number }>(
   const like = likeness(wanted);
   const away = (each: T, of: (each: T) => number): number => Math.abs(of(each) - of(wanted));
   const alike = all.filter((each) => likeness(each) === like);
-  // Several may share a time, and in manual mode all do.
+  // Break ties by id: several may have the same time, and in manual mode all do.
   return alike.sort((a, b) => away(a, timeOf) - away(b, timeOf) || away(a, ({ id }) => id) - away(b, ({ id }) => id))[0]?.id ?? null;
 }

@@ -1,4 +1,5 @@
-// The second cluster of the page: starts it, ends it, and says whose turn it is when time goes on in both.
+// Starts and ends the second cluster of a side-by-side comparison, and decides which of the two clusters has the next event. This
+// file also tracks reruns of a run with a changed setup.
 
 import { BEAT_MS } from '../../../hosts/worker/pulse.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
@@ -9,11 +10,12 @@ import type { Failure } from '../../contract/refused.ts';
 import { createEngineClient, type EngineClient, type EngineEvents } from '../channel/engineClient.ts';
 import type { ComparisonHost, SecondCluster } from './secondCluster.ts';
 
+/** Owns the page's second cluster and its engine while two clusters are being compared. */
 export class Comparison {
   readonly #page: Page;
   readonly #start: () => EngineLine;
   readonly #takesLong: EngineEvents['takesLong'];
-  /** Null while the second cluster is on its way. */
+  /** Null if there is no comparison, and while the second cluster is still starting. */
   #second: SecondCluster | null = null;
   #engine: EngineClient | null = null;
 
@@ -27,20 +29,23 @@ export class Comparison {
     return this.#second;
   }
 
-  /** The second cluster, if the next event of the two is one of its own. */
+  /** The second cluster if its next event comes before the first cluster's, otherwise null. */
   get next(): SecondCluster | null {
     return this.#second?.isNext() === true ? this.#second : null;
   }
 
-  /** When the next event of either cluster is due; null: never by itself. */
+  /** The virtual time of the next event in either cluster. Null if neither has one scheduled. */
   get nextEventAt(): VirtualMs | null {
     return (this.next ?? this.#page.first).store.getState().frame.nextEventAt;
   }
 
-  /** Starts the second cluster and brings it to where the first one stands. @throws RefusedError, EngineFailure, EngineGone */
+  /**
+   * Starts the second cluster with `change` applied, and brings it to the first cluster's current moment.
+   * @throws RefusedError, EngineFailure or EngineClosedError
+   */
   async open(host: Omit<ComparisonHost, 'lost'>, change: SetupChange): Promise<void> {
     const { first, store } = this.#page;
-    // Loaded when somebody compares.
+    // Loaded on demand, when the user first starts a comparison.
     const { openSecondCluster } = await import('./secondCluster.ts');
     const since = first.store.getState().frame;
     this.#engine = createEngineClient(
@@ -63,7 +68,7 @@ export class Comparison {
     if (this.#page.store.getState().second !== null) this.#page.store.setState({ second: null });
   }
 
-  /** One beat of the page's timer. */
+  /** Forwards one beat of the page's watchdog timer to the second engine's client. */
   beat(inTime: boolean): void {
     this.#engine?.beat(inTime);
   }
@@ -75,9 +80,10 @@ export class Comparison {
   };
 }
 
-// What becomes of a comparison when its second engine is silent or dead.
-
-/** `crashLost` and `lost` do nothing before the second cluster is up. */
+/**
+ * Returns the listener for the second engine. If it is silent the user is offered to end the comparison, and if it dies the
+ * comparison ends. `crashLostNodes` and `onDeath` do nothing until the second cluster has started.
+ */
 function secondEngineEvents(
   page: Page,
   takesLong: EngineEvents['takesLong'],
@@ -104,15 +110,19 @@ function secondEngineEvents(
   };
 }
 
-// A run opened again with something changed. Commands that the changed run has no use for aren't part of it, so a second change starts
-// from the run that was there first: what is put back is there again, whole.
-
+/**
+ * Builds the requests that rerun a run with a changed setup. A rerun drops the commands that no longer apply, so successive
+ * reruns all start from the original run. Reverting a change thus brings those commands back.
+ */
 export class Reruns {
   #first: PlayedRun | null = null;
-  /** How many commands the run had that was made of it; with more, somebody has acted since. */
+  /** The number of commands in the last rerun. A different number means that the user has acted since. */
   #commands = 0;
 
-  /** What opens `played`, or the run that it was made of, with `change` made to how it is now. */
+  /**
+   * Returns the request that reruns `played` with `change` applied to its setup. It takes the commands from the original run,
+   * unless the user has acted since the last rerun.
+   */
   request(played: PlayedRun, change: SetupChange, title: string | null): UpdateRequest {
     const untouched = this.#first !== null && played.commands.length === this.#commands;
     const run = untouched && this.#first !== null ? this.#first : played;
@@ -120,12 +130,12 @@ export class Reruns {
     return { op: 'twin', run: { ...run, title }, setup: changedSetup(played.setup, change) };
   }
 
-  /** `made` came of the last request. */
+  /** Records the run that resulted from the last request. */
   opened(made: PlayedRun): void {
     this.#commands = made.commands.length;
   }
 
-  /** Another run is shown. */
+  /** Forgets the original run when an unrelated run is opened. */
   forget(): void {
     this.#first = null;
   }

@@ -1,6 +1,10 @@
-// The second cluster of a comparison. It has an engine and node workers of its
-// own, hears every command that the first one hears, and is always shown at the
-// first one's moment. What is asked of it is asked of both.
+// Implements the second cluster of a side-by-side comparison. It has its own engine and node workers, receives every command that
+// the first cluster receives, and always shows the same moment.
+//
+// The first cluster owns the run. A command given on the second cluster is forwarded to the first, and comes back once it has
+// been applied there. If the first run branches or is remade, the second is derived from it again. The second run may refuse a
+// command, so command counts are translated between the two: if it refused one of three commands, "after command 3" in the first
+// run is "after command 2" here.
 
 import type { RunCommand } from '../../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';
@@ -22,27 +26,28 @@ import type { Failure } from '../../contract/refused.ts';
 import { type EngineClient, failureOf } from '../channel/engineClient.ts';
 import { EngineCluster } from '../engineCluster.ts';
 
-/** What the second cluster needs of the first cluster and its page. */
+/** The callbacks that the second cluster needs from the first cluster and the page. */
 export interface ComparisonHost {
   readonly page: Page;
   played(): Promise<PlayedRun>;
-  /** Pauses, and has `work` show another moment. */
+  /** Pauses playback and runs `work`, which moves the cursor. */
   show(work: () => Promise<void>): void;
-  /** Goes to a moment without the second cluster following. */
+  /** Moves the first cluster to `moment` without making the second cluster follow. */
   goTo(moment: Moment): Promise<unknown>;
-  /** The second cluster's engine is broken. */
+  /** Reports that the second cluster has failed, which ends the comparison. */
   lost(reason: Failure): void;
 }
 
+/** The cluster that is shown beside the first one in a comparison, with the same commands and a changed setup. */
 export class SecondCluster extends EngineCluster {
   protected readonly engine: EngineClient;
   readonly #host: ComparisonHost;
   readonly #change: SetupChange;
-  /** What a command became here, by what it became in the first run. */
+  /** Maps a command's result in the first run to its result in this run. */
   readonly #results = new WeakMap<CommandResult, CommandResult>();
-  /** The moment of the first cluster that is shown. */
+  /** The first cluster's moment to which this cluster was last synchronised. */
   #at: Moment = startMoment;
-  /** One thing after the other: the page may ask for the next before this one is done. */
+  /** Serialises operations, since the page may start the next one before the previous one has finished. */
   #work: Promise<void> = Promise.resolve();
 
   constructor(host: ComparisonHost, engine: EngineClient, change: SetupChange) {
@@ -59,12 +64,15 @@ export class SecondCluster extends EngineCluster {
     this.#change = change;
   }
 
-  /** Derives the run from the first one's and shows it at the same moment. @throws RefusedError, EngineFailure */
+  /**
+   * Derives this run from the first cluster's, and shows it at the same moment.
+   * @throws RefusedError or EngineFailure
+   */
   open(): Promise<void> {
     return this.#inTurn(() => this.#derive([]));
   }
 
-  /** The first cluster has done `request`; `before` is its frame before that. */
+  /** Brings this cluster up to date after the first cluster has completed `request`. `before` is the first cluster's previous frame. */
   after(request: UpdateRequest, before: Frame, { results = [], left, lost }: EngineUpdate): Promise<void> {
     const { commands } = this.page.first.store.getState().frame.moment;
     const follow = (): Promise<void> => {
@@ -74,24 +82,24 @@ export class SecondCluster extends EngineCluster {
     return this.#guarded(() => this.#inTurn(follow));
   }
 
-  /** Will the next event of the two runs be one of this one? */
+  /** Returns whether this cluster's next event comes before the first cluster's. */
   isNext(): boolean {
     const own = this.store.getState().frame.nextEventAt;
     const other = this.page.first.store.getState().frame.nextEventAt;
     return own !== null && (other === null || own < other);
   }
 
-  /** Shows this run's next event; the first one only goes on in time. */
+  /** Steps to this cluster's next event, and moves the first cluster to the same time. */
   stepFirst(): Promise<void> {
     return this.#guarded(() => this.#inTurn(() => this.#goFirst({ op: 'step', node: null })));
   }
 
-  /** Plays on by itself where the first run has nothing left to do; the first one goes on in time. */
+  /** Plays this cluster when the first has no events left, and moves the first cluster to the same time. */
   advanceFirst(until: VirtualMs, budgetMs: number): Promise<void> {
     return this.#guarded(() => this.#inTurn(() => this.#goFirst({ op: 'advance', until, budgetMs })));
   }
 
-  /** An idle process of this cluster was lost. */
+  /** Handles the death of an idle node process in this cluster, which ends the comparison. */
   crashLost(): Promise<void> {
     return this.#guarded(() =>
       this.#inTurn(async () => {
@@ -100,17 +108,17 @@ export class SecondCluster extends EngineCluster {
     );
   }
 
-  /** Ends the workers. */
+  /** Terminates this cluster's workers. */
   close(): void {
     this.engine.close();
   }
 
-  /** An event of this run; the first one is shown at the same time. */
+  /** Seeks to an event of this run, and moves the first cluster to the same time. */
   seekEvent(event: EventId, time: VirtualMs = 0): void {
     this.#host.show(() => this.#guarded(() => this.#inTurn(() => this.#goFirst({ op: 'seekEvent', event, time }))));
   }
 
-  /** Commands that only the first cluster could carry out. */
+  /** The commands that only the first cluster could apply. */
   get #refused(): readonly RefusedCommand[] {
     return this.store.getState().derived?.refused ?? [];
   }
@@ -130,7 +138,7 @@ export class SecondCluster extends EngineCluster {
     return null;
   }
 
-  /** To the moment of the first cluster, told in the number of this run's own commands. */
+  /** Moves to the first cluster's moment, after subtracting the refused commands from its command count. */
   async #catchUp(): Promise<void> {
     const { moment } = this.page.first.store.getState().frame;
     if (sameMoment(moment, this.#at)) return;
@@ -139,7 +147,7 @@ export class SecondCluster extends EngineCluster {
     this.#take(await this.engine.update({ op: 'follow', moment: { ...moment, commands: moment.commands - without } }));
   }
 
-  /** `led`: what the newest commands of the first run became there. */
+  /** Derives this run anew from the first cluster's. `firstResults` holds the results of the first run's newest commands. */
   async #derive(led: readonly (CommandResult | null)[]): Promise<void> {
     const run = await this.#host.played();
     const setup = changedSetup(run.setup, this.#change);
@@ -153,8 +161,8 @@ export class SecondCluster extends EngineCluster {
   }
 
   /**
-   * Gives this run the commands that the first cluster has carried out, the newest of the `commands` that it has had by now;
-   * the pictures of both before that say which messages are meant.
+   * Applies to this run the commands that the first cluster has just accepted. `commands` is the first run's total command count,
+   * including these. Message ids are translated by comparing the messages in flight in both clusters before the commands.
    */
   async #carryOut(all: readonly GivenCommand[], led: readonly (CommandResult | null)[], commands: number, before: Frame): Promise<void> {
     const given = all.filter((_, at) => led[at] !== null);
@@ -200,7 +208,7 @@ export class SecondCluster extends EngineCluster {
     this.#at = this.page.first.store.getState().frame.moment;
   }
 
-  /** How many commands the first cluster has had where this one stands: those that it has had, and those refused until then. */
+  /** Converts this cluster's command count into the first cluster's, by adding the commands that were refused up to this moment. */
   #firstCommands(): number {
     const { moment } = this.store.getState().frame;
     return this.#refused.reduce(
@@ -209,7 +217,10 @@ export class SecondCluster extends EngineCluster {
     );
   }
 
-  /** @throws when one of its nodes was lost: this run decides nothing by itself, so it can't have a crash of its own */
+  /**
+   * Shows an update from this cluster's engine.
+   * @throws Error if a node's process has died, because a derived run can't contain a crash that the first run lacks
+   */
   #take(update: EngineUpdate): void {
     for (const { node, reason } of update.lost ?? []) throw new Error(`${node} stopped: ${reason}`);
     this.show(update);
@@ -221,7 +232,7 @@ export class SecondCluster extends EngineCluster {
     return done;
   }
 
-  /** What goes wrong here ends the comparison, not the run. */
+  /** Runs `work`, and ends the comparison if it fails. The first cluster's run is not affected. */
   async #guarded(work: () => Promise<void>): Promise<void> {
     try {
       await work();
@@ -231,9 +242,10 @@ export class SecondCluster extends EngineCluster {
   }
 }
 
-// Starts the second cluster of a comparison; loaded when somebody compares.
-
-/** A second cluster that stands where the first one stands. @throws RefusedError, EngineFailure, EngineGone */
+/**
+ * Creates a second cluster and brings it to the first cluster's moment. Closes its engine on failure.
+ * @throws RefusedError, EngineFailure or EngineClosedError
+ */
 export async function openSecondCluster(host: ComparisonHost, engine: EngineClient, change: SetupChange): Promise<SecondCluster> {
   const second = new SecondCluster(host, engine, change);
   try {

@@ -1,22 +1,23 @@
-// Texts that the browser keeps under names of ours. Private windows may forbid it, and a full one refuses. A page inside another one
-// finds nothing and leaves nothing.
+// Wraps `localStorage` and `sessionStorage` as named text slots that never throw, even in a private window or when storage is
+// full. An embedded page reads and writes nothing. This file also remembers which saved run was open last.
 
 import type { Source } from '../opening.ts';
 
-/** Without a place for it, a text lasts as long as the page. */
+/** One named string in the browser's storage. If storage is unavailable, reads return null and writes return false. */
 export interface TextStorage {
-  /** null: nothing is there. */
+  /** Returns the stored text, or null if there is none. */
   read(): string | null;
-  /** Gives whether it is there now. */
+  /** Stores `text`, and returns whether that succeeded. */
   write(text: string): boolean;
 }
 
+/** A stored string that all tabs share, and whose changes they can observe. */
 export interface SharedTextStorage extends TextStorage {
-  /** Calls back with what another tab has written; null: somebody has emptied all of it. */
+  /** Calls `listener` with the new text whenever another tab writes it, or with null if the storage was cleared. */
   hear(listener: (text: string | null) => void): void;
 }
 
-/** What stays on this device from visit to visit, for all its tabs. */
+/** Returns a slot in `localStorage`, which persists between visits and is shared by all tabs. */
 export function deviceStorage(name: string): SharedTextStorage {
   const key = `raft-playground.${name}`;
   return {
@@ -28,13 +29,16 @@ export function deviceStorage(name: string): SharedTextStorage {
   };
 }
 
-/** Whether this device has kept anything for the page, in whatever version. */
+/** Returns whether any version of this page has stored anything in `localStorage` on this device. */
 export function hasKeptAnything(): boolean {
   const keys = tried(() => Array.from({ length: localStorage.length }, (_, at) => localStorage.key(at)), []);
   return keys.some((key) => key?.startsWith('raft-playground.'));
 }
 
-/** What each tab has of its own; a new one begins with that of the tab that wrote last. `leave`: from now on this one has nothing, and its last word is no longer a new one's. */
+/**
+ * Returns a slot that each tab has for itself, but which a new tab inherits from the tab that wrote last. `clear` empties this
+ * tab's value and stops new tabs from inheriting it.
+ */
 export function tabStorage(name: string): TextStorage & { leave(): void } {
   const last = deviceStorage(name);
   const own = storageOf(() => sessionStorage, `raft-playground.${name}`);
@@ -52,7 +56,7 @@ export function tabStorage(name: string): TextStorage & { leave(): void } {
   };
 }
 
-/** What a tab has of its own, over each reload and until it is closed; no other begins with it. */
+/** Returns a slot in `sessionStorage`, which survives reloads and lasts until the tab is closed. New tabs don't inherit it. */
 export function visitStorage(name: string): TextStorage {
   return storageOf(() => sessionStorage, `raft-playground.visit.${name}`);
 }
@@ -72,15 +76,16 @@ function tried<T>(work: () => T, otherwise: T): T {
   }
 }
 
-/** Whether this page is a part of another one: `?embed=1` in its address. */
+/** True if this page is embedded in another one, as indicated by `?embed=1` in its URL. */
 export const isEmbedded = typeof location !== 'undefined' && new URLSearchParams(location.search).get('embed') === '1';
 
-// Which kept run was open last. Read while the page starts, so it is a word that can be had at once.
-
-/** Of a tab whose run isn't worth keeping it is empty. */
+/**
+ * The id of the saved run that was open last, or empty if that run wasn't worth saving. It is stored here because startup needs
+ * it synchronously.
+ */
 const storage = tabStorage('run');
 
-/** What the page had open when it was closed, reloaded or crashed. */
+/** Opens the run that was open when the page was last closed, reloaded or crashed. Resolves to false if there is none. */
 export const lastRun: Source = async (page) => {
   const id = storage.read() ?? '';
   if (id === '') return false;
@@ -88,7 +93,10 @@ export const lastRun: Source = async (page) => {
   return keepingOf(page).openLast(id);
 };
 
-/** `id`: of the run on show; null: that is as a first visit has it. */
+/**
+ * Remembers the id of the current saved run for the next page load. Pass null if the run isn't worth restoring, such as the
+ * untouched default run.
+ */
 export function rememberRun(id: string | null): void {
   if (id === null) storage.leave();
   else storage.write(id);

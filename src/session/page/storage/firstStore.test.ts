@@ -1,4 +1,4 @@
-/** What the first version of this page has kept in a browser: each run opens as it was left, in every later version. */
+/** Tests backward compatibility: every run that the first version of the page saved in a browser must still open as it was left. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { createPageWith } from '../playgroundPage.ts';

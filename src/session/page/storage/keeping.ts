@@ -1,4 +1,11 @@
-/** Keeps the runs of a page in this browser, by itself: the one on show whenever something was done, the others until there is no more room. */
+/**
+ * Saves the page's current run in the browser automatically: 300 ms after the last change, every 2 seconds during playback, and
+ * when the page is hidden. Earlier runs stay saved until space runs out.
+ *
+ * When a run is opened, a hash of its contents finds the row that it was saved in before, so reopening a run doesn't duplicate
+ * it. A lock on that row stops two tabs from overwriting each other; the second tab saves to a numbered copy instead. WebKit can
+ * abort a database write during unload, so an unconfirmed save is also written to `sessionStorage` and repeated after the reload.
+ */
 import { RUN_VERSION } from '../../../trace/run.ts';
 import type { Page } from '../../contract/page.ts';
 import type { Failure } from '../../contract/refused.ts';
@@ -20,21 +27,24 @@ import {
 import { browserStorage, type Claim, claimRun, type KeptNews, KeptRuns, type KeptRunsParts, otherTabs } from './keptRuns.ts';
 import { rememberRun, type TextStorage, visitStorage } from './deviceStorage.ts';
 
-/** After the last thing that was done. */
+/** Delay between the last change and the save. */
 const SOON_MS = 300;
-/** While time plays: so much is lost at most when the tab crashes. */
+/** Interval between saves during playback. At most this much is lost if the tab crashes. */
 const PLAYING_MS = 2000;
 
-/** What it needs of a browser; tests hand in their own. */
+/** The browser services that the autosaver depends on. Tests supply fakes. */
 export interface KeepingParts extends KeptRunsParts {
   readonly claim: Claim;
   readonly remember: (id: string | null) => void;
-  /** Synchronous storage that survives a reload, for the save that the database hasn't confirmed when the page is hidden. */
+  /** Synchronous storage that survives a reload. It holds a save that the database hasn't confirmed by the time the page is hidden. */
   readonly backup: TextStorage;
   readonly now: () => number;
-  /** Calls back when the page is about to go, or nobody looks at it any more. */
+  /** Registers a callback for when the page is hidden or about to unload. */
   readonly onHide: (hide: () => void) => void;
-  /** Calls back when somebody comes back to a page that the browser had kept in memory: meanwhile another tab may have taken its run. */
+  /**
+   * Registers a callback for when the page is restored from the back/forward cache. Another tab may have taken over its run in
+   * the meantime.
+   */
   readonly onReturn: (comeBack: () => void) => void;
 }
 
@@ -43,18 +53,19 @@ interface Save {
   readonly text: string;
 }
 
+/** Saves a page's current run whenever it changes, and reopens saved runs. */
 export class Keeping {
-  /** All that are kept, this page's among them. */
+  /** All saved runs, including this page's. */
   readonly runs: KeptRuns;
   readonly #page: Page;
   readonly #parts: KeepingParts;
   readonly #picturing = new Picturing();
-  /** The row that the run on show is written to; null: it is being looked for. */
+  /** The row to which the current run is saved. Null while that row is being looked up. */
   #row: KeptRow | null = null;
   #letGo: () => void = () => undefined;
   #openings = 0;
   #timer: ReturnType<typeof setTimeout> | null = null;
-  /** The newest save, until the database has answered. */
+  /** The latest save, until the database has finished with it. */
   #unconfirmed: Save | null = null;
 
   constructor(page: Page, parts: KeepingParts) {
@@ -79,7 +90,10 @@ export class Keeping {
     if (page.kept() !== null) void this.#begin();
   }
 
-  /** Opens what was there when the page was left, and says so until something is done. Gives whether it is open. */
+  /**
+   * Reopens the run from the previous visit, and shows a notice about that until the user does something. Returns whether the run
+   * was opened.
+   */
   async openLast(id: string): Promise<boolean> {
     await this.#restoreBackup();
     const failure = await this.open(id);
@@ -100,14 +114,17 @@ export class Keeping {
     return true;
   }
 
-  /** Opens a kept run as it was left. Gives why it can't be; `gone`: it isn't kept any more. */
+  /**
+   * Opens a saved run as it was left. Returns null on success, 'gone' if the run is no longer saved, or else the reason for the
+   * failure.
+   */
   async open(id: string): Promise<Failure | 'gone' | null> {
     const kept = await this.runs.read(id);
     if (kept === null) return 'gone';
     return 'run' in kept ? openLeft(this.#page, kept) : kept;
   }
 
-  /** Gives a run another name, or pins it. */
+  /** Renames, pins or unpins a saved run. */
   async change(id: string, change: KeptChange): Promise<void> {
     this.#heard({ id, change });
     await this.runs.change(id, change);
@@ -123,12 +140,15 @@ export class Keeping {
     if (version === KEPT_VERSION && (stored?.usedAt ?? 0) < row.usedAt) await this.runs.put(row, text);
   }
 
-  /** The run on show is written with what was made of it here or in another tab. */
+  /** Applies a rename or pin, from this tab or another, to the current row, so that the next save doesn't revert it. */
   #heard({ id, change }: KeptNews): void {
     if (this.#row?.id === id) this.#row = { ...this.#row, ...change };
   }
 
-  /** Finds the row of the run that was opened: the same run has the same, unless another tab is at it. */
+  /**
+   * Finds and locks the row for the run that has just been opened. A run with the same contents reuses its row, unless another
+   * tab holds the lock.
+   */
   async #begin(): Promise<void> {
     const opening = (this.#openings += 1);
     const run = this.#page.kept();
@@ -175,7 +195,7 @@ export class Keeping {
     this.#timer = setTimeout(() => this.#save(), playing ? PLAYING_MS : SOON_MS);
   }
 
-  /** Writes the run on show as it is now, if anything has changed since. */
+  /** Saves the current run now if a save is scheduled, that is, if something has changed. */
   #save(): void {
     if (this.#timer === null) return;
     clearTimeout(this.#timer);
@@ -208,7 +228,7 @@ export class Keeping {
     });
   }
 
-  /** That the page is where it was is worth saying until it is somewhere else. */
+  /** Dismisses the "where you were" notice as soon as the user does anything. */
   #untilActed(): void {
     const { store, first } = this.#page;
     const over = (): void => {
@@ -227,7 +247,7 @@ export class Keeping {
 
 const keepings = new WeakMap<Page, Keeping>();
 
-/** The one that keeps this page's runs; it begins with the first who asks. */
+/** Returns the page's autosaver, which is created and started by the first call. */
 export function keepingOf(page: Page): Keeping {
   let keeping = keepings.get(page);
   if (keeping === undefined) {
@@ -251,10 +271,9 @@ export function keepingOf(page: Page): Keeping {
   return keeping;
 }
 
-// The run on show as a small picture: its lanes, and where it stands.
-
+/** Draws a thumbnail of the current run: its timeline lanes and the position of the playhead. */
 class Picturing {
-  /** It goes on from the picture before. */
+  /** Reused, so that each thumbnail only has to process the new events. */
   readonly #builder = new TimelineBuilder();
 
   of({ first, clock }: Page): RunPicture {

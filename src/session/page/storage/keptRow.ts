@@ -1,4 +1,5 @@
-// A kept run as a list shows it, without opening it.
+// Defines the row of metadata that is stored with each saved run, so that runs can be listed without being opened. Also parses
+// stored rows, and decides which runs to evict when space runs out.
 
 import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';
@@ -7,48 +8,60 @@ import type { RunName, RunPlace } from '../../contract/notice.ts';
 import { sketchMarks, type SketchPath } from '../../facts/sketch.ts';
 import { firstRun } from '../opening.ts';
 
-/** Of what is written, row and text alike; raised when a page that knows only the one before would misread it. */
+/**
+ * The version of the storage format, for both a run's row and its text. Increase it when a page that only knows the previous
+ * version would misread the data.
+ */
 export const KEPT_VERSION = 1;
 
+/** The metadata of a saved run, as shown in the list of saved runs. Its field names are part of the storage format. */
 export interface KeptRow extends RunName {
   readonly id: string;
   readonly pinned: boolean;
-  /** In ms since 1970. */
+  /** When the run was last saved, in ms since 1970. */
   readonly usedAt: number;
-  /** What it takes, in characters. */
+  /** The storage that the run takes, in characters. */
   readonly size: number;
-  /** The RUN_VERSION of the core that made it; another may play it differently. */
+  /** The `RUN_VERSION` of the Raft core that produced the run. Another version may play it differently. */
   readonly core: number;
-  /** The same for runs with the same setup, title and commands, wherever they stand, and for the steps of a lesson. */
+  /**
+   * A hash that identifies the run by its setup, title and commands, whatever the cursor position. All unmodified steps of a
+   * lesson share one hash.
+   */
   readonly contents: string;
   readonly facts: RunFacts;
+  /** The run's thumbnail, or null if it has none. */
   readonly picture: RunPicture | null;
 }
 
-/** What the user makes of a kept run. */
+/** A user's edit of a saved run: a new name, or pinning or unpinning it. */
 export type KeptChange = Partial<Pick<KeptRow, 'name' | 'pinned'>>;
 
+/** The figures about a saved run that the list shows. */
 export interface RunFacts {
   readonly nodes: number;
   readonly branches: number;
-  /** Of the branch on show, as far as it was played. */
+  /** The number of events played in the branch that was being shown. */
   readonly events: EventId;
+  /** The cursor position. */
   readonly at: RunPlace;
-  /** Nothing that was played lies ahead. */
+  /** True if the cursor is at the end of what was played. */
   readonly atEnd: boolean;
-  /** Two clusters were side by side. */
+  /** True if two clusters were being compared. */
   readonly compared: boolean;
 }
 
+/** A small drawing of a saved run's timeline. */
 export interface RunPicture {
   readonly paths: readonly SketchPath[];
-  /** Where the run stands, as a share of the picture's width. */
+  /** The cursor position as a fraction of the thumbnail's width. */
   readonly playhead: number;
 }
 
-/** Characters of all kept runs together; the largest scenario that can be opened takes a third of it. */
+/** The limit on the total size of all saved runs, in characters. The largest scenario that can be opened takes a third of it. */
 export const KEPT_MOST = 50_000_000;
 
+/** Computes the summary of a run that is stored in its row. `compared` says whether a comparison is open. */
 export function factsOf({ setup, branches, branch, events, time }: KeptRun, compared: boolean): RunFacts {
   const { endEvents = 0, endTime = 0 } = branches.find(({ id }) => id === branch) ?? {};
   const at = placeOf(setup, events, time);
@@ -62,20 +75,24 @@ export function factsOf({ setup, branches, branch, events, time }: KeptRun, comp
   };
 }
 
-/** Where time stands still, events say how far it is. */
+/** Returns the cursor position to display: the virtual time, or the event number in manual mode, where time stands still. */
 export function placeOf({ network }: KeptRun['setup'], event: EventId, time: VirtualMs): RunPlace {
   return network.mode === 'manual' ? { event } : { time };
 }
 
-/** Of the core whose page was the first to keep runs. It never changes, so that a run finds its row after every change of the core. */
+/**
+ * The version of the core when runs were first saved. It is part of the contents hash and must never change, so that runs still
+ * find their rows after the core changes.
+ */
 const FIRST_CORE = 4;
 
+/** Returns the hash by which a run finds the row that it was saved in before. */
 export function contentsOf(run: KeptRun): string {
   const { setup, title, branches } = run;
   const lesson = lessonWatched(run);
   const hash = createHash();
   const contents = lesson === null ? [FIRST_CORE, setup, title, branches.map(({ commands }) => commands)] : { lesson };
-  // Runs that were kept before this option existed have to keep their digest.
+  // Omit this option when it is off, so that runs saved before it existed keep their hash.
   hashText(
     hash,
     JSON.stringify(contents, (key, value: unknown) => (key === 'hashicorpTimers' && value === false ? undefined : value)),
@@ -83,7 +100,7 @@ export function contentsOf(run: KeptRun): string {
   return hashDigest(hash);
 }
 
-/** The lesson of which this is a step that nobody has done anything to: its steps are one row, not eight. */
+/** Returns the lesson's id if the run is an unmodified step of a lesson, otherwise null. This lets all steps of a lesson share one row. */
 function lessonWatched({ story, branches: [branch, ...others] }: KeptRun): string | null {
   if (story?.lesson === undefined || branch === undefined || others.length > 0) return null;
   return branch.endEvents > story.end.event || branch.endTime > story.end.time ? null : story.lesson.id;
@@ -91,7 +108,10 @@ function lessonWatched({ story, branches: [branch, ...others] }: KeptRun): strin
 
 const newcomer = JSON.stringify(firstRun);
 
-/** What every first visit begins with, and nobody has done anything with it. */
+/**
+ * Returns whether a run isn't worth saving: it is either the unchanged default run, or a temporary preview that the user hasn't
+ * branched.
+ */
 export function isUntouched({ setup, title, story, branches }: KeptRun): boolean {
   if (story?.passing === true) return branches.length === 1;
   return (
@@ -101,15 +121,16 @@ export function isUntouched({ setup, title, story, branches }: KeptRun): boolean
   );
 }
 
-/** The name for one more run that is called like `row`. */
+/** Returns the name for another copy of a run: the same name and title, with the next free copy number. */
 export function nextCopy(rows: readonly KeptRow[], { name, title }: RunName): RunName {
   const alike = rows.filter((row) => row.name === name && row.title === title);
   return { name, title, copy: 1 + Math.max(1, ...alike.map(({ copy }) => copy)) };
 }
 
 /**
- * What has to go so that the others have room: those used longest ago, but none that is pinned or `own`. One that alone
- * is more than there is room for pushes nobody out: it goes itself, once it isn't `own` any more.
+ * Selects the runs to delete so that the rest fit into `maxSize`. The least recently used go first, and pinned runs and the
+ * current run are never selected. A run that exceeds the limit on its own doesn't displace others; it is itself evicted once it
+ * is no longer current.
  */
 export function toLetGo(rows: readonly KeptRow[], own: string | null, most = KEPT_MOST): KeptRow[] {
   const oldest = rows.filter(({ id, pinned }) => !pinned && id !== own).sort((a, b) => a.usedAt - b.usedAt);
@@ -122,26 +143,26 @@ export function toLetGo(rows: readonly KeptRow[], own: string | null, most = KEP
   });
 }
 
+/** Returns the total size of these saved runs, in characters. */
 export function sizeOf(rows: readonly KeptRow[]): number {
   return rows.reduce((sum, { size }) => sum + size, 0);
 }
 
-// A row as it lies there: another version of this page may have written it, such as one in a tab beside this.
-
-/** What `T` may turn out to be. */
+/** A stored value that should be a `T`, but whose fields haven't been validated. */
 type Unread<T> = Partial<Record<keyof T, unknown>>;
 
-/** A kept run of which this page can't read the row. */
+/** A stored row that this version of the page can't parse. */
 export interface UnreadRow {
   readonly id: string;
-  /** What it seems to be called. */
+  /** The run's name or title, if one could be read. */
   readonly title: string | null;
-  /** A newer version of this page has written it. */
+  /** True if a newer version of the page wrote the row. */
   readonly newer: boolean;
-  /** As it lies there. */
+  /** The raw stored value. */
   readonly row: unknown;
 }
 
+/** Validates a stored row field by field, since another version of the page may have written it. */
 export function readRow(id: string, value: unknown): KeptRow | UnreadRow {
   const {
     version = 1,
@@ -186,7 +207,7 @@ function readPlace(value: unknown): RunPlace | null {
   return isNumber(event) ? { event } : null;
 }
 
-/** A run can do without. */
+/** Parses a row's thumbnail. The thumbnail is optional: returns null if it is missing or malformed. */
 function readPicture(value: unknown): RunPicture | null {
   const { paths, playhead } = fieldsOf<RunPicture>(value);
   return Array.isArray(paths) && isNumber(playhead) ? { paths: paths.filter(isPath), playhead } : null;
@@ -206,7 +227,7 @@ function isNumber(value: unknown): value is number {
   return typeof value === 'number' && Number.isFinite(value);
 }
 
-/** undefined: it is neither. */
+/** Returns `value` if it is a string or null, otherwise undefined. */
 function textOrNull(value: unknown): string | null | undefined {
   return typeof value === 'string' || value === null ? value : undefined;
 }

@@ -1,4 +1,5 @@
-// The runs that this browser keeps, whichever of its tabs has written them: a list, and what can be done to it.
+// Manages the runs that are saved in this browser, which all tabs share: listing, reading, editing, removing and evicting them.
+// This file also has the IndexedDB storage behind the list, and the locks and notifications that coordinate tabs.
 
 import { createStore as createDatabase, get, promisifyRequest, update } from 'idb-keyval';
 import { createStore, type StoreApi } from 'zustand/vanilla';
@@ -7,35 +8,40 @@ import type { LeftRun } from '../opening.ts';
 import { deviceStorage } from './deviceStorage.ts';
 import { KEPT_VERSION, type KeptChange, type KeptRow, readRow, toLetGo, type UnreadRow } from './keptRow.ts';
 
+/** The list of saved runs and the state of their storage, for the UI to display. */
 export interface KeepingState {
-  /** The one used last first. */
+  /** Most recently used first. */
   readonly rows: readonly KeptRow[];
-  /** Those that this page can't read. */
+  /** Rows that this version of the page can't parse. */
   readonly unread: readonly UnreadRow[];
-  /** The run on show; null: it isn't kept yet. */
+  /** The id of the page's current run. Null if that run hasn't been saved yet. */
   readonly own: string | null;
-  /** Why nothing is kept: the browser gives the page no place, or has no more room. Null: all is well. */
+  /** Why saving fails: 'noPlace' if the browser denies storage, or 'full' if the quota is used up. Null if saving works. */
   readonly refused: 'noPlace' | 'full' | null;
 }
 
-/** A run that was taken out, whole; `text` null: it had none. */
+/** A deleted run with everything needed to restore it. `text` is null if it had none. */
 export interface Removed extends StoredRow {
   readonly text: string | null;
 }
 
-/** What it needs of a browser. */
+/** The browser services that `SavedRuns` depends on. Tests supply fakes. */
 export interface KeptRunsParts {
   readonly storage: RunStorage;
   readonly tabs: OtherTabs;
 }
 
+/**
+ * The collection of runs saved in this browser. It keeps its list in sync with other tabs, and evicts old runs when the size
+ * limit is exceeded.
+ */
 export class KeptRuns {
   readonly store: StoreApi<KeepingState> = createStore<KeepingState>(() => ({ rows: [], unread: [], own: null, refused: null }));
   readonly #storage: RunStorage;
   readonly #tabs: OtherTabs;
   readonly #wentOut: (rows: readonly KeptRow[], undo: () => void) => void;
 
-  /** `wentOut`: there was no more room for these. */
+  /** @param onEvicted called with the runs that were deleted to make room, and a function that restores them */
   constructor({ storage, tabs }: KeptRunsParts, wentOut: (rows: readonly KeptRow[], undo: () => void) => void) {
     this.#storage = storage;
     this.#tabs = tabs;
@@ -43,7 +49,7 @@ export class KeptRuns {
     tabs.hear(() => void this.refresh());
   }
 
-  /** Reads the list again: other tabs keep runs too. */
+  /** Reloads the list from storage, since other tabs save runs too. */
   async refresh(): Promise<readonly KeptRow[]> {
     try {
       const all = (await this.#storage.rows()).map(({ id, row }) => readRow(id, row));
@@ -56,13 +62,13 @@ export class KeptRuns {
     }
   }
 
-  /** Null: it isn't kept any more. */
+  /** Loads and parses a saved run. Returns the reason if it can't be parsed, or null if it is no longer saved. */
   async read(id: string): Promise<LeftRun | Refused | null> {
     const text = await this.#storage.text(id).catch(() => null);
     return text === null ? null : (await import('./readKept.ts')).readKept(text);
   }
 
-  /** Others go only once this is safe. */
+  /** Saves a run. Older runs are evicted only after the write has succeeded. */
   async put(row: KeptRow, text: string): Promise<void> {
     const { rows } = this.store.getState();
     const isNew = !rows.some(({ id }) => id === row.id);
@@ -77,14 +83,14 @@ export class KeptRuns {
     await this.#makeRoom();
   }
 
-  /** Gives a run another name, or pins it. */
+  /** Renames, pins or unpins a saved run. */
   async change(id: string, change: KeptChange): Promise<void> {
     await this.#storage.change(id, (row) => (typeof row === 'object' && row !== null ? { ...row, ...change } : row));
     this.#tabs.tell({ id, change });
     await this.refresh();
   }
 
-  /** Takes a run out; what it gives brings it back. Null: it was gone already. */
+  /** Deletes a saved run and returns the data that `restore` needs to bring it back. Null if it was already gone. */
   async remove(id: string): Promise<Removed | null> {
     const [removed = null] = await this.#takeOut([id]);
     await this.refresh();
@@ -97,7 +103,10 @@ export class KeptRuns {
     await this.refresh();
   }
 
-  /** A run as a file, for who can't open it: a scenario up to where it stands, or, if that can't be made either, all that is kept of it. */
+  /**
+   * Returns a saved run as text to download, for when the page can't open it. That is a scenario up to the cursor if the run can
+   * be replayed, otherwise the raw stored data.
+   */
   async file(id: string): Promise<string | null> {
     const kept = await this.read(id);
     if (kept !== null && 'run' in kept) {
@@ -105,14 +114,14 @@ export class KeptRuns {
       try {
         return keptText(kept.run);
       } catch {
-        // It can't be made again.
+        // The run can't be replayed, so fall back to the raw data.
       }
     }
     const unread = this.store.getState().unread.find((row) => row.id === id);
     return (await this.#storage.text(id)) ?? (unread === undefined ? null : JSON.stringify(unread.row));
   }
 
-  /** Lets go of what there is no more room for. */
+  /** Evicts runs until the rest fit within the size limit. */
   async #makeRoom(): Promise<void> {
     const { rows, own } = this.store.getState();
     const goes = toLetGo(rows, own);
@@ -123,7 +132,7 @@ export class KeptRuns {
     else this.#wentOut(goes, () => void this.#keepAfterAll(removed));
   }
 
-  /** They are pinned then, or they would have to go again. */
+  /** Restores evicted runs and pins them, since they would otherwise be evicted again. */
   async #keepAfterAll(removed: readonly Removed[]): Promise<void> {
     for (const each of removed) {
       await this.putBack(each);
@@ -144,33 +153,38 @@ function newestFirst(rows: readonly KeptRow[]): KeptRow[] {
   return rows.toSorted((a, b) => b.usedAt - a.usedAt);
 }
 
-// Where kept runs lie: in this browser's IndexedDB, each as a row of facts and a text.
-
-/** As it lies there: whichever version of this page has written it. */
+/** A run's row as it is stored. It is unvalidated, since any version of the page may have written it. */
 export interface StoredRow {
   readonly id: string;
   readonly row: unknown;
 }
 
-/** Whatever it is asked rejects where the browser refuses storage or has no more room. */
+/**
+ * The database of saved runs, each stored as a row of metadata and a text. Every method rejects if the browser denies storage or
+ * is out of space.
+ */
 export interface RunStorage {
   rows(): Promise<StoredRow[]>;
-  /** Null: it isn't there any more. */
+  /** Returns a run's text, or null if it is no longer stored. */
   text(id: string): Promise<string | null>;
-  /** `text` null: as it was. Usually done even if the page unloads right after it has asked. */
+  /**
+   * Writes a run's row and text. A null `text` leaves the stored text unchanged. The write usually completes even if the page
+   * unloads right after the call.
+   */
   put(row: StoredRow, text: string | null): Promise<void>;
-  /** Makes another row of the one that is there by now, which another tab may have written. */
+  /** Atomically replaces a row with the result of `change`, applied to the latest stored value, which another tab may have written. */
   change(id: string, change: (row: unknown) => unknown): Promise<void>;
   remove(ids: readonly string[]): Promise<void>;
 }
 
+/** Returns the `RunStorage` that is backed by this browser's IndexedDB. */
 export function browserStorage(): RunStorage {
   const inStore = createDatabase('raft-playground', 'runs');
   const change = (work: (store: IDBObjectStore) => void): Promise<void> =>
     inStore('readwrite', (store) => {
       work(store);
       const done = promisifyRequest(store.transaction);
-      // By itself it would wait for answers, which a page that goes doesn't hear.
+      // Commit explicitly. An automatic commit waits for the requests' results, which an unloading page never receives.
       store.transaction.commit();
       return done;
     });
@@ -198,14 +212,16 @@ export function browserStorage(): RunStorage {
   };
 }
 
-// What tabs know of each other: one of them writes a kept run, and each has had one open last.
-
-/** The tab before a reload may still be about to go. */
+/** How long to wait for a run's lock. After a reload, the previous page may still hold it for a moment. */
 const PATIENCE_MS = 1000;
 
-/** As long as a tab lives, or has the run open, no other writes it. Gives how to let it go again; null: another tab has the run. Browsers without locks say nothing of other tabs. */
+/**
+ * Locks a saved run, so that no other tab writes it until the lock is released or this tab closes. Resolves to the function that
+ * releases it, or to null if another tab holds the lock.
+ */
 export type Claim = (id: string) => Promise<(() => void) | null>;
 
+/** Locks a saved run with the Web Locks API. In a browser without that API it always succeeds. */
 export const claimRun: Claim = (id) => {
   if (!('locks' in navigator)) return Promise.resolve(() => undefined);
   return new Promise((resolve) => {
@@ -218,12 +234,13 @@ export const claimRun: Claim = (id) => {
   });
 };
 
-/** What was done to a kept run in one tab, for the others: its name, its pin, or that it came or went. */
+/** Tells other tabs that a saved run was renamed or pinned. An empty `change` means that the run was added or removed. */
 export interface KeptNews {
   readonly id: string;
   readonly change: KeptChange;
 }
 
+/** Sends and receives notifications about saved runs between this site's tabs. */
 export interface OtherTabs {
   tell(news: KeptNews): void;
   hear(listener: (news: KeptNews) => void): void;
@@ -231,9 +248,12 @@ export interface OtherTabs {
 
 const storage = deviceStorage('kept');
 
-/** What one tab stores, the others hear of. Where it can't be stored, they see it when they look at the list. */
+/**
+ * Notifies other tabs through `localStorage` events. If that storage is unavailable, they see the changes when they next reload
+ * the list.
+ */
 export const otherTabs: OtherTabs = {
-  // The same again is no news.
+  // Add a timestamp, because writing an identical value fires no storage event.
   tell: (news) => void storage.write(JSON.stringify({ ...news, at: Date.now() })),
   hear: (listener) =>
     storage.hear((text) => {
@@ -242,7 +262,7 @@ export const otherTabs: OtherTabs = {
     }),
 };
 
-/** Null: another version's. */
+/** Parses a notification from another tab. Null if it has the format of another version of the page. */
 function readNews(text: string): KeptNews | null {
   const { id, change } = JSON.parse(text) as Partial<Record<keyof KeptNews, unknown>>;
   if (typeof id !== 'string' || typeof change !== 'object' || change === null) return null;

@@ -1,6 +1,6 @@
 /**
- * A kept run, read like the text of a stranger: an older version of this page may have kept it, or a newer one in a tab
- * beside this. What the run does isn't looked at here; the engine says so if that can't be made.
+ * Parses the stored text of a saved run as untrusted input, since an older or newer version of the page may have written it. Only
+ * the structure is validated here; the engine reports it if the run can't be replayed.
  */
 import {
   COUNT_MAX,
@@ -34,14 +34,14 @@ import { KEPT_VERSION } from './keptRow.ts';
 const COUNT = { low: 0, high: Number.MAX_SAFE_INTEGER };
 const SELECTIONS: readonly string[] = ['node', 'message', 'entry', 'event', 'link'] satisfies Selection['kind'][];
 
-/** How such a text begins: a scenario document has no run in it. */
+/** Matches the start of a saved run's text. This tells it apart from a scenario document, which has no `run` key. */
 export const KEPT_HEAD = /^\{("version":\d+,)?"run":/;
 
-/** Gives why it can't be read, if it can't. */
+/** Parses a saved run and its view settings. Returns the reason instead if the text is malformed or from a newer version. */
 export function readKept(text: string): LeftRun | Refused {
   try {
     const whole = readFields({ path: 'kept', value: JSON.parse(text) as Json }, null);
-    // The first version said none.
+    // The first version wrote no version number.
     if (optional(whole.at('version'), 1, count) > KEPT_VERSION) return { kind: 'keptByNewer' };
     return { run: readRun(whole.at('run')), view: readView(whole.at('view')) };
   } catch (error) {
@@ -85,12 +85,13 @@ function readRecorded(place: DocumentValue): RecordedCommand {
   return { time: time(at('time')), afterEvents: count(at('afterEvents')), command: readCommand(at('command')) };
 }
 
-/** Whether there is such a command is for the simulation to say. */
+/** Reads a command, checking only that it has a type. The simulation decides whether it is valid. */
 function readCommand(place: DocumentValue): RunCommand {
   text(readFields(place, null).at('type'));
   const command = place.value as unknown as RunCommand;
   if (command.type !== 'startClient') return command;
-  // It may be older than one of its settings. Those that it has keep their order, by which its row is found.
+  // Fill in settings that didn't exist when the run was saved. Existing keys must keep their order, because the hash that finds
+  // the run's row depends on it.
   const { settings } = command;
   return { ...command, settings: { ...settings, ...client1, ...settings } };
 }
@@ -181,12 +182,12 @@ function readView(place: DocumentValue): KeptView {
       return SELECTIONS.includes(kind) ? (selection.value as unknown as Selection) : null;
     }),
     speed: nullable(at('speed'), speed),
-    // The second cluster doesn't start with what it doesn't know, and the page says why.
+    // Not validated further: the second cluster refuses to start with unknown settings, and the page says why.
     compared: nullable(at('compared'), (change) => (readFields(change, null), change.value as SetupChange)),
   };
 }
 
-/** `StoryPointer` and `NextRun` are what the reader of scenarios made of them. */
+/** Reads a `StoryPointer` or `NextRun`, checking only its `text`. The scenario decoder validated the rest before the run was saved. */
 function withText<T extends StoryPointer | NextRun>(place: DocumentValue): T {
   text(readFields(place, null).at('text'));
   return place.value as unknown as T;
