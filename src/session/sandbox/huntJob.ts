@@ -1,4 +1,4 @@
-/** The hunt as a job of the sandbox. */
+/** Defines the sandbox jobs that fuzz user code and that recheck a counterexample after the code has changed. */
 import type { Pieces } from '../../base/pieces.ts';
 import type { CodeLens } from '../../fuzzer/blame.ts';
 import { findAgain } from '../../fuzzer/explainFind.ts';
@@ -9,11 +9,15 @@ import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { traceEvent } from '../../userCode/traceCode.ts';
 import type { ClusterCode } from '../../trace/run.ts';
 
-/** `clean`: an earlier version of the code, in which a hunt has found nothing. */
+/**
+ * Returns what the fuzzer needs to blame a line of user code: a tracer, and correct sources to compare with. `clean` is an
+ * earlier version of the user's source in which the fuzzer found nothing.
+ */
 export function codeLens(clean: string | null = null): CodeLens {
   return { trace: traceEvent, rightTexts: [...(clean === null ? [] : [clean]), WHOLE_RAFT, SAVING_RAFT, SNAPSHOT_RAFT] };
 }
 
+/** The input of the fuzz job. `clean` is an earlier version of the user's source in which the fuzzer found nothing. */
 export interface HuntOrder {
   readonly target: HuntTarget;
   readonly seed: number;
@@ -21,9 +25,10 @@ export interface HuntOrder {
   readonly clean?: string | null;
 }
 
-/** Figures that only count up are told this often. */
+/** The minimum time between two progress reports in which only the counters have changed. */
 const TELL_MS = 200;
 
+/** Runs the fuzzer as a sandbox job. It reports a new phase or counterexample at once, and throttles other progress. */
 export function* huntJob({ target, seed, budget, clean }: HuntOrder, now: () => number): Pieces<HuntProgress | null, HuntProgress> {
   const pieces = hunt(target, seed, budget, codeLens(clean));
   let told: { readonly at: number; readonly progress: HuntProgress } | null = null;
@@ -36,12 +41,13 @@ export function* huntJob({ target, seed, budget, clean }: HuntOrder, now: () => 
   }
 }
 
+/** The input of the job that rechecks a counterexample: the saved counterexample, and the code to try it on. */
 export interface FindAgainOrder extends Pick<HuntFind, 'kept' | 'origin'> {
   readonly code: ClusterCode;
   readonly clean: string | null;
 }
 
-/** Null: with this code the find's steps break nothing. */
+/** Replays a counterexample with different user code. The result is null if it no longer fails. */
 export function findAgainJob(order: FindAgainOrder): ReturnType<typeof findAgain> {
   return findAgain(order, order.code, codeLens(order.clean));
 }

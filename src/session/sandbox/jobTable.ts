@@ -1,4 +1,7 @@
-/** The work that the page can have done in the sandbox, and what a worker there does with it. The page's end is jobs.ts. */
+/**
+ * Lists the background jobs that the page can run in the sandbox, and implements the worker's side of running them. The page's
+ * side is in jobs.ts.
+ */
 import type { Pieces } from '../../base/pieces.ts';
 import { reportOf } from '../../base/assert.ts';
 import { judgeCode } from '../../grader/judgeCode.ts';
@@ -8,12 +11,15 @@ import { findAgainJob, huntJob } from './huntJob.ts';
 import { checkCode } from '../../userCode/runCode.ts';
 
 /**
- * Input, progress and result are plain data. All that a job yields reaches the page in order, except null and undefined, which only say
- * that it is alive. A job yields often: it can be cancelled only there, and after a few seconds of silence it counts as stuck.
- * `now` gives real milliseconds.
+ * A cancellable background job that runs in the sandbox. Its input, progress and result are plain data, and `now` returns real
+ * time in ms.
+ *
+ * Every value that it yields reaches the page in order, except null and undefined, which only signal that it is alive. A job must
+ * yield often: it can be cancelled only at a yield, and after a few seconds of silence it counts as stuck.
  */
 export type SandboxJob<Input = never, Progress = unknown, Result = unknown> = (input: Input, now: () => number) => Pieces<Progress, Result>;
 
+/** The jobs that a sandbox worker can run, by name. The page starts them with `startJob`. */
 export const jobTable = {
   *checkCode({ text, rule }: { readonly text: string; readonly rule: string | undefined }) {
     yield null;
@@ -31,27 +37,33 @@ export type JobInput<Name extends JobName> = PartsOf<(typeof jobTable)[Name]>[0]
 export type JobProgress<Name extends JobName> = PartsOf<(typeof jobTable)[Name]>[1];
 export type JobResult<Name extends JobName> = PartsOf<(typeof jobTable)[Name]>[2];
 
-/** A worker has one job at a time. */
+/** A message from the page that starts a job, or cancels the current one. A worker runs one job at a time. */
 export type JobOrder = { readonly job: string; readonly input: unknown } | { readonly cancel: true };
 
-/** The last three end a job. */
+/** A message from the worker about its current job. Every kind except `progress` ends the job. */
 export type JobReport =
   | { readonly is: 'progress'; readonly progress: unknown }
   | { readonly is: 'done'; readonly result: unknown }
   | { readonly is: 'cancelled' }
   | { readonly is: 'failed'; readonly error: string };
 
-/** What a worker needs of its thread. `breathe` lets the event loop turn, so that a cancel is heard, and is a sign of life. */
+/**
+ * The services that the job runner needs from its worker. `yieldToEventLoop` lets a cancel message arrive, and also tells the
+ * page that the worker is alive.
+ */
 export interface JobThread {
   readonly say: (report: JobReport) => void;
   readonly now: () => number;
   readonly breathe: () => Promise<void>;
 }
 
-/** A newer text waits this long at most for the older one's job to give way. */
+/**
+ * How long a job runs before it yields to the event loop. This bounds how long the job for newly typed code waits for its
+ * predecessor to be cancelled.
+ */
 const PIECE_MS = 10;
 
-/** Gives what hears the page's orders. */
+/** Creates the worker's handler for the page's requests to start and cancel jobs. */
 export function serveJobs(table: Readonly<Record<string, SandboxJob>>, { say, now, breathe }: JobThread): (order: JobOrder) => void {
   let current = { cancelled: false };
   async function work(pieces: Pieces<unknown, unknown>, job: typeof current): Promise<JobReport> {

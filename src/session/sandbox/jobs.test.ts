@@ -1,4 +1,7 @@
-/** Jobs from the page's end to the worker's, over a real port and under the real watch, with both ends on this thread. */
+/**
+ * Tests sandbox jobs from the page's side to the worker's, over a real message port and with the real watchdog. Both sides run on
+ * this thread.
+ */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { BEAT_MS } from '../../hosts/worker/pulse.ts';
 import { JobLane } from './jobs.ts';

@@ -1,15 +1,21 @@
-/** The page's end of the sandbox's jobs (jobTable.ts). Each kind has a worker of its own, so a hunt never holds up a verdict. */
+/**
+ * Starts and cancels the sandbox's background jobs (jobTable.ts) from the page. Each kind of job has its own queue and worker, so
+ * fuzzing never delays a test verdict.
+ */
 import type { JobInput, JobName, JobOrder, JobProgress, JobReport, JobResult } from './jobTable.ts';
 import { type SandboxThread, sandboxThread, type StartThread, type ThreadDeath } from './sandboxThread.ts';
 
-/** How a job ended. `stuck`: it was silent for too long, and its worker was ended. `failed`: it threw, or its worker died. */
+/**
+ * How a sandbox job ended. `stuck` means that it was silent for too long and its worker was terminated. `failed` means that it
+ * threw, or its worker died.
+ */
 export type JobEnd<Result> = { readonly is: 'done'; readonly result: Result } | { readonly is: 'cancelled' } | ThreadDeath;
 
 export interface JobOptions<Progress> {
-  /** Not called any more once `signal` has aborted. */
+  /** Receives each progress report, until `signal` is aborted. */
   readonly onProgress?: (progress: Progress) => void;
   readonly signal?: AbortSignal;
-  /** Jobs of one lane share a worker, and wait for each other. Left out: the job's name. */
+  /** The name of the queue to use. Jobs in the same queue share a worker and run one after another. Defaults to the job's name. */
   readonly lane?: string;
 }
 
@@ -18,15 +24,18 @@ interface QueuedJob extends JobOptions<never> {
   readonly end: (end: JobEnd<unknown>) => void;
 }
 
-/** A worker that has had nothing to do for this long gives its memory back. */
+/** A worker that has been idle for this long is terminated to free its memory. */
 const WARM_MS = 5 * 60_000;
 
-/** One worker, which stays warm between its jobs. After its death the next job gets a fresh one, and no job is tried twice. */
+/**
+ * Runs sandbox jobs one at a time on a single worker, which is reused between jobs. If the worker dies, the next job gets a fresh
+ * one; the failed job isn't retried.
+ */
 export class JobLane {
   readonly #start: StartThread;
   #thread: SandboxThread | null = null;
   #waiting: QueuedJob[] = [];
-  /** A job that was cancelled stays here until the worker has let go of it. */
+  /** The job that the worker is running. A cancelled job stays here until the worker confirms that it has stopped. */
   #running: QueuedJob | null = null;
   #cooling: ReturnType<typeof setTimeout> | undefined;
 
@@ -93,7 +102,10 @@ export class JobLane {
 
 const lanes = new Map<string, JobLane>();
 
-/** Never rejects. Code in `input` runs at once: hand in only what page/code/consent.ts trusts. */
+/**
+ * Runs a job in the sandbox, and resolves with how it ended. Never rejects. User code in `input` is executed without asking, so
+ * pass only code that page/code/consent.ts trusts.
+ */
 export function startJob<Name extends JobName>(
   job: Name,
   input: JobInput<Name>,

@@ -1,18 +1,25 @@
-/** The page's line to an engine in the sandbox. It speaks like the usual one, but it is believed less, and not waited for. */
+/**
+ * Connects the page to an engine that runs in the sandbox. The channel has the same interface as the one to the ordinary engine,
+ * but it filters the replies, which user code could have forged, and gives up on an engine that hangs.
+ */
 import type { EngineAnswer, EngineLine, EngineRequest, ToldUpdate } from '../contract/engineProtocol.ts';
 import type { NoticeFact } from '../contract/notice.ts';
 import type { Refused } from '../contract/refused.ts';
 import type { RunStory } from '../contract/frame.ts';
 import type { StartThread, ThreadDeath } from './sandboxThread.ts';
 
+/** A channel to an engine in the sandbox. */
 export interface SandboxLine extends EngineLine {
-  /** Calls off whatever of this kind isn't answered yet. */
+  /** Cancels all pending requests of this kind. */
   cancel(op: EngineRequest['op']): void;
 }
 
 /**
- * Once the worker is dead every call is refused, and says why. `died` hears of that first, with what the engine was doing; null: nothing.
- * `barred`: requests that are refused at once, since the code got stuck in one like them.
+ * Starts an engine in the sandbox, and returns a channel to it.
+ *
+ * If the worker dies, `onDeath` is called first, with the oldest pending operation or null. All pending and later calls are then
+ * refused with the reason. Operations in `disabledOps` are refused at once, because the user code got stuck in one of them
+ * before.
  */
 export function sandboxLine(
   start: StartThread,
@@ -48,7 +55,7 @@ export function sandboxLine(
         if (reason !== null) return listener({ call: message.call, refused: reason });
         owed.set(message.call, message.request);
       }
-      // The thread is watched already, and only a dead one is silent.
+      // Answer pings locally, because the sandbox thread has its own watchdog.
       return 'ping' in message ? listener({ alive: true }) : thread.send(message);
     },
     cancel: (op) => {
@@ -66,12 +73,13 @@ function firstLine(text: string): string {
   return text.split('\n', 1)[0] ?? '';
 }
 
-/** What an engine has to remark. Other notices are the page's own word. */
+/** The kinds of notice that a sandboxed engine may send. All others may only come from the page itself. */
 const remarkKinds: readonly NoticeFact['kind'][] = ['opened', 'mismatch', 'stepFailed', 'stepBroke', 'playsDifferently'];
 
 /**
- * An update may say what happens in the run. It may not make it another run, which would be an entry of the browser's history, nor a
- * lesson or homework, of which the page keeps marks.
+ * Strips from a sandboxed engine's update whatever it has no right to say. An update may describe what happens in the run. It may
+ * not switch to another run, which would add an entry to the browser's history, or claim to be a lesson or homework, for which
+ * the page records progress.
  */
 function believed({ setup, story, title, remarks, isSameRun: _same, ...update }: ToldUpdate, request: EngineRequest): ToldUpdate {
   const rest = { ...update, ...(remarks && { remarks: remarks.filter(({ fact }) => remarkKinds.includes(fact.kind)) }) };

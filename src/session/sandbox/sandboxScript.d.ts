@@ -1,5 +1,5 @@
-/** Made while the page is built: tools/sandbox.mjs. */
+/** Declares the virtual module that holds the sandbox worker's script. tools/sandbox.mjs generates it during the build. */
 declare module 'virtual:sandboxScript' {
-  /** src/sandboxWorker.ts with all that it imports. */
+  /** The source of src/sandboxWorker.ts, bundled with all its imports. */
   export const sandboxScript: string;
 }

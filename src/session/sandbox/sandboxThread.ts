@@ -1,43 +1,55 @@
 /**
- * One worker in a sandboxed frame of its own, and the page's line to it. What runs there may never come back, so it is watched from here,
- * and ended by taking its frame away. All that it says is a stranger's data.
+ * Starts a worker inside its own sandboxed frame, and watches it from the page. Every message from it is untrusted.
+ *
+ * User code may never return, so a watchdog checks the worker twice a second. A busy worker sends `null` regularly to show that
+ * it is alive. If it owes a reply and stays silent for three checks, the machine may just be slow, so the watchdog starts a
+ * probe: a second worker with a fixed amount of work. Only if the probe finishes while the first worker is still silent does that
+ * worker count as stuck. It is then terminated by removing its frame.
  */
 import { BEAT_MS, Pulse } from '../../hosts/worker/pulse.ts';
 
-/** `stuck`: it owed an answer and was silent for too long. */
+/** Why a sandbox worker was terminated. `stuck` means that it owed a reply and was silent for too long. */
 export type ThreadDeath = { readonly is: 'stuck' } | { readonly is: 'failed'; readonly error: string };
 
+/** The callbacks through which a sandbox worker reports to its owner. */
 export interface ThreadListener {
-  /** If this throws, the worker has said something that can't be read, and is ended. */
+  /** Receives a message from the worker. If this throws, the message counts as malformed and the worker is terminated. */
   hear(said: unknown): void;
-  /** Once at most, and not after `end`. */
+  /** Called when the worker fails or is stuck. It is called at most once, and never after `terminate`. */
   died(death: ThreadDeath): void;
-  /** Does it owe an answer now? */
+  /** Returns whether the worker currently owes a reply. Silence counts against it only then. */
   owes(): boolean;
 }
 
+/** A handle to a worker that runs in the sandbox. */
 export interface SandboxThread {
   send(message: unknown): void;
   end(): void;
 }
 
+/**
+ * The task that a sandbox worker is started for. `answer` and `grader` are the two sides of homework grading, and `probe` is the
+ * watchdog's speed test.
+ */
 export type SandboxRole = 'engine' | 'jobs' | 'answer' | 'grader' | 'probe';
+/** Starts a sandbox worker for a role. Tests and the command line supply their own implementations. */
 export type StartThread = (role: SandboxRole, listener: ThreadListener) => SandboxThread;
 
 /**
- * A worker at work says `null` several times a second. After three silent beats, which are between one second and one and a half, a
- * probe is started: see hosts/worker/probe.ts.
+ * The number of silent watchdog checks (1 to 1.5 s) after which a probe is started; see hosts/worker/probe.ts. A busy worker
+ * sends `null` several times a second.
  */
 const SILENT_BEATS = 3;
-/** Its script may have to be fetched first. */
+/** The number of checks to wait for a worker's first message. It is generous, because the script may have to be downloaded. */
 const LOAD_BEATS = 120;
-/** In one beat. More would leave the page no time to draw. */
+/** The most messages accepted between two checks. More would leave the page no time to draw. */
 const MESSAGES_MAX = 10_000;
 const ERROR_MAX = 2000;
 
-/** Starts a worker that hears over `port`; gives the way to end it. */
+/** Launches a worker that communicates over `port`, and returns a function that terminates it. */
 export type OpenWorker = (role: SandboxRole, port: MessagePort, failed: (error: string) => void) => () => void;
 
+/** Starts a worker in the sandbox, with a watchdog that terminates it if it hangs, floods the page or sends something unreadable. */
 export function sandboxThread(role: SandboxRole, listener: ThreadListener, open: OpenWorker = openFrame): SandboxThread {
   const { port1: port, port2 } = new MessageChannel();
   const pulse = new Pulse();
@@ -87,7 +99,7 @@ export function sandboxThread(role: SandboxRole, listener: ThreadListener, open:
   return { send: (message) => port.postMessage(message), end };
 }
 
-/** tools/sandbox.mjs has the other side. */
+/** Launches the worker in a new sandboxed frame. The frame's side of this handshake is in tools/sandbox.mjs. */
 const openFrame: OpenWorker = (role, port, failed) => {
   const frame = Object.assign(document.createElement('iframe'), { src: 'sandbox.html', hidden: true, title: 'Sandbox' });
   const loaded = new Promise((resolve) => frame.addEventListener('load', resolve, { once: true }));
@@ -98,7 +110,7 @@ const openFrame: OpenWorker = (role, port, failed) => {
     .then(([{ sandboxScript: script }]) => {
       const inner = frame.contentDocument?.querySelector<HTMLIFrameElement>('iframe[sandbox="allow-scripts"]')?.contentWindow;
       if (inner === null || inner === undefined) throw new Error('sandbox.html is missing, or the server forbids showing it in a frame');
-      // A frame without an origin can't be addressed by one.
+      // The target origin has to be '*', because the sandboxed frame has no origin.
       inner.postMessage({ script, role }, '*', [port, deaths.port2]);
     })
     .catch((error: unknown) => failed(error instanceof Error ? error.message : String(error)));
