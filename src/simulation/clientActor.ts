@@ -1,30 +1,30 @@
-/** A client actor as the simulation keeps it. */
+/** The simulation's internal state for an automatic client. */
 import type { Prng } from '../base/prng.ts';
 import type { ClientReply } from '../raft/contract.ts';
 import type { NodeId, RequestId } from '../raft/types.ts';
 import type { ClientActor } from '../trace/client.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
 
-/** A client with what only the simulation knows of it. */
+/** The mutable state of an automatic client: the public `ClientActor` fields, plus those that only the simulation needs. */
 export interface Client extends ClientActor {
   phase: ClientActor['phase'];
   target: NodeId;
   wakeAt: VirtualMs | null;
   operation: number | null;
   request: RequestId | null;
-  /** The answer on its way back. */
+  /** The reply that is on its way back to the client, if any. */
   reply: ClientReply | null;
   timeoutAt: VirtualMs;
-  /** With a memory: the nodes that it has asked for its operation, since it had last asked them all. */
+  /** With the `remembers` setting, the nodes tried for the current operation. Cleared once all nodes have been tried. */
   asked: readonly NodeId[];
-  /** Of them, those to which an answer has sent it. It goes there for that once, whoever names them again. */
+  /** With the `remembers` setting, the nodes that the client was redirected to. It follows a redirect to each node only once. */
   followed: readonly NodeId[];
-  /** The event that made it do what it does next. */
+  /** The event that causes the client's next step. */
   cause: EventId | null;
   readonly prng: Prng;
 }
 
-/** A copy that goes on by itself. */
+/** Returns a copy of `client` with its own random generator, for a checkpoint. */
 export function cloneClient(client: Client): Client {
   return { ...client, prng: { ...client.prng } };
 }

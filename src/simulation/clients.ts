@@ -1,7 +1,10 @@
 /**
- * Client actors: they ask the node that they believe to lead, follow redirects,
- * and after a time-out or an answer that says nothing ask again, another node.
- * With a session the command keeps its number, so that it takes effect once. T6.3
+ * Simulates automatic clients, which send one operation after another to the cluster.
+ *
+ * A client cycles through four phases: `thinks`, `sends` (the request is travelling), `waits`, and `hears` (the reply is
+ * travelling). It sends to the node that it believes is the leader and follows redirects. After a timeout, or a failure that
+ * names no leader, it retries at the next node. With sessions, a retry keeps its sequence number, so the command takes effect
+ * only once (thesis §6.3).
  */
 import { missing, present } from '../base/assert.ts';
 import { nextBelow, nextMs, nextUnit, type Prng } from '../base/prng.ts';
@@ -17,17 +20,20 @@ import { clientPrng } from './streams.ts';
 
 const MICROSECOND = 0.001;
 
-/** What a client's turn came to: something of its own, or a request that reaches a node. */
+/** The result of an automatic client's turn: either a step of its own, or its request arriving at a node. */
 export type ClientTurn =
   | { readonly is: 'step'; readonly step: ClientStep }
   | { readonly is: 'request'; readonly command: RequestCommand; readonly cause: EventId | null };
 
-/** Does virtual time, which is told to the microsecond, move while a client of these settings asks and waits? */
+/**
+ * Returns true if a client with these settings can spend at least a microsecond, the resolution of virtual time, thinking or on
+ * the network. Otherwise it could loop for ever within one instant.
+ */
 export function timePasses({ thinkMs, latencyMs }: Pick<ClientSettings, 'thinkMs' | 'latencyMs'>): boolean {
   return thinkMs[1] >= MICROSECOND || latencyMs[1] >= MICROSECOND;
 }
 
-/** A client begins: its first operation comes after it has thought. */
+/** Starts an automatic client, or restarts an existing one with new settings. Its first request follows after its think time. */
 export function startClient(state: SimulationState, id: ClientId, settings: ClientSettings): void {
   const known = state.clients.findIndex((client) => client.id === id);
   const prng = known >= 0 ? present(state.clients[known], id).prng : clientPrng(state.setup.seed, state.clients.length);
@@ -51,7 +57,7 @@ export function startClient(state: SimulationState, id: ClientId, settings: Clie
   else state.clients.push(client);
 }
 
-/** A client asks for nothing any more; what it has asked for goes on without it. */
+/** Stops an automatic client and marks its open operation as given up. Requests that have reached a node still take their course. */
 export function stopClient(state: SimulationState, id: ClientId): void {
   const client = present(
     state.clients.find((one) => one.id === id),
@@ -63,7 +69,7 @@ export function stopClient(state: SimulationState, id: ClientId): void {
   client.request = null;
 }
 
-/** The client that does something first, before `before`; null: none does. */
+/** Returns the client whose next step is due first, or null if none is due before `before`. */
 export function nextClient(state: SimulationState, before: VirtualMs): Client | null {
   let first: Client | null = null;
   for (const client of state.clients) {
@@ -72,7 +78,7 @@ export function nextClient(state: SimulationState, before: VirtualMs): Client | 
   return first;
 }
 
-/** It is the client's turn. */
+/** Performs the client's next step, according to its phase: send, arrive at the node, time out, or receive the reply. */
 export function takeTurn(state: SimulationState, client: Client): ClientTurn {
   switch (client.phase) {
     case 'thinks':
@@ -88,13 +94,13 @@ export function takeTurn(state: SimulationState, client: Client): ClientTurn {
   }
 }
 
-/** A request has reached its node as request `id`: its client waits for what becomes of it. */
+/** Records that the client's request has reached its node and was given `id`, so that the reply can be matched to it. */
 export function noteRequest(state: SimulationState, client: Client, id: RequestId): void {
   client.request = id;
   changeOperation(state, client, ({ requests }) => ({ requests: [...requests, id] }));
 }
 
-/** Nodes have answered: the answers are on their way to the clients that still wait for them. */
+/** Sends `replies` over the network to the clients waiting for them. A reply is dropped if it is lost or would arrive after the timeout. */
 export function answerClients(state: SimulationState, replies: readonly ClientReply[], event: EventId): void {
   for (const client of state.clients) {
     if (client.phase !== 'waits' || client.request === null) continue;
@@ -109,7 +115,7 @@ export function answerClients(state: SimulationState, replies: readonly ClientRe
   }
 }
 
-/** Sends the open operation once more, or a new one for the first time. */
+/** Sends the open operation again, or starts a new one. */
 function send(state: SimulationState, client: Client): ClientStep {
   if (!isOpen(state, client)) beginOperation(state, client);
   changeOperation(state, client, ({ attempts }) => ({ attempts: attempts + 1 }));
@@ -162,7 +168,7 @@ function hear(state: SimulationState, client: Client): ClientStep {
   return step;
 }
 
-/** The same operation, after a moment, at the next node that it doesn't remember having asked. */
+/** Schedules a retry after the think time, at the next node that the client doesn't remember trying. */
 function askAnother(state: SimulationState, client: Client): void {
   const { slots } = state;
   const at = slots.findIndex(({ id }) => id === client.target);
@@ -208,7 +214,7 @@ function beginOperation(state: SimulationState, client: Client): void {
   });
 }
 
-/** What the client asks for next. Values say whose they are, so that a history can be read. */
+/** Generates the client's next operation. Values contain the client's name and the operation's number, which keeps histories readable. */
 function nextRequest({ id, settings, prng }: Client, number: number): ClientRequest {
   const { does, key, reads, session } = settings;
   if (reads !== null && number % 2 === 0) return { op: 'read', key, mode: reads };
@@ -216,7 +222,7 @@ function nextRequest({ id, settings, prng }: Client, number: number): ClientRequ
   const kind = kinds[nextBelow(prng, kinds.length)] ?? 'append';
   const value = `${id}.${number}`;
   const stamp = session ? { client: id, seq: number } : {};
-  // A key holds text or a list, so the two don't meet on one.
+  // A key holds either a string or a list, so a mixed client appends to a separate key.
   const command: DictCommand =
     kind === 'append'
       ? { append: [does === 'mixed' ? `${key}s` : key, value], ...stamp }

@@ -1,4 +1,4 @@
-// What a node has outside of its process: a clock of its own, and a disk that survives it.
+// Simulates the hardware of a node: a local clock that may run fast or slow, and a disk that survives crashes.
 
 import type { DiskWrite } from '../raft/contract.ts';
 import { cloneLog, compactLog, emptyLog, putEntry, truncateFrom } from '../raft/log.ts';
@@ -8,16 +8,14 @@ import type { Disk } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
 import type { PreparedNode } from '../trace/run.ts';
 
-// A node's own clock, which may run faster or slower than virtual time.
-
-/** Local time is `localBase` at virtual time `virtualBase` and runs `rate` times as fast from there. */
+/** A node's local clock. It shows `localBase` at virtual time `virtualBase`, and from there runs `rate` times as fast as virtual time. */
 export interface NodeClock {
   rate: number;
   virtualBase: VirtualMs;
   localBase: LocalMs;
 }
 
-/** A clock that shows virtual time. */
+/** Returns a clock that shows virtual time exactly, with no drift or offset. */
 export function trueClock(): NodeClock {
   return { rate: 1, virtualBase: 0, localBase: 0 };
 }
@@ -26,56 +24,56 @@ function isTrue(clock: NodeClock): boolean {
   return clock.rate === 1 && clock.localBase - clock.virtualBase === 0;
 }
 
-/** To the microsecond, so that sums of times print as they are meant and compare exactly. */
+/** Rounds milliseconds to a whole microsecond, so that sums of times print cleanly and compare exactly. */
 export function toMicros(ms: number): number {
   return Math.round(ms * 1000) / 1000;
 }
 
-/** The last whole microsecond that is not after `ms`: time that runs on never reaches what is due only later. */
+/** Rounds milliseconds down to a whole microsecond, so that advancing to `ms` never reaches an event that is due later. */
 export function lastMicro(ms: number): number {
   const nearest = toMicros(ms);
   return nearest <= ms ? nearest : (Math.round(ms * 1000) - 1) / 1000;
 }
 
-/** What the clock shows at virtual time `now`. */
+/** Converts virtual time `now` to the time that `clock` shows. */
 export function localTime(clock: NodeClock, now: VirtualMs): LocalMs {
   if (isTrue(clock)) return now as number;
   return toMicros(clock.localBase + (now - clock.virtualBase) * clock.rate);
 }
 
-/** When the clock will show `local`, rounded up to the microsecond. */
+/** Returns the virtual time at which `clock` shows `local`, rounded up to the microsecond. */
 export function virtualTime(clock: NodeClock, local: LocalMs): VirtualMs {
   if (isTrue(clock)) return toMicros(local);
   const ms = clock.virtualBase + (local - clock.localBase) / clock.rate;
   return Math.ceil(ms * 1000 - 1e-6) / 1000;
 }
 
-/** Changes how fast the clock runs, from virtual time `now` on. */
+/** Changes the speed of `clock` from virtual time `now` on, without making it jump. */
 export function setRate(clock: NodeClock, now: VirtualMs, rate: number): void {
   clock.localBase = localTime(clock, now);
   clock.virtualBase = now;
   clock.rate = rate;
 }
 
-/** Moves the clock forward by `ms`. */
+/** Makes `clock` jump forward by `ms`. */
 export function advanceClock(clock: NodeClock, ms: number): void {
   clock.localBase = toMicros(clock.localBase + ms);
 }
 
-// A node's disk: outside the node, so that it survives it. A write becomes
-// durable after its fsync; a crash loses the writes that were not. P Figure 2
+// The disk is kept outside the node's process, so that it survives a crash. A write becomes durable when its fsync completes, and
+// a crash loses the writes that haven't.
 
-/** A write under way, with the messages that may leave only when it is durable. */
+/** A disk write whose fsync hasn't completed, with the messages (`gated`) that may be sent only once it has. */
 export interface WriteUnderWay {
   readonly write: DiskWrite;
-  /** The event that wrote. */
+  /** The event that issued the write. */
   readonly cause: EventId;
-  /** Infinity: when somebody says so. Never before that of the write before it. */
+  /** The time at which the write becomes durable, never before the previous write. Infinity if it waits for a command. */
   doneAt: VirtualMs;
   readonly gated: Message[];
 }
 
-/** The disk of a prepared node: everything it has counts as durable. */
+/** Creates a node's disk from its initial state in the run's setup. All of that state counts as durable. */
 export function preparedDisk(node: PreparedNode): Disk {
   return {
     currentTerm: node.term,
@@ -85,12 +83,12 @@ export function preparedDisk(node: PreparedNode): Disk {
   };
 }
 
-/** A copy that goes on by itself. */
+/** Returns a copy of `disk` that can be written to without affecting the original. */
 export function cloneDisk(disk: Disk): Disk {
   return { ...disk, log: cloneLog(disk.log) };
 }
 
-/** Makes `write` durable. */
+/** Applies `write` to `disk`: first term and vote, then the truncation, the snapshot, and the new entries. */
 export function applyWrite(disk: Disk, write: DiskWrite): void {
   if (write.hardState !== null) {
     disk.currentTerm = write.hardState.currentTerm;

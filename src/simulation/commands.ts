@@ -1,4 +1,4 @@
-/** What each command does to the simulated world. */
+/** Executes run commands, such as crashes, partitions and client requests, on the state of the simulation. */
 import { present, unreachable } from '../base/assert.ts';
 import { heapPush, heapRemove } from '../base/heap.ts';
 import { rulesWith } from '../bugs/registry.ts';
@@ -22,7 +22,7 @@ import { makeSlow } from './slowness.ts';
 import { type SimulationState, slotOf } from './simulationState.ts';
 import { NO_WORK, type NodeWork } from './limits.ts';
 
-/** Carries `command` out; what a node has to do for it is the answer. */
+/** Executes `command`, which must already be validated, and returns the work that a node has to do as a result. */
 export function carryOut(state: SimulationState, draft: EventDraft, command: RunCommand): NodeWork {
   switch (command.type) {
     case 'campaign':
@@ -94,7 +94,7 @@ export function carryOut(state: SimulationState, draft: EventDraft, command: Run
   }
 }
 
-/** `input`: what the node has to do, at its own time. */
+/** Returns the work of stepping node `id`. `input` builds the step's input from the node's local time. */
 function stepOf(state: SimulationState, draft: EventDraft, id: NodeId, input: (now: LocalMs) => NodeInput): NodeWork {
   const slot = slotOf(state, id);
   draft.slot = slot;
@@ -123,13 +123,13 @@ function pause(state: SimulationState, draft: EventDraft, id: NodeId): NodeWork 
   const slot = slotOf(state, id);
   draft.slot = slot;
   slot.status = 'paused';
-  // A pause by hand takes over from a stall, and lasts until somebody ends it.
+  // A manual pause replaces any stall in progress, and lasts until the node is resumed.
   if (slot.slow !== null) slot.slow.stall = draft.event.stall ?? null;
   wake(state, slot);
   return NO_WORK;
 }
 
-/** What came while the process was stopped is handled first, then timers that have run out: as an event loop does. */
+/** Resumes a paused process. Like an event loop, it first handles what arrived in the meantime, and then its expired timers. */
 function resume(state: SimulationState, draft: EventDraft, id: NodeId, keepInbox: boolean): NodeWork {
   const slot = slotOf(state, id);
   draft.slot = slot;
@@ -140,7 +140,7 @@ function resume(state: SimulationState, draft: EventDraft, id: NodeId, keepInbox
   return NO_WORK;
 }
 
-/** What waited in an inbox is handled now. */
+/** Moves an inbox item to the event queue, due immediately. */
 function handle(state: SimulationState, { position }: Slot, item: InboxItem): void {
   const due = { time: state.now, seq: nextSeq(state), position };
   if (item.kind === 'disk') heapPush(state.queue, { ...due, ...item, durable: true });
@@ -155,7 +155,7 @@ function take(state: SimulationState, draft: EventDraft, id: NodeId, nth: number
   return NO_WORK;
 }
 
-/** A clock shows a deadline to the microsecond only: what is due but for that is due. */
+/** Clocks have a resolution of one microsecond, so a deadline that is closer than this counts as due. */
 const ROUNDING_MS = 0.001;
 
 function runOut(state: SimulationState, draft: EventDraft, id: NodeId, which: TimerKind): NodeWork {
@@ -171,7 +171,7 @@ function runOut(state: SimulationState, draft: EventDraft, id: NodeId, which: Ti
 function completeWrite(state: SimulationState, draft: EventDraft, id: NodeId): NodeWork {
   const slot = slotOf(state, id);
   draft.slot = slot;
-  // Those before it are due at this moment, and done by themselves.
+  // Skip the writes that are already due: they complete by themselves in this instant.
   const next = slot.writes.find(({ doneAt }) => doneAt > state.now);
   if (next === undefined) return NO_WORK;
   heapRemove(state.queue, (item) => item.kind === 'disk' && item.done === next);
@@ -179,7 +179,10 @@ function completeWrite(state: SimulationState, draft: EventDraft, id: NodeId): N
   return NO_WORK;
 }
 
-/** The disks complete their writes by themselves again: those that waited for somebody to say so, as soon as what was written before them is done. */
+/**
+ * Schedules the writes that were waiting for a command, when the disks leave manual mode. Each completes as soon as the one
+ * before it has.
+ */
 function completeByThemselves(state: SimulationState, slot: Slot): void {
   let earliest = state.now;
   for (const write of slot.writes) {
@@ -208,13 +211,13 @@ function request(state: SimulationState, draft: EventDraft, command: RequestComm
   return NO_WORK;
 }
 
-/** What the process finds of its disk: all of it, unless a bug of the zoo has it otherwise. */
+/** Returns the disk as a restarting node finds it: unchanged, unless an enabled bug overrides the `recover` rule. */
 function recovered(state: SimulationState, disk: Disk): Disk {
   const found = rulesWith(state.setup.cluster.bugs).recover(disk);
   return found === disk ? disk : { ...found, log: cloneLog(found.log) };
 }
 
-/** A process starts under a new name. Nobody sends to it before a configuration names it. */
+/** Starts a new node with an empty disk. Other nodes don't send to it until a configuration includes it. */
 function addNode(state: SimulationState, draft: EventDraft, id: NodeId): NodeWork {
   const slot = addedSlot(id, state.slots.length);
   state.slots.push(slot);
@@ -223,7 +226,7 @@ function addNode(state: SimulationState, draft: EventDraft, id: NodeId): NodeWor
   return { op: 'start', id, start: nodeStart(state.setup, slot, state.now, 0) };
 }
 
-/** An event changes one node at most, so each process takes its new code with its own next step. */
+/** Assigns new user code to nodes. An event changes at most one node, so each process picks the code up with its own next step. */
 function changeCode({ setup: { cluster }, slots }: SimulationState, { text, nodes }: Extract<RunCommand, { type: 'code' }>): NodeWork {
   const rule = cluster.code?.rule;
   for (const slot of slots) {
@@ -253,7 +256,10 @@ function changeClocks(
   return NO_WORK;
 }
 
-/** In manual mode no timer fires by itself, but a clock that is moved is looked at. */
+/**
+ * In manual mode, makes a node check its quorum, transfer and catch-up deadlines after its clock was moved. No timer fires by
+ * itself in that mode.
+ */
 function lookAtClock(state: SimulationState, slot: Slot): void {
   const { node } = slot;
   if (node === null || state.setup.network.mode !== 'manual') return;

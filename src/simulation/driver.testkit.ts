@@ -1,4 +1,4 @@
-/** Runs a simulation with its nodes right here, for tests of this folder: hosts stand above it. */
+/** Runs a simulation with its nodes in the same thread, for the tests of this folder. They can't use src/hosts, which is a higher layer. */
 import { createNode, step } from '../raft/node.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { MessageType } from '../raft/messages.ts';
@@ -10,7 +10,7 @@ import type { VirtualMs } from '../trace/names.ts';
 import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../trace/run.ts';
 import { Simulation } from './simulation.ts';
 
-/** Three fresh nodes on the default network, seed 1, unless told. */
+/** Builds a run setup for tests. By default it has three fresh nodes, the default network and disk, and seed 1. */
 export function setupOf(
   is: {
     readonly size?: number;
@@ -28,6 +28,7 @@ export function setupOf(
   };
 }
 
+/** Steps a simulation and its nodes synchronously, and collects the events for a test to inspect. */
 export class Driver {
   readonly simulation: Simulation;
   readonly events: TraceEvent[] = [];
@@ -45,7 +46,7 @@ export class Driver {
     }
   }
 
-  /** One event, if one is due by `until`. */
+  /** Processes the next event. Returns false if none is due by `until`. */
   one(until: VirtualMs): boolean {
     const work = this.simulation.next(until);
     if (work === null) return false;
@@ -69,19 +70,22 @@ export class Driver {
     return true;
   }
 
-  /** Every event up to `until`; gives what happened. */
+  /** Processes all events up to virtual time `until`, and returns them. */
   run(until: VirtualMs): TraceEvent[] {
     const from = this.events.length;
     while (this.one(until));
     return this.events.slice(from);
   }
 
-  /** Virtual time goes on by `ms`. */
+  /** Runs for `ms` of virtual time, and returns the events. */
   pass(ms: number): TraceEvent[] {
     return this.run(this.simulation.now + ms);
   }
 
-  /** Carries `command` out now; gives its event. @throws RangeError when it can't be */
+  /**
+   * Executes `command` immediately and returns its event.
+   * @throws RangeError if the command is refused
+   */
   do(command: RunCommand): TraceEvent {
     this.simulation.command(command);
     this.one(this.simulation.now);
@@ -90,13 +94,16 @@ export class Driver {
     return event;
   }
 
-  /** Hands `command` to the node; gives the request's id. */
+  /** Proposes `command` to node `to`, and returns the id of the request. */
   propose(to: NodeId, command: DictCommand | null): RequestId {
     this.do({ type: 'propose', to, command });
     return this.simulation.requests.length;
   }
 
-  /** Until some node leads; gives it. @throws when none does within `ms` */
+  /**
+   * Runs until a node is leader, and returns its name.
+   * @throws Error if there is no leader within `ms`
+   */
   leader(ms = 5000): NodeId {
     const until = this.simulation.now + ms;
     for (;;) {
@@ -118,7 +125,7 @@ export class Driver {
     return found;
   }
 
-  /** Messages under way, of one type or from one node if told. */
+  /** Returns the messages in flight, optionally filtered by type, sender and receiver. */
   flying(is: { type?: MessageType; from?: NodeId; to?: NodeId } = {}): Envelope[] {
     return this.simulation
       .inFlight()

@@ -1,4 +1,4 @@
-/** An event that is being made, between `next` and `complete`. */
+/** The trace event under construction between `Simulation.next` and `Simulation.complete`. */
 import type { Mutable } from '../base/typeLevel.ts';
 import type { Message } from '../raft/messages.ts';
 import type { Envelope, EventKind, TraceEvent } from '../trace/event.ts';
@@ -6,19 +6,19 @@ import type { EventId } from '../trace/names.ts';
 import type { Slot } from './slots.ts';
 import type { SimulationState } from './simulationState.ts';
 
-/** Shared by every event that sends, removes or answers nothing. */
+/** The empty array shared by all events that have no messages, writes, replies or notes. Must never be mutated. */
 export const NOTHING: never[] = [];
 
 export interface EventDraft {
-  /** The event itself, as far as it is known. */
+  /** The event, with the fields that are known so far. */
   readonly event: Mutable<Omit<TraceEvent, 'sent'>> & { sent: Envelope[] };
-  /** The node it is about. */
+  /** The node that the event concerns, if any. */
   slot: Slot | null;
-  /** Messages that waited for the disk and leave with this event. */
+  /** The messages that were waiting for the disk and are sent with this event. */
   gated: readonly Message[];
 }
 
-/** The next event of the run, which happens now, with nothing in it yet. */
+/** Creates an empty draft of the run's next event, at the current virtual time. */
 export function draftOf({ eventCount, now }: SimulationState, kind: EventKind, slot: Slot | null, cause: EventId | null): EventDraft {
   const event = {
     id: eventCount + 1,

@@ -1,4 +1,4 @@
-/** A node that throws is a crashed node, and the rest goes on. */
+/** Tests that a node whose step throws is treated as crashed, while the rest of the cluster keeps running. */
 import { describe, expect, it } from 'vitest';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import { Driver, setupOf } from './driver.testkit.ts';

@@ -1,4 +1,5 @@
-// What follows from a node's step and from a message's arrival: sends, writes, deadlines, and the end of a process.
+// Applies the effects of a node's step to the simulation: messages, disk writes and timers. Also handles the arrival of a message
+// and the death of a process.
 
 import { heapRemove } from '../base/heap.ts';
 import { nextMs } from '../base/prng.ts';
@@ -18,11 +19,9 @@ import type { SimulationState } from './simulationState.ts';
 import type { Slot } from './slots.ts';
 import { stallDue } from './slowness.ts';
 
-// What follows from a node's step: messages on their way, writes to the disk, the next deadline.
-
 /**
- * Carries out `outcome`. What waits for the disk leaves at once if nothing is
- * being written, else with the last write that is under way.
+ * Carries out a step's `outcome`: sends its messages, schedules its writes and sets its deadline. Messages in `sendAfterPersist`
+ * wait for the node's last pending write, or are sent at once if there is none.
  */
 export function followOutcome(state: SimulationState, draft: EventDraft, slot: Slot, outcome: Outcome): void {
   const { id } = draft.event;
@@ -46,7 +45,7 @@ export function followOutcome(state: SimulationState, draft: EventDraft, slot: S
   setDeadline(state, slot, outcome.deadline, id);
 }
 
-/** The node wants to be woken at `deadline`; `cause` is the event that says so, if it is news. */
+/** Sets the local time at which the node needs its next timer event. If the deadline changed, records `cause` as the event that set it. */
 export function setDeadline(state: SimulationState, slot: Slot, deadline: LocalMs | null, cause: EventId | null): void {
   if (deadline !== slot.deadline) {
     slot.deadline = deadline;
@@ -64,29 +63,30 @@ function send(state: SimulationState, { event }: EventDraft, message: Message): 
 }
 
 function placeSent(state: SimulationState, event: EventDraft['event'], envelope: Envelope): void {
-  // Events are kept for long, and a list made in one piece takes a sixth of the room of one that grew.
+  // Events are stored for a long time, and an array literal needs a sixth of the memory of an array grown by `push`.
   if (event.sent === NOTHING) event.sent = [envelope];
   else event.sent.push(envelope);
   if (envelope.lost === null) placeInFlight(state, envelope);
 }
 
-// The life of a node's process: when its timer wakes it, and what goes with it when it dies.
-
-/** Sets when the slot's timer fires, or its slowness stops it, after its deadline, clock, writes or status changed. */
+/** Recomputes `slot.wakeAt`, the time of the node's next timer or stall. Call it whenever its deadline, clock, writes or status change. */
 export function wake(state: SimulationState, slot: Slot): void {
   const timer = timerDue(state, slot);
   const at = slot.slow === null ? timer : Math.min(timer, stallDue(slot, slot.slow));
   slot.wakeAt = at > state.now ? at : state.now;
 }
 
-/** When the slot's timer runs out; Infinity: it doesn't. May be in the past. */
+/**
+ * Returns the virtual time at which the node's timer fires, which may be in the past. Infinity if it has no deadline, isn't up,
+ * or the mode is manual.
+ */
 export function timerDue(state: SimulationState, { deadline, status, clock }: Slot): VirtualMs {
   return deadline === null || status !== 'up' || state.setup.network.mode === 'manual' ? Infinity : virtualTime(clock, deadline);
 }
 
 /**
- * The process of `slot` is gone, and with it its memory, its inbox and the
- * writes that were not durable. Gives the answers for the requests it had.
+ * Kills a node's process, discarding its memory, its inbox and its pending writes. Returns the failure replies for its pending
+ * client requests.
  */
 export function stopProcess(state: SimulationState, slot: Slot, reason: LostReason): ClientReply[] {
   slot.status = 'down';
@@ -102,9 +102,10 @@ export function stopProcess(state: SimulationState, slot: Slot, reason: LostReas
   return abandonRequests(state, slot.id, reason);
 }
 
-// A message comes to its receiver: handled, left in the inbox of a paused process, or lost.
-
-/** `arrived`: it waited in the inbox, so the network has no say in it any more. */
+/**
+ * Handles a message that reaches its receiver. It is lost if the node is down or the link is cut, waits in the inbox if the node
+ * is paused, and is delivered otherwise. `arrived` means that it comes from the inbox, so cuts no longer apply.
+ */
 export function arrive(state: SimulationState, { event }: EventDraft, slot: Slot, envelope: Envelope, arrived: boolean): NodeWork {
   const { message } = envelope;
   const cut = !arrived && isCut(state.network, message.from, message.to);

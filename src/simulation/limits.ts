@@ -1,4 +1,5 @@
-// How much of a run anybody can wait for or look at. Beyond it a run stops, and says at which limit.
+// Enforces the limits on the size of a run: events per instant, client requests, and messages in flight. At a limit, the run
+// stops before its next event and reports which limit it reached.
 
 import type { NodeInput } from '../raft/contract.ts';
 import type { NodeStart } from '../raft/node.ts';
@@ -9,7 +10,10 @@ import type { MessageId } from '../trace/names.ts';
 import { countInFlight } from './queue.ts';
 import type { SimulationState } from './simulationState.ts';
 
-/** Thrown instead of one more event. The run is whole, can be looked at, and takes commands. */
+/**
+ * Thrown instead of simulating an event that would exceed a limit. The run stays consistent: it can still be inspected, and
+ * accepts commands.
+ */
 export class LimitReached extends Error {
   override readonly name = 'LimitReached';
   readonly limit: RunLimit;
@@ -20,7 +24,7 @@ export class LimitReached extends Error {
   }
 }
 
-/** What `work` gives; or the limit at which it stopped. */
+/** Returns the result of `work`, or the limit that stopped it if it throws `LimitReached`. */
 export async function unlessAtLimit<T>(work: () => Promise<T>): Promise<T | RunLimit> {
   try {
     return await work();
@@ -30,7 +34,7 @@ export async function unlessAtLimit<T>(work: () => Promise<T>): Promise<T | RunL
   }
 }
 
-/** Why nothing more may happen by itself before the next command, or at all; null: it may. `time`: that of the next event. */
+/** Returns the limit that prevents the next event, which is due at `time`, or null if the run may continue. */
 export function limitReached(state: SimulationState, time: number): RunLimit | null {
   const { now, instantEvents, requests } = state;
   if (time === now && instantEvents >= EVENTS_OF_INSTANT_MAX) {
@@ -42,13 +46,16 @@ export function limitReached(state: SimulationState, time: number): RunLimit | n
   return unlessRoomInFlight(state);
 }
 
-/** Why no message more can be on its way; null: it can. */
+/** Returns the limit if there are too many messages in flight to add another, and null otherwise. */
 export function unlessRoomInFlight(state: SimulationState): InFlightLimit | null {
   const inFlight = countInFlight(state, IN_FLIGHT_MAX);
   return inFlight <= IN_FLIGHT_MAX ? null : { kind: 'tooManyInFlight', now: state.now, inFlight, most: IN_FLIGHT_MAX };
 }
 
-/** Is a limit so far away that steps can begin ahead of their turn? None of them may find that its turn never comes. */
+/**
+ * Returns true if the run has used less than half of every limit. Lookahead needs this margin, because a step that starts early
+ * must be certain to get its turn.
+ */
 export function isFarFromLimits(state: SimulationState): boolean {
   const { instantEvents, requests } = state;
   return (
@@ -58,21 +65,21 @@ export function isFarFromLimits(state: SimulationState): boolean {
   );
 }
 
-// What a node has to do for an event that the simulation named.
+// The work that the host has to perform on a node for the event that `Simulation.next` has begun.
 
 export type NodeWork =
-  /** Nothing: no node is concerned. */
+  /** The event involves no node's code. */
   | { readonly op: 'none' }
   | {
       readonly op: 'step';
       readonly id: NodeId;
       readonly input: NodeInput;
-      /** The message whose arrival this is; null: it is something else. */
+      /** The id of the message being delivered, or null if the input is something else. */
       readonly message: MessageId | null;
     }
-  /** A process starts from its disk. */
+  /** Start the node's process from its disk. */
   | { readonly op: 'start'; readonly id: NodeId; readonly start: NodeStart }
-  /** A process is killed. */
+  /** Kill the node's process. */
   | { readonly op: 'stop'; readonly id: NodeId };
 
 export const NO_WORK: NodeWork = { op: 'none' };

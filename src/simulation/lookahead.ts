@@ -1,9 +1,10 @@
 /**
- * Which steps may begin before it is their turn. No message arrives sooner
- * than the smallest latency, so what a node receives within that time of the
- * next event can't be changed by the other nodes any more. Outcomes are still
- * taken in order, so the trace is the same (conservative parallel simulation,
- * Chandy and Misra 1979).
+ * Finds message deliveries that node workers can start on before their turn, so that nodes run in parallel. This is conservative
+ * parallel simulation (Chandy and Misra, 1979).
+ *
+ * No message travels faster than the minimum latency. If that is 10 ms and the next event is at 100 ms, nothing that any node
+ * does from then on can reach another node before 110 ms. The deliveries already queued before 110 ms are therefore certain, and
+ * each worker can compute its own at once. The simulation still takes the outcomes in order, so the trace is the same.
  */
 import type { NodeInput } from '../raft/contract.ts';
 import type { NodeId } from '../raft/types.ts';
@@ -14,7 +15,7 @@ import { isCut } from './network.ts';
 import type { Slot } from './slots.ts';
 import type { QueueItem, SimulationState } from './simulationState.ts';
 
-/** Steps of one node that may begin now, in order; `messages` are the envelopes whose arrival they handle. */
+/** The steps that one node may compute ahead of their turn, in order. `inputs[i]` is the delivery of `messages[i]`. */
 export interface AheadSteps {
   readonly id: NodeId;
   readonly messages: readonly MessageId[];
@@ -22,22 +23,21 @@ export interface AheadSteps {
 }
 
 const NONE: readonly AheadSteps[] = [];
-/** Above this many queued items, looking costs more than it gains. */
+/** With more queued items than this, scanning the queue costs more than lookahead gains. */
 const QUEUE_LIMIT = 256;
 
 /**
- * The message steps that are certain to come by `until`: for each node those
- * before anything else that waits for it. A node's own step may still put
- * something between them (a write, a timer); its host looks out for that.
- * Changes nothing.
+ * Returns, for each node, the message deliveries that are certain to happen by `until`, before anything else that is due on that
+ * node. A node's own step may still schedule a write or a timer between them, which the host must check for. Doesn't modify
+ * `state`.
  */
 export function lookahead(state: SimulationState, nextEventAt: VirtualMs | null, until: VirtualMs): readonly AheadSteps[] {
   const { commands, nextCommand, queue, slots } = state;
   const latency = leastLatency(state);
-  // A command yet to come may cut a link or kill a node in between.
+  // A recorded command that is still to come could cut a link or crash a node in between.
   if (latency <= 0 || nextCommand < commands.length || nextEventAt === null) return NONE;
   if (queue.length < 2 || queue.length > QUEUE_LIMIT || !isFarFromLimits(state)) return NONE;
-  // A client's request may come between, and none that isn't under way yet comes sooner than its least latency.
+  // A client's request could arrive in between, so don't look beyond the next step of any client.
   const { clients } = state;
   const soonest = clients.reduce((least, { wakeAt }) => Math.min(least, wakeAt ?? Infinity), Infinity);
   const horizon = Math.min(nextEventAt + latency, soonest);
@@ -48,7 +48,7 @@ export function lookahead(state: SimulationState, nextEventAt: VirtualMs | null,
   return slots.flatMap((slot) => stepsOf(state, slot, due[slot.position] ?? []));
 }
 
-/** The run of messages at the head of what is due for `slot`. */
+/** Returns the consecutive message deliveries at the start of the items `due` for `slot`. */
 function stepsOf(state: SimulationState, slot: Slot, due: QueueItem[]): AheadSteps[] {
   // A slow node may stall after any of its steps.
   if (slot.status !== 'up' || slot.isCodeNew || slot.slow !== null || due.length === 0) return [];

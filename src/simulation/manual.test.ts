@@ -1,4 +1,7 @@
-/** Manual mode: nothing happens by itself. docs/scenario-format.md, "Network modes" */
+/**
+ * Tests the manual network mode, in which no timer fires and no message arrives until a command says so. See "Network modes" in
+ * docs/scenario-format.md.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Envelope } from '../trace/event.ts';
 import { Driver, setupOf } from './driver.testkit.ts';

@@ -1,7 +1,6 @@
 /**
- * The network: one link per direction, each with its latency range, loss,
- * duplication and order, and whether it is cut. It decides what becomes of a
- * message; the simulation's queue carries it.
+ * Simulates the network. Each direction between two nodes is a separate link, with its own latency, loss, duplication, ordering
+ * and cut state. This file decides whether and when a message arrives; the event queue delivers it.
  */
 import { nextMs, nextUnit, type Prng } from '../base/prng.ts';
 import type { Message } from '../raft/messages.ts';
@@ -12,21 +11,21 @@ import type { EventId, MessageId, VirtualMs } from '../trace/names.ts';
 import { toMicros } from './clock.ts';
 import { networkPrng } from './streams.ts';
 
-/** The network's whole state, plain data. Links are numbered from × size + to, by position in the cluster. */
+/** The state of the simulated network, as plain data. Per-link arrays are indexed by `from × size + to`, using the nodes' positions. */
 export interface Network {
   ids: readonly NodeId[];
   position: ReadonlyMap<NodeId, number>;
   settings: NetworkSettings;
-  /** What one link has of its own; null: as the network. */
+  /** The settings that each link overrides. Null if it uses those of the whole network. */
   own: (LinkSettings | null)[];
   cut: boolean[];
-  /** Last arrival per link, for links that keep the order. */
+  /** The latest arrival time on each link, used to keep messages in order when `reorder` is off. */
   lastArrival: VirtualMs[];
   nextMessageId: MessageId;
   prng: Prng;
 }
 
-/** A network with every link whole. */
+/** Creates a fully connected network with no cuts. */
 export function createNetwork(ids: readonly NodeId[], settings: NetworkSettings, seed: number): Network {
   const links = ids.length * ids.length;
   return {
@@ -41,7 +40,7 @@ export function createNetwork(ids: readonly NodeId[], settings: NetworkSettings,
   };
 }
 
-/** One more node, linked with everybody: the links keep what they have. */
+/** Adds a node with links to and from all others. Existing links keep their state. */
 export function addMember(network: Network, id: NodeId): void {
   const before = network.ids.length;
   const size = before + 1;
@@ -58,7 +57,7 @@ export function addMember(network: Network, id: NodeId): void {
   network.position = new Map(network.ids.map((one, at) => [one, at]));
 }
 
-/** A copy that goes on by itself. */
+/** Returns a copy of `network` that can be changed without affecting the original. */
 export function cloneNetwork(network: Network): Network {
   return {
     ...network,
@@ -74,24 +73,24 @@ function linkIndex(network: Network, from: NodeId, to: NodeId): number {
   return (position.get(from) ?? 0) * ids.length + (position.get(to) ?? 0);
 }
 
-/** Is the way from one node to another cut? */
+/** Returns true if the link from `from` to `to` is cut. The opposite direction is independent. */
 export function isCut(network: Network, from: NodeId, to: NodeId): boolean {
   return network.cut[linkIndex(network, from, to)] === true;
 }
 
-/** Every direction that is cut, in cluster order. */
+/** Returns all links that are cut, one per direction, in cluster order. */
 export function cutLinks(network: Network): LinkEnd[] {
   const { ids } = network;
   return ids.flatMap((from) => ids.filter((to) => isCut(network, from, to)).map((to) => ({ from, to })));
 }
 
-/** Cuts or heals directions; null heals every one. */
+/** Cuts or heals the given links. Null means all links. */
 export function setCut(network: Network, links: readonly LinkEnd[] | null, cut: boolean): void {
   if (links === null) network.cut.fill(cut);
   else for (const { from, to } of links) network.cut[linkIndex(network, from, to)] = cut;
 }
 
-/** Cuts between groups and nowhere else. A node in no group is alone. */
+/** Cuts all links between different groups, and heals all others. A node that is in no group is isolated. */
 export function partition(network: Network, groups: readonly (readonly NodeId[])[]): void {
   const groupOf = new Map(groups.flatMap((group, i) => group.map((id) => [id, i] as const)));
   for (const from of network.ids) {
@@ -102,7 +101,7 @@ export function partition(network: Network, groups: readonly (readonly NodeId[])
   }
 }
 
-/** Changes the settings of one direction, or of the whole network (null), which then holds for every link. */
+/** Changes the settings of one link. If `link` is null, changes those of the whole network and discards all per-link overrides. */
 export function setLink(network: Network, link: LinkEnd | null, settings: LinkSettings): void {
   if (link === null) {
     network.settings = { ...network.settings, ...settings };
@@ -114,8 +113,8 @@ export function setLink(network: Network, link: LinkEnd | null, settings: LinkSe
 }
 
 /**
- * Puts `message` on its link at `now`; the envelope says what becomes of it. In
- * manual mode it waits in the link and chance plays no part.
+ * Sends `message` at time `now`, and returns an envelope that says when it arrives or why it is lost. In manual mode nothing is
+ * random, and the message waits until a command delivers it.
  */
 export function post(network: Network, message: Message, now: VirtualMs, sentBy: EventId): Envelope {
   const link = linkIndex(network, message.from, message.to);
@@ -129,7 +128,7 @@ export function post(network: Network, message: Message, now: VirtualMs, sentBy:
   return envelope(network, message, now, sentBy, arrival, lost, null);
 }
 
-/** The copy that chance makes of a message just posted, on a network that duplicates; null: none this time. */
+/** Duplicates a message that was just sent, with the link's `duplicate` probability. Returns the copy, or null if there is none. */
 export function strayCopy(network: Network, first: Envelope, now: VirtualMs): Envelope | null {
   const { message } = first;
   const link = linkIndex(network, message.from, message.to);
@@ -140,7 +139,7 @@ export function strayCopy(network: Network, first: Envelope, now: VirtualMs): En
   return envelope(network, message, now, first.sentBy, arrival, lost, first.id);
 }
 
-/** Does something of this probability happen? Draws only when it might. */
+/** Returns true with the given probability. Draws no random number if that is 0. */
 function happens(network: Network, probability: number): boolean {
   return probability > 0 && nextUnit(network.prng) < probability;
 }
@@ -150,7 +149,7 @@ function settingsOf(network: Network, link: number): NetworkSettings {
   return own === null || own === undefined ? network.settings : { ...network.settings, ...own };
 }
 
-/** One more copy of `original`, arriving when the link lets it. */
+/** Creates another copy of a message in flight, with its own id and arrival time. */
 export function duplicate(network: Network, original: Envelope, now: VirtualMs): Envelope {
   const { message } = original;
   const link = linkIndex(network, message.from, message.to);

@@ -1,4 +1,7 @@
-/** What is due when, and the messages under way: those that arrive by themselves are queued, the others are held. */
+/**
+ * The simulation's event queue, and the messages in flight. A message with an arrival time is in the queue; one that waits for
+ * manual delivery is in `held`.
+ */
 import { missing } from '../base/assert.ts';
 import { heapPush, heapTake } from '../base/heap.ts';
 import type { Envelope } from '../trace/event.ts';
@@ -6,19 +9,19 @@ import type { MessageId, VirtualMs } from '../trace/names.ts';
 import type { WriteUnderWay } from './clock.ts';
 import type { QueueItem, SimulationState } from './simulationState.ts';
 
-/** The next place in the order of queueing. */
+/** Returns the next sequence number, which orders queue items that are due at the same time. */
 export function nextSeq(state: SimulationState): number {
   const seq = state.nextSeq;
   state.nextSeq = seq + 1;
   return seq;
 }
 
-/** Queues the end of a write of the slot at `position`. */
+/** Schedules the completion of a disk write on the node at `position`. */
 export function queueWrite(state: SimulationState, time: VirtualMs, position: number, done: WriteUnderWay): void {
   heapPush(state.queue, { time, seq: nextSeq(state), position, kind: 'disk', done, durable: false });
 }
 
-/** When the next event happens, commands apart; Infinity: nothing will. */
+/** Returns the time of the next queue item, timer or client step, ignoring recorded commands. Infinity if there is none. */
 export function earliest({ queue, slots, clients }: SimulationState): VirtualMs {
   let time = queue[0]?.time ?? Infinity;
   for (const { wakeAt } of slots) if (wakeAt < time) time = wakeAt;
@@ -26,7 +29,7 @@ export function earliest({ queue, slots, clients }: SimulationState): VirtualMs 
   return time;
 }
 
-/** Puts an envelope on its way: into the queue, or among those that wait to be delivered by hand. */
+/** Puts a message in flight: into the queue if it has an arrival time, and otherwise among the held messages. */
 export function placeInFlight(state: SimulationState, envelope: Envelope): void {
   const { deliverAt: time, message } = envelope;
   if (time === null) {
@@ -37,20 +40,23 @@ export function placeInFlight(state: SimulationState, envelope: Envelope): void 
   heapPush(state.queue, { time, seq: nextSeq(state), position, kind: 'message', envelope, arrived: false });
 }
 
-/** Messages under way, in the order they were sent. O(n log n). */
+/** Returns all messages in flight, in the order in which they were sent. O(n log n). */
 export function inFlight({ held, queue }: SimulationState): Envelope[] {
   const found = [...held.values()];
   for (const item of queue) if (isUnderWay(item)) found.push(item.envelope);
   return found.sort((a, b) => a.id - b.id);
 }
 
-/** How many messages are under way, unless it is clear that they are no more than `most`: then anything up to it. */
+/**
+ * Counts the messages in flight. The count is exact if it exceeds `limit`; otherwise it may be a cheap overestimate that is at
+ * most `limit`.
+ */
 export function countInFlight({ held, queue }: SimulationState, most: number): number {
   const count = held.size + queue.length;
   return count <= most ? count : held.size + queue.filter(isUnderWay).length;
 }
 
-/** The message of that id, if it is under way. O(queue) */
+/** Returns the message in flight with this id, or null. O(queue). */
 export function findInFlight(state: SimulationState, id: MessageId): Envelope | null {
   const held = state.held.get(id);
   if (held !== undefined) return held;
@@ -58,7 +64,7 @@ export function findInFlight(state: SimulationState, id: MessageId): Envelope | 
   return item?.kind === 'message' ? item.envelope : null;
 }
 
-/** Takes the message of that id off the network; it has to be under way. O(queue) */
+/** Removes the message with this id from the network and returns it. The message must be in flight. O(queue). */
 export function takeInFlight(state: SimulationState, id: MessageId): Envelope {
   const envelope = findInFlight(state, id) ?? missing(`message ${id} in flight`);
   if (!state.held.delete(id))
@@ -73,7 +79,7 @@ function carries(item: QueueItem, id: MessageId): boolean {
   return isUnderWay(item) && item.envelope.id === id;
 }
 
-/** A message that the network carries; one out of an inbox has arrived. */
+/** Returns true for a message that is still on the network, as opposed to one requeued from an inbox. */
 function isUnderWay(item: QueueItem): item is Extract<QueueItem, { kind: 'message' }> {
   return item.kind === 'message' && !item.arrived;
 }

@@ -1,4 +1,4 @@
-/** Requests from the hand-over to the answer. P8 */
+/** Tracks client requests, from their submission to a node until the reply (paper §8). */
 import { unreachable } from '../base/assert.ts';
 import type { ClientReply, NodeInput } from '../raft/contract.ts';
 import type { LostReason } from '../raft/notes.ts';
@@ -7,7 +7,7 @@ import type { RequestCommand } from '../trace/command.ts';
 import { askedNode, requestOf } from '../trace/request.ts';
 import type { SimulationState } from './simulationState.ts';
 
-/** How the node hears of it. */
+/** Converts a request command to the input that the node's `step` takes. */
 export function requestInput(command: RequestCommand, request: RequestId, now: LocalMs): NodeInput {
   const asked = requestOf(command);
   switch (asked.op) {
@@ -24,7 +24,7 @@ export function requestInput(command: RequestCommand, request: RequestId, now: L
   }
 }
 
-/** A new request, pending. */
+/** Records a new pending request and returns its id. */
 export function openRequest(state: SimulationState, command: RequestCommand): RequestId {
   const id = state.requests.length + 1;
   state.requests.push({
@@ -41,7 +41,7 @@ export function openRequest(state: SimulationState, command: RequestCommand): Re
   return id;
 }
 
-/** Writes down what became of requests. */
+/** Records the results in `replies` on their requests. Requests that are no longer pending stay unchanged. */
 export function resolveRequests(state: SimulationState, replies: readonly ClientReply[]): void {
   for (const { request, status, result, reason, leader } of replies) {
     const record = state.requests[request - 1];
@@ -57,7 +57,10 @@ export function resolveRequests(state: SimulationState, replies: readonly Client
   }
 }
 
-/** The node that took them is gone: nobody can say whether they will take effect; a read took none. */
+/**
+ * Fails all pending requests of node `id`, whose process has died, and returns the replies. Reads are `refused`; all others are
+ * `unknown`, since they may still take effect.
+ */
 export function abandonRequests(state: SimulationState, id: NodeId, reason: LostReason): ClientReply[] {
   const replies: ClientReply[] = state.requests
     .filter((record) => record.status === 'pending' && record.to === id)

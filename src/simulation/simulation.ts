@@ -1,9 +1,14 @@
 /**
- * The simulation: virtual time, the queue of what is due, and what follows
- * from it. It runs no node itself. `next` names the earliest event and what a
- * node has to do for it; whoever holds the nodes does that and hands the
- * outcome to `complete`. So a thread's timing can't reorder anything, and the
- * same run gives the same trace wherever its nodes live.
+ * A deterministic discrete-event simulation of everything around the nodes: virtual time, the network, disks, clocks and clients.
+ *
+ * The simulation never runs a node itself. A host drives it in a loop:
+ *
+ *   const work = simulation.next(until); // begins the earliest event
+ *   const outcome = step(node, work.input, rules); // on any thread
+ *   simulation.complete(outcome, node); // sends messages, schedules writes
+ *
+ * Only the simulation picks the next event, so thread timing can't reorder anything, and a run gives the same trace wherever its
+ * nodes execute.
  */
 import { assert, present } from '../base/assert.ts';
 import { heapPop } from '../base/heap.ts';
@@ -36,9 +41,10 @@ import { waitingAt, type PendingWork } from './waiting.ts';
 import { whyNot } from './whyNot.ts';
 import type { CodeSlip } from '../trace/code.ts';
 
-/** Hears of every event, after it has taken effect. */
+/** Called after each event has taken effect, with the event and the current state of all nodes. */
 export type EventListener = (event: TraceEvent, observed: readonly ObservedNode[]) => void;
 
+/** One run in progress. Decides which event comes next, and applies the outcomes that the host reports. */
 export class Simulation {
   readonly #state: SimulationState;
   readonly #listeners: EventListener[] = [];
@@ -48,15 +54,14 @@ export class Simulation {
     this.#state = state;
   }
 
-  /** A simulation at time 0. `commands`: what a recorded run does, each at its place. */
+  /** Creates a simulation at time 0. To replay a run, pass its recorded `commands`. */
   static create(setup: RunSetup, commands: readonly RecordedCommand[] = []): Simulation {
     return new Simulation(createState(setup, commands));
   }
 
   /**
-   * A simulation that goes on from a checkpoint, which can be used again. Its
-   * nodes have to be adopted by a host. `commands`: the run's commands, if more
-   * were recorded after the checkpoint; those before it are the same.
+   * Creates a simulation that continues from `checkpoint`, which stays reusable. A host must then adopt its nodes. Pass
+   * `commands` if more were recorded after the checkpoint; the earlier ones must be unchanged.
    */
   static restore(checkpoint: SimulationState, commands?: readonly RecordedCommand[]): Simulation {
     const state = cloneState(checkpoint);
@@ -64,36 +69,35 @@ export class Simulation {
     return new Simulation(state);
   }
 
-  /** The whole state, to go on from later. Only between events. */
+  /** Returns a copy of the whole state, for `restore`. Must be called between events. */
   checkpoint(): SimulationState {
     assert(this.#draft === null, 'no checkpoint in the middle of an event');
     return cloneState(this.#state);
   }
 
-  /** Calls `listener` after each event, in the order of adding. */
+  /** Registers `listener` to be called after each event. Listeners run in the order of registration. */
   onEvent(listener: EventListener): void {
     this.#listeners.push(listener);
   }
 
-  /** Virtual time now. */
+  /** The current virtual time. */
   get now(): VirtualMs {
     return this.#state.now;
   }
 
-  /** Events so far. */
+  /** The number of events so far. */
   get eventCount(): EventId {
     return this.#state.eventCount;
   }
 
-  /** How many of the run's commands have taken effect. */
+  /** The number of the run's commands that have been executed. */
   get commandsDone(): number {
     return this.#state.nextCommand;
   }
 
   /**
-   * Stops of the run where more was due in their instant than had happened: of
-   * commands by their place, and of now by the number of commands done. Everywhere
-   * else virtual time says exactly how far the run had got.
+   * The points at which the run was interrupted while more events were still due at the same virtual time. Each is the index of a
+   * command, or `commandsDone` for the present moment. At all other points, virtual time alone says how far the run had got.
    */
   get amid(): readonly number[] {
     const { amid, nextCommand, now } = this.#state;
@@ -104,44 +108,44 @@ export class Simulation {
     return this.#state.setup;
   }
 
-  /** Network and disk settings in force now, and which directions are cut. */
+  /** The current network and disk settings, and the links that are cut. */
   get conditions(): Pick<SimulationState, 'disk'> & { network: RunSetup['network']; cuts: LinkEnd[] } {
     const { network, disk } = this.#state;
     return { network: network.settings, disk, cuts: cutLinks(network) };
   }
 
-  /** The nodes as an observer sees them, in cluster order. Live: the same array, changed by every event. */
+  /** The observable state of each node, in cluster order. The array is live: every event updates it in place. */
   get observed(): readonly ObservedNode[] {
     return this.#state.slots;
   }
 
-  /** Every client request, oldest first. Live. */
+  /** All client requests, oldest first. The array is live. */
   get requests(): readonly RequestRecord[] {
     return this.#state.requests;
   }
 
-  /** Clients that act by themselves, in the order in which they began. Live. */
+  /** The automatic clients, in the order in which they started. The array is live. */
   get clients(): readonly ClientActor[] {
     return this.#state.clients;
   }
 
-  /** What clients have asked for, oldest first: the intervals of their history. Live. */
+  /** The operations of the automatic clients, oldest first, which form their history. The array is live. */
   get operations(): readonly ClientOperation[] {
     return this.#state.operations;
   }
 
-  /** Messages under way, in the order they were sent; with `id` that one alone, if it is. */
+  /** Returns the messages in flight, in the order in which they were sent. With `id`, returns only that message, if it is in flight. */
   inFlight(id: MessageId | null = null): Envelope[] {
     const one = id === null ? null : findInFlight(this.#state, id);
     return id === null ? inFlight(this.#state) : one === null ? [] : [one];
   }
 
-  /** What a node's process has not got through yet. O(queue). */
+  /** Returns a node's pending disk writes and unhandled messages. O(queue). */
   waitingAt(id: NodeId): PendingWork {
     return waitingAt(this.#state, id);
   }
 
-  /** When a node's timers fire, in virtual time; null: off, the node isn't running, or the mode is manual. */
+  /** Returns the virtual times at which a node's timers fire. Null if the timer is off, the node is down, or the mode is manual. */
   timersOf(id: NodeId): { readonly electionAt: VirtualMs | null; readonly heartbeatAt: VirtualMs | null } {
     const slot = present(
       this.#state.slots.find((s) => s.id === id),
@@ -152,7 +156,7 @@ export class Simulation {
     return { electionAt: at(slot.node?.electionDeadline), heartbeatAt: at(slot.node?.heartbeatDeadline) };
   }
 
-  /** When a node's own clock shows (or showed, at its present rate) `local`, in virtual time. */
+  /** Converts a time on a node's own clock to virtual time, at the clock's current rate. */
   virtualTimeOf(id: NodeId, local: LocalMs): VirtualMs {
     return virtualTime(
       present(
@@ -163,12 +167,18 @@ export class Simulation {
     );
   }
 
-  /** The run so far (and what a replayed run has yet to do), from which the same trace can be made again. */
+  /**
+   * Returns the setup and the recorded commands, from which the same trace can be reproduced. In a replay, includes the commands
+   * still to come.
+   */
   run(): Run {
     return { ...this.#state.setup, version: RUN_VERSION, commands: this.#state.commands.slice() };
   }
 
-  /** The processes to start before anything else; `booted` takes each one's memory. */
+  /**
+   * Returns the start parameters of the nodes that are up at time 0. The host must start each and pass it to `attachNode` before
+   * the first event.
+   */
   boot(): NodeStart[] {
     const { setup, slots } = this.#state;
     return slots
@@ -179,7 +189,7 @@ export class Simulation {
       });
   }
 
-  /** A process has come up (at the start, or adopted after `restore`) with this memory. */
+  /** Registers the in-memory state of a node that the host has started, at time 0 or after `restore`, and schedules its timer. */
   booted(id: NodeId, memory: RaftNode): void {
     const slot = present(
       this.#state.slots.find((s) => s.id === id),
@@ -189,21 +199,20 @@ export class Simulation {
     setDeadline(this.#state, slot, nextDeadline(memory), slot.deadlineCause);
   }
 
-  /** Why `command` can't be carried out now; null: it can. */
+  /** Returns the reason why `command` can't be executed at this moment, or null if it can. */
   whyNot(command: RunCommand): CommandRefusal | null {
     return whyNot(this.#state, command);
   }
 
-  /** Why there can't be one more copy of a message; null: there can. */
+  /** Returns the limit if there are too many messages in flight to duplicate one, and null otherwise. */
   whyNoMoreInFlight(): InFlightLimit | null {
     return unlessRoomInFlight(this.#state);
   }
 
   /**
-   * Records `command` as given now; the next call of `next` carries it out. A
-   * recorded future is dropped: from here on this is another run.
-   *
-   * @throws RangeError when it can't be carried out
+   * Records `command` at the current moment, to be executed by the next call of `next`. Discards any recorded commands that are
+   * still to come, so the run diverges from here.
+   * @throws RangeError if the command can't be executed
    */
   command(command: RunCommand): void {
     const refused = this.whyNot(command);
@@ -213,40 +222,40 @@ export class Simulation {
     commands.push({ time: now, afterEvents: eventCount, command });
   }
 
-  /** Manual mode: virtual time moves on to `time`, and every clock with it. Nothing happens by that. */
+  /** In manual mode, advances virtual time and all clocks to `time`. This causes no event. */
   passTo(time: VirtualMs): void {
     assert(this.#state.setup.network.mode === 'manual', 'in timed mode time passes by itself');
     this.#state.now = Math.max(this.#state.now, lastMicro(time));
   }
 
   /**
-   * Lets virtual time pass to `time` without an event. Does nothing if an event is due by then, with one exception: a command
-   * recorded for exactly that time stays pending, so the run stands where it stood when that command was given.
+   * Advances virtual time to `time` without an event. Does nothing if an event is due by then, with one exception: a command
+   * recorded for exactly that time stays pending, which leaves the run as it was when that command was given.
    */
   waitUntil(time: VirtualMs): void {
     const recorded = this.#dueCommand();
     if (recorded === null ? earliest(this.#state) > time : recorded.time >= time) this.#idleUntil(time, recorded !== null);
   }
 
-  /** When the next event happens; null: nothing will by itself. Changes nothing. */
+  /** Returns the time of the next event, or null if nothing will happen without a new command. */
   nextEventAt(): VirtualMs | null {
     const { now } = this.#state;
     const time = this.#dueCommand()?.time ?? earliest(this.#state);
     return time === Infinity ? null : Math.max(now, time);
   }
 
-  /** Steps that may begin before their turn, for hosts whose nodes run in parallel. Changes nothing. */
+  /** Returns the steps that hosts with parallel nodes may compute ahead of their turn. Doesn't change the simulation. */
   lookahead(until: VirtualMs): readonly AheadSteps[] {
     return lookahead(this.#state, this.nextEventAt(), until);
   }
 
   /**
-   * Takes the earliest event that is due by `until` and says what its node has
-   * to do; `complete` or `fail` must follow. null: nothing is due, and in timed
-   * mode virtual time is the last whole microsecond by `until` now (unless that
-   * is Infinity), which is before anything that is still to come.
+   * Begins the earliest event that is due by `until`, and returns the work for its node. The caller must follow up with
+   * `complete` or `fail`.
    *
-   * @throws LimitReached when the run has become too large to go on; nothing has changed then
+   * Returns null if nothing is due. In timed mode, virtual time then advances to the last whole microsecond up to `until`, unless
+   * that is Infinity, and so stays before any future event.
+   * @throws LimitReached if the run has grown too large to continue. The state is unchanged in that case.
    */
   next(until: VirtualMs): NodeWork | null {
     const work = this.#next(until);
@@ -272,7 +281,7 @@ export class Simulation {
       state.nextCommand += 1;
       const draft = this.#begin('command', null, null);
       draft.event.command = recorded.command;
-      // Given commands were checked when they were given; a run that somebody edited may hold others.
+      // Live commands were validated when they were given, but an edited run may contain invalid ones.
       const refused = whyNot(state, recorded.command);
       if (refused === null) return carryOut(state, draft, recorded.command);
       draft.event.refused = refused;
@@ -281,7 +290,7 @@ export class Simulation {
     const top = state.queue[0];
     let time = top === undefined ? Infinity : top.time;
     let waking: Slot | null = null;
-    // At one moment, what arrives goes before timers: a heartbeat in time is in time.
+    // On a tie, queued items go before timers, so a heartbeat that arrives exactly at the deadline is in time.
     for (const slot of state.slots) {
       if (slot.wakeAt >= time) continue;
       time = slot.wakeAt;
@@ -302,7 +311,10 @@ export class Simulation {
     return this.#take(item, present(state.slots[item.position], 'its slot'));
   }
 
-  /** A copy in which `what` happens now, or at virtual time `at` if that is later. The copy's `complete` or `fail` has to follow. */
+  /**
+   * Returns a copy of the simulation in which `input` has begun, now or at virtual time `at` if that is later. The caller must
+   * follow up with the copy's `complete` or `fail`.
+   */
   suppose(what: Supposition, at: VirtualMs): { readonly copy: Simulation; readonly work: NodeWork } {
     const copy = new Simulation(this.checkpoint());
     copy.#idleUntil(at);
@@ -311,7 +323,10 @@ export class Simulation {
     return { copy, work: copy.#withNewCode(work) };
   }
 
-  /** The node did its work, and this came of it. A `start` passes the new memory; `none` and `stop` pass nothing. */
+  /**
+   * Finishes the current event with the result of its work. Pass the outcome and the node after a `step`, only the node after a
+   * `start`, and nulls after `none` and `stop`.
+   */
   complete(outcome: Outcome | null, memory: RaftNode | null): void {
     const state = this.#state;
     const draft = present(this.#draft, 'an event under way');
@@ -333,7 +348,10 @@ export class Simulation {
     this.#tell(draft);
   }
 
-  /** The node threw: it is crashed from now on, and `error` says why. */
+  /**
+   * Finishes the current event after the node threw `error`, and marks the node as crashed. `diagnostic` describes an error in
+   * user code.
+   */
   fail(error: string, slip?: CodeSlip): void {
     const draft = present(this.#draft, 'an event under way');
     const slot = present(draft.slot, 'a node that failed');
@@ -352,20 +370,21 @@ export class Simulation {
   }
 
   /**
-   * Events tell commands of one instant apart. Between instants time does: another core may have made more events by then, or
-   * fewer, and the command comes when it came.
+   * Returns the next recorded command if it comes before any other event. Within one instant, the event count fixes its position.
+   * Across instants, time does: another version of the Raft implementation may produce more or fewer events, and the command must
+   * still come at its recorded time.
    */
   #dueCommand(): RecordedCommand | null {
     const { commands, nextCommand, eventCount, now, setup } = this.#state;
     const recorded = commands[nextCommand];
     if (recorded === undefined) return null;
     const { time, afterEvents } = recorded;
-    // In manual mode time goes on with events still due.
+    // In manual mode, time can advance while events are still due.
     if (afterEvents <= eventCount && (time <= now || setup.network.mode === 'manual')) return recorded;
     return earliest(this.#state) > time ? recorded : null;
   }
 
-  /** `expected`: a recorded command comes later, so time passes in manual mode too. */
+  /** Advances virtual time without an event. In manual mode, does so only if a recorded command is `expected` later. */
   #idleUntil(until: VirtualMs, expected = false): null {
     const state = this.#state;
     if ((expected || state.setup.network.mode === 'timed') && until !== Infinity) {
@@ -375,7 +394,7 @@ export class Simulation {
   }
 
   #fire(slot: Slot): NodeWork {
-    // A process does all that is due before it stalls again, so even the slowest gets on.
+    // A process handles everything that is due before it stalls again, so even the slowest node makes progress.
     if (slot.slow !== null && timerDue(this.#state, slot) > this.#state.now) {
       const draft = this.#begin('command', slot, null);
       draft.event.command = takeStall(this.#state, draft, slot);
@@ -384,7 +403,7 @@ export class Simulation {
     const { deadline } = slot;
     this.#begin('timer', slot, slot.deadlineCause);
     slot.wakeAt = Infinity;
-    // Rounding between the clocks must not make the timer look early to the node.
+    // Rounding between the two clocks must not make the timer look early to the node.
     const now = Math.max(localTime(slot.clock, this.#state.now), deadline ?? 0);
     return { op: 'step', id: slot.id, input: { kind: 'timer', now }, message: null };
   }
@@ -409,7 +428,7 @@ export class Simulation {
     }
   }
 
-  /** A client's own step, or its request at the node. */
+  /** Begins the event for a client's turn: a step of its own, or the arrival of its request at a node. */
   #turnOf(client: Client): NodeWork {
     const state = this.#state;
     const turn = takeTurn(state, client);
@@ -440,7 +459,7 @@ export class Simulation {
     return { op: 'step', id: slot.id, input, message: null };
   }
 
-  /** The event has taken effect: its answers set out for the clients that wait for them, and whoever listens hears of it. */
+  /** Finalises an event: sends its replies to the waiting clients and notifies the listeners. */
   #tell({ event, slot }: EventDraft): void {
     const state = this.#state;
     this.#draft = null;

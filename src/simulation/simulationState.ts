@@ -1,4 +1,4 @@
-/** The whole state of a simulation, as plain data that can be copied. */
+/** The complete state of a simulation, as plain data that can be copied into a checkpoint. */
 import { present } from '../base/assert.ts';
 import type { Prng } from '../base/prng.ts';
 import type { NodeId, RequestId } from '../raft/types.ts';
@@ -13,22 +13,25 @@ import { cloneNetwork, createNetwork, type Network } from './network.ts';
 import { cloneSlot, createSlots, type Slot } from './slots.ts';
 import { diskPrng } from './streams.ts';
 
-/** When something is due, and for the slot at which position; `seq` is the order of queueing, which decides among equal times. */
+/** The time at which a queue item is due, and the position of its node. `seq`, the insertion order, breaks ties. */
 interface Due {
   readonly time: VirtualMs;
   readonly seq: number;
   readonly position: number;
 }
 
-/** What is due. Flat, as one is made for every message and every write. */
+/**
+ * An item in the event queue: a message, a completed write, a client request or a clock check. The object is flat because one is
+ * allocated for every message and write.
+ */
 export type QueueItem = Due &
   (
-    | /** `arrived` has waited in the inbox of a paused process: the network has no say in it any more. */
+    | /** `arrived` is true if the message comes from the inbox of a paused process, so the network can no longer affect it. */
       { readonly kind: 'message'; readonly envelope: Envelope; readonly arrived: boolean }
-    /** `done` is already durable if the process was paused when it became so. */
+    /** `durable` is true if the write completed while the process was paused, so only the notification remains. */
     | { readonly kind: 'disk'; readonly done: WriteUnderWay; readonly durable: boolean }
     | { readonly kind: 'request'; readonly request: RequestId; readonly command: RequestCommand }
-    /** The node's clock was moved by hand. */
+    /** The node's clock was moved by a command. */
     | { readonly kind: 'clock' }
   );
 
@@ -37,29 +40,29 @@ export interface SimulationState {
   now: VirtualMs;
   eventCount: EventId;
   nextSeq: number;
-  /** Events since virtual time moved, or since the last command of the run. */
+  /** The number of events since virtual time last advanced, or since the last command. */
   instantEvents: number;
   slots: Slot[];
   network: Network;
   disk: DiskSettings;
   diskPrng: Prng;
   queue: QueueItem[];
-  /** Messages under way that wait until somebody delivers them, by their ids. The others are queued. */
+  /** The messages in flight that wait for manual delivery, by id. All others are in `queue`. */
   held: Map<MessageId, Envelope>;
-  /** In the order in which they began. */
+  /** The automatic clients, in the order in which they started. */
   clients: Client[];
-  /** Every operation of a client, oldest first. */
+  /** The operations of all automatic clients, oldest first. */
   operations: ClientOperation[];
-  /** By id − 1. */
+  /** All client requests, indexed by id − 1. */
   requests: RequestRecord[];
-  /** Every command of the run; those below `nextCommand` have taken effect. */
+  /** All commands of the run. Those before `nextCommand` have been executed. */
   commands: RecordedCommand[];
   nextCommand: number;
-  /** Commands, by their place in `commands`, that came while something else was still due in their instant. */
+  /** The indexes of the commands that were executed while other events were still due at the same virtual time. */
   amid: number[];
 }
 
-/** The state before anything has happened; `commands` are what a recorded run will do. */
+/** Creates the state at time 0. `commands` are the recorded commands to replay, if any. */
 export function createState(setup: RunSetup, commands: readonly RecordedCommand[]): SimulationState {
   const ids = setup.cluster.nodes.map((node) => node.id);
   return {
@@ -83,7 +86,7 @@ export function createState(setup: RunSetup, commands: readonly RecordedCommand[
   };
 }
 
-/** A copy that goes on by itself; what never changes is shared. */
+/** Returns a copy of `state` that can be advanced without affecting the original. Immutable parts are shared. */
 export function cloneState(state: SimulationState): SimulationState {
   const slots = state.slots.map(cloneSlot);
   const copies = new Map<WriteUnderWay, WriteUnderWay>();
@@ -106,15 +109,18 @@ export function cloneState(state: SimulationState): SimulationState {
 }
 
 /**
- * A write under way stands in its slot and in the queue, and messages are still
- * added to it: both places of a copy have to hold the same one. The rest never changes.
+ * Copies a queue item. A pending write is referenced from both its slot and the queue, and messages are still added to it, so
+ * both references in the copy must point to the same object. All other items are immutable.
  */
 function cloneItem(item: QueueItem, copies: ReadonlyMap<WriteUnderWay, WriteUnderWay>): QueueItem {
   if (item.kind !== 'disk' || item.durable) return item;
   return { ...item, done: present(copies.get(item.done), 'a write under way') };
 }
 
-/** The slot of a node of this cluster. @throws if there is none of that name */
+/**
+ * Returns the slot of the node named `id`.
+ * @throws RangeError if the cluster has no such node
+ */
 export function slotOf(state: SimulationState, id: NodeId): Slot {
   const slot = state.slots.find((candidate) => candidate.id === id);
   if (slot === undefined) throw new RangeError(`no node ${id} in this cluster`);

@@ -1,4 +1,7 @@
-/** A node's place in the simulated cluster: its process, its disk, its clock, and what waits for it. */
+/**
+ * Defines a slot: everything that the simulation stores about one node, including what outlives its process, such as its disk and
+ * clock.
+ */
 import type { Prng } from '../base/prng.ts';
 import { cloneNode } from '../raft/clone.ts';
 import type { NodeStart } from '../raft/node.ts';
@@ -12,33 +15,34 @@ import { cloneDisk, localTime, type NodeClock, preparedDisk, trueClock, type Wri
 import { processPrng } from './streams.ts';
 import type { CodeSlip } from '../trace/code.ts';
 
-/** What a paused process finds when it goes on. */
+/** An input that arrived while a node was paused, and waits until the node resumes. */
 export type InboxItem =
   | { readonly kind: 'message'; readonly envelope: Envelope }
   | { readonly kind: 'disk'; readonly done: WriteUnderWay }
   | { readonly kind: 'clock' }
   | { readonly kind: 'request'; readonly request: RequestId; readonly command: RequestCommand };
 
-/** How a slow node stands. */
+/** The state of a node that has been made slow: its settings, its current stall, and when the next stalls begin. */
 export interface SlowState {
   readonly settings: Slowness;
-  /** Why its process stands still now; null: it runs, is down, or was paused by hand. */
+  /** The current stall. Null if the process is running, down, or paused by a command. */
   stall: Stall | null;
-  /** When it next pauses, and when the machine next gives the processor to others. */
+  /** The start of the next periodic pause. `busyAt` is the next time that other programs take the processor. */
   pauseAt: VirtualMs;
   busyAt: VirtualMs;
-  /** The event that made it slow. */
+  /** The event that made the node slow. */
   readonly since: EventId;
   readonly prng: Prng;
 }
 
+/** The simulation's mutable record of one node: its process, disk, clock, pending writes, inbox and timer. */
 export interface Slot extends ObservedNode {
   readonly id: NodeId;
   readonly position: number;
   status: 'up' | 'paused' | 'down';
   error: string | null;
   slip?: CodeSlip;
-  /** The process's memory, or a mirror of it; null when down. */
+  /** The in-memory state of the process, or a mirror of it if the node runs in a worker. Null while the node is down. */
   node: RaftNode | null;
   disk: Disk;
   clockRate: number;
@@ -46,24 +50,27 @@ export interface Slot extends ObservedNode {
   slow: SlowState | null;
   writes: WriteUnderWay[];
   inbox: InboxItem[];
-  /** The node's own deadline, and the event that set it. */
+  /** The node's next deadline on its own clock. `deadlineCause` is the event that set it. */
   deadline: LocalMs | null;
   deadlineCause: EventId | null;
-  /** When the timer fires, or a stall begins or ends, in virtual time; Infinity: never (no deadline, paused, down, manual mode). */
+  /**
+   * The virtual time at which the timer fires, or a stall begins or ends. Infinity if neither is scheduled, as when the node is
+   * down or the mode is manual.
+   */
   wakeAt: VirtualMs;
-  /** Counts the process's lives, so that each draws other random numbers. */
+  /** The number of times that the process has died. Each incarnation gets its own random stream. */
   life: number;
-  /** What a command has given it to run. `isCodeNew`: its process doesn't know yet. */
+  /** User code assigned by a `code` command. `isCodeNew` is true until the process has received it. */
   code?: NodeCode;
   isCodeNew?: boolean;
 }
 
-/** The cluster's slots as `setup` prepares them; nodes that are to be up have no process yet. */
+/** Creates a slot for each node in `setup`. Nodes that start up have no process until the host boots them. */
 export function createSlots(setup: RunSetup): Slot[] {
   return setup.cluster.nodes.map(createSlot);
 }
 
-/** The slot of a node that joins a running cluster: up, with an empty disk. */
+/** Creates the slot of a node that joins a running cluster: up, with an empty disk. */
 export function addedSlot(id: NodeId, position: number): Slot {
   return createSlot(freshNode(id), position);
 }
@@ -88,7 +95,10 @@ function createSlot(prepared: PreparedNode, position: number): Slot {
   };
 }
 
-/** A copy that goes on by itself; entries, messages and commands are shared, as they never change. */
+/**
+ * Returns a copy of `slot` that can be changed without affecting the original. Entries, messages and commands are immutable, and
+ * shared.
+ */
 export function cloneSlot(slot: Slot): Slot {
   return {
     ...slot,
@@ -101,7 +111,7 @@ export function cloneSlot(slot: Slot): Slot {
   };
 }
 
-/** What the slot's next process starts from. Every life draws from its own random stream. */
+/** Returns the parameters for starting the slot's next process, with a random stream specific to this incarnation. */
 export function nodeStart(setup: RunSetup, slot: Slot, now: VirtualMs, commitIndex: LogIndex): NodeStart {
   const { cluster, seed } = setup;
   const code = codeOf(cluster, slot);
@@ -118,7 +128,7 @@ export function nodeStart(setup: RunSetup, slot: Slot, now: VirtualMs, commitInd
   };
 }
 
-/** What the slot's process runs, or will when it starts; undefined: the core. */
+/** Returns the user code that the node runs, or will run when it starts. Undefined if it runs the built-in implementation. */
 export function codeOf({ code }: ClusterSetup, slot: Slot): NodeCode | undefined {
   if (code === undefined || slot.code !== undefined) return slot.code;
   const { nodes, ...own } = code;

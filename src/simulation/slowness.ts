@@ -1,8 +1,9 @@
 /**
- * A node that is slow: its own disk, a process that pauses, a busy machine.
- * Whenever its process can't run, it is paused and later resumed as if by hand,
- * in events of their own that say why. So whatever knows of pauses (inboxes,
- * schedules, the page) knows of these, too.
+ * Simulates a slow node: a slow disk, periodic pauses such as garbage collection, or a busy machine.
+ *
+ * A period in which the process can't run is a *stall*. Each stall is an ordinary `pause` and `resume` pair that the simulation
+ * generates itself, with the reason in `event.stall`. Everything that handles pauses (inboxes, schedules, the UI) therefore
+ * handles stalls too.
  */
 import { present } from '../base/assert.ts';
 import { nextMs, type Prng } from '../base/prng.ts';
@@ -14,10 +15,10 @@ import type { Slot, SlowState } from './slots.ts';
 import type { SimulationState } from './simulationState.ts';
 import { slownessPrng } from './streams.ts';
 
-/** The longest that a turn on a busy machine and the wait after it take together. */
+/** The maximum total length of one time slice on a busy machine and the wait that follows it. */
 const BUSY_ROUND_MS = 100;
 
-/** The node is as slow as `settings` say from now on. A stall that is under way ends. */
+/** Applies new slowness settings to a node, and ends any stall in progress. */
 export function makeSlow(state: SimulationState, slot: Slot, settings: Slowness): void {
   const { now } = state;
   const prng = slot.slow?.prng ?? slownessPrng(state.setup.seed, slot.position);
@@ -32,14 +33,17 @@ export function makeSlow(state: SimulationState, slot: Slot, settings: Slowness)
   };
 }
 
-/** When the process next stops or goes on by its slowness; Infinity: it doesn't, as things stand. May be in the past. */
+/**
+ * Returns the time at which the node's next stall begins or its current one ends, which may be in the past. Infinity if neither
+ * is scheduled.
+ */
 export function stallDue({ status, writes }: Slot, { settings, stall, pauseAt, busyAt }: SlowState): VirtualMs {
   if (stall !== null) return stall.until ?? (writes.length === 0 ? 0 : Infinity);
   if (status !== 'up') return Infinity;
   return settings.waitsForDisk === true && writes.length > 0 ? 0 : Math.min(pauseAt, busyAt);
 }
 
-/** What `stallDue` named has come: the event is told why, and the command that does it is the answer. */
+/** Begins or ends the stall that is due. Records the reason on the event, and returns the `pause` or `resume` command to execute. */
 export function takeStall({ now }: SimulationState, { event }: EventDraft, slot: Slot): RunCommand {
   const slow = present(slot.slow, 'a slow node');
   const { settings, stall, prng } = slow;

@@ -1,4 +1,7 @@
-/** Which random stream of a run's seed is whose. Another number makes every run another. */
+/**
+ * Derives a separate random generator for each part of the simulation from the run's seed. Changing a stream number changes the
+ * trace of every existing run.
+ */
 import { createPrng, type Prng } from '../base/prng.ts';
 
 export function networkPrng(seed: number): Prng {
@@ -9,17 +12,17 @@ export function diskPrng(seed: number): Prng {
   return createPrng(seed, 0x6469);
 }
 
-/** Of the node at `position`; `life`: how often its process has died. */
+/** Returns the generator for the process of the node at `position`. `incarnation` is the number of times that it has died. */
 export function processPrng(seed: number, position: number, life: number): Prng {
   return createPrng(seed, 1 + position + 64 * life);
 }
 
-/** Of the pauses of the slow node at `position`. */
+/** Returns the generator for the stalls of the slow node at `position`. */
 export function slownessPrng(seed: number, position: number): Prng {
   return createPrng(seed, 0x736c_0000 + position);
 }
 
-/** Of the client that was the `nth` to begin, from 0. */
+/** Returns the generator for the `nth` automatic client to start, counted from 0. */
 export function clientPrng(seed: number, nth: number): Prng {
   return createPrng(seed, 0x636c_0000 + nth);
 }

@@ -1,4 +1,9 @@
-/** What somebody supposes to happen now, begun with the simulation's own code. */
+/**
+ * Begins a hypothetical event on a copy of the simulation, to answer "what would happen if …?" with the same code that runs real
+ * events.
+ */
+
+/** An event to try in a dry run: the arrival of a message, or a command to one node. */
 import type { RunCommand } from '../trace/command.ts';
 import type { Envelope } from '../trace/event.ts';
 import { arrive } from './followOutcome.ts';
@@ -10,22 +15,25 @@ import type { NodeWork } from './limits.ts';
 
 export type Supposition =
   /**
-   * This message comes to its receiver: over the network, out of its inbox (so no cut link keeps it away), or right
-   * into its process, paused or not.
+   * The message reaches its receiver. From the `network`, a cut link loses it. From the `inbox`, cuts don't apply. With
+   * `process`, it is handled even if the node is paused.
    */
   | { readonly kind: 'message'; readonly envelope: Envelope; readonly from: 'network' | 'inbox' | 'process' }
   | { readonly kind: 'command'; readonly command: NodeCommand };
 
-/** What can be supposed of a node itself. */
+/** The commands to a single node that a dry run can try. */
 export type NodeCommand = Extract<RunCommand, { type: 'crash' | 'restart' | 'campaign' | 'heartbeat' }>;
 
-/** An event under way, and what its node has to do for it. */
+/** A hypothetical event that has begun, with the work that its node has to do. */
 interface SupposedEvent {
   readonly draft: EventDraft;
   readonly work: NodeWork;
 }
 
-/** Begins the event on `state`, which is spent by it. @throws RangeError with a sentence when it can't be */
+/**
+ * Begins the hypothetical event on `state`. This mutates `state`, so pass a copy.
+ * @throws RangeError if the command can't be executed
+ */
 export function suppose(state: SimulationState, what: Supposition): SupposedEvent {
   if (what.kind === 'message') {
     const slot = slotOf(state, what.envelope.message.to);

@@ -1,19 +1,24 @@
-/** What a node's process has not got through yet, for those who look at a run from outside. */
+/** Reports a node's unfinished disk writes and unhandled messages to code outside the simulation. */
+
+/** The disk writes and messages that a node hasn't finished processing. */
 import type { DiskWrite } from '../raft/contract.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { MessageId } from '../trace/names.ts';
 import { slotOf, type SimulationState } from './simulationState.ts';
 
 export interface PendingWork {
-  /** Handed to the disk and not durable yet, oldest first. */
+  /** The writes that have been issued but aren't durable yet, oldest first. */
   readonly writes: readonly DiskWrite[];
-  /** The oldest of them becomes durable without anybody saying so. */
+  /** True if the oldest write will complete without a `write` command. */
   readonly writesByItself: boolean;
-  /** Messages that have left the network and wait to be handled, in order: those of a process that was or is paused. */
+  /** The messages that have arrived and wait to be handled, in order. Only a node that is or was paused has any. */
   readonly inbox: readonly MessageId[];
 }
 
-/** What waits at a node of this cluster. O(queue). @throws if there is none of that name */
+/**
+ * Returns the pending writes and unhandled messages of node `id`. O(queue).
+ * @throws RangeError if the cluster has no such node
+ */
 export function waitingAt(state: SimulationState, id: NodeId): PendingWork {
   const { position, writes, inbox } = slotOf(state, id);
   const found: { readonly seq: number; readonly id: MessageId }[] = [];
@@ -21,7 +26,7 @@ export function waitingAt(state: SimulationState, id: NodeId): PendingWork {
     if (item.kind === 'message' && item.arrived && item.position === position) found.push({ seq: item.seq, id: item.envelope.id });
   }
   for (const item of inbox) if (item.kind === 'message') found.push({ seq: Infinity, id: item.envelope.id });
-  // After a resume the inbox is in the queue; what a second pause finds there has come before anything new.
+  // A resume moves the inbox into the queue. If the node is paused again, those items still come before newer arrivals.
   found.sort((a, b) => (a.seq < b.seq ? -1 : a.seq > b.seq ? 1 : 0));
   return {
     writes: writes.map(({ write }) => write),

@@ -1,4 +1,7 @@
-/** Why a command can't be carried out now. */
+/**
+ * Checks whether a run command can be executed in the current state of the simulation. Each check returns a refusal, or null if
+ * it passes.
+ */
 import { unreachable } from '../base/assert.ts';
 import type { ClientId, LogIndex, NodeId } from '../raft/types.ts';
 import type { ClientSettings } from '../trace/client.ts';
@@ -12,12 +15,15 @@ import { findInFlight } from './queue.ts';
 import { slotOf, type SimulationState } from './simulationState.ts';
 import { codeOf } from './slots.ts';
 
-/** Null when the command can be carried out. */
+/** Returns the reason why `command` can't be executed at this moment, or null if it can. */
 export function whyNot(state: SimulationState, command: RunCommand): CommandRefusal | null {
   return unlessPossible(state, command) ?? (state.setup.cluster.code ? unlessCodeCan(state, command) : null);
 }
 
-/** Somebody's own Raft is Figure 2, perhaps with snapshots. A lease holds only if every node keeps its promise. */
+/**
+ * Refuses features that a user's complete Raft lacks: it implements only Figure 2, and optionally snapshots. Lease reads are
+ * refused on all nodes, because a lease is safe only if every node honours it.
+ */
 function unlessCodeCan({ setup: { cluster }, slots }: SimulationState, command: RunCommand): CommandRefusal | null {
   const { type } = command;
   const mode = type === 'read' ? command.mode : type === 'startClient' ? command.settings.reads : null;
@@ -142,7 +148,7 @@ function unlessWaiting(state: SimulationState, id: NodeId, nth: number): Command
   return nth <= length ? null : { kind: 'nothingWaits', node: id, length, nth };
 }
 
-/** A snapshot stands for applied entries only, and never goes back. P7 */
+/** A snapshot may cover only applied entries, and must reach beyond the previous one (paper §7). */
 function unlessApplied(state: SimulationState, id: NodeId, upTo: LogIndex | null): CommandRefusal | null {
   const node = state.slots.find((slot) => slot.id === id)?.node ?? null;
   if (node === null) return null;
