@@ -1,29 +1,35 @@
-/** Clients that act by themselves: what they are told to do, how they stand, and what they have done. T6.3 */
+/**
+ * The types for automatic clients, which keep sending requests without user input: their settings, their state and their history
+ * (thesis §6.3).
+ */
 import type { ClientReply } from '../raft/contract.ts';
 import type { ClientId, ClientRequest, NodeId, ReadMode, RequestId } from '../raft/types.ts';
 import type { EventId, VirtualMs } from './names.ts';
 
-/** How a client goes about it. Times in virtual ms. */
+/** The behaviour of an automatic client. Times are in virtual milliseconds. */
 export interface ClientSettings {
-  /** What it asks for, over and over: one of these at a time. */
+  /** The kind of write that the client repeats, one at a time. `mixed` chooses randomly among append, set and delete. */
   readonly does: 'append' | 'set' | 'mixed';
-  /** The key it works on; several clients may share one. */
+  /** The key that the client uses. Several clients may share one. */
   readonly key: string;
-  /** How every second operation reads; null: it only writes. */
+  /** If set, every second operation is a read in this mode. Null means that the client only writes. */
   readonly reads: ReadMode | null;
-  /** Numbers its commands, so that a retry takes effect once (T6.3). Off: a retry is another command. */
+  /**
+   * Whether the client numbers its commands, so that a retry takes effect only once (thesis §6.3). If false, a retry counts as a
+   * new command.
+   */
   readonly session: boolean;
-  /** Rest between an answer and the next operation. */
+  /** The range of the pause between a reply and the next operation, in ms. */
   readonly thinkMs: readonly [low: number, high: number];
-  /** One way between it and any node. */
+  /** The range of the one-way latency between the client and any node, in ms. */
   readonly latencyMs: readonly [low: number, high: number];
-  /** Probability that a request, or an answer, is lost. */
+  /** The probability that a request or a reply is lost, from 0 to 1. */
   readonly loss: number;
-  /** Without an answer for so long, it asks another node. */
+  /** How long the client waits for a reply before it tries another node, in ms. */
   readonly timeoutMs: number;
   /**
-   * Remembers whom it has asked for an operation, and so comes to every node. Without a memory it may go round between
-   * nodes that are cut off and name a leader of before.
+   * Whether the client remembers which nodes it has tried for an operation, so that it eventually tries them all. If false, it
+   * may cycle among partitioned nodes that redirect it to an old leader.
    */
   readonly remembers?: boolean;
 }
@@ -41,63 +47,71 @@ export const defaultClient: ClientSettings = {
 };
 
 /**
- * `thinks`: between two operations. `sends`: a request is on its way to
- * `target`. `waits`: it is there, or was lost. `hears`: the answer is on its way
- * back. `stopped`: it asks for nothing any more.
+ * The phase of an automatic client.
+ *
+ * - `thinks`: pausing before its next request.
+ * - `sends`: its request is on the way to `target`.
+ * - `waits`: the request has arrived, or was lost.
+ * - `hears`: the reply is on the way back.
+ * - `stopped`: it sends no more requests.
  */
 export type ClientPhase = 'thinks' | 'sends' | 'waits' | 'hears' | 'stopped';
 
-/** One operation, from the first request to the answer that ended it: an interval of the history. */
+/** One operation in an automatic client's history, from its first attempt to the reply that ended it. */
 export interface ClientOperation {
   readonly client: ClientId;
-  /** Counts the client's operations from 1; with sessions on, the seq of its commands. */
+  /** The operation's number within its client, starting at 1. With sessions, also the command's sequence number. */
   readonly number: number;
+  /** The request that every attempt sends. */
   readonly asks: ClientRequest;
   readonly begunAt: VirtualMs;
-  /** Null: it goes on. */
+  /** Null while the operation is open. */
   readonly endedAt: VirtualMs | null;
-  /** `gaveUp`: its session has expired, or the client was stopped. */
+  /** `gaveUp` means that the session expired or the client was stopped. */
   readonly outcome: 'open' | 'ok' | 'gaveUp';
   readonly result: ClientReply['result'];
-  /** Every request that was made for it and reached a node, oldest first. */
+  /** The attempts that reached a node, oldest first. */
   readonly requests: readonly RequestId[];
-  /** How often it was sent, the lost ones included. */
+  /** The number of attempts, including lost ones. */
   readonly attempts: number;
 }
 
-/** A client as it can be seen. Plain data. */
+/** The observable state of an automatic client, as plain data. */
 export interface ClientActor {
   readonly id: ClientId;
   readonly settings: ClientSettings;
   readonly phase: ClientPhase;
-  /** The node it believes to lead. */
+  /** The node that the client believes to be the leader. */
   readonly target: NodeId;
-  /** When it does the next thing; null: never. */
+  /** The time of the client's next step. Null once it has stopped. */
   readonly wakeAt: VirtualMs | null;
-  /** When it gives up waiting for the answer to its latest request, which it sent `settings.timeoutMs` before. */
+  /** The time at which the latest request times out, `settings.timeoutMs` after it was sent. */
   readonly timeoutAt: VirtualMs;
-  /** Its latest operation's place in the list of operations; null: none yet. */
+  /** The index of the client's latest operation in the run's list of operations. Null before the first. */
   readonly operation: number | null;
-  /** The request whose answer it waits for; null: none has reached a node. */
+  /** The request whose reply the client is waiting for. Null if none has reached a node. */
   readonly request: RequestId | null;
 }
 
-/** What a client did in an event of its own. */
+/** One step of an automatic client, as recorded in a trace event of kind `client`. */
 export interface ClientStep {
   readonly client: ClientId;
-  /** `sends`: to `node`. `loses`: sends, and the network loses it. `hears`: an answer of `node`. `timesOut`: waiting for `node`. */
+  /**
+   * `sends`: sent a request to `node`. `loses`: sent one, which the network lost. `hears`: received the reply from `node`.
+   * `timesOut`: stopped waiting for `node`.
+   */
   readonly did: 'sends' | 'loses' | 'hears' | 'timesOut';
   readonly node: NodeId;
   readonly number: number;
   readonly attempt: number;
-  /** What is asked for. */
+  /** The request of the current operation. */
   readonly asks: ClientRequest;
-  /** The answer it hears. */
+  /** The reply that was received, if `did` is `hears`. */
   readonly reply: ClientReply | null;
-  /** The answer names a node to which it was sent before for this operation: it asks another. */
+  /** Set if the reply redirects to a node that the client was already redirected to for this operation, so it tries another. */
   readonly known?: true;
-  /** When what it sends arrives; null where nothing does. */
+  /** The time at which the request will arrive. Null if none was sent, or it is lost. */
   readonly arrivesAt: VirtualMs | null;
-  /** The event that led to it: its own last, or the answer's. */
+  /** The event that caused this step: the client's previous step, or the event that produced the reply. */
   readonly after: EventId | null;
 }

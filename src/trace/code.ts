@@ -1,27 +1,31 @@
-/** What is known of somebody's own code, as data: its slips, and what it did in one event. Sentences: `i18n/en/slips.ts`. */
+/**
+ * The types that report on user code: its errors and warnings, and the line-by-line trace of one step. The messages for
+ * diagnostics are in `i18n/en/slips.ts`.
+ */
 import type { Message, MessageType } from '../raft/messages.ts';
 import type { NodeId, Term } from '../raft/types.ts';
 
-/** A slip of the pen. `line` counts from 1; null: no single line is to blame. */
+/** An error or warning about user code. `line` starts at 1, and is null if no single line is responsible. */
 export type CodeSlip = { readonly line: number | null } & (TextSlip | StepSlip | TextDoubt | ProcessSlip);
 
-/** The text can't be loaded. */
+/** An error that prevents the source from loading. */
 type TextSlip =
-  /** `column` counts from 1. `token`: what stands there, is missing, or is meant, by `problem`. */
+  /** `column` starts at 1. Depending on `problem`, `token` is the token that was found, is missing, or is referred to. */
   | { readonly kind: 'syntax'; readonly problem: SyntaxProblem; readonly column: number; readonly token: string }
   | { readonly kind: 'tooLarge'; readonly length: number; readonly most: number }
   | { readonly kind: 'imports' }
   | { readonly kind: 'unsupported'; readonly what: 'privateField' | 'namespace' | 'parameterProperty' }
-  /** `name`: async, await, Promise … */
+  /** `name` is the asynchronous feature used, such as async, await or Promise. */
   | { readonly kind: 'async'; readonly name: string }
   | { readonly kind: 'changesBuiltIn'; readonly name: string }
   | { readonly kind: 'noHandlers' }
   | { readonly kind: 'noRule'; readonly rule: string }
-  /** Neither persistentState nor volatileState has it. `near`: what stands there instead. */
+  /** A required field is in neither persistentState nor volatileState. `near` is a similar name that is there. */
   | { readonly kind: 'missingField'; readonly field: string; readonly near: string | null }
-  /** It stands in both, or is one of the node's own names, such as `send`. */
+  /** The field is declared in both, or clashes with a built-in member of the node such as `send`. */
   | { readonly kind: 'fieldTaken'; readonly field: string; readonly by: 'both' | 'node' };
 
+/** The kinds of syntax error that are reported for user code. */
 export type SyntaxProblem =
   | 'unclosed'
   | 'closesNothing'
@@ -37,26 +41,26 @@ export type SyntaxProblem =
   | 'noValue'
   | 'misplaced';
 
-/** The node stops when it comes there. Values are texts, as the code would write them. */
+/** A runtime error, which crashes the node. Values are formatted as they would appear in source code. */
 type StepSlip =
   | { readonly kind: 'threw'; readonly says: string }
-  /** `text` is undefined or null, and the code asks it for `field`. */
+  /** The expression `text` is undefined or null, and the code accesses `field` on it. */
   | { readonly kind: 'noValue'; readonly text: string; readonly value: string; readonly field: string | null }
   | { readonly kind: 'notAFunction'; readonly text: string; readonly near: string | null }
   | { readonly kind: 'notAList'; readonly text: string; readonly value: string }
   | { readonly kind: 'unknownName'; readonly name: string; readonly near: string | null }
-  /** A constant is assigned to, or a variable is used before its line. */
+  /** An assignment to a constant, or the use of a variable before its declaration. */
   | { readonly kind: 'constant' | 'tooEarly'; readonly name: string }
   | { readonly kind: 'endlessLoop'; readonly rounds: number }
   | { readonly kind: 'endlessRecursion'; readonly name: string | null }
-  /** In one step, or in the state of one node. */
+  /** The limit applies to one step, and to the state of one node. */
   | { readonly kind: 'outOfMemory'; readonly megabytes: number }
   | { readonly kind: 'flood'; readonly messages: number }
-  /** `outside`: the page, the network, files. */
+  /** The code uses a forbidden API: randomness, a clock, a timer, or (`outside`) the page, the network or files. */
   | { readonly kind: 'chance' | 'clock' | 'timer' | 'outside'; readonly name: string }
   | { readonly kind: 'stateOutside'; readonly name: string | null }
   | { readonly kind: 'changedEntry'; readonly text: string }
-  /** What can be neither copied nor saved, such as a function, stands at `path`. */
+  /** The value at `path`, such as a function, can't be copied or saved. */
   | { readonly kind: 'notData'; readonly path: string }
   | { readonly kind: 'badField'; readonly field: string; readonly value: string; readonly wanted: WantedValue }
   | { readonly kind: 'badRole'; readonly value: string; readonly near: string | null }
@@ -70,24 +74,25 @@ type StepSlip =
       readonly value: string;
       readonly wanted: WantedValue;
     }
-  /** `call`: apply or restore. */
+  /** `call` is `apply` or `restore`. */
   | { readonly kind: 'badArgument'; readonly call: string; readonly value: string; readonly wanted: WantedValue }
   | { readonly kind: 'badAnswer'; readonly rule: string; readonly value: string; readonly wanted: WantedValue }
-  /** The node has or is sent a snapshot, and the text knows none. */
+  /** The node has or receives a snapshot, but the code doesn't support snapshots. */
   | { readonly kind: 'noSnapshots' };
 
+/** The kind of value that was expected where user code supplied an invalid one. */
 export type WantedValue = 'whole' | 'boolean' | 'node' | 'list' | 'entries' | 'command' | 'snapshot' | 'index' | 'writes' | 'number';
 
-/** It runs, and probably doesn't do what is meant. */
+/** A warning: the code runs, but probably doesn't do what its author intends. */
 type TextDoubt =
   | { readonly kind: 'missingHandler'; readonly name: string; readonly near: string | null }
-  /** `read`: nothing ever sets it. Else nothing ever reads it. */
+  /** If `read` is true, the field is read but never set. Otherwise it is set but never read. */
   | { readonly kind: 'misspeltField'; readonly field: string; readonly near: string; readonly read: boolean }
-  /** `name = …` stands where a condition is asked for. */
+  /** An assignment to `name` is used as a condition. */
   | { readonly kind: 'assignsInCondition'; readonly name: string }
   | { readonly kind: 'changedMessage'; readonly text: string; readonly sent: boolean };
 
-/** Of a program in another language. `says`: the end of what it wrote to standard error. */
+/** An error of an external program that implements a node. `says` is the end of its standard error output. */
 type ProcessSlip =
   | { readonly kind: 'exited'; readonly status: string; readonly says: string }
   | { readonly kind: 'silent'; readonly input: string; readonly seconds: number; readonly says: string }
@@ -95,28 +100,32 @@ type ProcessSlip =
   | { readonly kind: 'badReply'; readonly field: string; readonly value: string }
   | { readonly kind: 'differs'; readonly input: string };
 
-/** What is known of a text before any node runs it. */
+/** The result of checking user source code, before any node runs it. */
 export interface CodeCheck {
-  /** False: it can't be loaded, and `slips` has the one reason. True: `slips` are warnings, by their lines. */
+  /** If false, the source can't be loaded and `slips` holds the one error. If true, `slips` holds warnings, ordered by line. */
   readonly runs: boolean;
   readonly slips: readonly CodeSlip[];
-  /** It has onSnapshot, and so takes snapshots. */
+  /** True if the code defines onSnapshot, and so takes snapshots. */
   readonly snapshots: boolean;
+  /** True if the code writes to disk only when it calls `save()`. */
   readonly savesByHand: boolean;
 }
 
-/** A value for the eye: short, and without quotes around a node's name. */
+/** A value from user code, formatted for display: short, and with node names unquoted. */
 export interface CodeValue {
   readonly text: string;
-  /** It is this term. */
+  /** Set if the value is a term number. */
   readonly term?: Term;
 }
 
-/** One thing that a line did. `round`: the how-manieth time that the line ran, from 1. */
+/**
+ * One recorded action of a line of user code, such as a call, a comparison or an assignment. `round` says which execution of the
+ * line it was, starting at 1.
+ */
 export type CodeMark = { readonly line: number; readonly round: number } & (
-  | /** A handler begins; `values`: what it takes from its arguments, `node` left out. */
+  | /** A handler was entered. `values` are the values that it takes from its arguments, except `node`. */
     { readonly kind: 'called'; readonly name: string; readonly values: readonly (CodeValue & { readonly name: string })[] }
-  /** A part of a condition, `text` as it is written. */
+  /** A comparison within a condition. `text` is its source. */
   | {
       readonly kind: 'compared';
       readonly text: string;
@@ -125,11 +134,11 @@ export type CodeMark = { readonly line: number; readonly round: number } & (
       readonly right: CodeValue;
       readonly result: boolean;
     }
-  /** A part of a condition that compares nothing, such as `isFree`. `result`: whether it holds. */
+  /** A part of a condition that isn't a comparison, such as `isFree`. `result` is its truth value. */
   | { readonly kind: 'tested'; readonly text: string; readonly value: CodeValue; readonly result: boolean }
-  /** The whole condition of an `if`, a loop or `? :`, on the line of the part that settled it. */
+  /** The result of the whole condition of an `if`, a loop or `? :`, recorded on the line of the part that decided it. */
   | { readonly kind: 'branched'; readonly result: boolean }
-  /** `field` is such as `votedFor`, `nextIndex.S2` or `log`. */
+  /** An assignment to a field of the node, such as `votedFor`, `nextIndex.S2` or `log`. */
   | { readonly kind: 'set'; readonly field: string; readonly from: CodeValue; readonly to: CodeValue }
   | { readonly kind: 'sent'; readonly message: Message }
   | {
@@ -137,31 +146,35 @@ export type CodeMark = { readonly line: number; readonly round: number } & (
       readonly what: 'resetElectionTimer' | 'apply' | 'save' | 'restore' | 'random';
       readonly value: CodeValue | null;
     }
-  /** By console.log. */
+  /** Output from console.log. */
   | { readonly kind: 'printed'; readonly text: string }
-  /** What a rule answers. */
+  /** The return value of a rule. */
   | { readonly kind: 'returned'; readonly value: CodeValue }
 );
 
-/** One step of one node, made again with marks. */
+/** The line-by-line trace of one step of user code, obtained by running the step again with instrumentation. */
 export interface CodeTrace {
   readonly node: NodeId;
-  /** The text that ran: after a change "from now on" it may be an earlier one than the editor's. */
+  /** The source that ran. If the code was changed during the run, it may be older than the editor's. */
   readonly text: string;
-  /** The handlers that were called, in order; the last is the event's own. Empty: no code ran. */
+  /** The handlers that were called, in order; the last is the one for the event itself. Empty if no code ran. */
   readonly handlers: readonly string[];
-  /** The lines that ran, in the order in which each ran first. */
+  /** The lines that ran, in the order of their first execution, each with its number of executions. */
   readonly lines: readonly { readonly line: number; readonly rounds: number }[];
-  /** In the order in which they happened. */
+  /** The trace points, in execution order. */
   readonly marks: readonly CodeMark[];
-  /** The part of a condition that decided, by its place in `marks`; null: there was nothing to decide. */
+  /** The index in `marks` of the part of a condition that decided the step. Null if there was no decision. */
   readonly decided: number | null;
-  /** There were too many marks: the later ones are left out. */
+  /** True if there were too many trace points and the later ones were dropped. */
   readonly cut: boolean;
+  /** The error that ended the step, or null. */
   readonly slip: CodeSlip | null;
 }
 
-/** The first and the last line of `text` that differ from `before`; where lines were only removed, the one after them. */
+/**
+ * Returns the first and last line of `source` that differ from `before`, counted from 1. If lines were only removed, both are the
+ * line after the removal.
+ */
 export function changedLines(before: string, text: string): [first: number, last: number] {
   const [old, now] = [before.split('\n'), text.split('\n')];
   let first = 0;

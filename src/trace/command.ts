@@ -1,18 +1,25 @@
-// What a person (or a scenario step) does to a run, and why it may be refused. Commands are recorded; a run is replayed from them.
+// The commands that a user or a scenario step can apply to a run, and the reasons for refusing one. Commands are recorded, and a
+// run is replayed from them.
 
 import type { ClientId, DictCommand, LogIndex, NodeId, ReadMode } from '../raft/types.ts';
 import type { ClientSettings } from './client.ts';
 import type { EventId, MessageId, VirtualMs } from './names.ts';
 
-/** One direction of one link. */
+/** One direction of the network link between two nodes. */
 export interface LinkEnd {
   readonly from: NodeId;
   readonly to: NodeId;
 }
 
-/** How messages travel. `loss` and `duplicate` are probabilities in [0, 1]; with `reorder` off a link is first in, first out. */
+/**
+ * The behaviour of the network. `loss` and `duplicate` are probabilities from 0 to 1. With `reorder` off, each link is first in,
+ * first out.
+ */
 export interface NetworkSettings {
-  /** `timed`: virtual time runs. `manual`: nothing happens by itself, messages wait until delivered. */
+  /**
+   * `timed`: virtual time runs, timers fire and messages arrive. `manual`: nothing happens by itself, and messages wait until a
+   * command delivers them.
+   */
   readonly mode: 'timed' | 'manual';
   readonly latencyMs: readonly [low: number, high: number];
   readonly loss: number;
@@ -20,139 +27,150 @@ export interface NetworkSettings {
   readonly reorder: boolean;
 }
 
-/** What can be changed of the network while it runs. */
+/** The network settings that can be changed during a run. Omitted ones stay unchanged. */
 export type LinkSettings = Partial<Omit<NetworkSettings, 'mode'>>;
 
+/** The behaviour of the nodes' disks. Each write takes a random time in the range `fsyncMs` to become durable. */
 export interface DiskSettings {
   readonly fsyncMs: readonly [low: number, high: number];
-  /** A write becomes durable when somebody says so, and not by itself; absent: after its time. */
+  /** If set, a write becomes durable only by a `write` command, instead of after `fsyncMs`. */
   readonly mode?: 'manual';
 }
 
-/** How one node is slower than the rest. What is left out is as on any node, so `{}` ends all of it. */
+/** The ways in which one node is slower than the others. Omitted fields mean normal speed, so `{}` ends all slowness. */
 export interface Slowness {
-  /** Its own disk, in place of the cluster's. */
+  /** The range of this node's fsync time in ms, which replaces the cluster's. */
   readonly fsyncMs?: readonly [low: number, high: number];
-  /** Its process does nothing else while it writes, so a slow write holds up heartbeats, too. */
+  /** Whether the process blocks while it writes, so that a slow write also delays heartbeats. */
   readonly waitsForDisk?: boolean;
-  /** Its process runs for `everyMs`, then stands still for `forMs`, over and over. */
+  /** Periodic pauses, as from a garbage collector: the process runs for `everyMs`, freezes for `forMs`, and repeats. */
   readonly pauses?: { readonly everyMs: readonly [low: number, high: number]; readonly forMs: readonly [low: number, high: number] };
-  /** The share of the time in which other programs have the processor, in turns of less than 100 ms. */
+  /** The fraction of time, from 0 to 1, in which other programs have the processor, in slices shorter than 100 ms. */
   readonly busy?: number;
 }
 
-/** Why a slow node's process stands still, and until when; null: until its disk is done. */
+/**
+ * A period in which a slow node's process is frozen: the cause, and when it ends. `until` is null if it ends when the disk has
+ * finished.
+ */
 export interface Stall {
   readonly by: 'disk' | 'pause' | 'busy';
   readonly until: VirtualMs | null;
 }
 
-/** Which of a node's timers run out: one, whatever its deadline says, or `due`, every one whose time has come. `clock`: quorum, transfer, catch-up. */
+/**
+ * The timer to fire. `due` fires all whose deadline has passed. `election` and `heartbeat` fire that timer regardless of its
+ * deadline. `clock` checks the quorum, transfer and catch-up deadlines.
+ */
 export type TimerKind = 'due' | 'election' | 'heartbeat' | 'clock';
 
+/** An external action on a run, such as a fault, a repair, a client request or a change of settings. */
 export type RunCommand =
   | { readonly type: 'campaign'; readonly node: NodeId }
   | { readonly type: 'heartbeat'; readonly node: NodeId }
-  /** With `reason` nobody asked for it: the process died of something that no run decides, such as its thread's end. */
+  /** `reason` is set if the crash wasn't requested: the process died of something outside the run, such as its worker being closed. */
   | { readonly type: 'crash'; readonly node: NodeId; readonly reason?: string }
   | { readonly type: 'restart'; readonly node: NodeId }
   | { readonly type: 'pause'; readonly node: NodeId }
-  /** `keepInbox`: what came meanwhile waits on, until it is taken by hand. */
+  /** With `keepInbox`, the inputs that arrived during the pause keep waiting until `take` commands release them. */
   | { readonly type: 'resume'; readonly node: NodeId; readonly keepInbox?: true }
   | { readonly type: 'timer'; readonly node: NodeId; readonly which: TimerKind }
-  /** The oldest write under way becomes durable. */
+  /** Completes the node's oldest pending disk write. */
   | { readonly type: 'write'; readonly node: NodeId }
-  /** The node handles the `nth` thing in its inbox, from 1. */
+  /** Makes the node handle the `nth` item in its inbox, counted from 1. */
   | { readonly type: 'take'; readonly node: NodeId; readonly nth: number }
-  /** Nodes in different groups don't reach each other; a node in no group is alone. Replaces every earlier cut. */
+  /** Separates the groups from each other, and isolates nodes that are in no group. Replaces all earlier cuts. */
   | { readonly type: 'partition'; readonly groups: readonly (readonly NodeId[])[] }
   | { readonly type: 'cut'; readonly links: readonly LinkEnd[] }
-  /** null heals every link. */
+  /** Heals the given links, or all links if null. */
   | { readonly type: 'heal'; readonly links: readonly LinkEnd[] | null }
   | { readonly type: 'propose'; readonly to: NodeId; readonly command: DictCommand | null }
   | { readonly type: 'read'; readonly to: NodeId; readonly key: string; readonly mode: ReadMode }
-  /** Proposes a configuration to `via`. P6, T4 */
+  /** Asks node `via` for a membership change (paper §6, thesis §4). */
   | {
       readonly type: 'change';
       readonly via: NodeId;
       readonly voters: readonly NodeId[];
       readonly learners: readonly NodeId[];
     }
-  /** Leadership transfer. T3.10 */
+  /** Asks node `from` to transfer leadership (thesis §3.10). */
   | { readonly type: 'transfer'; readonly from: NodeId; readonly to: NodeId }
-  /** Snapshot through `upTo` (null: through what is applied). P7 */
+  /** Takes a snapshot through `upTo`, or through `lastApplied` if null (paper §7). */
   | { readonly type: 'compact'; readonly node: NodeId; readonly upTo: LogIndex | null }
-  /** A process with an empty disk starts under a new name, outside every configuration. */
+  /** Starts a new node with an empty disk. It isn't in any configuration yet. */
   | { readonly type: 'addNode'; readonly node: NodeId }
-  /** A client begins to ask by itself, or goes on with other settings. */
+  /** Starts an automatic client, or changes the settings of an existing one. */
   | { readonly type: 'startClient'; readonly client: ClientId; readonly settings: ClientSettings }
   | { readonly type: 'stopClient'; readonly client: ClientId }
   | { readonly type: 'deliver'; readonly message: MessageId }
   | { readonly type: 'drop'; readonly message: MessageId }
   | { readonly type: 'duplicate'; readonly message: MessageId }
   | { readonly type: 'delay'; readonly message: MessageId; readonly byMs: number }
-  /** Keeps the message back until it is delivered or dropped by hand. */
+  /** Holds the message back until another command delivers or drops it. */
   | { readonly type: 'hold'; readonly message: MessageId }
-  /** Changes every link (null) or one direction of one. */
+  /** Changes the settings of one link, or of all links if `link` is null. */
   | { readonly type: 'network'; readonly link: LinkEnd | null; readonly settings: LinkSettings }
   | { readonly type: 'disk'; readonly settings: DiskSettings }
   | { readonly type: 'slow'; readonly node: NodeId; readonly settings: Slowness }
   /**
-   * These nodes run this text from their next step or start on, and keep memory and disk. Left out: all that run code.
-   * `lines`: the first and the last that were changed, for its flag.
+   * Switches `nodes` to the source `text` from their next step or start, keeping their memory and disks. Without `nodes`, applies
+   * to all that run user code. `lines` are the first and last changed line, shown on the timeline's flag.
    */
   | { readonly type: 'code'; readonly text: string; readonly nodes?: readonly NodeId[]; readonly lines?: readonly [number, number] }
-  /** The node's clock runs `rate` times as fast as virtual time. */
+  /** Makes the node's clock run `rate` times as fast as virtual time. */
   | { readonly type: 'clockRate'; readonly node: NodeId; readonly rate: number }
-  /** Moves the clock of one node, or of all (null). In manual mode the node looks at it, unless `look` is false. */
+  /**
+   * Moves the clock of one node forward, or all clocks if `node` is null. In manual mode the node then checks its deadlines,
+   * unless `look` is false.
+   */
   | { readonly type: 'advance'; readonly node: NodeId | null; readonly byMs: number; readonly look?: false };
 
 export type CommandType = RunCommand['type'];
 
-/** The commands that are answered: each is a request. */
+/** The commands that send a client request to a node, and so get a reply. */
 export type RequestCommand = Extract<RunCommand, { type: 'propose' | 'read' | 'change' | 'transfer' }>;
 
-/** A command and its place: it takes effect at `time`, when `afterEvents` events have happened. */
+/** A command with its position in the run: it is executed at `time`, after `afterEvents` events. */
 export interface RecordedCommand {
   readonly time: VirtualMs;
   readonly afterEvents: EventId;
   readonly command: RunCommand;
 }
 
-// Why a command can't be carried out, and why a run can't go on, as data: each kind with the values compared. Sentences are made in
+// The reasons for refusing a command or stopping a run, as structured data with the values involved. The sentences are built in
 // `i18n/en/refusals.ts`.
 
-/** Why a command can't be carried out now. */
+/** The reason why a command can't be executed in the current state of the run. */
 export type CommandRefusal = NodeRefusal | ClientRefusal | NetworkRefusal | SettingRefusal | DictRefusal | InFlightLimit;
 
-/** About a node, its process, its disk. */
+/** A reason for refusing a command that concerns a node, its process or its disk. */
 export type NodeRefusal =
   | { readonly kind: 'unknownNode'; readonly node: NodeId; readonly known: readonly NodeId[] }
   | { readonly kind: 'isAlready'; readonly node: NodeId; readonly status: 'paused' | 'down' }
   | { readonly kind: 'isNot'; readonly node: NodeId; readonly status: 'paused' | 'down' }
   | { readonly kind: 'notUp'; readonly node: NodeId; readonly status: 'paused' | 'down' }
   | { readonly kind: 'writesNothing'; readonly node: NodeId }
-  /** `length`: how many messages wait in the inbox; asked for was the one at `nth`, from 1. */
+  /** The command asked for inbox item `nth`, counted from 1, but the inbox has only `length` items. */
   | { readonly kind: 'nothingWaits'; readonly node: NodeId; readonly length: number; readonly nth: number }
-  /** A snapshot through `index` would hold what isn't applied. P7 */
+  /** A snapshot through `index` would include entries that aren't applied (paper §7). */
   | { readonly kind: 'notApplied'; readonly node: NodeId; readonly lastApplied: LogIndex; readonly index: LogIndex }
-  /** There is a snapshot through `snapshotIndex` (0: none, and nothing applied), so one through `index` is none the wiser. */
+  /** A snapshot through `index` would add nothing to the existing one through `snapshotIndex`. If that is 0, nothing is applied yet. */
   | { readonly kind: 'nothingToCompact'; readonly node: NodeId; readonly snapshotIndex: LogIndex; readonly index: LogIndex }
-  /** The cluster has no code that could be changed. */
+  /** The cluster runs no user code that could be changed. */
   | { readonly kind: 'noCode' }
-  /** `node` runs somebody's own Raft, which has no such feature. */
+  /** `node` runs a user's Raft implementation, which lacks this feature. */
   | { readonly kind: 'notInCode'; readonly node: NodeId; readonly feature: 'members' | 'transfer' | 'reads' | 'snapshots' }
   | { readonly kind: 'nodeExists'; readonly node: NodeId }
   | { readonly kind: 'clusterFull'; readonly most: number }
   | { readonly kind: 'nameLength'; readonly of: 'node' | 'client'; readonly most: number; readonly length: number };
 
-/** About a client that acts by itself. */
+/** A reason for refusing a command that concerns an automatic client. */
 export type ClientRefusal =
   | { readonly kind: 'manualMode' }
   | { readonly kind: 'clientsFull'; readonly most: number }
   | { readonly kind: 'unknownClient'; readonly client: ClientId }
   | { readonly kind: 'clientStopped'; readonly client: ClientId }
-  /** It neither rests nor do its messages take time. */
+  /** The client has neither think time nor latency, so virtual time would never advance. */
   | { readonly kind: 'clientWithoutTime' };
 
 export type NetworkRefusal =
@@ -160,12 +178,13 @@ export type NetworkRefusal =
   | { readonly kind: 'linkToItself'; readonly node: NodeId }
   | { readonly kind: 'notInFlight'; readonly message: MessageId };
 
-/** A setting that has a value it can't have. */
+/** A refusal because a numeric setting is below its minimum, or isn't a valid range or probability. */
 export type SettingRefusal =
   | { readonly kind: 'belowLeast'; readonly setting: Setting; readonly value: number; readonly least: number }
   | { readonly kind: 'noRange'; readonly setting: Setting; readonly low: number; readonly high: number }
   | { readonly kind: 'noProbability'; readonly setting: Setting; readonly value: number };
 
+/** The name of the numeric setting that a `SettingRefusal` is about. */
 export type Setting =
   | 'delay'
   | 'pauses'
@@ -181,7 +200,7 @@ export type Setting =
   | 'clientTimeout'
   | 'clientLoss';
 
-/** What is wrong with a command for the dict. Lengths in characters. */
+/** A reason for refusing a write to the key-value store: an empty key, or a key or value that is too long. Lengths are in characters. */
 export type DictRefusal =
   | { readonly kind: 'emptyKey' }
   | {
@@ -191,9 +210,9 @@ export type DictRefusal =
       readonly most: number;
     };
 
-/** At which limit a run stops. `now`: its virtual time by then. */
+/** The size limit at which a run has stopped. `now` is the virtual time at which it did. */
 export type RunLimit =
-  /** So many events have followed one another in one moment. */
+  /** Too many events occurred without virtual time advancing. */
   | { readonly kind: 'timeStandsStill'; readonly now: VirtualMs; readonly events: number }
   | { readonly kind: 'tooManyRequests'; readonly now: VirtualMs; readonly most: number }
   | InFlightLimit;

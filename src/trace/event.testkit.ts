@@ -1,4 +1,4 @@
-/** Events and messages for tests: say only what the test is about. */
+/** Builders of trace events and messages for tests. Everything has a default, so a test specifies only what it is about. */
 import type {
   AppendEntries,
   AppendEntriesReply,
@@ -14,7 +14,7 @@ import type {
 import type { Entry } from '../raft/types.ts';
 import type { Envelope, TraceEvent } from './event.ts';
 
-/** An event of S2 at 0 ms that did nothing. */
+/** Builds a trace event. By default it is a delivery at S2, at 0 ms, with no effects. */
 export function traceEvent(is: Partial<TraceEvent> = {}): TraceEvent {
   return {
     id: 1,
@@ -34,12 +34,12 @@ export function traceEvent(is: Partial<TraceEvent> = {}): TraceEvent {
   };
 }
 
-/** `message` under way from 0 ms to 10 ms, sent by event 1. */
+/** Wraps `message` in an envelope. By default event 1 sent it at 0 ms, and it arrives at 10 ms. */
 export function envelopeOf(message: Message, is: Partial<Envelope> = {}): Envelope {
   return { id: 1, message, sentBy: 1, sentAt: 0, deliverAt: 10, lost: null, copyOf: null, ...is };
 }
 
-/** A heartbeat of S3 to S2 in term 2, with nothing in the log. */
+/** Builds an AppendEntries. By default it is a heartbeat from S3, whose log is empty, to S2 in term 2. */
 export function appendEntries(is: Partial<AppendEntries> = {}): AppendEntries {
   return {
     type: 'AppendEntries',
@@ -55,7 +55,7 @@ export function appendEntries(is: Partial<AppendEntries> = {}): AppendEntries {
   };
 }
 
-/** S2 refuses S3's probe at 0 from term 4. */
+/** Builds an AppendEntriesReply. By default S2, in term 4, refuses S3's request at index 0. */
 export function appendEntriesReply(is: Partial<AppendEntriesReply> = {}): AppendEntriesReply {
   return {
     type: 'AppendEntriesReply',
@@ -73,28 +73,28 @@ export function appendEntriesReply(is: Partial<AppendEntriesReply> = {}): Append
   };
 }
 
-/** S5 asks S2 for its vote in term 4. */
+/** Builds a RequestVote. By default S5 asks S2 in term 4. */
 export function requestVote(is: Partial<RequestVote> = {}): RequestVote {
   return { type: 'RequestVote', from: 'S5', to: 'S2', term: 4, lastLogIndex: 0, lastLogTerm: 0, transfer: false, ...is };
 }
 
-/** S2 votes for S5 in term 4. */
+/** Builds a RequestVoteReply. By default S2 grants S5 its vote in term 4. */
 export function requestVoteReply(is: Partial<RequestVoteReply> = {}): RequestVoteReply {
   const term = is.term ?? 4;
   return { type: 'RequestVoteReply', from: 'S2', to: 'S5', term, forTerm: term, voteGranted: true, ...is };
 }
 
-/** S5, in term 4, asks S2 whether it could win term 5. */
+/** Builds a PreVote. By default S5 asks S2 about term 5. */
 export function preVote(is: Partial<PreVote> = {}): PreVote {
   return { type: 'PreVote', from: 'S5', to: 'S2', term: 5, round: 1, lastLogIndex: 0, lastLogTerm: 0, ...is };
 }
 
-/** S2, in term 4 too, would vote for S5 in term 5. */
+/** Builds a PreVoteReply. By default S2, in term 4, would vote for S5 in term 5. */
 export function preVoteReply(is: Partial<PreVoteReply> = {}): PreVoteReply {
   return { type: 'PreVoteReply', from: 'S2', to: 'S5', term: 4, forTerm: 5, round: 1, voteGranted: true, ...is };
 }
 
-/** S3 sends S2 the whole snapshot through 12 (term 1) in term 2. */
+/** Builds an InstallSnapshot. By default S3, in term 2, sends S2 a whole snapshot that ends at index 12 of term 1. */
 export function installSnapshot(is: Partial<InstallSnapshot> = {}): InstallSnapshot {
   return {
     type: 'InstallSnapshot',
@@ -111,7 +111,7 @@ export function installSnapshot(is: Partial<InstallSnapshot> = {}): InstallSnaps
   };
 }
 
-/** S2 has installed S3's snapshot through 12. */
+/** Builds an InstallSnapshotReply. By default S2 tells S3 that it has installed the snapshot through index 12. */
 export function installSnapshotReply(is: Partial<InstallSnapshotReply> = {}): InstallSnapshotReply {
   return {
     type: 'InstallSnapshotReply',
@@ -127,12 +127,12 @@ export function installSnapshotReply(is: Partial<InstallSnapshotReply> = {}): In
   };
 }
 
-/** S3, the leader of term 2, tells S2 to campaign. */
+/** Builds a TimeoutNow. By default S3, the leader of term 2, sends it to S2. */
 export function timeoutNow(is: Partial<TimeoutNow> = {}): TimeoutNow {
   return { type: 'TimeoutNow', from: 'S3', to: 'S2', term: 2, ...is };
 }
 
-/** No-ops of `term` at `from`…`to`. */
+/** Builds no-op entries of `term` for the indexes `from` to `to`, inclusive. */
 export function noOps(from: number, to: number, term: number): Entry[] {
   return Array.from({ length: to - from + 1 }, (_, i) => ({ index: from + i, term, command: null }));
 }

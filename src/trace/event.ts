@@ -1,4 +1,5 @@
-// What happened, as data: the one contract between the simulation, the checkers and the screen.
+// Defines trace events and the observable state of nodes. These types are the only contract between the simulation, the checkers
+// and the UI.
 
 import type { ClientReply, DiskWrite } from '../raft/contract.ts';
 import type { Message } from '../raft/messages.ts';
@@ -10,74 +11,75 @@ import type { CodeSlip } from './code.ts';
 import type { CommandRefusal, RunCommand, Slowness, Stall } from './command.ts';
 import type { EventId, MessageId, VirtualMs } from './names.ts';
 
-/** A message under way. Never changed: a delay or a copy makes another envelope. */
+/** A message in flight, with its id, timing and fate. Immutable: delaying or duplicating a message creates a new envelope. */
 export interface Envelope {
   readonly id: MessageId;
   readonly message: Message;
-  /** The event that sent it. */
+  /** The event that sent the message. */
   readonly sentBy: EventId;
   readonly sentAt: VirtualMs;
-  /** When it arrives; null: it waits until somebody delivers it (manual mode, or held). */
+  /** The arrival time. Null if the message waits for a command to deliver it, because it is held or the mode is manual. */
   readonly deliverAt: VirtualMs | null;
   /**
-   * Lost on its way: by chance, or because its link was cut when it was sent. `deliverAt` is then when it would have
-   * arrived. In the event of a loss on arrival: `cut` when the link was cut by then, null when the receiver was down.
+   * Why the message is lost: by chance (`loss`), or because its link was `cut` when it was sent. `deliverAt` is then the time at
+   * which it would have arrived. In an event of kind `lost`, this is `cut` if the link was cut on arrival, and null if the
+   * receiver was down.
    */
   readonly lost: 'loss' | 'cut' | null;
-  /** The message this is a duplicate of. */
+  /** The id of the original, if this message is a duplicate. */
   readonly copyOf: MessageId | null;
 }
 
 export type EventKind =
-  /** `message` was handled by `node`. */
+  /** `node` handled `message`. */
   | 'deliver'
-  /** `message` came to a node that is down, or over a link that is cut: nobody handled it. */
+  /** `message` was lost on arrival, because its receiver is down or its link is cut. */
   | 'lost'
-  /** `message` came to a paused node and waits in its inbox. */
+  /** `message` reached a paused node and waits in its inbox. */
   | 'inbox'
   /** A timer of `node` fired. */
   | 'timer'
-  /** A write of `node` became durable. */
+  /** A disk write of `node` became durable. */
   | 'disk'
-  /** A recorded command took effect, or a client's request reached `node`, which is the node it is about, if one. */
+  /** A command was executed, or an automatic client's request reached a node. `node` is the node concerned, if any. */
   | 'command'
-  /** A client did something by itself: `client` says what. */
+  /** An automatic client took a step, which `client` describes. */
   | 'client';
 
-/** One event of a run, with everything that followed from it at once. */
+/** One event of a run, with all its immediate effects. Its JSON is hashed and exported, so field names must not change. */
 export interface TraceEvent {
   readonly id: EventId;
   readonly time: VirtualMs;
   readonly kind: EventKind;
   readonly node: NodeId | null;
-  /** The event without which this one would not be: the sender's, the one that set the timer, the one that wrote. */
+  /** The event that directly caused this one, by sending the message, setting the timer or issuing the write. */
   readonly cause: EventId | null;
   readonly message: Envelope | null;
   readonly command: RunCommand | null;
-  /** Put on the network by this event, the lost ones included. */
+  /** The messages that this event put on the network, including lost ones. */
   readonly sent: readonly Envelope[];
-  /** Taken off the network by a command (dropped, delayed, held). */
+  /** The messages that a command took off the network, to drop, deliver, delay or hold them. */
   readonly removed: readonly MessageId[];
-  /** Handed to the node's disk. */
+  /** The writes that the node issued to its disk. */
   readonly persist: readonly DiskWrite[];
   readonly replies: readonly ClientReply[];
   readonly notes: readonly Note[];
-  /** Of a client's own event. */
+  /** The client's step, in an event of kind `client`. */
   readonly client?: ClientStep;
-  /** Of a `pause` or `resume` that nobody asked for: the node is slow. */
+  /** Set on a `pause` or `resume` that the simulation generated because the node is slow. */
   readonly stall?: Stall;
-  /** The node threw: it is crashed now, and this is why. */
+  /** The error message if the node threw, which crashes it. Otherwise null. */
   readonly error: string | null;
-  /** With `error`: it was a slip in somebody's own code. */
+  /** The diagnostic for `error`, if user code caused it. */
   readonly slip?: CodeSlip;
-  /** Why a recorded `command` could not be carried out; absent: it was. */
+  /** The reason why the recorded `command` couldn't be executed. Absent if it was. */
   readonly refused?: CommandRefusal;
 }
 
-/** A request and what has become of it. */
+/** A client request together with its status and result. */
 export type RequestRecord = RequestFate & ClientRequest;
 
-/** What every request has, whatever it asks for. */
+/** The fields common to all client requests: id, receiver, timing, status and result. */
 export interface RequestFate {
   readonly id: RequestId;
   readonly to: NodeId;
@@ -85,14 +87,14 @@ export interface RequestFate {
   readonly status: 'pending' | ClientReply['status'];
   readonly result: ClientReply['result'];
   readonly reason: ClientReply['reason'];
-  /** Whom the refusing node named. */
+  /** The leader that the node named in its reply, if any. */
   readonly leader: NodeId | null;
   readonly resolvedAt: VirtualMs | null;
 }
 
-// What can be seen of a node from outside: the checkers and the screen look at nothing else.
+// The observable state of a node follows. The checkers and the UI read nothing else.
 
-/** What is durable on one node's disk. */
+/** The durable contents of one node's disk. */
 export interface Disk {
   currentTerm: Term;
   votedFor: NodeId | null;
@@ -101,7 +103,7 @@ export interface Disk {
   fields?: PackedValue;
 }
 
-// A flavored number counts as an object to the compiler, so primitives are let through first.
+// The compiler treats a flavoured number as an object, so primitives have to be matched first.
 type DeepReadonly<T> = T extends string | number | boolean | null | undefined
   ? T
   : T extends Map<infer K, infer V>
@@ -109,21 +111,20 @@ type DeepReadonly<T> = T extends string | number | boolean | null | undefined
     : { readonly [K in keyof T]: DeepReadonly<T[K]> };
 
 /**
- * A node's place in the cluster. `node` is the process's memory: null when it
- * is down. With the inline host it is the node itself, with the worker host a
- * mirror of it, equal after every event.
+ * A read-only view of one node: its status, memory, disk and clock. `node` is the process's memory, or null while it is down.
+ * With the inline host that is the node itself; with the worker host it is a mirror, updated after every event.
  */
 export interface ObservedNode {
   readonly id: NodeId;
   readonly status: 'up' | 'paused' | 'down';
-  /** Why it went down by itself; null if it didn't. */
+  /** The reason why the node went down unexpectedly, or null if it didn't. */
   readonly error: string | null;
-  /** With `error`: it was a slip in somebody's own code. */
+  /** The diagnostic for `error`, if user code caused it. */
   readonly slip?: CodeSlip;
   readonly node: DeepReadonly<RaftNode> | null;
   readonly disk: DeepReadonly<Disk>;
-  /** The node's own clock runs this many times as fast as virtual time. */
+  /** The speed of the node's clock relative to virtual time. */
   readonly clockRate: number;
-  /** How it is slow, and why it stands still if that is the reason; null or absent: it was never made slow. */
+  /** The node's slowness settings and its current stall. Null or absent if it was never made slow. */
   readonly slow?: { readonly settings: Slowness; readonly stall: Stall | null } | null;
 }

@@ -1,30 +1,33 @@
-// How a reader goes through events: how far a step goes, which can be passed over, and whose term a message has.
+// Decides where the Step button stops in a run, and which events are routine enough to skip.
 
 import type { Message } from '../raft/messages.ts';
 import type { Note, NoteKind } from '../raft/notes.ts';
 import type { Term } from '../raft/types.ts';
 import type { TraceEvent } from './event.ts';
 
-// How far a step through a run goes: to the next event of a kind.
-
 /**
- * `auto`: a decision if one is near, else a message that arrives, else any event. The others go from fine to coarse.
- * `decision`: something could have gone otherwise. `commit`: a leader knows of newly committed
- * entries. `election`: somebody wins one. `term`: one begins that nobody was in. `violation`: a property is found broken
- * that held until then.
+ * The units by which the user can step through a run. After `auto`, they go from fine to coarse.
+ *
+ * - `auto`: a nearby decision, otherwise the next message delivery, otherwise any event.
+ * - `event`: any event.
+ * - `decision`: an event that could have gone another way.
+ * - `commit`: a leader commits new entries.
+ * - `election`: a node wins an election.
+ * - `term`: a node starts a term higher than any before.
+ * - `violation`: an invariant is violated for the first time.
  */
 export const grains = ['auto', 'event', 'decision', 'commit', 'election', 'term', 'violation'] as const;
 export type Grain = (typeof grains)[number];
 
-/** What only those know who have seen what came before an event. */
+/** The facts about earlier events that `stepStopsAt` needs in addition to the event itself. */
 export interface BeforeEvent {
-  /** The highest term of any node until then. */
+  /** The highest term of any node before the event. */
   readonly highestTerm: Term;
-  /** The event breaks a property that held until then. */
+  /** True if the event violates an invariant that held until then. */
   readonly breaks: boolean;
 }
 
-/** Does a step of this grain stop at `event`? */
+/** Returns true if stepping by `unit` should stop at `event`. */
 export function stopsAt(grain: Exclude<Grain, 'auto'>, event: TraceEvent, { highestTerm, breaks }: BeforeEvent): boolean {
   switch (grain) {
     case 'event':
@@ -42,29 +45,29 @@ export function stopsAt(grain: Exclude<Grain, 'auto'>, event: TraceEvent, { high
   }
 }
 
-/** How many heartbeats away a decision is still near. */
+/** The distance, in heartbeat intervals, within which an `auto` step looks for a decision. */
 export const NEAR_HEARTBEATS = 2;
 
-/** Where an `auto` step stops among the events that are near, given in the step's direction. */
+/**
+ * Picks the event at which an `auto` step stops: the first decision in `near`, otherwise the first delivery, otherwise the first
+ * event. `near` is ordered in the direction of the step.
+ */
 export function autoStop(near: readonly TraceEvent[]): TraceEvent | undefined {
   return near.find((event) => interestOf(event) === 'decision') ?? near.find(({ kind }) => kind === 'deliver') ?? near[0];
 }
 
-/** The term in which `event` has a node campaign; 0: in none. */
+/** Returns the term of the election that `event` starts, or 0 if it starts none. */
 export function termBegun({ notes }: TraceEvent): Term {
   return Math.max(0, ...notes.map((note) => (note.what === 'electionStarted' ? note.values.term : 0)));
 }
 
-// Which events a reader can pass over.
-
 /**
- * `heartbeat`: part of an idle leader's rhythm, on both sides. `decision`: a
- * rule decided on something that could have gone otherwise, or somebody acted.
- * `step`: what follows from decisions.
+ * How significant an event is to a user. `heartbeat`: routine traffic of an idle leader or its followers. `decision`: a command,
+ * a failure, or a rule that could have decided otherwise. `step`: a consequence of earlier decisions.
  */
 export type Interest = 'heartbeat' | 'step' | 'decision';
 
-/** How much `event` tells. */
+/** Classifies `event` as a routine heartbeat, an ordinary step or a decision. */
 export function interestOf(event: TraceEvent): Interest {
   if (event.stall !== undefined) return 'step';
   if (event.kind === 'command' || event.error !== null) return 'decision';
@@ -97,7 +100,7 @@ function isIdleNote(note: Note): boolean {
   return note.what === 'heartbeatAccepted' || note.what === 'ackStale' || note.what === 'ackedLess';
 }
 
-/** Kinds of notes that tell of nothing decided. */
+/** The kinds of notes that don't indicate a decision. */
 const minor: ReadonlySet<NoteKind> = new Set([
   'voteVoid',
   'leaderKnown',
@@ -129,9 +132,7 @@ function decides(note: Note): boolean {
   return !minor.has(note.what);
 }
 
-// Whose colour a message has.
-
-/** The term that the sender was in: the message's, but for a pre-vote, which asks about the term after it (T9.6). */
+/** Returns the term that the sender was in. That is the message's term, except for a PreVote, which carries the next term (thesis §9.6). */
 export function senderTerm(message: Message): Term {
   return message.type === 'PreVote' ? message.term - 1 : message.term;
 }

@@ -1,27 +1,30 @@
-/** How large what a user gives may be. Every way in (client bar, scenario, link) uses these. */
+/**
+ * The size limits for user input and for runs, shared by the client bar, scenario files and links. They may be raised but never
+ * lowered, so that saved runs stay readable.
+ */
 
-/** Most characters (UTF-16 units) of a key of the dict. */
+/** The maximum length of a key, in UTF-16 code units. */
 export const KEY_MAX = 256;
-/** Most characters (UTF-16 units) of a value of the dict. */
+/** The maximum length of a value, in UTF-16 code units. */
 export const VALUE_MAX = 8192;
-/** Most characters of a node's name. */
+/** The maximum length of a node's name. */
 export const NODE_ID_MAX = 32;
-/** Most nodes of a cluster, those outside the configuration included. */
+/** The maximum number of nodes in a cluster, including those outside the configuration. */
 export const NODES_MAX = 64;
-/** Most characters of a client's name. */
+/** The maximum length of a client's name. */
 export const CLIENT_ID_MAX = 64;
-/** Most characters of somebody's own code. */
+/** The maximum length of user source code, in characters. */
 export const CODE_MAX = 100_000;
-/** Most characters of why a process died. */
+/** The maximum length of the reason given for a crash. */
 export const CRASH_REASON_MAX = 200;
 
-/** Most events that a scenario document may cause. */
+/** The maximum number of events that running a scenario may produce. */
 export const EVENTS_MAX = 5_000_000;
-/** Most messages under way at once. */
+/** The maximum number of messages in flight at once. */
 export const IN_FLIGHT_MAX = 20_000;
-/** Most requests in one run, those of clients that ask by themselves included. */
+/** The maximum number of client requests in one run, including those of automatic clients. */
 export const REQUESTS_MAX = 200_000;
-/** Most clients that ask by themselves in one run. */
+/** The maximum number of automatic clients in one run. */
 export const CLIENTS_MAX = 1000;
-/** Most events that may follow one another in one moment of virtual time without a command in between. */
+/** The maximum number of consecutive events at one instant of virtual time, with no command in between. */
 export const EVENTS_OF_INSTANT_MAX = 100_000;

@@ -1,23 +1,31 @@
 /**
- * Log entries as two threads tell them to each other. Leaders send the same entries again and again, to nodes that are silent the
- * whole log: each travels once, and after that by its index. Both ends have to hear every list, in the order in which it was told.
+ * Compresses lists of log entries that are sent between two threads.
+ *
+ * A leader sends the same entries repeatedly, and its whole log to a silent follower. Each end of a channel therefore caches the
+ * entries that have crossed it, and a cached entry is sent as an index only. Once entries 1 to 1000 have been sent, the list 999
+ * to 1001 is encoded as:
+ *
+ *   [[999, 1000], entry1001]
+ *
+ * The two caches must stay identical, so every encoded list has to be decoded, in the order in which it was encoded.
  */
 import type { DiskWrite } from '../raft/contract.ts';
 import type { AppendEntries, Message } from '../raft/messages.ts';
 import type { Entry, LogIndex } from '../raft/types.ts';
 
-/** Entries that are new to the other end, and stretches of those that it has. */
+/** An encoded list of log entries: full entries where they are new to the receiver, and inclusive index ranges where it has them cached. */
 export type ToldEntries = readonly (Entry | readonly [from: LogIndex, to: LogIndex])[];
 
 export type ToldMessage = Exclude<Message, AppendEntries> | (Omit<AppendEntries, 'entries'> & { readonly entries: ToldEntries });
 export type ToldWrite = Omit<DiskWrite, 'append'> & { readonly append: ToldEntries };
 
+/** One end of a channel that encodes log entries by index once both ends have seen them. */
 export class KnownEntries {
-  /** The entry that was told last at each index, from `#first` on, without a gap. */
+  /** The entry most recently sent at each index, contiguous from index `#first`. */
   #entries: Entry[] = [];
   #first: LogIndex = 1;
 
-  /** For the other end's `hear`. */
+  /** Encodes `list` for the other end's `decode`, and caches its new entries. */
   tell(list: readonly Entry[]): ToldEntries {
     const told: (Entry | [from: LogIndex, to: LogIndex])[] = [];
     let known: [from: LogIndex, to: LogIndex] | null = null;
@@ -33,7 +41,7 @@ export class KnownEntries {
     return told;
   }
 
-  /** The list that was told; an entry that was told before is the same object. */
+  /** Decodes a list from the other end's `encode`. An entry that was sent before is returned as the same object. */
   hear(told: ToldEntries): readonly Entry[] {
     const [only] = told;
     if (told.length === 1 && only !== undefined && !('index' in only)) return this.#stretch(only);
@@ -63,13 +71,13 @@ export class KnownEntries {
     return { ...told, append: this.hear(told.append) };
   }
 
-  /** Both ends have these already, such as the log of a process that has just come up. */
+  /** Resets the cache to entries that both ends already have, such as the log of a node that has just started. */
   begin(log: readonly Entry[]): void {
     this.#entries = log.slice();
     this.#first = log[0]?.index ?? 1;
   }
 
-  /** Nobody will tell of entries up to `index` any more; if somebody does, they travel again. */
+  /** Drops the cached entries up to and including `index`. If they are needed again, they are sent in full. */
   forget(index: LogIndex): void {
     const gone = index + 1 - this.#first;
     if (gone <= 0) return;
@@ -83,7 +91,7 @@ export class KnownEntries {
 
   #learn(entry: Entry): void {
     const place = entry.index - this.#first;
-    // What lies before, or behind a gap, begins another stretch.
+    // An entry before the cached range, or after a gap, starts a new range.
     if (place < 0 || place > this.#entries.length) {
       this.#entries = [entry];
       this.#first = entry.index;

@@ -1,9 +1,9 @@
-/** By what events, messages and moments of a run are known. */
+/** The types that identify events, messages and points in time within a run. */
 import type { Flavor } from '../base/typeLevel.ts';
 
-/** Milliseconds of virtual time since the run began, to the microsecond. */
+/** A time in virtual milliseconds since the start of the run, with a resolution of one microsecond. */
 export type VirtualMs = Flavor<number, 'VirtualMs'>;
-/** The ordinal of an event in its run, from 1. */
+/** The number of an event within its run, starting at 1. */
 export type EventId = Flavor<number, 'EventId'>;
-/** Names one copy of one message in flight; unique in a run. */
+/** The id of a message in flight, unique within a run. A duplicate gets its own id. */
 export type MessageId = Flavor<number, 'MessageId'>;

@@ -1,4 +1,4 @@
-// Which of an event's reasons and rules a reader wants to hear of.
+// Picks the most important of an event's notes to show to the user, and determines which rules decided something in an event.
 
 import type { Note, NoteKind } from '../raft/notes.ts';
 import type { RuleId } from '../raft/ruleBook.ts';
@@ -7,7 +7,7 @@ import type { RunCommand } from './command.ts';
 import type { TraceEvent } from './event.ts';
 import type { EventId, VirtualMs } from './names.ts';
 
-/** The note that says what `event` is about; null: its kind, its message or its command says it. */
+/** Returns the note that best summarises `event`. Null if its kind, message or command describes it better than any note. */
 export function noteOnTop({ kind, error, refused, command, notes }: TraceEvent): Note | null {
   if (error !== null || refused !== undefined || kind === 'lost' || kind === 'inbox' || kind === 'client') return null;
   if (kind !== 'command') return leadingNote(notes);
@@ -15,19 +15,19 @@ export function noteOnTop({ kind, error, refused, command, notes }: TraceEvent):
   return isRequest(command) ? leadingNote(notes.filter(({ what }) => answers.has(what))) : leadingNote(notes);
 }
 
-/** The rule that decided what `event` is about; null for none. */
+/** Returns the rule behind the event's main note, or null if there is none. */
 export function rulingOf(event: TraceEvent): RuleId | null {
   const note = noteOnTop(event);
-  // That a write is done matters for what waited for it.
+  // A completed write matters because of the messages that waited for it.
   return event.kind === 'disk' && event.error === null && note === null ? 'persistsFirst' : (note?.rule ?? null);
 }
 
-/** Whether somebody asked a node for something, so that its answer belongs to the question. */
+/** Returns true if the command sends a client request, in which case the node's response to it is the main note. */
 export function isRequest({ type }: RunCommand): boolean {
   return type === 'propose' || type === 'read' || type === 'change' || type === 'transfer';
 }
 
-/** The note a reader would ask about first; null when the event has none. Earlier wins among equals. */
+/** Returns the note of most interest to a user, or null if there are none. Ties go to the earlier note. */
 export function leadingNote(notes: readonly Note[]): Note | null {
   let best: Note | null = null;
   for (const note of notes) {
@@ -36,7 +36,7 @@ export function leadingNote(notes: readonly Note[]): Note | null {
   return best;
 }
 
-/** What a node did with the request that it has just got. */
+/** The kinds of notes that record a node's immediate response to a request. */
 const answers: ReadonlySet<NoteKind> = new Set([
   'proposed',
   'proposalRefused',
@@ -48,7 +48,7 @@ const answers: ReadonlySet<NoteKind> = new Set([
   'transferStarted',
 ]);
 
-/** How much a reader wants to hear of it; higher first. */
+/** Returns the priority of a note. Higher is more important. */
 function weight(note: Note): number {
   if (note.what === 'steppedDown') return steppedDownWeight[note.values.from];
   if (note.what === 'commitAdvanced') return note.values.copies === null ? 44 : 80;
@@ -135,26 +135,26 @@ const weights: Record<Exclude<NoteKind, 'steppedDown' | 'commitAdvanced' | 'appe
   sessionRefused: 81,
 };
 
-// Which rules an event shows at work: those that decided what came of it, and not all that were asked.
+// A rule has *fired* in an event if it decided the result. Merely being called doesn't count.
 
-/** How often a rule has decided something by a moment, and when last. */
+/** How often a rule has decided something up to a given moment, with the event and time at which it last did. */
 export interface Firing {
-  /** Events in which it did. */
+  /** The number of events in which the rule fired. */
   readonly times: number;
   readonly event: EventId;
   readonly time: VirtualMs;
 }
 
-/** Of each rule that has fired. */
+/** The firing statistics of each rule that has decided something at least once. */
 export type Firings = Readonly<Partial<Record<RuleId, Firing>>>;
 
-/** The rule that decided what `note` tells; null: it names one that only stood by. */
+/** Returns the rule that decided what `note` reports. Null if the note cites a rule that had no effect. */
 export function firedBy({ what, rule }: Note): RuleId | null {
-  // A new session is none that was there before, and a refusal that comes too late moves nothing back.
+  // A new session repeats nothing, user code didn't follow the cited rule, and a stale refusal causes no backtracking.
   return what === 'sessionOpened' || what === 'unlikePaper' || (what === 'ackStale' && rule === 'backtrack') ? null : rule;
 }
 
-/** Whether `rule` decided something in `event`. */
+/** Returns true if `rule` decided something in `event`. */
 export function fires(event: TraceEvent, rule: RuleId): boolean {
   return event.notes.some((note) => firedBy(note) === rule);
 }

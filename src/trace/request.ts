@@ -1,4 +1,4 @@
-// Requests as commands that send them, and whether a client's command may enter a run.
+// Converts between client requests and the run commands that send them, and validates the sizes of keys and values.
 
 import { unreachable } from '../base/assert.ts';
 import type { ClientRequest, DictCommand, NodeId } from '../raft/types.ts';
@@ -6,12 +6,12 @@ import type { DictRefusal, RequestCommand, RunCommand } from './command.ts';
 import type { RequestRecord } from './event.ts';
 import { KEY_MAX, VALUE_MAX } from './inputLimits.ts';
 
-/** Whether a command asks a node for something, and so becomes a request. */
+/** Returns true if `command` sends a client request: a proposal, read, membership change or transfer. */
 export function isRequest(command: RunCommand): command is RequestCommand {
   return command.type === 'propose' || command.type === 'read' || command.type === 'change' || command.type === 'transfer';
 }
 
-/** The node that is asked. */
+/** Returns the node to which the request is sent. */
 export function askedNode(command: RequestCommand): NodeId {
   switch (command.type) {
     case 'propose':
@@ -26,7 +26,7 @@ export function askedNode(command: RequestCommand): NodeId {
   }
 }
 
-/** What it is asked for. */
+/** Extracts the client request from a request command, without its receiver. */
 export function requestOf(command: RequestCommand): ClientRequest {
   switch (command.type) {
     case 'propose':
@@ -42,7 +42,7 @@ export function requestOf(command: RequestCommand): ClientRequest {
   }
 }
 
-/** The command that asks `to` for this. */
+/** Builds the command that sends `request` to node `to`. */
 export function commandOf(asked: ClientRequest, to: NodeId): RequestCommand {
   switch (asked.op) {
     case 'propose':
@@ -58,7 +58,7 @@ export function commandOf(asked: ClientRequest, to: NodeId): RequestCommand {
   }
 }
 
-/** What a request asked for, to be asked again: the same client and number with it. */
+/** Extracts the original request from a record, for a retry. Keeps its client name and sequence number. */
 export function askedBy(request: RequestRecord): ClientRequest {
   switch (request.op) {
     case 'propose':
@@ -74,9 +74,7 @@ export function askedBy(request: RequestRecord): ClientRequest {
   }
 }
 
-// Whether a client's command may enter a run.
-
-/** What is wrong with the command; null when nothing is. */
+/** Checks that a write has a non-empty key, and that its key and values are within the length limits. Returns the problem, or null. */
 export function validateCommand(command: DictCommand | null): DictRefusal | null {
   if (command === null) return null;
   if ('set' in command) return keyProblem(command.set[0]) ?? valueProblem('value', command.set[1]);

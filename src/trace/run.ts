@@ -1,12 +1,15 @@
-/** A run, whole: from this and nothing else the simulation makes the same trace again. */
+/**
+ * Defines a run (version, seed, cluster, settings and recorded commands) and the defaults for new runs. A run contains everything
+ * that the simulation needs to reproduce the same trace.
+ */
 import type { NodeCode } from '../raft/state.ts';
 import type { Entry, LogIndex, NodeId, RaftOptions, Term } from '../raft/types.ts';
 import type { DiskSettings, NetworkSettings, RecordedCommand } from './command.ts';
 
-/** Raised when the same run would no longer give the same trace. */
+/** The version of the simulation's behaviour. Increment it whenever an existing run would produce a different trace. */
 export const RUN_VERSION = 6;
 
-/** How a node stands when the run begins; what it has counts as durable. */
+/** The initial state of one node in a run. Its term, vote and log count as durable. */
 export interface PreparedNode {
   readonly id: NodeId;
   readonly term: Term;
@@ -16,21 +19,24 @@ export interface PreparedNode {
   readonly up: boolean;
 }
 
+/** The user code of a cluster, and the nodes that run it. */
 export interface ClusterCode extends NodeCode {
-  /** The nodes that run it, while the others run the core. Left out: all of them. */
+  /** The nodes that run the code, while the others run the built-in implementation. Defaults to all nodes. */
   readonly nodes?: readonly NodeId[];
 }
 
+/** The initial state of a cluster: its nodes, configuration, options, enabled bugs and user code. */
 export interface ClusterSetup {
   readonly nodes: readonly PreparedNode[];
   readonly voters: readonly NodeId[];
   readonly learners: readonly NodeId[];
   readonly options: RaftOptions;
-  /** Names from the bug zoo that are switched on. */
+  /** The names of the known bugs that are enabled (see src/bugs). */
   readonly bugs: readonly string[];
   readonly code?: ClusterCode;
 }
 
+/** The starting conditions of a run, before any command. */
 export interface RunSetup {
   readonly seed: number;
   readonly cluster: ClusterSetup;
@@ -38,6 +44,7 @@ export interface RunSetup {
   readonly disk: DiskSettings;
 }
 
+/** A complete run: its setup, and the commands to replay. */
 export interface Run extends RunSetup {
   readonly version: typeof RUN_VERSION;
   readonly commands: readonly RecordedCommand[];
@@ -71,12 +78,12 @@ export const defaultNetwork: NetworkSettings = {
 
 export const defaultDisk: DiskSettings = { fsyncMs: [0, 0] };
 
-/** A fresh node with an empty log. */
+/** Returns a node that is up, in term 0, with an empty log. */
 export function freshNode(id: NodeId): PreparedNode {
   return { id, term: 0, votedFor: null, log: [], commitIndex: 0, up: true };
 }
 
-/** A cluster of `size` fresh voters S1…Sn. */
+/** Returns a cluster of `size` voters named S1, S2, …, all with empty logs. */
 export function freshCluster(size: number, options: Partial<RaftOptions> = {}): ClusterSetup {
   const ids = Array.from({ length: size }, (_, i) => `S${i + 1}`);
   return {

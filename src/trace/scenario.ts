@@ -1,6 +1,8 @@
-// A scenario as the screen, the command line and outside scripts exchange it:
-// the version 1 document and the state it ends in. docs/scenario-format.md
-// says what each word means; `?` marks what has a default.
+// The types of the scenario file format, version 1, and of the final state that running a scenario produces. The page, the
+// command line and external scripts all exchange these. Optional fields have defaults; docs/scenario-format.md is the reference.
+//
+// docs/scenario.schema.json is generated from `ScenarioDocument`, so the doc comments here appear in the editors of people who
+// write scenario files.
 
 import type { ClientReply } from '../raft/contract.ts';
 import type {
@@ -22,141 +24,201 @@ import type { EventId, MessageId, VirtualMs } from './names.ts';
 
 export const SCENARIO_VERSION = 1;
 
-/** Anything JSON can say. */
+/** Any JSON value. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
 type Pair = readonly [low: number, high: number];
 type OneOrMore<T> = T | readonly T[];
 
-/** An entry of a prepared log: a term alone is a no-op of that term. */
+/** An entry of a node's initial log. A number alone is a no-op entry of that term. */
 export type LogDocument = Term | ({ readonly term: Term } & EntryCommandDocument);
 
-/** What an entry does, beside its term. At most one command; none is a no-op. */
+/** The command of an entry in an initial log. Give at most one; with none, the entry is a no-op. */
 export interface EntryCommandDocument extends CommandDocument {
+  /** A read of this key through the log. */
   readonly read?: string;
+  /** A cluster configuration, in force from this entry on. */
   readonly config?: ConfigurationDocument;
 }
 
+/** The members of the cluster. `votersOutgoing` lists the old voters of a joint configuration. */
 export interface ConfigurationDocument {
   readonly voters: readonly NodeId[];
   readonly votersOutgoing?: readonly NodeId[];
   readonly learners?: readonly NodeId[];
 }
 
-/** At most one of these, `client` and `seq` aside; none is a no-op. */
+/**
+ * A write to the key-value store. Give at most one of `set`, `delete`, `cas` and `append`, optionally with `client` and `seq`;
+ * with none, it is a no-op.
+ */
 export interface CommandDocument extends SessionStamp {
+  /** Sets a key to a value: [key, value]. */
   readonly set?: readonly [key: string, value: string];
+  /** Deletes this key. */
   readonly delete?: string;
+  /** Compare-and-set: [key, expected value, new value]. An expected value of null means that the key is absent. */
   readonly cas?: readonly [key: string, expected: string | null, next: string];
+  /** Appends a value to the list at a key: [key, value]. */
   readonly append?: readonly [key: string, value: string];
 }
 
+/** A node with an initial state. Its term, vote and log count as already on disk. */
 export interface NodeDocument {
   readonly id: NodeId;
+  /** The node's current term. Defaults to the term of its last entry, or 0. */
   readonly term?: Term;
+  /** The node that it has voted for in that term. Defaults to none. */
   readonly votedFor?: NodeId | null;
+  /** The node's log, starting at index 1. */
   readonly log?: readonly LogDocument[];
   readonly commitIndex?: LogIndex;
+  /** Set to false to start the node crashed. */
   readonly up?: boolean;
 }
 
+/** The Raft options, which are the same on every node. */
 export interface OptionsDocument {
+  /** The range [low, high] of the random election timeout, in ms. Defaults to [150, 300]. */
   readonly electionTimeoutMs?: Pair;
+  /** The time between a leader's heartbeats, in ms. Defaults to 50. */
   readonly heartbeatMs?: number;
+  /** Whether a new leader appends a no-op entry. Defaults to true. */
   readonly noOpOnElection?: boolean;
+  /** Whether a leader goes back a whole term after a refusal, instead of one index. Defaults to true. */
   readonly fastBacktracking?: boolean;
+  /** The maximum number of entries in one AppendEntries. Defaults to null, which means no limit. */
   readonly maxEntriesPerAppend?: number | null;
+  /** The maximum number of unacknowledged AppendEntries with entries, per follower. Defaults to null, which means no limit. */
   readonly maxInflightAppends?: number | null;
+  /** Whether a leader sends entries while it searches for where a follower's log matches its own. Defaults to true. */
   readonly probeWithEntries?: boolean;
+  /** Whether a node asks if it could win an election before it increments its term. Defaults to false. */
   readonly preVote?: boolean;
+  /**
+   * Whether a leader steps down when it hears from no majority, and nodes ignore vote requests while they hear from a leader.
+   * Defaults to false.
+   */
   readonly checkQuorum?: boolean;
+  /** A node takes a snapshot after applying this many entries since its last one. Defaults to null, which means never. */
   readonly snapshotThreshold?: number | null;
+  /** The maximum number of snapshot characters in one InstallSnapshot, or null for no limit. Defaults to 1024. */
   readonly snapshotChunkBytes?: number | null;
+  /** How the voters are changed: by `joint` consensus (the default), or a `single` voter at a time. */
   readonly membership?: 'joint' | 'single';
+  /** Read leases assume that no clock runs faster than another by more than this fraction. Defaults to 0.1. */
   readonly clockDriftBound?: number;
+  /** The maximum number of client sessions, beyond which the least recently used one expires. Defaults to null, which means no limit. */
   readonly maxSessions?: number | null;
+  /** Whether elections are timed as in hashicorp/raft instead of as in the Raft paper. Defaults to false. */
   readonly hashicorpTimers?: boolean;
 }
 
-/** `manual`: a write waits until a step completes it. */
+/**
+ * The behaviour of the nodes' disks. A write takes a random time in the range `fsyncMs`; in `manual` mode it waits until a
+ * `write` step completes it.
+ */
 export interface DiskDocument {
   readonly fsyncMs?: Pair;
   readonly mode?: 'timed' | 'manual';
 }
 
-/** What is told beside the run, which takes no notice of it. */
+/** The optional narration of a scenario, which the page shows beside the run. None of it affects the run. */
 export interface StoryDocument {
+  /** The sources of the story, such as "P5.4.2" (a section of the Raft paper), "T6.4" (of the thesis) or "Figure 8". */
   readonly cites?: readonly string[];
   readonly level?: StoryLevel;
-  /** Virtual seconds a second. */
+  /** The playback speed, in virtual seconds per real second, from 0.001 to 100. */
   readonly speed?: number;
   readonly chapters?: readonly ChapterDocument[];
+  /** The text shown at the end: `saw` sums up the story in one sentence, and `try` suggests up to three runs to open next. */
   readonly ending?: { readonly saw?: string; readonly try?: readonly NextRun[] };
 }
 
+/** One chapter of the narration. It starts where the previous chapter ends, and playback stops at its end. */
 export interface ChapterDocument {
+  /** The chapter's title, of at most 40 characters. */
   readonly name: string;
-  /** Only the last may do without: it reaches the end of the run. */
+  /** The point at which the chapter ends. Only the last chapter may omit it, and then lasts until the end of the run. */
   readonly until?: Until;
+  /** One paragraph, or a list of one or two, of at most 60 words each. */
   readonly text: OneOrMore<string>;
+  /** Up to three links to nodes, log entries or network links that are worth looking at. */
   readonly look?: readonly StoryPointer[];
 }
 
+/** A Raft Playground scenario: a cluster, its network and disks, and the steps to perform on it. */
 export interface ScenarioDocument extends StoryDocument {
-  /** Where an editor finds what may stand here; nothing of the run. */
+  /** The location of this JSON schema, for completion and checking in an editor. Has no effect on the run. */
   readonly $schema?: string;
   readonly version: typeof SCENARIO_VERSION;
   readonly name?: string;
   readonly description?: string;
+  /** The seed of all random choices. The same file with the same seed always gives the same run. Defaults to 1. */
   readonly seed?: number;
   readonly cluster: {
+    /** The nodes, each as a name or as an object with an initial state. */
     readonly nodes: readonly (NodeId | NodeDocument)[];
     readonly voters?: readonly NodeId[];
     readonly learners?: readonly NodeId[];
     readonly options?: OptionsDocument;
-    /** By name or number. */
+    /** The known bugs to enable, each by name, such as "commits-old-term", or by number. */
     readonly bugs?: readonly (string | number)[];
     readonly code?: CodeDocument;
   };
+  /**
+   * The network settings. In `timed` mode (the default), time runs and timers fire. In `manual` mode, nothing happens until a
+   * step says so.
+   */
   readonly network?: LinkSettings & { readonly mode?: 'timed' | 'manual' };
   readonly disk?: DiskDocument;
-  /** Nothing happens between two steps unless a step says so; exported runs need it. */
+  /**
+   * If true, events that are due wait for a `run`, `runEvents`, `settle` or `quiesce` step, instead of happening before the next
+   * step. Exported runs use this.
+   */
   readonly exact?: boolean;
   readonly steps?: readonly StepDocument[];
 }
 
-/** A Raft of your own, which the nodes run in place of ours. */
+/** Your own Raft implementation, which the nodes run instead of the built-in one. */
 export interface CodeDocument {
-  /** JavaScript or TypeScript: one text, or a list of its lines. */
+  /** The JavaScript or TypeScript source, as one string or as a list of lines. */
   readonly text: string | readonly string[];
-  /** The nodes that run it; all, unless given. */
+  /** The nodes that run this code. Defaults to all nodes. */
   readonly nodes?: readonly NodeId[];
-  /** The text is only this one rule, such as "logIsUpToDate". */
+  /** If set, the source implements only the rule of this name, such as "logIsUpToDate", and the built-in Raft does the rest. */
   readonly rule?: string;
 }
 
-/** Which messages in flight a step means; `{}` means all. */
+/** Selects the messages in flight that a step applies to. A message must match every given field, so `{}` selects all. */
 export interface FilterDocument {
-  /** One message by its number. */
+  /** Matches the message with this id. */
   readonly id?: MessageId;
   readonly from?: OneOrMore<NodeId>;
   readonly to?: OneOrMore<NodeId>;
+  /** Matches messages of this type, such as "AppendEntries", or of any type in a list. */
   readonly type?: OneOrMore<string>;
   readonly term?: Term;
+  /** If true, matches messages that carry log entries. If false, matches those that carry none. */
   readonly entries?: boolean;
-  /** Of an AppendEntries and its reply. */
+  /** Matches an AppendEntries, or the reply to one, with this prevLogIndex. */
   readonly prevLogIndex?: LogIndex;
-  /** The heartbeat round it carries. */
+  /** Matches messages that carry this heartbeat round. */
   readonly round?: number;
-  /** Of an InstallSnapshot. */
+  /** Matches an InstallSnapshot chunk with this offset. */
   readonly offset?: number;
-  /** Only that one of those that match, from 1. */
+  /** Selects only the nth of the matching messages, counted from 1. */
   readonly nth?: number;
+  /** Selects at most this many of the matching messages. */
   readonly count?: number;
+  /** If true, takes the newest messages first instead of the oldest. */
   readonly newest?: boolean;
 }
 
-/** One action each; `note` may stand beside any, and in manual mode `at`, the virtual time at which it comes. */
+/**
+ * One step of a scenario: an object with exactly one action. Any step may also have a `note`, which is a remark for people, and
+ * in manual mode `at`, the virtual time in ms at which it happens.
+ */
 export type StepDocument = { readonly note?: string; readonly at?: VirtualMs } & (
   | { readonly campaign: NodeId }
   | { readonly heartbeat: NodeId }
@@ -203,17 +265,18 @@ export type StepDocument = { readonly note?: string; readonly at?: VirtualMs } &
   | { readonly expect: Json }
 );
 
-/** What a step has to say: its action. */
+/** The one required key of a step type, which names its action. */
 type RequiredKey<Step> = { [K in keyof Step]-?: object extends Pick<Step, K> ? never : K }[keyof Step];
+/** The name of a step's action, such as `crash` or `deliver`. */
 export type ActionName = StepDocument extends infer Step ? (Step extends unknown ? RequiredKey<Step> : never) : never;
 
-/** What may stand beside an action, besides what may stand beside any. */
+/** The optional keys that a step with this action may have, other than the `note` and `at` that any step may have. */
 export type Companion<Action extends ActionName> = Exclude<
   keyof Extract<StepDocument, Readonly<Record<Action, unknown>>>,
   Action | 'note' | 'at'
 >;
 
-/** One node as the final state shows it. A crashed node shows its disk. */
+/** One node in the final state of a scenario. For a crashed node, the values come from its disk. */
 export interface NodeState {
   readonly up: boolean;
   readonly role: Role;
@@ -230,11 +293,14 @@ export interface NodeState {
   readonly durableIndex: LogIndex;
   readonly config: Configuration;
   readonly state: Readonly<Record<string, DictValue>>;
-  /** By client: its latest command and what that returned. T6.3 */
+  /** The sequence number and result of each client's latest command (thesis §6.3). */
   readonly sessions: Readonly<Record<ClientId, SessionState>>;
-  /** Who has granted this candidate (or pre-candidate) its vote so far; of a leader, who elected it; else nobody. */
+  /**
+   * On a candidate or pre-candidate, the nodes that have granted their vote so far. On a leader, those that elected it. Otherwise
+   * empty.
+   */
   readonly votesGranted: readonly NodeId[];
-  /** Of a leader, for every node that it sends to; else empty. */
+  /** On a leader, the nextIndex of each node that it replicates to. Otherwise empty, as is `matchIndex`. */
   readonly nextIndex: Readonly<Record<NodeId, LogIndex>>;
   readonly matchIndex: Readonly<Record<NodeId, LogIndex>>;
 }
@@ -245,11 +311,11 @@ export interface SessionState {
   readonly expired: boolean;
 }
 
-/** What the command line prints and what `expect` compares with. */
+/** The state of a scenario's run, as the command line prints it at the end and as `expect` steps compare it. */
 export interface ScenarioState {
   readonly time: VirtualMs;
   readonly nodes: Readonly<Record<NodeId, NodeState>>;
-  /** In the order in which they were sent. */
+  /** The messages in flight, in the order in which they were sent. */
   readonly inFlight: readonly {
     readonly id: MessageId;
     readonly type: string;
@@ -257,7 +323,7 @@ export interface ScenarioState {
     readonly to: NodeId;
     readonly term: Term;
   }[];
-  /** One a step that asks for something, in order. */
+  /** All client requests, in the order in which they reached a node. */
   readonly requests: readonly {
     readonly op: RequestOp;
     readonly to: NodeId;
@@ -265,7 +331,7 @@ export interface ScenarioState {
     readonly result: ClientReply['result'];
     readonly reason: string | null;
   }[];
-  /** Steps that could not be carried out and changed nothing. `step` counts from 1. */
+  /** The steps that couldn't be executed and changed nothing. `step` is counted from 1. */
   readonly refusals: readonly { readonly step: number; readonly reason: string }[];
   readonly violations: readonly {
     readonly property: string;
@@ -273,30 +339,33 @@ export interface ScenarioState {
     readonly event: EventId;
     readonly detail: string;
   }[];
-  /** Whether the history of the clients is; null: finding out would cost too much. */
+  /** Whether the clients' history is linearizable. Null if deciding that would take too long. */
   readonly linearizable: boolean | null;
-  /** The RUN_VERSION of the core that made the run. Another may make another trace of it, and so another hash. */
+  /** The `RUN_VERSION` that produced this state. Another version may produce a different trace, and so a different hash. */
   readonly core: number;
   readonly traceHash: string;
 }
 
-// What a scenario tells beside its run: a text in chapters, each of which ends at a moment worth stopping at. The run itself takes no
-// notice of it. docs/scenario-format.md, "Stories".
+// A story narrates a run in chapters, each of which ends at a moment worth stopping at. It has no effect on the run. See
+// "Stories" in docs/scenario-format.md.
 
-/** 1: first steps; 2: with the paper at hand; 3: subtle. */
+/** The difficulty of a story: 1 for beginners, 2 for people who have the Raft paper at hand, 3 for subtle cases. */
 export type StoryLevel = 1 | 2 | 3;
 
-/** Something to look at, and the words that lead there. */
+/** A link from a chapter to a node, a log entry or a network link. `text` is the label of the link. */
 export type StoryPointer = { readonly text: string } & (
   | { readonly node: NodeId }
   | { readonly entry: { readonly node: NodeId; readonly index: LogIndex } }
   | { readonly link: readonly [from: NodeId, to: NodeId] }
 );
 
-/** Where a chapter ends: after a step, which count from 1, or when virtual time has come to `time`. */
+/** The end of a chapter: after the step with this number, counted from 1, or at this virtual time in ms. */
 export type Until = { readonly step: number } | { readonly time: VirtualMs };
 
-/** A run to try next: of the library, the zoo or the comparisons, each by its name; or this one without its bug. */
+/**
+ * A suggestion for what to open after a story: a library scenario, a known bug or a comparison, each by name, or this run without
+ * its bug. `text` is the label of the link.
+ */
 export type NextRun = { readonly text: string } & (
   | { readonly scenario: string }
   | { readonly bug: string }
@@ -304,38 +373,40 @@ export type NextRun = { readonly text: string } & (
   | { readonly withoutBug: true }
 );
 
+/** A chapter as parsed from a scenario file, before its end is resolved to a moment of the run. */
 export interface ChapterText {
   readonly name: string;
-  /** Null: it reaches the end of the run. */
+  /** Null if the chapter lasts until the end of the run. */
   readonly until: Until | null;
   /** One or two paragraphs. */
   readonly text: readonly string[];
   readonly look: readonly StoryPointer[];
 }
 
-/** So many events have happened, and it is `time`. */
+/** A moment in a story's run: the number of events so far, and the virtual time. */
 export interface StoryMoment {
   readonly event: EventId;
   readonly time: VirtualMs;
 }
 
-/** A chapter of a run that has been made. */
+/** A chapter whose end has been resolved to a moment by running the scenario. */
 export interface Chapter extends Omit<ChapterText, 'until'> {
-  /** Where it ends, and playing stops. It begins where the one before ends. */
+  /** The moment at which the chapter ends and playback stops. It starts where the previous chapter ends. */
   readonly until: StoryMoment;
 }
 
+/** A story as parsed from a scenario file, with defaults filled in. */
 export interface StoryText {
-  /** `P5.4.2`, `T6.4`, `Figure 8`. */
+  /** The sources, such as `P5.4.2` (paper), `T6.4` (thesis) or `Figure 8`. */
   readonly cites: readonly string[];
   readonly level: StoryLevel | null;
-  /** Virtual seconds a second that suit it. */
+  /** The suggested playback speed, in virtual seconds per real second. */
   readonly speed: number | null;
   readonly chapters: readonly ChapterText[];
   readonly ending: { readonly saw: string | null; readonly try: readonly NextRun[] } | null;
 }
 
-/** What is told of a run that has been made. */
+/** A story whose chapters have been resolved to moments by running the scenario. */
 export interface ToldRun extends Omit<StoryText, 'chapters'> {
   readonly description: string | null;
   readonly chapters: readonly Chapter[];

@@ -1,33 +1,39 @@
 /**
- * What a run did, in a few numbers that are kept with it: who makes it again later, perhaps with another core, can say
- * from where on it goes differently. Hashing the whole trace for that would take several times as long as simulating it, so
- * marks know of an event only when it came, to whom, why, in which term, and how much came of it: whatever else is different
- * changes that soon.
+ * Computes cheap checksums along a run, which are saved with it. If a later version replays the run differently, they show
+ * between which events the difference starts.
+ *
+ * A checksum is taken every 16 events at first. Whenever there are more than 32, every other one is dropped and the interval
+ * doubles, so 1,000 events give 31 checksums, 32 events apart.
+ *
+ * Hashing whole events would take several times as long as simulating them. The checksums therefore cover only each event's time,
+ * node, cause, term and number of effects. Any other difference soon changes one of those.
  */
 import type { EventId } from './names.ts';
 import type { TraceEvent } from './event.ts';
 
+/** Checksums of a run's trace, taken at regular intervals. */
 export interface TraceMarks {
-  /** How many events lie between two marks: a power of two. */
+  /** The number of events between two checksums. Always a power of two. */
   readonly every: number;
-  /** Of all events up to `every`, up to twice as many, and so on. */
+  /** `marks[i]` is the checksum of the first `(i + 1) × every` events. */
   readonly marks: readonly number[];
 }
 
-/** Where two runs were first seen to differ: among the events after `after`, up to `by`. */
+/** The range in which two runs first differ: after event `after`, and no later than event `by`. */
 export interface Parting {
   readonly after: EventId;
   readonly by: EventId;
 }
 
 const FIRST_EVERY = 16;
-/** Above it every other one goes. */
+/** Beyond this number, every other checksum is dropped. */
 const MARKS_MOST = 32;
 
+/** Computes a run's `TraceChecksums` incrementally, one event at a time. */
 export class TraceMarker {
-  /** Of all events so far. */
+  /** The checksum of all events so far. */
   mark = 0;
-  /** Replaced by another whenever there is something new in it. */
+  /** The checksums taken so far. The object is replaced on every change, never mutated. */
   marks: TraceMarks = { every: FIRST_EVERY, marks: [] };
 
   add({ id, time, node, cause, message, sent, persist, replies, notes }: TraceEvent): void {
@@ -40,13 +46,16 @@ export class TraceMarker {
     this.marks = more.length > MARKS_MOST ? { every: 2 * every, marks: more.filter((_, i) => i % 2 === 1) } : { every, marks: more };
   }
 
-  /** One that goes on from here by itself. */
+  /** Returns an independent copy that continues from the same point. */
   clone(): TraceMarker {
     return Object.assign(new TraceMarker(), this);
   }
 }
 
-/** Where a run that `was` marked so goes differently now; null: nothing shows it. */
+/**
+ * Compares the `saved` checksums of a run with those of its replay. Returns the first range of events in which they differ, or
+ * null if they agree as far as both go.
+ */
 export function partingOf(was: TraceMarks, is: TraceMarks): Parting | null {
   const every = Math.max(was.every, is.every);
   const at = ({ every: own, marks }: TraceMarks, event: EventId): number | undefined => marks[event / own - 1];

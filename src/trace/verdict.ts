@@ -1,41 +1,42 @@
-// What a checker says: which property is broken, and how, as data.
+// The types in which the checkers report a violated invariant, with the evidence as structured data.
 
 import type { ClientId, Configuration, DictCommand, DictValue, Entry, LogIndex, NodeId, RequestId, Term } from '../raft/types.ts';
 import type { EventId, VirtualMs } from './names.ts';
 
-/** A property that did not hold, and the moment. */
+/** A violation of an invariant, with the event at which it was detected. */
 export interface Violation {
-  /** The invariant's name, such as `Election Safety`. */
+  /** The name of the invariant, such as `Election Safety`. */
   readonly property: string;
   readonly time: VirtualMs;
   readonly event: EventId;
-  /** How, with the values compared. */
+  /** The kind of violation, with the values that were compared. */
   readonly detail: Breach;
   readonly nodes: readonly NodeId[];
   readonly index: LogIndex | null;
 }
 
-/** One line of the list of invariants. */
+/** The description of one invariant that the checkers test: its name, its source and a one-sentence statement. */
 export interface Invariant {
-  /** Its number in the list of docs/raft.md. */
+  /** The invariant's number in the list in docs/raft.md. */
   readonly number: number;
   readonly property: string;
   readonly section: string;
   readonly sentence: string;
-  /** One of the five properties of the paper's Figure 3. */
+  /** True for the five safety properties of the paper's Figure 3. */
   readonly figure3: boolean;
 }
 
-// How a property was broken, as data: each kind with the values compared, `node` being the one that broke it unless said otherwise.
-// Sentences are made in `i18n/en/violations.ts`.
+// Each kind of violation carries the values that were compared. `node` is the offending node, unless stated otherwise. The
+// sentences are built in `i18n/en/violations.ts`.
 
-/** Of each kind, what it tells. */
+/** Maps each kind of violation to its values. */
 interface BreachValues
   extends ElectionBreaches, LogBreaches, CommitBreaches, DiskBreaches, SnapshotBreaches, MemberBreaches, ClientBreaches {}
 
+/** The evidence for a violation: its kind, and the values that were compared. */
 export type Breach = { [K in keyof BreachValues]: { readonly kind: K } & BreachValues[K] }[keyof BreachValues];
 
-/** Terms, votes and leaders. P5.2, T9.6 */
+/** Violations that concern terms, votes and leaders (paper §5.2, thesis §9.6). */
 interface ElectionBreaches {
   leadsWithoutOwnVote: { readonly node: NodeId; readonly term: Term; readonly votedFor: NodeId | null };
   electedWithoutQuorum: { readonly node: NodeId; readonly term: Term; readonly voters: readonly NodeId[]; readonly config: Configuration };
@@ -44,11 +45,11 @@ interface ElectionBreaches {
   voteTakenBack: { readonly node: NodeId; readonly term: Term; readonly votedFor: NodeId };
   secondVote: { readonly node: NodeId; readonly term: Term; readonly first: NodeId; readonly second: NodeId; readonly shown: VoteShown };
   campaignsUnasked: { readonly node: NodeId; readonly term: Term; readonly voters: readonly NodeId[] };
-  /** Asking for a pre-vote, or giving one, has changed term or vote. */
+  /** Handling a pre-vote message changed the node's term or vote. */
   preVoteBinds: { readonly node: NodeId; readonly did: 'answers' | 'hears'; readonly before: Ballot; readonly after: Ballot };
 }
 
-/** Where a node's vote shows. */
+/** The place where a node's vote was observed: in its memory, on its disk, or in a reply or request that it sent. */
 export type VoteShown = 'memory' | 'disk' | 'reply' | 'request';
 
 export interface Ballot {
@@ -56,7 +57,7 @@ export interface Ballot {
   readonly votedFor: NodeId | null;
 }
 
-/** Two logs, or a log and itself. `other`: whose the other one is. P5.3 */
+/** Violations within one log or between two. `other` is the node with the second log (paper §5.3). */
 interface LogBreaches {
   entriesDiffer: TwoEntries;
   entriesBeforeDiffer: {
@@ -98,7 +99,7 @@ interface TwoEntries {
   readonly otherEntry: BreachEntry;
 }
 
-/** Entries from `index` on were removed from a log that reached to `lastIndex`. */
+/** The entries from `index` on were removed from a log that ended at `lastIndex`. */
 interface Cut {
   readonly node: NodeId;
   readonly where: 'log' | 'disk';
@@ -106,7 +107,7 @@ interface Cut {
   readonly lastIndex: LogIndex;
 }
 
-/** What is committed, and applied. P5.4 */
+/** Violations that concern committed and applied entries (paper §5.4). */
 interface CommitBreaches {
   commitsOfOldTerm: {
     readonly node: NodeId;
@@ -115,7 +116,7 @@ interface CommitBreaches {
     readonly index: LogIndex;
     readonly term: Term;
   };
-  /** `holders`: whose disks hold it. */
+  /** `holders` are the nodes that have the entry on disk. */
   commitsWithoutQuorum: {
     readonly node: NodeId;
     readonly index: LogIndex;
@@ -124,7 +125,10 @@ interface CommitBreaches {
     readonly votersOutgoing: readonly NodeId[];
     readonly holders: readonly NodeId[];
   };
-  /** `has`: the term of what it holds there; null: nothing. `past`: so it was when it was elected, and is no longer. */
+  /**
+   * `has` is the term of the leader's entry at that index, or null if it has none. `past` means that this was so at its election,
+   * but no longer is.
+   */
   leaderLacks: {
     readonly node: NodeId;
     readonly term: Term;
@@ -138,9 +142,9 @@ interface CommitBreaches {
   commitsOther: TwoEntries & { readonly commitTerm: Term };
   appliesOther: TwoEntries;
   appliesOutOfOrder: { readonly node: NodeId; readonly from: LogIndex; readonly lastApplied: LogIndex };
-  /** The run begins so. */
+  /** The run's initial state already has two different committed entries at one index. */
   committedTwoWays: TwoEntries;
-  /** `dict`: as JSON. */
+  /** `dict` and `otherDict` are JSON. */
   dictsDiffer: {
     readonly node: NodeId;
     readonly lastApplied: LogIndex;
@@ -158,10 +162,10 @@ interface CommitBreaches {
   effectTwice: { readonly node: NodeId; readonly index: LogIndex; readonly key: string; readonly has: DictValue | null };
 }
 
-/** Enough of a value to see that something came twice or not at all. */
+/** A summary of a stored value that suffices to show a duplicated or missing write: the string itself, or a list's length and last item. */
 export type ValueMark = string | { readonly length: number; readonly last: string | undefined };
 
-/** Memory, disk, and what was promised. P Figure 2 */
+/** Violations that concern a node's memory, its disk, and what it has promised in messages (Figure 2). */
 interface DiskBreaches {
   fell: { readonly node: NodeId; readonly what: Rising; readonly from: number; readonly to: number };
   matchFell: { readonly node: NodeId; readonly peer: NodeId; readonly from: LogIndex; readonly to: LogIndex; readonly term: Term };
@@ -180,7 +184,10 @@ interface DiskBreaches {
     readonly peer: NodeId;
     readonly term: Term;
     readonly disk: Ballot;
-    /** Somebody's own candidate has asked first and begun to save its vote in the same step, with its log on disk. */
+    /**
+     * Set if a candidate running user code sent its requests in the same step in which it began to save its vote, with its log
+     * already on disk.
+     */
     readonly isSaving?: true;
   };
   installedNotDurable: { readonly node: NodeId; readonly term: Term; readonly index: LogIndex; readonly disk: DiskLack };
@@ -190,9 +197,9 @@ interface DiskBreaches {
     readonly index: LogIndex;
     readonly disk: Exclude<DiskLack, { is: 'other' }>;
   };
-  /** `term`: of the entry that it acknowledged; `diskTerm`: of the one on its disk. */
+  /** `term` is that of the acknowledged entry, and `diskTerm` that of the entry on the node's disk. */
   acknowledgedOther: { readonly node: NodeId; readonly index: LogIndex; readonly term: Term | null; readonly diskTerm: Term | null };
-  /** The same of an entry before the last that it acknowledged. */
+  /** Like `acknowledgedOther`, but for an entry before the last acknowledged one. */
   acknowledgedAfterOther: {
     readonly node: NodeId;
     readonly matchIndex: LogIndex;
@@ -202,18 +209,18 @@ interface DiskBreaches {
   };
 }
 
-/** What never goes back; a `durable` one on the disk. */
+/** The fields of a node that must never decrease. Those marked `durable` are the values on disk. */
 export type Rising = 'currentTerm' | 'commitIndex' | 'lastApplied' | 'snapshotIndex' | 'durable currentTerm' | 'durable snapshotIndex';
 
-/** How a disk falls short of what its node has said. */
+/** The way in which a node's disk falls short of what the node has acknowledged: an earlier term, a shorter log, or a different entry. */
 export type DiskLack =
   | { readonly is: 'earlier'; readonly term: Term }
   | { readonly is: 'shorter'; readonly lastIndex: LogIndex }
   | { readonly is: 'other'; readonly term: Term; readonly committedTerm: Term };
 
-/** P7 */
+/** Violations that concern snapshots (paper §7). */
 interface SnapshotBreaches {
-  /** `has`: where the snapshot ends that it does have. */
+  /** `has` is the end of the snapshot that the node does have, or null if it has none. */
   snapshotMissing: {
     readonly node: NodeId;
     readonly index: LogIndex;
@@ -245,7 +252,7 @@ interface SnapshotBreaches {
   restoredOther: { readonly node: NodeId; readonly index: LogIndex; readonly key: string };
 }
 
-/** P6, T4 */
+/** Violations that concern membership changes (paper §6, thesis §4). */
 interface MemberBreaches {
   twoChanges: {
     readonly node: NodeId;
@@ -272,13 +279,13 @@ interface MemberBreaches {
   };
 }
 
-/** A configuration, and the entry that brought it; 0: it was there from the start. */
+/** A configuration, with the index of the entry that holds it. The index is 0 for the initial configuration. */
 interface ConfigurationSource {
   readonly config: Configuration;
   readonly index: LogIndex;
 }
 
-/** What clients were told. P8, T6.3 */
+/** Violations that concern the replies to clients (paper §8, thesis §6.3). */
 interface ClientBreaches {
   noOrder: NoOrder;
   answeredTwoWays: { readonly client: ClientId; readonly seq: number; readonly first: Returned; readonly then: Returned };
@@ -286,27 +293,30 @@ interface ClientBreaches {
 
 export type Returned = string | number | boolean | null;
 
-/** No order of a key's operations gives all the answers that clients have had. */
+/** The evidence for a linearizability violation: no order of the operations on `key` explains all the replies that clients received. */
 export interface NoOrder {
   readonly key: string;
   readonly operation: AskedOperation;
-  /** What it answered: a read what it found, a command what it returned. Null: it was refused, but has to have taken effect. */
+  /**
+   * The reply that can't be explained: the value that a read found, or that a write returned. Null if the operation was refused,
+   * but must have taken effect.
+   */
   readonly answer: { readonly found: KeyState } | { readonly returned: Returned } | null;
-  /** So many operations of the key had begun by then. */
+  /** The number of operations on the key that had started by then. */
   readonly operations: number;
-  /** What the key could hold before the answer. */
+  /** The values that the key could have held before the reply. */
   readonly states: readonly KeyState[];
-  /** Others that may have come between. */
+  /** The other open operations, which may have taken effect in between. */
   readonly open: readonly AskedOperation[];
 }
 
-/** One operation of a key, and who asked for it: a request of the run, or an entry that was there from the start. */
+/** One operation on a key, with its origin: a client request in the run, or an entry of the initial log. */
 export interface AskedOperation {
   readonly call: DictCommand | { readonly read: string };
   readonly by: { readonly request: RequestId; readonly to: NodeId } | { readonly entry: LogIndex; readonly term: Term };
 }
 
-/** What a key holds: nothing, text, or a list of so many items. */
+/** A summary of a key's value: absent, a string, or a list with this many items. */
 export type KeyState = { readonly absent: true } | { readonly text: string } | { readonly items: number };
 
 type BreachEntry = Pick<Entry, 'index' | 'term' | 'command'>;

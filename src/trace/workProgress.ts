@@ -1,12 +1,14 @@
-/** How far something long is. */
+/** The progress report of long-running work, such as running a scenario. */
+
+/** The progress of a long-running simulation task. */
 import type { EventId, VirtualMs } from './names.ts';
 
 export interface WorkProgress {
-  /** From 0 to 1; null: nobody can say. */
+  /** The fraction that is done, from 0 to 1. Null if the total is unknown. */
   readonly share: number | null;
-  /** The step of a scenario that is under way, from 1; null where there are no steps. */
+  /** The scenario step in progress, counted from 1, and the total number of steps. Null if the work has no steps. */
   readonly step: { readonly number: number; readonly of: number } | null;
-  /** Events so far, and the virtual time that they have reached. */
+  /** The number of events simulated so far. `time` is the virtual time that they have reached. */
   readonly events: EventId;
   readonly time: VirtualMs;
 }
