@@ -1,5 +1,8 @@
-// A term's colours as custom properties. The numeral always stands beside the colour. Views only name the term, and one style sheet says
-// which colour it has now (termInk.ts), so no view renders again when that changes.
+// Provides each term's colours as CSS custom properties. Colour is never the only cue: the term's number is always shown beside
+// it.
+//
+// Views only refer to a term by number. A single style sheet, installed by `useTermColours`, maps terms to their current colours,
+// so no view has to re-render when that mapping changes.
 
 import { type CSSProperties, useLayoutEffect } from 'react';
 import type { Term } from '../../raft/types.ts';
