@@ -1,4 +1,4 @@
-// The client bar: its form, and what became of the newest request.
+// Renders the client bar: a form for sending requests to the cluster by hand, and the outcome of the newest request.
 
 import { Check, ChevronUp, CircleHelp, Hourglass, RotateCcw, UserRoundPlus, X } from 'lucide-react';
 import { useState } from 'react';
@@ -18,9 +18,7 @@ import { type ClientBarState, useClient } from './useClient.ts';
 import requestsStyles from './Requests.module.css';
 import styles from './ClientBar.module.css';
 
-// One request in a line: how it stands, whether it was answered from its session, and asking again.
-
-/** How a request stands, by form: hourglass, check, cross, question mark. */
+/** Shows a request's state as an icon: an hourglass (waiting), a check (done), a cross (refused) or a question mark (unknown). */
 export function RequestMark({ state }: { state: RequestStory['state'] }) {
   const label = useWords().client.states[state];
   switch (state) {
@@ -35,7 +33,7 @@ export function RequestMark({ state }: { state: RequestStory['state'] }) {
   }
 }
 
-/** `Ask S5`, for a request that was refused by a node that knows who leads. */
+/** Renders a button such as "Ask S5" that resends a refused request to the leader named in the refusal. Renders nothing if `to` is null. */
 export function Redirect({ request, to, client }: { request: RequestRecord; to: NodeId | null; client: ClientBarState }) {
   const words = useWords().client;
   if (to === null) return null;
@@ -46,7 +44,10 @@ export function Redirect({ request, to, client }: { request: RequestRecord; to: 
   );
 }
 
-/** The very same request again, to the same node or another: with its client's number it takes effect once. T6.3 */
+/**
+ * Renders a menu that resends the identical request to a node of the user's choice. A command with a client id and sequence
+ * number still takes effect only once (thesis §6.3).
+ */
 export function Retry({ request, client }: { request: RequestRecord; client: ClientBarState }) {
   const words = useWords().client;
   const nodes = useClusterState((state) => state.frame.nodes.map((node) => node.id), 'shallow');
@@ -70,9 +71,10 @@ export function Retry({ request, client }: { request: RequestRecord; client: Cli
   );
 }
 
-// Whether a request was answered from its client's session, because the command had taken effect before. T6.3
-
-/** `index`: where the leader put the command; null: not known, and so neither is this. */
+/**
+ * Returns whether a request was answered from its client's session because the command had already been applied (thesis §6.3).
+ * @param index the log index at which the leader appended the command; if it is null (unknown), the result is false
+ */
 export function wasRepeated(request: RequestRecord, index: LogIndex | null, events: readonly TraceEvent[]): boolean {
   if (index === null || request.op !== 'propose' || request.command?.client === undefined) return false;
   const { client, seq } = request.command;
@@ -86,12 +88,10 @@ export function wasRepeated(request: RequestRecord, index: LogIndex | null, even
   return false;
 }
 
-// The client bar: its form, and what became of the newest request.
-
-// With the facts about answers to come it is much for what is seldom the first thing somebody wants.
+// Loaded lazily: the list brings in the code that predicts pending replies, and few users need it straight away.
 const RequestList = lazyPart(async () => (await import('./RequestList.tsx')).RequestList);
 
-/** The newest request in the bar; a click opens the list of the recent ones. */
+/** Shows the newest request in the bar. A click opens the list of recent requests. */
 function RequestHistory({ client }: { client: ClientBarState }) {
   const words = useWords().client;
   const [open, setOpen] = useState(false);
@@ -146,7 +146,7 @@ function NewestWords({ request }: { request: RequestRecord }) {
   );
 }
 
-/** A client of the cluster: asks it to change the dict, and tells what became of that. */
+/** Lets the user act as a client of the cluster: send a read or a write to a node, and see the outcome. */
 export function ClientBar() {
   const words = useWords().client;
   const client = useClient();

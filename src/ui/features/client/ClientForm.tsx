@@ -1,4 +1,4 @@
-// The fields in which a request is written.
+// Renders the client bar's form, in which the user composes a request and chooses the node to send it to.
 
 import { UserRound } from 'lucide-react';
 import { type FormEvent, type KeyboardEvent, type RefObject, useEffect, useId, useRef, useState } from 'react';
@@ -15,10 +15,10 @@ import { useCluster, useClusterState, usePage, usePageState } from '../../state/
 import { checkDraft, type DraftOperation, emptyDraft, inAnotherRun, inSession, keyOf, nextSeq, type RequestDraft } from './useClient.ts';
 import styles from './ClientBar.module.css';
 
-/** The ways to read, and the rule that each goes by. */
+/** The Raft rule that governs each read mode. */
 const modes: Record<ReadMode, RuleId> = { log: 'leaderAppends', readIndex: 'confirmsLeadership', lease: 'leaseMs', local: 'readsLocally' };
 
-/** How a read is made linearizable, or isn't. T6.4 */
+/** Lets the user choose the read mode, which decides how (and whether) a read is linearizable (thesis §6.4). */
 function ModeField({ mode, onChange }: { mode: ReadMode; onChange: (mode: ReadMode) => void }) {
   const words = useWords().client;
   const rule = ruleBook[modes[mode]];
@@ -40,7 +40,10 @@ function ModeField({ mode, onChange }: { mode: ReadMode; onChange: (mode: ReadMo
   );
 }
 
-/** The fields an operation has: key, and where it applies the expected and the new value. */
+/**
+ * Renders the inputs that the chosen operation needs: the key and, where they apply, the expected value, the new value and the
+ * read mode.
+ */
 function DraftFields({
   draft,
   invalid,
@@ -126,7 +129,7 @@ function Field({
 
 const operations: readonly DraftOperation[] = ['set', 'delete', 'cas', 'append', 'read'];
 
-/** Operation, fields, whom to ask, Send. What can't be sent is said in a line above. */
+/** Renders the request form: operation, arguments, target node and a Send button. A validation error appears on a line above it. */
 export function ClientForm({ onSend }: { onSend: (to: NodeId, asked: ClientRequest) => void }) {
   const words = useWords().client;
   const page = usePage();
@@ -136,7 +139,7 @@ export function ClientForm({ onSend }: { onSend: (to: NodeId, asked: ClientReque
   const [draft, setDraft] = useState<RequestDraft>(emptyDraft);
   const [tried, setTried] = useState(false);
   const setup = useClusterState((state) => state.openedAs);
-  // What was typed for one task is of no use in the next.
+  // Clear the draft when a lesson opens another run, since input for one task is of no use in the next.
   const inLesson = useClusterState(showsLesson);
   const [draftedIn, setDraftedIn] = useState(setup);
   if (draftedIn !== setup) {
@@ -222,7 +225,10 @@ export function ClientForm({ onSend }: { onSend: (to: NodeId, asked: ClientReque
   );
 }
 
-/** A selected entry's key is put where nobody has typed one. `before`: the key that was put there last. */
+/**
+ * Reports the key of the selected log entry, so that the form can prefill its key field. `before` is the key reported last time,
+ * which lets the caller avoid overwriting what the user typed.
+ */
 function useSelectedKey(onKey: (key: string, before: string) => void): void {
   const selected = useClusterState(({ selection, frame }) => {
     if (selection?.kind !== 'entry') return null;
@@ -238,7 +244,7 @@ function useSelectedKey(onKey: (key: string, before: string) => void): void {
   });
 }
 
-/** While the client tool is chosen, the form has the focus, and a click on a node makes it the target. */
+/** Focuses the form when the client tool is chosen. While the tool is active, a click on a node makes that node the target. */
 function useClientTool(form: RefObject<HTMLFormElement | null>, onNode: (node: NodeId) => void): void {
   const chosen = usePageState((state) => state.tool === 'client');
   const node = useClusterState((state) => (state.selection?.kind === 'node' ? state.selection.node : null));
@@ -252,7 +258,7 @@ function useClientTool(form: RefObject<HTMLFormElement | null>, onNode: (node: N
   });
 }
 
-/** Who asks: nobody in particular, or a client whose commands are numbered and take effect once. T6.3 */
+/** Lets the user send requests anonymously or as a named client, whose commands are numbered and take effect only once (thesis §6.3). */
 function SessionField({ client, reads, onChange }: { client: ClientId; reads: boolean; onChange: (client: ClientId) => void }) {
   const words = useWords().client.session;
   const seq = useClusterState((state) => (client === '' ? 0 : nextSeq(client, state.frame)));

@@ -1,3 +1,4 @@
+/** Lists the requests that the user sent by hand with their outcomes, either in the client bar's popover or in the Clients panel. */
 import { answerAhead } from '../../../session/facts/requestAttempts.ts';
 import { requestIndex, requestStory } from '../../../session/facts/eventWindow.ts';
 import { Switch } from '../../components/Field.tsx';
@@ -7,10 +8,9 @@ import { Redirect, RequestMark, Retry, wasRepeated } from './ClientBar.tsx';
 import styles from './Requests.module.css';
 import { type ClientBarState, useClient } from './useClient.ts';
 
-/** The most requests that are listed. */
 const LISTED = 60;
 
-/** The list at the client bar. */
+/** Renders the client bar's popover: the switch for following redirects, and the recent requests. */
 export function RequestList({ client }: { client: ClientBarState }) {
   const words = useWords().client;
   return (
@@ -21,7 +21,7 @@ export function RequestList({ client }: { client: ClientBarState }) {
   );
 }
 
-/** The same list in a panel. */
+/** Renders the requests that the user sent by hand as a section of a panel. Renders nothing if there are none. */
 export function OwnRequests() {
   const words = useWords().client;
   const client = useClient();
@@ -34,11 +34,11 @@ export function OwnRequests() {
   );
 }
 
-/** The recent requests and what happened to each, the newest first. */
+/** Lists the recent requests and their outcomes, newest first. */
 function Requests({ client }: { client: ClientBarState }) {
   const words = useWords().client;
   const { store } = useCluster();
-  // What a waiting client will hear can change while its request stays the same.
+  // Subscribe to the predicted replies too, because they can change while the requests stay the same.
   useClusterState((now) => client.requests.slice(-LISTED).map((request) => answerAhead(request, now)?.kind), 'shallow');
   const state = store.getState();
   const { events } = state;

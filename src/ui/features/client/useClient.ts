@@ -1,4 +1,4 @@
-// What the client bar's fields say, the command that they make, and sending it.
+// Holds the logic of the client bar: validates the form, builds a request from it, sends the request and follows redirects.
 
 import { useCallback, useMemo, useRef, useState } from 'react';
 import type { ClientId, ClientRequest, Command, DictCommand, NodeId, ReadMode } from '../../../raft/types.ts';
@@ -12,23 +12,23 @@ import { bringPart } from '../../state/calmParts.ts';
 import { answerTo } from '../../state/clusterActs.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 
-// Sends requests, and sends refused ones on to the leader when asked to.
-
+/** The requests that the user has sent by hand, and the operations for sending more. */
 export interface ClientBarState {
-  /** Those that were asked here, not by clients that act by themselves. */
+  /** Requests sent by hand, without those of automatic clients. */
   readonly requests: readonly RequestRecord[];
   readonly followRedirect: boolean;
   setFollowRedirect(on: boolean): void;
   send(to: NodeId, asked: ClientRequest): void;
 }
 
+/** Returns the client bar's state for the current cluster. */
 export function useClient(): ClientBarState {
   const cluster = useCluster();
   const requests = useClusterState((state) => state.frame.requests, 'shallow');
   const acting = useClusterState((state) => state.frame.operations);
   const byHand = useMemo(() => withoutActing(requests, acting), [requests, acting]);
   const [followRedirect, setFollowRedirect] = useState(false);
-  // As it is when an answer comes.
+  // Kept in a ref so that a reply sees the current setting, not the one at the time of sending.
   const follows = useRef(followRedirect);
   follows.current = followRedirect;
   const send = useCallback((to: NodeId, asked: ClientRequest) => void sendOn(cluster, to, asked, () => follows.current), [cluster]);
@@ -40,12 +40,13 @@ function withoutActing(requests: readonly RequestRecord[], operations: Operation
   return acting.size === 0 ? requests : requests.filter(({ id }) => !acting.has(id));
 }
 
-// Following a redirect: a refused request goes on to the leader that was named. P8
-
-// Two nodes that each take the other for the leader must not play ball for ever.
+// Limits redirects, because two nodes that each believe the other to be leader would forward a request for ever.
 const MOST_HOPS = 4;
 
-/** Asks `to`, and as long as `follows` says so whoever it names instead. */
+/**
+ * Sends a request to node `to`. If the node refuses and names a leader, resends the request there, provided that `shouldFollow`
+ * returns true (paper §8). Follows at most `MAX_REDIRECTS` redirects.
+ */
 export async function sendOn(cluster: Cluster, to: NodeId, asked: ClientRequest, follows: () => boolean): Promise<void> {
   bringPart('logs');
   let next: NodeId | null = to;
@@ -60,17 +61,18 @@ function leaderNamedIn({ status, leader, to }: RequestRecord): NodeId | null {
   return status === 'refused' && leader !== to ? leader : null;
 }
 
-// What a client asks of the cluster, in its session.
-
-/** What the client bar sends. */
+/** The kinds of request that the client bar can send: writes and reads. */
 export type SendableRequest = Extract<ClientRequest, { op: 'propose' | 'read' }>;
 
-/** The command as the next of this client's session; an empty name is no session. T6.3 */
+/**
+ * Stamps a command with a client id and that client's next sequence number (thesis §6.3). An empty `client` means no session, and
+ * leaves the command unchanged.
+ */
 export function inSession(command: DictCommand, client: ClientId, frame: Pick<Frame, 'nodes' | 'requests'>): DictCommand {
   return client === '' ? command : { ...command, client, seq: nextSeq(client, frame) };
 }
 
-/** One more than any number of this client that was sent, or that some node has applied. */
+/** Returns a client's next sequence number: one more than the highest that it has sent or that any node has applied. */
 export function nextSeq(client: ClientId, { nodes, requests }: Pick<Frame, 'nodes' | 'requests'>): number {
   let last = 0;
   for (const { sessions } of nodes) last = Math.max(last, sessions.get(client)?.seq ?? 0);
@@ -81,23 +83,24 @@ export function nextSeq(client: ClientId, { nodes, requests }: Pick<Frame, 'node
   return last + 1;
 }
 
-// What the client bar's fields say, and the command they make.
+// The operations that the client bar's form offers.
 
 export type DraftOperation = 'set' | 'delete' | 'cas' | 'append' | 'read';
 
-/** `leader` follows the newest leader from request to request. */
+/** The node to send a request to. `'leader'` means whichever node is the newest leader at the time of sending. */
 export type RequestTarget = 'leader' | { readonly node: NodeId };
 
+/** The contents of the client bar's form, before validation. */
 export interface RequestDraft {
   readonly operation: DraftOperation;
   readonly key: string;
   readonly value: string;
-  /** Compare-and-set: what the key must hold; only read unless `expectAbsent`. */
+  /** The value that a compare-and-set expects the key to hold. Ignored if `expectAbsent` is set. */
   readonly expected: string;
   readonly expectAbsent: boolean;
-  /** How a read is made. T6.4 */
+  /** The mode to use for a read (thesis §6.4). */
   readonly mode: ReadMode;
-  /** Whose session the command belongs to; empty: none. T6.3 */
+  /** The client whose session the command belongs to, or empty for no session (thesis §6.3). */
   readonly client: ClientId;
   readonly target: RequestTarget;
 }
@@ -113,12 +116,12 @@ export const emptyDraft: RequestDraft = {
   target: 'leader',
 };
 
-/** What stays of a draft in another run: whom it asks and in whose session were of the old one. */
+/** Returns the draft to carry over into another run. Its target and session are reset, since they referred to the old run. */
 export function inAnotherRun(draft: RequestDraft): RequestDraft {
   return { ...draft, client: emptyDraft.client, target: emptyDraft.target };
 }
 
-/** The command of a draft that changes something; a draft that reads has none. */
+/** Returns the state machine command for a draft that writes, or null for a read. */
 export function draftCommand(draft: RequestDraft): DictCommand | null {
   const { key, value } = draft;
   switch (draft.operation) {
@@ -135,15 +138,19 @@ export function draftCommand(draft: RequestDraft): DictCommand | null {
   }
 }
 
-/** The request a draft makes, without its session, or the sentence that says why it can't be sent. */
+/**
+ * The result of validating a draft: either the request (not yet stamped with a session) and its target, or a message that says
+ * why it can't be sent.
+ */
 export type CheckedRequest =
   | { readonly to: NodeId; readonly asked: SendableRequest; readonly problem: null }
-  /** `about`: what has to be changed. */
+  /** `about` says which part of the form the user has to correct. */
   | { readonly problem: string; readonly about: 'fields' | 'target' };
 
+/** Validates the form and resolves its target to a node. */
 export function checkDraft(draft: RequestDraft, leader: NodeId | null, nodes: readonly NodeId[], words: Words['client']): CheckedRequest {
   const command = draftCommand(draft);
-  // A key is a key, whatever is done with it.
+  // A read has no command, so validate its key as the key of a delete. The rules for keys are the same.
   const problem = validateCommand(command ?? { delete: draft.key });
   if (problem !== null) return { problem: words.problem(problem), about: 'fields' };
   const asked: SendableRequest = command === null ? { op: 'read', key: draft.key, mode: draft.mode } : { op: 'propose', command };
@@ -158,7 +165,7 @@ export function checkDraft(draft: RequestDraft, leader: NodeId | null, nodes: re
   return { to: node, asked, problem: null };
 }
 
-/** The key that an entry is about; null: none. */
+/** Returns the key that a log entry's command reads or writes, or null for a no-op or a configuration entry. */
 export function keyOf(command: Command): string | null {
   if (command === null || 'config' in command) return null;
   if ('set' in command) return command.set[0];

@@ -1,4 +1,5 @@
-// The form of a client that acts by itself, and its dialog.
+// Renders and validates the dialog that adds an automatic client: a simulated client that keeps sending requests by itself (paper
+// §8, thesis §6.3).
 
 import { type FormEvent, useState } from 'react';
 import { ruleBook, type RuleId } from '../../../raft/ruleBook.ts';
@@ -21,7 +22,7 @@ import styles from './AddClientDialog.module.css';
 
 const doings: readonly ClientForm['does'][] = ['append', 'set', 'mixed'];
 
-/** How it reads, and the rule by which that is true. */
+/** The Raft rule that governs each read mode. Null for a client that never reads. */
 const readings: Record<ClientForm['reads'], RuleId | null> = {
   never: null,
   log: 'leaderAppends',
@@ -41,7 +42,7 @@ const remarksOn = ({ errors, warnings }: CheckedClientForm, field: ClientField):
   warnings: warnings.filter((remark) => remark.field === field),
 });
 
-/** What a client that acts by itself is to do, and how it goes about it. */
+/** Lets the user configure an automatic client (its workload and its timing) and start it. */
 export function AddClientDialog({ onClose }: { onClose: () => void }) {
   const { forms } = useWords();
   const { clients } = useAskedWords();
@@ -85,7 +86,7 @@ export function AddClientDialog({ onClose }: { onClose: () => void }) {
   );
 }
 
-/** Name, what it writes and reads, and whether its commands are numbered. */
+/** Renders the fields for the client's name, its writes and reads, and whether it uses a session. */
 function AsksPart({ form, checked, change }: ClientFormPartProps) {
   const words = useAskedWords().clients.form;
   return (
@@ -142,7 +143,7 @@ function ReadSentence({ reads }: { reads: ClientForm['reads'] }) {
   );
 }
 
-/** Its rest, and what lies between it and the nodes. */
+/** Renders the fields for the client's think time and timeout, and for the latency and loss of its link to the nodes. */
 function WaitsPart({ form, checked, change }: ClientFormPartProps) {
   const words = useAskedWords().clients.form;
   return (
@@ -210,29 +211,30 @@ function TextField({
   );
 }
 
-// The form of a client that acts by itself, as it is typed, and what is wrong with it. P8, T6.3
+// The fields of the Add client form as typed, before validation. Numbers are kept as strings.
 
 export interface ClientForm {
   readonly name: string;
   readonly does: ClientSettings['does'];
   readonly key: string;
-  /** `never`: it only writes. */
+  /** The read mode, or `'never'` for a client that only writes. */
   readonly reads: ReadMode | 'never';
   readonly session: boolean;
   readonly think: TextRange;
   readonly latency: TextRange;
   readonly timeout: string;
-  /** Percent. */
+  /** Message loss, in percent. */
   readonly loss: string;
 }
 
 export type ClientField = keyof ClientForm;
 
+/** The result of validating the Add client form. */
 export interface CheckedClientForm {
-  /** Null as long as there are errors. */
+  /** The parsed settings, or null if there are errors. */
   readonly settings: ClientSettings | null;
   readonly errors: readonly FormRemark<ClientField>[];
-  /** What is allowed and yet likely not meant. */
+  /** Remarks on values that are allowed but probably unintended. */
   readonly warnings: readonly FormRemark<ClientField>[];
 }
 
@@ -240,7 +242,7 @@ const MS: NumberBounds = { low: 0, high: 60_000, whole: false, unit: ' ms' };
 const KEY_MAX = 256;
 const range = ([low, high]: readonly [number, number]): TextRange => ({ low: String(low), high: String(high) });
 
-/** The form as it is first shown, with a name that nobody has. */
+/** Returns the form with default values and an unused client name. */
 export function emptyClientForm(frame: Pick<Frame, 'clients'>): ClientForm {
   const { does, key, reads, session, thinkMs, latencyMs, timeoutMs, loss } = defaultClient;
   return {
@@ -256,13 +258,13 @@ export function emptyClientForm(frame: Pick<Frame, 'clients'>): ClientForm {
   };
 }
 
-/** `c1`, `c2`, …: the first that no client has. */
+/** Returns the first of `c1`, `c2`, … that no client uses. */
 export function nextClientName({ clients }: Pick<Frame, 'clients'>): string {
   const taken = new Set(clients.map(({ id }) => id));
   for (let number = 1; ; number += 1) if (!taken.has(`c${number}`)) return `c${number}`;
 }
 
-/** Checks every field; gives the settings when none is wrong. */
+/** Validates every field and, if there are no errors, returns the client's settings. */
 export function checkClientForm(
   form: ClientForm,
   { clients }: Pick<Frame, 'clients'>,

@@ -1,4 +1,4 @@
-// The clients' history as lanes: where each operation lies, and its drawing.
+// Draws the history of the automatic clients as a scrolling chart, with one lane per client and one bar per operation.
 
 import { Square } from 'lucide-react';
 import { type KeyboardEvent, useId, useMemo, useRef } from 'react';
@@ -19,10 +19,10 @@ const HEAD = 76;
 const LANE = 52;
 const AXIS = 24;
 const BAR = { top: 10, height: 14 } as const;
-/** Room at the right of now, for its label. */
+/** Space to the right of the current time, in px, for its axis label. */
 const RIGHT = 12;
 
-/** One lane a client, newest moment at the right; moves with the clock. */
+/** Renders one lane per client, with the current time at the right edge. The lanes scroll with the clock. */
 export function Lanes({ span }: { span: WindowSpan }) {
   const words = useAskedWords().clients;
   const field = useRef<HTMLDivElement>(null);
@@ -50,7 +50,7 @@ export function Lanes({ span }: { span: WindowSpan }) {
   );
 }
 
-/** What goes to the left as time passes; the clock moves it as a whole. */
+/** Renders the bars and axis ticks that scroll left as time passes. Between renders, the clock translates the whole group. */
 function Moving({
   span,
   width,
@@ -161,13 +161,13 @@ interface IntervalProps {
   onPick: () => void;
 }
 
-/** One operation: from the first request to the answer that ended it, with a tick for every further try. */
+/** Draws one operation as a bar from its first request to its final reply, with a tick for each retry. */
 function Interval({ bar, scale, tries, chosen, tabbable, onPick }: IntervalProps) {
   const { operation, x, width, label } = bar;
   const { number, outcome, asks } = operation;
   const spoken = useAskedWords().clients.interval(operation);
   const onKeyDown = (event: KeyboardEvent<SVGGElement>): void => {
-    // One that was clicked keeps the focus unseen: the keys are the page's then.
+    // A clicked bar keeps the focus without showing it. In that case, leave the keys to the page's shortcuts.
     if (!reachedByKeyboard(event.currentTarget)) return;
     const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
     if (step === undefined && event.key !== 'Enter' && event.key !== ' ') return;
@@ -220,13 +220,13 @@ function Interval({ bar, scale, tries, chosen, tabbable, onPick }: IntervalProps
   );
 }
 
-/** The interval before or after, in the same lane. */
+/** Returns the previous (`step` = -1) or next (1) bar in the same lane, or null at either end. */
 function neighbour(interval: SVGGElement, step: number): SVGGElement | null {
   const all = [...(interval.parentElement?.querySelectorAll<SVGGElement>('[data-outcome][role=button]') ?? [])];
   return all[all.indexOf(interval) + step] ?? null;
 }
 
-/** A client's name at the left of its lane, how it works, and the button that stops it. */
+/** Renders a lane's header: the client's name, whether it uses a session, and a button that stops it. */
 function LaneHead({ client, top, height, width }: { client: ClientActor; top: number; height: number; width: number }) {
   const words = useAskedWords().clients;
   const cluster = useCluster();
@@ -251,29 +251,29 @@ function LaneHead({ client, top, height, width }: { client: ClientActor; top: nu
   );
 }
 
-// Where the intervals of a client's history lie in a window of virtual time. Widths in px.
-
-/** How much virtual time the lanes show, in ms. */
+/** The choices for how much virtual time the lanes show, in ms. */
 export const spans = [500, 2000, 5000, 20_000] as const;
 export type WindowSpan = (typeof spans)[number];
 
+/** The position of one client operation in its lane, in px. */
 export interface Bar {
   readonly operation: ClientOperation;
   readonly x: number;
-  /** Open ones reach beyond the window. */
+  /** The bar's width. A pending operation extends beyond the visible window. */
   readonly width: number;
-  /** As much of its label as fits before the next one begins; empty: nothing does. */
+  /** The longest label that fits before the next bar. Empty if none fits. */
   readonly label: string;
 }
 
+/** Maps the last `span` ms of virtual time to `width` px. */
 export interface Scale {
-  /** The window's latest moment is now. */
+  /** The time at the right edge of the window. */
   readonly now: VirtualMs;
   readonly span: number;
   readonly width: number;
 }
 
-/** A letter of a label, at most. */
+/** An upper bound for the width of one label character, in px. */
 const LETTER = 6.7;
 const GAP = 5;
 const LEAST = 3;
@@ -282,7 +282,10 @@ export function xOf(time: VirtualMs, { now, span, width }: Scale): number {
   return width - ((now - time) / span) * width;
 }
 
-/** The intervals of one client that the window shows, oldest first. `labels`: what one is called, the longest first. */
+/**
+ * Lays out those operations of one client that fall in the visible window, oldest first. `labels` returns an operation's possible
+ * labels, longest first.
+ */
 export function barsOf(
   operations: readonly ClientOperation[],
   scale: Scale,
@@ -292,7 +295,7 @@ export function barsOf(
   const shown = operations.filter(({ endedAt }) => endedAt === null || endedAt >= from);
   return shown.map((operation, i) => {
     const x = xOf(operation.begunAt, scale);
-    // One that goes on is drawn farther than time can move before the next frame.
+    // Extend a pending operation further than the lanes can scroll before the next render.
     const end = operation.endedAt === null ? scale.width * 2 : xOf(operation.endedAt, scale);
     const next = shown[i + 1];
     const room = (next === undefined ? scale.width : xOf(next.begunAt, scale)) - Math.max(0, x) - GAP;
@@ -300,25 +303,25 @@ export function barsOf(
   });
 }
 
-/** The first label that has room; none has: empty. `labels`: the longest first. */
+/** Returns the first of `labels` (ordered longest first) that fits in `availableWidth` px, or an empty string if none does. */
 export function labelFor(labels: readonly string[], room: number): string {
   return labels.find((text) => Array.from(text).length * LETTER <= room) ?? '';
 }
 
-/** The interval that a pointer at `x` means: the one it is on, or the nearest. */
+/** Returns the bar under `x`, or else the nearest one. Null if there are no bars. */
 export function barAt(bars: readonly Bar[], x: number): Bar | null {
   const away = (bar: Bar): number => Math.max(bar.x - x, x - bar.x - bar.width, 0);
   return bars.reduce<Bar | null>((best, bar) => (best === null || away(bar) <= away(best) ? bar : best), null);
 }
 
-/** Moments of the axis: round, and never so many that their words touch. */
+/** Returns round times for the axis ticks, far enough apart that their labels don't touch. */
 export function axisTicks({ now, span, width }: Scale): VirtualMs[] {
   const least = (span / width) * 64;
   const power = 10 ** Math.floor(Math.log10(least));
   const step = [1, 2, 5, 10].map((factor) => factor * power).find((each) => each >= least) ?? least;
   const first = Math.max(0, Math.ceil((now - span) / step) * step);
   const ticks: VirtualMs[] = [];
-  // One more than is seen: the window moves on between frames.
+  // Include ticks beyond the right edge, because the window scrolls between renders.
   for (let time = first; time <= now + span; time += step) ticks.push(time);
   return ticks;
 }

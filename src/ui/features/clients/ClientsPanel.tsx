@@ -1,4 +1,4 @@
-// The panel of the clients that act by themselves: their history, and one operation in full.
+// Renders the Clients panel, which shows the history of the automatic clients and the details of one selected operation.
 
 import { UserRoundPlus } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
@@ -12,7 +12,7 @@ import { openDialog, useUi } from '../../state/uiStore.ts';
 import { Lanes, spans, type WindowSpan } from './ClientLanes.tsx';
 import styles from './ClientsPanel.module.css';
 
-/** The chosen operation: what it asked, every try of it, which nodes, what came back. */
+/** Shows the selected operation: its request, each attempt with the node it went to, and the reply. */
 function OperationDetail() {
   const words = useAskedWords().clients;
   const chosen = useUi((state) => state.operation);
@@ -26,9 +26,9 @@ function OperationDetail() {
     [operation, events, until],
   );
   const section = useRef<HTMLElement>(null);
-  // Under the lanes there may be no room to see it.
+  // The details are below the lanes and may be out of view.
   useEffect(() => {
-    // Braces: newer browsers give a promise, which isn't a way to clean up.
+    // Keep the braces: newer browsers return a promise here, which React would take for a cleanup function.
     section.current?.scrollIntoView({ block: 'nearest' });
   }, [chosen]);
   if (operation === undefined) {
@@ -84,7 +84,10 @@ function seconds(time: number): string {
   return `${(time / 1000).toFixed(3)} s`;
 }
 
-/** The history of the clients that act by themselves: a lane for each, an interval for each thing that it asked for. `own`: the reader's requests. */
+/**
+ * Shows one lane per automatic client and one bar per operation. `manualRequests` lists the requests that the user sent by hand,
+ * below the lanes.
+ */
 export function ClientsPanel({ own }: { own: ReactNode }) {
   const words = useAskedWords().clients;
   const page = usePage();

@@ -1,4 +1,4 @@
-// The dialog that begins a comparison: by one option, or ready-made.
+// Renders the dialog that starts a comparison of two clusters, either from options that the user changes or from a built-in comparison.
 
 import { useState } from 'react';
 import { comparisons } from '../../../scenarios/comparisons.ts';
@@ -13,7 +13,7 @@ import { openOffered } from '../../state/offered.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import styles from './CompareDialog.module.css';
 
-/** Comparisons to watch: a scenario in two clusters that differ in one option. */
+/** Lists the built-in comparisons. Each plays one scenario in two clusters that differ in one option. */
 function ReadyComparisons({ onChosen }: { onChosen: () => void }) {
   const page = usePage();
   const words = useWords();
@@ -35,7 +35,7 @@ function ReadyComparisons({ onChosen }: { onChosen: () => void }) {
   );
 }
 
-/** In what a second cluster is to differ: every option as it would be there. */
+/** Lets the user choose the options and bugs in which the second cluster differs from the first. */
 export function CompareDialog({ onClose }: { onClose: () => void }) {
   const page = usePage();
   const { compare, options: optionWords } = useAskedWords();

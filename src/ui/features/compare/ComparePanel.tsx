@@ -1,4 +1,4 @@
-// Two clusters side by side: what each is called, what differs, and their figures.
+// Renders the panel of a comparison: the names of the two clusters, the settings in which they differ, and their metrics side by side.
 
 import { SlidersHorizontal, X } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -16,11 +16,11 @@ import styles from './ComparePanel.module.css';
 
 const QUIET_MS = 2000;
 
-/** What both have cost and reached so far; what differs is strong. */
+/** Shows the metrics of both clusters so far, with differences emphasised. */
 function FigureTable({ second }: { second: Cluster }) {
   const cluster = useCluster();
   const words = useAskedWords().compare.figures;
-  // Reasons to look again: most frames count nothing new.
+  // Re-render only when a metric changes, which most frames don't do.
   useClusterState((state) => figuresKey(state.frame));
   useStateOf(second, (state) => figuresKey(state.frame));
   const rows = comparedFigures(cluster.store.getState().frame, second.store.getState().frame);
@@ -52,13 +52,16 @@ function FigureTable({ second }: { second: Cluster }) {
   );
 }
 
-/** Terms and leaders have their term's colour. */
+/** Renders one metric. Terms and leaders get their term's colour. */
 function Cell({ value }: { value: FigureValue }) {
   const words = useAskedWords().compare.figures;
   return <td style={'term' in value ? { color: termColours(value.term).ink } : undefined}>{words.value(value)}</td>;
 }
 
-/** What both sides differ in, and their names made of it. To be called under the first session. */
+/**
+ * Returns a title for the comparison and a label for each cluster, derived from the settings that differ. Must be called within
+ * the first cluster's context.
+ */
 export function useSides(second: Cluster): { readonly subject: string; readonly a: string; readonly b: string } {
   const words = useAskedWords().compare;
   const a = useClusterState((state) => state.setup);
@@ -67,7 +70,10 @@ export function useSides(second: Cluster): { readonly subject: string; readonly 
   return { subject: words.subject(differences), a: words.side(differences, a, 0), b: words.side(differences, b, 1) };
 }
 
-/** What differs between the two clusters, and what came of it. `exports`: the buttons that save B as a run of its own. */
+/**
+ * Shows the settings in which the two clusters differ, and the resulting metrics. `exports` holds the buttons that save cluster B
+ * as a separate run.
+ */
 export function ComparePanel({ second, onChange, exports }: { second: Cluster; onChange: () => void; exports: ReactNode }) {
   const page = usePage();
   const { compare, options } = useAskedWords();
@@ -103,7 +109,7 @@ export function ComparePanel({ second, onChange, exports }: { second: Cluster; o
   );
 }
 
-/** Commands up to this moment that only the first cluster could carry out. */
+/** Lists the commands up to the cursor that cluster A accepted but cluster B refused. */
 function Refusals({ second }: { second: Cluster }) {
   const words = useAskedWords().compare.panel;
   const refused = useStateOf(second, (state) => state.derived?.refused ?? []);
@@ -125,7 +131,7 @@ function Refusals({ second }: { second: Cluster }) {
   );
 }
 
-/** Which of the two clusters this is: its letter, and its value of what differs. `children`: at the other end. */
+/** Renders the header of one side of a comparison: its letter, and its value of the setting that differs. `children` go at the far end. */
 export function SideHead({ side, title, children }: { side: 'A' | 'B'; title: string; children?: ReactNode }) {
   return (
     <header className={styles.sideHead}>

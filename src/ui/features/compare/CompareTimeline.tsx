@@ -1,4 +1,4 @@
-// Both runs of a comparison under one axis, and the key of its marks.
+// Renders the timeline of a comparison, with both runs on one axis, and its legend.
 
 import { useEffect, useRef } from 'react';
 import type { Cluster } from '../../../session/contract/cluster.ts';
@@ -28,7 +28,10 @@ import {
 } from './paintCompare.ts';
 import styles from './CompareTimeline.module.css';
 
-/** Both runs under one axis: who led when, elections, commits; to be scrubbed. `gutter`: px for the names. */
+/**
+ * Shows the leaders, elections and commits of both runs on one axis that the user can scrub. `gutter` is the width reserved for
+ * the row names, in px.
+ */
 export function CompareTimeline({ second, gutter }: { second: Cluster; gutter: number }) {
   const page = usePage();
   const words = useAllWords();
@@ -72,7 +75,7 @@ function goTo(page: Page, at: number): void {
   else page.first.seekEvent(Math.round(at));
 }
 
-/** Both rows as they are now. In a manual run each has an axis of its own: its events. */
+/** Returns the data for drawing both rows. In a manual run, each row has its own axis, which counts events. */
 function rowsOf(
   { first, clock }: Page,
   second: Cluster,
@@ -125,7 +128,10 @@ function paint(ctx: CanvasRenderingContext2D, palette: Palette, { page, second, 
   if (!timed) paintPlayhead(ctx, palette, b, b.box.top, b.box.bottom);
 }
 
-/** Draws whenever time, events or theme have changed; the wheel zooms. */
+/**
+ * Redraws the canvas whenever the time, the events or the theme change, and zooms on wheel events. Returns a function that
+ * unsubscribes.
+ */
 function attach(all: Attached): () => void {
   const { page, second, canvas, slider, box, view, words } = all;
   const ratio = pixelRatio();
@@ -172,7 +178,7 @@ function attach(all: Attached): () => void {
   };
 }
 
-/** What the marks of the comparison's timeline mean. */
+/** Explains the symbols on the comparison's timeline. */
 export function CompareKey() {
   const words = useAskedWords().compare.key;
   return (

@@ -1,4 +1,5 @@
-// Draws the comparison's timeline: when somebody led, and what happened, one row a cluster.
+// Lays out and draws the timeline of a comparison on a canvas. Each cluster has one row, which shows its leaders, elections,
+// commits and crashes.
 
 import type { Term } from '../../../raft/types.ts';
 import type { FlagMark, LaneSegment, Timeline } from '../../../session/facts/timeline/timelineData.ts';
@@ -7,27 +8,27 @@ import { paintOf, type Palette } from '../../viz/canvasPalette.ts';
 const BAND = 16;
 const TICKS_APART = 84;
 
-/** One row with all that it needs. */
+/** The data needed to draw one cluster's row. */
 export interface CompareRow {
   readonly timeline: Timeline;
   readonly box: RowBox;
   readonly span: AxisSpan;
   readonly cursor: number;
-  /** How far this run is known. */
+  /** The axis position up to which this run has been simulated. */
   readonly end: number;
 }
 
-/** Bands, marks and flags of one cluster. */
+/** Draws one cluster's row: leadership bands, and marks for elections, commits and crashes. */
 export function paintRow(ctx: CanvasRenderingContext2D, palette: Palette, row: CompareRow): void {
   const { box, span, cursor } = row;
   ctx.save();
   ctx.beginPath();
-  // A mark at the very beginning is whole.
+  // Widen the clip so that a mark at the very start isn't cut off.
   ctx.rect(box.left - 6, 0, box.right - box.left + 12, box.bottom + 2);
   ctx.clip();
   paintReigns(ctx, palette, row);
   paintMarks(ctx, palette, row);
-  // Ahead of the cursor lies the known future: weaker.
+  // Fade the part of the run that lies after the cursor.
   const px = pxOf(box, span, cursor);
   ctx.globalAlpha = 0.7;
   ctx.fillStyle = palette.ground;
@@ -94,7 +95,7 @@ function paintMarks(ctx: CanvasRenderingContext2D, palette: Palette, { timeline,
   }
 }
 
-/** The commands, once for both: they are the same. */
+/** Draws a flag for each command. Both runs get the same commands, so they are drawn only once. */
 export function paintCommands(
   ctx: CanvasRenderingContext2D,
   palette: Palette,
@@ -126,7 +127,7 @@ export function paintCommands(
   }
 }
 
-/** As much of `text` as fits; nothing where that would be less than a few letters. */
+/** Truncates `text` with an ellipsis to fit `maxWidth` px. Returns an empty string if three or fewer characters would remain. */
 function fitted(ctx: CanvasRenderingContext2D, text: string, room: number): string {
   if (ctx.measureText(text).width <= room) return text;
   let length = text.length - 1;
@@ -134,7 +135,7 @@ function fitted(ctx: CanvasRenderingContext2D, text: string, room: number): stri
   return length > 3 ? `${text.slice(0, length).trimEnd()}…` : '';
 }
 
-/** Round places in seconds under both rows. */
+/** Draws the grid lines and the axis labels, in seconds, under both rows. */
 export function paintAxis(ctx: CanvasRenderingContext2D, palette: Palette, { box, span }: CompareRow, height: number): void {
   ctx.font = `11px ${palette.fontData}`;
   ctx.textBaseline = 'middle';
@@ -151,7 +152,7 @@ export function paintAxis(ctx: CanvasRenderingContext2D, palette: Palette, { box
   }
 }
 
-/** The cursor through both rows. */
+/** Draws the cursor as a vertical line between the y positions `from` and `to`. */
 export function paintPlayhead(
   ctx: CanvasRenderingContext2D,
   palette: Palette,
@@ -164,11 +165,10 @@ export function paintPlayhead(
   ctx.fillRect(x - 0.875, from, 1.75, to - from);
 }
 
-// Where things lie in the comparison's timeline: one row a cluster, under one axis. Pure, in px.
-
-/** What is in view, on the timeline's axis. */
+/** The visible range of the timeline's axis. */
 export type AxisSpan = readonly [from: number, to: number];
 
+/** The edges of one cluster's row, in px. */
 export interface RowBox {
   readonly left: number;
   readonly right: number;
@@ -180,7 +180,7 @@ export const AXIS = 22;
 const FLAGS = 18;
 const GAP = 10;
 
-/** The boxes of both rows in an area of this size, `gutter` px wide at its left. */
+/** Returns the boxes of both rows in an area of the given size, leaving `gutter` px free on the left. */
 export function rowBoxes(width: number, height: number, gutter: number): readonly [RowBox, RowBox] {
   const usable = height - AXIS - FLAGS - GAP;
   const tall = Math.max(20, usable / 2);
@@ -188,11 +188,14 @@ export function rowBoxes(width: number, height: number, gutter: number): readonl
   return [box(FLAGS), box(FLAGS + tall + GAP)];
 }
 
-/** Longer runs are shown in part: so many virtual ms, with the cursor near the right end. */
+/** The amount of virtual time that is visible before zooming. Longer runs are shown in part, with the cursor near the right edge. */
 export const WINDOW_MS = 3000;
 const AHEAD = 0.2;
 
-/** What is shown of a run that is known from `start` to `end`. */
+/**
+ * Returns the range to show of a run that spans `start` to `end`: all of it if it fits in `windowMs`, or else a window around the
+ * cursor.
+ */
 export function spanOf(start: number, end: number, cursor: number, windowMs: number): AxisSpan {
   const from = Math.min(start, cursor);
   const to = Math.max(end, cursor, from + 1);
@@ -205,11 +208,12 @@ export function pxOf({ left, right }: RowBox, [from, to]: AxisSpan, at: number):
   return left + ((at - from) / (to - from)) * (right - left);
 }
 
+/** Converts an x position in px to a position on the axis, clamped to the visible range. */
 export function atPx({ left, right }: RowBox, [from, to]: AxisSpan, px: number): number {
   return from + Math.min(1, Math.max(0, (px - left) / (right - left))) * (to - from);
 }
 
-/** One stretch in which a node leads, and nobody was elected for a later term. */
+/** A period in which one node is leader and no node has been elected for a later term. */
 export interface Reign {
   readonly name: string;
   readonly term: Term;
@@ -217,7 +221,7 @@ export interface Reign {
   readonly to: number;
 }
 
-/** Who leads when, in order of time; an old leader reigns until the next one is elected. */
+/** Returns the leadership periods in chronological order. A stale leader's period ends when the next leader is elected. */
 export function reigns({ segments, lanes }: Timeline, end: number): Reign[] {
   const all = segments.flatMap((segment) => stretches(segment)).sort((a, b) => a.from - b.from || a.term - b.term);
   return all.flatMap(({ lane, term, from, to }) => {
@@ -229,7 +233,10 @@ export function reigns({ segments, lanes }: Timeline, end: number): Reign[] {
 
 type LeaderSpan = Pick<LaneSegment, 'lane' | 'term' | 'from' | 'to'>;
 
-/** How long one node led each term: a pause, or a cut that kept it from committing, parts its lane and not its time. */
+/**
+ * Merges a lane's adjacent leader segments of the same term. A freeze, or a partition that blocks commits, splits a segment but
+ * doesn't end the leadership.
+ */
 function stretches(segments: readonly LaneSegment[]): LeaderSpan[] {
   const found: LeaderSpan[] = [];
   for (const { lane, role, term, from, to } of segments) {
@@ -244,7 +251,7 @@ function stretches(segments: readonly LaneSegment[]): LeaderSpan[] {
 
 const STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 60_000, 300_000, 1_200_000];
 
-/** Round places for the axis, at least `apart` px from each other. */
+/** Returns round axis positions that are at least `minGapPx` apart. */
 export function ticks(box: RowBox, span: AxisSpan, apart: number): number[] {
   const perPx = (span[1] - span[0]) / Math.max(1, box.right - box.left);
   const step = STEPS.find((each) => each / perPx >= apart) ?? STEPS.at(-1) ?? 1;

@@ -1,4 +1,5 @@
-// The course page: lessons, challenges and bugs, and the rules that were seen at work.
+// Renders the course page, which lists the lessons, challenges and find-the-bug exercises with the user's progress, and shows
+// which Raft rules the user has seen fire.
 
 import { Check } from 'lucide-react';
 import { type KeyboardEvent, Suspense, useEffect, useRef, useState } from 'react';
@@ -21,7 +22,7 @@ import { clearWriteProgress, useWriteProgress } from '../../state/editor/writePl
 import styles from './Course.module.css';
 import { ToWriteStages, WriteStages } from './WriteStages.tsx';
 
-/** The boxes of Figure 2 as the course has them: those for nodes by role are one. */
+/** The boxes of the paper's Figure 2 as this page groups them. The rules for all node roles form one group. */
 const groups: readonly {
   readonly name: 'keeps' | 'askedForVote' | 'sentEntries' | 'nodes' | 'beyond';
   readonly rules: readonly RuleId[];
@@ -33,7 +34,10 @@ const groups: readonly {
   { name: 'beyond', rules: beyondFigure2 },
 ];
 
-/** A square for each rule, filled once it was seen at work in some run on this device. The course doesn't wait for it. */
+/**
+ * Shows a square for each rule, filled once the rule has fired in any run on this device. The rest of the page renders without
+ * waiting for it.
+ */
 function RulesSeen() {
   return (
     <Suspense>
@@ -76,7 +80,7 @@ function Groups() {
 
 const { challenge: challenges, bug: findTheBug } = lessonsOfKind;
 
-/** What stands beside the lessons: challenges, with the fewest actions, and bugs, which are found by number. */
+/** Renders the sidebar: rule coverage, the challenges with their action counts, the find-the-bug exercises by number, and the lectures. */
 function Besides({ onOpen }: { onOpen: (id: string) => void }) {
   const words = useLessonWords().course;
   const progress = useProgress();
@@ -141,7 +145,7 @@ function fewestIn(steps: Lesson['steps']): number {
   return steps.reduce((sum, step) => (step.kind === 'do' ? sum + fewestActions(step) : sum), 0);
 }
 
-/** Lectures that are ready: their lessons follow one another in front of a class. */
+/** Lists the prepared lectures. Each is a sequence of lessons to present to a class. */
 function Talks() {
   const page = usePage();
   const words = usePresenterWords().give;
@@ -165,10 +169,10 @@ function Talks() {
 
 const course = lessonsOfKind.lesson;
 
-/** The last lesson of each group. */
+/** The number of the last lesson in each group. */
 const GROUP_ENDS = [3, 7, 12, 14, Infinity];
 
-/** All lessons by what they ask; one of them is the one to go on with. */
+/** Lists all lessons with their questions, and highlights the one to continue with. */
 export function Course() {
   const page = usePage();
   const words = useLessonWords().course;
@@ -183,9 +187,9 @@ export function Course() {
     name,
     lessons: course.filter(({ number }) => number > (GROUP_ENDS[i - 1] ?? 0) && number <= (GROUP_ENDS[i] ?? 0)),
   }));
-  // The keys are the course's from the start.
+  // Focus the suggested lesson, so that the arrow keys work immediately.
   useEffect(() => list.current?.querySelector<HTMLElement>('[data-next]')?.focus({ preventScroll: true }), []);
-  // The same lesson again is no other run, which would show itself.
+  // Close this page explicitly. It closes by itself when another run opens, but reopening the current lesson opens none.
   const open = (id: string): void => void openLesson(page, id).then(() => showOverRun(null));
   return (
     <div className={styles.page} data-layout={layout}>
@@ -276,7 +280,10 @@ function Row({ lesson: { id, number, name, question, minutes, steps }, progress,
   );
 }
 
-/** The one that was left last, else the first after those that are done. */
+/**
+ * Returns the most recently visited unfinished lesson, or else the first unstarted lesson after the last finished one, or else
+ * any unstarted lesson. Null if all are finished.
+ */
 function goOnWith(progress: CourseProgress): CourseLesson | null {
   const left = course
     .filter(({ id }) => progress[id]?.finished === false)
@@ -290,7 +297,7 @@ function goOnWith(progress: CourseProgress): CourseLesson | null {
   );
 }
 
-/** Up and down go from lesson to lesson. */
+/** Moves the focus between lessons on the up and down arrow keys. */
 function moveRow(event: KeyboardEvent<HTMLElement>): void {
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   const rows = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-row]')];
@@ -300,7 +307,7 @@ function moveRow(event: KeyboardEvent<HTMLElement>): void {
   rows[at + step]?.focus();
 }
 
-// Hands the kept progress over as a file.
+// Downloads the saved progress as a JSON file.
 
 function saveProgress(progress: CourseProgress, written: readonly string[]): void {
   const url = URL.createObjectURL(

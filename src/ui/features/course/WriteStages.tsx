@@ -1,4 +1,4 @@
-/** On the course page: the stages of "Write Raft" under the lessons, and the twenty rules beside them. */
+/** Renders the "Write Raft" section of the course page, which lists the parts of that course and the twenty single-rule exercises. */
 import { Check } from 'lucide-react';
 import { stepsOfStage } from '../../../grader/course/courseSteps.ts';
 import { ruleExercises } from '../../../grader/rules/ruleExercises.ts';
@@ -9,7 +9,7 @@ import { usePage } from '../../state/PageProvider.tsx';
 import { nextOpen, rulePlaces, useWriteProgress } from '../../state/editor/writePlaces.ts';
 import styles from './Course.module.css';
 
-/** The editor and the judge are fetched only for those who go there. */
+/** Returns a function that opens a course task in the editor. The editor and the grader are loaded only then. */
 function useOpenPlace(): (id: string) => void {
   const page = usePage();
   return (id) => void import('../../state/editor/openPlace.ts').then(({ openPlace }) => openPlace(page, id));
@@ -81,7 +81,7 @@ export function WriteStages() {
   );
 }
 
-/** At the top of the page, since the stages are below its fold. */
+/** Renders a button for the top of the page that scrolls down to the "Write Raft" section. */
 export function ToWriteStages() {
   const { list: words } = useWriteWords();
   const goThere = (): void => {

@@ -1,4 +1,7 @@
-/** A text to write in, with marks on its lines. It knows nothing of runs. */
+/**
+ * Wraps CodeMirror in a React component that can annotate lines with highlights, inline values and notes. The component knows
+ * nothing about runs.
+ */
 import { isolateHistory } from '@codemirror/commands';
 import { EditorState, StateEffect } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
@@ -10,33 +13,40 @@ import styles from './CodeEditor.module.css';
 import { type PlacedMark, setMarks } from './editorMarks.ts';
 import { difference, editorSetup, foldsAround, fromOutside, piecesOf, unfoldsAt } from './editorSetup.ts';
 
+/** The operations that a parent component can perform on a `CodeEditor`. Line numbers start at 1. */
 export interface EditorHandle {
-  /** Puts the cursor at the first letter of a line. */
+  /** Moves the cursor to the first non-blank character of a line, and focuses the editor. */
   goTo(line: number): void;
-  /** Scrolls as little as it takes to show the lines from … to, or at least `line`. The cursor stays. */
+  /** Scrolls the line range `around` into view, or only `line` if the range doesn't fit. Doesn't move the cursor. */
   show(line: number, around?: readonly [from: number, to: number]): void;
-  /** With room for a note under its line. */
+  /** Scrolls the cursor into view, leaving space for a note under its line. */
   showCursor(): void;
-  /** Types at the cursor. */
+  /** Inserts text at the cursor, as if it had been typed. */
   insert(text: string): void;
   hasFocus(): boolean;
   cursorLine(): number;
 }
 
 export interface CodeEditorProps {
-  /** Another editor with the same name goes on where the last one was left: cursor, scroll position and undo. Use it as `key`, too. */
+  /**
+   * Identifies the document. A later editor with the same name restores the cursor, scroll position and undo history. Pass the
+   * name as the React `key` too.
+   */
   readonly name: string;
   readonly label: string;
   readonly text: string;
-  /** Without it the text can only be read. */
+  /** Called with the whole text after each edit. If omitted, the editor is read-only. */
   readonly onChange?: (text: string) => void;
-  /** One for a line at most. They're drawn again when this is another array, and until then they move with their lines. */
+  /**
+   * The line annotations, at most one per line. They are redrawn when the array's identity changes, and until then move with
+   * their lines.
+   */
   readonly marks?: readonly LineMark[];
-  /** `rule`: a few lines in larger type, as high as they are, without numbers. */
+  /** `'file'` is the normal editor. `'rule'` shows a few lines in larger type, sized to fit and without line numbers. */
   readonly look?: 'file' | 'rule';
-  /** This many lines at the beginning and at the end are given, and can't be changed. */
+  /** The number of read-only lines at the start and at the end. */
   readonly fixed?: readonly [head: number, tail: number];
-  /** Functions without any of these lines are folded. Looked at when it's another array. */
+  /** The line ranges to keep visible. Top-level functions outside them are folded whenever the array's identity changes. */
   readonly unfolded?: readonly (readonly [from: number, to: number])[] | undefined;
   readonly ref?: Ref<EditorHandle | null>;
 }
@@ -45,6 +55,10 @@ const left = new Map<string, { readonly state: EditorState; readonly scroll: Sta
 const NOTE_PX = 100;
 const NO_MARKS: readonly LineMark[] = [];
 
+/**
+ * Renders a controlled code editor. Each mark's values and note are React nodes, rendered through portals into elements that
+ * CodeMirror positions.
+ */
 export function CodeEditor({ name, label, text, onChange, marks = NO_MARKS, look = 'file', fixed, unfolded, ref }: CodeEditorProps) {
   const words = useEditorWords();
   const place = useRef<HTMLDivElement>(null);
@@ -90,7 +104,7 @@ export function CodeEditor({ name, label, text, onChange, marks = NO_MARKS, look
       data-traced={marks.some(({ tone }) => tone === 'ran') || undefined}
       tabIndex={-1}
       onKeyDown={(event) => {
-        // After Esc, Tab would lead straight back into the text.
+        // After Esc has focused the wrapper, Tab would re-enter the editor. Take the editor out of the tab order for this key press.
         if (event.key !== 'Tab' || event.target !== event.currentTarget || view === null) return;
         view.contentDOM.tabIndex = -1;
         setTimeout(() => (view.contentDOM.tabIndex = 0));
@@ -105,7 +119,10 @@ export function CodeEditor({ name, label, text, onChange, marks = NO_MARKS, look
   );
 }
 
-/** One step runs through several functions, and some of them are above or below what is in sight. */
+/**
+ * Shows buttons that count, and scroll to, the executed lines above and below the viewport. One step often runs through several
+ * functions.
+ */
 function OutOfSight({ view, marks }: { view: EditorView; marks: readonly LineMark[] }) {
   const { beyond: words } = useEditorWords();
   const [sight, setSight] = useState({ first: 1, last: Infinity });
@@ -144,7 +161,7 @@ function OutOfSight({ view, marks }: { view: EditorView; marks: readonly LineMar
   });
 }
 
-/** One line of code outside an editor. */
+/** Renders one line of code with syntax highlighting, without an editor. */
 export function StillLine({ text }: { text: string }) {
   const pieces = useMemo(() => piecesOf(text), [text]);
   return (
@@ -158,7 +175,7 @@ export function StillLine({ text }: { text: string }) {
   );
 }
 
-/** A line keeps its elements from one set of marks to the next, so that a note's button keeps the focus. */
+/** Gives each mark its container elements. A line reuses its elements when the marks change, so that a button in a note keeps the focus. */
 function usePlaces(marks: readonly LineMark[]): readonly PlacedMark[] {
   const [elements] = useState(() => new Map<string, HTMLElement>());
   return useMemo(() => {

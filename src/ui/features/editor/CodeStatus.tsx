@@ -1,4 +1,7 @@
-/** The lines around the code that say how things stand: the step on show, who runs the text, and what needs the reader. */
+/**
+ * Renders the status bars around the code editor: the step being shown, the nodes that run the current code, and notices that
+ * need the user's attention.
+ */
 import { Check, ChevronDown, ChevronLeft, ChevronRight, Timer, User } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
@@ -21,7 +24,7 @@ import { MessageMark } from './LineValues.tsx';
 import { firstBreach, stoppingEvent } from './tracedLines.ts';
 import type { DeskMarks } from './useDeskMarks.tsx';
 
-/** Pauses at an event, with its lines on show. */
+/** Pauses playback, seeks to an event and selects it, so that the editor shows the lines that it ran. Does nothing if there is no event. */
 export function goToStep(page: Page, cluster: Cluster, event: EventId | null | undefined): void {
   if (event === null || event === undefined) return;
   page.pause();
@@ -29,10 +32,13 @@ export function goToStep(page: Page, cluster: Cluster, event: EventId | null | u
   cluster.select({ kind: 'event', event });
 }
 
-/** The line that a newcomer is invited to break. */
+/** Identifies the line of the starter code that a newcomer is invited to break. */
 const FIRST_TRY = 'term <= node.currentTerm';
 
-/** Above the text: who did what and when, with the way to the handler's other runs. Without a step, what to try. */
+/**
+ * Renders the bar above the editor. It says which node ran which handler and when, with buttons for the handler's previous and
+ * next call. If no step is shown, it suggests something to try.
+ */
 export function StepStrip({
   shown: { run, isOther },
   short = false,
@@ -114,13 +120,16 @@ export function StepStrip({
   );
 }
 
-/** For selectors that read the run's commands. Those are no part of the cluster's store, and the page has them a moment after it. */
+/**
+ * Returns the page, and re-renders once pending commands have settled. Selectors that read the run's commands need this, because
+ * the commands aren't in the cluster's store and reach the page slightly later.
+ */
 function usePageWithCommands(): Page {
   usePageState(({ pending }) => pending === 0);
   return usePage();
 }
 
-/** Beside the tabs: who runs the text. */
+/** Shows which nodes run the code in the editor, or why they don't, with a link to the line at fault. */
 export function WhoRuns() {
   const page = usePageWithCommands();
   const { who: words } = useEditorWords();
@@ -164,7 +173,10 @@ export function WhoRuns() {
   );
 }
 
-/** The second way to take a change: the past stays as it was, and the nodes get the new text now, all at once or one by one. */
+/**
+ * Renders the "From now on" menu, which applies an edit without replaying the run. The past stays unchanged, and all nodes or a
+ * single node switch to the new code at the current time.
+ */
 export function FromNowOn() {
   const page = usePageWithCommands();
   const { later: words } = useEditorWords();
@@ -194,7 +206,7 @@ export function FromNowOn() {
   );
 }
 
-/** Above the text, when it isn't saved, isn't the reader's own, or isn't what the run was made with. */
+/** Shows notices above the editor if the code isn't saved, came from someone else, or differs from the code that the run was made with. */
 export function DeskRemarks({ open }: { open: OpenText }) {
   const page = usePageWithCommands();
   const { remarks: words } = useEditorWords();

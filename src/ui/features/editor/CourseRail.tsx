@@ -1,4 +1,7 @@
-/** Beside the stage in "Write Raft": where the reader is, what there is to write, and hints up to the solution. */
+/**
+ * Renders the side rail of the "Write Raft" course: the user's position in the course, the current task, its hints and solution,
+ * and its tests.
+ */
 import { GraduationCap, Presentation, RotateCcw, X } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { isAmongOurs, type KnownStep, stepsOfStage } from '../../../grader/course/courseSteps.ts';
@@ -24,16 +27,17 @@ import {
 import styles from './CourseRail.module.css';
 import { TestList, useStanding, useTests } from './TestList.tsx';
 
-/** Null: the text in the editor is no part of the course. */
+/** Returns the course task that is open in the editor, or null if the open code isn't part of the course. */
 export function useCoursePlace(): CoursePlace | null {
   return coursePlaceOf(useDesk(({ open }) => open?.place));
 }
 
-/** A text in which what stands between backticks is code. */
+/** Renders text, formatting the spans between backticks as code. */
 export function Coded({ text }: { text: string }) {
   return text.split('`').map((part, i) => (i % 2 === 0 ? part : <code key={i}>{part}</code>));
 }
 
+/** Lays out a side rail as a header, a scrolling body and an optional footer. */
 export function RailFrame({ head, foot, children }: { head: ReactNode; foot?: ReactNode; children: ReactNode }) {
   return (
     <div className={styles.rail}>
@@ -46,7 +50,7 @@ export function RailFrame({ head, foot, children }: { head: ReactNode; foot?: Re
   );
 }
 
-/** The text begins again, and a notice offers the way back. */
+/** Renders a button that resets the editor to the starter code. A notice then offers to undo the reset. */
 export function ResetButton() {
   const page = usePage();
   const words = useWriteWords().rail;
@@ -108,14 +112,17 @@ function CourseHead({ place, beside, isSolved }: Pick<TaskFrameProps, 'place' | 
 
 interface TaskFrameProps {
   readonly place: CoursePlace;
-  /** Which of its stage's tasks it is. */
+  /** The task's position within its part of the course, as a label. */
   readonly beside: string;
   readonly task: { readonly question: string; readonly text: string; readonly section: string; readonly hints: readonly string[] };
   readonly isSolved: boolean;
   readonly children: ReactNode;
 }
 
-/** What a rule and a step have in common. Give it the place's id as its key. */
+/**
+ * Renders what single-rule exercises and course steps have in common: header, task text, hints and navigation. Use the task's id
+ * as the React `key`.
+ */
 export function TaskFrame({ place, beside, task, isSolved, children }: TaskFrameProps) {
   const page = usePage();
   const words = useWriteWords().rail;
@@ -176,6 +183,7 @@ export function TaskFrame({ place, beside, task, isSolved, children }: TaskFrame
   );
 }
 
+/** Renders the rail for a course step. Renders nothing if the open code isn't a course step. */
 export function StepRail() {
   const place = useCoursePlace();
   return place?.is === 'step' ? <OpenStep key={place.id} place={place} step={place.step} /> : null;
@@ -195,7 +203,10 @@ function OpenStep({ place, step }: { place: CoursePlace; step: KnownStep }) {
   );
 }
 
-/** The way from a test's run to a cluster at work. `isOne`: one node can be the learner's among ours. */
+/**
+ * Lets the user switch from a test's run to a normally running cluster. If `isOne` is set, the user can also choose to run their
+ * code on one node among built-in nodes.
+ */
 function WhoseNodes({ isOne }: { isOne: boolean }) {
   const page = usePage();
   const words = useWriteWords().cluster;
@@ -213,14 +224,14 @@ function WhoseNodes({ isOne }: { isOne: boolean }) {
   );
 }
 
-/** What keeps a stage from being passed, though no test says so. */
+/** Shows a warning if grading failed for a reason that no single test reports, such as code that hangs. */
 export function Shortfall() {
   const words = useWriteWords();
   const { result } = useTests();
   return result?.kind === 'evades' || result?.kind === 'stuck' ? <p className={styles.warning}>{words.unjudged(result)}</p> : null;
 }
 
-/** In free play: all tests. */
+/** Renders the rail that lists all tests, for code that is written outside the course. */
 export function TestsRail() {
   const page = usePage();
   const { testList, tests, rail: words } = useWriteWords();

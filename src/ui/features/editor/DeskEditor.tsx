@@ -1,4 +1,7 @@
-/** The open text in the editor, with all that is marked in it. */
+/**
+ * Shows the user's open code in the editor, annotated with the lines that ran, their values and any diagnostics. Also handles the
+ * editor's keyboard shortcuts.
+ */
 import { type ReactNode, type RefObject, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { Spoken } from '../../components/Said.tsx';
 import { deskStore, useDesk } from '../../state/editor/desk.ts';
@@ -11,12 +14,13 @@ import styles from './DeskEditor.module.css';
 import { outcomeOf, stretchAround } from './tracedLines.ts';
 import { type DeskMarks, useDeskMarks } from './useDeskMarks.tsx';
 
-/** From this many lines on, functions that didn't run are folded. */
+/** In code with at least this many lines, functions that didn't run are folded. */
 const LONG = 400;
 const QUIET_MS = 1000;
 
 type DeskProps = Pick<CodeEditorProps, 'look' | 'fixed' | 'unfolded'>;
 
+/** Renders the annotated editor for wide screens, with the step bar above it. */
 export function DeskEditor(props: DeskProps) {
   const shown = useDeskMarks('wide');
   return (
@@ -29,10 +33,11 @@ export function DeskEditor(props: DeskProps) {
 interface MarkedTextProps extends DeskProps {
   readonly shown: DeskMarks;
   readonly onEditor?: (editor: EditorHandle | null) => void;
-  /** Stands above it. */
+  /** Content to render above the editor. */
   readonly children?: ReactNode;
 }
 
+/** Renders the open code with the given annotations, and scrolls to the most relevant line of each step. */
 export function MarkedText({ shown, onEditor, children, unfolded, ...props }: MarkedTextProps) {
   const words = useEditorWords();
   const open = useDesk((state) => state.open);
@@ -48,14 +53,14 @@ export function MarkedText({ shown, onEditor, children, unfolded, ...props }: Ma
     deskStore.setState({ goal: null });
   }, [goal, editor]);
 
-  // The text never moves away under somebody who types.
+  // Follow the step's main line, but never scroll while the user is typing.
   const line = marks.find(({ tone }) => tone === 'blamed')?.line ?? shown.chief;
   const follow = useEffectEvent(() => {
     if (line !== undefined && editor !== null && (stepped.current || !editor.hasFocus())) editor.show(line, stretchAround(traced, line));
     stepped.current = false;
   });
   useEffect(() => follow(), [editor, line, run?.event]);
-  // But a note under their own line comes into sight.
+  // Do scroll while typing if a note appears under the cursor's line.
   useEffect(() => {
     if (editor?.hasFocus() === true && marks.some((mark) => mark.note !== undefined && mark.line === editor.cursorLine()))
       editor.showCursor();
@@ -90,7 +95,7 @@ export function MarkedText({ shown, onEditor, children, unfolded, ...props }: Ma
   );
 }
 
-/** A slip comes first. Else the lines of the step, in the order in which they ran. */
+/** Announces the current diagnostic to screen readers or, if there is none, the step's lines in execution order. */
 export function SpokenMarks({ shown: { run, traced } }: { shown: DeskMarks }) {
   const { spoken: words } = useEditorWords();
   const slip = useWriting(({ checked }) => (checked?.runs === false ? checked.slips[0] : undefined)) ?? run?.trace.slip ?? null;
@@ -98,7 +103,10 @@ export function SpokenMarks({ shown: { run, traced } }: { shown: DeskMarks }) {
   return <Spoken text={slip === null ? step : words.slip(slip)} quietMs={QUIET_MS} />;
 }
 
-/** These work in the editor and outside. Gives a flag that is set when a key has asked for another step. */
+/**
+ * Installs the code shortcuts, which work inside and outside the editor. Returns a flag that is set when a shortcut moves to
+ * another step.
+ */
 function useCodeKeys(editor: EditorHandle | null, { run, marks, turn }: DeskMarks): RefObject<boolean> {
   const page = usePage();
   const cluster = useCluster();

@@ -1,4 +1,4 @@
-/** Texts that are only read: code from outside that waits for a click, and earlier versions. */
+/** Renders the dialog that asks for consent before code from outside is run, and a read-only code view that highlights changed lines. */
 import { Play } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
@@ -12,10 +12,10 @@ import { useEditorWords } from '../../state/language.tsx';
 import { CodeEditor, type EditorHandle } from './CodeEditor.tsx';
 import styles from './TextMenu.module.css';
 
-/** With more changes than this a text is simply another one, and marks would cover it. */
+/** Above this many changed lines, none are highlighted: the code is simply different, and highlights would cover all of it. */
 const MARKED_MOST = 40;
 
-/** `text` with the lines marked in which it differs from another. */
+/** Shows `text` read-only, highlighting the lines in which it differs from `against`. */
 export function ChangedText({ text, against, label }: { text: string; against: string; label: string }) {
   const [editor, setEditor] = useState<EditorHandle | null>(null);
   const marks = useMemo(() => {
@@ -30,6 +30,7 @@ export function ChangedText({ text, against, label }: { text: string; against: s
   );
 }
 
+/** Shows code that awaits the user's consent, compared with the complete example Raft, and lets the user run or discard it. */
 export function HeldText({ held }: { held: HeldCode }) {
   const { held: words } = useEditorWords();
   const [at, setAt] = useState('0');

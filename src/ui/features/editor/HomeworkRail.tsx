@@ -1,4 +1,7 @@
-/** A Raft as homework: the task with its tests and the way to hand it in, or an answer with what the tests say of it here. */
+/**
+ * Renders the side rail for coding homework. A student sees the task, its tests and a form for handing it in; a teacher sees a
+ * submission and its test results.
+ */
 import { useState } from 'react';
 import { type CodeAnswer, type CodeTask, writeCodeAnswer } from '../../../session/homework/codeHomework.ts';
 import { NAME_MAX } from '../../../session/homework/task.ts';
@@ -39,7 +42,7 @@ export function HomeworkRail() {
   );
 }
 
-/** What the tests say of the text that is in the editor now. */
+/** Summarises the test results for the code that is currently in the editor. */
 function Verdict() {
   const { status, says } = useStanding();
   return (
@@ -55,7 +58,7 @@ function HandIn({ task }: { task: CodeTask }) {
   const [name, setName] = useState('');
   const [handed, setHanded] = useState<CodeAnswer | null>(null);
   const reason = name.trim() === '' ? words.nameFirst : code.length > CODE_MAX ? words.tooLong : null;
-  // A link to an older text mustn't look like the one to send.
+  // Show the link only while it matches the code, so that the student doesn't send an outdated one.
   if (handed?.code === code) {
     return (
       <div className={styles.handed}>

@@ -1,4 +1,7 @@
-/** What stands beside and under a line: the values that it had in hand, and the sentence about its slip. */
+/**
+ * Renders the annotations of a line of user code: the values that it used, shown beside it, and the explanation of a diagnostic,
+ * shown under it.
+ */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Message } from '../../../raft/messages.ts';
@@ -14,6 +17,7 @@ import { useCluster } from '../../state/PageProvider.tsx';
 import styles from './DeskEditor.module.css';
 import type { TracedLine } from './tracedLines.ts';
 
+/** Renders a message's icon in the colour of its term. */
 export function MessageMark({ message }: { message: Message }) {
   return (
     <svg className={styles.glyph} width={16} height={16} viewBox="-10 -10 20 20" style={termVars(message.term)} aria-hidden>
@@ -26,7 +30,7 @@ function Value({ value: { text, term } }: { value: CodeValue }) {
   return term === undefined ? text : <b style={{ color: termColours(term).ink }}>{text}</b>;
 }
 
-/** *Yes* or *no* says all about it. */
+/** Returns whether a value is a boolean, for which showing "yes" or "no" is enough. */
 const isPlain = ({ text }: CodeValue): boolean => text === 'true' || text === 'false';
 
 const signs: Readonly<Record<string, string>> = { '===': '=', '==': '=', '!==': '≠', '!=': '≠', '<=': '≤', '>=': '≥' };
@@ -96,22 +100,26 @@ function Mark({ mark, alone, outcome }: { mark: CodeMark; alone: boolean; outcom
   }
 }
 
-/** More wouldn't fit. The last ones are those that settled the line, and its title has all. */
+/** The number of values that fit beside a line. The last ones are shown, since they decided the line's result; the tooltip has all. */
 const MARKS_MOST = { wide: 2, brief: 1 } as const;
 
 interface LaneProps {
   readonly traced: TracedLine;
-  /** What came of it, if it's the line that decided. */
+  /** The step's outcome in words, to show if this is the deciding line. */
   readonly outcome: string | null;
   readonly room: keyof typeof MARKS_MOST;
   readonly onRound: (round: number) => void;
 }
 
+/** Returns whether there is anything to show beside an executed line. */
 export function hasValues({ marks, rounds }: TracedLine): boolean {
   return rounds > 1 || marks.some((mark) => mark.kind !== 'branched' && (mark.kind !== 'called' || mark.values.length > 0));
 }
 
-/** A screen reader hears the same as whole sentences, in the order in which the lines ran. */
+/**
+ * Shows the values that an executed line used, with buttons to step through its loop iterations. Hidden from screen readers,
+ * which get the same information from `StepAnnouncer`.
+ */
 export function LineValues({ traced: { marks: all, round, rounds, isChosen, decided }, outcome, room, onRound }: LaneProps) {
   const { lane: words } = useEditorWords();
   const marks = all.filter(({ kind }) => kind !== 'branched');
@@ -145,7 +153,7 @@ export function LineValues({ traced: { marks: all, round, rounds, isChosen, deci
   );
 }
 
-/** What to write in place of what, where the slip says it. */
+/** Returns the replacement that fixes a diagnostic, or null if it suggests none. */
 function remedyOf(slip: CodeSlip): { readonly wrong: string; readonly right: string } | null {
   if (slip.kind === 'chance') return slip.name.startsWith('Math.random') ? { wrong: 'Math.random', right: 'node.random' } : null;
   if (slip.kind === 'misspeltField') return { wrong: slip.field, right: slip.near };
@@ -153,14 +161,15 @@ function remedyOf(slip: CodeSlip): { readonly wrong: string; readonly right: str
 }
 
 interface SlipNoteProps {
-  /** Null: the text didn't come back, and nobody knows from where. */
+  /** The diagnostic, or null if the code hung at an unknown line. */
   readonly slip: CodeSlip | null;
-  /** The node that it has stopped, and whether that is still down. */
+  /** The node that the error stopped, and whether that node is still down. */
   readonly stopped?: { readonly node: NodeId; readonly isDown: boolean };
-  /** The nodes can't run the text. */
+  /** True if the nodes can't run this code at all. */
   readonly refused?: boolean;
 }
 
+/** Explains a diagnostic, with buttons to apply a quick fix, restart the stopped node or undo the last edit. */
 export function SlipNote({ slip, stopped, refused = false }: SlipNoteProps) {
   const { slips: words } = useEditorWords();
   const cluster = useCluster();

@@ -1,4 +1,7 @@
-/** The code on a phone: the lines that ran and no others, each changed by a tap, or the whole text. */
+/**
+ * Renders the code editor for phones. By default it lists only the lines that ran, each editable with a tap; the user can switch
+ * to the whole file.
+ */
 import { List, TextSearch } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { Button } from '../../components/Button.tsx';
@@ -13,7 +16,10 @@ import { fieldsOfNode } from './editorSetup.ts';
 import styles from './PhoneCode.module.css';
 import { type DeskMarks, useDeskMarks } from './useDeskMarks.tsx';
 
-/** `stage` stands above, unless the whole text was asked for or the keyboard needs the room. */
+/**
+ * Renders the phone's code view. `stage` is shown above the code, unless the user asked for the whole file or the keyboard needs
+ * the space.
+ */
 export function PhoneCode({ stage }: { stage: ReactNode }) {
   const { phone: words } = useEditorWords();
   const open = useDesk((state) => state.open);
@@ -85,7 +91,7 @@ function RanLines({
     <ol ref={list} className={styles.lines} aria-label={words.ran}>
       {general !== undefined && <li data-tone="warn">{general}</li>}
       {marks
-        // A bracket alone says nothing.
+        // Skip lines that hold only punctuation, such as a closing bracket.
         .filter(({ line, note }) => note !== undefined || /\w/.test(lines[line - 1] ?? ''))
         .map(({ line, tone, lane, note }) => (
           <li key={line} data-tone={tone} data-edited={line === edited || undefined}>
@@ -103,7 +109,7 @@ function RanLines({
   );
 }
 
-/** Each key goes into the text at once, as in the editor. */
+/** Edits a single line. Every keystroke updates the code immediately, as in the full editor. */
 function OneLine({ open: { kept }, line, shown, onDone }: { open: OpenText; line: number; shown: DeskMarks; onDone: () => void }) {
   const { phone: words } = useEditorWords();
   const lines = useDesk((state) => state.text).split('\n');
@@ -149,13 +155,13 @@ function OneLine({ open: { kept }, line, shown, onDone }: { open: OpenText; line
 
 const SIGNS = ['(', ')', '{', '}', '.', '=', '<', '>', '!', '&&', '||', '[', ']', ';'];
 
-/** What a phone's keyboard hides on its third page, and the fields of `node`. */
+/** Renders extra keys: the symbols that are hard to reach on a phone's keyboard, and the fields of `node`. */
 function KeyRow({ onKey }: { onKey: (text: string) => void }) {
   const { phone: words } = useEditorWords();
   const text = useDesk((state) => state.text);
   const [keys] = useState(() => [...SIGNS, ...fieldsOfNode(text).map((field) => `node.${field}`)]);
   return (
-    // The field keeps the focus, or the keyboard would close.
+    // Keep the focus in the text field, or the keyboard would close.
     <div className={styles.keys} role="group" aria-label={words.keys} onMouseDown={(event) => event.preventDefault()}>
       {keys.map((key) => (
         <button key={key} type="button" onClick={() => onKey(key)}>
@@ -171,7 +177,10 @@ function watchViewport(changed: () => void): () => void {
   return () => ['resize', 'scroll'].forEach((kind) => visualViewport?.removeEventListener(kind, changed));
 }
 
-/** A keyboard covers the page without making it smaller, so only the visual viewport knows where it begins. */
+/**
+ * Positions its children just above the on-screen keyboard. The keyboard covers the page without resizing it, so only the visual
+ * viewport reveals its top edge.
+ */
 function AboveKeyboard({ children }: { children: ReactNode }) {
   const scale = useRoom((state) => state.scale);
   const covered = useSyncExternalStore(watchViewport, () =>

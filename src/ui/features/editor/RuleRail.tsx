@@ -1,4 +1,7 @@
-/** "One rule": the numbers that a node has in hand, the verdict under the function, and who has made the same mistake. */
+/**
+ * Renders the "One rule" exercises, in which the user writes a single Raft rule as a function. Shows the function's inputs, the
+ * verdict, and real systems that made the same mistake.
+ */
 import { Check, Circle, PencilLine, TriangleAlert, X } from 'lucide-react';
 import { useEffect } from 'react';
 import { inHand, type RuleCase, shown } from '../../../grader/rules/ruleCases.ts';
@@ -13,7 +16,10 @@ import { type RulePlace, rulePlaces } from '../../state/editor/writePlaces.ts';
 import styles from './CourseRail.module.css';
 import { TaskFrame, useCoursePlace } from './CourseRail.tsx';
 
-/** The verdict, and the case that it's told by: the one on the stage if the rule is wrong there or nowhere, else the table's first. */
+/**
+ * Returns an exercise's verdict and the case that illustrates it. That is the case on the stage, unless the rule is wrong but
+ * gets that case right; then it is the first failing case of the table.
+ */
 export function useRule({ id, exercise }: RulePlace) {
   const page = usePage();
   useEffect(() => void followRule(page), [page]);
@@ -24,6 +30,7 @@ export function useRule({ id, exercise }: RulePlace) {
   return { verdict, text: text ?? '', isStale, told, mistake, at: told === onStage ? onStage : null };
 }
 
+/** Renders the rail for a single-rule exercise. Renders nothing if the open code isn't one. */
 export function RuleRail() {
   const place = useCoursePlace();
   return place?.is === 'rule' ? <OpenRule key={place.id} place={place} /> : null;
@@ -57,7 +64,7 @@ function OpenRule({ place }: { place: RulePlace }) {
 
 const marks = { unwritten: PencilLine, broken: PencilLine, slip: TriangleAlert, stuck: TriangleAlert, wrong: X, right: Check };
 
-/** What the function comes to. The value that it gives in the told case stands beside its last line. */
+/** Shows the verdict on the user's rule function. Also annotates its `return` line with the value returned in the example case. */
 export function Ruling({ place }: { place: RulePlace }) {
   const page = usePage();
   const { rules, rule: words, slip, testList } = useWriteWords();
@@ -71,7 +78,7 @@ export function Ruling({ place }: { place: RulePlace }) {
     const line = text.split('\n').findLastIndex((each) => /\breturn\b/.test(each)) + 1;
     const isOneReturn = text.match(/\breturn\b/g)?.length === 1;
     const lines = gives === undefined || !isOneReturn ? [] : [{ line, tone: 'decided', lane: <strong>{gives}</strong> } as const];
-    // The empty line shows where to write.
+    // If nothing has been written yet, highlight the empty line to show where to write.
     markLines('rule', { lines: isEmpty ? [{ line: 2, tone: 'decided' }] : lines, alone: true });
     return () => markLines('rule', null);
   }, [text, gives, isEmpty]);
@@ -105,7 +112,7 @@ export function Ruling({ place }: { place: RulePlace }) {
   );
 }
 
-/** Only when the answer behaves like their mistake in every case. */
+/** Lists the real systems that made the user's mistake. Shown only if the user's function behaves like that mistake in every case. */
 export function RealSystems({ place }: { place: RulePlace }) {
   const words = useWriteWords().rule;
   const { mistake, isStale } = useRule(place);

@@ -1,4 +1,7 @@
-/** The tests of somebody's own Raft, one sentence each. They never change places, and the one that fails is open. */
+/**
+ * Lists the grader's tests for the user's Raft, one sentence each. The order never changes, and a failing test is expanded to
+ * explain the failure.
+ */
 import { Check, ChevronDown, ChevronRight, Circle, Ellipsis, Info, Minus, Play, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import {
@@ -24,7 +27,10 @@ import { followTests, keyOfTest, openTestOf, railAt, stageAt, useOwnVerdicts } f
 import styles from './TestList.module.css';
 
 type ListedTest = Pick<TestVerdict, 'test' | 'name'>;
-/** `remark`: it has passed with one. `stale`: its verdict is about an older text. */
+/**
+ * A test's display status. `'remark'` means that it passed with a remark, and `'stale'` that its result is for an older version
+ * of the code.
+ */
 type TestStatus = TestVerdict['status'] | 'remark' | 'running' | 'stale';
 
 const marks = { passed: Check, remark: Info, failed: X, waiting: Ellipsis, skipped: Minus, running: Circle, stale: Circle };
@@ -40,14 +46,14 @@ function StatusMark({ status }: { status: TestStatus }) {
   return <Mark className={styles.mark} data-status={status} size={14} role="img" aria-label={useWriteWords().testList.status[status]} />;
 }
 
-/** Has the text judged for as long as the page is open, however it came to be in the editor. */
+/** Returns the current test results. Also starts grading the editor's code on every change, for as long as the page is open. */
 export function useTests() {
   const page = usePage();
   useEffect(() => void followTests(page), [page]);
   return useOwnVerdicts();
 }
 
-/** What the tests say of the text that is in the editor now, in one sentence. */
+/** Returns the overall test status of the code in the editor, with a one-sentence summary. */
 export function useStanding(): { readonly status: TestStatus; readonly says: string } {
   const { testList: words, tests, unjudged } = useWriteWords();
   const { result, summary, isStale } = useTests();
@@ -66,7 +72,7 @@ export function useStanding(): { readonly status: TestStatus; readonly says: str
 
 const listed = (tests: readonly OwnTestId[]): readonly ListedTest[] => tests.map((test) => ({ test }));
 
-/** The last stage has all tests, in groups. */
+/** Lists the tests for one part of the course. The last part lists all tests, in groups. */
 export function TestList({ stage }: { stage: JudgedStage }) {
   const { testList: words, tests, rail } = useWriteWords();
   const { verdicts, isStale } = useTests();
@@ -92,12 +98,15 @@ export function TestList({ stage }: { stage: JudgedStage }) {
   );
 }
 
-/** Folded, it shows only the tests that need a look. Without a name it's called by how many pass. */
+/**
+ * Renders a collapsible group of tests. While collapsed, it shows only the tests that need attention. A group without a name is
+ * labelled with the number of passing tests.
+ */
 function Group({ name, tests }: { name: string | null; tests: readonly ListedTest[] }) {
   const words = useWriteWords().testList;
   const { verdicts, isStale } = useOwnVerdicts();
   const [isOpen, setOpen] = useState(false);
-  // Which rows are shown doesn't change while the verdicts are stale, so that nothing moves as somebody types.
+  // Choose the rows by their last known status, even if it is stale, so that nothing moves while the user types.
   const lastStatus = (test: ListedTest): TestStatus => statusOf(verdicts.get(keyOfTest(test)), false);
   const statuses = tests.map(lastStatus);
   const tally = tallyOf(tests.flatMap((test) => verdicts.get(keyOfTest(test)) ?? []));
@@ -179,19 +188,20 @@ function Forget({ name }: { name: string }) {
   );
 }
 
-/** What should have happened and what did, and the ways to see it. */
+/** Explains a test failure (expected and actual behaviour), with buttons to play the failing run and go to the line at fault. */
 function Finding({ verdict, isStale }: { verdict: TestVerdict; isStale: boolean }) {
   const page = usePage();
   const { tests, testList: words } = useWriteWords();
   const isPhone = useLayout() === 'mobile';
   const isStart = useDesk(({ open, text }) => open?.place !== undefined && open.start === text);
   const place = useRef<HTMLDivElement>(null);
-  // The task is read first.
+  // Don't scroll while the starter code is unchanged, so that the user reads the task first.
   useEffect(() => {
     if (!isStart) place.current?.parentElement?.scrollIntoView({ block: 'nearest' });
   }, [isStart]);
   const text = tests.finding(verdict);
-  // Before anything is written, the line would be one of ours, or give a flaw away. After a change it may have moved.
+  // Hide the line number for starter code, where it would point to code that the user didn't write or give away a planted flaw.
+  // Hide it after an edit too, since the line may have moved.
   const line = isStart || isStale ? null : (verdict.finding?.line ?? null);
   if (text === null) return null;
   const play = (): void => {
@@ -220,7 +230,7 @@ function Finding({ verdict, isStale }: { verdict: TestVerdict; isStale: boolean 
   );
 }
 
-/** Under the code: how many tests pass. In free play it opens their rail. */
+/** Shows under the editor how many tests pass. A click opens the rail that lists them. */
 export function TestsStatus() {
   const { text: judged } = useTests();
   const { status, says } = useStanding();

@@ -1,4 +1,4 @@
-/** The open text's name in the top bar, with what can be done to it as a whole: files, earlier versions, and the way out. */
+/** Renders the top bar's menu for the open code file: earlier versions, reset, download, open, and leaving the editor. */
 import { ChevronDown, Code } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';

@@ -1,4 +1,7 @@
-/** What the editor draws beside the text: bars before the lines that ran, values in a lane, notes under lines, and hanging indents. */
+/**
+ * Defines the CodeMirror extension that draws line annotations: gutter bars for executed lines, values beside lines, notes under
+ * lines, and hanging indents for wrapped lines.
+ */
 import { type EditorState, type Extension, type Range, RangeSet, StateEffect, StateField } from '@codemirror/state';
 import {
   Decoration,
@@ -12,7 +15,7 @@ import {
 } from '@codemirror/view';
 import type { LineMark } from '../../state/editor/desk.ts';
 
-/** A mark, with the elements into which React draws its lane and its note. */
+/** A line mark with the DOM elements into which React renders its inline values (`lane`) and its note. */
 export interface PlacedMark extends Pick<LineMark, 'line' | 'tone' | 'columns'> {
   readonly lane: HTMLElement | null;
   readonly note: HTMLElement | null;
@@ -53,9 +56,10 @@ interface Drawn {
   readonly bars: RangeSet<GutterMarker>;
 }
 
+/** The CodeMirror effect that replaces all line marks. */
 export const setMarks = StateEffect.define<readonly PlacedMark[]>();
 
-/** While somebody types, marks move with their lines until new ones come. */
+/** Holds the marks' decorations. During edits they move with their lines until new marks are set. */
 const drawn = StateField.define<Drawn>({
   create: () => ({ decorations: Decoration.none, bars: RangeSet.empty }),
   update: (before, { effects, changes, state }) => {
@@ -80,7 +84,8 @@ function draw({ doc }: EditorState, marks: readonly PlacedMark[]): Drawn {
     if (from < to) decorations.push(Decoration.mark({ class: 'cm-slip' }).range(from, to));
     if (lane !== null) decorations.push(Decoration.widget({ widget: new Slot(lane, tone), side: 2 }).range(line.to));
     if (note === null) continue;
-    // It hangs before the next line: after its own, CodeMirror would lose the line break when somebody types at the end.
+    // Attach the note to the start of the next line. If it were attached to the end of its own line, CodeMirror would lose the
+    // line break when the user types there.
     const isLast = line.number === doc.lines;
     decorations.push(
       Decoration.widget({ widget: new Slot(note, tone), side: isLast ? 3 : -1, block: true }).range(isLast ? line.to : line.to + 1),
@@ -89,7 +94,10 @@ function draw({ doc }: EditorState, marks: readonly PlacedMark[]): Drawn {
   return { decorations: Decoration.set(decorations, true), bars: RangeSet.of(bars, true) };
 }
 
-/** Wrapped lines go on two columns further in than they began, and the lane knows how much room its line leaves. */
+/**
+ * Sets CSS variables on each visible line, so that wrapped text is indented two extra columns and the inline values know how much
+ * space the line leaves.
+ */
 const measures = ViewPlugin.define(
   (view) => ({
     decorations: measured(view),
@@ -100,7 +108,7 @@ const measures = ViewPlugin.define(
   { decorations: ({ decorations }) => decorations },
 );
 
-/** A deeper indent would leave a phone no room for the text. */
+/** The largest hanging indent, in columns. More would leave no space for the text on a phone. */
 const INDENT_MOST = 16;
 
 function measured({ state: { doc }, viewport }: EditorView): DecorationSet {
@@ -113,6 +121,7 @@ function measured({ state: { doc }, viewport }: EditorView): DecorationSet {
   return Decoration.set(lines);
 }
 
+/** The CodeMirror extension that draws the marks given to `setMarksEffect`, and the hanging indents. */
 export const lineMarks: Extension = [
   drawn,
   measures,

@@ -1,4 +1,7 @@
-/** CodeMirror as this page has it: JavaScript and TypeScript without hues, completion, search and folding. */
+/**
+ * Configures CodeMirror for the playground: monochrome JavaScript and TypeScript highlighting, completion, search, folding and
+ * key bindings.
+ */
 import {
   acceptCompletion,
   autocompletion,
@@ -34,17 +37,17 @@ import { lineMarks } from './editorMarks.ts';
 
 type EditorWords = WordsOf<'editor'>;
 
-/** Of a change that the page made, and nobody typed. */
+/** Marks a transaction as made by the page rather than typed by the user. */
 export const fromOutside = Annotation.define<true>();
 
-/** Hues are terms, so the text has only weights and greys. */
+/** Highlights syntax with font weights and greys only, because colours are reserved for Raft terms. */
 const weights = HighlightStyle.define([
   { tag: [tags.keyword, tags.bool, tags.null, tags.typeName], class: 'cm-keyword' },
   { tag: tags.comment, class: 'cm-comment' },
   { tag: tags.function(tags.definition(tags.variableName)), class: 'cm-function' },
 ]);
 
-/** A line by itself, in pieces with the classes that they have in the editor. */
+/** Splits a single line of code into tokens, each with the CSS class (`look`) that it would have in the editor. */
 export function piecesOf(line: string): { readonly text: string; readonly look: string }[] {
   const pieces: { text: string; look: string }[] = [];
   highlightCode(
@@ -61,7 +64,7 @@ function offered({ name, takes, says }: InterfaceMember): Completion {
   return { label: name, displayLabel: takes === null ? name : `${name}(${takes})`, info: says };
 }
 
-/** After `node.` what a node has, and after `function` the handlers that the text still lacks. */
+/** Completes the node's members after `node.`, and the handlers that the code still lacks after `function`. */
 const ownNames: CompletionSource = (context) => {
   const typed = context.matchBefore(/(\bnode\??\.|\bfunction +)\w*/);
   if (typed === null || /Comment|String/.test(syntaxTree(context.state).resolveInner(context.pos, -1).name)) return null;
@@ -74,7 +77,7 @@ const ownNames: CompletionSource = (context) => {
   return { from, options, validFor: /^\w*$/ };
 };
 
-/** What the text declares as its state or sets, and what every node has. */
+/** Returns the names that can follow `node.`: the state fields that the code declares or assigns, and the members that every node has. */
 export function fieldsOfNode(text: string): string[] {
   const declared = [...text.matchAll(/\b(?:persistent|volatile)State\b[^=\n]*=\s*\{([^]*?)\n\}/g)].flatMap(([, body = '']) => [
     ...body.matchAll(/^ {1,4}(\w+):/gm),
@@ -83,7 +86,7 @@ export function fieldsOfNode(text: string): string[] {
   return [...new Set([...own, ...NODE_MEMBERS.map(({ name }) => name)])];
 }
 
-/** The first and last lines are given, and only what is between them can be written. */
+/** Makes the first `head` and last `tail` lines read-only, and keeps the selection between them. */
 function fixedLines([head, tail]: readonly [number, number]): Extension {
   const body = (doc: Text): [number, number] => {
     const from = doc.line(Math.min(doc.lines, head + 1)).from;
@@ -113,15 +116,15 @@ function fixedLines([head, tail]: readonly [number, number]): Extension {
   ];
 }
 
-/** Esc leaves the editor, for the element around it: the page's keys work again, and Tab goes on. */
+/** Handles Esc by focusing the editor's wrapper, so that the page's shortcuts and Tab navigation work again. */
 function leave(view: EditorView): boolean {
   view.dom.closest<HTMLElement>('[data-editor]')?.focus();
   return true;
 }
 
 /**
- * Dictation and a phone's clipboard bring several lines in one input. If the browser inserts them, CodeMirror reads all that it has drawn
- * back into the text, and loses a line break where that begins.
+ * Inserts multi-line input, as dictation or a phone's clipboard produces, through a transaction. If the browser inserted it,
+ * CodeMirror would re-read the rendered DOM and lose a line break where the rendered part begins.
  */
 function insertLines({ inputType, data, cancelable }: InputEvent, view: EditorView): boolean {
   if (inputType !== 'insertText' || data?.includes('\n') !== true || !cancelable || view.state.readOnly) return false;
@@ -142,8 +145,9 @@ interface EditorSetup {
   readonly fixed: readonly [number, number] | undefined;
 }
 
+/** Returns all CodeMirror extensions for one editor. */
 export function editorSetup({ words, label, numbered, readOnly, fixed }: EditorSetup): Extension {
-  // The page has its own use for these.
+  // These keys have other bindings on this page.
   const pageKeys = new Set(['Alt-ArrowUp', 'Alt-ArrowDown', 'Mod-Enter', 'Escape']);
   return [
     typescriptLanguage,
@@ -159,14 +163,14 @@ export function editorSetup({ words, label, numbered, readOnly, fixed }: EditorS
     closeBrackets(),
     highlightSpecialChars(),
     autocompletion({ override: [ownNames, (context) => (context.explicit ? localCompletionSource(context) : null)], icons: false }),
-    // Fixed places would be wrong on a page with larger type, which is zoomed.
+    // Fixed positioning would be wrong when the page is zoomed for larger type.
     tooltips({ position: 'absolute', ...(numbered && { tooltipSpace: ({ dom }) => dom.getBoundingClientRect() }) }),
     EditorView.lineWrapping,
     EditorView.clipboardInputFilter.of(plainCode),
     EditorState.tabSize.of(2),
     EditorState.phrases.of(words.phrases),
     EditorView.contentAttributes.of({ 'aria-label': label, 'aria-description': words.keys, tabindex: '0' }),
-    // The page opens a file that is dropped, wherever it lands.
+    // Leave dropped files to the page, which opens them wherever they land.
     EditorView.domEventHandlers({ drop: ({ dataTransfer }) => (dataTransfer?.files.length ?? 0) > 0 }),
     EditorView.domEventHandlers({ beforeinput: insertLines }),
     keymap.of([
@@ -179,10 +183,16 @@ export function editorSetup({ words, label, numbered, readOnly, fixed }: EditorS
   ];
 }
 
-/** A longer wait for the syntax tree would be felt. What it hasn't reached by then stays open. */
+/**
+ * The time limit for parsing before folding. A longer wait would be noticeable; functions that haven't been parsed by then stay
+ * unfolded.
+ */
 const PARSE_MS = 100;
 
-/** Folds each function of the top level that has none of these lines, and unfolds the others. */
+/**
+ * Returns effects that fold every top-level function outside the line ranges `open`, and unfold all others. If `open` is empty,
+ * everything is unfolded.
+ */
 export function foldsAround(state: EditorState, open: readonly (readonly [from: number, to: number])[]): StateEffect<unknown>[] {
   const { doc } = state;
   const effects: StateEffect<unknown>[] = [];
@@ -198,14 +208,17 @@ export function foldsAround(state: EditorState, open: readonly (readonly [from: 
   return effects;
 }
 
-/** Unfolds what hides this place. */
+/** Returns effects that unfold any fold that hides the document position `at`. */
 export function unfoldsAt(state: EditorState, at: number): StateEffect<unknown>[] {
   const effects: StateEffect<unknown>[] = [];
   foldedRanges(state).between(at, at, (from, to) => void effects.push(unfoldEffect.of({ from, to })));
   return effects;
 }
 
-/** The smallest change that makes one text the other, so that cursor, folds and marks stay where they are. */
+/**
+ * Returns the smallest single replacement that turns `before` into `after`, so that the cursor, folds and marks outside it stay
+ * in place.
+ */
 export function difference(before: string, after: string): { from: number; to: number; insert: string } {
   const most = Math.min(before.length, after.length);
   let head = 0;

@@ -1,4 +1,12 @@
-/** Which step of somebody's code is on show, and what each of its lines did. Pure. */
+/**
+ * Decides which step of the user's code the editor shows, and turns that step's trace into data for each line. All functions are
+ * pure.
+ *
+ * A step is one call of a handler. Its trace lists the lines that ran and the marks that they left, such as comparisons,
+ * assignments and sent messages. A line in a loop runs several times, and each iteration is called a round. The editor shows one
+ * round per line, and lines that ran equally often change rounds together. For example, if a loop over four peers took the
+ * deciding branch for the third peer, every line that ran four times shows round 3.
+ */
 import type { NodeId } from '../../../raft/types.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { HandlerQuestion } from '../../../session/contract/pageCode.ts';
@@ -11,12 +19,12 @@ import type { Violation } from '../../../trace/verdict.ts';
 
 type Shown = Pick<ClusterState, 'setup' | 'selection' | 'events' | 'frame'>;
 
-/** The first property that broke up to the cursor, and where. */
+/** Returns the earliest invariant violation up to the cursor, or null if there is none. */
 export function firstBreach({ frame }: Pick<Shown, 'frame'>): Violation | null {
   return frame.invariants.flatMap(({ violation }) => violation ?? []).toSorted((a, b) => a.event - b.event)[0] ?? null;
 }
 
-/** The event in which a slip stopped a node that is still down; the earliest, if there are several. */
+/** Returns the earliest event in which an error in user code stopped a node that is still down, or null if there is none. */
 export function stoppingEvent({ frame, events }: Pick<Shown, 'frame' | 'events'>): TraceEvent | null {
   const stopped = frame.nodes.filter(({ status, error }) => status === 'down' && error !== null);
   const found = stopped.flatMap(
@@ -26,8 +34,9 @@ export function stoppingEvent({ frame, events }: Pick<Shown, 'frame' | 'events'>
 }
 
 /**
- * What the marks are about: what is selected, else what went wrong, else the last thing that the code did. `follows`: somebody has paused or
- * stepped to this moment, and so asks about it rather than about an earlier mishap. While time plays there is no last thing.
+ * Chooses the event or message whose code the editor annotates: the selection, or else the first failure, or else the last step
+ * that ran user code. During playback, only a selection or a failure is chosen.
+ * @param follows true if the user paused or stepped to this moment, which then takes precedence over an earlier failure
  */
 export function subjectOf(state: Shown, playing: boolean, follows: boolean): EventId | Envelope | null {
   const { selection, events, frame, setup } = state;
@@ -48,7 +57,10 @@ function runsCode({ kind, command, sent }: TraceEvent): boolean {
   return sent.length > 0 || kind === 'deliver' || kind === 'timer' || command?.type === 'propose' || command?.type === 'campaign';
 }
 
-/** A write that becomes durable runs no code, but it lets messages go that the code has made. */
+/**
+ * Builds the query for the handler run behind an event or message. A disk event runs no code but releases messages, so the query
+ * is for the step that created the first of them.
+ */
 export function questionOf({ events }: Pick<Shown, 'events'>, subject: EventId | Envelope): HandlerQuestion {
   if (typeof subject === 'object') return { message: subject };
   const event = eventAt(events, subject);
@@ -56,21 +68,28 @@ export function questionOf({ events }: Pick<Shown, 'events'>, subject: EventId |
   return message === undefined ? { event: subject } : { message };
 }
 
+/** What one line of user code did during a step. `rounds` is the number of times that it ran. */
 export interface TracedLine {
   readonly line: number;
   readonly rounds: number;
-  /** The round on show, from 1, and what the line did in it. */
+  /** The iteration being shown, counted from 1. `marks` holds what the line did in it. */
   readonly round: number;
-  /** Somebody has asked for this round, or it's the one that decided. */
+  /** True if the user chose this iteration, or if it is the deciding one. */
   readonly isChosen: boolean;
   readonly marks: readonly CodeMark[];
   readonly decided: boolean;
 }
 
-/** By how often a line ran, the round that somebody has chosen. The lines of one loop run equally often, so they turn together. */
+/**
+ * The loop iterations that the user chose, keyed by how often a line ran. The lines of one loop run equally often, so they change
+ * iteration together.
+ */
 export type ChosenRounds = Readonly<Record<number, number>>;
 
-/** In the order in which they ran. Without a choice each shows the round that decided, or else its last. */
+/**
+ * Returns a step's lines in execution order. Unless the user chose an iteration, each line shows the deciding iteration, or else
+ * its last.
+ */
 export function tracedLines({ lines, marks, decided, slip }: CodeTrace, chosen: ChosenRounds): TracedLine[] {
   const deciding = decided === null || slip !== null ? undefined : marks[decided];
   const decidingRounds = lines.find(({ line }) => line === deciding?.line)?.rounds;
@@ -89,17 +108,21 @@ export function tracedLines({ lines, marks, decided, slip }: CodeTrace, chosen: 
   });
 }
 
-/** Where a property breaks and just one of the lines that ran was changed, that one explains more than the handler's last decision. */
+/**
+ * Marks the edited line as the deciding one if exactly one of the executed lines was edited. When an invariant is violated, that
+ * line explains more than the handler's last decision.
+ */
 export function withSuspect(lines: readonly TracedLine[], changed: readonly number[]): readonly TracedLine[] {
   const [suspect, ...others] = lines.filter(({ line }) => changed.includes(line));
   return suspect === undefined || others.length > 0 ? lines : lines.map((each) => ({ ...each, decided: each === suspect }));
 }
 
+/** A one-word description of what a node did as the result of a step's deciding line. */
 export type CodeOutcome = 'votes' | 'refuses' | 'accepts' | 'ignores' | 'leads';
 
 const isDeed = ({ kind }: CodeMark): boolean => kind === 'sent' || kind === 'set' || kind === 'did';
 
-/** What came of the line that decided, where one word says it. */
+/** Classifies the result of a step's deciding line. Returns null if no single word describes it. */
 export function outcomeOf({ lines, marks, decided, slip, cut }: CodeTrace): CodeOutcome | null {
   if (decided === null || slip !== null || cut) return null;
   const deeds = marks.slice(decided).filter(isDeed);
@@ -112,13 +135,13 @@ export function outcomeOf({ lines, marks, decided, slip, cut }: CodeTrace): Code
   return endsThere && !marks.some(isDeed) ? 'ignores' : null;
 }
 
-/** The line to bring into sight: the one that decided, unless the step had done all that it does by then. */
+/** Returns the line to scroll to: the deciding line, or the line of the step's last side effect if none follows the decision. */
 export function chiefLine({ marks, decided, lines }: CodeTrace): number | undefined {
   const last = marks.findLastIndex(isDeed);
   return (marks[decided !== null && (last < 0 || last > decided) ? decided : last] ?? lines.at(-1))?.line;
 }
 
-/** The lines that ran without a long gap around `line`: as a rule, its function. */
+/** Returns the range of executed lines around `line` that has no long gap. This is usually the enclosing function. */
 export function stretchAround(lines: readonly TracedLine[], line: number): [from: number, to: number] {
   const GAP = 6;
   const numbers = lines.map((each) => each.line).toSorted((a, b) => a - b);

@@ -1,4 +1,13 @@
-/** All that is marked in the open text: what ran in the step on show, what other features mark, and slips. */
+/**
+ * Collects all annotations for the open code: the lines that ran in the step being shown, marks from other features, and
+ * diagnostics.
+ *
+ * The annotations arrive asynchronously. After a keystroke, the run is replayed with the new code, and the engine is then asked
+ * to trace the step being shown. A trace is only used if it was made from exactly the text in the editor, since its line numbers
+ * would otherwise be wrong. Until the new trace arrives, the hook keeps returning the previous marks, and CodeMirror moves them
+ * with their lines. For example, inserting a line above a highlighted `if` moves the highlight down at once, and the values
+ * beside it update after the replay. If a diagnostic note is involved, the marks update without waiting for the trace.
+ */
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import type { HandlerRun } from '../../../session/contract/pageCode.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
@@ -24,19 +33,20 @@ import {
   tracedLines,
 } from './tracedLines.ts';
 
+/** The handler run that the editor shows, with the event in which it ran. */
 export interface ShownStep extends HandlerRun {
-  /** As it was in the run that the trace is of; null: it's far from the cursor. */
+  /** The event as it was in the traced run. Null if it is too far from the cursor to be available. */
   readonly happened: TraceEvent | null;
 }
 
-/** The step on show, made again with marks. While the next one is asked for, the last one stays. */
+/** Asks the engine to replay the step being shown with tracing. The previous result stays visible until the new one arrives. */
 function useHandlerRun(): { readonly run: ShownStep | null; readonly waits: boolean } {
   const page = usePage();
   const cluster = useCluster();
   const playing = usePageState((state) => state.playing);
   const remadeAt = useWriting((state) => state.remadeAt);
   const subject = useClusterState((state) => subjectOf(state, playing, state.frame.eventCount !== remadeAt));
-  // Another run has other events under the same numbers.
+  // Event ids are only unique within a run and branch, so both are part of the request's identity.
   const setup = useClusterState((state) => state.setup);
   const branch = useClusterState((state) => state.frame.branch);
   const id = typeof subject === 'object' && subject !== null ? `message ${subject.id}` : subject;
@@ -46,7 +56,7 @@ function useHandlerRun(): { readonly run: ShownStep | null; readonly waits: bool
   useEffect(() => {
     let isWanted = true;
     void whileBusy(page.store, async () => {
-      // If the engine can't say, the page has told why.
+      // If the engine fails, the page has already reported the error.
       const run = await ask().catch(() => null);
       if (isWanted) setAnswer({ asked, run: run && { ...run, happened: eventAt(cluster.store.getState().events, run.event) } });
     });
@@ -57,25 +67,27 @@ function useHandlerRun(): { readonly run: ShownStep | null; readonly waits: bool
   return { run: answer?.run ?? null, waits: answer?.asked !== asked };
 }
 
+/** Everything that the editor shows in addition to the code itself. */
 export interface DeskMarks {
-  /** Null: no step is on show. */
+  /** The step being shown, or null if there is none. */
   readonly run: ShownStep | null;
-  /** The step ran another text than the editor's. */
+  /** True if the step ran different code from what is in the editor. */
   readonly isOther: boolean;
-  /** Of that step; none if it ran another text. */
+  /** The lines that the step ran. Empty if it ran different code. */
   readonly traced: readonly TracedLine[];
-  /** Of those, the one to bring into sight. */
+  /** The number of the executed line to scroll to. */
   readonly chief: number | undefined;
-  /** By line. */
+  /** The annotations, sorted by line, at most one per line. */
   readonly marks: readonly LineMark[];
-  /** About no single line. */
+  /** A note for a diagnostic that has no line. */
   readonly general: LineMark['note'];
-  /** Shows the round before or after the one that this line shows. */
+  /** Shows the previous (-1) or next (1) loop iteration of a line. */
   readonly turn: (line: number, by: -1 | 1) => void;
 }
 
 const NO_ROUNDS: ChosenRounds = {};
 
+/** Returns the annotations for the open code. `density` limits how many values are shown beside each line. */
 export function useDeskMarks(room: 'wide' | 'brief'): DeskMarks {
   const page = usePage();
   const words = useEditorWords();
@@ -124,14 +136,14 @@ export function useDeskMarks(room: 'wide' | 'brief'): DeskMarks {
     };
   }, [page, words, text, given, checked, stopping, run, waits, rounds, room, breaks, start]);
 
-  // Between a key and the new run's marks, the old ones move with their lines. Taking them away would make the text flicker.
+  // Between a keystroke and the marks of the new run, keep the old marks, which move with their lines. Removing them would cause flicker.
   const [shown, setShown] = useState(fresh);
   const hasNotes = [...shown.marks, ...fresh.marks].some(({ note }) => note !== undefined);
   if (shown !== fresh && !busy && (!waits || hasNotes)) setShown(fresh);
   return shown;
 }
 
-/** `line` is 0 where the slip has none. */
+/** Builds the line mark for a diagnostic. The mark's `line` is 0 if the diagnostic has no line. */
 function slipMark(
   slip: CodeSlip | null,
   text: string,
@@ -145,7 +157,10 @@ function slipMark(
   return { ...mark, columns: word === '' ? [from - 1, from] : [from, from + word.length] };
 }
 
-/** One for each line, in their order. A later one has the say, and its lane comes before an earlier one's. */
+/**
+ * Merges marks into one per line, sorted by line. A later mark's tone and note take precedence, and its values come before those
+ * of an earlier mark.
+ */
 function merged(marks: readonly LineMark[]): LineMark[] {
   const lines = new Map<number, LineMark>();
   for (const mark of marks) {

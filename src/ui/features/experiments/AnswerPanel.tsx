@@ -1,4 +1,4 @@
-/** The answer: one sentence of advice, the plot, and the ways to take them along. */
+/** Shows the result of an experiment: the advice, the plot or table, and buttons to export or link to them. */
 import { Copy, Download, Link } from 'lucide-react';
 import { Suspense, useState } from 'react';
 import { advisesTimeout, isPublished } from '../../../experiments/askQuestion.ts';
@@ -30,7 +30,7 @@ export function AnswerPanel() {
   const [chosen, setChosen] = useState<{ readonly of: unknown; readonly view: AnswerView } | null>(null);
   const hasCurves = plan.columns.length <= CURVE_DASHES.length;
   const views: readonly AnswerView[] = hasCurves ? ['dots', 'curves', 'table'] : ['dots', 'table'];
-  // Publications print curves, so that is how their figures are known.
+  // Publications print cumulative curves, so an experiment that reproduces one opens in the same form.
   const usual = hasCurves && isPublished(question) ? 'curves' : 'dots';
   const view = chosen?.of === question && views.includes(chosen.view) ? chosen.view : usual;
   const invalid = useAsk((state) => question.fields.find(({ name }) => state.invalid.includes(name)));

@@ -1,4 +1,4 @@
-/** The plot of a question, in which every dot can be chosen by pointer or by key, and the same figures as a table. */
+/** Shows an experiment's trials as a plot in which each dot can be selected by pointer or keyboard, and its statistics as a table. */
 import { type KeyboardEvent, type MouseEvent, useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { DotPlace } from '../../../session/experiments/dotCalls.ts';
 import { Spoken } from '../../components/Said.tsx';
@@ -105,7 +105,7 @@ function Picture({ geometry }: { geometry: PlotGeometry }) {
   );
 }
 
-/** px that a ring's words may need at their side, and above it. */
+/** The space in px that a marker's label may need beside and above the marker. */
 const NOTE = { width: 250, rise: 70 };
 
 function Ring({

@@ -1,4 +1,7 @@
-/** The advised timeout as one system's settings, with what they rest on. Choosing a system makes the runs again with its timers. */
+/**
+ * A dialog that shows the advised election timeout as the configuration of a real system, with warnings and the assumptions
+ * behind it. Choosing another system runs the trials again with that system's timers.
+ */
 import { Check, Copy } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { flagsFor } from '../../../experiments/systemFlags.ts';
@@ -17,7 +20,7 @@ export function FlagsDialog({ system, onClose }: { system: FlagSystem; onClose: 
   const answer = useAsk((state) => state.answer);
   const count = useAsk((state) => state.count);
   const origins = useAsk(({ asking }) => asking.origins);
-  // Advice can change until all runs are made, and nothing is copied that may still change.
+  // The advice can change until all trials have finished, so offer nothing to copy while they are running.
   const isBusy = count === 'counting' || count === 'waiting';
   const flags = isBusy ? null : flagsFor(plan, answer);
   const text = flags?.text ?? '';

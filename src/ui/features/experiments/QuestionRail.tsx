@@ -1,4 +1,7 @@
-/** The question: which one, its fields, what its model leaves out, and how far the runs have got. */
+/**
+ * The components in the side rail of the experiments page: the experiment's title and chooser, its input fields, the limitations
+ * of its model, and the progress of its trials.
+ */
 import { ChevronDown } from 'lucide-react';
 import { useEffect, useId, useState } from 'react';
 import { builtInQuestion, questionDocuments } from '../../../experiments/askLibrary.ts';
@@ -49,7 +52,10 @@ export function QuestionHead({ onFile }: { onFile: () => void }) {
   );
 }
 
-/** `folds`: to a list of the labelled values, until somebody wants to change them. */
+/**
+ * Shows the inputs for the experiment's fields. If `collapsible` is true, they are collapsed to a summary of their values until
+ * the user opens them.
+ */
 export function QuestionFields({ folds }: { folds: boolean }) {
   const words = useNumbersWords();
   const { question, origins } = useAsk((state) => state.asking);
@@ -110,14 +116,14 @@ function SystemRow() {
   );
 }
 
-/** What is typed counts after this long without a key, or at once with Enter. */
+/** Typed text is applied after this long without a key press, or immediately on Enter. */
 const TYPED_MS = 600;
 
 function FieldRow({ field, value }: { field: AskField; value: AskValue }) {
   const words = useNumbersWords();
   const id = useId();
   const origin = useAsk(({ asking }) => asking.origins?.[field.name]);
-  /** Null: the field shows its value. */
+  /** The text being edited. Null while the field shows its current value. */
   const [typed, setTyped] = useState<string | null>(null);
   const [isJudged, setJudged] = useState(false);
   const take = (text: string): boolean => {
@@ -157,7 +163,7 @@ function FieldRow({ field, value }: { field: AskField; value: AskValue }) {
           onFocus={(event) => event.target.select()}
           onChange={(event) => {
             setTyped(event.target.value);
-            // A wrong field stays wrong until it holds a value, so the old advice doesn't come back between two keys.
+            // Keep an invalid field marked until it holds a valid value, so that the old advice doesn't reappear between two key presses.
             setJudged(isWrong);
           }}
           onBlur={finish}
@@ -182,6 +188,7 @@ function FieldRow({ field, value }: { field: AskField; value: AskValue }) {
   );
 }
 
+/** Lists what the experiment's model leaves out, compared with a real cluster. */
 export function LeftOut() {
   const words = useNumbersWords();
   const leavesOut = words.leftOut(useAsk((state) => state.plan));

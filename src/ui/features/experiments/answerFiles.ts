@@ -1,4 +1,7 @@
-/** An answer as files: every dot, the plot with all that it rests on, or the question itself. The pictures hold the question's link. */
+/**
+ * Exports an experiment as a file: all trials as CSV, the plot with its advice and assumptions as SVG or PNG, or the experiment's
+ * definition as JSON. Images embed a link to the experiment.
+ */
 import { questionDocuments } from '../../../experiments/askLibrary.ts';
 import { withRun } from '../../../session/links/runInPicture.ts';
 import { askLink } from '../../../session/experiments/asking.ts';
@@ -16,7 +19,10 @@ export const answerFormats = ['csv', 'svg', 'png', 'json'] as const;
 
 const SHEET = { width: 1100, plot: 520, margin: 24, sharpness: 2 };
 
-/** @throws Error where the browser can't draw the picture */
+/**
+ * Downloads the current experiment's result in the given format, or its definition if the format is `json`.
+ * @throws Error if the browser can't draw the image
+ */
 export async function saveAnswer(format: (typeof answerFormats)[number], form: PlotForm, words: WordsOf<'numbers'>): Promise<void> {
   const state = askStore.getState();
   const { asking, plan, columns, answer } = state;
@@ -46,7 +52,7 @@ export async function saveAnswer(format: (typeof answerFormats)[number], form: P
   return saveFile(new Blob([withRun(new Uint8Array(await drawn.arrayBuffer()), link, headline)], { type: 'image/png' }), name);
 }
 
-/** The question's document, with the reader's numbers in its fields. */
+/** Returns the experiment's JSON document with the user's values in its fields. */
 function documentOf({ asking: { source }, plan }: AskState): unknown {
   const document = (typeof source === 'string' ? questionDocuments[source] : source) as { fields?: Record<string, Record<string, Json>> };
   const values: Readonly<Record<string, unknown>> = plan.values;
@@ -54,7 +60,10 @@ function documentOf({ asking: { source }, plan }: AskState): unknown {
   return { ...document, fields: Object.fromEntries(fields) };
 }
 
-/** Paper and slides are light, whatever the page is. Only the root has the light colours, so it takes them for a moment. */
+/**
+ * Returns the light theme's colours, because exported images go on paper and slides. Only the root element defines them, so this
+ * briefly switches the root to the light theme.
+ */
 function lightPalette(): Palette {
   const root = document.documentElement;
   const { theme = 'light' } = root.dataset;
@@ -64,7 +73,10 @@ function lightPalette(): Palette {
   return palette;
 }
 
-/** The advice over the plot, and under it the numbers and what they leave out. `brush` only measures. */
+/**
+ * Lays out the exported image: the field values and the advice above the plot, and the caption and the model's limitations below
+ * it. `measuringContext` is only used to measure text.
+ */
 function sheetOf(state: AskState, form: PlotForm, brush: PlotBrush): { readonly height: number; draw(pen: Pen): void } {
   const { palette, words } = brush;
   const { plan, answer } = state;

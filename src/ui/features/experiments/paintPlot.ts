@@ -1,4 +1,4 @@
-/** Draws a question's plot with any pen, so that the page and its saved pictures look alike. */
+/** Draws the plot of an experiment onto a canvas or into an SVG. Both use this code, so exported images look like the page. */
 import type { ColumnSummary } from '../../../experiments/askAnswer.ts';
 import type { PrintedFigures } from '../../../experiments/askQuestion.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
@@ -7,6 +7,7 @@ import type { Palette, Pen } from '../../viz/canvasPalette.ts';
 import type { Point } from '../../viz/plane.ts';
 import { isByTimeout, type PlotGeometry, shareAt } from './plotGeometry.ts';
 
+/** The drawing surface, colours and texts with which a plot is painted. */
 export interface PlotBrush {
   readonly pen: Pen;
   readonly palette: Palette;
@@ -21,7 +22,7 @@ interface Lettering {
   readonly align?: CanvasTextAlign;
   readonly isStrong?: boolean;
   readonly isData?: boolean;
-  /** It stands over dots, so it gets a rim of the ground. */
+  /** True if the text is drawn over dots. It then gets an outline in the background colour, to stay legible. */
   readonly isOver?: boolean;
 }
 
@@ -37,10 +38,13 @@ function write({ pen, palette }: PlotBrush, text: string, x: number, y: number, 
   pen.fillText(text, x, y);
 }
 
-/** A text in lines no wider than `room`, as far as its words allow. Measured in the pen's font. */
+/**
+ * Breaks `text` at spaces into lines of at most `maxWidth` px, measured in the pen's current font. A single word that is wider is
+ * not broken.
+ */
 export function wrapped(pen: Pen, text: string, room: number): string[] {
   const lines: string[] = [];
-  // A number keeps its unit.
+  // Never break between a number and its unit.
   for (const word of text.split(/ (?!m?s\b)/)) {
     const longer = `${lines.at(-1) ?? ''} ${word}`;
     if (lines.length > 0 && pen.measureText(longer).width <= room) lines[lines.length - 1] = longer;
@@ -49,7 +53,7 @@ export function wrapped(pen: Pen, text: string, room: number): string[] {
   return lines;
 }
 
-/** Null breaks the line. */
+/** Draws a line through `points`. A null point leaves a gap. */
 function line(pen: Pen, points: readonly (Point | null)[], colour: string, width: number, dash: number[] = []): void {
   pen.beginPath();
   points.forEach((point, i) => point !== null && (points[i - 1] ? pen.lineTo(point.x, point.y) : pen.moveTo(point.x, point.y)));
@@ -95,6 +99,7 @@ function paintGrounds(brush: PlotBrush, geometry: PlotGeometry): void {
   }
 }
 
+/** Returns whether a column has trials and all of them gave up waiting. */
 export function neverEnds(summary: ColumnSummary | undefined): boolean {
   return summary !== undefined && summary.dots > 0 && summary.never === summary.dots;
 }
@@ -102,7 +107,7 @@ export function neverEnds(summary: ColumnSummary | undefined): boolean {
 function paintDots({ pen, palette }: PlotBrush, geometry: PlotGeometry): void {
   const { shown, columns, answer, plan, spread } = geometry;
   pen.fillStyle = palette.ink;
-  // Few dots in a wide column have to be darker to be seen, and many lighter to show their bands.
+  // A few dots in a wide column must be darker to be visible. Many dots must be lighter to show where they cluster.
   pen.globalAlpha = Math.min(0.6, Math.max(0.1, DOT.alpha * Math.sqrt((DOT.among / plan.question.times) * (spread / 34))));
   for (const { column } of shown)
     columns[column]?.forEach(
@@ -111,7 +116,10 @@ function paintDots({ pen, palette }: PlotBrush, geometry: PlotGeometry): void {
   pen.globalAlpha = 1;
 }
 
-/** Half and 95 of 100: lines where the columns are steps of one number, else a stroke across each. */
+/**
+ * Draws the median and the 95th percentile: as lines across the plot if the columns are steps of one numeric setting, otherwise
+ * as a short stroke in each column.
+ */
 function paintShares(brush: PlotBrush, geometry: PlotGeometry): void {
   const { pen, palette, words } = brush;
   const { shown, answer, plan, spread, box, isNarrow } = geometry;
@@ -166,7 +174,7 @@ function paintLabels(brush: PlotBrush, geometry: PlotGeometry): void {
     if (summary.figure !== null) write(brush, words.about(summary.figure), x, box.bottom + 44, { isStrong: true });
     const above = [summary.never > 0 && words.plot.never(plan, summary.never), summary.beyond > 0 && words.plot.longer(summary.beyond)];
     const told = above.filter((text) => text !== false);
-    // Where columns are close, one count takes two lines, and two counts are one.
+    // Where columns are narrow, split a label over two lines, and merge the two counts into one.
     const tight = told.length === 2 ? words.plot.longer(summary.never + summary.beyond) : (told[0] ?? '');
     (pitch < 58 ? tight.split(' ').reverse() : told).forEach((text, i) => write(brush, text, x, box.top - 14 - i * (LINE_HEIGHT - 1)));
   }
@@ -183,7 +191,7 @@ function printedOf({ plan, answer }: PlotGeometry, column: number): [keyof Print
   return printed.filter(([, ms]) => ms <= answer.axisMs);
 }
 
-/** A published figure, where it stands among ours. */
+/** Marks a published statistic on the plot with a diamond and a label. */
 function paintPrinted(brush: PlotBrush, { box, isNarrow }: PlotGeometry, key: keyof PrintedFigures, ms: number, { x, y }: Point): void {
   const { pen, palette, words } = brush;
   const corners = [0, 1, 2, 3, 4].map((i) => ({ x: x + 5 * Math.cos((i * TURN) / 4), y: y + 5 * Math.sin((i * TURN) / 4) }));
@@ -195,7 +203,10 @@ function paintPrinted(brush: PlotBrush, { box, isNarrow }: PlotGeometry, key: ke
   write(brush, words.plot.published(words.printed[key], ms), x + (isLeft ? -10 : 10), y + (y < box.top + 8 ? 11 : 0), lettering);
 }
 
-/** Hues are terms, so curves differ by their dashes and greys. A plot has no more curves than this. */
+/**
+ * The dash pattern of each curve. Colours are reserved for Raft terms, so curves differ only in dashes and shades of grey. The
+ * length of this list is the maximum number of curves in a plot.
+ */
 export const CURVE_DASHES: readonly number[][] = [[], [], [1.5, 2.5], [3, 3], [9, 4], [12, 4]];
 
 function paintCurves(brush: PlotBrush, geometry: PlotGeometry): void {
@@ -220,7 +231,7 @@ function paintCurves(brush: PlotBrush, geometry: PlotGeometry): void {
   pen.font = `11px ${palette.fontUi}`;
   const key = box.right - 12 - Math.max(...names.map((name) => pen.measureText(name).width));
   columns.forEach((own, column) => {
-    // Dashes get lost on a line of a thousand corners.
+    // Thin out the points, because a dash pattern is lost on a line with a thousand corners.
     const every = Math.ceil(own.length / 250);
     const points = own.flatMap((dot, rank) =>
       dot.ms !== null && dot.ms <= answer.axisMs && (rank % every === 0 || rank >= own.length - every) ? geometry.placeOf(dot, rank) : [],
@@ -235,7 +246,7 @@ function paintCurves(brush: PlotBrush, geometry: PlotGeometry): void {
   });
   columns.forEach((own, column) => {
     for (const [figure, ms] of printedOf(geometry, column)) {
-      // A mean has no share of its own, so it's marked at the height of ours.
+      // A mean has no fixed percentile, so mark the published mean at the percentile of the simulated mean.
       const ofMean = own.findLastIndex((dot) => dot.ms !== null && dot.ms <= (answer.columns[column]?.mean ?? 0)) / own.length;
       const share = { half: 0.5, p999: 0.999, longest: 1, mean: ofMean }[figure];
       if (own.length > 0) paintPrinted(brush, geometry, figure, ms, { x: geometry.along(ms), y: shareAt(box, share) });

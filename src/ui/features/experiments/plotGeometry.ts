@@ -1,4 +1,7 @@
-/** Where a question's dots stand: side by side in columns, or as one rising curve for each column, as papers print them. */
+/**
+ * Computes the layout of an experiment's plot, and finds dots by pointer position or key press. Trials are drawn either as
+ * columns of dots, or as one cumulative distribution curve per column, as papers print them.
+ */
 import { scaleLinear, scaleLog } from 'd3';
 import type { AskDot } from '../../../experiments/askDots.ts';
 import type { DotPlace } from '../../../session/experiments/dotCalls.ts';
@@ -8,36 +11,45 @@ import type { Box, Point } from '../../viz/plane.ts';
 export type PlotForm = 'dots' | 'curves';
 export type Plotted = Pick<AskState, 'plan' | 'columns' | 'answer'>;
 
+/** A plot's data together with its layout in px. */
 export interface PlotGeometry extends Plotted {
   readonly form: PlotForm;
   readonly width: number;
   readonly height: number;
   readonly isNarrow: boolean;
-  /** Inside the axes. */
+  /** The area inside the axes. */
   readonly box: Box;
-  /** The columns that are drawn, each with its middle. */
+  /** The columns that are drawn, each with the x coordinate of its centre. */
   readonly shown: readonly { readonly column: number; readonly x: number }[];
-  /** px from one column to its nearest neighbour, and across its dots. */
+  /** The smallest distance between two neighbouring columns, in px. */
   readonly pitch: number;
+  /** The width over which a column's dots are scattered, in px. */
   readonly spread: number;
   readonly ticks: readonly number[];
-  /** The px of a time: down the page for dots, across it for curves. */
+  /** Converts a time to a coordinate on the time axis: y for columns of dots, x for curves. */
   along(ms: number): number;
-  /** `rank`: its place in its column. A dot beyond the axis stands just outside it. */
+  /**
+   * Returns the position of a trial's dot. `rank` is the trial's index in its sorted column. A trial beyond the end of the axis
+   * is placed just outside the plot area.
+   */
   placeOf(dot: AskDot, rank: number): Point;
 }
 
 const NARROW = 560;
 const PHONE_COLUMNS = 7;
-/** Less than this leaves no room for a column's label. */
+/** The minimum distance between columns in px that leaves space for their labels, for numeric and for text labels. */
 const LEAST_PITCH = { number: 36, words: 52 };
 const BEYOND = 9;
 
+/** Returns whether the columns differ only in their election timeout, and each timeout is a single number. */
 export function isByTimeout({ plan }: Plotted): boolean {
   return plan.question.varies.join() === 'timeoutMs' && plan.columns.every(({ settings }) => typeof settings.timeoutMs === 'number');
 }
 
-/** A narrower plot scrolls sideways. Of many timeouts it shows seven instead. */
+/**
+ * Returns the width in px below which the plot has to scroll sideways. Returns 0 for plots that always fit: curves, and timeout
+ * columns, of which a narrow plot shows only seven.
+ */
 export function leastWidth(plotted: Plotted, form: PlotForm): number {
   return form === 'curves' || isByTimeout(plotted) ? 0 : 60 + LEAST_PITCH.words * plotted.plan.columns.length;
 }
@@ -68,12 +80,12 @@ export function plotGeometry(plotted: Plotted, form: PlotForm, width: number, he
   return { plan, columns, answer, form, width, height, isNarrow, box, shown, pitch, spread, ticks, along, placeOf };
 }
 
-/** The height of a share of a column's dots, among curves. */
+/** Returns the y coordinate of a fraction (0 to 1) of a column's trials, in a plot of cumulative curves. */
 export function shareAt({ top, bottom }: Box, share: number): number {
   return bottom - share * (bottom - top);
 }
 
-/** From 0 to 1, the same for the same number. */
+/** Hashes a trial's number to a value from 0 to 1, which fixes its dot's horizontal position within the column. */
 function scatter(number: number): number {
   const mixed = Math.imul(number ^ (number >>> 5), 0x9e3779b1);
   return (Math.imul(mixed ^ (mixed >>> 15), 0x85ebca6b) >>> 0) / 2 ** 32;
@@ -109,7 +121,7 @@ function columnsShown(plotted: Plotted, { left, right }: Box, form: PlotForm): P
   return fits ? xs.map((x, column) => ({ column, x })) : evenly(all);
 }
 
-/** Seven columns spread over all, with those that the advice names in place of their neighbours. */
+/** Picks seven evenly spread columns for a narrow plot. The `named` columns are always included, in place of their nearest neighbours. */
 function fewer(all: readonly number[], named: readonly (number | null)[]): number[] {
   if (all.length <= PHONE_COLUMNS) return [...all];
   const kept = [...new Set(named.flatMap((column) => column ?? []))];
@@ -124,17 +136,18 @@ export interface PlacedDot extends Point {
   readonly rank: number;
 }
 
+/** Returns the dot at index `rank` of a sorted column, with its position. Null if there is none or the column isn't drawn. */
 export function placedAt(geometry: PlotGeometry, column: number, rank: number): PlacedDot | null {
   const dot = geometry.shown.some((each) => each.column === column) ? geometry.columns[column]?.[rank] : undefined;
   return dot === undefined ? null : { dot, rank, ...geometry.placeOf(dot, rank) };
 }
 
-/** Null: it isn't made yet, or its column isn't drawn. */
+/** Returns the dot of a trial, with its position. Null if the trial hasn't finished yet or its column isn't drawn. */
 export function placed(geometry: PlotGeometry, { column, number }: DotPlace): PlacedDot | null {
   return placedAt(geometry, column, geometry.columns[column]?.findIndex((dot) => dot.number === number) ?? -1);
 }
 
-/** How far a pointer may be from the dot that it means. */
+/** The maximum distance in px between the pointer and the dot that it selects. */
 const REACH = 40;
 
 export function dotNear(geometry: PlotGeometry, { x, y }: Point): PlacedDot | null {
@@ -150,7 +163,11 @@ export function dotNear(geometry: PlotGeometry, { x, y }: Point): PlacedDot | nu
   return nearest;
 }
 
-/** Where a key leads from a dot, or at first; undefined: the key isn't the plot's. */
+/**
+ * Returns the dot that a key press moves to from the dot `from`, or from the middle of the advised column if `from` is null. With
+ * `isFine`, the up and down keys move by a single dot. Null if there is no such dot; undefined if the plot doesn't handle the
+ * key.
+ */
 export function dotByKey(geometry: PlotGeometry, from: PlacedDot | null, key: string, isFine: boolean): PlacedDot | null | undefined {
   const { shown, columns, answer } = geometry;
   const column = from?.dot.column ?? advisedColumn(answer) ?? shown[0]?.column ?? 0;

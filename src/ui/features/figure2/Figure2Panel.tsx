@@ -1,4 +1,5 @@
-// The paper's page of rules, and one rule in full.
+// Renders the panel that lists the rules of the Raft paper's Figure 2 with their activity in the current run, and explains one
+// rule in detail.
 
 import { ArrowLeft, ArrowRight } from 'lucide-react';
 import { memo, useEffect, useMemo, useRef, useState } from 'react';
@@ -23,7 +24,7 @@ import { useCluster, useClusterState, usePage, usePageState } from '../../state/
 import { markRule, useTimelineState } from '../../state/timelineStore.ts';
 import styles from './Figure2Panel.module.css';
 
-/** One rule: its sentence, what it last decided and by which numbers, and what would come without it. */
+/** Shows one rule in detail: its wording, its latest decision with the values compared, and what happens if it is implemented wrongly. */
 function RuleDetail({ rule, chosen }: { rule: RuleId | null; chosen: boolean }) {
   const words = useAskedWords().figure2;
   const firing = useClusterState(({ frame }) => (rule === null ? null : (frame.firings[rule] ?? null)), 'shallow');
@@ -56,7 +57,7 @@ function Never({ rule }: { rule: RuleId }) {
   );
 }
 
-/** The last time that it decided something, with the way to the times before and after. */
+/** Shows the rule's latest decision, with buttons to go to the previous and next one. */
 function Last({ rule, firing: { event: id, time } }: { rule: RuleId; firing: Firing }) {
   const page = usePage();
   const cluster = useCluster();
@@ -67,7 +68,7 @@ function Last({ rule, firing: { event: id, time } }: { rule: RuleId; firing: Fir
   const eventCount = useClusterState(({ frame }) => frame.eventCount);
   const event = eventAt(events, id);
   const told = event === null ? null : ruled(event, rule);
-  // Where the playhead stands after it, the time before is this one.
+  // If the cursor is past this decision, "previous" goes to this decision itself.
   const before = id < eventCount ? id : (events.findLast((each) => each.id < id && fires(each, rule))?.id ?? null);
   const after = events.find((each) => each.id > eventCount && fires(each, rule))?.id ?? null;
   const go = (to: number | null) => () => {
@@ -98,7 +99,10 @@ function Last({ rule, firing: { event: id, time } }: { rule: RuleId; firing: Fir
   );
 }
 
-/** Real implementations that had this rule wrong: what the same moment would have been with each, and the run that it breaks. */
+/**
+ * Lists the known bugs that get this rule wrong. For each, shows how the same event would have gone, and links to a run that the
+ * bug breaks.
+ */
 function RuleOff({ rule, firing }: { rule: RuleId; firing: Firing | null }) {
   const words = useAskedWords().figure2;
   const bugs = bugsOf(rule);
@@ -139,7 +143,7 @@ function OneBug({ bug, event }: { bug: Bug; event: EventId | null }) {
   );
 }
 
-/** What the event would have been with this bug; null: the same. Undefined: nobody has said yet. */
+/** Returns the event as it would have been with `bug` enabled. Null if it would be the same, and undefined until the engine has replied. */
 function useEventWith(event: EventId | null, bug: string): TraceEvent | null | undefined {
   const cluster = useCluster();
   const playing = usePageState((state) => state.playing);
@@ -162,7 +166,7 @@ function useEventWith(event: EventId | null, bug: string): TraceEvent | null | u
   return told?.key === key ? told.other : undefined;
 }
 
-/** The paper's page of rules: which of them decided the last event, when each last did, and how often. */
+/** Lists the rules of Figure 2, showing which one decided the last event, when each last fired, and how often. */
 export function Figure2Panel() {
   const words = useAskedWords().figure2;
   const chosen = useTimelineState(({ rule }) => rule);
@@ -175,7 +179,7 @@ export function Figure2Panel() {
   const list = useRef<HTMLDivElement>(null);
   useEffect(() => () => markRule(null), []);
   useEffect(() => {
-    // Who goes step by step sees what decides; who has asked about a rule stays there.
+    // While the user steps through events, scroll to the deciding rule, unless a rule is selected.
     if (chosen === null && !playing) list.current?.querySelector('[data-lit]')?.scrollIntoView({ block: 'nearest' });
   }, [lit, chosen, playing]);
   const rows = (rules: readonly RuleId[]) =>
@@ -214,12 +218,12 @@ export function Figure2Panel() {
 
 interface RuleRowProps {
   readonly rule: RuleId;
-  /** It decided what the last event was about. */
+  /** True if this rule decided the last event. */
   readonly lit: boolean;
   readonly chosen: boolean;
 }
 
-/** One rule, and when it last decided something. A click asks more about it. */
+/** Renders one rule with when it last fired and how often. A click selects it. */
 const RuleRow = memo(function RuleRow({ rule, lit, chosen }: RuleRowProps) {
   const words = useAskedWords().figure2;
   const times = useClusterState(({ frame }) => frame.firings[rule]?.times ?? 0);

@@ -1,4 +1,7 @@
-/** What the panel and the rail both show of a find: its moments, and what can be done with it. */
+/**
+ * The components that the fuzz panel and the editor's rail share to present a counterexample: its key moments, notes on its
+ * origin, and buttons to play, compare and export it.
+ */
 import { ChevronDown, Play } from 'lucide-react';
 import { use } from 'react';
 import { findBug } from '../../../bugs/zoo.ts';
@@ -20,7 +23,7 @@ import styles from './FindParts.module.css';
 
 export const useHuntWords = () => use(loadWords('hunt'));
 
-/** The same in the rail, in the code and on the lanes. */
+/** The numbered badge of a counterexample's key moment. The rail, the code editor and the timeline all use the same numbers. */
 export function MomentNumber({ number, small = false }: { number: number; small?: boolean }) {
   return (
     <span className={styles.number} data-small={small || undefined}>
@@ -29,7 +32,10 @@ export function MomentNumber({ number, small = false }: { number: number; small?
   );
 }
 
-/** Gives what puts `find` on the stage, with its mistake, unless it's there. That gives whether it is. */
+/**
+ * Returns a function that opens `counterexample` on the stage with its faulty code or bug, unless it is already open that way.
+ * The function resolves to whether the counterexample is open.
+ */
 export function useShowing(find: HuntFind): () => Promise<boolean> {
   const page = usePage();
   const words = useHuntWords();
@@ -84,7 +90,7 @@ export function Moments({ find }: { find: HuntFind }) {
   );
 }
 
-/** Who else had the mistake, and where the run came from. */
+/** Shows which real implementations had the same bug, and which random run the counterexample was shrunk from. */
 export function FindNotes({ find }: { find: HuntFind }) {
   const words = useHuntWords();
   const { bugs, nodes } = find.run.cluster;
@@ -122,7 +128,10 @@ export function PlayFind({ find }: { find: HuntFind }) {
   );
 }
 
-/** The same steps by the paper: in their place, or beside them. Nothing where the paper's rules themselves have failed. */
+/**
+ * Buttons that replay a counterexample's steps with the paper's rules, either in place of the faulty run or side by side with it.
+ * Renders nothing if the counterexample has neither a bug nor user code.
+ */
 export function PaperButtons({ find }: { find: HuntFind }) {
   const page = usePage();
   const words = useHuntWords();

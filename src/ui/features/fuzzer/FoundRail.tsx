@@ -1,4 +1,7 @@
-/** Beside the editor: the line that tells of the background hunt, and the rail that tells what it has found. */
+/**
+ * The background fuzzer's UI beside the code editor: a status line that shows its progress, and a rail that explains the
+ * counterexample that it found.
+ */
 import { Check, CircleAlert, X } from 'lucide-react';
 import { Fragment, useEffect } from 'react';
 import type { HuntFind } from '../../../fuzzer/huntFind.ts';
@@ -20,10 +23,10 @@ import styles from './FoundRail.module.css';
 type HuntWords = WordsOf<'hunt'>;
 
 const RAIL = 'found';
-/** In these the text isn't meant to be a whole Raft yet. */
+/** The rails in which the user's code isn't meant to be a complete Raft yet, so it isn't fuzzed. */
 const UNFINISHED: readonly (string | null)[] = ['course', 'rule'];
 
-/** The rail that *Found* has taken the place of. */
+/** The rail that was open before the counterexample rail replaced it. */
 let railBefore: string | null = null;
 
 async function openFound(page: Page, words: HuntWords): Promise<void> {
@@ -37,7 +40,7 @@ async function openFound(page: Page, words: HuntWords): Promise<void> {
   showTab('phone', 'rail');
 }
 
-/** Keeps the hunt going for as long as it's mounted. */
+/** The status line of the background fuzzer. Also keeps the fuzzer working on the editor's code for as long as it is mounted. */
 export function HuntStatus() {
   const page = usePage();
   const words = useHuntWords();
@@ -47,7 +50,7 @@ export function HuntStatus() {
   const rail = useDesk((state) => state.rail);
   const rule = useClusterState(({ setup }) => setup.cluster.code?.rule);
   const isStaged = useHunt(({ staged }) => staged !== null);
-  // A find's run has its own nodes: the hunt is about those of the reader's run.
+  // A counterexample's run has its own nodes. While one is on the stage, keep fuzzing the nodes of the user's previous run.
   const left = useHunt((state) => state.left?.setup.cluster.code?.nodes?.join());
   const shown = useClusterState(({ setup }) => setup.cluster.code?.nodes?.join());
   const nodes = isStaged ? left : shown;
@@ -95,7 +98,7 @@ export function FoundRail() {
   const { find: newest, mended, still, isStale } = useBackground();
   const staged = useHunt((state) => state.staged);
   const said = words.background;
-  // While the hunt polishes, the reader keeps the find that they have opened.
+  // Keep showing the counterexample that the user opened, even if the fuzzer has since found a better one.
   const isMended = mended !== null && (newest === null || staged?.find.moments.length === 0);
   const find = isMended ? null : (staged?.find.run.cluster.code && staged.find) || newest;
   const leave = async (): Promise<void> => {
@@ -161,7 +164,7 @@ function Found({ find }: { find: HuntFind }) {
   const isWithout = useHunt(({ staged }) => staged?.isWithout === true);
   const isCurrent = useDesk(({ text }) => text === find.run.cluster.code?.text);
   useEffect(() => {
-    // With the first key the lines may have moved.
+    // Mark lines only while the source is unchanged, because any edit may move them.
     if (!isCurrent) return undefined;
     markLines(RAIL, { lines: lineMarks(find), head: <MarksHead find={find} /> });
     return () => markLines(RAIL, null);

@@ -1,4 +1,7 @@
-/** The panel *Hunt*: what to look for, how far the hunt is, and what it has found. */
+/**
+ * The fuzzer's panel. Lets the user choose a target and the allowed faults, then shows the progress of the fuzz test and any
+ * counterexample.
+ */
 import { Check } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { grouped } from '../../../base/numberText.ts';
@@ -22,7 +25,7 @@ export function HuntPanel() {
   const isChoosing = hunt === null;
   const wasChoosing = useRef(isChoosing);
   useEffect(() => {
-    // The button that was pressed has gone with its view.
+    // The button that had the focus disappeared with the previous view, so move the focus to the new one.
     if (wasChoosing.current !== isChoosing) root.current?.querySelector('button')?.focus();
     wasChoosing.current = isChoosing;
   }, [isChoosing]);
@@ -42,7 +45,7 @@ function Choosing() {
   const choice = chosen ?? { kind: code === undefined ? 'bug' : 'run', bug: bugOnShow ?? 'clears-its-vote', faults: HUNT_FAULTS };
   const change = (part: Partial<HuntChoice>): void => huntStore.setState({ choice: { ...choice, ...part } });
   useEffect(() => {
-    // Somebody who has opened a bug of the zoo has come for that one.
+    // Preselect the known bug of the current run, since that is most likely the one that the user wants to fuzz.
     if (bugOnShow !== undefined) huntStore.setState((state) => ({ choice: state.choice && { ...state.choice, bug: bugOnShow } }));
   }, [bugOnShow]);
   return (

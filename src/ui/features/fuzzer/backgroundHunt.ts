@@ -1,6 +1,7 @@
 /**
- * The hunt that goes on while somebody reads or writes their Raft. It starts again with each change, rests while the tab
- * is hidden, and ends after its budget. A find stays until its steps break nothing any more.
+ * Fuzzes the user's Raft in the background while the editor is open. The fuzzer restarts after each change to the code, pauses
+ * while the tab is hidden, and stops when its budget is spent. A counterexample is replayed after each change, and stays until
+ * its steps pass.
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -11,29 +12,33 @@ import type { ClusterCode } from '../../../trace/run.ts';
 import { type AboutText, useIsStale } from '../../state/editor/staleness.ts';
 import { restage, sameFind } from './huntStore.ts';
 
-/** The hunt goes in rounds, each with a seed of its own, so that little is lost when it has to rest. A round takes some seconds. */
+/** The fuzzer works in rounds of a few seconds, each with its own seed, so that little work is lost when it is interrupted. */
 const ROUND_EVENTS = 300_000;
 const ROUNDS = 8;
-/** After a change, the run on show and the tests come first. */
+/** The delay after a code change, which lets the visible run and the tests go first. */
 const QUIET_MS = 700;
-/** On a busy machine even a run that would have ended may be taken for stuck. */
+/** The fuzzer gives up after this many stuck rounds. One isn't enough, because on a busy machine a healthy round may be taken for stuck. */
 const MOST_STUCK = 2;
 
-/** `text`: what `evidence`, `find` and `mended` are true of. */
+/** The background fuzzer's results, together with the source code that they apply to. */
 interface BackgroundState extends AboutText {
-  /** `checking`: the steps of the find, or of the mended one, run with a changed text. `resting`: the budget is used up, or something is found. */
+  /**
+   * `checking`: the current or last fixed counterexample is being replayed with changed code. `resting`: the budget is spent, or
+   * a counterexample was found.
+   */
   readonly phase: 'waiting' | 'checking' | 'searching' | 'shrinking' | 'resting' | 'stuck';
   readonly evidence: HuntEvidence;
   readonly find: HuntFind | null;
-  /** The find is older than the last change. */
+  /** True if the counterexample was found before the last change to the code, and still fails. */
   readonly still: boolean;
-  /** The last find, if a change has mended it. */
+  /** The previous counterexample, if a change to the code has fixed it. */
   readonly mended: HuntFind | null;
 }
 
 const fresh: BackgroundState = { text: null, phase: 'waiting', evidence: NO_EVIDENCE, find: null, still: false, mended: null };
 export const backgroundStore = createStore<BackgroundState>(() => fresh);
 
+/** Returns the background fuzzer's state. `isStale` is true if the editor's code has changed since these results. */
 export function useBackground(): BackgroundState & { readonly isStale: boolean } {
   const state = useStore(backgroundStore);
   return { ...state, isStale: useIsStale(state) };
@@ -42,11 +47,11 @@ export function useBackground(): BackgroundState & { readonly isStale: boolean }
 class BackgroundHunt {
   #name: string | null = null;
   #code: ClusterCode | null = null;
-  /** The last text in which a whole round found nothing. What differs from it is the first suspect. */
+  /** The last source for which a whole round found no failure. Lines that differ from it are the first suspects for blame. */
   #clean: string | null = null;
   #round = 0;
   #rounds = 0;
-  /** Of the rounds that have ended. */
+  /** The totals of the rounds that have finished. */
   #evidence = NO_EVIDENCE;
   #work = new AbortController();
 
@@ -57,7 +62,10 @@ class BackgroundHunt {
     });
   }
 
-  /** `name`: of the kept text. `isOurs`: it's as the page gave it, so a short look will do. Null: nothing is to be hunted now. */
+  /**
+   * Sets the code to fuzz and restarts the fuzzer, or stops it if `code` is null. `name` identifies the saved source; a new name
+   * clears the results. If `isUnchanged` is true, the code is still as the page provided it, so one round is enough.
+   */
   follow(name: string | null, code: ClusterCode | null, isOurs: boolean): void {
     if (name === this.#name && JSON.stringify(code) === JSON.stringify(this.#code)) return;
     if (name !== null && name !== this.#name) {
@@ -121,14 +129,14 @@ class BackgroundHunt {
 
   async #check(code: ClusterCode, signal: AbortSignal): Promise<void> {
     const known = backgroundStore.getState();
-    // A later change can break again what an earlier one has mended.
+    // Also replay a fixed counterexample, because a later change can break it again.
     const find = known.find ?? known.mended;
     if (find === null) return;
     const end = await startJob('findAgain', { kept: find.kept, origin: find.origin, code, clean: this.#clean }, { signal, lane: LANE });
     if (signal.aborted) return;
     const result = end.is === 'done' ? end.result : 'unknown';
     const again = result === 'unknown' ? null : result;
-    // Steps that weren't checked to their end don't count as fixed. The hunt will tell what is wrong with the text.
+    // Steps that couldn't be checked to their end don't count as fixed. The search that follows will show what is wrong with the code.
     backgroundStore.setState({
       text: code.text,
       phase: 'waiting',
@@ -140,7 +148,7 @@ class BackgroundHunt {
   }
 }
 
-/** Not that of the panel's hunt, which would have to wait for this one. */
+/** A job lane of its own, so that a fuzz test started in the panel doesn't have to wait for the background fuzzer. */
 const LANE = 'background hunt';
 
 let one: BackgroundHunt | null = null;

@@ -1,4 +1,7 @@
-/** The hunt that somebody starts in the panel, and the find that is on the stage. Both outlast the views that show them. */
+/**
+ * Holds the fuzz test that the user starts from the panel, and the counterexample that is open on the stage. Both live in a store
+ * so that they survive when their views are unmounted.
+ */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { HUNT_FAULTS, type HuntFault, type HuntFind, type HuntProgress, type HuntTarget } from '../../../fuzzer/huntFind.ts';
@@ -17,24 +20,25 @@ export interface HuntChoice {
   readonly faults: readonly HuntFault[];
 }
 
+/** A running or finished fuzz test that was started from the panel. */
 export interface PanelHunt extends AboutText {
   readonly choice: HuntChoice;
   readonly seed: number;
-  /** Null: nothing has been heard of it yet. */
+  /** The latest progress report. Null until the first one arrives. */
   readonly progress: HuntProgress | null;
   readonly seconds: number;
-  /** Null: it goes on. */
+  /** How the job ended. Null while it is running. */
   readonly end: JobEnd<HuntProgress> | null;
 }
 
 interface HuntState {
-  /** Null: it follows from the run on show. */
+  /** The values in the panel's form. Null to derive them from the current run. */
   readonly choice: HuntChoice | null;
-  /** Null: the choice is on show. */
+  /** The fuzz test that the panel shows. Null while the panel shows its form. */
   readonly hunt: PanelHunt | null;
-  /** The find whose run is on the stage, and whether with its mistake. */
+  /** The counterexample that is open on the stage, and whether its steps are shown with the paper's rules instead of the faulty ones. */
   readonly staged: { readonly find: HuntFind; readonly isWithout: boolean } | null;
-  /** The run that was there before the first find. */
+  /** The run that was open before the first counterexample, for the user to return to. */
   readonly left: KeptRun | null;
 }
 
@@ -45,7 +49,10 @@ export function useHunt<T>(selector: (state: HuntState) => T): T {
 }
 
 let calledOff = new AbortController();
-/** By choice: the seed of its last hunt. The first one is that of the command line, and each further one tries other runs. */
+/**
+ * The last seed used for each target. The first test uses seed 1, like the command line, and each repetition takes the next seed
+ * to try other runs.
+ */
 const seeds = new Map<string, number>();
 
 function targetOf({ kind, bug, faults }: HuntChoice, { seed: _seed, ...setup }: RunSetup): HuntTarget {
@@ -54,7 +61,10 @@ function targetOf({ kind, bug, faults }: HuntChoice, { seed: _seed, ...setup }: 
   return kind === 'bug' ? { bugs: [bug], ...trouble } : trouble;
 }
 
-/** `setup`: of the run on show. Its code runs already, so it's trusted. */
+/**
+ * Cancels the panel's current fuzz test and runs a new one, publishing its progress in `fuzzStore`. `setup` is that of the
+ * current run; its code is already running, so it is trusted.
+ */
 export async function startHunt(choice: HuntChoice, setup: RunSetup): Promise<void> {
   calledOff.abort();
   calledOff = new AbortController();
@@ -75,7 +85,10 @@ export async function startHunt(choice: HuntChoice, setup: RunSetup): Promise<vo
   tell({ end, ...(end.is === 'done' && { progress: withFind(end.result) }) });
 }
 
-/** Each report brings a copy. As long as it's the same find, it stays the same object. */
+/**
+ * Returns `known` if `reported` is the same counterexample, otherwise `reported`. Every progress report carries a new copy, and
+ * this keeps the object's identity stable.
+ */
 export function sameFind(known: HuntFind | null, told: HuntFind | null): HuntFind | null {
   return known !== null && known.origin.run === told?.origin.run ? known : told;
 }
@@ -84,10 +97,10 @@ export function cancelHunt(): void {
   calledOff.abort();
 }
 
-// A find on the stage.
+// Showing a counterexample on the stage.
 
 const watched = new WeakSet<Page>();
-/** Whether the run that is about to come is ours. */
+/** True while this module opens a run itself. Opening any other run clears the staged counterexample. */
 let opening = false;
 
 function stage(staged: HuntState['staged']): void {
@@ -106,7 +119,10 @@ async function opened(page: Page, open: () => Promise<boolean>): Promise<boolean
   }
 }
 
-/** Opens its run, paused at the harm. Gives whether it's open. */
+/**
+ * Opens a counterexample's run on the stage, paused at the failure, and remembers the user's previous run. Resolves to whether it
+ * was opened.
+ */
 export async function showFind(page: Page, find: HuntFind, title: string): Promise<boolean> {
   const before = huntStore.getState().staged === null ? page.kept() : huntStore.getState().left;
   const { code } = find.run.cluster;
@@ -118,7 +134,7 @@ export async function showFind(page: Page, find: HuntFind, title: string): Promi
   return true;
 }
 
-/** The staged find's steps by the paper's rules. */
+/** Replays the steps of the counterexample on the stage with the paper's rules, in place of the bug or the user's code. */
 export async function showWithout(page: Page, find: HuntFind, title: string): Promise<void> {
   page.endComparison();
   if (!(await opened(page, () => page.rerun({ bugs: [], core: true }, title)))) return;
@@ -126,17 +142,21 @@ export async function showWithout(page: Page, find: HuntFind, title: string): Pr
   page.seekEnd();
 }
 
-/** The editor has made the staged run again with a changed text. */
+/**
+ * Updates the counterexample on the stage after the editor has rerun it with changed code. Null means that its steps no longer
+ * fail, which removes its key moments.
+ */
 export function restage(find: HuntFind | null): void {
   const { staged } = huntStore.getState();
   if (staged !== null) stage(find === null ? { ...staged, find: { ...staged.find, moments: [] } } : { ...staged, find });
 }
 
+/** Reopens the run that the user had before a counterexample was put on the stage. */
 export async function backToOwnRun(page: Page): Promise<void> {
   const { left } = huntStore.getState();
   if (left === null) return;
   page.endComparison();
   if ((await page.openKept(left)) !== null || left.setup.cluster.code === undefined) return;
-  // The text may have been mended meanwhile.
+  // The user may have edited the code in the meantime, so rerun with the editor's current source.
   (await import('../../state/editor/writing.ts')).writingOf(page).runText();
 }

@@ -1,3 +1,4 @@
+/** Renders the handout that is printed in place of the interactive page. */
 import { useLayoutEffect } from 'react';
 import { createPortal } from 'react-dom';
 import type { Term } from '../../../raft/types.ts';
@@ -10,7 +11,10 @@ import { useMediaQuery } from '../../state/roomStore.ts';
 import { useAllWords } from '../../state/language.tsx';
 import styles from './Handout.module.css';
 
-/** What a printer gets instead of the page: the logs where each chapter ends, with its text; without a story, as they are now. */
+/**
+ * Renders the handout while the page is being printed. For a story, it shows each chapter's text and the logs at the chapter's
+ * end; otherwise it shows the current logs.
+ */
 export function Handout() {
   const printing = useMediaQuery('print');
   return printing ? createPortal(<Sheet />, document.body) : null;
@@ -86,7 +90,7 @@ function Sheet() {
   );
 }
 
-/** Paper is light. */
+/** Switches to the light theme while the component is mounted. */
 function usePaperColours(): void {
   useLayoutEffect(() => {
     const { dataset } = document.documentElement;

@@ -1,4 +1,7 @@
-/** Homework that is a Raft to write: the teacher's form, and the table of answers, whose code runs only at a click. */
+/**
+ * Renders the teacher's views for coding homework: the form that creates a task, and the table of submissions. Submitted code
+ * runs only after the teacher clicks a button.
+ */
 import { Check, Play } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
@@ -20,10 +23,10 @@ import { useHomeworkWords, useWriteWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import styles from './Homework.module.css';
 
-/** It stays while the teacher tries the task. */
+/** Holds the form's contents outside React, so that they survive while the teacher tries the task. */
 const draftStore = createStore<CodeTask>(() => ({ title: '', text: '', stage: 'vote' }));
 
-/** `kinds`: the choice between this form and the other. */
+/** Renders the form for creating a coding task. `kinds` is the control that switches between the two kinds of homework. */
 export function CodeTaskForm({ kinds }: { kinds: ReactNode }) {
   const page = usePage();
   const { form } = useHomeworkWords();
@@ -84,6 +87,7 @@ export function CodeTaskForm({ kinds }: { kinds: ReactNode }) {
 
 const VERSION = String(import.meta.env.PLAYGROUND_VERSION);
 
+/** Shows a batch of submitted code as a table, with controls for grading it and exporting the results as CSV. */
 export function CodeAnswers({ batch }: { batch: CodeBatch }) {
   const { answers } = useHomeworkWords();
   const words = useWriteWords().homework;
@@ -183,7 +187,7 @@ export function CodeAnswers({ batch }: { batch: CodeBatch }) {
   );
 }
 
-/** `retry`: null while no answer can be graded again. */
+/** Renders one submission. `retry` grades it again, and is null while that isn't possible. */
 function AnswerRow({ row, retry }: { row: CodeRow; retry: (() => void) | null }) {
   const page = usePage();
   const words = useWriteWords().homework;

@@ -1,4 +1,4 @@
-// The teacher's page: writing a task, and judging what came back.
+// Renders the teacher's homework page, for creating a task and grading the answers that students send back.
 
 import { Check, X } from 'lucide-react';
 import { type ReactNode, useEffect, useId, useMemo, useState } from 'react';
@@ -37,7 +37,10 @@ import { useLayout } from '../../state/roomStore.ts';
 import { showOverRun } from '../../state/uiStore.ts';
 import styles from './Homework.module.css';
 
-/** The task as it is written: each field is what students will read, or what their answers are held against. */
+/**
+ * Renders the form for creating a task from the open run: the text that students read, and the goals and limits that their
+ * answers are graded against.
+ */
 function TaskForm({ draft, kinds }: { draft: TaskDraft; kinds: ReactNode }) {
   const page = usePage();
   const words = useHomeworkWords().form;
@@ -109,7 +112,7 @@ function TaskForm({ draft, kinds }: { draft: TaskDraft; kinds: ReactNode }) {
   );
 }
 
-/** It stays where it was while the run goes on, so that goals can be found by playing. */
+/** Shows the task's starting point. It stays fixed when the run advances, so that the teacher can play on to find goals. */
 function Start({ draft: { start } }: { draft: TaskDraft }) {
   const page = usePage();
   const words = useHomeworkWords().form;
@@ -132,7 +135,7 @@ function Goals({ goals }: { goals: readonly TaskGoal[] }) {
   const { first } = usePage();
   const { form: words, goal: textOf } = useHomeworkWords();
   const id = useId();
-  // The run waits while this is open.
+  // Computed once, because the run is paused while this page is open.
   const { seen, offered } = useMemo(() => {
     const now = seenOn(first.store.getState());
     return { seen: now, offered: offeredGoals(now) };
@@ -239,7 +242,7 @@ function Limits({ draft: { actions, seconds } }: { draft: TaskDraft }) {
   );
 }
 
-/** One row an answer; the run of each is a click away. */
+/** Shows one row per answer, each with a button that opens its run. */
 function AnswerTable({ batch }: { batch: Batch }) {
   const { answers: words, columns } = useHomeworkWords();
   const { rows } = batch;
@@ -325,7 +328,7 @@ function Row({ judged }: { judged: Judged }) {
   );
 }
 
-/** What students have sent back: pasted, judged on this device, and told as a table. */
+/** Lets the teacher paste the students' answers, grades them on this device, and shows the results as a table. */
 function HandedAnswers() {
   const { answers: words } = useHomeworkWords();
   const { batch, tookMs, progress } = useAnswers();
@@ -358,7 +361,7 @@ function SaveButton({ batch }: { batch: Batch }) {
   return <Button onClick={() => saveText(tableText(table(batch.rows)), words.fileName, 'text/csv')}>{words.save}</Button>;
 }
 
-/** `isNone`: in what was pasted last there was no answer. */
+/** Renders the form for pasting answers. `isNone` is true if the last paste contained no answer. */
 function Paste({ isNone }: { isNone: boolean }) {
   const { answers: words } = useHomeworkWords();
   const [text, setText] = useState(() => answersStore.getState().text);
@@ -396,10 +399,10 @@ function Paste({ isNone }: { isNone: boolean }) {
 const CodeTaskForm = lazyPart(async () => (await import('./CodeHomework.tsx')).CodeTaskForm);
 const CodeAnswers = lazyPart(async () => (await import('./CodeHomework.tsx')).CodeAnswers);
 
-/** The teacher comes back to the same form after trying a task. */
+/** The kind of form shown last, so that the teacher returns to it after trying a task. */
 let lastKind: 'run' | 'code' = 'run';
 
-/** For teachers: a task made from the run that is open, and beside it what came back. */
+/** Renders the teacher's page: the task form and, beside it, the students' answers. */
 export function Homework() {
   const page = usePage();
   const draft = useDraft();

@@ -1,3 +1,4 @@
+/** Renders the homework panel beside the stage. A student works on a task and hands it in there, and a teacher reviews an answer. */
 import { Check, RotateCcw } from 'lucide-react';
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import type { TaskMark } from '../../../session/contract/frame.ts';
@@ -29,7 +30,10 @@ import { useClusterState, usePage, usePageState } from '../../state/PageProvider
 import { showOverRun } from '../../state/uiStore.ts';
 import styles from './TaskPanel.module.css';
 
-/** Homework beside the stage: what there is to do, how far it is, and the way to hand it in. */
+/**
+ * Shows the open homework task: its description, the progress towards its goals, and the button for handing it in. Renders
+ * nothing if the run isn't homework.
+ */
 export function TaskPanel() {
   const view = useTask();
   return view === null ? null : <OpenTask view={view} />;
@@ -40,7 +44,7 @@ function OpenTask({ view }: { view: TaskView }) {
   const { task: words } = useHomeworkWords();
   const { task, answer, mark } = view;
   const heading = useRef<HTMLHeadingElement>(null);
-  // Another task, or its beginning, is another page for who hears it.
+  // Focus the heading when a task opens or starts, so that screen readers treat it as a new page.
   useEffect(() => heading.current?.focus({ preventScroll: true }), [mark]);
   return (
     <div className={styles.panel}>
@@ -69,7 +73,7 @@ function OpenTask({ view }: { view: TaskView }) {
   );
 }
 
-/** Asks whose answer it will be: the seed is made from the name. */
+/** Asks for the student's name, from which the run's seed is derived. */
 function Begin({ view: { mark } }: { view: TaskView }) {
   const page = usePage();
   const { task: words } = useHomeworkWords();
@@ -103,7 +107,7 @@ function Begin({ view: { mark } }: { view: TaskView }) {
   );
 }
 
-/** What came of an answer, worked out again here, and when each goal first held: a click goes there. */
+/** Grades an answer again locally, and shows the verdict and when each goal first held. A click seeks to that moment. */
 function AnswerView({ answer }: { answer: HomeworkAnswer }) {
   const page = usePage();
   const { task: words, said, goal } = useHomeworkWords();
@@ -143,11 +147,11 @@ function AnswerView({ answer }: { answer: HomeworkAnswer }) {
 interface HandedIn {
   readonly link: string;
   readonly verdict: TaskVerdict;
-  /** The task, the student and what they did. Unlike the link, it stays the same while only time passes. */
+  /** A key made of the task, the student's name and their actions. Unlike the link, it doesn't change when only time passes. */
   readonly work: string;
 }
 
-/** The run on show as an answer, with the verdict that the teacher will get from its link. Null: there is no run yet. */
+/** Encodes the current run as an answer link, with the verdict that the teacher will get from it. Null if there is no run yet. */
 function answerNow(page: Page, task: Task, name: string): HandedIn | null {
   const run = runNow(page);
   if (run === null) return null;
@@ -157,9 +161,11 @@ function answerNow(page: Page, task: Task, name: string): HandedIn | null {
 }
 
 /**
- * The answer that handing in would give. Grading replays the run, so it isn't done for every frame, but whenever something changes
- * that can decide it: which goals hold (`ticks`), the commands, the branch, the cluster's settings, whether the time limit has passed,
- * and while the run is paused, the event on show. It is also done at each hand-in, which is compared with it.
+ * Returns the submission that handing in now would produce.
+ *
+ * Grading replays the run, so it isn't done on every frame. It is repeated when something changes that can affect the verdict:
+ * which goals hold (`ticks`), the commands, the branch, the cluster's settings, whether the time limit has passed and, while
+ * paused, the current event. It is also repeated at each hand-in, which is compared with the result.
  */
 function useAnswerSoFar(task: Task, name: string, ticks: string, handed: unknown): HandedIn | null {
   const page = usePage();
@@ -183,18 +189,18 @@ function useAnswerSoFar(task: Task, name: string, ticks: string, handed: unknown
       if (error instanceof LinkDefect) return null;
       throw error;
     }
-    // `deciding`, `ticks` and `handed` stand for the run, which is read from the page.
+    // `deciding`, `ticks` and `submitted` signal changes to the run, which is read from the page.
     // oxlint-disable-next-line react/exhaustive-deps
   }, [page, task, name, deciding, ticks, handed]);
 }
 
-/** Goals that tick themselves, what was used, and the answer as a link, with what the teacher will read of it. */
+/** Shows a task in progress: its goals, the actions and time used and, after handing in, the answer link with its verdict. */
 function Doing({ view, name }: { view: TaskView; name: string }) {
   const { task } = view;
   const page = usePage();
   const { task: words, goal, said } = useHomeworkWords();
   const [last, setLast] = useState<HandedIn | 'outdated' | null>(null);
-  // Compared as text: most frames say the same.
+  // Select as JSON, so that frames with unchanged goals cause no re-render.
   const goals = JSON.parse(
     useClusterState((state) => JSON.stringify(task.goals.map((each) => taskGoalNow(each, plain(goal(each)), seenOn(state))))),
   ) as GoalNow[];
@@ -206,7 +212,7 @@ function Doing({ view, name }: { view: TaskView; name: string }) {
   const now = useAnswerSoFar(task, name, goals.map(({ reached }) => reached).join(), last);
   const verdict = now?.verdict ?? null;
   const handed = last === 'outdated' ? null : last;
-  // A link is offered only while it has the run's actions and verdict.
+  // Withdraw the link once it no longer matches the run's actions and verdict.
   if (handed !== null && (now?.work !== handed.work || said(now.verdict) !== said(handed.verdict))) setLast('outdated');
   const result = useRef<HTMLDivElement>(null);
   // Newer browsers return a promise here, which React would call as the effect's cleanup.
@@ -257,7 +263,7 @@ function Doing({ view, name }: { view: TaskView; name: string }) {
   );
 }
 
-/** How much was done, beside what is allowed. */
+/** Shows the actions and time used so far, and their limits. */
 function Used({ view: { task, mark } }: { view: TaskView }) {
   const page = usePage();
   const { task: words } = useHomeworkWords();
@@ -286,11 +292,11 @@ function Used({ view: { task, mark } }: { view: TaskView }) {
 interface TaskView {
   readonly mark: TaskMark;
   readonly task: Task;
-  /** Null: it is being made. */
+  /** The submitted answer being reviewed, or null while a student is working on the task. */
   readonly answer: HomeworkAnswer | null;
 }
 
-/** The task whose run is on show; null: it is no task's. */
+/** Returns the homework task that the current run belongs to, or null if there is none. */
 function useTask(): TaskView | null {
   const mark = useClusterState(({ story }) => story?.task ?? null);
   return useMemo(() => {
@@ -298,7 +304,7 @@ function useTask(): TaskView | null {
     try {
       return { mark, task: readTask(mark.link), answer: mark.answer === null ? null : readAnswer(mark.answer) };
     } catch (error) {
-      // A run that was kept by another version.
+      // The run was saved by another version of the page, and its link can't be read.
       if (error instanceof LinkDefect) return null;
       throw error;
     }

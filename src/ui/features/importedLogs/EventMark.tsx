@@ -1,4 +1,5 @@
-// A line of the logs in small: the glyph of what it tells, the link to it, and what was known by then.
+// Provides small parts that the views of imported logs share: icons for events and roles, links to log lines, the cluster's state
+// at the selected line, and display names for nodes.
 
 import { type ReactNode, useMemo } from 'react';
 import type { ForeignEvent, ForeignMessage, ForeignTrace } from '../../../importers/foreignTrace.ts';
@@ -16,7 +17,10 @@ import { check, cross, power } from '../../viz/glyphPaths.ts';
 import styles from './EventMark.module.css';
 import textColumnStyles from './TextColumn.module.css';
 
-/** What a line tells, in the glyphs of stage and lanes. `term`: of its node after it; null: unknown. */
+/**
+ * Renders an imported event's icon, using the same symbols as the stage and the timeline. `term` is the node's term after the
+ * event, or null if unknown.
+ */
 export function EventMark({ event, message, term }: { event: ForeignEvent; message: ForeignMessage | null; term: number | null }) {
   const { fill, line, on } = term === null ? { fill: 'var(--n-2)', line: 'var(--n-5)', on: 'var(--n-8)' } : termColours(term);
   const { says } = event;
@@ -35,7 +39,7 @@ export function EventMark({ event, message, term }: { event: ForeignEvent; messa
   );
 }
 
-/** A node's form in small; dotted where no line says what it is. */
+/** Renders a small icon for a node's role, or a dotted circle if the logs don't reveal the role. */
 export function RoleGlyph({ role, term }: { role: Role | null; term: number | null }) {
   if (role === null) {
     return (
@@ -51,7 +55,7 @@ export function RoleGlyph({ role, term }: { role: Role | null; term: number | nu
   );
 }
 
-/** The shape of each type, and of an answer that says no. */
+/** The icon for each message type. For a reply, the second icon stands for a rejection. */
 const kinds: Readonly<Record<ForeignMessage['type'], readonly [MessageKind, MessageKind?]>> = {
   RequestVote: ['request'],
   RequestVoteReply: ['granted', 'denied'],
@@ -65,7 +69,7 @@ const kinds: Readonly<Record<ForeignMessage['type'], readonly [MessageKind, Mess
   other: ['heartbeat'],
 };
 
-/** An answer of which no line says more is a plain ring. */
+/** Returns the icon kind for an imported message. A reply whose result isn't logged is drawn as a plain ring. */
 export function kindOfMessage({ type, granted }: ForeignMessage): MessageKind {
   const [yes, no] = kinds[type];
   if (no === undefined || granted === true) return yes;
@@ -107,7 +111,10 @@ function ofNode(kind: ForeignEvent['kind'], fill: string, on: string) {
   }
 }
 
-/** `n1.log:163`, or other words, which go there: on a phone, which shows one thing at a time, to the text. */
+/**
+ * Renders a link that selects a log line, labelled like `n1.log:163` unless `children` are given. On a phone it also switches to
+ * the text tab.
+ */
 export function PlaceLink({ to, children }: { to: LineRef; children?: ReactNode }) {
   const words = useForeignWords();
   const { trace } = useLogs().read;
@@ -123,17 +130,18 @@ export function PlaceLink({ to, children }: { to: LineRef; children?: ReactNode 
   );
 }
 
+/** The state of an imported cluster at the selected log line. */
 export interface ForeignMoment {
-  /** The last event up to the selected line, in the order of all files; -1: none. */
+  /** The index of the last event at or before the selected line, in the merged order of all files. -1 if there is none. */
   readonly event: number;
-  /** What was known of each lane by then. */
+  /** The known state of each lane's node at that point. */
   readonly known: readonly Known[];
-  /** Lanes of the cluster that the line is about. */
+  /** The indexes of the lanes in the cluster that the selected line belongs to. */
   readonly lanes: readonly number[];
   readonly cluster: number;
 }
 
-/** What the logs had told up to the selected line. */
+/** Returns the cluster's state as far as the logs reveal it at the selected line. */
 export function useMoment(): ForeignMoment {
   const logs = useLogs();
   const place = useForeign((state) => state.place);
@@ -145,7 +153,10 @@ export function useMoment(): ForeignMoment {
   }, [logs, event]);
 }
 
-/** The time of the selected line if it's Raft's or stands behind the chosen sentence, else that of the last event before it. */
+/**
+ * Returns the selected line's timestamp if the line is a Raft event or is evidence for the selected statement. Otherwise returns
+ * that of the last event before it. Null if unknown.
+ */
 export function useSelectedTime(): number | null {
   const logs = useLogs();
   return useForeign(({ place, answer }) => {
@@ -154,28 +165,27 @@ export function useSelectedTime(): number | null {
   });
 }
 
-// Nodes by the names of their files: an id of sixteen digits is nobody's name.
-
-/** A stretch of a line: a node's name, or text as it stands. */
+/** A part of a log line: either a node's display name or verbatim text. */
 interface TextSpan {
   readonly text: string;
   readonly isName: boolean;
 }
 
+/** Replaces node ids, which can be sixteen hex digits long, with readable names such as those of the log files. */
 interface Names {
-  /** What a node is called. */
+  /** Returns a node's display name. */
   readonly label: (node: string) => string;
-  /** A line with its nodes called by their names, and without the date that all lines share. */
+  /** Splits a log line into spans, replacing node ids with display names and dropping the leading date. */
   readonly inLine: (text: string) => readonly TextSpan[];
 }
 
 const DATE = /^(?:raft)?\d{4}[-/]\d\d[-/]\d\d[ T]/;
-/** More of a line isn't looked at: no row is that wide. */
+/** Longer lines are truncated, since no row is wide enough to show more. */
 const LOOKED_AT = 600;
 
 function namesOf({ lanes, why }: Pick<ForeignTrace, 'lanes' | 'why'>): Names {
   const labels = new Map(lanes.map(({ node, label }) => [node, label]));
-  // Lines also call members by other ids, and name members whose logs aren't here.
+  // Lines also refer to members by other ids, and mention members whose logs weren't imported.
   for (const { name, ids } of why.flatMap(({ members }) => members))
     for (const id of ids) if (/^[0-9a-f-]{12,}$|:\d+$/.test(id)) labels.set(id, name);
   const ids = [...labels.keys()].filter((id) => id.length > 1).toSorted((a, b) => b.length - a.length);
@@ -199,7 +209,7 @@ function namesOf({ lanes, why }: Pick<ForeignTrace, 'lanes' | 'why'>): Names {
 
 const known = new WeakMap<ForeignTrace, Names>();
 
-/** The names of the open logs' nodes. */
+/** Returns the display names of the nodes in the open logs. */
 export function useNames(): Names {
   const { trace } = useLogs().read;
   const names = known.get(trace) ?? namesOf(trace);

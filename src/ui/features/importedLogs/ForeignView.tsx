@@ -1,4 +1,5 @@
-// The view of another system's logs: its bar, steps and keys, and the verdicts.
+// Renders the main view of logs imported from another Raft system: its layouts, top bar, event navigation, keyboard shortcuts and
+// check results.
 
 import { Check, ChevronLeft, ChevronRight, CircleAlert, Columns2, Minus } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';
@@ -37,7 +38,7 @@ import tabStyles from './TextColumn.module.css';
 
 const OWN_KEYS = 'input, textarea, select, [role=dialog], [role=menu], [role=radiogroup], [data-run]';
 
-/** ↑ ↓ go by line, ← → by event, 1–9 to a file, / to the search. */
+/** Installs the view's shortcuts: ↑ and ↓ move by line, ← and → move by event, 1–9 select a file, and / focuses the search. */
 function useLogKeys(): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
@@ -45,7 +46,7 @@ function useLogKeys(): void {
       if (event.target instanceof Element && event.target.closest(OWN_KEYS) !== null) return;
       if (!actInAnswer(event) && !act(event.key)) return;
       event.preventDefault();
-      // The page has other things on some of these.
+      // Some of these keys have other bindings on the page.
       event.stopPropagation();
     };
     window.addEventListener('keydown', onKey, { capture: true });
@@ -53,7 +54,10 @@ function useLogKeys(): void {
   }, []);
 }
 
-/** In the answer ↑ ↓ go by change and 1–9 to a sentence. Enter and A show the lines around it. */
+/**
+ * Handles keys in the leader report: ↑ and ↓ select a leader change, 1–9 select a statement, and Enter or A shows the surrounding
+ * lines. Returns whether the key was handled.
+ */
 function actInAnswer({ key, target }: KeyboardEvent): boolean {
   const { answer, tab, beside } = foreignStore.getState();
   if (answer === null || tab !== 'leader' || beside) return false;
@@ -91,12 +95,12 @@ function act(key: string): boolean {
 
 const KEY = ['leader', 'candidate', 'follower', null] as const;
 
-/** Event by event through all files, when that was, and what the lanes' strokes mean. */
+/** Renders the controls for stepping through the events of all files, the current event's time, and the legend of roles. */
 function Steps() {
   const logs = useLogs();
   const words = useForeignWords();
   const { event: at, cluster } = useMoment();
-  // A phone has the run under a tab of its own.
+  // On a phone, the simulated run has a separate tab.
   const hasRun = useLayout() === 'mobile';
   const isBeside = useForeign((state) => state.beside);
   const { trace, axis } = logs.read;
@@ -139,7 +143,10 @@ function Steps() {
   );
 }
 
-/** What could be asked of the logs and what came of it; apart from it what can't be asked, which is no verdict. */
+/**
+ * Lists the checks that were run on the logs with their results, then the checks that the logs have no data for, then any import
+ * warnings.
+ */
 function Verdicts() {
   const words = useForeignWords();
   const { verdicts, trace } = useLogs().read;
@@ -215,7 +222,7 @@ function Asked({ verdict }: { verdict: CheckVerdict }) {
   );
 }
 
-/** What breaks the rule, and the lines that say so. */
+/** Describes one violation, with links to the lines that prove it. */
 function Found({ found }: { found: LogViolation }) {
   const words = useForeignWords();
   const { trace } = useLogs().read;
@@ -231,7 +238,10 @@ function Found({ found }: { found: LogViolation }) {
   );
 }
 
-/** Logs of another system: their text, the nodes at the selected line, what can be asked of them, and all of it over time. `run`: the playground's own, for who wants it beside them. */
+/**
+ * Shows imported logs: their text, the nodes at the selected line, the check results and a timeline. `run` is the playground's
+ * simulated run, which the user can show beside the logs.
+ */
 export function ForeignView({ run }: { run: ReactNode }) {
   const layout = useLayout();
   const { trace } = useLogs().read;
@@ -245,7 +255,10 @@ export function ForeignView({ run }: { run: ReactNode }) {
   );
 }
 
-/** Above every view: the first violation with its lines, or why there is no verdict. A history's view has its own headline. */
+/**
+ * Shows a banner with the main violation and its lines, or with the reason why there is no verdict. The client history view has
+ * its own headline instead.
+ */
 function Finding() {
   const words = useForeignWords();
   const { trace, verdicts } = useLogs().read;
@@ -310,7 +323,7 @@ function Wide({ run }: { run: ReactNode }) {
   );
 }
 
-/** A phone has room for one at a time. */
+/** Renders the phone layout, which shows one tab at a time. */
 function Tabs({ run }: { run: ReactNode }) {
   const words = useForeignWords().tabs;
   const shown = useHistory();
@@ -354,7 +367,10 @@ function Time() {
   );
 }
 
-/** Which logs these are, what the lines up to the selected one say of the cluster, and whether all that can be asked holds. */
+/**
+ * Renders the top bar for imported logs: the file names, the term, leader and commit index at the selected line, and the overall
+ * check result.
+ */
 export function ForeignBar({ short = false }: { short?: boolean }) {
   const logs = useLogs();
   const words = useForeignWords();
@@ -383,7 +399,7 @@ function Facts() {
   const term = terms.length === 0 ? null : Math.max(...terms);
   const names = useNames();
   const leading = lanes.find((lane) => known[lane]?.role === 'leader' && known[lane].term === term);
-  // The leader's own log may be missing, or begin later.
+  // Fall back on the leader that followers name, since the leader's own log may be missing or start later.
   const followed = lanes.flatMap((lane) => (known[lane]?.term === term ? (known[lane].leader ?? []) : []));
   const leader =
     trace.lanes[leading ?? -1]?.node ??

@@ -1,3 +1,7 @@
+/**
+ * Draws part of an imported client history as a chart, with one row per client and one bar per operation. The x axis counts log
+ * lines, because a history has an order but no clock.
+ */
 import { ticks } from 'd3';
 import { useRef } from 'react';
 import {
@@ -19,7 +23,7 @@ const AXIS = 30;
 const BAR = 18;
 const HELD = 24;
 
-/** Operations near the selected line, a row for each client, and under them what the register could hold. */
+/** Draws the operations near the selected line and, under them, the values that the register could hold. */
 export function HistoryChart({ history }: { history: ReportedHistory }) {
   const words = useForeignWords().history;
   const area = useRef<HTMLDivElement>(null);
@@ -119,7 +123,10 @@ export function HistoryChart({ history }: { history: ReportedHistory }) {
   );
 }
 
-/** One that got no answer may take effect at any time. */
+/**
+ * Returns the line at which an operation ends. An operation without a reply may take effect at any later time, so it extends past
+ * the last line.
+ */
 function endOf({ answered }: ReportedOperation, { lastLine }: ReportedHistory): number {
   return answered?.line ?? lastLine + 1;
 }
@@ -170,7 +177,7 @@ function Interval({
   );
 }
 
-/** From each operation of the proof to the next that was asked after its answer. */
+/** Draws an arrow from each operation of the counterexample to the next, if that one was invoked after the first had returned. */
 function Order({ part, scale, yOf }: { part: readonly ReportedOperation[]; scale: LineScale; yOf: (client: string) => number }) {
   return part.slice(1).map((next, i) => {
     const before = part[i];
@@ -217,22 +224,22 @@ function Held({
   );
 }
 
-// A history by the lines of its text: what has no clock has an order.
+// Maps a range of log lines to x positions.
 
 interface LineScale {
   readonly from: number;
   readonly to: number;
-  /** Where the rows begin, in px. */
+  /** The x position at which the rows start, in px. */
   readonly left: number;
   readonly x: (line: number) => number;
   readonly ticks: readonly number[];
 }
 
-/** Least px from one line to the next, so that an operation has room for its words. */
+/** The minimum distance between two log lines on the axis, in px, so that operations have space for their labels. */
 const LINE_PX = 24;
 const LEFT = 78;
 
-/** With the selected line and, if it fits, the whole proof in view. */
+/** Returns a scale that shows the selected line and, if it fits, the whole counterexample. */
 function scaleOf({ found, operations, lastLine }: ReportedHistory, line: number, width: number): LineScale {
   const first = operations[0]?.asked.line ?? 1;
   const count = Math.min(lastLine - first + 2, Math.max(8, Math.floor((width - LEFT - 16) / LINE_PX)));

@@ -1,4 +1,5 @@
-// What clients heard in another system's logs: the whole history, and why it isn't linearizable.
+// Renders the view of an imported client history: every operation, whether the history is linearizable and, if it isn't, a small
+// counterexample.
 
 import { useMemo, useRef } from 'react';
 import {
@@ -17,7 +18,10 @@ import { HistoryChart } from './HistoryChart.tsx';
 import { TextColumn } from './TextColumn.tsx';
 import styles from './HistoryView.module.css';
 
-/** The fewest operations that no order explains, and how far the history was judged. */
+/**
+ * Shows the linearizability result: a small set of operations that no order can explain, if there is one, and how much of the
+ * history was checked.
+ */
 export function HistoryProof({ history }: { history: ReportedHistory }) {
   const { history: words, ...all } = useForeignWords();
   const { verdicts } = useLogs().read;
@@ -96,7 +100,7 @@ function Part({ operation, isMisfit }: { operation: ReportedOperation; isMisfit:
 const LEFT = 16;
 const ROW = 7;
 
-/** Every operation as a stroke; a click goes to the line under it. */
+/** Draws an overview of the whole history, with one stroke per operation. A click selects the log line at that position. */
 function WholeHistory({ history }: { history: ReportedHistory }) {
   const words = useForeignWords().history;
   const area = useRef<HTMLDivElement>(null);
@@ -145,12 +149,13 @@ function WholeHistory({ history }: { history: ReportedHistory }) {
   );
 }
 
+/** The client history being shown, and all histories in the logs. */
 export interface ShownHistory {
   readonly all: readonly ReportedHistory[];
   readonly history: ReportedHistory;
 }
 
-/** The history that the selected line is of; null: clients asked for nothing. */
+/** Returns the client history that the selected line belongs to, or null if the logs contain no client operations. */
 export function useHistory(): ShownHistory | null {
   const { read } = useLogs();
   const place = useForeign((state) => state.place);
@@ -159,7 +164,7 @@ export function useHistory(): ShownHistory | null {
   return history === null ? null : { all, history };
 }
 
-/** What clients asked and heard: each operation as an interval, whether an order explains the answers, and if not the few that show it. */
+/** Shows a client history in the wide layout: its chart, the linearizability result, the log text and an overview. */
 export function HistoryView() {
   const shown = useHistory();
   if (shown === null) return null;
@@ -175,12 +180,13 @@ export function HistoryView() {
   );
 }
 
+/** Renders a history's chart with a headline that states the result, a selector for the key and a legend. */
 export function HistoryPicture({ all, history }: ShownHistory) {
   const words = useForeignWords();
   const { trace, verdicts } = useLogs().read;
   const { found } = history;
   const verdict = verdicts.find(({ check }) => check === 'linearizability');
-  // Only `holds` vouches for every answer. A violation under another key says nothing of this one.
+  // Only the result `holds` confirms every reply. A violation for another key says nothing about this one.
   const [headline, detail] =
     found !== null
       ? [words.violation(trace, { kind: 'notLinearizable', history: found }), words.history.falseDetail]

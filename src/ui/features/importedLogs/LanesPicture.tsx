@@ -1,3 +1,4 @@
+/** Renders the timeline of imported logs on a canvas, and handles zooming, panning and clicks. */
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { frameLoop } from '../../../session/page/frameLoop.ts';
 import { selectEvent, useForeign, useLogs } from '../../state/importedLogs/foreignStore.ts';
@@ -23,10 +24,10 @@ import {
 import styles from './LanesPicture.module.css';
 
 const STEP = 1.5;
-/** A pointer that has moved no farther has clicked. */
+/** A pointer that moves no further than this counts as a click rather than a drag. */
 const CLICK_PX = 4;
 
-/** The nodes over time. A click selects the line behind the nearest mark. */
+/** Shows one lane per node over time. A click selects the log line of the nearest event. */
 export function LanesPicture() {
   const logs = useLogs();
   const words = useForeignWords();
@@ -41,7 +42,7 @@ export function LanesPicture() {
   const at = logs.read.axis.at[moment] ?? whole.from;
   const view = chosen === null || chosen.cluster !== cluster ? whole : chosen.view;
   const setView = (next: AxisView): void => setChosen({ cluster, view: next });
-  // What is selected elsewhere comes into sight.
+  // Scroll to an event that was selected in another view.
   const [last, setLast] = useState(moment);
   if (last !== moment) {
     setLast(moment);

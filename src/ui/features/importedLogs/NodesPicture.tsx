@@ -1,4 +1,5 @@
-// The nodes of another system at the selected line: its headline, their roles, and their logs as far as lines tell them.
+// Shows an imported cluster as of the selected log line: a headline, the nodes with their roles, and their Raft logs as far as
+// the lines reveal them.
 
 import { useRef } from 'react';
 import type { ForeignMessage } from '../../../importers/foreignTrace.ts';
@@ -16,7 +17,7 @@ import { type NodePlace, pointOn, stageGeometry, type StageGeometry, trackBetwee
 import { kindOfMessage, RoleGlyph, useMoment, useNames } from './EventMark.tsx';
 import styles from './NodesPicture.module.css';
 
-/** What the selected line tells, or the last before it that told something. */
+/** Describes the event on the selected line, or the last event before it. */
 export function Headline() {
   const logs = useLogs();
   const words = useForeignWords();
@@ -33,7 +34,7 @@ export function Headline() {
   );
 }
 
-/** Every node as the lines up to the selected one have it, and the message that this line is about. What no line says is dotted. */
+/** Draws every node in its state at the selected line, and the messages of that line. Anything that the logs don't reveal is dotted. */
 export function NodesPicture() {
   const area = useRef<HTMLDivElement>(null);
   const box = useBox(area);
@@ -97,7 +98,7 @@ interface NodeProps {
   place: NodePlace;
   known: Known;
   geometry: StageGeometry;
-  /** The selected line is its own. */
+  /** True if this node wrote the selected line. */
   isSpeaking: boolean;
   voteOf: string | null;
 }
@@ -135,7 +136,7 @@ function Node({ place, known, geometry, isSpeaking, voteOf }: NodeProps) {
   );
 }
 
-/** A message of the selected line: drawn through where lines tell of both ends, dotted where of one. */
+/** Draws a message of the selected line: solid if both its sending and its receipt were logged, dotted if only one was. */
 function MessageLine({
   message,
   from,
@@ -169,10 +170,13 @@ function MessageLine({
   );
 }
 
-/** The newest entries that have room, while no number has more than three digits. */
+/** The number of newest entries that fit, provided that no index or term has more than three digits. */
 const COLUMNS = 12;
 
-/** The nodes' logs: an entry's term where a line names it, dotted where it is only known to be there. */
+/**
+ * Shows the nodes' Raft logs as inferred from the log files. An entry shows its term if a line names it, and is dotted if it is
+ * only known to exist.
+ */
 export function LogsTold() {
   const words = useForeignWords().logs;
   const { trace } = useLogs().read;

@@ -1,4 +1,5 @@
-// The run that follows the logs' elections: the way to it, its name, and its story.
+// Renders the controls for replaying the elections of imported logs in the simulator: the button that starts the replay, the
+// run's header and the list of elections.
 
 import { Play, X } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
@@ -21,7 +22,7 @@ import { useLayout } from '../../state/roomStore.ts';
 import { PlaceLink } from './EventMark.tsx';
 import styles from './PlayedRun.module.css';
 
-/** What the run on show follows of the open logs; null: it is another run, or follows others. */
+/** Returns the replay details if the current run is a replay of the open logs, and null otherwise. */
 function usePlayed(): FollowedLogs | null {
   const played = useForeign((state) => state.played);
   const logs = useForeign((state) => state.logs);
@@ -29,7 +30,7 @@ function usePlayed(): FollowedLogs | null {
   return played !== null && played.logs === logs && played.document === document ? played : null;
 }
 
-/** Has our nodes follow what the logs tell. */
+/** Renders the button that makes simulated nodes replay the elections in the logs. */
 export function PlayButton() {
   const page = usePage();
   const words = useForeignWords();
@@ -55,13 +56,13 @@ export function PlayButton() {
   );
 }
 
-/** The elections that a run follows. A click shows one of them on both sides. */
+/** Lists the replayed elections. A click shows an election both in the logs and in the simulated run. */
 export function PlayedStory() {
   const played = usePlayed();
   return played === null ? null : <Story played={played} />;
 }
 
-/** Those behind and ahead may be out of sight. */
+/** Scrolls the current election into view. */
 function reveal(item: HTMLElement | null): void {
   item?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
 }
@@ -70,7 +71,7 @@ function Story({ played }: { played: FollowedLogs }) {
   const page = usePage();
   const logs = useLogs();
   const words = useForeignWords();
-  // After the last there is nothing more to follow.
+  // The index of the current election, or -1 after the last one.
   const now = useClusterState(({ story, frame }) => (story?.chapters ?? []).findIndex(({ until }) => !isPast(frame, until)));
   const { story, followed } = played;
   const show = (i: number): void => {
@@ -113,7 +114,7 @@ function Story({ played }: { played: FollowedLogs }) {
   );
 }
 
-/** Which run stands beside the logs. `children`: what is known of it. */
+/** Renders the header of the simulated run that is shown beside the logs. `children` are status details about that run. */
 export function RunHead({ children }: { children: ReactNode }) {
   const words = useForeignWords().played;
   const title = useClusterState((state) => state.title) ?? words.own;

@@ -1,4 +1,5 @@
-// The dialog about reading logs: what files are taken for, which part is read, and an expression for lines that no format knows.
+// Renders the dialog for importing log files. It shows each file's detected format and progress, asks for a range if the logs are
+// too large, and accepts a regular expression for unknown formats.
 
 import { useEffect, useState } from 'react';
 import { expressionGroups, faultIn } from '../../../importers/formats/expression.ts';
@@ -14,7 +15,7 @@ import styles from './ReadingDialog.module.css';
 
 const RANGE_FORM = 'log-range';
 
-/** Asks which part of logs is to be read that are too large for all of it: by time where lines have one, else by their numbers. */
+/** Asks which part to import of logs that are too large: a time range if the lines have timestamps, or else a range of line numbers. */
 function RangeForm({ whole, offered }: TooMuch) {
   const words = useForeignWords().reading.range;
   const { of } = whole;
@@ -53,7 +54,7 @@ function RangeForm({ whole, offered }: TooMuch) {
 
 const EXPRESSION_FORM = 'log-expression';
 
-/** Fits many logs as it is, and shows by that how such an expression is made. */
+/** The initial expression. It matches many logs unchanged, and serves as an example of how to write one. */
 const FIRST = [
   String.raw`(?<time>(?:\d{4}.\d\d.\d\d.)?\d\d:\d\d:\d\d(?:[.,]\d+)?)`,
   String.raw`\b(?<node>[Ss]\d+|[Nn]ode\W?\d+)\b`,
@@ -61,12 +62,15 @@ const FIRST = [
   String.raw`\b[Tt]erm\W{0,2}(?<term>\d+)`,
 ].join('|');
 
-/** As much of a file as is tried while somebody writes. */
+/** How much of a file the live preview reads. */
 const TRIED_BYTES = 1 << 18;
-/** After the last key, in real ms. */
+/** How long the preview waits after the last keystroke, in real ms. */
 const TRIED_AFTER = 150;
 
-/** Asks for an expression and shows at once what it finds in the first lines. @param before the one that the file was read with */
+/**
+ * Asks for a regular expression, and previews its matches in the file's first lines.
+ * @param before the expression that the file was last imported with
+ */
 function ExpressionForm({ file, before, onDone }: { file: File; before: string | undefined; onDone: (expression: string) => void }) {
   const words = useForeignWords();
   const [source, setSource] = useState(() => before ?? lastExpression.read() ?? FIRST);
@@ -102,7 +106,7 @@ function ExpressionForm({ file, before, onDone }: { file: File; before: string |
         aria-invalid={isWrong || undefined}
         aria-describedby={`${EXPRESSION_FORM}-state`}
         value={source}
-        // No line holds a line break.
+        // A log line can't contain a line break.
         onChange={({ target }) => setSource(target.value.replaceAll(/[\r\n]/g, ''))}
       />
       <p id={`${EXPRESSION_FORM}-state`} role="status" className={styles.state} data-wrong={isWrong || undefined}>
@@ -122,12 +126,12 @@ function ExpressionForm({ file, before, onDone }: { file: File; before: string |
 }
 
 interface TriedExpression {
-  /** Of the last expression that came to an end. */
+  /** The result of the last expression that finished in time. */
   readonly trial: ExpressionTrial | null;
   readonly slowAt: number | null;
 }
 
-/** null: there is nothing to try. */
+/** Tries an expression on the start of a file, in a worker, shortly after it changes. Does nothing while `source` is null. */
 function useTrial(file: File, source: string | null): TriedExpression {
   const [tried, setTried] = useState<TriedExpression & { readonly of: string | null }>({ of: null, trial: null, slowAt: null });
   useEffect(() => {
@@ -142,7 +146,7 @@ function useTrial(file: File, source: string | null): TriedExpression {
             'slowAt' in result ? { of: source, trial, slowAt: result.slowAt } : { of: source, trial: result, slowAt: null },
           ),
         )
-        // Without a worker there is no preview; reading then says why.
+        // Without a worker there is no preview. The import itself will report the error.
         .catch(() => undefined);
     }, TRIED_AFTER);
     return () => {
@@ -177,7 +181,7 @@ function Preview({ trial: { shown } }: { trial: ExpressionTrial }) {
   );
 }
 
-/** What files are taken for and how far they are read; why nothing came of them; and in which other way they are to be read. */
+/** Shows the state of an import: each file's format and progress, or why it couldn't be read. Lets the user choose another format. */
 export function ReadingDialog() {
   const intake = useForeign((state) => state.intake);
   const words = useForeignWords();
@@ -267,7 +271,7 @@ function Tried() {
   return <p className={styles.tried}>{reading.tried(tried)}</p>;
 }
 
-/** One file: what it is taken for and by which line, how far it is read, or why it wasn't. */
+/** Shows one file: its detected format with the line that identified it, and its progress or the reason why it wasn't read. */
 function FileState({ intake: { files, choices, signs, done, state }, number }: { intake: Intake; number: number }) {
   const words = useForeignWords();
   const { reading } = words;

@@ -1,3 +1,4 @@
+/** Renders the text of the imported log files as a virtualised list, with file tabs, a search field and a filter for recognised lines. */
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { Search } from 'lucide-react';
 import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 'react';
@@ -12,7 +13,7 @@ import styles from './TextColumn.module.css';
 
 const LINE_PX = 23;
 
-/** The text as it was written, the mark of each line before it. */
+/** Shows the lines of the selected log file, each preceded by the icon of its event. */
 export function TextColumn() {
   const logs = useLogs();
   const words = useForeignWords();
@@ -122,7 +123,7 @@ function Line({ logs, file, line, isSelected, top }: { logs: ForeignLogs; file: 
   );
 }
 
-/** Which lines tell of the other ends of the selected line's messages. */
+/** Links to the lines where the selected line's messages were sent or received. */
 function Causes() {
   const logs = useLogs();
   const names = useNames();
@@ -154,7 +155,10 @@ function Causes() {
   );
 }
 
-/** Enter goes to the next line that has the text, Shift Enter to the one before; nodes may be called by either name. */
+/**
+ * Renders the search field. Enter finds the next matching line and Shift+Enter the previous one. A node can be searched for by id
+ * or by display name.
+ */
 function FindField() {
   const logs = useLogs();
   const { text: words } = useForeignWords();
@@ -175,7 +179,7 @@ function FindField() {
         return setResult(next.value === null ? words.notFound : '');
       }
       setResult(words.finding);
-      // The page goes on meanwhile.
+      // Yield to the event loop, so that the page stays responsive.
       await new Promise((turned) => setTimeout(turned));
     }
   };

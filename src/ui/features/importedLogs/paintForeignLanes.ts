@@ -1,4 +1,5 @@
-// Puts what lines tell on the timeline's lanes, and marks where the cluster had no leader.
+// Lays out and draws the timeline of imported logs: each node's roles, events and messages, and the periods in which the cluster
+// had no leader.
 
 import { scaleUtc, ticks } from 'd3';
 import type { ForeignMessage, Life } from '../../../importers/foreignTrace.ts';
@@ -31,9 +32,10 @@ interface LogBrush extends LaneBrush {
 }
 
 const TICK_ROOM = 90;
-/** How far a message is drawn whose other end no line tells of. */
+/** The drawn length, in px, of a message of which only one end was logged. */
 const STUB = 16;
 
+/** Draws the whole timeline of imported logs, including its axis and playhead. */
 export function paintScene(brush: LogBrush, scene: LaneScene): void {
   const { ctx, palette } = brush;
   const { logs, layout, view } = scene;
@@ -67,7 +69,10 @@ function playheadOf(scene: LaneScene): AxisPlayhead | null {
   return { px: xOf(scene, time === logs.event(moment)?.time ? (at ?? time) : time), text: timeText(logs, time, axis.resolution < 1000) };
 }
 
-/** Inside a shaded second, places are order. */
+/**
+ * Shades each second that contains events, if timestamps have only whole seconds. Within a shaded second, positions show order
+ * rather than time.
+ */
 function paintWholeSeconds({ ctx, palette }: LaneBrush, scene: LaneScene): void {
   const { of, at, resolution } = scene.logs.read.axis;
   const { left, lanesTop, lanesBottom } = scene.layout;
@@ -78,7 +83,7 @@ function paintWholeSeconds({ ctx, palette }: LaneBrush, scene: LaneScene): void 
     ctx.fillRect(xOf(scene, second), lanesTop, cell, lanesBottom - lanesTop);
 }
 
-/** Red where the leader was lost, grey where that was wanted. The chosen change has its words. */
+/** Marks the periods without a leader: red if the leader was lost, grey if the change was intended. The selected change gets a label. */
 function paintGaps(brush: LogBrush, scene: LaneScene): void {
   const { ctx, palette, words } = brush;
   const { left, right, lanesTop, lanesBottom } = scene.layout;
@@ -99,7 +104,7 @@ function paintGaps(brush: LogBrush, scene: LaneScene): void {
   }
 }
 
-/** What took long lies under its lane, from when it began. */
+/** Draws each slow operation as a bar under its node's lane, from the time at which it started. */
 function paintDelays(brush: LogBrush, scene: LaneScene): void {
   const { ctx, palette, words } = brush;
   const labelledTo = new Map<number, number>();
@@ -124,7 +129,7 @@ function paintLane(brush: LogBrush, scene: LaneScene, row: number): void {
   const { at } = logs.read.axis;
   const y = rowY(scene, row);
   const ends = lives.map((life) => ({ from: at[life.from] ?? 0, to: endOf(logs, life) }));
-  // No line tells of the time between two lives, before the first and after the last.
+  // The role is unknown before the first process lifetime, between two lifetimes, and after the last.
   let known = view.from;
   for (const { from, to } of [...ends, { from: view.to, to: view.to }]) {
     paintRole(brush, layout, { form: null, term: 0, from: xOf(scene, known), to: xOf(scene, from), y });
@@ -140,7 +145,7 @@ function paintLane(brush: LogBrush, scene: LaneScene, row: number): void {
   }
 }
 
-/** Starts, stops, timers that fired, hand-overs, and lines by which a rule is broken. */
+/** Draws starts, stops, timeouts, leadership transfers and violations. */
 function paintMarks(brush: LaneBrush, scene: LaneScene): void {
   const { logs, lanes, layout } = scene;
   logs.read.trace.events.forEach((event, i) => {
@@ -155,7 +160,7 @@ function paintMarks(brush: LaneBrush, scene: LaneScene): void {
   });
 }
 
-/** A line where both ends are written, a dotted beginning or end where one is. */
+/** Draws messages: a solid line if both ends were logged, and a dotted stub if only one was. */
 function paintMessages(brush: LaneBrush, scene: LaneScene): void {
   const { trace } = scene.logs.read;
   const rows = new Map(scene.lanes.map((lane, row) => [trace.lanes[lane]?.node, row]));
@@ -166,7 +171,7 @@ function paintMessages(brush: LaneBrush, scene: LaneScene): void {
       const way = isWhole === (message.sent !== null && message.received !== null) ? wayOf(scene, message, rows) : null;
       if (way === null) continue;
       if (message.sent === scene.moment || message.received === scene.moment) selected.push(way);
-      // Of many that look the same, one is enough.
+      // Draw messages that fall on the same pixels only once.
       else ways.set(`${Math.round(way.x0)} ${Math.round(way.x1)} ${way.y0} ${way.y1}`, way);
     }
     brush.ctx.setLineDash(isWhole ? [] : [2, 3]);
@@ -175,7 +180,7 @@ function paintMessages(brush: LaneBrush, scene: LaneScene): void {
   }
 }
 
-/** null: out of sight, or of another cluster. */
+/** Returns a message's line in px, or null if the message is out of view or belongs to another cluster. */
 function wayOf(
   scene: LaneScene,
   { from, to, term, sent, received }: ForeignMessage,
@@ -196,36 +201,35 @@ function wayOf(
   return received === null ? { ...way, x1: x1 + STUB, y1: y0 + (y1 - y0) * 0.7 } : way;
 }
 
-// What one drawing of the lanes is made of, and where things stand in it, in px.
-
-/** The stretch of the axis that is in view. */
+/** The visible range of the timeline's axis. */
 export interface AxisView {
   readonly from: number;
   readonly to: number;
 }
 
+/** Everything needed to draw the timeline of imported logs once. */
 export interface LaneScene {
   readonly logs: ForeignLogs;
-  /** Of one cluster, top first. */
+  /** The indexes of one cluster's lanes, from top to bottom. */
   readonly lanes: readonly number[];
   readonly view: AxisView;
   readonly layout: Layout;
   readonly names: readonly string[];
-  /** Its times without a leader are marked. */
+  /** The leader report whose leaderless periods are marked, if any. */
   readonly answer: LeaderChoice | null;
-  /** Of the selected line; null: unknown. */
+  /** The timestamp of the selected line, or null if unknown. */
   readonly time: number | null;
-  /** The event at the selected line, or the last before it; -1: none. */
+  /** The index of the last event at or before the selected line, or -1 if there is none. */
   readonly moment: number;
 }
 
-/** The timeline's own, with room for longer names. */
+/** Returns the main timeline's layout, with a wider left margin for long node names. */
 export function logLayout(width: number, height: number, names: readonly string[]): Layout {
   const longest = names.reduce((most, name) => Math.max(most, name.length), 0);
   return { ...layoutOf(width, height, Math.max(1, names.length)), left: Math.max(84, Math.min(width / 5, 44 + 7.5 * longest)) };
 }
 
-/** The middle of the lane that stands at place `row`. */
+/** Returns the y position of the centre of the lane in row `row`, in px. */
 export function rowY({ layout }: LaneScene, row: number): number {
   return layout.lanes[row] ?? -100;
 }
@@ -234,22 +238,23 @@ function xOf({ view, layout: { left, right } }: LaneScene, at: number): number {
   return left + ((at - view.from) / (view.to - view.from)) * (right - left);
 }
 
+/** Converts an x position in px to a position on the timeline's axis. */
 export function atOf({ view, layout: { left, right } }: LaneScene, x: number): number {
   return view.from + ((x - left) / (right - left)) * (view.to - view.from);
 }
 
-/** Where a life ends: at its last line, whoever wrote that. */
+/** Returns the axis position at which a process lifetime ends. That is its last log line, whether or not Raft wrote it. */
 function endOf(logs: ForeignLogs, { until }: Life): number {
   const { axis } = logs.read;
   const last = axis.at[logs.momentAt(until)] ?? 0;
   return axis.of === 'time' && until.time !== null ? Math.max(last, until.time) : last;
 }
 
-/** All that these lanes tell. */
+/** Returns the axis range that covers all events of the given lanes, with a small margin. */
 export function wholeView(logs: ForeignLogs, lanes: readonly number[]): AxisView {
   const { axis, trace } = logs.read;
   const lives = lanes.flatMap((lane) => trace.lanes[lane]?.lives ?? []);
-  // What explains a loss can stand before Raft's first line.
+  // The cause of a lost leader can be logged before Raft's first line.
   const report = axis.of === 'time' ? trace.why.find(({ cluster }) => cluster === trace.lanes[lanes[0] ?? 0]?.cluster) : undefined;
   const causes = report?.changes[0]?.went.filter(({ kind }) => kind !== 'led') ?? report?.closeCalls ?? [];
   const from = lives.reduce((least, life) => Math.min(least, axis.at[life.from] ?? 0), causes[0]?.at ?? Infinity);
@@ -259,7 +264,7 @@ export function wholeView(logs: ForeignLogs, lanes: readonly number[]): AxisView
   return { from: from - room, to: to + room };
 }
 
-/** `factor` above 1 shows less; what stands at `at` stays there. */
+/** Zooms a view around the axis position `at`, which stays in place. A `factor` above 1 zooms in. */
 export function zoomed({ from, to }: AxisView, factor: number, at: number, whole: AxisView): AxisView {
   const least = (whole.to - whole.from) / 1e6;
   const span = Math.min(whole.to - whole.from, Math.max(least, (to - from) / factor));
@@ -267,20 +272,20 @@ export function zoomed({ from, to }: AxisView, factor: number, at: number, whole
   return inside({ from: start, to: start + span }, whole);
 }
 
-/** Moved so that it stays within what there is. */
+/** Shifts a view so that it lies within `whole`. */
 export function inside({ from, to }: AxisView, whole: AxisView): AxisView {
   const move = Math.max(0, whole.from - from) - Math.max(0, to - whole.to);
   return { from: from + move, to: to + move };
 }
 
-/** With `at` in it. */
+/** Returns the view unchanged if it contains the axis position `at`, and otherwise centres it there. */
 export function revealing(view: AxisView, at: number, whole: AxisView): AxisView {
   if (at >= view.from && at <= view.to) return view;
   const half = (view.to - view.from) / 2;
   return inside({ from: at - half, to: at + half }, whole);
 }
 
-/** The event that a pointer means: the nearest on the nearest lane; null: there is none near. */
+/** Returns the index of the event nearest to a pointer, on the nearest lane. Null if none is within 40 px. */
 export function eventUnder(scene: LaneScene, x: number, y: number): number | null {
   const { logs, lanes } = scene;
   const row = lanes.reduce((best, _, i) => (Math.abs(rowY(scene, i) - y) < Math.abs(rowY(scene, best) - y) ? i : best), 0);
@@ -295,11 +300,11 @@ export function eventUnder(scene: LaneScene, x: number, y: number): number | nul
   return found;
 }
 
-// Round places of the lanes' axis, and times as their logs write them.
+// A labelled position on the timeline's axis.
 
 export interface AxisTick {
   readonly at: number;
-  /** In full, or only what differs from the one before. */
+  /** The full time, or only the part that differs from the previous tick. */
   readonly label: string;
   readonly isStrong: boolean;
 }
@@ -320,7 +325,7 @@ function ticksOf(logs: ForeignLogs, { from, to }: AxisView, count: number): Axis
   }
   const scale = scaleUtc([from, to], [0, 1]);
   const near = scale.ticks(2 * count);
-  // Round steps may be far more than were asked for: then labels would touch.
+  // Rounding can produce far more ticks than requested, and their labels would then touch.
   const places = (near.length > 1.75 * count ? scale.ticks(count) : near).map(Number);
   const step = (places[1] ?? 0) - (places[0] ?? 0);
   if (step >= MINUTE || step < SECOND)
@@ -331,7 +336,10 @@ function ticksOf(logs: ForeignLogs, { from, to }: AxisView, count: number): Axis
   });
 }
 
-/** `17:44:34`, or seconds since the log began. */
+/**
+ * Formats a timestamp as a time of day (`17:44:34`), or as seconds since the start if the logs have no wall clock. `withMillis`
+ * adds milliseconds.
+ */
 export function timeText(logs: ForeignLogs, ms: number, isFine: boolean): string {
   if (isDated(logs) || clockOf(ms) !== 'run') return new Date(ms).toISOString().slice(11, isFine ? 23 : 19);
   return `${(ms / SECOND).toFixed(isFine ? 3 : 0)} s`;

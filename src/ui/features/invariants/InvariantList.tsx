@@ -1,3 +1,4 @@
+/** Renders the list of invariants and their status, which opens from the invariants pill. */
 import { Check, CircleAlert, CircleHelp } from 'lucide-react';
 import type { InvariantStatus } from '../../../session/contract/frame.ts';
 import { Button } from '../../components/Button.tsx';
@@ -67,7 +68,10 @@ function Group({ title, of, onGo }: { title: string; of: readonly InvariantStatu
   );
 }
 
-/** Every invariant: its number, name and section, and whether it holds up to the cursor or since when it doesn't. */
+/**
+ * Lists every invariant with its number, name and paper section. Each shows whether it holds up to the cursor or, if not, when it
+ * was violated.
+ */
 export function InvariantList({ onGo }: { onGo: () => void }) {
   const words = useAllWords().invariants;
   const invariants = useClusterState((state) => state.frame.invariants);

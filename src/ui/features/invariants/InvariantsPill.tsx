@@ -1,3 +1,4 @@
+/** Renders the pill that summarises the status of the invariants. */
 import { Check, CircleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { pillStatus } from '../../../session/facts/invariantsPill.ts';
@@ -11,7 +12,7 @@ import styles from './InvariantsPill.module.css';
 
 const InvariantList = lazyPart(async () => (await import('./InvariantList.tsx')).InvariantList);
 
-/** Whether the invariants hold at the cursor; opens the list of all of them. */
+/** Shows whether the invariants hold at the cursor. A click opens the full list. */
 export function InvariantsPill({ short = false }: { short?: boolean }) {
   const words = useWords().invariants;
   const [open, setOpen] = useState(false);
@@ -22,7 +23,7 @@ export function InvariantsPill({ short = false }: { short?: boolean }) {
   const asked = useClusterState((state) => state.frame.asked === true);
   const alarm = useUi((state) => state.alarm);
   const Icon = status.state === 'holds' ? Check : CircleAlert;
-  // That something is broken may be what a lesson asks.
+  // Hide the pill while a lesson's question is open, since it could give away the answer.
   if (asked) return null;
   if (alarm !== null && status.state !== 'violated') {
     return (

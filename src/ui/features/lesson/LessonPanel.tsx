@@ -1,4 +1,4 @@
-// A lesson beside the stage: its head, the step on show, its foot, and the card that stays of it.
+// Renders the lesson panel beside the stage: its header, the current step, the navigation buttons, and the summary card at the end.
 
 import { ChevronLeft, ChevronRight, Presentation, RotateCcw } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useMemo } from 'react';
@@ -49,7 +49,7 @@ import { type LessonView, useDrawing, useLesson } from './useLesson.ts';
 import styles from './LessonPanel.module.css';
 import body from './StepBody.module.css';
 
-/** Which lesson, how far, and how long it will still take. */
+/** Shows the lesson's name, the current step and the estimated time left. */
 function LessonHead({ view: { lesson, at }, card }: { view: LessonView; card: boolean }) {
   const page = usePage();
   const words = useLessonWords();
@@ -87,7 +87,7 @@ function LessonHead({ view: { lesson, at }, card }: { view: LessonView; card: bo
   );
 }
 
-/** Back, what else there is, and the button that goes on. They stay where they are. */
+/** Renders the navigation buttons (back, replay, skip and continue), which keep their positions from step to step. */
 function LessonFoot({ view }: { view: LessonView }) {
   const page = usePage();
   const words = useLessonWords();
@@ -98,7 +98,7 @@ function LessonFoot({ view }: { view: LessonView }) {
   const asks = step.kind === 'predict' && phase === 'asks';
   const plays = phase === 'plays';
   const sawAhead = step.kind === 'reveal' && step.saw.length > 0 && !looks;
-  // The calm page has it beside the strip.
+  // The calm layout has its replay button beside the strip instead.
   const again = !useCalm() && 'until' in step && !asks && !plays;
   const open = asks ? answer === null : !plays && !sawAhead && !done;
   const last = at + 1 === lesson.steps.length && !sawAhead;
@@ -129,7 +129,7 @@ function LessonFoot({ view }: { view: LessonView }) {
         disabledReason={open ? words.whyNotYet[asks ? 'answer' : looks ? 'saw' : 'goal'] : null}
         onClick={({ detail }) => {
           if (!plays) goOn();
-          // The second half of a double click isn't meant for what has just begun.
+          // Ignore the second click of a double click, which would skip the playback that the first one started.
           else if (detail < 2) page.seekEnd();
         }}
       >
@@ -139,7 +139,7 @@ function LessonFoot({ view }: { view: LessonView }) {
   );
 }
 
-/** Whether what the step asks for is done, now or earlier: said rightly what was seen, or reached the goal. */
+/** Returns whether the step's task has been completed, now or earlier: the right observation chosen, or the goal reached. */
 function useDone({ lesson, at, step }: LessonView): boolean {
   const { saw } = useAttempt(lesson.id, at);
   const before = useProgress()[lesson.id]?.done.includes(at) === true;
@@ -153,7 +153,7 @@ function useDone({ lesson, at, step }: LessonView): boolean {
   return step.kind !== 'do';
 }
 
-/** What stays of a lesson: how it begins, how it ends, and the rule. */
+/** Renders the summary at the end of a lesson: the starting situation, the result and the rule. */
 function LessonCard({ lesson: { card } }: { lesson: CourseLesson }) {
   const page = usePage();
   const all = useWords();
@@ -196,7 +196,7 @@ function LessonCard({ lesson: { card } }: { lesson: CourseLesson }) {
   );
 }
 
-/** Back into the lesson, to the course, or on to the next one. */
+/** Renders the summary's buttons: back into the lesson, to the course page, or on to the next lesson. */
 function CardFoot({ lesson }: { lesson: CourseLesson }) {
   const page = usePage();
   const words = useLessonWords();
@@ -216,14 +216,14 @@ function CardFoot({ lesson }: { lesson: CourseLesson }) {
   );
 }
 
-/** Something to reach by hand: goals that tick themselves, how many actions it took, and help from the start. */
+/** Renders a hands-on step: goals that are ticked as the user reaches them, the number of actions taken, and buttons for help. */
 function Practice({ view: { lesson, at }, step }: { view: LessonView; step: DoStep }) {
   const page = usePage();
   const words = useLessonWords();
   const { help } = useAttempt(lesson.id, at);
   const fewest = useMemo(() => fewestActions(step), [step]);
   const wanted = useMemo(() => step.goals.map(({ when }) => when), [step]);
-  // Compared as text: most frames say the same.
+  // Select as JSON, so that frames with unchanged goals cause no re-render.
   const goals = JSON.parse(useClusterState((state) => JSON.stringify(step.goals.map((goal) => goalNow(goal, seenOn(state)))))) as GoalNow[];
   const done = useClusterState((state) => isDone(step, seenOn(state)));
   const actions = useClusterState(({ frame, story }) => frame.moment.commands - (story?.lesson?.begins.commands ?? 0));
@@ -231,7 +231,7 @@ function Practice({ view: { lesson, at }, step }: { view: LessonView; step: DoSt
   const byHand = done && !help.includes('solve');
   useEffect(() => {
     if (byHand) keepProgress(lesson.id, { done: at, actions });
-    // What is done on after it counts for nothing.
+    // `actions` is left out on purpose: actions taken after reaching the goal don't count.
     // oxlint-disable-next-line react/exhaustive-deps
   }, [byHand, lesson, at]);
   const ask = (kind: Help): void => {
@@ -277,7 +277,7 @@ function Practice({ view: { lesson, at }, step }: { view: LessonView; step: DoSt
   );
 }
 
-/** What a step says and asks. Its words come first, then the question as the largest thing. */
+/** Renders a step's text and question according to its kind. */
 function StepBody({ view }: { view: LessonView }) {
   const words = useLessonWords();
   const { step } = view;
@@ -303,7 +303,7 @@ function StepBody({ view }: { view: LessonView }) {
   }
 }
 
-/** A lesson beside the stage: what it says, what it asks, and one button to go on. */
+/** Shows the open lesson beside the stage, or a narrow strip if the panel is folded. Renders nothing if no lesson is open. */
 export function LessonPanel() {
   const view = useLesson();
   const folded = useFolded();
@@ -322,7 +322,7 @@ export function LessonPanel() {
   );
 }
 
-/** The step's text and buttons. On the calm page the top bar has the head's part. */
+/** Renders the current step's text and buttons. In the calm layout, the top bar replaces the lesson's header. */
 export function OpenLesson({ view }: { view: LessonView }) {
   const page = usePage();
   const { lesson, at } = view;
@@ -351,7 +351,10 @@ export function OpenLesson({ view }: { view: LessonView }) {
   );
 }
 
-/** Letters and digits choose, Enter goes on, Esc gives the page its keys back. All others are the page's anyway. */
+/**
+ * Handles the panel's keys: letters and digits choose an answer, Enter continues, and Esc returns the focus to the page. All
+ * other keys reach the page.
+ */
 function onKey(event: KeyboardEvent<HTMLElement>): void {
   const { target, currentTarget, key } = event;
   if (event.ctrlKey || event.metaKey || event.altKey || !(target instanceof HTMLElement)) return;
@@ -360,7 +363,7 @@ function onKey(event: KeyboardEvent<HTMLElement>): void {
   const options = types ? [] : [...currentTarget.querySelectorAll<HTMLElement>('[data-option]')];
   const option = options[/^[a-e]$/i.test(key) ? key.toLowerCase().charCodeAt(0) - 97 : Number(key) - 1];
   if (isRadio && (key.startsWith('Arrow') || key === ' ')) {
-    // The browser goes from answer to answer there, and takes one.
+    // Let the browser move between the radio buttons and select one.
     event.stopPropagation();
     return;
   }

@@ -1,4 +1,4 @@
-// The answers to a lesson's question, and how the chosen one came out.
+// Renders the result of a lesson's prediction question, and the radio group that is used for multiple-choice answers.
 
 import { type ReactNode, useId, useMemo } from 'react';
 import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
@@ -10,22 +10,22 @@ import styles from './Outcome.module.css';
 
 interface OutcomeProps {
   readonly asked: PredictStep;
-  /** Null: nobody answered. */
+  /** The user's answer, or null if they gave none. */
   readonly answer: LessonAnswer | null;
-  /** The picture is on its way to what there is to say. */
+  /** True while the run is still playing towards the result. */
   readonly plays: boolean;
-  /** What came of it, in a sentence. */
+  /** A sentence that states the result. */
   readonly title?: string;
   readonly children?: ReactNode;
 }
 
-/** What came of a question: it stands with the answer that was given, and what there is to say comes once the picture is there. */
+/** Shows a question with the user's answer and, once the run has played to the result, whether the answer was right and why. */
 export function Outcome({ asked, answer, plays, title, children }: OutcomeProps) {
   const words = useLessonWords();
   const right = useMemo(() => answerOf(asked), [asked]);
   const given = answer === null ? null : sayAnswer(answer, asked, words);
   const said = sayAnswer(right, asked, words);
-  // A title says what the right answer does.
+  // A title already describes the right answer, so don't repeat its text.
   const verdict = words.verdict(answer !== null && sameAnswer(answer, right), title === undefined ? said : { ...said, text: '' });
   return (
     <>
@@ -57,7 +57,7 @@ export function Outcome({ asked, answer, plays, title, children }: OutcomeProps)
   );
 }
 
-/** By its letter, with what that stands for; everything else says itself. */
+/** Formats an answer for display: a multiple-choice answer as its letter and text, and any other answer as its value. */
 function sayAnswer(answer: LessonAnswer, { asks }: PredictStep, words: LessonWords): { readonly mark: string; readonly text: string } {
   if (answer.by === 'choice')
     return { mark: words.letter(answer.option), text: (asks.by === 'choice' ? asks.options[answer.option]?.text : null) ?? '' };
@@ -65,14 +65,15 @@ function sayAnswer(answer: LessonAnswer, { asks }: PredictStep, words: LessonWor
   return { mark: asks.by === 'drawing' ? words.log(answer.numbers) : words.numbers(answer.numbers), text: '' };
 }
 
+/** One option of a multiple-choice question. */
 export interface OptionRow {
-  /** A letter or a number, before it. */
+  /** The letter or number shown before the option. */
   readonly mark: string;
   readonly text: string;
 }
 
 interface OptionsProps {
-  /** Id of what asks. */
+  /** The id of the element that contains the question. */
   readonly label: string;
   readonly options: readonly OptionRow[];
   readonly chosen: number | null;
@@ -80,7 +81,10 @@ interface OptionsProps {
   readonly small?: boolean;
 }
 
-/** Answers of which one is chosen; by its mark's key as well. */
+/**
+ * Renders the options of a multiple-choice question as radio buttons. The lesson panel also selects one when its letter or number
+ * is pressed.
+ */
 export function Options({ label, options, chosen, onChoose, small = false }: OptionsProps) {
   const name = useId();
   return (

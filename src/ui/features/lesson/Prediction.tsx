@@ -1,4 +1,4 @@
-// A lesson's question, answered by a choice, by numbers, or by drawing a log.
+// Renders a lesson step that asks the user to predict what happens. The answer is an option, a node, some numbers or a drawn log.
 
 import { type ReactNode, useEffect, useId, useState } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
@@ -22,7 +22,7 @@ interface NumbersProps {
   readonly onChange: (numbers: readonly number[]) => void;
 }
 
-/** One small field a number. An answer is there once each has one. */
+/** Renders one small field per number. Reports an answer once all fields are filled in. */
 function Numbers({ labels, numbers, onChange }: NumbersProps) {
   const [typed, setTyped] = useState(() => labels.map((_, i) => String(numbers?.[i] ?? '')));
   const type = (at: number, text: string): void => {
@@ -42,7 +42,7 @@ function Numbers({ labels, numbers, onChange }: NumbersProps) {
   );
 }
 
-/** The terms of a log in a row, dashed as what isn't there. `next`: with the place that comes next. */
+/** Renders the terms of a predicted log as a row of dashed cells. `next` adds an empty cell for the next entry. */
 function Cells({ terms, next = false }: { terms: readonly number[]; next?: boolean }) {
   const words = useLessonWords().drawing;
   return (
@@ -57,7 +57,7 @@ function Cells({ terms, next = false }: { terms: readonly number[]; next?: boole
   );
 }
 
-/** As many as a log of a lesson has room for. */
+/** The most entries that a lesson's log has space for. */
 const LENGTH_MAX = 14;
 
 interface DrawingProps {
@@ -66,7 +66,7 @@ interface DrawingProps {
   readonly onDraw: (terms: readonly number[]) => void;
 }
 
-/** The log that somebody expects, as terms, place after place. Digits set, Backspace takes the last one away. */
+/** Lets the user enter the log that they expect, as a sequence of terms. A digit appends an entry, and Backspace removes the last one. */
 function Drawing({ node, drawn, onDraw }: DrawingProps) {
   const words = useLessonWords();
   const highest = useClusterState(({ frame }) => highestTerm(frame));
@@ -135,7 +135,7 @@ function useTerms(id: NodeId): readonly number[] {
   return useClusterState(({ frame }) => nodeOf(frame, id)?.entries.map(({ term }) => term) ?? [], 'shallow');
 }
 
-/** A question; once it is over, what came of it. */
+/** Shows a prediction question and, once the run plays on, its outcome. */
 export function Prediction({ view: { lesson, at }, step }: { view: LessonView; step: PredictStep }) {
   const { answer } = useAttempt(lesson.id, at);
   const phase = usePhase(lesson.id, at);
@@ -160,7 +160,7 @@ export function Prediction({ view: { lesson, at }, step }: { view: LessonView; s
 interface AskedProps {
   readonly step: PredictStep;
   readonly answer: LessonAnswer | null;
-  /** Id of the question. */
+  /** The id of the question's heading element. */
   readonly heading: string;
   readonly onAnswer: (answer: LessonAnswer) => void;
 }
@@ -203,19 +203,19 @@ function Asked({ step: { asks, run }, answer, heading, onAnswer }: AskedProps): 
 interface NodeChoiceProps {
   readonly label: string;
   readonly nodes: readonly NodeId[];
-  /** Null: nobody. Undefined: nothing is chosen yet. */
+  /** The chosen node, null for "nobody", or undefined if nothing has been chosen yet. */
   readonly chosen: NodeId | null | undefined;
   readonly onChoose: (node: NodeId | null) => void;
 }
 
-/** One of the nodes, or nobody. A click on the stage chooses too, and what is chosen has its ring there. */
+/** Lets the user choose a node, or nobody. The choice is kept in sync with the selection on the stage. */
 function NodeChoice({ label, nodes, chosen, onChoose }: NodeChoiceProps) {
   const words = useLessonWords();
   const cluster = useCluster();
   const selected = useClusterState(({ selection }) => (selection?.kind === 'node' ? selection.node : null));
   useEffect(() => {
     if (selected !== null && selected !== chosen) onChoose(selected);
-    // Only a new selection is an answer.
+    // Only a change of selection counts as an answer.
     // oxlint-disable-next-line react/exhaustive-deps
   }, [selected]);
   const all = [...nodes, null];

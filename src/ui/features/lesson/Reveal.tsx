@@ -1,4 +1,5 @@
-// What a lesson shows after a question, moment by moment.
+// Renders the lesson step that follows a prediction. It reveals the outcome, lists the rules that decided it, and asks what the
+// user observed.
 
 import { type CSSProperties, useId, useMemo } from 'react';
 import { createPortal } from 'react-dom';
@@ -20,11 +21,11 @@ import type { LessonView } from './useLesson.ts';
 import styles from './Reveal.module.css';
 import body from './StepBody.module.css';
 
-/** px; smaller where lanes stand close. */
+/** The size range of the timeline markers, in px. They shrink when the lanes are close together. */
 const LARGEST = 18;
 const SMALLEST = 14;
 
-/** The rules' numbers once more: on the timeline, at the events in which they decided. A click goes there. */
+/** Places each rule's number on the timeline, at the event that the rule decided. A click seeks to that event. */
 function Moments({ rules }: { rules: readonly DecidedRule[] }) {
   const cluster = useCluster();
   const words = useLessonWords();
@@ -39,14 +40,14 @@ function Moments({ rules }: { rules: readonly DecidedRule[] }) {
       {moments.map((moment, i) => {
         const y = picture.layout.lanes[lanes.indexOf(moment.node ?? '')];
         if (y === undefined) return null;
-        // Of rules that decided in one event, each has its own place.
+        // Offset the markers of rules that decided the same event, so that they don't overlap.
         const before = moments.slice(0, i).filter(({ event }) => event === moment.event).length;
         const label = words.moment(moment.number);
         return (
           <button
             key={moment.number}
             type="button"
-            // By keyboard they are reached in the lesson.
+            // Keyboard users reach the same buttons in the lesson panel.
             tabIndex={-1}
             aria-label={label}
             title={`${label}: ${moment.so}`}
@@ -71,7 +72,7 @@ function Moments({ rules }: { rules: readonly DecidedRule[] }) {
   );
 }
 
-/** What came of the question before; then, on a page of its own, what was seen. */
+/** Shows the outcome of the preceding prediction and then, on a separate page, asks what the user observed. */
 export function Reveal({ view: { lesson, at }, step }: { view: LessonView; step: RevealStep }) {
   const asked = lesson.steps[at - 1];
   const { answer } = useAttempt(lesson.id, at - 1);
@@ -102,9 +103,9 @@ export function Reveal({ view: { lesson, at }, step }: { view: LessonView; step:
   );
 }
 
-/** Marks in the pictures where the rules decided, and what has gone from the logs. */
+/** Highlights, in the other views, where the rules decided and which log entries were removed. */
 function Revealed({ rules, step, asked }: { rules: readonly DecidedRule[]; step: RevealStep; asked: PredictStep }) {
-  // A drawing stands beside the log that came instead of it, and says more.
+  // If the user drew a log, it is shown beside the actual log, which says more than marking removed entries.
   const isDrawn = asked.asks.by === 'drawing';
   const gone = useMemo(() => (isDrawn ? [] : removedEntries(step)), [step, isDrawn]);
   useRevealed(rules, gone);
@@ -139,12 +140,12 @@ function Rule({ rule: { number, event, left, sign, right, terms, names, so, cite
   );
 }
 
-/** A term has its colour here too. */
+/** Renders a compared value, in its term's colour if it is a term. */
 function Compared({ value, isTerm }: { value: DecidedRule['left']; isTerm: boolean }) {
   return <span style={isTerm && typeof value === 'number' ? { color: termColours(value).ink } : undefined}>{value ?? '–'}</span>;
 }
 
-/** One click. A wrong observation shows the stretch again, and what contradicts it. */
+/** Asks what the user observed, answered with one click. A wrong choice replays the segment and explains what contradicts it. */
 function Saw({ lesson, at, step }: { lesson: string; at: number; step: RevealStep }) {
   const page = usePage();
   const words = useLessonWords();
@@ -153,7 +154,7 @@ function Saw({ lesson, at, step }: { lesson: string; at: number; step: RevealSte
   const right = useMemo(() => rightOf(step.saw, lessonSegment(step.run, step.at, step.until))[0], [step]);
   const last = saw.at(-1) ?? null;
   const done = right !== undefined && saw.includes(right);
-  // What was seen wrongly isn't asked again.
+  // Remove the wrong options that were tried before the last one.
   const open = step.saw.flatMap((_, i) => (i === last || !saw.includes(i) ? [i] : []));
   const choose = (row: number): void => {
     const option = open[row] ?? 0;

@@ -1,4 +1,4 @@
-// The lesson on show, and the log that is drawn in answer to it.
+// Provides hooks for the open lesson: its current step, and the log that the user draws as an answer.
 
 import { useEffect } from 'react';
 import type { CourseLesson } from '../../../scenarios/course.ts';
@@ -7,14 +7,15 @@ import { lessonOf, useAttempt, usePhase } from '../../state/lessons/walk.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { showDrawnLog } from '../../state/pointing.ts';
 
+/** The open lesson and its current step. */
 export interface LessonView {
   readonly lesson: CourseLesson;
-  /** The step on show, from 0. */
+  /** The index of the current step, from 0. */
   readonly at: number;
   readonly step: LessonStep;
 }
 
-/** The lesson whose run is on show; null: it is no lesson's. */
+/** Returns the lesson that the current run belongs to, or null if there is none. */
 export function useLesson(): LessonView | null {
   const id = useClusterState(({ story }) => story?.lesson?.id ?? null);
   const at = useClusterState(({ story }) => story?.lesson?.step ?? 0);
@@ -23,7 +24,10 @@ export function useLesson(): LessonView | null {
   return lesson === null || step === undefined ? null : { lesson, at, step };
 }
 
-/** What is drawn here stands in the logs too, under the node's own; beside the answer, to be compared. */
+/**
+ * Mirrors the log that the user draws as an answer into the Logs panel, under the node's real log. It stays there after the
+ * reveal, for comparison.
+ */
 export function useDrawing({ lesson, at, step }: LessonView): void {
   const question = step.kind === 'reveal' ? at - 1 : at;
   const asked = lesson.steps[question];

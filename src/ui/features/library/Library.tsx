@@ -1,4 +1,4 @@
-// The library page: its search, its sections, and the keys among its cards.
+// Renders the library page, which lists all built-in runs as cards, with search, filters and arrow-key navigation.
 
 import { Search as Lens, X } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
@@ -22,12 +22,12 @@ interface StepSectionProps {
   readonly step: Pick<LibraryStep, 'id' | 'number' | 'title' | 'detail'>;
   readonly items: readonly LibraryItem[];
   readonly marks: Bookmarks;
-  /** The key of the card that Tab leads to. */
+  /** The key of the card that is in the tab order. */
   readonly current: string | null;
   readonly onOpen: OpenItem;
 }
 
-/** One step of the course, or what was found. */
+/** Renders one section of the library, or the search results. */
 function StepSection({ step: { id, number, title, detail }, items, marks, current, onOpen }: StepSectionProps) {
   return (
     <section className={styles.step} aria-label={title} data-step={id}>
@@ -48,15 +48,15 @@ function StepSection({ step: { id, number, title, detail }, items, marks, curren
 interface SearchProps {
   readonly query: string;
   readonly onChange: (query: string) => void;
-  /** Enter opens what was found first. */
+  /** Called on Enter, to open the first result. */
   readonly onEnter: () => void;
-  /** The arrow down leads to what was found. */
+  /** Called on the down arrow, to focus the results. */
   readonly onDown: () => void;
-  /** Escape with nothing to clear. */
+  /** Called on Escape if the field is already empty. */
   readonly onLeave: () => void;
 }
 
-/** The field over the steps, which `/` leads to from anywhere in the library. */
+/** Renders the search field. Pressing `/` anywhere in the library focuses it. */
 function Search({ query, onChange, onEnter, onDown, onLeave }: SearchProps) {
   const words = useLibraryWords().library;
   const field = useRef<HTMLInputElement>(null);
@@ -111,10 +111,10 @@ function Search({ query, onChange, onEnter, onDown, onLeave }: SearchProps) {
   );
 }
 
-/** A step counts as shown from this far under the top on, in px. */
+/** A section counts as current once it starts within this many px of the top. */
 const HEAD = 120;
 
-/** All runs that come with the page: searched, filtered, and opened where they were left. */
+/** Lists all built-in runs. The user can search and filter them, and resume one where they left it. */
 export function Library({ onFile }: { onFile: () => void }) {
   const page = usePage();
   const words = useLibraryWords();
@@ -148,13 +148,13 @@ export function Library({ onFile }: { onFile: () => void }) {
 
   const open = useMemo<OpenItem>(() => (item, resume) => void openOffered(page, words, item.offered, resume), [page, words]);
   const focusCard = () => list.current?.querySelector<HTMLElement>('[data-card][tabindex="0"]')?.focus({ preventScroll: true });
-  // The keys are the library's from the start.
+  // Focus a card, so that the arrow keys work immediately.
   useEffect(focusCard, []);
   const go = (id: string) => {
     setQuery('');
     setFilter(noFilter);
     setShown(id);
-    // After the steps are there again.
+    // Scroll after the sections have been rendered again.
     queueMicrotask(() => list.current?.querySelector(`[data-step="${CSS.escape(id)}"]`)?.scrollIntoView());
   };
   return (
@@ -214,7 +214,10 @@ function foundStep(title: string, items: LibraryStep['items']): LibraryStep {
   return { id: 'found', title, number: null, detail: null, items };
 }
 
-/** The last step that begins near the top; at the end of the list its last, which may never get there. */
+/**
+ * Returns the id of the last section that starts near the top. At the end of the list, returns the final section, which may never
+ * reach the top.
+ */
 function stepInView(list: HTMLElement): string | null {
   const top = list.getBoundingClientRect().top + HEAD;
   const steps = [...list.querySelectorAll<HTMLElement>('[data-step]')];
@@ -235,7 +238,7 @@ function passes({ notSeen, level }: Filter, item: LibraryItem, marks: Bookmarks)
 
 const levels: readonly StoryLevel[] = [1, 2, 3];
 
-/** Which of the runs are shown. */
+/** Renders the filters for unseen runs and for difficulty. */
 function Filters({ filter, onChange }: { filter: Filter; onChange: (filter: Filter) => void }) {
   const { filter: words, level } = useLibraryWords().library;
   return (
@@ -262,17 +265,20 @@ function Filters({ filter, onChange }: { filter: Filter; onChange: (filter: Filt
   );
 }
 
-// The arrow keys among the cards, as the eye has them.
+// A card's top left corner on the screen, in px.
 
 interface CardCorner {
   readonly left: number;
   readonly top: number;
 }
 
-/** Within so many px two cards begin on one line. */
+/** Cards whose tops differ by at most this many px are in the same row. */
 const SAME = 4;
 
-/** Where an arrow key leads from box `at`; null: nowhere. Left and right go on over the ends of rows, up and down keep to the column. */
+/**
+ * Returns the index of the card that an arrow key leads to from card `at`, or null if there is none. Left and right wrap between
+ * rows; up and down stay in the column.
+ */
 export function neighbour(boxes: readonly CardCorner[], at: number, key: string): number | null {
   const from = boxes[at];
   if (from === undefined) return null;
@@ -287,7 +293,7 @@ export function neighbour(boxes: readonly CardCorner[], at: number, key: string)
   return row.sort((a, b) => a.aside - b.aside)[0]?.i ?? null;
 }
 
-/** Moves the focus among the cards in `within`; gives whether the key was one that does. */
+/** Moves the focus among the cards in `container`. Returns whether the key was an arrow key. */
 function moveFocus(within: HTMLElement, card: Element, key: string): boolean {
   if (!key.startsWith('Arrow')) return false;
   const cards = [...within.querySelectorAll<HTMLElement>('[data-card]')];

@@ -1,4 +1,4 @@
-// A run's card in the library, with its picture and its level.
+// Renders a built-in run's card in the library, and the card's parts: thumbnail, difficulty, violated properties and progress.
 
 import { Check, CircleAlert } from 'lucide-react';
 import { type CSSProperties, memo } from 'react';
@@ -13,7 +13,7 @@ import type { Bookmark } from '../../state/storyWalk.ts';
 import type { LibraryItem } from './librarySteps.ts';
 import styles from './LibraryCard.module.css';
 
-/** One to three squares; said in words. */
+/** Shows a difficulty level as one to three filled squares, with a label for screen readers. */
 export function Level({ level }: { level: StoryLevel }) {
   const { named } = useLibraryWords().library.level;
   return (
@@ -29,11 +29,11 @@ export function Level({ level }: { level: StoryLevel }) {
 interface PictureProps {
   readonly paths: readonly SketchPath[];
   readonly small?: boolean;
-  /** Where the run stands, as a share of the width; null: at its beginning, like all that wasn’t opened yet. */
+  /** The cursor's position as a fraction of the width. Null draws no cursor, as for a run that hasn't been opened. */
   readonly playhead?: number | null;
 }
 
-/** A run’s timeline at a glance, drawn from the run itself. What it tells stands beside it in words. */
+/** Renders a thumbnail of a run's timeline. It is hidden from screen readers, since the text beside it describes the run. */
 export const Picture = memo(function Picture({ paths, small = false, playhead = null }: PictureProps) {
   const { terms } = colouredByNumber(paths.flatMap(([mark, term]) => (mark === 'leader' || mark === 'oldLeader' ? [term] : [])));
   return (
@@ -54,17 +54,18 @@ export const Picture = memo(function Picture({ paths, small = false, playhead = 
   );
 });
 
+/** Opens a library item, either from the start or, with `resume`, where the user left it. */
 export type OpenItem = (item: LibraryItem, resume: boolean) => void;
 
 interface CardProps {
   readonly item: LibraryItem;
   readonly mark: Bookmark | undefined;
-  /** The one that Tab leads to; the arrow keys lead to the others. */
+  /** True for the one card that is in the tab order. The arrow keys lead to the others. */
   readonly current: boolean;
   readonly onOpen: OpenItem;
 }
 
-/** A run: its picture, what it is about, how hard and how long it is, and how far it was seen. */
+/** Renders a run's card: its thumbnail, summary, difficulty and duration, and how much of it the user has seen. */
 export const LibraryCard = memo(function Card({ item, mark, current, onOpen }: CardProps) {
   const words = useLibraryWords();
   const { library, zoo } = words;
@@ -111,7 +112,7 @@ export function Breaks({ property }: { property: string }) {
   );
 }
 
-/** Seen to its end, or how far; nothing when it was never opened. */
+/** Shows that a run has been seen to its end, or which chapter was reached. Renders nothing if it was never opened. */
 export function Seen({ mark }: { mark: Bookmark | undefined }) {
   const words = useLibraryWords().library;
   if (mark === undefined) return null;

@@ -1,4 +1,4 @@
-// What stands beside the library's cards: its contents, and where to go on.
+// Renders the library's two sidebars: the table of contents, and suggestions for what to open next.
 
 import { Bug, ChartScatter, ChevronRight, Columns2, FileText, FolderOpen, History } from 'lucide-react';
 import { sketches } from 'virtual:sketches';
@@ -20,16 +20,19 @@ const icons: Readonly<Record<string, typeof Bug>> = { zoo: Bug, sideBySide: Colu
 
 interface NavProps {
   readonly steps: readonly LibraryStep[];
-  /** How many runs this browser has kept. */
+  /** The number of runs saved in this browser. */
   readonly kept: number;
   readonly marks: Bookmarks;
-  /** The step in view. */
+  /** The id of the section that is in view. */
   readonly shown: string | null;
   readonly onGo: (id: string) => void;
   readonly onFile: () => void;
 }
 
-/** The steps, with how many of each were seen; then what stands beside the course. */
+/**
+ * Renders the table of contents: each section with how many of its runs have been seen, then links to files, experiments and
+ * imported logs.
+ */
 export function Nav({ steps, kept, marks, shown, onGo, onFile }: NavProps) {
   const { library: words, recent, app } = useLibraryWords();
   const page = usePage();
@@ -114,7 +117,10 @@ function Row({
   );
 }
 
-/** The story that was left last, where it was left; else what comes next in the course. Nothing when all was seen. */
+/**
+ * Offers to resume the most recent unfinished story, or else to open the next unseen run of the course. Renders nothing if all
+ * have been seen.
+ */
 export function GoOn({ steps, marks, onOpen }: { steps: readonly LibraryStep[]; marks: Bookmarks; onOpen: OpenItem }) {
   const words = useLibraryWords().library.goOn;
   const left = lastLeft(steps, marks);
@@ -157,7 +163,7 @@ interface AsideProps {
   readonly onGo: (id: string) => void;
 }
 
-/** Where to go on, and the next of the zoo and of the comparisons. */
+/** Suggests what to open next: a run to continue with, and a few known bugs and comparisons, unseen ones first. */
 export function Aside({ steps, marks, onOpen, onGo }: AsideProps) {
   const words = useLibraryWords().library;
   const few = (id: string, most: number, detail: ((count: number) => string) | null) => {

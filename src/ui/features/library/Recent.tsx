@@ -1,4 +1,4 @@
-// The runs that this browser has kept, a row each.
+// Lists the runs that are saved in this browser, and lets the user open, rename, pin and delete them.
 
 import { Pencil, Pin, PinOff, Trash2 } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
@@ -18,13 +18,13 @@ import { Picture } from './LibraryCard.tsx';
 import { daysAgo } from './librarySteps.ts';
 import styles from './Recent.module.css';
 
-/** Saves what is kept of a run as a file, which the page opens as it opens scenarios. */
+/** Downloads a saved run as a file, which the page can open like a scenario. */
 async function saveKept(keeping: Keeping, id: string, name: string): Promise<void> {
   const text = await keeping.runs.file(id);
   if (text !== null) saveScenario(text, scenarioFileName(name, 0));
 }
 
-/** One kept run: its lanes, its name, and where it stands. */
+/** Renders one saved run: its thumbnail, name and cursor position. */
 function RecentRow({ keeping, row, onDelete }: { keeping: Keeping; row: KeptRow; onDelete: () => void }) {
   const { recent: words } = useLibraryWords();
   const notices = useNoticeWords();
@@ -41,7 +41,7 @@ function RecentRow({ keeping, row, onDelete }: { keeping: Keeping; row: KeptRow;
   const rename = (to: string | null) => {
     setRenaming(false);
     if (to !== null) void keeping.change(id, { name: to.trim() === '' ? null : to.trim() });
-    // The field goes in this turn.
+    // The input is removed during this task, so move the focus afterwards.
     queueMicrotask(() => opener.current?.focus());
   };
   return (
@@ -96,7 +96,7 @@ function RecentRow({ keeping, row, onDelete }: { keeping: Keeping; row: KeptRow;
   );
 }
 
-/** Enter, or leaving it, takes the name; Escape leaves the old one. */
+/** Edits a run's name. Enter or blur accepts the name, and Escape cancels with null. */
 function NameField({ name, label, onDone }: { name: string; label: string; onDone: (name: string | null) => void }) {
   const done = useRef(false);
   const end = (to: string | null) => {
@@ -122,7 +122,7 @@ function NameField({ name, label, onDone }: { name: string; label: string; onDon
   );
 }
 
-/** A kept run that another version of the page has written, and this one can’t read. */
+/** Renders a saved run that another version of the page wrote and this version can't read. */
 function UnreadRecentRow({ keeping, row: { id, title, newer }, onDelete }: { keeping: Keeping; row: UnreadRow; onDelete: () => void }) {
   const { recent: words } = useLibraryWords();
   const name = title ?? words.unnamed;
@@ -144,10 +144,10 @@ function UnreadRecentRow({ keeping, row: { id, title, newer }, onDelete }: { kee
   );
 }
 
-/** More are shown when they are asked for: the course is below. */
+/** The number of runs shown until the user asks for all, so that the course below stays in view. */
 const FIRST = 4;
 
-/** Runs that this browser has kept, the one used last first; read anew when the library opens. */
+/** Returns the runs saved in this browser, most recently used first. Reloads them when the component mounts. */
 export function useKept(): { readonly keeping: Keeping; readonly rows: readonly KeptRow[] } {
   const keeping = keepingOf(usePage());
   const rows = useStore(keeping.runs.store, (state) => state.rows);
@@ -155,7 +155,7 @@ export function useKept(): { readonly keeping: Keeping; readonly rows: readonly 
   return { keeping, rows };
 }
 
-/** The first room: the user's own runs. `query`: those of that name, or all. */
+/** Renders the library's first section, the user's saved runs. A non-empty `query` filters them by name. */
 export function Recent({ keeping, rows, query }: { keeping: Keeping; rows: readonly KeptRow[]; query: string }) {
   const { recent: words } = useLibraryWords();
   const notices = useNoticeWords();
@@ -208,7 +208,7 @@ export function Recent({ keeping, rows, query }: { keeping: Keeping; rows: reado
   );
 }
 
-/** Where the run was that is gone, and the way to have it back. */
+/** Takes the place of a deleted run, and offers to restore it. */
 function DeletedLine({ name, onUndo }: { name: string; onUndo: () => void }) {
   const { recent: words } = useLibraryWords();
   return (

@@ -1,4 +1,5 @@
-// What the library holds, in the order of the course, and all that can be searched of it.
+// Builds the library's contents from the built-in scenarios, known bugs and comparisons, and finds the run that a returning user
+// should continue with.
 
 import { bugZoo } from '../../../bugs/zoo.ts';
 import { comparisons } from '../../../scenarios/comparisons.ts';
@@ -11,31 +12,33 @@ import { pageTranslation } from '../../state/language.tsx';
 import { keyOf, type OfferedName } from '../../state/offered.ts';
 import type { Bookmark, Bookmarks } from '../../state/storyWalk.ts';
 
+/** One built-in run as the library lists it. */
 export interface LibraryItem {
   readonly key: string;
   readonly offered: OfferedName;
-  /** A bug’s place in the zoo. */
+  /** The bug's number among the known bugs, or null if the item isn't a bug. */
   readonly number: number | null;
   readonly name: string;
-  /** As the run is called once it's open. */
+  /** The run's title once it is open. */
   readonly title: string;
   readonly description: string;
-  /** The description's first sentence, which says what the run shows. Cards have room for all of it. */
+  /** The first sentence of the description, which says what the run shows. It fits on a card in full. */
   readonly point: string;
   readonly cites: readonly string[];
   readonly level: StoryLevel;
-  /** Properties that it breaks. */
+  /** The properties that the run violates. */
   readonly breaks: readonly string[];
-  /** Implementations that had the bug. */
+  /** The real implementations that had the bug. */
   readonly seenIn: string | null;
-  /** Texts to search, those that say most of what it is about first. */
+  /** The texts to search, most relevant first. */
   readonly texts: readonly string[];
 }
 
+/** A titled group of runs in the library. */
 export interface LibraryStep {
   readonly id: string;
   readonly title: string;
-  /** In the course, from 1; null: it stands beside it. */
+  /** The section's position in the course, from 1. Null if it isn't part of the course. */
   readonly number: number | null;
   readonly detail: string | null;
   readonly items: readonly LibraryItem[];
@@ -61,7 +64,7 @@ function itemOf(words: LibraryWords, { offered, text, number = null, breaks = []
   return { key: keyOf(offered), offered, number, name: called, title: name, description, point, cites, level, breaks, seenIn, texts };
 }
 
-/** The nine steps, the zoo, and the comparisons. */
+/** Builds the library's sections: the nine of the course, then the known bugs and the comparisons. */
 export function stepsOf(words: LibraryWords): LibraryStep[] {
   const { zoo, zooDetail, sideBySide, sideBySideDetail } = words.library;
   const course = libraryGroups.map(({ title, scenarios }, i) => ({
@@ -91,9 +94,7 @@ export function stepsOf(words: LibraryWords): LibraryStep[] {
   ];
 }
 
-// Where somebody who comes back goes on. Pure.
-
-/** The run that was left last before its end; null: none was. */
+/** Returns the most recently visited run that wasn't seen to its end, or null if there is none. */
 export function lastLeft(steps: readonly LibraryStep[], marks: Bookmarks): { readonly item: LibraryItem; readonly mark: Bookmark } | null {
   const left = steps.flatMap(({ items }) =>
     items.flatMap((item) => {
@@ -104,13 +105,13 @@ export function lastLeft(steps: readonly LibraryStep[], marks: Bookmarks): { rea
   return left.sort((a, b) => b.mark.at - a.mark.at)[0] ?? null;
 }
 
-/** The first of the course that wasn’t seen. */
+/** Returns the first run of the course that hasn't been seen to its end, or null if all have. */
 export function nextOfCourse(steps: readonly LibraryStep[], marks: Bookmarks): LibraryItem | null {
   const course = steps.flatMap(({ number, items }) => (number === null ? [] : items));
   return course.find(({ key }) => marks[key]?.seen !== true) ?? null;
 }
 
-/** Midnights between two moments, in ms since 1970: this morning is today, late last night is yesterday. */
+/** Counts the local midnights between two times, given in ms since 1970. This morning is 0 days ago, and late last night is 1. */
 export function daysAgo(then: number, now: number): number {
   const day = (at: number): number => new Date(at).setHours(12, 0, 0, 0);
   return Math.max(0, Math.round((day(now) - day(then)) / 86_400_000));

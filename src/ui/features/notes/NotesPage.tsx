@@ -1,4 +1,4 @@
-// The teacher's window.
+// Renders the speaker notes window that a teacher uses while presenting.
 
 import { useEffect, useMemo, useState } from 'react';
 import type { Root } from 'react-dom/client';
@@ -10,7 +10,10 @@ import styles from './NotesPage.module.css';
 
 type TeacherWords = PresenterWords['teacher'];
 
-/** The teacher's window: what to say now, what will be said to it, how late it is. It drives the room's window, and has no run itself. */
+/**
+ * Shows what to say now, the possible answers and the elapsed time. The window has no run of its own; it forwards key presses to
+ * the presentation window.
+ */
 function NotesPage({ id, words }: { id: string; words: TeacherWords }) {
   const [told, setTold] = useState<ToNotes | null>(null);
   const [line, setLine] = useState<ReturnType<typeof notesEnd> | null>(null);
@@ -137,7 +140,7 @@ function Beside({ notes: { moments, at }, words }: { notes: Notes; words: Teache
   );
 }
 
-/** The time of day in ms, second by second. */
+/** Returns the wall-clock time in ms, updated every second. */
 function useNow(): number {
   const [now, setNow] = useState(Date.now);
   useEffect(() => {
@@ -147,7 +150,7 @@ function useNow(): number {
   return now;
 }
 
-/** The room's window may die without a word. */
+/** Polls whether the presentation window has closed, since it can do so without sending a message. */
 function useRoomLost(told: ToNotes | null): boolean {
   const [lost, setLost] = useState(false);
   useEffect(() => {
@@ -162,7 +165,10 @@ function lasted(ms: number): string {
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
 
-/** What the room's window does with a key it does with this one; but it is left, and filled, from there. */
+/**
+ * Forwards a key press to the presentation window. The keys for leaving the presentation, for full screen and for opening these
+ * notes work only in that window.
+ */
 function onKey(event: KeyboardEvent, press: (key: string) => void): void {
   const { key, target } = event;
   if (event.ctrlKey || event.metaKey || event.altKey || /^(Tab|Escape|F\d+|f|n)$/i.test(key)) return;
@@ -171,7 +177,7 @@ function onKey(event: KeyboardEvent, press: (key: string) => void): void {
   press(key);
 }
 
-/** Makes a window the teacher's, of the presentation with this name. */
+/** Renders the speaker notes into `root`, for the presentation with the given id. */
 export async function startNotes(root: Root, id: string): Promise<void> {
   const { teacher } = (await loadWords('teaching')).presenter;
   root.render(<NotesPage id={id} words={teacher} />);

@@ -1,4 +1,4 @@
-// The dialog of a new run, and its fields.
+// Renders the dialog for starting a new run, with fields for the cluster size, seed, timing, network, Raft options and bugs.
 
 import { ChevronDown, ChevronUp, Dices } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
@@ -28,6 +28,7 @@ import {
 } from './runForm.ts';
 import styles from './NewRun.module.css';
 
+/** The props that every section of the New run form receives. */
 export interface RunFormPartProps {
   form: RunForm;
   checked: CheckedRunForm;
@@ -39,7 +40,7 @@ const remarksOn = ({ errors, warnings }: CheckedRunForm, field: RunField): Remar
   warnings: warnings.filter((remark) => remark.field === field),
 });
 
-/** A seed that nobody chose; whatever it is, it is recorded with the run. */
+/** Returns a random seed. The seed is recorded with the run, so the run stays reproducible. */
 function freshSeed(): string {
   return String(crypto.getRandomValues(new Uint32Array(1))[0] ?? 1);
 }
@@ -63,7 +64,7 @@ function SeedPart({ form, checked, change }: RunFormPartProps) {
   );
 }
 
-/** Presets, and every timing by itself. */
+/** Renders the timing presets and the individual timing fields. */
 function TimingPart({ form, checked, change }: RunFormPartProps) {
   const preset = presetOf(form);
   const { run: words } = useAskedWords();
@@ -111,7 +112,7 @@ function TimingPart({ form, checked, change }: RunFormPartProps) {
   );
 }
 
-/** What the links do to messages. */
+/** Renders the fields for message loss, duplication and reordering. */
 function NetworkPart({ form, checked, change }: RunFormPartProps) {
   const { run: words } = useAskedWords();
   return (
@@ -141,7 +142,7 @@ function NetworkPart({ form, checked, change }: RunFormPartProps) {
   );
 }
 
-/** Mistakes of real implementations, each to be switched on. Closed, unless one is on. */
+/** Renders a switch for each known bug. The section starts collapsed unless a bug is enabled. */
 function BugsPart({ form, change }: RunFormPartProps) {
   const { bugs: words } = useAskedWords().run;
   const { bugs } = form;
@@ -170,7 +171,7 @@ function BugsPart({ form, change }: RunFormPartProps) {
   );
 }
 
-/** The protocol's own switches and limits. */
+/** Renders the fields for Raft's options and limits. */
 function RaftPart({ form, checked, change }: RunFormPartProps) {
   const { run: words } = useAskedWords();
   return (
@@ -191,15 +192,15 @@ function RaftPart({ form, checked, change }: RunFormPartProps) {
 
 const sizes = Array.from({ length: 9 }, (_, i) => ({ value: String(i + 1), label: String(i + 1) }));
 
-/** What the last run was started with, on this visit. */
+/** The form that the last run was started with, since the page loaded. */
 let lastForm: RunForm | null = null;
 
-/** The same with all settings in view, filled in from the run on show. */
+/** Renders the New run dialog with all settings expanded and filled in from the current run. */
 export function ChangeRun({ onClose }: { onClose: () => void }) {
   return <NewRun onClose={onClose} basis="present" />;
 }
 
-/** Asks how many nodes, and on request for everything else. The old run stays until the new one is up. */
+/** Asks for the number of nodes and, on request, for all other settings. The old run stays until the new one has started. */
 export function NewRun({ onClose, basis }: { onClose: () => void; basis?: RunBasis }) {
   const page = usePage();
   const cluster = useCluster();
@@ -224,7 +225,7 @@ export function NewRun({ onClose, basis }: { onClose: () => void; basis?: RunBas
     if (checked.setup === null) return;
     lastForm = { ...form, bugs: [] };
     onClose();
-    // The lab is about its terminals, which the calm page has no tab for.
+    // The raftos lab is about the nodes' terminals, for which the calm layout has no tab, so open that panel.
     const lab = presetOf(form)?.name === 'raftos' && !roomStore.getState().everything;
     page
       .newRun(checked.setup)

@@ -1,4 +1,5 @@
-// The new-run form as the user types it: everything a string or a switch, so that half-typed numbers can stand.
+// Defines the New run form, its timing presets, and its validation into a run setup. Fields hold strings and booleans, so that
+// half-typed numbers can be represented.
 
 import { firstRun } from '../../../session/page/opening.ts';
 import { freshCluster, type RunSetup } from '../../../trace/run.ts';
@@ -14,7 +15,7 @@ import {
   type TextRange,
 } from '../../state/formDrafts.ts';
 
-/** What the timing presets set together. All in ms. */
+/** The timing fields that a preset sets together, all in ms. */
 export interface Timing {
   readonly election: TextRange;
   readonly heartbeat: string;
@@ -22,17 +23,18 @@ export interface Timing {
   readonly fsync: TextRange;
 }
 
+/** The fields of the New run form as typed, before validation. */
 export interface RunForm extends Timing {
   readonly size: string;
   readonly seed: string;
-  /** Percent. */
+  /** Message loss, in percent. */
   readonly loss: string;
-  /** Percent. */
+  /** Message duplication, in percent. */
   readonly duplicate: string;
   readonly reorder: boolean;
-  /** The options of the book. */
+  /** The Raft options, as typed. */
   readonly options: OptionDraft;
-  /** Bugs of the zoo that are switched on, by name. */
+  /** The names of the enabled known bugs. */
   readonly bugs: readonly string[];
 }
 
@@ -41,15 +43,15 @@ export type RunField = Exclude<keyof RunForm, 'options' | 'bugs'> | OptionKey;
 const range = ([low, high]: readonly [number, number]): TextRange => ({ low: String(low), high: String(high) });
 const percent = (probability: number): string => String(Math.round(probability * 10_000) / 100);
 
-/** Where a new run begins: as the page's first, by the paper's rules; or like the run at hand. */
+/** The source of the form's initial values: the page's default run, which follows the paper, or the current run (`'present'`). */
 export type RunBasis = 'defaults' | 'present';
 
-/** The form to begin with. A bug is switched on by hand each time, so that nobody takes it along unaware. */
+/** Returns the initial form. Bugs always start disabled, so that nobody carries one into a new run unawares. */
 export function formFrom(beginning: RunBasis, present: RunSetup): RunForm {
   return { ...formOfSetup(beginning === 'present' ? present : firstRun), bugs: [] };
 }
 
-/** The form filled in with the settings of a run. Its history isn't part of a new run. */
+/** Returns the form filled in with a run's settings. The run's history isn't carried over. */
 export function formOfSetup({ seed, cluster, network, disk }: RunSetup): RunForm {
   const { options } = cluster;
   return {
@@ -67,14 +69,17 @@ export function formOfSetup({ seed, cluster, network, disk }: RunSetup): RunForm
   };
 }
 
-/** How many settings differ from the defaults, apart from the number of nodes. They may be folded away, and mustn't come as a surprise. */
+/**
+ * Counts the settings, other than the cluster size, that differ from the defaults. The dialog shows this count because those
+ * settings may be collapsed.
+ */
 export function changedSettings(form: RunForm): number {
   const settings = ({ options, ...rest }: RunForm): Record<string, unknown> => ({ ...rest, ...options, size: null });
   const usual = settings(formOfSetup(firstRun));
   return Object.entries(settings(form)).filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(usual[name])).length;
 }
 
-// Timings that belong together.
+// A named set of timings that suit each other.
 
 export interface Preset {
   readonly name: Exclude<keyof AskedWords['run']['presets'], 'custom'>;
@@ -102,33 +107,34 @@ const same = (a: Timing, b: Timing): boolean =>
   a.heartbeat === b.heartbeat &&
   (['election', 'latency', 'fsync'] as const).every((key) => a[key].low === b[key].low && a[key].high === b[key].high);
 
-/** The preset that the form's timings are, or null: custom. */
+/** Returns the preset that matches the form's timings, or null if they are custom. */
 export function presetOf(form: RunForm): Preset | null {
   return presets.find((preset) => same(preset.timing, form)) ?? null;
 }
 
-// From what was typed to a setup, or to sentences that say what is wrong, where, and what was expected.
+// An error or warning about one field of the New run form.
 
 export type RunFormRemark = Remark<RunField>;
 
+/** The result of validating the New run form. */
 export interface CheckedRunForm {
-  /** Null as long as there are errors. */
+  /** The parsed setup, or null if there are errors. */
   readonly setup: RunSetup | null;
   readonly errors: readonly RunFormRemark[];
-  /** What is allowed and yet likely not meant. */
+  /** Remarks on values that are allowed but probably unintended. */
   readonly warnings: readonly RunFormRemark[];
 }
 
 export const SIZE_MAX = 9;
 export const SEED_MAX = Number.MAX_SAFE_INTEGER;
-/** A minute: longer than any timeout that somebody waits for in front of a screen. */
+/** The largest duration that the form accepts. A minute is longer than anyone would wait for a timeout in front of a screen. */
 export const MS_MAX = 60_000;
 
 const count = (high: number): NumberBounds => ({ low: 1, high, whole: true, unit: '' });
 const msFrom = (low: number): NumberBounds => ({ low, high: MS_MAX, whole: false, unit: ' ms' });
 const percentBounds: NumberBounds = { low: 0, high: 100, whole: false, unit: ' %' };
 
-/** Checks every field; gives the setup of the new run when none is wrong. */
+/** Validates every field and, if there are no errors, returns the new run's setup. */
 export function validateRunForm(form: RunForm, words: FirstWords & AskedWords): CheckedRunForm {
   const remarks = new FormRemarks<RunField>(words.forms);
   const { fields } = words.run;
@@ -162,7 +168,10 @@ interface FormNumbers {
   readonly loss: number;
 }
 
-/** NaN compares as false, so a field that is wrong already gets no warning as well. */
+/**
+ * Returns warnings about risky combinations of settings. An invalid field is NaN, which compares as false, so it gets no warning
+ * on top of its error.
+ */
 function warningsOf(
   { size, election, heartbeat, latency, fsync, loss }: FormNumbers,
   words: AskedWords['run']['warnings'],

@@ -1,4 +1,4 @@
-/** Opening whatever comes in a file or a paste, and saving the run as one; nothing leaves the machine. */
+/** Opens files and pasted text, and exports the current run as a file or to the clipboard. Nothing leaves the user's machine. */
 import { useMemo } from 'react';
 import { printable } from '../../../base/quote.ts';
 import { CancelledError, failureOf } from '../../../session/page/channel/engineClient.ts';
@@ -10,10 +10,10 @@ import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { chooseFiles, saveScenario, scenarioFileName, toClipboard } from '../../state/files.ts';
 import { useWords } from '../../state/language.tsx';
 
-/** More than the largest document that is accepted; a larger file isn't even read, a larger paste goes no further. */
+/** A size limit above that of any accepted document. Larger files aren't read, and larger pastes aren't parsed. */
 const SIZE_MAX = 20_000_000;
 
-/** Most characters of a file's name in a sentence. */
+/** The most characters of a file name to quote in a message. */
 const NAME_SHOWN = 60;
 
 type FileWords = FirstWords['files'];
@@ -30,9 +30,13 @@ async function openText(page: Page, words: FileWords, name: string, size: number
   }
 }
 
-/** What holds no text to open, or that of other systems; else one scenario, the first. */
+/**
+ * Opens files. Those that aren't scenarios, such as another system's logs, go to their own handlers; otherwise the first file is
+ * opened as a scenario.
+ */
 async function openFiles(page: Page, words: FileWords, given: readonly File[], entries: readonly FileSystemEntry[] = []): Promise<void> {
-  // Without the part that knows others every file is taken for a scenario, whose reader says what is wrong with it.
+  // If the module that recognises other file types fails to load, treat the file as a scenario. The scenario parser then reports
+  // what is wrong with it.
   const others = await import('../../state/bringFiles.ts').catch(() => null);
   const inFolders = entries.some(({ isDirectory }) => isDirectory) ? await others?.filesIn(entries).catch(() => []) : [];
   const files = inFolders !== undefined && inFolders.length > 0 ? inFolders : given;
@@ -41,12 +45,12 @@ async function openFiles(page: Page, words: FileWords, given: readonly File[], e
   await openText(page, words, printable(file.name, NAME_SHOWN), file.size, () => others?.fileText(file) ?? file.text());
 }
 
-/** What was dropped or pasted: its files, else its text. Gives whether there was either. */
+/** Opens the files of a drop or paste, or else its text. Returns whether there was anything to open. */
 function openCarried(page: Page, words: FileWords, carried: DataTransfer): boolean {
   const text = carried.getData('text/plain');
   const files = carried.files.length > 0 ? [...carried.files] : text === '' ? [] : [new File([text], words.pasted)];
   if (files.length === 0) return false;
-  // Folders can be asked for only while the drop lasts.
+  // Folder entries are only available during the drop event.
   const entries = Array.from(carried.items).flatMap((item) => item.webkitGetAsEntry() ?? []);
   void openFiles(page, words, files, entries);
   return true;
@@ -69,14 +73,14 @@ async function download(page: Page, cluster: Cluster, words: FileWords): Promise
   saveScenario(text, scenarioFileName(title, setup.seed));
 }
 
-/** Copies the run as a scenario, or as a Playwright test that does the same. */
+/** Copies the run to the clipboard, as a scenario or as an equivalent Playwright test. */
 async function copy(page: Page, cluster: Cluster, words: FileWords, form: 'scenario' | 'test'): Promise<void> {
   const text = exported(page, cluster, words).then((scenario) => (scenario === null || form === 'scenario' ? scenario : testOf(scenario)));
   try {
     await toClipboard(text.then((made) => made ?? Promise.reject(new Error('there is nothing to copy'))));
     page.notify('good', words.copied[form]);
   } catch {
-    // Why there is no text is said already.
+    // If the export failed, the reason has already been shown.
     if ((await text) !== null) page.notify('bad', words.notCopied);
   }
 }
@@ -86,14 +90,15 @@ async function testOf(scenario: string): Promise<string> {
   return playwrightTest(JSON.parse(scenario) as ScenarioDocument);
 }
 
+/** The actions for opening files and for exporting the current run. Failures are shown as notices. */
 export interface RunFiles {
-  /** Asks for files and opens them. */
+  /** Shows the file picker, and opens the chosen files. */
   open(): void;
   openFiles(files: readonly File[]): void;
   openCarried(carried: DataTransfer): boolean;
   download(): void;
   copy(): void;
-  /** Copies a Playwright test that does the same. */
+  /** Copies the run to the clipboard as a Playwright test. */
   copyTest(): void;
 }
 

@@ -1,4 +1,4 @@
-// A link as a QR code.
+// Encodes a link as a QR code, and renders it as SVG.
 
 import { useMemo, useState } from 'react';
 import { encode } from 'uqr';
@@ -7,12 +7,12 @@ import { useAskedWords } from '../../state/language.tsx';
 import { roomStore } from '../../state/roomStore.ts';
 import styles from './QrCode.module.css';
 
-/** px beside the link that a small code fills as far as whole modules do; a large one has 2 px a module. */
+/** The target size of the small code beside the link, in px. Modules are whole px and at least 2 px, so a long link's code is larger. */
 const BESIDE = 134;
-/** px around it where it is large. */
+/** The margin around the enlarged code, in px. */
 const MARGIN = 48;
 
-/** The link for a camera; in a lecture room as large as the page. */
+/** Shows a link as a QR code, with a button that enlarges it to fill the page, for example in a lecture room. */
 export function Code({ link }: { link: string }) {
   const { code: words, length } = useAskedWords().share;
   const [large, setLarge] = useState(false);
@@ -36,12 +36,15 @@ export function Code({ link }: { link: string }) {
   );
 }
 
-/** Whole px a module, so that all are the same: as many as the window has room for under the title. */
+/**
+ * Returns the largest module size at which the code fits under the dialog's title. It is a whole number of px, so that all
+ * modules are equal.
+ */
 function largest({ size }: DrawnCode): number {
   return Math.max(1, Math.floor(Math.min(innerWidth - MARGIN, innerHeight - 2 * MARGIN) / roomStore.getState().scale / size));
 }
 
-/** Dark on light in every theme: not every camera reads the opposite. */
+/** Draws the code dark on light in every theme, because not every camera can read an inverted code. */
 function Drawing({ code: { size, path }, label, module }: { code: DrawnCode; label: string; module: number }) {
   return (
     <svg
@@ -57,17 +60,16 @@ function Drawing({ code: { size, path }, label, module }: { code: DrawnCode; lab
   );
 }
 
-// A QR code as the outline of its dark modules.
-
-/** Bytes that the largest code holds at level L. */
+/** The capacity of the largest QR code at error correction level L, in bytes. */
 export const CODE_MAX = 2953;
-/** Light modules around it, without which no camera finds it. */
+/** The width of the light border, in modules, that cameras need to find the code. */
 const QUIET = 4;
 
+/** A QR code as an SVG path. */
 export interface DrawnCode {
-  /** Modules a side, the light ones around it included. */
+  /** The number of modules per side, including the light border. */
   readonly size: number;
-  /** For a viewBox of `size` by `size`. */
+  /** The outline of the dark modules, for a viewBox of `size` by `size`. */
   readonly path: string;
 }
 

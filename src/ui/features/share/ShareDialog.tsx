@@ -1,4 +1,4 @@
-// The dialog that shares a run: its link, what the link holds, and the lines that embed it.
+// Renders the Share dialog: a link to the run, a choice of what the link includes, a QR code, an image export and the HTML for embedding.
 
 import { Check, Copy } from 'lucide-react';
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
@@ -24,10 +24,13 @@ import type { PictureParts } from './picture/Sheet.tsx';
 import { Code, CODE_MAX } from './QrCode.tsx';
 import styles from './ShareDialog.module.css';
 
-/** What every chat and mail takes. */
+/** The longest link that every chat and mail program accepts. */
 const LENGTH_MAX = 2000;
 
-/** How long the link is, beside how long it may be. `withoutBranches`: its length then; null: it has none to leave out. */
+/**
+ * Shows the link's length against the limit. `withoutBranches` is its length without the other branches, or null if there are
+ * none to leave out.
+ */
 function Length({ link, withoutBranches }: { link: string; withoutBranches: number | null }) {
   const words = useAskedWords().share.length;
   const long = link.length > LENGTH_MAX;
@@ -44,7 +47,7 @@ function Length({ link, withoutBranches }: { link: string; withoutBranches: numb
   );
 }
 
-/** The lines that put this run into another page, and which panels it shows there. */
+/** Shows the HTML that embeds this run in another page, and lets the user choose its panels. */
 function EmbedLines({ link }: { link: string }) {
   const { app } = useWords();
   const words = useAskedWords().embed;
@@ -97,13 +100,16 @@ const nothing: LinkParts = { branches: false, moment: false, view: false };
 interface HeldPartsProps {
   readonly held: LinkParts;
   readonly onChange: (held: LinkParts) => void;
-  /** The link names a run that comes with the page, so that nothing can differ. */
+  /** True if the link names a built-in run, whose contents can't differ between versions. */
   readonly named: boolean;
-  /** Of the link that holds these. */
+  /** Returns the length of a link that includes the given parts. */
   readonly lengthOf: (held: LinkParts) => number;
 }
 
-/** The parts of the run that the link holds, each with the characters it costs; they add up to the link's length. */
+/**
+ * Lists the parts of the run that the link can include, each with its cost in characters. The included costs add up to the link's
+ * length.
+ */
 function HeldParts({ held, onChange, named, lengthOf }: HeldPartsProps) {
   const page = usePage();
   const words = useWords();
@@ -111,7 +117,7 @@ function HeldParts({ held, onChange, named, lengthOf }: HeldPartsProps) {
   const { frame } = page.first.store.getState();
   const contents = contentsOf(page, words, share);
   const rows = order.filter((part) => part !== 'branches' || frame.branches.length > 1);
-  /** Beside the rows above it; of one that isn't held, beside all that is. */
+  /** Returns the characters that a part adds: to the rows above it if it is included, and to the whole link if it isn't. */
   const costOf = (part: keyof LinkParts): number => {
     const above = held[part]
       ? { ...nothing, ...Object.fromEntries(order.slice(0, order.indexOf(part)).map((each) => [each, held[each]])) }
@@ -149,7 +155,7 @@ interface HeldPartProps {
   readonly content: string;
   readonly cost: string;
   readonly checked: boolean;
-  /** Why it can't be left out. */
+  /** A tooltip that says why this part can't be left out. */
   readonly why?: string;
   readonly onChange?: (checked: boolean) => void;
 }
@@ -176,7 +182,7 @@ function Row({ name, content, cost, checked, why, onChange }: HeldPartProps) {
   );
 }
 
-// What a link holds, in a few words for each part.
+// Describes each part of the link in a few words.
 
 function contentsOf(page: Page, { app }: FirstWords, words: AskedWords['share']): Readonly<Record<keyof LinkParts | 'run', string>> {
   const { setup, title, selection, frame } = page.first.store.getState();
@@ -206,10 +212,10 @@ function selectedText(selection: Selection, words: AskedWords['share']['selected
   }
 }
 
-/** px, where the right column is folded. */
+/** The dialog's width when the right column is folded, in px. */
 const WIDTH = 648;
 
-/** That of the right column; null: a phone has none. */
+/** Returns the bounds of the right column, or null on a phone, which has none. */
 function roomAtRight(): DialogRoom | null {
   const column = document.querySelector('[data-region=right]');
   if (column === null) return null;
@@ -218,7 +224,7 @@ function roomAtRight(): DialogRoom | null {
   return { top: top / scale, width: column.matches('[data-folded]') ? WIDTH : width / scale, height: height / scale };
 }
 
-/** The run on show as a link. Lies over the right column, never over the stage that it speaks of. */
+/** Shares the current run as a link. The dialog covers the right column, so that the stage stays visible. */
 export function ShareDialog({ onClose, pictured }: { onClose: () => void; pictured: PictureParts }) {
   const page = usePage();
   const { share: words } = useAskedWords();
@@ -229,7 +235,7 @@ export function ShareDialog({ onClose, pictured }: { onClose: () => void; pictur
     return (parts: LinkParts): string => base + addressOfRun(page, parts);
   }, [page]);
   const link = linkOf(held);
-  // The address says what was sent: it can be copied from there too.
+  // Put the link in the address bar, so that it can be copied from there too.
   useEffect(() => addressBar.rename(new URL(link).hash), [link]);
   const several = page.first.store.getState().frame.branches.length > 1;
   return (

@@ -1,4 +1,5 @@
-// A story on little room, gone through by swiping: as a page, and as a strip.
+// Renders a story (a narrated run) in the compact layouts, either as one chapter per page or as a two-line strip. Swiping moves
+// between chapters.
 
 import { ChevronUp } from 'lucide-react';
 import { type PointerEvent, useRef, useState } from 'react';
@@ -14,10 +15,10 @@ import { nextInStory, previousInStory, tellAgain } from '../../state/storyWalk.t
 import { ChapterText, Ending, StoryFoot, StoryHead, StoryText, type StoryView, useStory } from './StoryText.tsx';
 import styles from './StoryPage.module.css';
 
-/** How far a finger goes until it means another chapter, in px. */
+/** The distance that a finger must travel to count as a swipe, in px. */
 const SWIPE = 48;
 
-/** A story on the calm page: one chapter at a time. A swipe sideways goes to another. */
+/** Shows a story one chapter at a time in the calm layout. A sideways swipe changes the chapter. */
 export function StoryPage({ view }: { view: StoryView }) {
   const page = usePage();
   const { story, place, open, ended } = view;
@@ -60,7 +61,7 @@ function PageText({ view }: { view: StoryView }) {
   );
 }
 
-/** The properties that this chapter has broken so far; in a run without chapters, all. */
+/** Lists the properties violated so far in this chapter, or in the whole run if it has no chapters. */
 function Broken({ view: { story, place, open } }: { view: StoryView }) {
   const { first } = usePage();
   const { story: words, breach } = useAllWords();
@@ -98,7 +99,10 @@ function Turning({ view: { place, toldOut, ended, story } }: { view: StoryView }
   );
 }
 
-/** The story of a comparison on a phone, in two lines. A tap or a swipe up opens its text, a swipe sideways goes to another chapter. */
+/**
+ * Shows a comparison's story in two lines on a phone. A tap or an upward swipe opens the full text, and a sideways swipe changes
+ * the chapter.
+ */
 export function StoryStrip() {
   const page = usePage();
   const view = useStory();
@@ -149,7 +153,7 @@ export function StoryStrip() {
   );
 }
 
-/** A letter or event number, a name, and as much as fits into a line. */
+/** Returns the strip's contents for the current position: a chapter letter, a name and one line of text. */
 function briefly(
   { open, place, ended, story }: StoryView,
   { story: words, breach }: Words,

@@ -1,3 +1,4 @@
+/** Renders the side rail that narrates a story in the full layout. */
 import { ChevronLeft, ChevronRight, Presentation } from 'lucide-react';
 import { useStore } from 'zustand';
 import { IconButton } from '../../components/Controls.tsx';
@@ -8,7 +9,7 @@ import { useAllWords } from '../../state/language.tsx';
 import { StoryFoot, StoryHead, StoryText, type StoryView, Ticks, useStory } from './StoryText.tsx';
 import styles from './StoryRail.module.css';
 
-/** The story at the left of the stage, or folded to a strip with the place in it. */
+/** Shows the story to the left of the stage, or a narrow strip with the progress if the rail is folded. */
 export function StoryRail() {
   const view = useStory();
   const { story: words, app } = useAllWords();
@@ -19,7 +20,7 @@ export function StoryRail() {
   if (folded) return <Folded view={view} />;
   return (
     <div className={styles.rail}>
-      {/* Another story starts at its top. */}
+      {/* The key resets the scroll position when another story opens. */}
       <div key={view.story.document} className={styles.scroll}>
         <header className={styles.head}>
           <IconButton className={styles.present ?? ''} label={app.bar.present} shortcut="Shift P" onClick={() => present(true)}>

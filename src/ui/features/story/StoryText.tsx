@@ -1,4 +1,5 @@
-// A story's text, with what stands over and under it.
+// Provides the parts that all layouts of a story (a narrated run) share: its header, chapters, ending, progress indicator and
+// navigation buttons.
 
 import { Crosshair } from 'lucide-react';
 import { useEffect, useMemo, useRef } from 'react';
@@ -22,7 +23,10 @@ import { usePointOut } from '../../state/pointing.ts';
 import { goToMoment, isEndingOpen, isToldOut, nextInStory, previousInStory, storyRail, tellAgain } from '../../state/storyWalk.ts';
 import styles from './StoryText.module.css';
 
-/** Its mark has a ring while it is read, if the run stands where the words are true. */
+/**
+ * Renders a link to something in the run. Pointing at the link highlights its target, provided that the run is at the moment that
+ * the text describes.
+ */
 function LookLink({ look, until, onClick }: { look: StoryPointer; until: StoryMoment; onClick: () => void }) {
   const { first } = usePage();
   const ringing = usePointOut(() => (first.store.getState().frame.eventCount === until.event ? selectionOf(look) : null));
@@ -34,12 +38,12 @@ function LookLink({ look, until, onClick }: { look: StoryPointer; until: StoryMo
   );
 }
 
-/** What a chapter tells, and links that select their mark. */
+/** Renders a chapter's paragraphs, and links that select the things that it mentions. */
 export function ChapterText({ chapter: { text, look, until } }: { chapter: Chapter }) {
   const page = usePage();
   const words = useAllWords().story;
   const show = (each: StoryPointer) => {
-    // The words are about the chapter's end.
+    // The text describes the end of the chapter, so seek there first.
     if (page.first.store.getState().frame.eventCount !== until.event) goToMoment(page, until);
     page.first.select(selectionOf(each));
   };
@@ -61,7 +65,7 @@ export function ChapterText({ chapter: { text, look, until } }: { chapter: Chapt
   );
 }
 
-/** What was seen, and where to go on from here. */
+/** Renders a story's ending: a summary of what happened, and runs to try next. */
 export function Ending({ ending }: { ending: NonNullable<StoryDocument['ending']> }) {
   const page = usePage();
   const words = useAllWords();
@@ -95,26 +99,32 @@ export function Ending({ ending }: { ending: NonNullable<StoryDocument['ending']
   );
 }
 
-// Opens what an ending offers.
+// Opens a run that the ending suggests.
 
 async function openTry(page: Page, words: FirstWords, chosen: NextRun): Promise<void> {
   if ('withoutBug' in chosen) await withoutBugs(page, page.first, words.zoo);
   else await openOffered(page, words, chosen);
 }
 
+/** A story and the user's current position in it. */
 export interface StoryView {
   readonly story: RunStory;
   readonly rows: readonly StoryRow[];
   readonly place: StoryPlace;
-  /** Whose text is open; null: nobody's. */
+  /** The row whose text is expanded, or null if none is. */
   readonly open: StoryRow | null;
-  /** The row that the next press leads to; null: none is ahead. */
+  /** The row that the Next button leads to, or null if none is left. */
   readonly next: StoryRow | null;
+  /** True if the story has no further stop to play to. */
   readonly toldOut: boolean;
+  /** True if the story's ending is being shown. */
   readonly ended: boolean;
 }
 
-/** The story at the moment on show; null: there is none. Changes only where the rail does. */
+/**
+ * Returns the current run's story and the position in it, or null if the run has no story. Re-renders only when the position
+ * changes, not on every frame.
+ */
 export function useStory(): StoryView | null {
   const story = useClusterState((state) => state.story);
   const rows = useMemo(() => (story === null ? [] : rowsOf(story)), [story]);
@@ -127,7 +137,10 @@ export function useStory(): StoryView | null {
   return { story, rows, place, next, toldOut, ended, open: place.is === 'in' && !ended ? place.row : null };
 }
 
-/** The story's moments, the one at hand with its text; after them what was seen; instead, when the run is another, the way back. */
+/**
+ * Lists a story's chapters and violations with the current one expanded, followed by the ending. If the run has left the story,
+ * shows a way back.
+ */
 export function StoryText({ view }: { view: StoryView }) {
   const { rows, place, story, ended, open } = view;
   const words = useAllWords().story;
@@ -183,7 +196,7 @@ function Row({ row, open }: { row: StoryRow; open: boolean }) {
   );
 }
 
-/** The run on show isn't the one that is told. */
+/** Shows a notice if the current run has diverged from the story, with a button to return. */
 function Elsewhere({ view: { place } }: { view: StoryView }) {
   const page = usePage();
   const words = useAllWords().story;
@@ -201,7 +214,7 @@ function Elsewhere({ view: { place } }: { view: StoryView }) {
   );
 }
 
-/** One stroke for each of the story's moments: behind, at hand, ahead. */
+/** Shows the progress through a story as one tick per chapter or violation: passed, current or ahead. */
 export function Ticks({ view: { rows, open, place, next, ended }, upright = false }: { view: StoryView; upright?: boolean }) {
   if (rows.length === 0) return null;
   const told = place.is === 'in' || place.is === 'over' || place.is === 'between';
@@ -215,7 +228,10 @@ export function Ticks({ view: { rows, open, place, next, ended }, upright = fals
   );
 }
 
-/** Where the story is from, its name (unless it stands above), how far it is, and for a bug what the paper asks instead. */
+/**
+ * Renders a story's header: its source, its name (if `titled`) and the progress. For a known bug, it also quotes the rule that
+ * the paper prescribes.
+ */
 export function StoryHead({ view, titled = true }: { view: StoryView; titled?: boolean }) {
   const words = useAllWords().story;
   const name = useClusterState((state) => state.setup.cluster.bugs[0] ?? null);
@@ -224,7 +240,7 @@ export function StoryHead({ view, titled = true }: { view: StoryView; titled?: b
   const { story, place } = view;
   const rule = bug !== null && bug.rule in ruleBook ? ruleBook[bug.rule as RuleId] : null;
   const cites = story.cites.length > 0 || rule === null ? story.cites : [rule.section];
-  // The text of a run without chapters stays; before the first of them it says what is to come.
+  // Always show the description of a run without chapters. Otherwise show it only before the first chapter, as an introduction.
   const intro = story.chapters.length === 0 || place.is === 'begin';
   return (
     <div className={styles.head}>
@@ -258,7 +274,7 @@ function Asked({ rule, seenIn }: { rule: string; seenIn: string }) {
   );
 }
 
-/** Back, and the next chapter by its name; at the end, again. */
+/** Renders a story's buttons: back, and the next chapter by name or, at the end, replay. */
 export function StoryFoot({ view: { place, next, toldOut, ended, story } }: { view: StoryView }) {
   const page = usePage();
   const words = useAllWords().story;

@@ -1,3 +1,4 @@
+/** Renders the chip that shows which known bugs are enabled in the current run. */
 import { Bug as BugIcon } from 'lucide-react';
 import { useState } from 'react';
 import { findBug, type Bug } from '../../../bugs/zoo.ts';
@@ -11,7 +12,7 @@ import { sideBySide, withoutBugs } from '../../state/offered.ts';
 import { showTab } from '../../state/uiStore.ts';
 import styles from './BugList.module.css';
 
-/** Which bugs this run has on; opens what they do, and the way to the same run without them. */
+/** Names the enabled bugs. A click opens their descriptions, with buttons to rerun without them, compare both runs or fuzz the cluster. */
 export function BugList() {
   const page = usePage();
   const cluster = useCluster();

@@ -1,4 +1,5 @@
-// The answer to "Why did we lose our leader?": every change of leader, and the lines behind each sentence.
+// Renders the report that answers "Why did we lose our leader?" for imported logs. It lists every leader change, explains the
+// selected one, and shows the log lines that support each statement.
 
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { Check, Copy, Minus } from 'lucide-react';
@@ -28,7 +29,7 @@ import styles from './LeaderAnswer.module.css';
 const ROWS = 8;
 const ROW_PX = 32;
 
-/** Every change of leader. Many are grouped by cause, and each group shows its longest. */
+/** Lists the leader changes. If there are many, they are grouped by cause, and each group shows its longest outage. */
 function LeaderChanges({ choice }: { choice: LeaderChoice }) {
   const words = useForeignWords().lostLeader;
   const { changes } = choice.report;
@@ -99,12 +100,12 @@ function ChangeRow({ choice, group }: { choice: LeaderChoice; group: readonly Le
   );
 }
 
-/** More changes than this are too narrow to see on a phone. */
+/** With more changes than this, the strip's segments would be too narrow to see on a phone. */
 const STRIP_MAX = 200;
 
-/** Who led, as one strip: a phone has the timeline under another tab. */
+/** Shows the successive leaders as one strip. Used on phones, where the timeline is in another tab. */
 function LeaderStrip({ report: { changes, firstLeader, until } }: { report: LeaderReport }) {
-  // The strip has no way to draw a time of which the lines don't say who led.
+  // The strip can't represent a period for which the logs don't say who led.
   const hasUnknownTime = changes.some(({ isDated, went }) => !isDated || went.some(({ kind }) => kind === 'termsSkipped'));
   if (changes.length > STRIP_MAX || hasUnknownTime) return null;
   const led = (key: string, name: string | null | undefined, term: number | null, ms: number) =>
@@ -124,7 +125,7 @@ function LeaderStrip({ report: { changes, firstLeader, until } }: { report: Lead
   );
 }
 
-/** The lines of each sentence under its number, or the whole text around the chosen one. */
+/** Shows the log lines that support each numbered statement of the report, or the full log text around the selected one. */
 export function LinesBehind({ choice }: { choice: LeaderChoice }) {
   const logs = useLogs();
   const words = useForeignWords().lostLeader.lines;
@@ -202,7 +203,7 @@ function LinesOfSentence({ statement }: { statement: LogStatement }) {
   );
 }
 
-/** Why did we lose our leader? The answer, every change of leader, and the chosen one sentence by sentence. */
+/** Shows the leader report: a summary, every leader change, and the statements that explain the selected change. */
 export function LeaderAnswer({ choice }: { choice: LeaderChoice }) {
   const { lostLeader: words, lostEntries } = useForeignWords();
   const { verdicts } = useLogs().read;
@@ -240,7 +241,7 @@ export function LeaderAnswer({ choice }: { choice: LeaderChoice }) {
   );
 }
 
-/** A sentence with its number. On a phone it opens its lines beneath itself. */
+/** Renders one numbered statement. On a phone, selecting it shows its log lines underneath. */
 function Sentence({ choice, statement, children }: { choice: LeaderChoice; statement: LogStatement; children?: ReactNode }) {
   const words = useForeignWords().lostLeader;
   const isPhone = useLayout() === 'mobile';
@@ -267,7 +268,7 @@ function Sentence({ choice, statement, children }: { choice: LeaderChoice; state
   );
 }
 
-/** The leader's longest silences, each against the election timeout. */
+/** Shows the leader's longest silences, each compared with the election timeout. */
 function CloseCalls({ choice }: { choice: LeaderChoice }) {
   const logs = useLogs();
   const words = useForeignWords().lostLeader;
@@ -295,7 +296,7 @@ function CloseCalls({ choice }: { choice: LeaderChoice }) {
   );
 }
 
-/** The way to "Ask with numbers", with this cluster's own. */
+/** Offers to run an experiment on the election timeout, using figures from this cluster's logs. */
 function OtherTimeout({ choice: { report, change } }: { choice: LeaderChoice }) {
   const words = useForeignWords().lostLeader.otherTimeout(report, change);
   const ask = (): void => void import('../../../state/experiments/askStore.ts').then(({ askAboutLogs }) => askAboutLogs(report));
@@ -331,7 +332,7 @@ function Unsaid({ choice: { report, change } }: { choice: LeaderChoice }) {
   );
 }
 
-/** Where the browser refuses to copy, one click selects the command. */
+/** Shows a shell command with a copy button. If the browser refuses to copy, a single click selects the command. */
 function Command({ command }: { command: string }) {
   const words = useForeignWords().lostLeader;
   const [isCopied, setCopied] = useState(false);

@@ -1,4 +1,5 @@
-// The part of Share that makes a picture: what is chosen, and the file.
+// Renders the Share dialog's section for exporting the current moment as a PNG or SVG image, and builds the file. The run's link
+// is embedded in the file, so that the page can reopen it.
 
 import { Copy, Download } from 'lucide-react';
 import { useCallback, useMemo, useState } from 'react';
@@ -18,7 +19,7 @@ import styles from './PicturePart.module.css';
 interface ChoicesProps {
   readonly choice: PictureChoice;
   readonly onChange: (changed: Partial<PictureChoice>) => void;
-  /** px that follow from the width; null: not known yet. */
+  /** The image's height in px, which follows from its width. Null until the image has been drawn. */
   readonly height: number | null;
 }
 
@@ -74,17 +75,17 @@ function Choices({ choice, onChange, height }: ChoicesProps) {
   );
 }
 
-/** Characters of an address that can be read from a slide. */
+/** The longest address that can be read from a slide, in characters. */
 const READABLE = 72;
 
 interface PicturePartProps {
-  /** What the code says. */
+  /** The link to encode in the QR code. */
   readonly link: string;
   readonly held: LinkParts;
   readonly parts: PictureParts;
 }
 
-/** The moment as a picture, with its run inside. */
+/** Lets the user preview, download or copy an image of the current moment, with the run embedded in it. */
 export function PicturePart({ link, held, parts }: PicturePartProps) {
   const words = useAskedWords().pictures;
   const { run, name, time, describe, fileOf } = useTold(held);
@@ -92,7 +93,7 @@ export function PicturePart({ link, held, parts }: PicturePartProps) {
   const [picture, setPicture] = useState<TracedPicture | null>(null);
   const [said, setSaid] = useState<string | null>(null);
   const { shows, theme, format } = choice;
-  // While a width is being typed, the last one holds.
+  // Keep the last valid width while the user types a new one.
   const [width, setWidth] = useState(() => widthOf(choice) ?? 0);
   const change = (changed: Partial<PictureChoice>): void => {
     const next = { ...choice, ...changed };
@@ -162,15 +163,16 @@ export function PicturePart({ link, held, parts }: PicturePartProps) {
   );
 }
 
-/** An address that can be read and typed: of a long link only where its page is. */
+/** Returns an address short enough to read and type. For a long link, that is only the page's address. */
 function placeIn(link: string, opensAt: (address: string) => string): string {
   const address = link.replace(/^\w+:\/\//, '');
   return address.length <= READABLE ? address : opensAt(address.replace(/#.*$/, '').replace(/\/$/, ''));
 }
 
-// What is said of the moment on show, on its picture and beside it, and the run as it rides inside.
-
-/** `held`: what of it the link has; the moment is always there, since the picture shows it. */
+/**
+ * Returns the image's caption, alt text, file name and embedded run. `held` says which parts of the run to embed; the moment is
+ * always included, since the image shows it.
+ */
 function useTold(held: LinkParts) {
   const page = usePage();
   const all = useAllWords();
@@ -190,22 +192,22 @@ function useTold(held: LinkParts) {
   }, [page, all, words, held]);
 }
 
-// A traced picture as a file of either format, with its run in it.
+// An SVG image of the page, with the run to embed in its file.
 
 interface TracedPicture {
   readonly svg: string;
   readonly width: number;
   readonly height: number;
-  /** An address from its `#` on. */
+  /** The run's link, from the `#` on. */
   readonly run: string;
-  /** For those who don’t see it. */
+  /** The alt text. */
   readonly description: string;
 }
 
-/** `sheet` as it is now, so many px wide. */
+/** Converts the element `sheet`, as it is currently laid out, to an SVG image that is `width` px wide. */
 function pictureOf(sheet: HTMLElement, { width, run, description }: Pick<TracedPicture, 'width' | 'run' | 'description'>): TracedPicture {
   const picture = traced(sheet);
-  // Whole px are a little more or less than the sheet's shape; no edge may stay empty for that.
+  // Rounding the height changes the aspect ratio slightly, so the image is stretched to leave no empty edge.
   const height = Math.round((width * sheet.offsetHeight) / sheet.offsetWidth);
   for (const [name, value] of Object.entries({ width, height, role: 'img', preserveAspectRatio: 'none' }))
     picture.setAttribute(name, String(value));
@@ -221,7 +223,7 @@ function svgFile({ svg }: TracedPicture): Blob {
   return new Blob([svg], { type: 'image/svg+xml' });
 }
 
-/** Fails where the browser has no room for so many px. */
+/** Rasterises the image as a PNG with the run embedded. Rejects if the browser can't allocate a canvas of that size. */
 async function pngFile({ svg, width, height, run, description }: TracedPicture): Promise<Blob> {
   const image = new Image();
   image.src = addressOfSvg(svg);
@@ -235,21 +237,20 @@ async function pngFile({ svg, width, height, run, description }: TracedPicture):
   return new Blob([withRun(new Uint8Array(await drawn.arrayBuffer()), run, description)], { type: 'image/png' });
 }
 
-// What a picture shall be like, as chosen and typed.
-
 const formats = ['png', 'svg'] as const;
 export type PictureFormat = (typeof formats)[number];
 
+/** The settings of the image export form. */
 export interface PictureChoice {
   readonly shows: PictureContent;
   readonly theme: Theme;
-  /** As it stands in its field. */
+  /** The width in px, as typed. */
   readonly width: string;
   readonly format: PictureFormat;
   readonly code: boolean;
 }
 
-/** px that a picture can be wide; some browsers draw no larger ones. */
+/** The range of allowed image widths, in px. Some browsers can't draw larger images. */
 const [LEAST, MOST] = [400, 4000];
 const USUAL = 1600;
 
@@ -258,7 +259,7 @@ function usualChoice(): PictureChoice {
   return { shows: shown[0], theme, width: String(USUAL), format: 'png', code: true };
 }
 
-/** px; null: what is typed is no such width. */
+/** Parses the typed width, in px. Returns null if it isn't a whole number in the allowed range. */
 function widthOf({ width }: Pick<PictureChoice, 'width'>): number | null {
   const wish = /^\s*\d{1,5}\s*$/.test(width) ? Number(width) : 0;
   return wish >= LEAST && wish <= MOST ? wish : null;

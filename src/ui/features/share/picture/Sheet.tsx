@@ -1,4 +1,4 @@
-// The sheet that a shared picture is drawn on: its parts, its name and its QR code.
+// Lays out the contents of an exported image off screen: a headline, a QR code, the chosen views and a caption.
 
 import { type ComponentType, type CSSProperties, memo, useEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
@@ -10,26 +10,26 @@ export interface SheetProps {
   readonly parts: PictureParts;
   readonly shows: PictureContent;
   readonly theme: Theme;
-  /** Beneath: which run it is and when, and where it can be opened. */
+  /** The run's name. The caption shows it with the `time` and the `address` at which the run can be opened. */
   readonly name: string;
   readonly time: string;
   readonly address: string;
-  /** Null: none. */
+  /** The QR code, or null for none. */
   readonly code: PlacedCode | null;
-  /** It stands, or has changed. */
+  /** Called after each render, and whenever the sheet's DOM changes. */
   readonly onDrawn: (sheet: HTMLElement) => void;
 }
 
-/** px; beside the logs it is so wide. */
+/** The stage's size, in px. The width applies only when the stage is beside the logs. */
 const STAGE = { width: 700, height: 500 };
 
-/** What a picture shows, laid out by the browser where nobody sees it, to be traced. */
+/** Renders the contents of an exported image off screen, so that the browser's layout can be converted to SVG. */
 export const Sheet = memo(function Sheet({ parts, shows, theme, name, time, address, code, onDrawn }: SheetProps) {
   const sheet = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const element = sheet.current;
     if (element === null) return undefined;
-    // Parts may still be on their way.
+    // Lazily loaded views may appear later.
     const observer = new MutationObserver(() => onDrawn(element));
     observer.observe(element, { subtree: true, childList: true, characterData: true, attributes: true });
     onDrawn(element);
@@ -104,22 +104,24 @@ function Shows({ parts: { Stage, Logs, Timeline }, shows }: Pick<SheetProps, 'pa
   }
 }
 
-// The code in a picture's corner, of whole px of the file, so that all its modules are alike.
-
-/** px of the file that a module has at least: with less few cameras find it. */
+/** The smallest module size in the exported file, in px. Few cameras can read smaller modules. */
 const MODULE = 2;
-/** px of the sheet that a code fills as far as whole modules do. */
+/** The target size of the QR code on the sheet, in px. The actual size is rounded to whole px per module in the file. */
 const SIDE = 120;
-/** The share of a picture's width that it may take. */
+/** The largest fraction of the image's width that the QR code may take. */
 const SHARE = 0.3;
 
+/** A QR code with the size at which it is drawn on the sheet. */
 export interface PlacedCode {
   readonly drawn: DrawnCode;
-  /** px of the sheet for each module. */
+  /** The size of one module, in px of the sheet. */
   readonly module: number;
 }
 
-/** Of `link`, on a sheet so many px wide that becomes a file of `width` px; null: it has no room there. */
+/**
+ * Encodes `link` as a QR code for a sheet that is `sheet` px wide and exported at `width` px. Modules are whole px in the file,
+ * so that all are equal. Returns null if the code doesn't fit.
+ */
 export function codeFor(link: string, sheet: number, width: number): PlacedCode | null {
   if (link.length > CODE_MAX) return null;
   const drawn = codeOf(link);
@@ -128,18 +130,17 @@ export function codeFor(link: string, sheet: number, width: number): PlacedCode 
   return drawn.size * module > SHARE * sheet ? null : { drawn, module };
 }
 
-// What a picture can show. Other features draw it, so whoever opens Share hands them in.
-
 interface PictureSize {
-  /** px */
+  /** In px. */
   readonly width: number;
   readonly height: number;
 }
 
+/** The components that an exported image can show. They belong to other features, so whoever opens the Share dialog passes them in. */
 export interface PictureParts {
   readonly Headline: ComponentType;
   readonly Stage: ComponentType<{ readonly widthPx: number; readonly heightPx: number }>;
-  /** As high as its nodes need. */
+  /** Takes only a width, since its height depends on the number of nodes. */
   readonly Logs: ComponentType<Pick<PictureSize, 'width'>>;
   readonly Timeline: ComponentType<PictureSize>;
 }
@@ -148,5 +149,5 @@ export const shown = ['stage', 'logs', 'timeline', 'whole'] as const;
 export type PictureContent = (typeof shown)[number];
 export type Theme = 'light' | 'dark';
 
-/** px of the page that a picture is wide: its type is then as large as on a slide. */
+/** The layout width for each kind of image, in CSS px. At these widths, the text is as large as on a slide. */
 export const SHEET: Readonly<Record<PictureContent, number>> = { stage: 800, logs: 800, timeline: 1200, whole: 1360 };

@@ -1,12 +1,18 @@
 /**
- * A part of the page as an SVG picture that stands alone: no styles, no variables, nothing that only a browser draws. Boxes
- * become shapes and lines of text stand where the browser has put them, so the picture is what the page shows.
+ * Converts a rendered part of the page to a standalone SVG image that needs no style sheets, CSS variables or browser-only
+ * features.
+ *
+ * The converter does no layout of its own. It walks the DOM, and reads the positions and computed styles that the browser has
+ * worked out. Backgrounds, borders and outlines become shapes. Each visual line of text becomes a `<text>` element at its
+ * measured position, so a paragraph that wraps twice yields three elements. Inline SVG is copied with its styles turned into
+ * attributes, and a canvas is embedded as a bitmap. Text that overflows a clipping ancestor is cut to the visible part. Only the
+ * CSS that the exported views use is supported.
  */
 import type { Box } from '../../../viz/plane.ts';
 import { type Attributes, svgElement } from '../../../viz/svgElement.ts';
 import { type Paint, paintOf, stripesOf, traceDrawing, typeOf } from './traceSvg.ts';
 
-/** Draws `root` in its own px. */
+/** Converts `root` and its descendants to an SVG element whose viewBox is the size of `root` in px. */
 export function traced(root: HTMLElement): SVGElement {
   const { left, top, width, height } = root.getBoundingClientRect();
   const { fontFamily } = getComputedStyle(root);
@@ -33,10 +39,10 @@ class Tracer {
     this.#family = family;
   }
 
-  /** `seen`: what those around it let through. */
+  /** Converts an element and its descendants. `clip` is the area that its ancestors leave visible. */
   box(element: HTMLElement, into: Element, seen: Box): void {
     const style = getComputedStyle(element);
-    // What is only said is clipped away.
+    // Skip invisible elements. Text meant only for screen readers is hidden with a clip path.
     if (style.display === 'none' || style.visibility === 'hidden' || style.clipPath !== 'none' || style.opacity === '0') return;
     const place = this.#placeOf(element.getBoundingClientRect());
     const target = style.opacity === '1' ? into : svgElement('g', { opacity: style.opacity });
@@ -94,7 +100,7 @@ class Tracer {
     if (group.childElementCount > 0) into.append(group);
   }
 
-  /** Hundreds of messages are pixels on the page too. */
+  /** Embeds a canvas as a bitmap. The page draws large numbers of messages on a canvas. */
   #pixels(canvas: HTMLCanvasElement, into: Element): void {
     into.append(svgElement('image', { ...rectOf(this.#placeOf(canvas.getBoundingClientRect()), 0), href: canvas.toDataURL() }));
   }
@@ -108,7 +114,7 @@ class Tracer {
       const written = node.data.slice(from, this.#endInSight(node, from, to, style, seen.right)).trimEnd();
       const first = written.search(/\S/);
       if (ink === null || first < 0) continue;
-      // Pictures have no spaces at an edge, and no two in a row.
+      // SVG drops leading and trailing spaces and collapses repeated ones.
       const text =
         written.slice(first).replace(/\s(?=\s)/g, '\u00A0') + (box.right > seen.right + 1 && style.textOverflow === 'ellipsis' ? '…' : '');
       const type: Attributes = {
@@ -124,7 +130,7 @@ class Tracer {
     }
   }
 
-  /** Up to where the line has room. */
+  /** Returns the offset at which a line of text must be cut to end before `right`. */
   #endInSight(node: Text, from: number, to: number, style: CSSStyleDeclaration, right: number): number {
     if (this.#rightOf(node, from, to) <= right + 1) return to;
     const room = right - (style.textOverflow === 'ellipsis' ? Number.parseFloat(style.fontSize) * 0.8 : 0);
@@ -140,7 +146,7 @@ class Tracer {
     return range.getBoundingClientRect().right - this.#from.left;
   }
 
-  /** From the top of a line's letters down to what they stand on. */
+  /** Returns the font's ascent: the distance from the top of a line to its baseline, in px. */
   #ascentOf({ fontWeight, fontSize, fontFamily }: CSSStyleDeclaration): number {
     const font = `${fontWeight} ${fontSize} ${fontFamily}`;
     const known = this.#ascents.get(font);
@@ -158,7 +164,7 @@ interface TextLine {
   readonly place: DOMRect;
 }
 
-/** The lines that a text is broken into. */
+/** Splits a text node into the visual lines that the browser has wrapped it into. */
 function linesOf(node: Text): TextLine[] {
   const range = document.createRange();
   range.selectNodeContents(node);
@@ -210,7 +216,7 @@ function edge(place: Box, style: CSSStyleDeclaration, round: number, into: Eleme
   for (const { side, look, colour, width } of edges) {
     const paint = paintOf(colour);
     if (paint === null || width === 0) continue;
-    // Two thin lines, with as much between them.
+    // A double border is two thin lines with an equally thin gap.
     const lines = look === 'double' ? [width / 6, (5 * width) / 6] : [width / 2];
     for (const inset of lines)
       into.append(svgElement('path', { d: sidePath(place, side, inset), ...strokeOf(paint, look === 'double' ? width / 3 : width) }));
@@ -232,7 +238,7 @@ function sidePath({ left, top, right, bottom }: Box, side: (typeof sides)[number
   }
 }
 
-/** All corners alike, or none. */
+/** Returns the corner radius in px, or 0 if the top left and bottom right corners differ. */
 function radiusOf({ left, right }: Box, style: CSSStyleDeclaration): number {
   const { borderTopLeftRadius: radius, borderBottomRightRadius: other } = style;
   if (radius !== other) return 0;

@@ -1,6 +1,6 @@
-// Drawings of the page as SVG that stands alone: every style that a sheet gives them becomes an attribute.
+// Copies the page's SVG drawings into a standalone image, turning the styles that they get from style sheets into attributes.
 
-/** What says where and how large something is. */
+/** The attributes that are copied from the original, most of which describe position and size. */
 import { type Attributes, svgElement } from '../../../viz/svgElement.ts';
 const PLACES = [
   'id',
@@ -25,13 +25,13 @@ const PLACES = [
   'patternUnits',
   'patternTransform',
 ] as const;
-/** What others are painted with; browsers don’t agree on whether it is displayed. */
+/** Elements that only define paints and clips for others. Browsers disagree on whether their `display` is `none`. */
 const MEANS: ReadonlySet<string> = new Set(['defs', 'pattern', 'clipPath']);
 const SHAPES: ReadonlySet<string> = new Set(['path', 'line', 'rect', 'circle']);
-/** Buttons that lie in a drawing. */
+/** Selects the buttons inside a drawing, which are left out of the image. */
 const TOOLS = '[data-restart]';
 
-/** Adds what `element` draws to `into`. `family`: the type that texts have unless they say another. */
+/** Appends a copy of an SVG element to `into`, with its computed styles as attributes. `family` is the image's default font family. */
 export function traceDrawing(element: Element, into: Element, family: string): void {
   const { localName } = element;
   const style = getComputedStyle(element);
@@ -46,10 +46,10 @@ export function traceDrawing(element: Element, into: Element, family: string): v
     return;
   } else if (SHAPES.has(localName)) {
     const paints = { ...(localName === 'line' ? {} : filled(style)), ...stroked(style) };
-    // What is only there to be hit isn't drawn.
+    // Skip invisible shapes that only serve as pointer targets.
     if ('stroke' in paints || (paints.fill ?? 'none') !== 'none') into.append(svgElement(localName, { ...given, ...paints }));
   } else if (localName === 'text') {
-    // Not every program paints a halo first when a style says so: it gets a text of its own.
+    // Not every SVG viewer supports `paint-order`, so draw the halo as a separate text element.
     if (style.paintOrder.startsWith('stroke') && 'stroke' in stroked(style))
       into.append(lettered(element, { ...given, fill: 'none', ...stroked(style) }, family, false));
     into.append(lettered(element, given, family, true));
@@ -67,6 +67,7 @@ function lettered(element: Element, given: Attributes, family: string, inks: boo
   return text;
 }
 
+/** Returns the SVG font attributes for a computed style. Default values, including the font `family`, are null. */
 export function typeOf(style: CSSStyleDeclaration, family: string): Attributes {
   return {
     'font-size': Number.parseFloat(style.fontSize),
@@ -109,22 +110,22 @@ function stroked(style: CSSStyleDeclaration): Attributes {
   };
 }
 
-// Colours and patterns as computed styles have them, in the words that every program for pictures knows.
+// A colour or pattern, in a form that every SVG viewer understands.
 
 export interface Paint {
-  /** `#rrggbb`, or a pattern by its name. */
+  /** Either `#rrggbb` or a pattern reference such as `url(#id)`. */
   readonly colour: string;
   readonly opacity: number;
 }
 
-/** Null: nothing is painted. */
+/** Parses a computed CSS colour or pattern reference. Returns null if it paints nothing. */
 export function paintOf(computed: string): Paint | null {
   const named = /^url\(["']?#([^"')]+)["']?\)/.exec(computed);
   if (named !== null) return { colour: `url(#${named[1]})`, opacity: 1 };
   const numbers = (computed.match(/[\d.]+(?:e-\d+)?/g) ?? []).map(Number);
   if (numbers.length < 3) return null;
   const [red = 0, green = 0, blue = 0, opacity = 1] = numbers;
-  // Mixed colours are told in shares of 1.
+  // Mixed colours are computed as `color(…)`, with channels from 0 to 1.
   const most = computed.startsWith('color(') ? 255 : 1;
   const hex = [red, green, blue]
     .map((part) =>
@@ -136,15 +137,19 @@ export function paintOf(computed: string): Paint | null {
   return opacity === 0 ? null : { colour: `#${hex}`, opacity };
 }
 
+/** A pattern of parallel stripes, each `width` px wide and repeating every `pitch` px. */
 export interface Stripes {
   readonly paint: Paint;
   readonly width: number;
   readonly pitch: number;
-  /** By which upright stripes are turned, in degrees. */
+  /** The rotation from vertical, in degrees. */
   readonly turned: number;
 }
 
-/** `repeating-linear-gradient(-45deg, rgb(1, 2, 3) 0px, rgb(1, 2, 3) 1.75px, rgba(0, 0, 0, 0) 1.75px, …)`; null: it has no stripes. */
+/**
+ * Parses a computed background such as `repeating-linear-gradient(-45deg, rgb(1, 2, 3) 0px, rgb(1, 2, 3) 1.75px, rgba(0, 0, 0, 0)
+ * 1.75px, …)` into a stripe pattern. Returns null for any other background.
+ */
 export function stripesOf(background: string): Stripes | null {
   const [, angle = '180', inner = ''] = /^repeating-linear-gradient\((?:(-?[\d.]+)deg, ?)?(.*)\)/.exec(background) ?? [];
   const paint = paintOf(/(?:rgba?|color)\([^)]*\)/.exec(inner)?.[0] ?? '');
