@@ -1,4 +1,7 @@
-/** "Ask with numbers": the question on show, its dots as they come in, and the dot whose run the page has. */
+/**
+ * The store of the experiments page. Holds the current experiment, collects its trials as the workers finish them, and opens the
+ * run of the selected trial.
+ */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { answerOf, type AskAnswer } from '../../../experiments/askAnswer.ts';
@@ -35,16 +38,20 @@ import { showOverRun, uiStore } from '../uiStore.ts';
 export interface AskState {
   readonly asking: Asking;
   readonly plan: AskPlan;
-  /** Of each column, the shortest first and those that never ended last. */
+  /** The finished trials of each column, sorted by time. Trials that never ended come last. */
   readonly columns: readonly (readonly AskDot[])[];
+  /** The statistics and the advice for the trials that have finished so far. */
   readonly answer: AskAnswer;
-  /** `waiting`: for the page to be on show. `stopped`: by the reader. */
+  /**
+   * The status of the trials. `waiting`: they will run once the experiments page is visible. `counting`: they are running.
+   * `stopped`: the user stopped them.
+   */
   readonly count: 'waiting' | 'counting' | 'stopped' | 'complete' | { readonly failed: string };
-  /** Real ms that counting has taken. */
+  /** The wall-clock time spent running trials so far. */
   readonly tookMs: number;
-  /** The dot whose run the page has; null: it has another run. */
+  /** The trial whose run is open on the page. Null if another run is open. */
   readonly played: PlayedDot | null;
-  /** Fields whose text is no value. While there are any, the answer is to numbers that the reader no longer sees. */
+  /** The fields whose text is not a valid value. While there are any, the result belongs to values that the user can no longer see. */
   readonly invalid: readonly AskSettingName[];
 }
 
@@ -68,16 +75,20 @@ export function useAsk<T>(selector: (state: AskState) => T): T {
 
 let counter = new DotCount(askStore.getState().plan);
 const player = new DotPlayer();
-/** The page, while the question is on show. */
+/** The page, while it shows the experiment. Null otherwise. */
 let shownOn: Page | null = null;
-/** Since when dots are being counted, and what will show the next of them. */
+/** The `performance.now()` up to which `tookMs` has been counted. The timer below publishes the next finished trials. */
 let since = 0;
 let timer: ReturnType<typeof setTimeout> | undefined;
-/** How many runs of dots are being opened. */
+/** The number of trial runs that are being opened. */
 let opening = 0;
-/** What was asked for has yet to be written into the address. */
+/** True if an experiment was started while its page was hidden, so the URL hash doesn't name it yet. */
 let isNewer = false;
 
+/**
+ * Replaces the current experiment and discards its trials. The new trials start at once if the experiments page is visible,
+ * otherwise when it opens.
+ */
 export function ask(asking: Asking): void {
   halt();
   player.end();
@@ -99,7 +110,7 @@ export function setSystem(system: FlagSystem | null): void {
   if (system !== before) ask({ ...asking, dot: null, ...(system && { system }) });
 }
 
-/** The field counts as invalid until what this gives is called. */
+/** Marks a field as holding invalid text. Returns a function that removes the mark. */
 export function markInvalid(name: AskSettingName): () => void {
   askStore.setState(({ invalid }) => ({ invalid: [...invalid, name] }));
   return () => askStore.setState(({ invalid }) => ({ invalid: invalid.filter((other) => other !== name) }));
@@ -113,9 +124,10 @@ function begin(page: Page): void {
   else if (count !== 'waiting') showExample();
 }
 
-/** New dots are drawn this often, and less often when there are many. */
+/** The delay before newly finished trials are drawn. It grows with the number of trials. */
 const SHOWN_EVERY = { ms: 120, msPerDot: 0.012 };
 
+/** Starts the trials of the current experiment, or continues them after a stop. */
 export function countOn(): void {
   since = performance.now();
   askStore.setState({ count: 'counting' });
@@ -150,12 +162,12 @@ function showDots(count: AskState['count']): void {
   since = now;
 }
 
-/** The column that the advice speaks of; null: it names none. */
+/** Returns the index of the column that the advice recommends. Null if it recommends none. */
 export function advisedColumn({ advice }: AskAnswer): number | null {
   return 'column' in advice ? advice.column : null;
 }
 
-/** So that the reader sees that a dot is a run: a slow one of the column that tells most. */
+/** Opens a slow trial from the most informative column, unless the user has selected one. This shows the user that each dot is a run. */
 function showExample(): void {
   const { asking, answer, columns, plan } = askStore.getState();
   if (shownOn === null || asking.dot !== null) return;
@@ -163,11 +175,11 @@ function showExample(): void {
   const telling = advice.kind === 'freshRead' ? advice.stalest : advice.kind === 'fewElections' ? plan.usual : advisedColumn(answer);
   const own = columns[telling ?? (advice.kind === 'belowMinimum' ? advice.best : 0)] ?? [];
   const dot = own[Math.floor(0.96 * own.length)];
-  // Such a run is too long to open unasked.
+  // A trial that never ended has a run that is too long to open without being asked.
   if (dot !== undefined && dot.ms !== null) void showDot(shownOn, dot, false);
 }
 
-/** The reader's choice, which the address holds from now on. */
+/** Selects a trial, records it in the URL hash and opens its run. With `autoplay`, a short run also starts playing. */
 export function chooseDot(page: Page, { column, number }: DotPlace, plays: boolean): Promise<void> {
   const asking = { ...askStore.getState().asking, dot: { column, number } };
   askStore.setState({ asking });
@@ -175,9 +187,9 @@ export function chooseDot(page: Page, { column, number }: DotPlace, plays: boole
   return showDot(page, asking.dot, plays);
 }
 
-/** Real ms in which a chosen dot's run plays. */
+/** The wall-clock time that playing a selected trial should take. */
 const PLAYED_MS = 1500;
-/** A run with more events than this is only shown at its end. */
+/** A run with more events than this is opened at its end instead of being played. */
 const PLAYED_EVENTS = 2000;
 
 function showDot(page: Page, place: DotPlace, plays: boolean): Promise<void> {
@@ -207,7 +219,10 @@ function showDot(page: Page, place: DotPlace, plays: boolean): Promise<void> {
   });
 }
 
-/** What was measured, with a little room on both sides. It's never shorter than a few messages. */
+/**
+ * Returns the time range for the timeline to show: the measured interval with a small margin on both sides, and at least a few
+ * message latencies long.
+ */
 function stretchOf({ spans, endTime, run }: PlayedDot): readonly [number, number] {
   const [from = 0] = spans[0] ?? [];
   const length = Math.max(endTime - from, 4 * run.network.latencyMs[1]);
@@ -225,21 +240,27 @@ async function open(page: Page, run: KeptRun): Promise<boolean> {
   return failure === null;
 }
 
-/** The dot's run becomes the reader's own, at the moment at which it stands. Back leads to the question. */
+/**
+ * Leaves the experiments page and opens the selected trial's run as an ordinary run, at its current moment. The browser's Back
+ * button returns to the experiment.
+ */
 export async function openOnStage(page: Page): Promise<void> {
   const run = page.kept();
   if (run !== null) await open(page, { ...run, story: null });
 }
 
-/** The question is on show until what this gives is called. Only then are dots counted. */
+/**
+ * Tells the store that the experiments page has become visible, and returns a function to call when it is hidden. Trials run only
+ * while the page is visible.
+ */
 export function attend(page: Page): () => void {
-  // Back, Forward or a reload has brought an address that may hold another question.
+  // After Back, Forward or a reload, the URL hash may name a different experiment.
   const { hash } = addressBar;
   if (!isNewer && isAskAddress(hash) && hash !== askAddress(askStore.getState().asking)) void askAt(page, hash);
   isNewer = false;
   shownOn = page;
   begin(page);
-  // Any other run that is opened wants to be seen.
+  // If any other run is opened, leave the experiments page so that the user sees that run.
   const stop = page.first.store.subscribe((now, before) => {
     if (now.setup === before.setup || opening > 0) return;
     uiStore.setState({ inSight: false });
@@ -257,7 +278,7 @@ export function attend(page: Page): () => void {
   };
 }
 
-/** Gives whether the address holds a question. If it doesn't, the page says why. */
+/** Starts the experiment in a URL hash and returns true. If the hash is invalid, notifies the user and returns false. */
 async function askAt(page: Page, hash: string): Promise<boolean> {
   try {
     ask(readAskAddress(hash));
@@ -270,7 +291,10 @@ async function askAt(page: Page, hash: string): Promise<boolean> {
   }
 }
 
-/** Shows the question that an address holds. Gives whether it does, with a run behind it. */
+/**
+ * Opens the experiments page with the experiment in a URL hash. Returns true if the hash is valid and the page already has a run
+ * underneath.
+ */
 export async function openAskAddress(page: Page, hash: string): Promise<boolean> {
   if (!(await askAt(page, hash))) return false;
   showOverRun('numbers');
@@ -290,11 +314,11 @@ export function askFromLesson(card: CardQuestion): void {
   showQuestion(askingOfCard(card));
 }
 
-/** Shows the question in a file, or says what is wrong with it. */
+/** Opens the experiment defined in a file, or tells the user what is wrong with the file. */
 export async function openQuestionFile(page: Page, name: string, text: string): Promise<void> {
   try {
     const document = questionJson(text);
-    // A text in quotes would be taken for the name of a question.
+    // A file that holds only a JSON string would be taken for the name of a built-in experiment. Wrap it so that it is rejected.
     showQuestion(askingOf(typeof document === 'string' ? [document] : document));
   } catch (error) {
     if (!(error instanceof ScenarioDefect)) throw error;
