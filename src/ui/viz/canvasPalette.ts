@@ -1,14 +1,19 @@
-// The tokens as canvas colours, read again when the theme or the colours of terms change.
+// Reads the CSS design tokens into plain colour values for drawing on a canvas, and signals when they must be read again because
+// the theme or the term colours have changed.
 
 import type { Term } from '../../raft/types.ts';
 
+/** The canvas colours of one term. The field names match the CSS tokens, such as `--t1-ink`. */
 export interface TermPaint {
   readonly fill: string;
   readonly line: string;
+  /** Text in the term's colour on the page's background. */
   readonly ink: string;
+  /** Text on top of `fill`. */
   readonly on: string;
 }
 
+/** The current theme's colours and fonts, resolved for use on a canvas. */
 export interface Palette {
   readonly ground: string;
   readonly sunk: string;
@@ -20,16 +25,17 @@ export interface Palette {
   readonly bad: string;
   readonly fontUi: string;
   readonly fontData: string;
-  /** How much of its strength a faint message keeps. */
+  /** The opacity of a de-emphasised message. */
   readonly faint: number;
-  /** How strong hatching is. */
+  /** The opacity of hatching. */
   readonly hatch: number;
-  /** The terms that have a colour, and term 0. */
+  /** The colours of the terms that currently have one, and of term 0. */
   readonly terms: ReadonlyMap<Term, TermPaint>;
-  /** Of every other term. */
+  /** The colours of all other terms. */
   readonly grey: TermPaint;
 }
 
+/** Resolves the design tokens that apply to `element`. In forced-colours mode it returns system colours instead. */
 export function readPalette(element: Element): Palette {
   const style = getComputedStyle(element);
   const read = (name: string): string => style.getPropertyValue(name).trim();
@@ -39,7 +45,7 @@ export function readPalette(element: Element): Palette {
     n === 0
       ? { fill: read('--n-4'), line: read('--n-5'), ink: read('--n-6'), on: read('--n-8') }
       : { fill: read(`--t${n}`), line: read(`--t${n}-line`), ink: read(`--t${n}-ink`), on: read(`--t${n}-on`) };
-  // Forced colours leave a canvas alone, so the picture takes the system's two colours by itself.
+  // Forced-colours mode doesn't affect a canvas, so use the system's colours explicitly.
   const plain: TermPaint = { fill: 'Canvas', line: 'CanvasText', ink: 'CanvasText', on: 'CanvasText' };
   const coloured = (document.documentElement.dataset['terms'] ?? '').split(' ').map(Number);
   return {
@@ -60,12 +66,12 @@ export function readPalette(element: Element): Palette {
   };
 }
 
-/** The colours of `term`. */
+/** Returns the colours of `term`, or grey if the term has no colour. */
 export function paintOf(palette: Palette, term: Term): TermPaint {
   return palette.terms.get(term) ?? palette.grey;
 }
 
-/** Calls back when the colours of the page, or those of its terms, have changed. Gives the way to stop. */
+/** Calls `changed` whenever the theme, forced-colours mode or the term colours change. Returns a function that unsubscribes. */
 export function onTheme(changed: () => void): () => void {
   const observer = new MutationObserver(changed);
   observer.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme', 'data-terms'] });
@@ -77,7 +83,10 @@ export function onTheme(changed: () => void): () => void {
   };
 }
 
-/** What the page's time axes are drawn with: a canvas has it, and so has a pen that writes SVG. */
+/**
+ * The subset of the canvas 2D API with which timelines and plots are drawn. Both a real canvas context and `SvgContext` implement
+ * it, so the same code can draw on screen and export SVG.
+ */
 export type Pen = Pick<
   CanvasRenderingContext2D,
   | 'fillStyle'
@@ -107,7 +116,7 @@ export type Pen = Pick<
   | 'fillText'
   | 'strokeText'
 > & {
-  // The full circle is all that is drawn of arcs, and no path but the one at hand is filled.
+  // Only full circles are drawn with `arc`, and only the current path is filled or stroked.
   arc(x: number, y: number, radius: number, from: number, to: number): void;
   fill(): void;
   stroke(): void;

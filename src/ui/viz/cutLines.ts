@@ -1,47 +1,53 @@
 /**
- * How cuts are drawn: as few long lines as tell the truth, and a stroke across
- * every other cut link. A line stands where the user drew it, or between two
- * groups of neighbours on the ring.
+ * Works out how to draw cut network links on the stage: as few long lines as represent the cuts accurately, plus a short stroke
+ * across each remaining cut link.
+ *
+ * Lines that the user drew are used first, as long as they still match the cuts. Next come lines that separate a group of
+ * neighbours on the ring from the rest, chosen greedily. For example, partitioning S1 and S2 from the other three nodes cuts six
+ * links but draws one line. If one of those links is then healed, the line stays and gets a gap there.
  */
 import type { NodeId } from '../../raft/types.ts';
 import type { LinkEnd } from '../../trace/command.ts';
 import { between, crossing, distance, overlap, type Point, type Segment } from './plane.ts';
 import { occupied, type StageGeometry } from './ring.ts';
 
-/** The link between two nodes, both directions; `a` stands before `b` in the cluster. */
+/** The link between two nodes, covering both directions. `a` comes before `b` in cluster order. */
 export interface NodePair {
   readonly key: string;
   readonly a: NodeId;
   readonly b: NodeId;
-  /** From centre to centre. */
+  /** The segment between the centres of the two nodes. */
   readonly line: Segment;
 }
 
-/** `both`, or the one direction that is cut. */
+/** Which directions of a link are cut: both, only from `a` to `b`, or only from `b` to `a`. */
 export type CutState = 'both' | 'ab' | 'ba';
 
-/** A line across links. */
+/** A line on the stage that marks the links it crosses as cut. */
 export interface CutLine extends Segment {
-  /** Keys of the links it crosses, in the order of the cluster. */
+  /** The keys of the links that the line crosses, in cluster order. */
   readonly crosses: readonly string[];
 }
 
+/** The lines and strokes that together show all cut links. */
 export interface CutPicture {
   readonly lines: readonly CutLine[];
-  /** Links that are cut and that no line crosses. */
+  /** The keys of the cut links that no line crosses. Each gets a short stroke. */
   readonly strokes: readonly string[];
 }
 
+/** Returns the key that identifies the link from `a` to `b`, such as "S1-S2". */
 export function linkKey(a: NodeId, b: NodeId): string {
   return `${a}-${b}`;
 }
 
+/** Returns one link for every pair of nodes on the stage. */
 export function allLinks(geometry: StageGeometry): NodePair[] {
   const { nodes } = geometry;
   return nodes.flatMap((a, i) => nodes.slice(i + 1).map((b) => ({ key: linkKey(a.id, b.id), a: a.id, b: b.id, line: { a, b } })));
 }
 
-/** Which links are cut, and how, by link key. */
+/** Returns the cut directions of each cut link, by link key. Intact links are omitted. */
 export function cutStates(links: readonly NodePair[], cuts: readonly LinkEnd[]): Map<string, CutState> {
   const ends = new Set(cuts.map(({ from, to }) => linkKey(from, to)));
   const states = new Map<string, CutState>();
@@ -53,14 +59,14 @@ export function cutStates(links: readonly NodePair[], cuts: readonly LinkEnd[]):
   return states;
 }
 
-/** The links that a line drawn over the stage crosses. */
+/** Returns the keys of the links that `line` crosses. */
 export function crossedBy(line: Segment, links: readonly NodePair[]): string[] {
   return links.filter((link) => crossing(link.line, line) !== null).map((link) => link.key);
 }
 
 /**
- * How to draw the cut links: the user's own lines where they still fit (newest
- * first), then lines between groups, then strokes.
+ * Chooses how to draw the cut links: first the user's `drawn` lines that still match (newest first), then lines between groups of
+ * nodes, then strokes.
  */
 export function cutPicture(geometry: StageGeometry, cut: ReadonlyMap<string, CutState>, drawn: readonly Segment[]): CutPicture {
   if (cut.size === 0) return { lines: [], strokes: [] };
@@ -77,24 +83,27 @@ export function cutPicture(geometry: StageGeometry, cut: ReadonlyMap<string, Cut
   const candidates = groupLines(geometry, links);
   const { lines, strokes } = cover(candidates, cut, left);
   if (strokes.length === 0 || own.length > 0) return { lines: [...own, ...lines], strokes };
-  // One partition of which a few links have been healed: the line stays, with gates.
+  // If the cuts are one partition with a few links healed, keep its line. It is drawn with gaps.
   const gated = candidates.filter((line) => line.crosses.length > 2 && parts(line, cut));
   const best = gated.sort((x, y) => x.crosses.length - y.crosses.length)[0];
   return best === undefined ? { lines, strokes } : { lines: [best], strokes: [] };
 }
 
-/** All of the line's links are cut, but for one that was healed since. */
+/** Returns whether a user's line still matches the cuts: at most one of its links has been healed, and at least half are still cut. */
 function standsFor(line: CutLine, cut: ReadonlyMap<string, CutState>): boolean {
   const held = line.crosses.filter((key) => cut.has(key)).length;
   return held >= 1 && held >= line.crosses.length - 1 && held * 2 >= line.crosses.length;
 }
 
-/** Every cut link is on the line, and most of the line's links are cut. */
+/** Returns whether the line crosses every cut link, and at least 60 % of the links that it crosses are cut. */
 function parts(line: CutLine, cut: ReadonlyMap<string, CutState>): boolean {
   return cut.size >= 0.6 * line.crosses.length && [...cut.keys()].every((key) => line.crosses.includes(key));
 }
 
-/** Takes lines whose links are all cut both ways until nothing more is covered; the rest are strokes. */
+/**
+ * Greedily picks lines whose links are all cut in both directions, while a line covers at least two more links. The remaining
+ * links become strokes.
+ */
 function cover(candidates: readonly CutLine[], cut: ReadonlyMap<string, CutState>, uncovered: ReadonlySet<string>): CutPicture {
   const left = new Set(uncovered);
   const lines: CutLine[] = [];
@@ -109,12 +118,12 @@ function cover(candidates: readonly CutLine[], cut: ReadonlyMap<string, CutState
   }
 }
 
-/** One line for every way to part the ring into two runs of neighbours. */
+/** Returns one line for every way to split the ring into two groups of adjacent nodes. */
 function groupLines(geometry: StageGeometry, links: readonly NodePair[]): CutLine[] {
   const n = geometry.nodes.length;
   const lines: CutLine[] = [];
   for (let size = 1; size <= n / 2; size += 1) {
-    // Two halves of an even ring are met twice; the second is the same line.
+    // Splitting an even ring in half finds each line twice, so try only half of the starting points.
     const starts = size * 2 === n ? n / 2 : n;
     for (let first = 0; first < starts; first += 1) {
       const line = groupLine(geometry, links, first, size);
@@ -124,14 +133,17 @@ function groupLines(geometry: StageGeometry, links: readonly NodePair[]): CutLin
   return lines;
 }
 
-/** The line between the `size` nodes from `first` on and the others; null where there are no others. */
+/**
+ * Returns the line that separates the `size` nodes starting at index `first` from the others. Null if no such line crosses all
+ * the links between them.
+ */
 function groupLine(geometry: StageGeometry, links: readonly NodePair[], first: number, size: number): CutLine | null {
   const { nodes, centre, rx, ry } = geometry;
   const n = nodes.length;
   const group = new Set(Array.from({ length: size }, (_, i) => nodes[(first + i) % n]?.id));
   const crosses = links.filter((link) => group.has(link.a) !== group.has(link.b)).map((link) => link.key);
   if (crosses.length === 0) return null;
-  // On the unit circle: across the group's own direction, half-way between the two sides.
+  // On the unit circle, the line is perpendicular to the group's direction and half-way between the two groups.
   const step = (2 * Math.PI) / n;
   const direction = step * (first + (size - 1) / 2);
   const inner = Math.cos((step * (size - 1)) / 2);
@@ -156,7 +168,7 @@ function groupLine(geometry: StageGeometry, links: readonly NodePair[], first: n
   return { a: out(a, -1), b: out(b, 1), crosses };
 }
 
-/** How far a line runs on beyond the last link it crosses: as far as no label is in its way. */
+/** Candidate lengths by which a line extends beyond its last link. The longest one whose end is clear of labels and nodes is used. */
 const RUN_ON: readonly number[] = [92, 70, 46, 28];
 
 function endOf(from: Point, direction: Point, geometry: StageGeometry): Point {
@@ -171,7 +183,7 @@ function inside({ x, y }: Point, { width, height }: StageGeometry): Point {
   return { x: Math.min(width - edge, Math.max(edge, x)), y: Math.min(height - edge, Math.max(edge, y)) };
 }
 
-/** The line in pieces, with a gate of `gate` px where it crosses a link that is open. */
+/** Splits `line` into segments, leaving a gap of `gap` px wherever it crosses one of `openLinks`. */
 export function gatedPieces(line: Segment, openLinks: readonly Segment[], gate: number): Segment[] {
   const length = distance(line.a, line.b);
   if (length === 0) return [];
@@ -190,7 +202,7 @@ export function gatedPieces(line: Segment, openLinks: readonly Segment[], gate: 
   return pieces;
 }
 
-/** Both directions of the link between two nodes. */
+/** Returns both directions of the link between two nodes. */
 export function bothWays(a: NodeId, b: NodeId): LinkEnd[] {
   return [
     { from: a, to: b },

@@ -1,17 +1,16 @@
-// The glyphs of nodes and messages: their path data, what each shows, and their key.
+// Defines the glyphs of nodes and messages as SVG path data, centred on the origin. The SVG and canvas renderers share these
+// shapes. This file also gives each message glyph's size and number, and the entries of the legend.
 
 import type { Message } from '../../raft/messages.ts';
 import type { Entry, Term } from '../../raft/types.ts';
 import { type LegendMark, messageKind, type MessageKind } from '../../session/facts/messageKind.ts';
 
-// Path data of the glyphs, around their middle. The same data serves SVG and canvas.
-
-/** A square on its corner. */
+/** Returns the path of a diamond whose corners are `radius` px from its centre. */
 export function diamond(reach: number): string {
   return `M0 ${-reach}L${reach} 0L0 ${reach}L${-reach} 0Z`;
 }
 
-/** A bolt, 12 × 20: campaign at once. */
+/** The corners of a 12 × 20 lightning bolt, the glyph of a TimeoutNow message. */
 export const boltCorners = [
   [2.4, -10],
   [-6, 2],
@@ -20,29 +19,36 @@ export const boltCorners = [
   [6, -2],
   [0.6, -2],
 ] as const;
+/** The lightning bolt of a TimeoutNow message, as path data. */
 export const bolt = `M${boltCorners.map((corner) => corner.join(' ')).join('L')}Z`;
 
-/** A snapshot, 24 × 20, with the spine that the log's snapshot cell has. */
+/** A 24 × 20 page, the glyph of a snapshot. With its spine it matches the snapshot cell in the log view. */
 export const page =
   'M-10.5 -10H10.5A1.5 1.5 0 0 1 12 -8.5V8.5A1.5 1.5 0 0 1 10.5 10H-10.5A1.5 1.5 0 0 1 -12 8.5V-8.5A1.5 1.5 0 0 1 -10.5 -10Z';
 
-/** The two lines of a page's spine. */
+/** The two vertical lines along the left edge of the snapshot glyph. */
 export const spine = 'M-8.6 -6.5V6.5M-5.8 -6.5V6.5';
 
-/** A chunk: a smaller page, and the edges of those before and after it. */
+/** A smaller page, the glyph of one chunk of a snapshot. */
 export const chunkPage = 'M-7.5 -7.5H6.5A1.5 1.5 0 0 1 8 -6V7A1.5 1.5 0 0 1 6.5 8.5H-7.5A1.5 1.5 0 0 1 -9 7V-6A1.5 1.5 0 0 1 -7.5 -7.5Z';
+/** The edges of further pages, drawn behind the chunk glyph. */
 export const chunkStack = 'M-6.4 -9.6H8.6A1.7 1.7 0 0 1 10.2 -8V5.8M-4 -11.6H10.6A1.7 1.7 0 0 1 12.2 -10V3.6';
 
+/** A check mark, drawn for example on a granted vote. */
 export const check = 'M-3.1 .2L-.9 2.5L3.2 -2.3';
 
+/** Returns the path of an × whose arms extend `radius` px horizontally and vertically. */
 export function cross(reach: number): string {
   return `M${-reach} ${-reach}L${reach} ${reach}M${-reach} ${reach}L${reach} ${-reach}`;
 }
 
-/** Points along the way of travel; begins at the origin. */
+/** A chevron that starts at the origin and points right. Rotated, it shows a message's direction of travel. */
 export const chevron = 'M0 -4.4L4.6 0L0 4.4';
 
-/** The chevron `ahead` px before a mark that travels in direction `angle` (degrees): turned here, as a transform of its own costs in each frame. */
+/**
+ * Returns the path of a chevron `ahead` px in front of a glyph that travels in direction `angle` (degrees). The rotation is built
+ * into the path, because a separate transform would cost time in every frame.
+ */
 export function chevronAhead(ahead: number, angle: number): string {
   const cos = Math.cos((angle * Math.PI) / 180);
   const sin = Math.sin((angle * Math.PI) / 180);
@@ -50,22 +56,22 @@ export function chevronAhead(ahead: number, angle: number): string {
   return `M${at(ahead, -4.4)}L${at(ahead + 4.6, 0)}L${at(ahead, 4.4)}`;
 }
 
-/** A power sign: restart. */
+/** A power symbol, which stands for restarting a node. */
 export const power = 'M0 -5.2V-.6M-3.4 -3.3A4.6 4.6 0 1 0 3.4 -3.3';
 
-/** A prompt, inside a terminal of 22 × 18. */
+/** A command prompt, drawn inside the 22 × 18 terminal icon of a client. */
 export const prompt = 'M-6.5 -3.4L-3 0L-6.5 3.4M-1 3.8H4.5';
 
-/** Half an arrow head at the origin, for the direction that still passes; points to the left. */
+/** Half an arrow with its tip at the origin, pointing left. It marks the direction that still works on a link that is cut one way. */
 export const halfArrow = 'M13 0H0L8.5 -6.6';
 
-/** Two bars: the process stands still. */
+/** Two vertical bars, which mark a frozen node. */
 export const pauseBars = 'M-4 -5V5M4 -5V5';
 
-/** Around a message that is held: a clock ring with a gap and a hand outside. */
+/** A clock-like ring with a gap and a hand outside it, drawn around a message that is being held back. */
 export const heldRing = 'M-8.6 2.8A9.1 9.1 0 1 0 .6 -9.1M0 -11.5V-14.5';
 
-/** A leader's three notches, from its ring of radius `ring` outward. */
+/** Returns the path of the three notches that mark a leader, pointing outwards from its ring of radius `ring`. */
 export function notches(ring: number): string {
   return [-17, 0, 17]
     .map((degrees) => {
@@ -78,7 +84,10 @@ export function notches(ring: number): string {
     .join('');
 }
 
-/** The cross behind a crashed node's numeral: from the edge inward. */
+/**
+ * Returns the path of the cross on a crashed node of radius `disc`. Its arms run inwards from the edge and leave the centre free
+ * for the node's number.
+ */
 export function crashCross(disc: number): string {
   const far = round(disc * Math.SQRT1_2);
   const near = round(disc * 0.4);
@@ -90,12 +99,13 @@ function round(value: number): number {
   return Math.round(value * 100) / 100;
 }
 
-// What a message's glyph shows, and the key of the glyphs on screen.
-
-/** How a part of a glyph is filled and stroked: a class of StageShapes.module.css. */
+/**
+ * How one part of a glyph is filled and stroked. Each value is a class in StageShapes.module.css; `unreal` is the dashed outline
+ * of pre-votes.
+ */
 export type GlyphLook = 'stroke' | 'hollow' | 'solid' | 'unreal' | 'spine' | 'onSolid';
 
-/** The parts of each message's glyph, from the bottom up. A shape is path data, or the radius of a circle. */
+/** The parts of each message's glyph, in drawing order. A shape is either path data or the radius of a circle. */
 // prettier-ignore
 export const glyphParts: Readonly<Record<MessageKind, readonly (readonly [look: GlyphLook, shape: string | number])[]>> = {
   request: [['hollow', diamond(7.5)]],
@@ -113,19 +123,22 @@ export const glyphParts: Readonly<Record<MessageKind, readonly (readonly [look: 
   refusal: [['hollow', 6.5], ['stroke', cross(2.5)]],
 };
 
-/** The squares that stand for these entries, from the back to the front: the first, the middle and the last. A square is at (x, −x). */
+/**
+ * Returns the stacked squares that represent an AppendEntries message's entries, from back to front. There are at most three, for
+ * the first, middle and last entry. Each is drawn at (x, −x).
+ */
 export function stackedEntries(entries: readonly Entry[]): readonly { readonly term: Term; readonly x: number }[] {
   const shown = entries.length <= 3 ? entries : entries.filter((_, i) => i === 0 || i === entries.length >> 1 || i === entries.length - 1);
   return shown.map(({ term }, i) => ({ term, x: (i - (shown.length - 1) / 2) * 3 }));
 }
 
-/** What a glyph has written on it: how many entries, or up to which index a snapshot goes; null: nothing. */
+/** Returns the number printed on a message's glyph: its entry count, or a snapshot's last included index. Null if it has none. */
 export function glyphNumber(message: Message): number | null {
   if (message.type === 'AppendEntries') return message.entries.length === 0 ? null : message.entries.length;
   return message.type === 'InstallSnapshot' ? message.lastIncludedIndex : null;
 }
 
-/** Diamonds are votes, dashed where they are not real yet (T9.6); round is an answer; a page is a snapshot. */
+/** The order of the legend. Diamonds are votes, dashed for pre-votes (thesis §9.6); hollow circles are replies; a page is a snapshot. */
 const order: readonly LegendMark[] = [
   'request',
   'granted',
@@ -143,14 +156,17 @@ const order: readonly LegendMark[] = [
   'lost',
 ];
 
-/** The marks on screen, in a fixed order. */
+/** Returns the legend entries for the messages on screen, in a fixed order. */
 export function legend(messages: readonly Message[], anyLost: boolean): readonly LegendMark[] {
   const shown = new Set<LegendMark>(messages.map(messageKind));
   if (anyLost) shown.add('lost');
   return order.filter((mark) => shown.has(mark));
 }
 
-/** How far a glyph reaches from its middle along the way; trail and chevron keep clear of it. */
+/**
+ * Returns how far a glyph extends from its centre along its direction of travel, in px. The trail and the chevron stay outside
+ * that distance.
+ */
 export function glyphReach(kind: MessageKind, entries: number): number {
   switch (kind) {
     case 'request':
@@ -178,11 +194,12 @@ export function glyphReach(kind: MessageKind, entries: number): number {
   }
 }
 
+/** Returns how far this message's glyph extends from its centre along its direction of travel, in px. */
 export function reachOf(message: Message): number {
   return glyphReach(messageKind(message), glyphNumber(message) ?? 0);
 }
 
-/** So many squares stand for so many entries. */
+/** Returns how many stacked squares (1 to 3) represent this many entries. */
 export function stackHeight(entries: number): number {
   return Math.min(3, Math.max(1, entries));
 }

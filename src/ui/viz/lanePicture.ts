@@ -1,31 +1,40 @@
-// What lanes are drawn with, for a run and for another system's logs: form is role, colour is term. All places are px.
+// Lays out and paints timeline lanes, one per node, with their messages, markers, time axis and playhead. Simulated runs and
+// imported logs both use it. A line's shape shows the node's role and its colour shows the term. All coordinates are in px.
 
 import type { Role, Term } from '../../raft/types.ts';
 import type { MilestoneMark, StatusMark } from '../../session/facts/timeline/timelineData.ts';
 import { paintOf, type Palette, type Pen } from './canvasPalette.ts';
 import { boltCorners } from './glyphPaths.ts';
 
+/** The drawing context and palette that every lane-painting function takes. */
 export interface LaneBrush {
   readonly ctx: Pen;
   readonly palette: Palette;
 }
 
-/** From a lane up to the middle of its election triangle. */
+/** The distance from a lane up to the centre of its election-timeout triangle, in px. */
 export const TRIANGLE_UP = 8;
 const DASH: readonly number[] = [7, 4];
 const HATCH_STEP = 6;
 
+/** A stretch of a lane during which a node keeps the same role and term. */
 interface RoleStretch {
-  /** `oldLeader` can't commit any more. null: the node is down, or no line says what it is. */
+  /**
+   * The role to draw. `oldLeader` is a leader that can no longer commit. Null if the node is down or the imported logs don't show
+   * its role.
+   */
   readonly form: Role | 'oldLeader' | null;
   readonly term: Term;
-  /** Either end may lie outside the picture. Dashes begin at `from`, so that they don't crawl when the stretch is cut. */
+  /**
+   * The x coordinates of the two ends, either of which may be off screen. Dashes are anchored at `from`, so that they don't crawl
+   * when the stretch is clipped.
+   */
   readonly from: number;
   readonly to: number;
   readonly y: number;
 }
 
-/** Gives whether any of it is in sight. */
+/** Paints one stretch of a lane in the style of its role. Returns whether any of it is visible. */
 export function paintRole(brush: LaneBrush, { left, right, bar }: Layout, { form, term, from, to, y }: RoleStretch): boolean {
   const { ctx, palette } = brush;
   const x0 = Math.max(left, from);
@@ -47,6 +56,7 @@ export function paintRole(brush: LaneBrush, { left, right, bar }: Layout, { form
   return true;
 }
 
+/** The line of one message on the timeline, from where it was sent (x0, y0) to where it ends (x1, y1). */
 export interface MessageWay {
   readonly term: Term;
   readonly x0: number;
@@ -55,7 +65,10 @@ export interface MessageWay {
   readonly y1: number;
 }
 
-/** Messages between lanes, in their terms' colours unless `colour` is given. Those of one colour are one path. */
+/**
+ * Paints messages as lines between lanes, in their terms' colours unless `color` is given. Lines of the same colour are batched
+ * into one path.
+ */
 export function paintWays({ ctx, palette }: LaneBrush, ways: Iterable<MessageWay>, width: number, colour?: string): void {
   const byColour = new Map<string, MessageWay[]>();
   for (const way of ways) {
@@ -74,7 +87,7 @@ export function paintWays({ ctx, palette }: LaneBrush, ways: Iterable<MessageWay
   }
 }
 
-/** A red line through all lanes at the moment a property broke, with a tooth on top. */
+/** Paints a red line across all lanes, with a triangle on top, where a property was violated. */
 export function paintViolation({ ctx, palette }: LaneBrush, { lanesTop, lanesBottom }: Layout, x: number): void {
   ctx.fillStyle = palette.bad;
   ctx.fillRect(x - 1, lanesTop, 2, lanesBottom - lanesTop);
@@ -118,7 +131,7 @@ function paintHatched({ ctx, palette }: LaneBrush, x0: number, x1: number, y: nu
   const strength = ctx.globalAlpha;
   ctx.globalAlpha = strength * palette.hatch;
   ctx.beginPath();
-  // Anchored to where the segment begins, so that the hatch moves with time.
+  // Anchor the hatching to the start of the stretch, so that it scrolls with time.
   const first = x0 - HATCH_STEP - ((x0 - origin) % HATCH_STEP);
   for (let x = first; x < x1 + bar; x += HATCH_STEP) {
     ctx.moveTo(x, y + half);
@@ -131,6 +144,7 @@ function paintHatched({ ctx, palette }: LaneBrush, x0: number, x1: number, y: nu
   edges(ctx, x0, x1, y, half);
 }
 
+/** Adds an × centred on (x, y) to the current path, without stroking it. */
 export function addCross(ctx: Pen, x: number, y: number, r: number): void {
   ctx.moveTo(x - r, y - r);
   ctx.lineTo(x + r, y + r);
@@ -144,6 +158,7 @@ export function box(ctx: Pen, x: number, y: number, w: number, h: number, r: num
   ctx.fill();
 }
 
+/** Paints the marker for a node's crash, start, freeze or resumption, centred on (x, y). */
 export function paintStatusMark({ ctx, palette }: LaneBrush, kind: StatusMark['kind'], x: number, y: number): void {
   ctx.beginPath();
   switch (kind) {
@@ -179,7 +194,7 @@ export function paintStatusMark({ ctx, palette }: LaneBrush, kind: StatusMark['k
   ctx.stroke();
 }
 
-/** The mark of an election timeout, with its middle at `y`. */
+/** Paints the triangle that marks an election timeout, centred on (x, y). */
 export function paintTriangle({ ctx, palette }: LaneBrush, x: number, y: number, colour: string, width = 1.25): void {
   ctx.beginPath();
   ctx.moveTo(x - 4.5, y - 3.5);
@@ -193,7 +208,7 @@ export function paintTriangle({ ctx, palette }: LaneBrush, x: number, y: number,
   ctx.stroke();
 }
 
-/** Text that stays legible over lines. */
+/** Paints text with an outline in the background colour, so that it stays legible over lines. */
 export function haloText({ ctx, palette }: LaneBrush, text: string, x: number, y: number, colour: string): void {
   ctx.lineJoin = 'round';
   ctx.strokeStyle = palette.ground;
@@ -204,6 +219,7 @@ export function haloText({ ctx, palette }: LaneBrush, text: string, x: number, y
   ctx.lineJoin = 'miter';
 }
 
+/** Paints the marker for a pre-vote, snapshot, configuration change or leadership transfer, centred on (x, y). */
 export function paintMilestone(
   { ctx, palette }: LaneBrush,
   { kind, term }: Pick<MilestoneMark, 'kind' | 'term'>,
@@ -219,7 +235,7 @@ export function paintMilestone(
   ctx.beginPath();
   switch (kind) {
     case 'preVote':
-      // An election's triangle, faint: nothing has come of it yet. Dashes would be dots at this size.
+      // A faint election triangle, since no real election has started yet. Dashes would look like dots at this size.
       ctx.lineWidth = 1;
       ctx.moveTo(-4.5, -3.5);
       ctx.lineTo(4.5, -3.5);
@@ -239,7 +255,7 @@ export function paintMilestone(
       ctx.fill();
       ctx.stroke();
       ctx.fillStyle = palette.ink;
-      // Two halves while joint.
+      // A joint configuration is shown half filled.
       if (kind === 'joint') ctx.fillRect(-4, -4, 4, 8);
       break;
     case 'handover':
@@ -256,7 +272,7 @@ export function paintMilestone(
   ctx.restore();
 }
 
-/** A page with its spine: filled where the snapshot was taken, hollow where it came from another. */
+/** Paints the page icon of a snapshot: filled if the node took the snapshot itself, hollow if it was installed from another node. */
 function page(ctx: Pen, fill: string, line: string, ground: string): void {
   ctx.strokeStyle = ground;
   ctx.lineWidth = 3.5;
@@ -274,37 +290,41 @@ function page(ctx: Pen, fill: string, line: string, ground: string): void {
   ctx.stroke();
 }
 
-// Where everything of the timeline stands, in CSS px of its own box.
-
+/** The positions of the timeline's rows and lanes, in CSS px relative to its own box. */
 export interface Layout {
   readonly width: number;
   readonly height: number;
-  /** Between these lie the lanes; left of them the nodes' names. */
+  /** The lanes run from `left` to `right`. The node names are to the left of them. */
   readonly left: number;
   readonly right: number;
-  /** Middle of the row of chapters; null: there is none. */
+  /** The vertical centre of the row of story chapters. Null if there is no such row. */
   readonly chapters: number | null;
-  /** Middles of the rows of flags, top first. */
+  /** The vertical centres of the rows of flags, from the top down. */
   readonly flagRows: readonly number[];
   readonly lanesTop: number;
   readonly lanesBottom: number;
+  /** The vertical distance between two lanes. */
   readonly pitch: number;
+  /** The y coordinate of each node's lane. */
   readonly lanes: readonly number[];
-  /** Thickness of a leader's bar. */
+  /** The thickness of a leader's bar. */
   readonly bar: number;
-  /** Middle of the axis labels. */
+  /** The vertical centre of the axis labels. */
   readonly axis: number;
 }
 
 const AXIS = 26;
 const FLAG_ROW = 16;
-/** What stands above a lane, such as an election's triangle and term. */
+/** The height needed above a lane for its markers, such as an election's triangle and term. */
 const MARKS = 14;
 const CHAPTER_ROW = 22;
-/** With chapters above them, lanes closer than this give a row of flags away. */
+/** When chapters are shown and the lanes would be closer than this, one row of flags is dropped. */
 const TIGHT = 17;
 
-/** Lays out `count` lanes in a box. Nine lanes fit where five do; a tall box gives them air. `told`: a story's chapters have a row above. */
+/**
+ * Lays out `count` lanes in a box of the given size. The spacing adapts, so nine lanes fit where five do, and a tall box spreads
+ * them out. `hasChapters` reserves a row at the top for a story's chapters.
+ */
 export function layoutOf(width: number, height: number, count: number, told = false): Layout {
   const top = told ? CHAPTER_ROW : 0;
   const tight = told && (height - top - 2 * FLAG_ROW - AXIS) / count < TIGHT;
@@ -312,7 +332,7 @@ export function layoutOf(width: number, height: number, count: number, told = fa
   const lanesTop = top + rows * FLAG_ROW;
   const most = height > 240 ? 96 : 42;
   const room = height - lanesTop - AXIS;
-  // 0.6 of a pitch above the first lane, and never less than its marks need; 0.52 below the last.
+  // Leave 0.6 of the lane spacing above the first lane (at least enough for its markers), and 0.52 below the last.
   const pitch = Math.max(6, Math.min(most, room / (count + 0.12), (room - MARKS) / (count - 0.48)));
   const first = lanesTop + Math.max(MARKS, 0.6 * pitch);
   const lanes = Array.from({ length: count }, (_, i) => Math.round(first + i * pitch) + 0.5);
@@ -333,30 +353,31 @@ export function layoutOf(width: number, height: number, count: number, told = fa
   };
 }
 
-// The axis under lanes, its grid and the playhead, for a run and for another system's logs.
-
+/** A tick of the time axis, with its x coordinate and label. */
 export interface PlacedTick {
   readonly px: number;
   readonly label: string;
-  /** Every fifth step, or so: printed stronger. */
+  /** True for major ticks, roughly every fifth, whose labels are bold. */
   readonly isStrong: boolean;
 }
 
+/** The playhead's x coordinate, and the time label shown for it on the axis. */
 export interface AxisPlayhead {
   readonly px: number;
   readonly text: string;
 }
 
 const PILL_HEIGHT = 16;
-/** At least this far from the lanes' edge to the pill's middle when the playhead is out of sight. */
+/** The minimum distance from the lanes' left edge to the centre of the playhead's label. */
 const PILL_INSET = 18;
 
+/** Paints a vertical grid line behind the lanes for each tick. */
 export function paintGrid({ ctx, palette }: LaneBrush, { lanesTop, lanesBottom }: Layout, ticks: readonly PlacedTick[]): void {
   ctx.fillStyle = palette.soft;
   for (const { px } of ticks) ctx.fillRect(Math.round(px), lanesTop, 1, lanesBottom - lanesTop);
 }
 
-/** Labels that the playhead's pill would touch are left out. */
+/** Paints the labels of the time axis, omitting those that would overlap the playhead's label. */
 export function paintAxis({ ctx, palette }: LaneBrush, layout: Layout, ticks: readonly PlacedTick[], playhead: AxisPlayhead | null): void {
   const [from, to] = playhead === null ? [0, 0] : pillSpan(layout, playhead);
   ctx.textAlign = 'center';
@@ -370,14 +391,17 @@ export function paintAxis({ ctx, palette }: LaneBrush, layout: Layout, ticks: re
   }
 }
 
-/** Where the pill lies, in px. It stays in sight when the playhead doesn't. */
+/**
+ * Returns the horizontal extent of the playhead's time label, in px. The label stays visible even when the playhead is scrolled
+ * out of view.
+ */
 export function pillSpan({ left, right, width }: Layout, { px, text }: AxisPlayhead): [from: number, to: number] {
   const half = text.length * 3.35 + 7;
   const middle = Math.min(right, width - half - 2, Math.max(left + PILL_INSET, px));
   return [middle - half, middle + half];
 }
 
-/** An ink line over the lanes, and its time on the axis. */
+/** Paints the playhead as a line across the lanes, with its time in a label on the axis. */
 export function paintPlayhead({ ctx, palette }: LaneBrush, layout: Layout, playhead: AxisPlayhead): void {
   const { px, text } = playhead;
   const [from, to] = pillSpan(layout, playhead);

@@ -1,6 +1,6 @@
-// Points, segments and upright boxes of the plane; y grows downward, as on the screen.
+// Basic 2D geometry for points, line segments and axis-aligned boxes. As on the screen, y grows downwards.
 
-/** Points and segments of the plane; y grows downward, as on the screen. */
+/** A point in screen coordinates, where y grows downwards. */
 export interface Point {
   readonly x: number;
   readonly y: number;
@@ -15,12 +15,12 @@ export function distance(a: Point, b: Point): number {
   return Math.hypot(b.x - a.x, b.y - a.y);
 }
 
-/** The point at share `t` of the way from `a` to `b`. */
+/** Returns the point at fraction `t` of the way from `a` to `b`. */
 export function between(a: Point, b: Point, t: number): Point {
   return { x: a.x + (b.x - a.x) * t, y: a.y + (b.y - a.y) * t };
 }
 
-/** Where two segments cross, as a point and its share of the way along `first`; null when they don't, or are parallel. */
+/** Returns the point where two segments cross, and its fraction `t` of the way along `first`. Null if they don't cross or are parallel. */
 export function crossing(first: Segment, second: Segment): { readonly at: Point; readonly t: number } | null {
   const dx = first.b.x - first.a.x;
   const dy = first.b.y - first.a.y;
@@ -36,7 +36,10 @@ export function crossing(first: Segment, second: Segment): { readonly at: Point;
   return { at: between(first.a, first.b, t), t };
 }
 
-/** `point` seen from `line`: share of the way along it (unbounded) and distance from it, positive on its right. */
+/**
+ * Projects `point` onto the line through a segment. Returns `t`, the unclamped fraction of the way along the segment, and `off`,
+ * the distance from the line, which is positive on its right.
+ */
 export function project(point: Point, line: Segment): { readonly t: number; readonly off: number } {
   const dx = line.b.x - line.a.x;
   const dy = line.b.y - line.a.y;
@@ -47,7 +50,10 @@ export function project(point: Point, line: Segment): { readonly t: number; read
   return { t: (px * dx + py * dy) / (length * length), off: (dx * py - dy * px) / length };
 }
 
-/** The segment without `fromA` at its beginning and `fromB` at its end; never less than nothing. */
+/**
+ * Returns the segment shortened by `fromA` at its start and by `fromB` at its end. If it is too short for that, the result has
+ * zero length.
+ */
 export function shortened({ a, b }: Segment, fromA: number, fromB: number): Segment {
   const length = distance(a, b);
   if (length === 0) return { a, b };
@@ -55,8 +61,7 @@ export function shortened({ a, b }: Segment, fromA: number, fromB: number): Segm
   return { a: between(a, b, start), b: between(a, b, Math.max(start, 1 - fromB / length)) };
 }
 
-// Upright boxes of the plane, and what they have in common with each other and with lines.
-
+/** An axis-aligned rectangle. */
 export interface Box {
   readonly left: number;
   readonly top: number;
@@ -68,22 +73,23 @@ export function overlap(a: Box, b: Box): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }
 
-/** The area that both cover. */
+/** Returns the area that two boxes have in common. */
 export function shared(a: Box, b: Box): number {
   if (!overlap(a, b)) return 0;
   return (Math.min(a.right, b.right) - Math.max(a.left, b.left)) * (Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top));
 }
 
+/** Returns the square centred on a point that extends `radius` in each direction. */
 export function around({ x, y }: Point, reach: number): Box {
   return { left: x - reach, top: y - reach, right: x + reach, bottom: y + reach };
 }
 
-/** The area of `box` outside of `whole`. */
+/** Returns the area of `box` that lies outside `bounds`. */
 export function outside(box: Box, whole: Box): number {
   return (box.right - box.left) * (box.bottom - box.top) - shared(box, whole);
 }
 
-/** How long `line` runs inside of `box`. */
+/** Returns the length of the part of a segment that lies inside a box. */
 export function lengthIn({ a, b }: Segment, { left, top, right, bottom }: Box): number {
   let from = 0;
   let to = 1;
@@ -102,9 +108,10 @@ export function lengthIn({ a, b }: Segment, { left, top, right, bottom }: Box): 
   return to <= from ? 0 : distance(between(a, b, from), between(a, b, to));
 }
 
-// Finds the mark under the pointer where there are too many for elements of their own.
-
-/** The key of the mark nearest to `point`, if it is within `reach`; null otherwise. */
+/**
+ * Returns the key of the item nearest to `point`, or null if none is within `radius`. This is the hit test for shapes that are
+ * too numerous to have their own DOM elements.
+ */
 export function markAt<K>(point: Point, marks: Iterable<readonly [K, Point]>, reach: number): K | null {
   let best: K | null = null;
   let nearest = reach;

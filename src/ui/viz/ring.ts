@@ -1,7 +1,8 @@
-// Where everything stands on the stage. The nodes stand on a ring, S1 on top,
-// clockwise. The drawing is never scaled below 1, or its text would be too
-// small to read: with little height the ring becomes an ellipse instead, and
-// where words would meet, nodes have fewer of them.
+// Computes the geometry of the stage: the positions of the nodes and their labels, and the tracks along which messages travel.
+//
+// The nodes are placed clockwise on a ring, with S1 at the top. The drawing is never scaled below 1, because its text would
+// become unreadable. Instead, a short stage flattens the ring into an ellipse, and labels lose detail until they no longer
+// collide: long names are truncated first, then the log row is dropped, then everything but the name.
 
 import type { NodeId } from '../../raft/types.ts';
 import type { Envelope } from '../../trace/event.ts';
@@ -10,23 +11,25 @@ import { type LabelPlace, nodeLabels, type RingNode, type Rows, SHORT_NAME, USUA
 import { textWidth } from './labels/settle.ts';
 import { around, between, type Box, distance, type Point, project, type Segment } from './plane.ts';
 
+/** A node's position on the stage, together with the position of its label. */
 export interface NodePlace extends RingNode {
   readonly label: LabelPlace;
 }
 
+/** The size of the stage and the positions of its nodes, in view box units. */
 export interface StageGeometry {
-  /** The view box; one unit is `scale` px. */
+  /** The size of the SVG view box. One unit is `scale` px. */
   readonly width: number;
   readonly height: number;
   readonly scale: number;
   readonly centre: Point;
   readonly rx: number;
   readonly ry: number;
-  /** Radius of a node's disc. */
+  /** The radius of a node's disc. */
   readonly disc: number;
-  /** How many rows of words each node has. */
+  /** The number of rows in each node's label. */
   readonly rows: Rows;
-  /** A phone: no key, shorter words. */
+  /** True on a phone-sized stage, which has no legend and uses shorter labels. */
   readonly narrow: boolean;
   readonly nodes: readonly NodePlace[];
 }
@@ -35,7 +38,10 @@ const BASE = 520;
 const LARGEST_SCALE = 2;
 const NARROW = 460;
 
-/** The stage of `ids` in an area of this many px. `squares`: nodes show their logs, where there is room. */
+/**
+ * Lays out the nodes `ids` in an area of the given size in px, with the most detailed labels that fit. `showLogs` adds a row of
+ * log entries to each label if there is room.
+ */
 export function stageGeometry(widthPx: number, heightPx: number, ids: readonly NodeId[], squares = true): StageGeometry {
   const scale = Math.min(LARGEST_SCALE, Math.max(1, Math.min(widthPx / BASE, heightPx / BASE)));
   const area = { width: widthPx / scale, height: heightPx / scale, scale };
@@ -50,12 +56,12 @@ export function stageGeometry(widthPx: number, heightPx: number, ids: readonly N
 
 interface Level {
   readonly rows: Rows;
-  /** px for a name of many letters. */
+  /** The maximum width of a node's name, in px. */
   readonly widest: number;
 }
 
 const SMALLEST: Level = { rows: 1, widest: 50 };
-/** What nodes have of words, from all to the least: long names are shortened before rows go. */
+/** The levels of label detail to try, from most to least. Long names are truncated before a row is dropped. */
 const LEVELS: readonly Level[] = [
   { rows: 3, widest: 190 },
   { rows: 3, widest: USUAL },
@@ -71,7 +77,7 @@ interface Area {
   readonly scale: number;
 }
 
-/** The ring with so many words, and whether it has room for them. */
+/** Lays out the ring at one level of label detail. `clear` says whether everything fits without overlapping. */
 function ringOf(
   area: Area,
   ids: readonly NodeId[],
@@ -87,7 +93,7 @@ function ringOf(
   const disc = rows === 3 ? full : Math.min(full, rows === 2 ? 27 : 20);
   const high = (height - above(disc, rows) - below(disc, rows)) / Math.max(0.5, 1 + lowest);
   const ry = Math.max(36, Math.min(wish, high));
-  // Of many nodes, those at the sides have their words beside them.
+  // With many nodes, those at the sides have their labels beside them and need a wider margin.
   const margin =
     rows === 1
       ? disc + 30 + Math.min(letters, Math.max(...ids.map((id) => textWidth(id, SHORT_NAME) + 4)))
@@ -96,7 +102,7 @@ function ringOf(
         : narrow
           ? 68
           : 88;
-  // Many nodes, or little height, take what width there is.
+  // With many nodes or little height, stretch the ring to use the available width.
   const stretch = ids.length > 9 ? 1.7 : ids.length > 7 || ry < wish * 0.85 ? 1.3 : ids.length > 5 ? 1.15 : 1;
   const rx = Math.max(44, Math.min((width / 2 - margin) / widest, wish * stretch));
   const alone = ids.length === 1;
@@ -112,12 +118,12 @@ function ringOf(
     return label === undefined ? [] : [{ ...node, label }];
   });
   const apart = ring.every((node, i) => i === 0 || distance(node, ring[i - 1] ?? node) > 2 * disc + 18);
-  // Squares are the first to go where the ring would be flat for them.
+  // Drop the log row first if it would flatten the ring too much.
   const roomy = rows < 3 || alone || ry >= wish * 0.6;
   return { geometry: { ...area, centre, rx, ry, disc, rows, narrow, nodes }, clear: clear && apart && roomy };
 }
 
-/** Where labels and discs are, so that other words keep clear of them. */
+/** Returns the boxes covered by the nodes and their labels, which other text should avoid. */
 export function occupied({ nodes, disc }: StageGeometry): Box[] {
   return nodes.flatMap((node) => [node.label.box, around(node, disc + 9)]);
 }
@@ -131,7 +137,7 @@ function discRadius(count: number, narrow: boolean): number {
   return narrow ? 27 : 30;
 }
 
-/** What the top node and its label need above the node's centre. */
+/** Returns the space that the top node and its label need above the node's centre. */
 function above(disc: number, rows: Rows): number {
   return disc + { 1: 37, 2: 52, 3: 66 }[rows];
 }
@@ -140,23 +146,26 @@ function below(disc: number, rows: Rows): number {
   return disc + { 1: 33, 2: 50, 3: 62 }[rows];
 }
 
-// The way of a message from one disc to another, and how far it has come. Linear in virtual time, never eased.
+// Messages travel on straight tracks between nodes. Their position is linear in virtual time and never eased.
 
-/** How far right of the link a message travels, so that both directions stay apart. */
+/** How far to the right of its link a message travels, so that the two directions don't overlap. */
 export const LANE_OFFSET = 6.5;
-/** Lost messages get this far. */
+/** The fraction of its track that a lost message travels before it stops. */
 export const LOST_AT = 0.55;
-/** Farther off its link than this a dragged message is dropped. */
+/** Dragging a message further than this from its track drops it. */
 export const DROP_DISTANCE = 40;
 
-/** A straight way; a mark on it is at `start` plus `length` times its progress, along `angle`. */
+/** The straight path along which a message moves on the stage, from `a` to `b`. */
 export interface Track extends Segment {
   readonly length: number;
-  /** Direction of travel in degrees, clockwise from the right. */
+  /** The direction of travel in degrees, clockwise from the positive x axis. */
   readonly angle: number;
 }
 
-/** The way from the disc at `from` to the one at `to`, both left free by `gap`, shifted to the right of travel. */
+/**
+ * Returns the track from the node at `from` to the node at `to`. It stops `gap` short of both centres, and is shifted to the
+ * right of the direction of travel.
+ */
 export function trackBetween(from: Point, to: Point, gap: number): Track {
   const full = distance(from, to) || 1;
   const ux = (to.x - from.x) / full;
@@ -174,39 +183,44 @@ export function trackBetween(from: Point, to: Point, gap: number): Track {
   };
 }
 
+/** Returns the point at `progress` (0 to 1) along a track. */
 export function pointOn(track: Track, progress: number): Point {
   return between(track.a, track.b, progress);
 }
 
-/** How far a message has come at `now`, 0…1; one that waits for a hand stands half-way. */
+/** Returns how far a message has travelled at virtual time `now`, from 0 to 1. A message that awaits manual delivery stays at 0.5. */
 export function progressAt({ sentAt, deliverAt }: Pick<Envelope, 'sentAt' | 'deliverAt'>, now: VirtualMs): number {
   if (deliverAt === null) return 0.5;
   if (deliverAt <= sentAt) return now < sentAt ? 0 : 1;
   return Math.min(1, Math.max(0, (now - sentAt) / (deliverAt - sentAt)));
 }
 
-/** How fast a message travels, in stage units per virtual ms. */
+/** Returns a message's speed along its track, in stage units per virtual ms. */
 export function paceOn(track: Track, { sentAt, deliverAt }: Pick<Envelope, 'sentAt' | 'deliverAt'>): number {
   return deliverAt === null || deliverAt <= sentAt ? 0 : track.length / (deliverAt - sentAt);
 }
 
-/** Where the `index`th of `count` messages that wait on one link stands: side by side, so that each can be grasped. */
+/**
+ * Returns the position (0 to 1) of message `index` among `count` that await manual delivery on a track of the given length. They
+ * are spread out so that each can be grabbed.
+ */
 export function waitingProgress(index: number, count: number, length: number): number {
   const pitch = Math.min(24, (length - 16) / Math.max(1, count));
   const progress = 0.5 + ((index - (count - 1) / 2) * pitch) / length;
   return Math.min(1, Math.max(0, progress));
 }
 
+/** What releasing a dragged message does: nothing, drop the message, or delay it by `byMs`. */
 export type DragOutcome = { readonly kind: 'none' } | { readonly kind: 'drop' } | { readonly kind: 'delay'; readonly byMs: number };
 
-/** What letting go of a dragged message at `point` means: off the link drops it, back along the link delays it. */
+/** Interprets releasing a dragged message at `point`: away from its track drops the message, and backwards along the track delays it. */
 export function dragOutcome(envelope: Pick<Envelope, 'sentAt' | 'deliverAt'>, track: Track, point: Point, now: VirtualMs): DragOutcome {
   const { t, off } = project(point, track);
   if (Math.abs(off) > DROP_DISTANCE) return { kind: 'drop' };
   const { sentAt, deliverAt } = envelope;
   const progress = progressAt(envelope, now);
   if (deliverAt === null || now <= sentAt || t > progress - 0.02) return { kind: 'none' };
-  // With the new arrival, the message is at `t` now.
+  // Choose the delay so that the message is at position `t` right now.
   const wanted = Math.max(0.05, t);
   return { kind: 'delay', byMs: Math.max(1, Math.round((now - sentAt) / wanted - (deliverAt - sentAt))) };
 }

@@ -1,11 +1,12 @@
-/** Elements of an SVG file that is always well-formed, whatever its texts are. */
+/** Creates DOM elements for exported SVG files, sanitising their text so that the file is always well-formed XML. */
 import { xmlText } from '../../base/xmlText.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
 
+/** The attributes of an SVG element. Null values are omitted. */
 export type Attributes = Readonly<Record<string, string | number | null>>;
 
-/** An element of SVG; attributes that are null are left out. */
+/** Creates an SVG element. Null attributes are omitted, and numbers are rounded to two decimals. */
 export function svgElement(name: string, attributes: Attributes = {}, text = ''): SVGElement {
   const element = document.createElementNS(SVG, name);
   for (const [key, value] of Object.entries(attributes)) {

@@ -1,18 +1,22 @@
-/** A pen that keeps what it draws as the elements of an SVG picture. Clips are upright boxes, and all arcs are circles. */
+/**
+ * Implements the canvas drawing API by recording SVG elements, so that code written for a canvas can also export a vector
+ * picture. Only rectangular clips, full circles and uniform scaling are supported.
+ */
 import type { Box } from './plane.ts';
 import type { Pen } from './canvasPalette.ts';
 
+/** One SVG element recorded by an `SvgContext`. */
 export interface DrawnElement {
   readonly name: 'path' | 'text';
   readonly attributes: Readonly<Record<string, string | number>>;
   readonly text: string;
-  /** What of it is seen; null: all. */
+  /** The rectangle to which the element is clipped. Null if it isn't clipped. */
   readonly clip: Box | null;
 }
 
-/** `600 11px Arial, sans-serif` */
+/** Matches the weight, size and family in a CSS font such as `600 11px Arial, sans-serif`. */
 const FONT = /^(?:(\d+) )?([\d.]+)px (.*)$/;
-/** From the middle of letters down to their line, in ems. */
+/** The distance from the vertical middle of text down to its baseline, in ems. */
 const MIDDLE = 0.35;
 const anchors: Partial<Record<CanvasTextAlign, string>> = { center: 'middle', right: 'end', end: 'end' };
 
@@ -35,6 +39,7 @@ interface PenState extends PenStyle {
   readonly size: number;
 }
 
+/** A `DrawingContext` that records what is drawn as SVG elements instead of painting pixels. */
 export class SvgPen implements Pen, PenStyle {
   fillStyle = '#000';
   strokeStyle = '#000';
@@ -45,7 +50,7 @@ export class SvgPen implements Pen, PenStyle {
   font = '10px sans-serif';
   textAlign: CanvasTextAlign = 'start';
   textBaseline: CanvasTextBaseline = 'alphabetic';
-  /** The lowest first. */
+  /** The recorded elements, in drawing order. */
   readonly drawn: DrawnElement[] = [];
   readonly #widthOf: (text: string, font: string) => number;
   readonly #kept: PenState[] = [];
@@ -78,7 +83,7 @@ export class SvgPen implements Pen, PenStyle {
     this.#at = [this.#x(x), this.#y(y)];
   }
 
-  /** By the same factor either way. */
+  /** Scales both axes by the same factor. */
   scale(factor: number): void {
     this.#size *= factor;
   }
@@ -87,7 +92,7 @@ export class SvgPen implements Pen, PenStyle {
     this.#dash = dash;
   }
 
-  /** A new picture is clear. */
+  /** Discards everything drawn so far, whichever rectangle is given. */
   clearRect(): void {
     this.drawn.length = 0;
   }

@@ -1,44 +1,45 @@
-// Where clients stand on the stage: those who ask by hand near their node, those who act by themselves at the edges.
+// Positions clients on the stage, each drawn as a terminal icon with a label. The user's manual requests appear next to the node
+// that they were sent to. Automatic clients appear at the left and right edges. Both kinds avoid nodes, labels and each other.
 
 import { type Box, distance, lengthIn, outside, overlap, type Point, type Segment, shared, shortened } from '../plane.ts';
 import { type NodePlace, occupied, type StageGeometry, type Track } from '../ring.ts';
 import type { Anchor } from './nodeLabels.ts';
 import { type CandidateSpot, costOf, type Ground } from './settle.ts';
 
-// Where the terminals of those stand who ask a node by hand: near it, clear of its words, of links and of each other.
-
+/** The position of the terminal icon, arrow and label for the manual requests sent to one node. */
 export interface ClientPlace extends CandidateSpot {
   readonly terminal: Point;
-  /** From the terminal to the disc. */
+  /** The arrow from the terminal icon to the node. */
   readonly arrow: Segment;
-  /** The first baseline. */
+  /** The anchor and baseline of the label's first line. */
   readonly text: { readonly x: number; readonly y: number; readonly anchor: Anchor };
-  /** Whether there is room for words; they are in its title too. */
+  /** False if there is no room for the label. Its text is also in the icon's tooltip. */
   readonly worded: boolean;
 }
 
+/** A node with manual requests to display, and the size of their label. */
 export interface Asker {
   readonly node: NodePlace;
-  /** px of the widest line, and how many requests there are: each has two lines. */
+  /** The width of the label's widest line, in px. Each of the `requests` takes two lines. */
   readonly width: number;
   readonly requests: number;
 }
 
-/** px from one request's first line to the next one's. */
+/** The height of one request's two lines in a label, in px. */
 export const REQUEST_HIGH = 29;
 const TERMINAL = { wide: 11, high: 9 } as const;
 const DIRECTIONS = 16;
 const DISTANCES: readonly number[] = [34, 56, 80, 108];
-/** An arrow over words or discs reads as if it came from there. */
+/** The cost per px of an arrow that crosses a label or node, where it would seem to start from there. */
 const ARROW_OVER = 8;
 
-/** A place for each; those who asked first choose first, so that a later one moves nobody. */
+/** Finds a position for each manual client. Earlier clients are placed first, so a later one never moves them. */
 export function clientPlaces(askers: readonly Asker[], geometry: StageGeometry, ground: Ground): ClientPlace[] {
   const taken = [...ground.taken];
   return askers.map((asker) => {
     const spots = spotsOf(asker, geometry, taken);
     const free = spots.filter((spot) => outside(spot.box, ground.stage) < 1 && taken.every((box) => !overlap(box, spot.box)));
-    // The request makes messages fly along its node's links.
+    // Also avoid the node's links, since the request will cause messages to travel along them.
     const lines = [...ground.lines, ...geometry.nodes.filter((b) => b !== asker.node).map((b) => ({ a: asker.node, b }))];
     const place = best(free.length > 0 ? free : spots.map(withoutWords), { ...ground, taken, lines });
     taken.push(place.box);
@@ -83,7 +84,10 @@ function spotsOf(asker: Asker, geometry: StageGeometry, taken: readonly Box[]): 
   return spots;
 }
 
-/** Beside a node at the bottom or the top, below one at a side: there the links leave room. */
+/**
+ * Returns the preferred position of the icon, where the links leave room: beside a node at the top or bottom of the ring, and
+ * below a node at its side.
+ */
 function likedTerminal({ x, y, angle }: NodePlace, disc: number): Point {
   const side = Math.sin(angle) < -0.05 ? -1 : 1;
   const up = Math.cos(angle);
@@ -132,33 +136,35 @@ function withText(
   };
 }
 
-// Where clients that act by themselves stand: at the stage's edges, each in a place of its own, clear of nodes and labels.
-
+/** The position of an automatic client's terminal icon and label, at the edge of the stage. */
 export interface ActorPlace {
-  /** The middle of its terminal. */
+  /** The centre of the terminal icon. */
   readonly terminal: Point;
   readonly text: { readonly x: number; readonly anchor: 'start' | 'end' };
   readonly box: Box;
-  /** Whether there is room for more than its name. */
+  /** False if there is only room for the client's name. */
   readonly worded: boolean;
 }
 
-/** The lines below the terminal, from its middle. */
+/**
+ * The baselines of an automatic client's two label lines, in px below the centre of its icon: `asks` for its request and `doing`
+ * for its status.
+ */
 export const ACTOR_LINES = { asks: 25, doing: 38 } as const;
-/** Letters that have room in a line, in the data font and in the page's. */
+/** The number of characters that fit in an automatic client's request line, on a wide and on a narrow stage. */
 export const ACTOR_LETTERS = { wide: 17, narrow: 14 } as const;
 
-/** More clients than this have no room for more than their names. */
+/** With more automatic clients than this, only their names are shown. */
 const IN_WORDS = 4;
 const MARGIN = 8;
 const HALF = { width: 11, height: 9 } as const;
 const STEP = 10;
-/** The key of what is on screen stands at the top left. */
+/** The area of the legend, at the top left of the stage. */
 const KEY: Box = { left: 0, top: 0, right: 128, bottom: 160 };
 
 /**
- * Places for so many clients. Each depends only on those before it, so a client
- * that comes later moves nobody.
+ * Finds positions for `count` automatic clients. Each position depends only on the earlier ones, so a new client doesn't displace
+ * the others.
  */
 export function actorPlaces(count: number, geometry: StageGeometry): ActorPlace[] {
   const taken = occupied(geometry);
@@ -176,12 +182,12 @@ export function actorPlaces(count: number, geometry: StageGeometry): ActorPlace[
   return placed;
 }
 
-/** From the terminal to the disc; an answer goes the other way. */
+/** Returns the segment from an automatic client's icon to the node that it is talking to. */
 export function actorWay({ terminal }: ActorPlace, node: NodePlace, { disc }: StageGeometry): Segment {
   return shortened({ a: terminal, b: node }, 17, disc + 11);
 }
 
-/** The same as a way of marks, in either direction. */
+/** Converts the segment between a client and a node into a message track. Pass `isReply` for the direction from the node to the client. */
 export function actorTrack({ a, b }: Segment, back: boolean): Track {
   const [from, to] = back ? [b, a] : [a, b];
   return { a: from, b: to, length: distance(from, to), angle: (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI };
@@ -211,7 +217,10 @@ function candidates({ width, height, narrow }: StageGeometry, worded: boolean): 
   return places;
 }
 
-/** Least where nothing is covered, then a little above the lower edge, then away from the others. */
+/**
+ * Scores a position, where lower is better. Covering nothing matters most, then being somewhat above the bottom edge and away
+ * from other clients.
+ */
 function actorCost(
   { box, terminal }: ActorPlace,
   taken: readonly Box[],

@@ -1,18 +1,23 @@
-/** Where the notes stand that name the marks of the page: each near one of its marks, and never on another note. */
+/**
+ * Positions the callouts of the help overlay, which name the symbols on screen. Each callout is placed near one instance of its
+ * symbol, and never overlaps another callout.
+ */
 import { around, type Box, crossing, distance, lengthIn, outside, overlap, type Point, type Segment, shared } from '../plane.ts';
 
+/** The size of a callout's box, in px. */
 export const NOTE = { width: 232, height: 68 } as const;
 
+/** A positioned callout: the symbol that it names, its box and its pointer line. */
 export interface MarkNote<Mark> {
   readonly mark: Mark;
   readonly box: Box;
-  /** From the mark to the note. */
+  /** The pointer line from the symbol to the callout's box. */
   readonly line: Segment;
 }
 
 interface NotesRoom {
   readonly page: Box;
-  /** What the notes are about, and what else they had better not cover. */
+  /** Areas that callouts should avoid: strongly for `marks`, the symbols being explained, and weakly for `rest`, other content. */
   readonly marks: readonly Box[];
   readonly rest: readonly Box[];
 }
@@ -20,7 +25,10 @@ interface NotesRoom {
 const DIRECTIONS = 16;
 const REACHES = [40, 90, 150, 230, 320];
 
-/** In their order, each at the best of the places `at` which such a mark is. A note that finds no room is left out. */
+/**
+ * Places one callout for each symbol, in order, next to the best of the positions `at` where that symbol appears. A callout for
+ * which there is no room is omitted.
+ */
 export function markNotes<Mark>(wanted: readonly { mark: Mark; at: readonly Point[] }[], room: NotesRoom): MarkNote<Mark>[] {
   const notes: MarkNote<Mark>[] = [];
   for (const { mark, at } of wanted) {
@@ -53,7 +61,7 @@ function areApart(one: MarkNote<unknown>, other: MarkNote<unknown>): boolean {
   return !overlap(wider, other.box) && lengthIn(one.line, other.box) === 0 && lengthIn(other.line, wider) === 0;
 }
 
-/** In px of line that would be as bad. */
+/** Scores a callout's position, where lower is better. The unit is one px of pointer line. */
 function costOf({ box, line }: MarkNote<unknown>, notes: readonly MarkNote<unknown>[], { marks, rest }: NotesRoom): number {
   const onMarks = marks.reduce((sum, mark) => sum + shared(box, mark) + 2 * lengthIn(line, mark), 0);
   const onRest = rest.reduce((sum, other) => sum + shared(box, other) / 20, 0);

@@ -1,19 +1,19 @@
-// Where words stand that belong to a line of the stage: beside a message on its way, and beside a cut.
+// Positions the labels that belong to lines on the stage: the label that travels beside a message, and the caption of a cut line.
 
 import { between, type Box, lengthIn, type Point, type Segment, shared } from '../plane.ts';
 import { pointOn, progressAt, type Track } from '../ring.ts';
 import { type CandidateSpot, costOf, type Ground } from './settle.ts';
 
-// On which side of its way a message carries its words, so that they pass nobody else’s on it.
-
+/** A message in flight that has a label, with what is needed to choose the label's side. */
 export interface WordedMessage {
   readonly id: number;
   readonly track: Track;
   readonly sentAt: number;
-  /** null: it waits, half-way. */
+  /** The virtual time of delivery. Null if the message awaits manual delivery, half-way along its track. */
   readonly deliverAt: number | null;
-  /** Which side looks out of the ring: 1 is right of travel. */
+  /** The side of the track that faces away from the ring's centre: 1 is right of the direction of travel, and -1 is left. */
   readonly outward: 1 | -1;
+  /** The label's width, in px. */
   readonly wide: number;
   readonly lines: 1 | 2;
 }
@@ -23,7 +23,7 @@ const INSIDE = 400;
 const AWAY = 19;
 const LINE = 13.5;
 
-/** Where words stand on a side of a way, from the message; `y` is the first baseline. */
+/** Returns the offset of a label from its message, on the given side of the track. `y` is the baseline of the first line. */
 export function wordsBeside(
   { angle }: Track,
   side: 1 | -1,
@@ -37,8 +37,9 @@ export function wordsBeside(
 }
 
 /**
- * The outer side, but where the words would pass over more there. Earlier messages
- * choose first, and who has chosen (`decided`) stays: words never change sides on their way.
+ * Chooses the side of its track on which each message carries its label, by message id. The outer side is preferred, unless the
+ * label would cover much more there during the flight. Earlier messages choose first, and sides in `decided` are retained, so a
+ * label never flips in flight.
  */
 export function messageSides(
   messages: readonly WordedMessage[],
@@ -50,7 +51,7 @@ export function messageSides(
   for (const message of [...messages].sort((a, b) => a.id - b.id)) {
     const inner = message.outward === 1 ? -1 : 1;
     const over = (side: 1 | -1): number => passed(message, side, taken, before);
-    // Inside are the links and the other messages.
+    // The inner side has a penalty, because the links and the other messages are there.
     const side = decided.get(message.id) ?? (over(inner) + INSIDE < over(message.outward) ? inner : message.outward);
     sides.set(message.id, side);
     before.push({ message, side });
@@ -58,6 +59,7 @@ export function messageSides(
   return sides;
 }
 
+/** Sums the area that a message's label would cover on this side, sampled along its flight. */
 function passed(
   message: WordedMessage,
   side: 1 | -1,
@@ -85,14 +87,15 @@ function boxAt(message: WordedMessage, side: 1 | -1, now: number): Box {
   return { left, top, right: left + message.wide, bottom: top + 2 + message.lines * LINE };
 }
 
-// Where it stands beside a cut line when it was cut, and how many links.
-
-/** px that have room for the words: two lines of a label. */
+/** The size, in px, of the two-line caption of a cut line, which says when it was cut and how many links it cuts. */
 export const CUT_NOTE = { width: 86, height: 28 } as const;
-/** Words on their own line can't be read. */
+/** The cost per px of a cut line that runs through a caption, which would make it unreadable. */
 const OWN_LINE = 50;
 
-/** The upper left corner of each line's note, beside one of its ends; null: nowhere without covering something. */
+/**
+ * Returns the top left corner of each cut line's caption, preferably near one of the line's ends. An entry is null if every
+ * position would cover something.
+ */
 export function cutNotes(lines: readonly Segment[], ground: Ground): (Point | null)[] {
   const taken = [...ground.taken];
   return lines.map((line) => {
@@ -108,7 +111,10 @@ export function cutNotes(lines: readonly Segment[], ground: Ground): (Point | nu
   });
 }
 
-/** Around both ends, the left one’s lower side first; and beside the line where the ends are crowded. */
+/**
+ * Returns the candidate positions of a caption, best first: around the line's two ends, starting below the left one, then beside
+ * the line in case the ends are crowded.
+ */
 function spotsOf({ a, b }: Segment, width: number): CandidateSpot[] {
   const { width: wide, height: high } = CUT_NOTE;
   const spots: CandidateSpot[] = [];

@@ -1,35 +1,42 @@
-/** Where the words of each node stand: outside of the ring if they can, and on nobody else’s. */
+/** Positions each node's label on the stage, outside the ring where possible and clear of other nodes and labels. */
 import type { NodeId } from '../../../raft/types.ts';
 import { around, type Box, outside, overlap, type Point, type Segment, shared } from '../plane.ts';
 import { type CandidateSpot, settle, textWidth } from './settle.ts';
 
+/** The horizontal alignment of text, as in SVG's `text-anchor`. */
 export type Anchor = 'start' | 'middle' | 'end';
 
-/** 3: name and role, what it waits for, its log. 2: without the log. 1: a name. */
+/**
+ * The number of rows in a node's label. Three rows show the name and role, what the node is waiting for, and its log. Two omit
+ * the log, and one shows only the name.
+ */
 export type Rows = 1 | 2 | 3;
 
+/** The position of a node's label and of each of its rows. */
 export interface LabelPlace {
   readonly x: number;
   readonly anchor: Anchor;
-  /** Baselines of name and detail, and the middle of the row of log squares. */
+  /** The baselines of the name and detail rows. `stripY` is the vertical centre of the row of log entries. */
   readonly nameY: number;
   readonly detailY: number;
   readonly stripY: number;
-  /** What the words may take, and how wide that is. */
+  /** The area that the label may fill. `room` is the width of that area. */
   readonly box: Box;
   readonly room: number;
 }
 
+/** A node's position on the stage's ring. */
 export interface RingNode extends Point {
   readonly id: NodeId;
-  /** Clockwise from the top, in radians. */
+  /** The node's angle on the ring in radians, clockwise from the top. */
   readonly angle: number;
 }
 
+/** The constraints for placing node labels: node radius, number of rows, name width and stage size. */
 export interface LabelRoom {
   readonly disc: number;
   readonly rows: Rows;
-  /** px that a name may take; a longer one is shortened. */
+  /** The maximum width of a name, in px. A longer name is truncated. */
   readonly widest: number;
   readonly width: number;
   readonly height: number;
@@ -39,28 +46,32 @@ interface LabelSpot extends CandidateSpot {
   readonly anchor: Anchor;
 }
 
-/** Usual words are no wider, in any of the fonts. */
+/** The width, in px, that a typical node label doesn't exceed in any of the page's fonts. */
 export const USUAL = 114;
 const HEIGHTS: Record<Rows, number> = { 1: 17, 2: 33, 3: 47 };
-/** From the disc: above are a leader’s notches, elsewhere the timer’s arc. */
+/** Gaps between a node's disc and its label. They leave room for a leader's notches above, and for the timer arc elsewhere. */
 const ABOVE = 18;
 const BELOW = 14;
 const BESIDE = 14;
-/** From the stage’s edge; the second on a phone. */
+/** The margin from the edge of the stage: on a normal stage, and on a phone. */
 const EDGES = [14, 6] as const;
 const PHONE = 460;
 const RUN_ON = 30;
-/** With more nodes links are everywhere. */
+/** With more nodes than this, links are everywhere, so labels no longer try to avoid them. */
 const LINKED = 12;
+/** The font of a node's name in a label with two or three rows. */
 export const NAME = { size: 15, strong: true } as const;
+/** The font of a node's name in a one-row label. */
 export const SHORT_NAME = { size: 12, strong: true } as const;
 
+/** The positions of all node labels, and whether they fit. */
 export interface Labels {
   readonly places: readonly LabelPlace[];
-  /** Nothing covers anything, and nothing leaves the stage. */
+  /** True if no label overlaps a node or another label, and none leaves the stage. */
   readonly clear: boolean;
 }
 
+/** Finds a position for the label of each node, in the order of `nodes`. */
 export function nodeLabels(nodes: readonly RingNode[], room: LabelRoom): Labels {
   const discs = nodes.map((node) => around(node, room.disc + 9));
   const stage = { left: 0, top: 0, right: room.width, bottom: room.height };
@@ -85,7 +96,10 @@ function linesOf(nodes: readonly RingNode[]): Segment[] {
   return nodes.flatMap((a, i) => nodes.slice(i + 1).map((b) => ({ a, b })));
 }
 
-/** The liked spot costs nothing: above in the upper half of the ring, below in the lower, beginning at the disc and running outward. */
+/**
+ * Returns the candidate positions of a node's label. The preferred one has no penalty: above the node in the ring's upper half
+ * and below it in the lower half, with the text running outwards.
+ */
 function spotsOf({ id, x, y, angle }: RingNode, { disc, rows, widest, width, height }: LabelRoom): LabelSpot[] {
   const wide = rows === 1 ? textWidth(id, SHORT_NAME) + 4 : Math.max(USUAL, textWidth(id, NAME) + 6);
   const edge = EDGES[width < PHONE ? 1 : 0];
@@ -104,7 +118,7 @@ function spotsOf({ id, x, y, angle }: RingNode, { disc, rows, widest, width, hei
       spots.push(spotAt(at, anchor, top, { ...size, dislike }));
     }
   }
-  // A name alone stands outward of its disc; more words do where there are many discs.
+  // A one-row label prefers the outer side of its node. A larger label goes there only when the ring is crowded.
   const beside = rows === 1 && Math.abs(side) > 0.3 ? -50 : 120;
   for (const shift of [0, -0.4, 0.4]) {
     const top = Math.min(Math.max(y - size.high * (0.5 - shift), 2), height - size.high - 2);
@@ -114,7 +128,7 @@ function spotsOf({ id, x, y, angle }: RingNode, { disc, rows, widest, width, hei
   return spots;
 }
 
-/** Where the words would leave the stage they stand against its edge. */
+/** Builds one candidate position. A label that would leave the stage is moved back and aligned to the edge. */
 function spotAt(
   at: number,
   anchor: Anchor,
@@ -131,7 +145,10 @@ function spotAt(
   };
 }
 
-/** Unusual words may run on a little, as far as there is nobody: half-way to the words beside them, which may do so too. */
+/**
+ * Computes a label's final position, widening it into free space so that unusually long text fits. It takes at most half of the
+ * gap to a neighbouring label, which may widen too.
+ */
 function placeOf({ box, anchor }: LabelSpot, { rows, width }: LabelRoom, discs: readonly Box[], words: readonly Box[]): LabelPlace {
   const level = { ...box, left: 0, right: width };
   const spare = (gapTo: (other: Box) => number): number => {

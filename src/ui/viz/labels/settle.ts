@@ -1,32 +1,36 @@
-// The labels' solver. Each label has some places it may take; it gets the one
-// that covers least and is liked best, with regard to the others. Nothing in it
-// is random, and it begins from the liked places: equal input gives equal places,
-// so labels stand still from frame to frame.
+// Chooses label positions that overlap as little as possible, and estimates the width of text.
+//
+// Each label offers a list of candidate positions. A candidate's cost is its own penalty, plus costs for covering obstacles,
+// leaving the stage and being crossed by lines. Every label starts at its cheapest candidate. Then each label in turn moves to
+// the candidate that is cheapest given where the others are, for up to six passes. If two labels prefer the same position, for
+// example, the first one moves to its next best. Nothing is random, so equal input gives equal output and labels don't jump
+// between frames.
 
 import { type Box, lengthIn, outside, type Segment, shared } from '../plane.ts';
 
-/** A place that a label may take. */
+/** A position that a label could take. */
 export interface CandidateSpot {
   readonly box: Box;
-  /** What speaks against it when nothing is in the way. */
+  /** The cost of this position when nothing is in the way. The preferred position has the lowest. */
   readonly dislike: number;
 }
 
-/** What was there before. */
+/** The fixed surroundings in which labels are placed: the stage's bounds, the boxes that are already occupied, and lines to avoid. */
 export interface Ground {
   readonly stage: Box;
   readonly taken: readonly Box[];
-  /** Lines that had better not run through words. */
+  /** Lines that should not run through a label. */
   readonly lines: readonly Segment[];
 }
 
-/** For meeting something at all, for a px² that is covered, one that is off the stage, and a px of line under words. */
+/** The cost weights, in order: per box overlapped, per px² overlapped, per px² off the stage, and per px of line through the label. */
 const MEETS = 500;
 const COVERS = 10;
 const LOST = 40;
 const CROSSED = 0.6;
 const PASSES = 6;
 
+/** Returns the cost of a candidate position among fixed obstacles, where lower is better. */
 export function costOf(spot: CandidateSpot, { stage, taken, lines }: Ground): number {
   const crossed = lines.reduce((sum, line) => sum + lengthIn(line, spot.box), 0);
   return spot.dislike + covered(spot.box, taken) + LOST * outside(spot.box, stage) + CROSSED * crossed;
@@ -39,7 +43,7 @@ function covered(box: Box, others: readonly Box[]): number {
   }, 0);
 }
 
-/** One spot for each label: which of its own. All are moved in turn until nobody can do better. */
+/** Chooses one of its candidates for each label. Labels move in turn until none can improve, or until the pass limit is reached. */
 export function settle<T extends CandidateSpot>(labels: readonly (readonly T[])[], ground: Ground): T[] {
   const own = labels.map((spots) => spots.map((spot) => costOf(spot, ground)));
   const chosen = own.map(cheapest);
@@ -58,12 +62,13 @@ export function settle<T extends CandidateSpot>(labels: readonly (readonly T[])[
   return labels.map((spots, i) => spots[chosen[i] ?? 0]).filter((spot) => spot !== undefined);
 }
 
-/** The first of the least. */
+/** Returns the index of the lowest cost, or the first such index if there is a tie. */
 function cheapest(costs: readonly number[]): number {
   return costs.reduce((best, cost, i) => (cost < (costs[best] ?? Infinity) ? i : best), 0);
 }
 
-// How wide words are, without asking a font: a little more than in any of the page's.
+// Text widths are estimated from character classes, in ems, without measuring a font. The estimates are slightly wider than any
+// of the page's fonts.
 
 const DATA = 0.61;
 const classes: readonly (readonly [RegExp, number])[] = [
@@ -75,25 +80,27 @@ const classes: readonly (readonly [RegExp, number])[] = [
 const OTHERS = 0.575;
 const STRONG = 1.06;
 
+/** The font properties that affect the estimated width of text. `strong` is bold, and `data` is the monospaced font. */
 export interface Type {
-  /** px */
+  /** The font size in px. */
   readonly size: number;
   readonly strong?: boolean;
   readonly data?: boolean;
 }
 
+/** Estimates the width of `text` in px without measuring it, erring on the wide side. */
 export function textWidth(text: string, { size, strong = false, data = false }: Type): number {
   const ems = data ? text.length * DATA : [...text].reduce((sum, letter) => sum + letterWidth(letter), 0) * (strong ? STRONG : 1);
   return ems * size;
 }
 
 function letterWidth(letter: string): number {
-  // Letters of other scripts may be as wide as high.
+  // Characters of other scripts can be a full em wide.
   if (letter > '\u02ff' && letter !== '’' && letter !== '…' && letter !== '←') return 1;
   return classes.find(([these]) => these.test(letter))?.[1] ?? OTHERS;
 }
 
-/** As much of `text` as `width` px have room for, its end left out. */
+/** Truncates `text` with an ellipsis at the end, so that it fits into `width` px. */
 export function fitted(text: string, width: number, type: Type): string {
   if (textWidth(text, type) <= width) return text;
   const letters = [...text];
@@ -101,7 +108,7 @@ export function fitted(text: string, width: number, type: Type): string {
   return `${letters.join('').trimEnd()}…`;
 }
 
-/** The same of a name, whose middle is left out: names of one family differ at their ends. */
+/** Truncates a name with an ellipsis in the middle, so that it fits into `width` px. Related names usually differ at their ends. */
 export function fittedName(name: string, width: number, type: Type): string {
   if (textWidth(name, type) <= width) return name;
   const letters = [...name];
